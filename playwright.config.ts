@@ -32,6 +32,8 @@ export default defineConfig({
   reporter: 'list',
   use: {
     baseURL: address,
+    // A button that never comes would else hold a worker for the whole time of its test.
+    actionTimeout: 60_000,
     viewport: { width: 1440, height: 900 },
     // What moves all the time costs as much as a cluster; the first visit (page.spec.ts) sees it move.
     contextOptions: { reducedMotion: 'reduce' },

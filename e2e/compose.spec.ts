@@ -30,7 +30,6 @@ const PROMPT_THERE = /~\/shop # ?$/;
 
 test('a dropped project comes up, is changed and rebuilt', async ({ page }) => {
   await openPage(page, '/?nodes=1');
-  await expect(page.getByText('Your first container'), 'a lab for one machine').toBeVisible();
   await prompt(page);
   await dropFolder(page, 'shop', FILES);
   const [story, plan] = [page.locator('.compose-story'), page.locator('.compose-plan')];

@@ -9,7 +9,6 @@ import {
   goToStep,
   nextStep,
   LAB_CATALOGUE,
-  labPaths,
   notePrinted,
   startLab,
   stepDone,
@@ -128,15 +127,10 @@ export function prepareStep(isAllowed = currentMode() === 'simulated'): void {
     .catch((error: Error) => useLab.setState({ preparation: error }));
 }
 
-/** The lab that the address names (`?lab=02-images`), or the one of the last visit, or the first that fits. */
+/** The lab that the address names (`?lab=02-images`), or the one of the last visit, or the first. */
 function firstLab(): LabEntry {
-  const query = new URLSearchParams(location.search);
-  const asked = entryOf(query.get('lab') ?? stored(LAST_LAB));
-  if (asked) return asked;
-  const nodes = Number(query.get('nodes') ?? NaN);
-  const first = entryOf(FIRST) ?? LAB_CATALOGUE[0]!;
-  const labs = labPaths().flatMap(([, each]) => each);
-  return (nodes < first.nodes && labs.find((each) => each.nodes <= nodes)) || first;
+  const asked = new URLSearchParams(location.search).get('lab') ?? stored(LAST_LAB);
+  return entryOf(asked) ?? entryOf(FIRST) ?? LAB_CATALOGUE[0]!;
 }
 
 function entryOf(id: unknown): LabEntry | undefined {
