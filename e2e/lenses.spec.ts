@@ -1,6 +1,7 @@
 /** Every lens, ready-made failures, the editor, and archives dropped onto the page. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
+import { embed } from './cluster';
 import { enter, openPage, prompt, shows, speed, type } from './terminal';
 
 /** `dropped:1`: one layer with /etc/greeting, as `docker save` writes it, gzipped. */
@@ -31,61 +32,52 @@ async function drop(page: Page, name: string, base64: string): Promise<void> {
 }
 
 test('layers: copy-up, whiteouts, sharing, a build', async ({ page }) => {
-  await openPage(page, ONE);
-  await page.getByRole('tab', { name: 'Layers' }).click();
-  await expect(page.getByText('node1 has no image yet')).toBeVisible();
-  await speed(page, 'max');
-  await type(page, 'node1', 'docker run -d --name web nginx:1.13', /\n[0-9a-f]{64}\n/);
-  await expect(page.locator('.stack-layer')).toHaveCount(4);
-  await speed(page, '1×');
-  await type(page, 'node1', 'docker exec web sh -c "echo x >> /etc/issue; rm /etc/host.conf"');
-  await expect(page.locator('.copy-up')).toContainText('issue');
-  await expect(page.locator('.copy-ups')).toContainText('copied up from layer 1');
-  await expect(page.locator('.because')).toContainText('/etc/issue copied up');
-  await expect(page.locator('.file-row[data-mark="changed"]')).toContainText('issue');
-  await expect(page.locator('.file-row[data-mark="deleted"]')).toContainText('host.conf');
+  const { cluster, view } = await embed(page, { view: 'layers', nodes: '1', speed: '20' });
+  await expect(view.getByText('node1 has no image yet')).toBeVisible();
+  await cluster.play('docker run -d --name web nginx:1.13');
+  await expect(view.locator('.stack-layer')).toHaveCount(4);
+  await cluster.resume(1);
+  await cluster.play('docker exec web sh -c "echo x >> /etc/issue; rm /etc/host.conf"');
+  await expect(view.locator('.copy-up')).toContainText('issue');
+  await expect(view.locator('.copy-ups')).toContainText('copied up from layer 1');
+  await expect(view.locator('.because')).toContainText('/etc/issue copied up');
+  await expect(view.locator('.file-row[data-mark="changed"]')).toContainText('issue');
+  await expect(view.locator('.file-row[data-mark="deleted"]')).toContainText('host.conf');
   // In its own layer and, hidden, where it was before; so it stands beside the stack, too.
-  await expect(page.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('up');
-  await page.locator('.file-row[data-mark="changed"]').click();
-  await expect(page.locator('.trace[data-place="hidden"]')).toHaveCount(1);
-  await expect(page.locator('.file-pane pre span[data-kind="in"]')).toContainText('x');
+  await expect(view.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('up');
+  await view.locator('.file-row[data-mark="changed"]').click();
+  await expect(view.locator('.trace[data-place="hidden"]')).toHaveCount(1);
+  await expect(view.locator('.file-pane pre span[data-kind="in"]')).toContainText('x');
   await accessible(page);
 
-  await speed(page, 'max');
+  await cluster.resume(20);
   const file = 'FROM nginx:1.13\\nCOPY page /page\\nRUN echo built > /built\\n';
-  await type(page, 'node1', `mkdir b; printf '${file}' > b/Dockerfile; echo one > b/page`);
-  await type(page, 'node1', 'docker build -q -t mine b', /sha256:[0-9a-f]{64}/);
-  await type(
-    page,
-    'node1',
-    'echo two > b/page; docker build -t mine b',
-    'naming to docker.io/library/mine',
-  );
-  await page.getByRole('button', { name: 'Sharing' }).click();
-  await expect(page.getByText(/Sharing saves/)).toBeVisible();
-  await page.getByRole('button', { name: 'Build', exact: true }).click();
-  await expect(page.locator('.build-step[data-state="miss"]').first()).toContainText('COPY page');
-  await expect(page.locator('.build-side')).toContainText('page');
+  await cluster.run('node1', `mkdir b; printf '${file}' > b/Dockerfile; echo one > b/page`);
+  await cluster.play('docker build -q -t mine b');
+  await cluster.play('echo two > b/page; docker build -t mine b');
+  await cluster.waitFor('naming to docker.io/library/mine', 60);
+  await view.getByRole('button', { name: 'Sharing' }).click();
+  await expect(view.getByText(/Sharing saves/)).toBeVisible();
+  await view.getByRole('button', { name: 'Build', exact: true }).click();
+  await expect(view.locator('.build-step[data-state="miss"]').first()).toContainText('COPY page');
+  await expect(view.locator('.build-side')).toContainText('page');
   await accessible(page);
 });
 
 test('containers: processes, namespaces, limits, network', async ({ page }) => {
-  await openPage(page, ONE);
-  await page.getByRole('tab', { name: 'Containers' }).click();
-  await expect(page.getByText('node1 has no container yet')).toBeVisible();
-  await speed(page, 'max');
-  const run = 'docker run -d --name web -p 8080:80 --memory 64m --pids-limit 20 nginx:1.13';
-  await type(page, 'node1', run, /\n[0-9a-f]{64}\n/);
-  await expect(page.locator('.fact-processes')).toContainText('nginx: worker process');
-  await expect(page.locator('.fact-namespaces tr[data-shared="false"]')).toHaveCount(5);
-  await expect(page.locator('.fact-namespaces')).toContainText('nginx as process 1');
-  await expect(page.locator('.fact-meters')).toContainText('of 64MiB');
-  await expect(page.locator('.fact-network')).toContainText('0.0.0.0:8080 → 80/tcp');
-  await expect(page.locator('.fact-network')).toContainText('docker0');
-  await expect(page.locator('.fact-mounts')).toContainText('/etc/resolv.conf');
+  const { cluster, view } = await embed(page, { view: 'containers', nodes: '1', speed: '20' });
+  await expect(view.getByText('node1 has no container yet')).toBeVisible();
+  await cluster.play('docker run -d --name web -p 8080:80 --memory 64m --pids-limit 20 nginx:1.13');
+  await expect(view.locator('.fact-processes')).toContainText('nginx: worker process');
+  await expect(view.locator('.fact-namespaces tr[data-shared="false"]')).toHaveCount(5);
+  await expect(view.locator('.fact-namespaces')).toContainText('nginx as process 1');
+  await expect(view.locator('.fact-meters')).toContainText('of 64MiB');
+  await expect(view.locator('.fact-network')).toContainText('0.0.0.0:8080 → 80/tcp');
+  await expect(view.locator('.fact-network')).toContainText('docker0');
+  await expect(view.locator('.fact-mounts')).toContainText('/etc/resolv.conf');
   await accessible(page);
-  await type(page, 'node1', 'docker stop web', '\nweb\n');
-  await expect(page.locator('.container-stopped')).toContainText('It ended with exit code');
+  await cluster.play('docker stop web');
+  await expect(view.locator('.container-stopped')).toContainText('It ended with exit code');
 });
 
 test('a file is edited beside the terminal', async ({ page }) => {
@@ -130,6 +122,9 @@ test('raft: a ready-made failure, its promises, its elections', async ({ page })
   await page.getByLabel('Which messages').selectOption({ index: 1 });
   await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
   await accessible(page);
+  // From a view's tab to a machine's: what is typed next is for the machine.
+  await page.getByRole('tab', { name: 'Services' }).click();
+  await type(page, 'node2', 'hostname', /\nnode2/);
 });
 
 test('services: why a task waits, and what helps; a remark', async ({ page }) => {
@@ -147,19 +142,15 @@ test('services: why a task waits, and what helps; a remark', async ({ page }) =>
 });
 
 test('request: hop by hop, and where one stopped', async ({ page }) => {
-  await openPage(page);
-  await speed(page, 'max');
-  await type(page, 'node1', 'chaos demo mesh-cut', 'The end.');
-  await page.getByRole('tab', { name: 'Request' }).click();
-  await expect(page.locator('.hops')).toContainText('round robin chooses');
-  await page.locator('.request-list [data-outcome="no answer"]').click();
-  await expect(page.locator('.hops-sum')).toContainText(
+  const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
+  await cluster.type('node1', 'chaos demo mesh-cut\n');
+  await cluster.waitFor('The end.', 600);
+  await expect(view.locator('.hops')).toContainText('round robin chooses');
+  await view.locator('.request-list [data-outcome="no answer"]').click();
+  await expect(view.locator('.hops-sum')).toContainText(
     'It left node3 for node2, but that link is cut',
   );
   await accessible(page);
-  // From a view's tab to a machine's: what is typed next is for the machine.
-  await page.getByRole('tab', { name: 'Services' }).click();
-  await type(page, 'node2', 'hostname', /\nnode2/);
 });
 
 test('topology: everything is broken by mouse, and undone', async ({ page }) => {
@@ -176,17 +167,16 @@ test('topology: everything is broken by mouse, and undone', async ({ page }) => 
 });
 
 test('a published port is opened as a browser would', async ({ page }) => {
-  await openPage(page);
-  await speed(page, 'max');
-  const run = 'docker run -d --name web -p 8080:80 nginx';
+  const { cluster, view } = await embed(page, { view: 'topology', speed: '20' });
+  await cluster.play('docker run -d --name web -p 8080:80 nginx');
   // The server takes a moment until it listens.
-  const wait = 'until curl -s localhost:8080 | grep title; do sleep 1; done';
-  await type(page, 'node1', `${run}; ${wait}`, 'Welcome to nginx!');
-  await page.getByRole('button', { name: ':8080', exact: true }).click();
-  const frame = page.frameLocator('.web iframe');
+  const { stdout } = await cluster.run('node1', 'until curl -s localhost:8080; do sleep 1; done');
+  expect(stdout).toContain('Welcome to nginx!');
+  await view.getByRole('button', { name: ':8080', exact: true }).click();
+  const frame = view.frameLocator('.web iframe');
   await expect(frame.getByRole('heading')).toHaveText('Welcome to nginx!');
   await accessible(page);
-  await page.getByLabel('Address').fill('node2:8080');
-  await page.getByLabel('Address').press('Enter');
-  await expect(page.getByRole('alert')).toContainText("Couldn't connect");
+  await view.getByLabel('Address').fill('node2:8080');
+  await view.getByLabel('Address').press('Enter');
+  await expect(view.getByRole('alert')).toContainText("Couldn't connect");
 });
