@@ -7,12 +7,9 @@ const address = `http://127.0.0.1:${port}`;
 
 /** Long ones, in three shares that take about as long as each other. */
 const LONG = [
-  ['installed'],
-  ['gossip', 'hash', 'offline', 'packs', 'written-site'],
-  [
-    ...['big-image', 'compose', 'examples', 'image-lab', 'lab', 'memory', 'own-labs'],
-    'saved-by-tests',
-  ],
+  ['big-image', 'gossip', 'hash', 'image-lab', 'written-site'],
+  ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
+  ['compose', 'lab', 'own-labs'],
 ];
 const now = inTurn(LONG);
 const later = LONG.filter((share) => !now.includes(share)).flat();
