@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import type { HtmlTagDescriptor, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
+import { BUILT_FILES, builtTests } from './src/headless/build/built-tests.ts';
 import { embedScript } from './src/headless/build/embed-script.ts';
 import { labCatalogue } from './src/headless/build/lab-catalogue.ts';
 import { notices } from './src/headless/build/notices.ts';
@@ -15,6 +16,7 @@ const SOON = ['src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that put other modules in the place of ours. */
 const MOCKING = ['src/engine/requests.test.ts'];
+const TEST_SETUP = 'src/headless/no-faults.ts';
 
 /** Has the browser fetch and read these scripts while the first one runs. */
 const fetchEarly: Plugin = {
@@ -93,6 +95,11 @@ const nameMachines: Plugin = {
 
 const { write: writeNotices, collect: collectNotices } = notices();
 
+const define = {
+  DRYDOCK_VERSION: JSON.stringify(about.version),
+  DRYDOCK_LABS: JSON.stringify(labCatalogue(import.meta.dirname)),
+};
+
 export default defineConfig({
   plugins: [
     react(),
@@ -106,10 +113,7 @@ export default defineConfig({
     packPackages,
   ],
   base: './',
-  define: {
-    DRYDOCK_VERSION: JSON.stringify(about.version),
-    DRYDOCK_LABS: JSON.stringify(labCatalogue(import.meta.dirname)),
-  },
+  define,
   worker: { format: 'es', plugins: () => [collectNotices()] },
   build: {
     target: 'es2022',
@@ -123,13 +127,17 @@ export default defineConfig({
     rolldownOptions: { checks: { pluginTimings: false }, input: ['index.html', 'stage.html'] },
   },
   test: {
-    setupFiles: ['src/headless/no-faults.ts'],
+    setupFiles: [TEST_SETUP],
+    server: { deps: { external: [BUILT_FILES] } },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,
     projects: [
       {
         extends: true,
+        plugins: process.env['DRYDOCK_BUILT']
+          ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
+          : [],
         // Modules hold no state, so the files of a worker can share them: half the time.
         test: { name: 'unit', include: UNIT_TESTS, exclude: MOCKING, isolate: false },
       },

@@ -109,7 +109,9 @@ async function unitTests(budget, files = []) {
   const report = join(tmpdir(), `drydock-unit-${process.pid}.json`);
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const args = ['run', ...reporters, ...files];
-  await tests('unit tests', 'vitest', args, report, countUnit, budget);
+  // Building them all pays only where all are run (build/built-tests.ts).
+  const env = files.length === 0 ? { DRYDOCK_BUILT: '1' } : {};
+  await tests('unit tests', 'vitest', args, report, countUnit, budget, env);
 }
 
 /** Which third of the longest tests is played. */

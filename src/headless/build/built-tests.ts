@@ -1,0 +1,85 @@
+/**
+ * Unit tests that run built, with `DRYDOCK_BUILT=1` as `npm test` sets it. Vitest translates each file when it is
+ * first asked for, and lets every use of an import go through a getter: that is a third of the time of all
+ * tests. Built, each file is a module of Node's own under its old name, and vitest sees only the line that loads it.
+ */
+import { readdirSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build, transformWithOxc, type Plugin } from 'vite';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const FOLDER = join(ROOT, '.cache/built-tests');
+const TEST = /\.test\.tsx?$/;
+
+/** A module finds the files that lie beside its source. */
+const keepSources: Plugin = {
+  name: 'drydock-keep-sources',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /\/(src|workers)\/.*\.(tsx?|mjs)$/, code: 'import.meta.' },
+    async handler(source, id) {
+      const define = {
+        'import.meta.url': JSON.stringify(pathToFileURL(id).href),
+        'import.meta.dirname': JSON.stringify(dirname(id)),
+      };
+      const { code } = await transformWithOxc(source, id, { define });
+      return { code, map: null };
+    },
+  },
+};
+
+interface Options {
+  /** Runs before each test file, and has to see the same modules. */
+  readonly setup: string;
+  /** Tests that stay as they are. */
+  readonly unbuilt: readonly string[];
+  readonly define: Readonly<Record<string, string>>;
+}
+
+export function builtTests({ setup, unbuilt, define }: Options): Plugin {
+  const tests = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
+    .map((file) => `src/${file}`)
+    .filter((file) => TEST.test(file) && !unbuilt.includes(file));
+  const entries = new Set([setup, ...tests].map((file) => join(ROOT, file)));
+  let built: Promise<unknown> | undefined;
+  return {
+    name: 'drydock-built-tests',
+    enforce: 'pre',
+    async load(id) {
+      if (!entries.has(id)) return undefined;
+      await (built ??= buildAll([...entries], define));
+      const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
+      // The setup has to run again for each file of a worker; what it imports is there once.
+      const again = id === join(ROOT, setup) ? " + '?' + crypto.randomUUID()" : '';
+      return `await import(/* @vite-ignore */ ${JSON.stringify(pathToFileURL(file).href)}${again});`;
+    },
+  };
+}
+
+/** What vitest has to leave to Node. */
+export const BUILT_FILES = /\/\.cache\/built-tests\//;
+
+function buildAll(input: string[], define: Options['define']): Promise<unknown> {
+  return build({
+    root: ROOT,
+    configFile: false,
+    mode: 'test',
+    logLevel: 'error',
+    publicDir: false,
+    plugins: [keepSources],
+    define,
+    build: {
+      ssr: true,
+      target: 'node20',
+      outDir: FOLDER,
+      minify: false,
+      rolldownOptions: {
+        checks: { pluginTimings: false },
+        treeshake: false,
+        input,
+        output: { preserveModules: true, preserveModulesRoot: ROOT, entryFileNames: '[name].js' },
+      },
+    },
+  });
+}
