@@ -45,12 +45,16 @@ export interface LineDriver {
   raise(signal: Signal): void;
 }
 
+const NOTHING: Uint8Array = new Uint8Array(0);
+
 export class LineDiscipline {
   settings: Termios = COOKED;
   /** Whole lines, or what was there when the mode changed; an empty one is an end of file. */
   private lines: Uint8Array[] = [];
   /** The line that is being typed. */
   private editing: number[] = [];
+  /** What a raw read left; it stands before `editing`. A shell reads a long paste byte by byte. */
+  private unread = NOTHING;
   /** After ^V: the next byte is taken as it is. */
   private literalNext = false;
   /** Column of the cursor, as far as the discipline can know; for erasing tabs. */
@@ -130,11 +134,12 @@ export class LineDiscipline {
   }
 
   private add(byte: number, echo: number[]): void {
-    if (this.editing.length >= LINE_BYTES_MAX) {
+    const held = this.unread.length + this.editing.length;
+    if (held >= LINE_BYTES_MAX) {
       echo.push(7);
       return;
     }
-    if (this.editing.length === 0) this.lineColumn = this.column;
+    if (held === 0) this.lineColumn = this.column;
     this.editing.push(byte);
     if (this.settings.echo) this.echoByte(byte, echo);
   }
@@ -212,7 +217,8 @@ export class LineDiscipline {
 
   /** True if `read` has something, be it the end of the file. */
   get readable(): boolean {
-    return this.lines.length > 0 || (!this.settings.icanon && this.editing.length > 0);
+    if (this.lines.length > 0 || this.unread.length > 0) return true;
+    return !this.settings.icanon && this.editing.length > 0;
   }
 
   /** At most a line, or in raw mode all there is; undefined if nothing; empty at ^D. */
@@ -229,21 +235,29 @@ export class LineDiscipline {
   }
 
   private readRaw(max: number): Uint8Array | undefined {
-    const all = concatBytes([...this.lines, Uint8Array.from(this.editing)]);
-    this.lines = [];
-    this.editing = [];
-    if (all.length > max) this.editing = [...all.subarray(max)];
-    return all.length === 0 ? undefined : all.subarray(0, max);
+    const isWhole = this.lines.length === 0 && this.editing.length === 0;
+    const all = isWhole
+      ? this.unread
+      : concatBytes([...this.lines, this.unread, Uint8Array.from(this.editing)]);
+    this.flushInput();
+    if (all.length > max) this.unread = all.subarray(max);
+    return all.length === 0 ? undefined : all.slice(0, max);
   }
 
   configure(settings: Termios): void {
     // What was typed in raw mode and not read becomes readable as it is (n_tty_set_termios).
-    if (settings.icanon && !this.settings.icanon && this.editing.length > 0) this.endLine();
+    if (settings.icanon && !this.settings.icanon) {
+      const rest = concatBytes([this.unread, Uint8Array.from(this.editing)]);
+      if (rest.length > 0) this.lines.push(rest);
+      this.unread = NOTHING;
+      this.editing = [];
+    }
     this.settings = settings;
   }
 
   flushInput(): void {
     this.lines = [];
+    this.unread = NOTHING;
     this.editing = [];
   }
 }
