@@ -1,8 +1,9 @@
 /**
  * `npm test`: installs what is missing, runs every check and every test, and ends with one line
- * `N passed, N failed` over all runners. `npm run check` (`--fast`) runs the checks and the unit tests that a
- * change touches. Each part has a budget of seconds on two free cores; who is over it is told, not failed. Of the
- * longest tests a share is played, a fixed one (`share.ts`) and of that a third that the commit draws (`turn.ts`).
+ * `N passed, N failed` over all runners. `npm run check` (`--fast`) runs the checks, lint on what has changed, and
+ * the unit tests that a change touches. Each part has a budget of seconds on two free cores; who is over it is told,
+ * not failed. Of the longest tests a share is played, a fixed one (`share.ts`) and of that a third that the commit
+ * draws (`turn.ts`).
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -122,17 +123,30 @@ function turn() {
   return String((parseInt(stdout?.slice(0, 8) || '0', 16) || 0) % 3);
 }
 
+/** A check of one part's types. More threads would each check what the parts have in common. */
+const types = (name, part) => [name, 'tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`];
+
+/** All files, or for `--fast` the changed ones, unless the rules are among them. */
+async function filesToLint() {
+  if (!fast) return STYLED;
+  const changed = [...(await import('./touched-tests.mjs')).changedFiles()];
+  if (changed.some((file) => ['.oxlintrc.json', 'package-lock.json'].includes(file))) return STYLED;
+  const isStyled = (file) => STYLED.includes(file.split('/')[0]) && /[.](tsx?|m?js)$/.test(file);
+  // One that is always there: the linter fails where it is left with none.
+  return ['vite.config.ts', ...changed.filter((f) => isStyled(f) && existsSync(join(root, f)))];
+}
+
 installPackages();
 // It waits for the network, so it begins beside the checks.
 const packing = ['packages for simulated npm', 'tsx', 'src/headless/packs/make.ts'];
 await checkAll([
   ...(existsSync(join(root, 'public/packs')) ? [] : [packing]),
-  ['lint', 'oxlint', '--type-aware', '--quiet', ...STYLED],
-  ['import rule', process.execPath, 'src/headless/import-rule.mjs'],
-  ['types, pure part', 'tsc', '-p', 'src/tsconfig.pure.json'],
-  ['types, browser', 'tsc', '-p', 'src/tsconfig.browser.json'],
-  ['types, node', 'tsc', '-p', 'src/tsconfig.node.json'],
+  ['lint', 'oxlint', '--type-aware', '--quiet', ...(await filesToLint())],
+  types('types, node', 'node'),
+  types('types, browser', 'browser'),
   ['dead code', 'knip', '--no-progress'],
+  types('types, pure part', 'pure'),
+  ['import rule', process.execPath, 'src/headless/import-rule.mjs'],
   ['format', 'oxfmt', '--check', ...STYLED],
 ]);
 if (fast) {

@@ -21,7 +21,7 @@ function git(...args) {
   }
 }
 
-function changedFiles() {
+export function changedFiles() {
   const added = git('ls-files', '--others', '--exclude-standard');
   const since = (commit) => [...git('diff', '--name-only', commit), ...added];
   const [begin = 'HEAD'] = git('merge-base', 'HEAD', '@{upstream}');
