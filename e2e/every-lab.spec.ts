@@ -1,0 +1,51 @@
+/**
+ * The labs that Drydock carries, done in the page from their first step to their end. `DRYDOCK_SHARE=all` plays
+ * them all; otherwise it is the first one.
+ */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from '@playwright/test';
+import { parseLab } from '../src/labs/format/read-lab';
+import type { Lab } from '../src/labs/lab';
+import { Learner, type Hands } from './learner';
+
+const CONTENT = join(import.meta.dirname, '../src/labs/content');
+const FIRST = '01-first-container';
+/** These by both hands. Challenges have no commands to click. */
+const TYPED = [FIRST, '01-process', '01-swarm', '02-images', '05-compose'];
+
+function labIn(id: string): Lab {
+  const folder = join(CONTENT, id);
+  const files = new Map(
+    readdirSync(folder, { recursive: true, withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map(({ parentPath, name }) => join(parentPath, name))
+      .map((path) => [relative(folder, path), readFileSync(path, 'utf8')]),
+  );
+  return parseLab(id, files.get('lab.md')!, files);
+}
+
+function handsFor({ id, path }: Lab): Hands[] {
+  if (path === 'challenges') return ['typing'];
+  return TYPED.includes(id) ? ['clicking', 'typing'] : ['clicking'];
+}
+
+const plays =
+  process.env['DRYDOCK_SHARE'] === 'all'
+    ? readdirSync(CONTENT)
+        .map(labIn)
+        .flatMap((lab) => handsFor(lab).map((hands) => [lab, hands] as const))
+    : [[labIn(FIRST), 'clicking'] as const];
+
+for (const [lab, hands] of plays) {
+  test(`${lab.id} by ${hands}`, async ({ page }) => {
+    test.setTimeout(600_000);
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(error.message));
+    const learner = new Learner(page, hands);
+    await learner.open(lab);
+    for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
+    await expect(page.getByRole('heading', { name: 'That was the lab' })).toBeVisible();
+    expect(errors).toEqual([]);
+  });
+}

@@ -1,0 +1,194 @@
+/** Somebody who does a lab in the page, by what its own text and solution say. */
+import { isDeepStrictEqual } from 'node:util';
+import { expect, type Locator, type Page } from '@playwright/test';
+import {
+  fileOf,
+  type Lab,
+  type LabCommand,
+  type LabFile,
+  type LabQuestion,
+  type LabStep,
+  type SolutionLine,
+} from '../src/labs/lab';
+import { edit, enter, front, openPage, prompt, rows } from './terminal';
+
+export type Hands = 'clicking' | 'typing';
+
+/** Virtual seconds, as long as `drydock labs` waits. */
+const PATIENCE = 90;
+/** Of the shell, also of one in a container. */
+const ANY_PROMPT = /[#$] ?$/;
+const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
+
+export class Learner {
+  private readonly guide: Locator;
+
+  constructor(
+    private readonly page: Page,
+    private readonly hands: Hands,
+  ) {
+    this.guide = page.getByRole('region', { name: 'Step', exact: true });
+  }
+
+  async open({ id }: Lab): Promise<void> {
+    await openPage(this.page, `./?lab=${id}`);
+    await prompt(this.page);
+  }
+
+  /** Up to the click on "Next step", which is there only when all is done. */
+  async doStep(step: LabStep): Promise<void> {
+    const { guide, page } = this;
+    await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
+    await expect(guide.getByText('prepares its machines')).toBeHidden({ timeout: 120_000 });
+    await expect(guide.getByRole('alert')).toBeHidden();
+    await expect(guide.locator('.check[data-state="done"]')).toHaveCount(0);
+    await this.answer(step, 'prediction');
+    for (const line of step.solution) await this.follow(step, line);
+    const open = guide.locator('.check:not([data-state="done"])');
+    await this.hurryUntil(() => open.allTextContents(), []);
+    await this.answer(step, 'question');
+    await page.getByRole('button', { name: 'Next step' }).click({ timeout: 30_000 });
+  }
+
+  private async follow(step: LabStep, line: SolutionLine): Promise<void> {
+    if (line.kind === 'command') await this.command(line.command, line.typed !== 'moment');
+    else if (line.kind === 'chaos') await this.chaos(line.line);
+    else if (line.kind === 'write') await this.write(fileOf(step, line.path)!);
+    else if (line.kind === 'pause') await this.letPass(line.seconds);
+    else if (line.kind === 'wait') await this.waitFor(step, line.check.sentence);
+    else if (line.kind === 'keys') {
+      await this.goTo(line.node);
+      for (const key of line.keys) await this.page.keyboard.insertText(key);
+      await this.letPass(1);
+    }
+  }
+
+  private async command(command: LabCommand, hasEnd: boolean): Promise<void> {
+    const { page } = this;
+    const block = await this.blockOf(command);
+    await this.goTo(command.node);
+    await this.settled('');
+    const before = await rows(page);
+    if (this.hands === 'clicking' && !command.byHand && (await block.count()) > 0)
+      await block.getByRole('button', { name: 'Run' }).click();
+    else for (const line of (await this.asShown(command, block)).split('\n')) await enter(page, line);
+    await (hasEnd ? this.settled(before) : this.letPass(1));
+  }
+
+  private async goTo(node: string): Promise<void> {
+    const screen = this.page.locator(`.terminal-screen[aria-label="${node}, terminal"]`);
+    if ((await screen.count()) === 0) await front(this.page, node);
+    await screen.locator('.xterm-helper-textarea').focus();
+  }
+
+  /** In the step's text or, where that does not tell it, in its solution. */
+  private async blockOf({ node, text }: LabCommand): Promise<Locator> {
+    const words = text.replace(/[.*+?^$()|[\]\\]|\{(?!\w+-token)/g, '\\$&');
+    const shown = new RegExp(`^${words.replace(/\{\w+-token\}/g, '(its token ?|SWMTKN\\S+)')}$`);
+    const block = this.guide
+      .locator('.command')
+      .filter({ has: this.page.locator('code', { hasText: shown }) })
+      .filter({ has: this.page.locator('.command-where', { hasText: node }) })
+      .first();
+    if ((await block.count()) === 0) await this.askForSolution();
+    await expect(block, `${node}$ ${text}`).toBeVisible();
+    return block;
+  }
+
+  private async askForSolution(): Promise<void> {
+    const more = this.guide.locator('.guide-hints > button');
+    while ((await more.count()) > 0) await more.click();
+  }
+
+  /** Tokens are read off the guide. */
+  private async asShown({ text }: LabCommand, block: Locator): Promise<string> {
+    if (!text.includes('-token}')) return text;
+    await expect(block).toContainText(TOKEN);
+    return (await block.locator('code').textContent())!;
+  }
+
+  private chaos(line: string): Promise<void> {
+    return this.command({ node: 'node1', text: `chaos ${line}` }, true);
+  }
+
+  private async write({ node, path, text }: LabFile): Promise<void> {
+    if (this.hands === 'typing') return edit(this.page, node, path, text);
+    const name = path.replace(/^\/root\//, '');
+    const block = this.guide
+      .locator('.lab-file')
+      .filter({ has: this.page.locator('figcaption').getByText(name, { exact: true }) })
+      .first();
+    await block.getByRole('button', { name: /Write it for me|Written/ }).click();
+    await expect(block).toContainText('Written');
+  }
+
+  /** What the guide does not look at, one gives its time. */
+  private async waitFor({ checks }: LabStep, sentence: string): Promise<void> {
+    const at = checks.findIndex((check) => check.sentence === sentence);
+    if (at < 0) return this.letPass(PATIENCE / 2);
+    const line = this.guide.locator('.check').nth(at);
+    await this.hurryUntil(() => line.getAttribute('data-state'), 'done');
+  }
+
+  private async answer({ parts }: LabStep, kind: 'question' | 'prediction'): Promise<void> {
+    for (const [i, part] of parts.filter((each) => 'question' in each).entries()) {
+      if (part.kind !== kind) continue;
+      const place = this.guide.locator('.question').nth(i);
+      const { choices } = part.question;
+      const right = choices.flatMap(({ isRight }, at) => (isRight ? at : []));
+      for (const at of right) await place.locator('input').nth(at).click();
+      if (right.length > 1) await place.getByRole('button', { name: 'These' }).click();
+      if (choices.length === 0) {
+        await place.getByRole('textbox').fill(await this.findOut(part.question));
+        await place.getByRole('button', { name: 'Answer' }).click();
+      }
+      await expect(place).toHaveAttribute('data-verdict', /right|predicted/);
+    }
+  }
+
+  /** A second terminal asks: the first may be within a container. */
+  private async findOut({ answers, asks }: LabQuestion): Promise<string> {
+    if (!asks) return answers[0]!;
+    await this.goTo(asks.node);
+    await this.page.getByRole('button', { name: `Another terminal of ${asks.node}` }).click();
+    await expect(this.page.getByRole('tabpanel', { name: /terminal 2$/ })).toBeVisible();
+    await prompt(this.page);
+    const before = await rows(this.page);
+    await enter(this.page, asks.text);
+    await this.settled(before);
+    const told = (await rows(this.page)).split('\n').at(-2)!;
+    await this.page.locator('.terminal-end').click();
+    return told;
+  }
+
+  /** Until there is a prompt on a screen that has changed; one that is full of equal lines never does. */
+  private async settled(before: string): Promise<void> {
+    const end = (await this.seconds()) + PATIENCE;
+    const isSettled = async () => {
+      const now = await rows(this.page);
+      const isThere = ANY_PROMPT.test(now) && (now !== before || (await this.seconds()) > end);
+      return isThere ? 'a prompt' : now;
+    };
+    await this.hurryUntil(isSettled, 'a prompt');
+  }
+
+  private async letPass(seconds: number): Promise<void> {
+    const end = (await this.seconds()) + seconds;
+    await this.hurryUntil(async () => (await this.seconds()) > end, true);
+  }
+
+  /** Time runs as fast as it can while one waits. While one reads and clicks, that would only heat the room. */
+  private async hurryUntil<T>(look: () => Promise<T>, wanted: T): Promise<void> {
+    if (isDeepStrictEqual(await look(), wanted)) return;
+    const pace = (label: string) =>
+      this.page.locator(`.bar-speed:text-is("${label}")`).dispatchEvent('click');
+    await pace('max');
+    await expect.poll<unknown>(look, { timeout: 120_000, intervals: [50, 100] }).toEqual(wanted);
+    await pace('1×');
+  }
+
+  private async seconds(): Promise<number> {
+    const clock = (await this.page.locator('.bar-clock').textContent()) ?? '';
+    return clock.split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  }
+}
