@@ -174,15 +174,16 @@ export class Learner {
 
   private async letPass(seconds: number): Promise<void> {
     const end = (await this.seconds()) + seconds;
-    await this.hurryUntil(async () => (await this.seconds()) > end, true);
+    // At full speed time leaps from event to event, and stands where there is none.
+    await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
   }
 
   /** Time runs as fast as it can while one waits. While one reads and clicks, that would only heat the room. */
-  private async hurryUntil<T>(look: () => Promise<T>, wanted: T): Promise<void> {
+  private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
     if (isDeepStrictEqual(await look(), wanted)) return;
     const pace = (label: string) =>
       this.page.locator(`.bar-speed:text-is("${label}")`).dispatchEvent('click');
-    await pace('max');
+    await pace(speed);
     await expect.poll<unknown>(look, { timeout: 120_000, intervals: [50, 100] }).toEqual(wanted);
     await pace('1×');
   }

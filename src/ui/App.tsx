@@ -36,6 +36,7 @@ const Classroom = lazyPart(() => import('./classroom/Classroom').then((m) => m.C
 const LabMap = lazyPart(() => import('./map/LabMap').then((m) => m.LabMap));
 const MyRuns = lazyPart(() => import('./runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('./share/Share').then((m) => m.Share));
+const Stage = lazyPart(() => import('./stage/Stage').then((m) => m.Stage));
 
 export function App() {
   const guideOpen = usePage((s) => s.guideOpen);
@@ -45,6 +46,7 @@ export function App() {
   const classOpen = usePage((s) => s.classOpen);
   const runsOpen = usePage((s) => s.runsOpen);
   const mapOpen = usePage((s) => s.mapOpen && host().can.own);
+  const stageOpen = usePage((s) => s.stageOpen);
   const failure = useCluster((s) => s.failure);
   const notice = useCluster((s) => s.notice);
   const ready = useCluster((s) => s.ready);
@@ -62,7 +64,7 @@ export function App() {
   }, [ready]);
   return (
     <div className="app" data-guide={guideOpen ? 'open' : 'folded'} data-phone={phone}>
-      <TopBar phone={phone} />
+      {!stageOpen && <TopBar phone={phone} />}
       {failure !== undefined && <Failure message={failure} />}
       {failure === undefined && notice !== '' && (
         <p className="app-notice" role="status">
@@ -78,9 +80,14 @@ export function App() {
         </p>
       )}
       {failure === undefined && notice === '' && <Standstill />}
-      {phone ? <Cards /> : <Desk />}
+      {stageOpen && (
+        <Boundary name="The stage">
+          <Stage />
+        </Boundary>
+      )}
+      {!stageOpen && (phone ? <Cards /> : <Desk />)}
       <FaultLine />
-      {!phone && (
+      {!phone && !stageOpen && (
         <Boundary name="The timeline">
           <Timeline />
         </Boundary>

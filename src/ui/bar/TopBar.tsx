@@ -5,6 +5,7 @@ import {
   History,
   Moon,
   PanelLeft,
+  Presentation,
   Share2,
   Sun,
   Users,
@@ -18,6 +19,7 @@ import {
   setRuns,
   setShare,
   setTheme,
+  takeStage,
   toggleGuide,
   usePage,
 } from '../state/page-store';
@@ -49,6 +51,7 @@ export function TopBar({ phone }: { readonly phone: boolean }) {
         >
           <Command size={14} aria-hidden /> <span>Commands</span> <kbd>{PALETTE_KEY.text}</kbd>
         </button>
+        {!phone && <StageButton />}
         <ThemeButton />
         <HelpButton />
       </div>
@@ -119,6 +122,20 @@ function ShareButton() {
       onClick={() => setShare(!open)}
     >
       <Share2 size={14} aria-hidden /> <span>Share</span>
+    </button>
+  );
+}
+
+function StageButton() {
+  return (
+    <button
+      type="button"
+      className="bar-button"
+      aria-label="Stage"
+      title="Stage: full screen, large type, a presenter's remote"
+      onClick={takeStage}
+    >
+      <Presentation size={16} aria-hidden />
     </button>
   );
 }

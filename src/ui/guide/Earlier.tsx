@@ -34,7 +34,7 @@ function Repeating() {
   return (
     <div className="guide-earlier" role="status">
       <p>
-        Doing again what comes before step {step + 1}, at full speed: {done + 1} of {total}.
+        Doing again what comes before step {step + 1}, in haste: {done + 1} of {total}.
       </p>
       <code>{doing}</code>
       <p>

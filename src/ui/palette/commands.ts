@@ -17,6 +17,7 @@ import {
   writeLab,
   showCard,
   showTerminal,
+  takeStage,
   toggleGuide,
   usePage,
 } from '../state/page-store';
@@ -189,6 +190,7 @@ function pageItems(): PaletteItem[] {
   const other = theme === 'dark' ? 'light' : 'dark';
   return [
     { group: 'Page', label: `Change to ${other}`, run: () => setTheme(other) },
+    { group: 'Page', label: 'Stage: show it to a room', run: takeStage },
     { group: 'Page', label: 'Fold or unfold the guide', run: toggleGuide },
     {
       group: 'Page',

@@ -1,25 +1,31 @@
 /** The run as a link or a file: what a question, a hand-in or a talk needs to begin at the same instant. */
-import { Copy, Download, X } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { Clapperboard, Copy, Download, X } from 'lucide-react';
+import { useEffect, useMemo, useRef, useState } from 'react';
+import { saveFilm } from '../stage/filming';
+import { presentMoment } from '../stage/present-moment';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
 import { wholeRun } from '../state/travel';
-import { formatClock } from '../state/virtual-time';
+import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from './clipboard';
-import { addressOf } from './run-link';
+import { canFilm } from './film';
+import { MAX_CAPTION, type SharedMoment } from './moment';
+import { addressOf, type SharedRun } from './run-link';
 import './share.css';
 
 /** The shortest message of a common chat program; browsers take far longer addresses. */
 const LONG_ADDRESS = 2000;
 
 export function Share() {
-  const [address, setAddress] = useState<string>();
+  const [run, setRun] = useState<SharedRun>();
+  const [moment, setMoment] = useState(presentMoment);
+  const address = useMemo(() => run && linkTo(run, moment), [run, moment]);
   const [told, setTold] = useState('');
   const [at] = useState(() => formatClock(useCluster.getState().clock.now).slice(0, 8));
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     panel.current?.focus();
-    void wholeRun().then((run) => setAddress(addressOf(location.href, run)));
+    void wholeRun().then(setRun);
   }, []);
   const copy = async () => {
     const isCopied = await copyText(address!);
@@ -70,6 +76,44 @@ export function Share() {
         </a>
         <span role="status">{told}</span>
       </div>
+      <Moment moment={moment} change={setMoment} />
     </section>
+  );
+}
+
+/** Without a caption it is the run alone, and opens the page as it is at a desk. */
+function linkTo(run: SharedRun, moment: SharedMoment): string {
+  const page = new URL(location.href);
+  page.searchParams.delete('stage');
+  return addressOf(page.href, moment.caption.trim() === '' ? run : { ...run, moment });
+}
+
+interface MomentProps {
+  readonly moment: SharedMoment;
+  readonly change: (moment: SharedMoment) => void;
+}
+
+function Moment({ moment, change }: MomentProps) {
+  return (
+    <div className="share-moment">
+      <h3>This moment</h3>
+      <p>
+        With a caption, the link plays these {formatSpan(moment.to - moment.from)} in this view, in
+        large type.
+      </p>
+      <input
+        aria-label="Caption"
+        placeholder="Watch node2: it asks for votes"
+        maxLength={MAX_CAPTION}
+        value={moment.caption}
+        onChange={(event) => change({ ...moment, caption: event.target.value })}
+      />
+      <div className="share-actions">
+        <button type="button" disabled={!canFilm()} onClick={() => void saveFilm(moment)}>
+          <Clapperboard size={14} aria-hidden /> Save as a film
+        </button>
+        {!canFilm() && <span>This browser makes no films.</span>}
+      </div>
+    </div>
   );
 }

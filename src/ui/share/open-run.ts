@@ -9,8 +9,11 @@ import { readRun } from './read-run';
 export async function openRun(text: string): Promise<void> {
   const shared = readRun(text);
   if (typeof shared === 'string') return complain(shared);
+  const { moment } = shared;
+  let isLoaded = false;
   await changeRun(async () => {
     knowLines(shared.lines);
-    await repeating(host().loadRun(shared.run));
+    isLoaded = await repeating(host().loadRun(shared.run, moment?.from), moment?.from);
   });
+  if (moment && isLoaded) (await import('../stage/shared-show')).showShared(moment);
 }

@@ -2,12 +2,15 @@
  * A run in an address: seed, room and every input, packed small. Whoever opens it has the same cluster at
  * the same instant, to the last bit, without any server having seen it.
  */
+import { momentIn, type SharedMoment } from './moment';
 import { packText, unpackText } from './packed-text';
 
 /** A run as `ClusterHost.saveRun` gives it, and the lines that were typed, by the number of their input. */
 export interface SharedRun {
   readonly run: string;
   readonly lines: readonly (readonly [number, string])[];
+  /** What of it is to be shown first. */
+  readonly moment?: SharedMoment | undefined;
 }
 
 interface RunText {
@@ -31,7 +34,7 @@ export function addressOf(page: string, shared: SharedRun): string {
     ({ id, at } = input);
     return step;
   });
-  const text = packText(JSON.stringify({ rest, steps, lines: shared.lines }));
+  const text = packText(JSON.stringify({ rest, steps, lines: shared.lines, moment: shared.moment }));
   return `${page.split('#')[0]}#${KEY}${text}`;
 }
 
@@ -48,10 +51,11 @@ export function unpack(letters: string): SharedRun | 'cut' | 'changed' {
   const unpacked = unpackText(letters);
   if (typeof unpacked === 'string') return unpacked;
   try {
-    const { rest, steps, lines } = JSON.parse(unpacked.text) as {
+    const { rest, steps, lines, moment } = JSON.parse(unpacked.text) as {
       rest: object;
       steps: Steps;
       lines: SharedRun['lines'];
+      moment?: unknown;
     };
     let id = 0;
     let at = 0;
@@ -60,7 +64,8 @@ export function unpack(letters: string): SharedRun | 'cut' | 'changed' {
       at += atStep;
       return { id, at, action };
     });
-    return { run: JSON.stringify({ ...rest, inputs }), lines: lines.filter(isLine) };
+    const run = JSON.stringify({ ...rest, inputs });
+    return { run, lines: lines.filter(isLine), moment: momentIn(moment) };
   } catch {
     return 'changed';
   }

@@ -42,6 +42,8 @@ interface PageState {
   readonly classOpen: boolean;
   readonly runsOpen: boolean;
   readonly mapOpen: boolean;
+  /** The cluster is shown to a room. */
+  readonly stageOpen: boolean;
   /** Somebody writes a lab. */
   readonly workshopOpen: boolean;
   /** Address in the simulated room that is open; undefined if none is. */
@@ -69,6 +71,7 @@ export const usePage = create<PageState>(() => ({
   classOpen: false,
   runsOpen: false,
   mapOpen: location.hash === MAP_HASH,
+  stageOpen: new URLSearchParams(location.search).has('stage'),
   workshopOpen: false,
   web: undefined,
 }));
@@ -122,6 +125,12 @@ export function setMap(mapOpen: boolean): void {
   if (!mapOpen && location.hash === MAP_HASH)
     history.replaceState(history.state, '', location.pathname + location.search);
   usePage.setState({ mapOpen });
+}
+export const setStage = (stageOpen: boolean): void => usePage.setState({ stageOpen });
+/** Browsers give the whole screen only in answer to a click or a key, and some never. */
+export function takeStage(): void {
+  setStage(true);
+  void document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
 export const openWeb = (web: string | undefined): void => usePage.setState({ web });
 export const setHelp = (helpOpen: boolean): void => usePage.setState({ helpOpen });

@@ -30,6 +30,10 @@ export function onPrinted(listener: PrintListener): () => void {
   return () => printListeners.delete(listener);
 }
 
+/** Of all terminals, while they are shown to a room. */
+let largeType: number | undefined;
+const fontSize = () => largeType ?? (innerWidth < 1200 ? 12 : 13);
+
 export class TerminalSession {
   readonly terminal: Terminal;
   private readonly fit = new FitAddon();
@@ -55,7 +59,7 @@ export class TerminalSession {
     const follow = (address: string) => openLink(node, address);
     this.terminal = new Terminal({
       fontFamily: "'JetBrains Mono Variable', ui-monospace, monospace",
-      fontSize: innerWidth < 1200 ? 12 : 13,
+      fontSize: fontSize(),
       lineHeight: 1.25,
       cursorBlink: true,
       scrollback: 5000,
@@ -93,8 +97,8 @@ export class TerminalSession {
     // A key that opens something else is let go of there. xterm would wait for that, and drop the next text that
     // comes without keys: dictated, or from the keyboard of a phone.
     textarea?.addEventListener('blur', () => textarea.dispatchEvent(new KeyboardEvent('keyup')));
-    const { fontFamily, fontSize } = this.terminal.options;
-    void document.fonts?.load(`${fontSize}px ${fontFamily}`).then(() => {
+    const { fontFamily } = this.terminal.options;
+    void document.fonts?.load(`${fontSize()}px ${fontFamily}`).then(() => {
       // Only a changed option makes xterm measure its cells again.
       this.terminal.options.fontFamily = `${fontFamily} `;
       this.resize();
@@ -320,6 +324,15 @@ export function keepTerminals(nodes: readonly string[], { more }: Shells): void 
 
 export function themeTerminals(theme: Theme): void {
   for (const session of sessions.values()) session.setTheme(theme);
+}
+
+/** In pixels; undefined for the usual size. */
+export function sizeTerminals(size: number | undefined): void {
+  largeType = size;
+  for (const session of sessions.values()) {
+    session.terminal.options.fontSize = fontSize();
+    session.resize();
+  }
 }
 
 export function readTerminalsAloud(on: boolean): void {

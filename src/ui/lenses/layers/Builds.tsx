@@ -2,6 +2,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { BuildStage, BuildStepPlan, BuildStepRecord } from '../../../api';
 import { runCommand } from '../../guide/run-command';
+import { boxOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
 import { formatClock } from '../../state/virtual-time';
 import { plural } from '../../state/words';
@@ -255,8 +256,11 @@ function Edges({ stages }: { readonly stages: readonly BuildStage[] }) {
 }
 
 function linesBetween(place: HTMLElement, stages: readonly BuildStage[]): Line[] {
-  const origin = place.getBoundingClientRect();
-  const box = (selector: string) => place.querySelector(selector)?.getBoundingClientRect();
+  const origin = boxOf(place);
+  const box = (selector: string) => {
+    const found = place.querySelector(selector);
+    return found && boxOf(found);
+  };
   const lines: Line[] = [];
   const add = (from: string, to: string, kind: Line['kind']) => {
     const a = box(`[data-stage="${from}"]`);

@@ -2,6 +2,7 @@
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { host } from '../../state/cluster';
 import { chaos, removeNode } from '../../state/session';
+import { boxOf, zoomOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { linkActions, nodeActions, possible, roomActions, type Action } from './actions';
@@ -105,9 +106,9 @@ function useActions(place: MenuPlace): readonly Action[] {
 }
 
 function keepInside(menu: HTMLElement): void {
-  const box = menu.getBoundingClientRect();
-  const overX = box.right - innerWidth + 8;
-  const overY = box.bottom - innerHeight + 8;
+  const box = boxOf(menu);
+  const overX = box.right - innerWidth / zoomOf(menu) + 8;
+  const overY = box.bottom - innerHeight / zoomOf(menu) + 8;
   if (overX > 0) menu.style.left = `${Math.max(8, box.left - overX)}px`;
   if (overY > 0) menu.style.top = `${Math.max(8, box.top - overY)}px`;
 }

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { chaos } from '../../state/session';
 import { useCluster } from '../../state/cluster-store';
 import { setCutting } from '../../state/page-store';
+import { pointIn } from '../zoom';
 import type { MachineNode } from './MachineCard';
 import { crossed, cutLines, type LinkPlace } from './cut';
 import { seenOf, type Point } from './layout';
@@ -81,8 +82,7 @@ export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) 
 }
 
 function placeOf(event: React.PointerEvent<Element>): Point {
-  const box = event.currentTarget.getBoundingClientRect();
-  return { x: event.clientX - box.left, y: event.clientY - box.top };
+  return pointIn(event.currentTarget, event);
 }
 
 function linkPlaces(nodes: readonly MachineNode[], at: (p: Point) => Point): LinkPlace[] {

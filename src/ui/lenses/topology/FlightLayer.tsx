@@ -7,6 +7,7 @@ import { TRAIL_MS } from '../../state/causes';
 import { lastChange } from '../../state/command-store';
 import { virtualNow } from '../../state/virtual-time';
 import { usePage } from '../../state/page-store';
+import { zoomOf } from '../zoom';
 import type { MachineNode } from './MachineCard';
 import { strandsOf, type Strand } from './flow';
 import { centreOf, type Point } from './layout';
@@ -61,7 +62,7 @@ export function FlightLayer({ nodes }: { readonly nodes: readonly MachineNode[] 
   useEffect(() => {
     const element = canvas.current!;
     const context = element.getContext('2d')!;
-    const ratio = window.devicePixelRatio || 1;
+    const ratio = (window.devicePixelRatio || 1) * zoomOf(element);
     element.width = width * ratio;
     element.height = height * ratio;
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;

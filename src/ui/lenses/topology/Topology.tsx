@@ -15,6 +15,7 @@ import { useCluster } from '../../state/cluster-store';
 import { clusterRecords } from '../../state/session';
 import { select, showTerminal, usePage, type Selection } from '../../state/page-store';
 import { lazyPart } from '../../faults/lazy-part';
+import { pointIn, zoomOf } from '../zoom';
 import type { MenuPlace } from './ActionMenu';
 import { CutLayer } from './CutLayer';
 import { FlightLayer, flightAt } from './FlightLayer';
@@ -162,11 +163,11 @@ function mesh(names: string): LinkLine[] {
 
 /** The message on its way that was clicked, if one was. */
 function flightUnder(event: React.MouseEvent): Selection {
-  const box = event.currentTarget.closest('.react-flow')!.getBoundingClientRect();
-  const flight = flightAt({ x: event.clientX - box.left, y: event.clientY - box.top });
+  const flight = flightAt(pointIn(event.currentTarget.closest('.react-flow')!, event));
   return flight && { kind: 'flight', flight };
 }
 
-function placeOf(event: { readonly clientX: number; readonly clientY: number }) {
-  return { x: event.clientX, y: event.clientY };
+function placeOf({ clientX, clientY, target }: MouseEvent | React.MouseEvent) {
+  const zoom = zoomOf(target as Element);
+  return { x: clientX / zoom, y: clientY / zoom };
 }

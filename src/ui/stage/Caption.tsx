@@ -1,0 +1,71 @@
+/** Below the picture, in the largest type: what is said, typed and answered in this moment. */
+import { Because } from '../canvas/Because';
+import { useLab } from '../guide/lab-store';
+import { Preparation } from '../guide/Preparation';
+import { Prose } from '../guide/Prose';
+import { useCluster } from '../state/cluster-store';
+import { usePage } from '../state/page-store';
+import type { CaptionLine } from './show';
+import { useStage } from './stage-store';
+
+/** More letters than these are set smaller. */
+const LONG = 170;
+/** Of what is typed, answered and waited for there is room for the last few lines. */
+const DEEDS = 3;
+
+export function Caption() {
+  const show = useStage((s) => s.show);
+  const lines = useStage((s) => s.show?.moments[s.moment]?.lines) ?? [];
+  const count = useCluster((s) => lines.filter(({ at = 0 }) => at <= s.clock.now).length);
+  const complaint = usePage((s) => s.complaint);
+  const asks = useLab((s) => s.preparation !== undefined && s.preparation !== 'runs');
+  const shown = lines.slice(0, count);
+  const isWords = ({ kind }: CaptionLine) => kind === 'said' || kind === 'markdown';
+  const words = shown.findLast(isWords);
+  const deeds = shown.filter(
+    (line) => !isWords(line) && (line.kind !== 'until' || line === shown.at(-1)),
+  );
+  const room = words ? DEEDS - 1 : DEEDS;
+  // The command stays above the end of its answer.
+  const kept = deeds.length > room ? [deeds[0]!, ...deeds.slice(1 - room)] : deeds;
+  const letters = words && 'text' in words ? words.text.length : 0;
+  return (
+    <div className="stage-caption" data-long={letters > LONG} data-words={letters > 0} aria-live="polite">
+      {asks && <Preparation />}
+      {(!show || complaint !== '') && <Because first={<Idle />} />}
+      {complaint === '' &&
+        !asks &&
+        [...(words ? [words] : []), ...kept].map((line, i) => <Line key={i} line={line} />)}
+    </div>
+  );
+}
+
+function Idle() {
+  return (
+    <p className="because">
+      <kbd>L</kbd> lists what there is to show, <kbd>Return</kbd> lets you type.
+    </p>
+  );
+}
+
+function Line({ line }: { readonly line: CaptionLine }) {
+  if (line.kind === 'markdown') return <Prose markdown={line.text} />;
+  if (line.kind === 'choices') {
+    return (
+      <ul className="stage-choices" data-answered={line.right.length > 0}>
+        {line.choices.map((choice, i) => (
+          <li key={choice} data-right={line.right.includes(i)}>
+            <Prose markdown={choice} />
+          </li>
+        ))}
+      </ul>
+    );
+  }
+  return (
+    <p data-kind={line.kind}>
+      {line.kind === 'typed' && line.node !== '' && <b>{line.node} </b>}
+      {line.kind === 'until' && 'until '}
+      {line.text}
+    </p>
+  );
+}

@@ -1,0 +1,90 @@
+/** What there is to show: the lab that is open, and the ready-made failures. A remote's keys walk through it. */
+import type { KeyboardEvent } from 'react';
+import { DEMO_GROUPS } from '../../host';
+import { openLabAnew, useLab } from '../guide/lab-store';
+import { currentMode, host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { setMap } from '../state/page-store';
+import { showFailure } from './failure-show';
+import { showLab } from './lab-show';
+import { putOn } from './stage-store';
+
+const STEPS: ReadonlyMap<string, number> = new Map([
+  ['ArrowDown', 1],
+  ['ArrowRight', 1],
+  ['ArrowUp', -1],
+  ['ArrowLeft', -1],
+  ['PageUp', -1],
+]);
+
+const focusFirst = (list: HTMLElement | null) => list?.querySelector('button')?.focus();
+
+export function Programme() {
+  const isReady = useCluster((s) => s.ready);
+  const hasText = useLab((s) => s.lab.steps.length > 0);
+  if (!isReady) return null;
+  return (
+    <nav
+      key={String(hasText)}
+      className="stage-programme"
+      aria-label="What to show"
+      ref={focusFirst}
+      onKeyDown={walk}
+    >
+      <section>
+        <h2>Step by step</h2>
+        {hasText && host().can.own && <LabChoice />}
+        {host().can.own && (
+          <button type="button" onClick={() => setMap(true)}>
+            Another lab
+          </button>
+        )}
+        <button type="button" onClick={() => void putOn(undefined)}>
+          The cluster as it is
+        </button>
+      </section>
+      {currentMode() === 'simulated' &&
+        DEMO_GROUPS.map(([title, demos]) => (
+          <section key={title}>
+            <h2>{title}</h2>
+            {demos.map((demo) => (
+              <button key={demo.name} type="button" onClick={() => void showFailure(demo)}>
+                {demo.title}
+              </button>
+            ))}
+          </section>
+        ))}
+    </nav>
+  );
+}
+
+function LabChoice() {
+  const { lab, progress, isForeign } = useLab();
+  const isUsed = useCluster((s) => s.play !== undefined) || progress.finished;
+  // The remote would type on real machines what nobody has read.
+  if (isForeign && currentMode() === 'real') return null;
+  const isAnew = isUsed && !isForeign;
+  return (
+    <button
+      type="button"
+      className="stage-lab"
+      onClick={() => (isAnew ? openLabAnew(lab.id) : void showLab())}
+    >
+      {lab.title}
+      <small>
+        {isAnew ? 'with new machines' : `from step ${progress.step + 1} of ${lab.steps.length}`}
+      </small>
+    </button>
+  );
+}
+
+/** A remote has two keys: one goes round, the other chooses. */
+function walk(event: KeyboardEvent<HTMLElement>): void {
+  const all = [...event.currentTarget.querySelectorAll('button')];
+  const at = all.indexOf(event.target as HTMLButtonElement);
+  const step = STEPS.get(event.key);
+  if (step !== undefined) all.at((at + step) % all.length)?.focus();
+  else if (event.key === 'PageDown') all[at]?.click();
+  else return;
+  event.preventDefault();
+}

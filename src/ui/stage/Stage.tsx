@@ -1,0 +1,123 @@
+/** The main page as a room sees it: one lens, a terminal, a caption, all large. A remote steps through a show. */
+import { useEffect, useLayoutEffect, useSyncExternalStore, type CSSProperties } from 'react';
+import { DEMO_GROUPS } from '../../host';
+import { Canvas } from '../canvas/Canvas';
+import { Boundary } from '../faults/Boundary';
+import { InspectorPlace } from '../inspector/InspectorPlace';
+import { currentMode } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { complain } from '../state/page-store';
+import { useTravel } from '../state/travel';
+import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
+import { TerminalPanel } from '../terminal/TerminalPanel';
+import { actions, startTyping } from './actions';
+import { Caption } from './Caption';
+import { showFailure } from './failure-show';
+import './main-stage.css';
+import { Programme } from './Programme';
+import { StageBar } from './StageBar';
+import { TITLE, useStage } from './stage-store';
+import { useStageKeys } from './use-stage-keys';
+
+/** The stage is laid out for so many pixels, and zoomed to fill the screen. */
+const LAID_OUT = { width: 1200, height: 675 };
+/** A lens is as large as the room that a terminal leaves it. */
+const LENS = { picture: 1.1, both: 0.85, terminal: 1 };
+const TERMINAL_PX = 14;
+
+export function Stage() {
+  const { show, moment, curtain, panel, parts, isTyping, isBlank, size } = useStage();
+  const zoom = useSyncExternalStore(followWindow, fitting) * size;
+  const lensZoom = zoom === size ? size : Math.max(size, LENS[parts] * zoom);
+  const card = curtain ?? (moment === TITLE && show?.title ? show : undefined);
+  useStageKeys();
+  useAddress();
+  useLayoutEffect(() => sizeTerminals(Math.round(TERMINAL_PX * zoom)), [zoom]);
+  useLayoutEffect(() => () => sizeTerminals(undefined), []);
+  useEffect(() => {
+    if (isTyping) frontTerminal().terminal.focus();
+  }, [isTyping]);
+  const isCovered = card !== undefined || panel === 'programme';
+  return (
+    <main
+      className="stage"
+      data-parts={parts}
+      data-blank={isBlank}
+      style={{ '--zoom': zoom, '--lens-zoom': lensZoom } as CSSProperties}
+    >
+      <StageBar />
+      {parts !== 'terminal' && (
+        <div className="stage-lens" inert={isCovered} onPointerDown={stopTyping}>
+          <Canvas isFixed first={null} />
+          <InspectorPlace />
+        </div>
+      )}
+      {parts !== 'picture' && (
+        <div className="stage-terminals" data-typing={isTyping} onClick={startTyping}>
+          {/* A terminal that comes to the front would take the keys. */}
+          <div inert={!isTyping}>
+            <Boundary name="The terminals">
+              <TerminalPanel />
+            </Boundary>
+          </div>
+        </div>
+      )}
+      <Caption />
+      {card && (
+        <section className="stage-title" aria-label="Title">
+          <h2>{card.title}</h2>
+          {card.about !== '' && <p>{card.about}</p>}
+          <p role="status">{curtain ? 'Its swarm is being made.' : 'Press → to begin.'}</p>
+        </section>
+      )}
+      {panel === 'programme' && <Programme />}
+      {panel === 'keys' && <Keys />}
+    </main>
+  );
+}
+
+const stopTyping = () => useStage.setState({ isTyping: false });
+
+const fitting = () =>
+  Math.max(1, Math.min(innerWidth / LAID_OUT.width, innerHeight / LAID_OUT.height));
+
+function followWindow(changed: () => void): () => void {
+  addEventListener('resize', changed);
+  return () => removeEventListener('resize', changed);
+}
+
+/** `?stage` stands in the address while it is open, for a reload and for the next lab; `?stage=NAME` names a failure. */
+function useAddress(): void {
+  const isReady = useCluster((s) => s.ready);
+  const isUnderway = useTravel((s) => s.underway);
+  useEffect(() => {
+    if (!isReady || isUnderway) return;
+    const name = new URLSearchParams(location.search).get('stage') ?? '';
+    writeAddress(true);
+    if (name === '') return;
+    const demo = DEMO_GROUPS.flatMap(([, demos]) => demos).find((each) => each.name === name);
+    if (demo && currentMode() === 'simulated') void showFailure(demo);
+    else complain(`There is no ready-made failure “${name}” here.`);
+  }, [isReady, isUnderway]);
+  useEffect(() => () => writeAddress(false), []);
+}
+
+function writeAddress(isOpen: boolean): void {
+  const address = new URL(location.href);
+  if (isOpen) address.searchParams.set('stage', '');
+  else address.searchParams.delete('stage');
+  if (address.href !== location.href) history.replaceState(history.state, '', address);
+}
+
+function Keys() {
+  return (
+    <dl className="stage-keys" aria-label="Keys">
+      {actions().map(({ shown, does }) => (
+        <div key={shown}>
+          <dt>{shown}</dt>
+          <dd>{does}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,54 @@
+/** The line above the stage: what is shown, how far it has come, the clock; and buttons for who has no keys. */
+import { ChevronLeft, ChevronRight, Keyboard, List, RotateCcw, Share2, X } from 'lucide-react';
+import { Clock } from '../bar/Clock';
+import { host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { setShare } from '../state/page-store';
+import { leaveStage, next, togglePanel } from './actions';
+import { playAgain, TITLE, turn, useStage } from './stage-store';
+
+const BUTTONS = [
+  ['Back', ChevronLeft, () => turn(-1), true],
+  ['Next', ChevronRight, next, false],
+  ['This moment again', RotateCcw, () => void playAgain(), true],
+  ['What to show', List, () => togglePanel('programme'), false],
+  ['Share this moment', Share2, () => setShare(true), true],
+  ['Keys', Keyboard, () => togglePanel('keys'), false],
+  ['Leave the stage', X, leaveStage, false],
+] as const;
+
+export function StageBar() {
+  const { show, moment, isFilming, isTyping, curtain } = useStage();
+  const speed = useCluster((s) => s.clock.speed);
+  const isPaused = useCluster((s) => s.clock.paused);
+  const count = show?.moments.length ?? 0;
+  const heading = show?.moments[moment]?.heading;
+  const pace = speed === 1 ? '' : Number.isFinite(speed) ? `${speed}×` : 'fast';
+  return (
+    <header className="stage-bar">
+      <h1>
+        {(moment !== TITLE && show?.title) || 'Drydock'}
+        {heading !== undefined && <span>{heading}</span>}
+      </h1>
+      <p className="stage-note" role="status">
+        {isFilming && 'A film is being made. Escape drops it.'}
+        {isTyping && 'Keys go to the terminal until F6.'}
+      </p>
+      {!curtain && (
+        <p className="stage-time">
+          <span data-paused={isPaused}>{isPaused ? 'time stands' : pace}</span> <Clock />
+        </p>
+      )}
+      <div className="stage-buttons" inert={isFilming} onMouseDown={(event) => event.preventDefault()}>
+        {BUTTONS.filter(([, , , rewinds]) => !rewinds || host().can.rewind).map(
+          ([label, Icon, run]) => (
+            <button key={label} type="button" aria-label={label} title={label} onClick={run}>
+              <Icon size={16} aria-hidden />
+            </button>
+          ),
+        )}
+      </div>
+      {count > 1 && <progress aria-label="Moments" max={count} value={moment + 1} />}
+    </header>
+  );
+}

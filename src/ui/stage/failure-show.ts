@@ -1,0 +1,76 @@
+/**
+ * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats to the last
+ * bit, so the remote then only has to let its time pass, from one deed to the next.
+ */
+import type { Demonstration } from '../../host';
+import { host, simulated } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { complain, select, setView } from '../state/page-store';
+import type { Play } from '../state/play';
+import { repeating, useTravel } from '../state/travel';
+import { failureMoments } from './failure-moments';
+import { playPassage, shortly, standAt } from './passage';
+import type { Show } from './show';
+import { putOn, useStage } from './stage-store';
+
+export async function showFailure(demo: Demonstration): Promise<void> {
+  const curtain = { title: demo.title, about: demo.watch };
+  await putOn(undefined);
+  complain('');
+  select(undefined);
+  setView(demo.view);
+  useStage.setState({ curtain, parts: 'picture' });
+  const isWanted = () => useStage.getState().curtain === curtain;
+  try {
+    const play = await rehearse(demo, isWanted);
+    if (!play) return;
+    const show = showOf(demo, play, await host().saveRun());
+    await show.undo(0);
+    if (isWanted()) await putOn(show);
+  } catch (error) {
+    await putOn(undefined);
+    complain(`This failure could not be made ready: ${(error as Error).message}.`);
+  }
+}
+
+/** Undefined if nobody waits for it any more. */
+async function rehearse({ name }: Demonstration, isWanted: () => boolean) {
+  const { speed } = await simulated().clock();
+  const present = () => useCluster.getState().play;
+  if (present()?.state === 'running') await host().chaos('demo stop');
+  const before = present()?.cause;
+  const { text, exitCode } = await host().chaos(`demo ${name}`);
+  if (exitCode !== 0) throw new Error(text.trim());
+  host().setSpeed(Infinity);
+  host().resume();
+  while (isWanted() && (present()?.cause === before || present()?.state === 'running'))
+    await shortly();
+  host().setSpeed(Number.isFinite(speed) ? speed : 1);
+  if (!isWanted()) return undefined;
+  const play = present()!;
+  if (play.state !== 'done') throw new Error(play.parts.at(-1)?.lines.at(-1)?.text);
+  return play;
+}
+
+function showOf(demo: Demonstration, play: Play, run: string): Show {
+  const moments = failureMoments(demo, play);
+  let { ways } = useTravel.getState();
+  /** Who has done something of their own in between has left the run that was rehearsed. */
+  const returnTo = async (at: number) => {
+    if (useTravel.getState().ways === ways) return standAt(at);
+    ({ ways } = useTravel.getState());
+    await repeating(host().loadRun(run, at), at);
+  };
+  return {
+    ...{ title: demo.title, about: demo.watch, moments },
+    spanOf: (moment) => moments[moment],
+    undo: (moment) => returnTo(moments[moment]!.from),
+    async play(moment, cue) {
+      const span = moments[moment]!;
+      await returnTo(span.from);
+      if (moment === moments.length - 1) return host().resume();
+      const isLeft = () => useTravel.getState().ways !== ways;
+      await playPassage(span, { ...cue, isDropped: () => cue.isDropped() || isLeft() });
+    },
+  };
+}

@@ -1,0 +1,76 @@
+/** Saves a moment as a film: the stage plays it once more before a camera, and all is then as it was. */
+import { film, type Film } from '../share/film';
+import type { SharedMoment } from '../share/moment';
+import { makeCamera } from '../share/picture';
+import { host, simulated } from '../state/cluster';
+import { complain, setShare, setStage, usePage } from '../state/page-store';
+import { formatClock } from '../state/virtual-time';
+import { frontTerminal } from '../terminal/terminal-session';
+import { shortly, standAt } from './passage';
+import { setScene, showOf } from './shared-show';
+import { putOn, useStage } from './stage-store';
+
+/** The last picture stays, to be read. */
+const END_MS = 1500;
+/** For the stage's code to come and its lens to be drawn. */
+const PATIENCE_MS = 20_000;
+
+export async function saveFilm(moment: SharedMoment): Promise<void> {
+  setShare(false);
+  const { stageOpen } = usePage.getState();
+  const before = useStage.getState();
+  const { now, speed, paused } = await simulated().clock();
+  const show = showOf(moment, stageOpen ? before.show?.title : '');
+  const isDropped = () => !useStage.getState().isFilming;
+  let trouble = '';
+  try {
+    await putOn(show, 0);
+    useStage.setState({ isFilming: true });
+    setScene(moment);
+    await standAt(moment.from);
+    const made = await film(await makeCamera(await stageDrawn(), dress), async () => {
+      await show.play(0, { isDropped, isHurried: () => false });
+      if (!isDropped()) await new Promise((resolve) => setTimeout(resolve, END_MS));
+    });
+    if (!isDropped()) save(made, formatClock(moment.from).slice(0, 8).replaceAll(':', '-'));
+  } catch (error) {
+    trouble = `The film could not be made: ${(error as Error).message}.`;
+  }
+  await standAt(now);
+  host().setSpeed(speed);
+  if (!paused) host().resume();
+  await putOn(before.show, before.moment);
+  useStage.setState({ parts: before.parts, panel: before.panel, isFilming: false });
+  setStage(stageOpen);
+  complain(trouble);
+}
+
+async function stageDrawn(): Promise<HTMLElement> {
+  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; await shortly()) {
+    const stage = document.querySelector<HTMLElement>('.stage:has(.canvas-view > *)');
+    if (stage) return stage;
+  }
+  throw new Error('the stage did not come');
+}
+
+/** What a graphics card has drawn of a terminal cannot be read back: its text is set in its place. */
+function dress(copy: HTMLElement): void {
+  copy.dataset['film'] = '';
+  const screen = copy.querySelector('.xterm-screen:has(canvas)');
+  if (!screen) return;
+  const { buffer, rows, options } = frontTerminal().terminal;
+  const text = document.createElement('pre');
+  text.textContent = Array.from({ length: rows }, (_, row) =>
+    buffer.active.getLine(buffer.active.viewportY + row)?.translateToString(true),
+  ).join('\n');
+  const rowHeight = parseFloat((screen as HTMLElement).style.height) / rows;
+  text.style.cssText = `margin: 0; font-size: ${options.fontSize}px; line-height: ${rowHeight}px`;
+  screen.replaceChildren(text);
+}
+
+function save({ data, extension }: Film, at: string): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(data);
+  link.download = `drydock-${at}.${extension}`;
+  link.click();
+}

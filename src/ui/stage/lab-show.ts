@@ -1,0 +1,89 @@
+/** A lab on the stage: the remote types its solution, and a press back loads the run as it was before. */
+import { SECOND_US } from '../../base';
+import { useLab } from '../guide/lab-store';
+import { HURRY, perform, type Until } from '../guide/perform';
+import { lensList } from '../lenses/table';
+import { host, simulated } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { setView, usePage } from '../state/page-store';
+import { repeating, useTravel } from '../state/travel';
+import { labMoments, type LabMoment } from './lab-moments';
+import { shortly } from './passage';
+import type { Cue, Show } from './show';
+import { putOn, useStage } from './stage-store';
+
+/** How long a moment that is hurried may still take, in virtual time. */
+const PATIENCE_US = 90 * SECOND_US;
+
+class Dropped extends Error {}
+
+export async function showLab(): Promise<void> {
+  const { lab, progress } = useLab.getState();
+  const moments = labMoments(lab, progress.finished ? 0 : progress.step);
+  const marks: Awaited<ReturnType<typeof mark>>[] = [];
+  const show: Show = {
+    ...{ title: lab.title, about: '', moments },
+    async play(moment, cue) {
+      if (host().can.rewind) marks[moment] = await mark();
+      await play(moments[moment]!, cue);
+    },
+    async undo(moment) {
+      const { run, view, guide, later } = marks[moment]!;
+      await repeating(host().loadRun(run));
+      useTravel.setState({ later });
+      useLab.setState(guide);
+      setView(view);
+      host().resume();
+    },
+    spanOf(moment) {
+      const deed = moments.findLastIndex(({ does }, i) => i <= moment && does.length > 0);
+      const from = marks[deed]?.at;
+      return from === undefined ? undefined : { from, to: useCluster.getState().clock.now };
+    },
+  };
+  useStage.setState({ parts: 'both' });
+  await putOn(show);
+}
+
+/** All that a press back has to restore. */
+async function mark() {
+  const { progress, prepared, due } = useLab.getState();
+  const [run, { now }] = await Promise.all([host().saveRun(), simulated().clock()]);
+  const { view } = usePage.getState();
+  const { later } = useTravel.getState();
+  return { run, at: now, view, later, guide: { progress, prepared, due } };
+}
+
+async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
+  const words = lines.map((line) => (line.kind === 'markdown' ? line.text : '')).join();
+  const named = lensList.find(([, { title }]) => words.includes(`**${title}**`));
+  if (named) setView(named[0]);
+  const { pacing } = host().can;
+  const now = () => useCluster.getState().clock.now;
+  let speedBefore: number | undefined;
+  const until: Until = async (holds) => {
+    let end = Infinity;
+    while (!holds() && now() < end) {
+      if (cue.isDropped()) throw new Dropped();
+      if (cue.isHurried() && end === Infinity) {
+        end = now() + PATIENCE_US;
+        if (pacing) {
+          speedBefore ??= (await simulated().clock()).speed;
+          host().setSpeed(HURRY);
+          host().resume();
+        }
+      }
+      await shortly();
+    }
+  };
+  try {
+    if (pacing && does.length > 0) host().resume();
+    // The lab itself may still be preparing its machines.
+    await until(() => useLab.getState().preparation !== 'runs', 'its machines');
+    for (const line of does) await perform(line, until);
+  } catch (error) {
+    if (!(error instanceof Dropped)) throw error;
+  } finally {
+    if (speedBefore !== undefined) host().setSpeed(speedBefore);
+  }
+}

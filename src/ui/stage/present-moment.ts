@@ -1,0 +1,41 @@
+/** What "this moment" is to somebody who shares it: the one on the stage, or the time since their last deed. */
+import { SECOND_US } from '../../base';
+import { MAX_CAPTION, MAX_MOMENT_US, type SharedMoment } from '../share/moment';
+import { useCluster } from '../state/cluster-store';
+import { lastChange } from '../state/command-store';
+import { usePage } from '../state/page-store';
+import { virtualNow } from '../state/virtual-time';
+import type { CaptionLine, Span } from './show';
+import { useStage } from './stage-store';
+
+/** A deed longer ago than this is no part of it; it is then the last seconds. */
+const RECENT_US = 60 * SECOND_US;
+const LAST_US = 10 * SECOND_US;
+
+export function presentMoment(): SharedMoment {
+  const { stageOpen, view, terminal } = usePage.getState();
+  const { show, moment, parts } = useStage.getState();
+  const lines = (stageOpen && show?.moments[moment]?.lines) || [];
+  const { from, to } = (stageOpen && show?.spanOf(moment)) || sinceLastDeed();
+  return {
+    ...{ from, to: Math.min(to, from + MAX_MOMENT_US), view },
+    terminal: stageOpen && parts === 'picture' ? '' : terminal,
+    caption: captionOf(lines).slice(0, MAX_CAPTION),
+  };
+}
+
+function sinceLastDeed(): Span {
+  const to = Math.floor(virtualNow(useCluster.getState()));
+  const deed = lastChange()?.at ?? -Infinity;
+  const from = to - deed < RECENT_US ? deed - SECOND_US : to - LAST_US;
+  return { from: Math.max(0, from), to };
+}
+
+/** Its words, or else its command. */
+function captionOf(lines: readonly CaptionLine[]): string {
+  const line =
+    lines.find(({ kind }) => kind === 'said' || kind === 'markdown') ??
+    lines.find(({ kind }) => kind === 'typed');
+  if (!line || !('text' in line)) return '';
+  return (line.kind === 'markdown' ? line.text.replace(/\*\*|`/g, '') : line.text).replace(/\s+/g, ' ');
+}

@@ -1,0 +1,34 @@
+/** A moment that came in a link, or is filmed: the stage plays it in its view, below it the caption. */
+import { LENSES, type LensName } from '../lenses/table';
+import { speedOf, type SharedMoment } from '../share/moment';
+import { host } from '../state/cluster';
+import { useCluster } from '../state/cluster-store';
+import { setStage, setView, showTerminal } from '../state/page-store';
+import { playPassage, standAt } from './passage';
+import type { Show } from './show';
+import { goTo, putOn, useStage } from './stage-store';
+
+export function showShared(moment: SharedMoment): void {
+  setScene(moment);
+  void putOn(showOf(moment)).then(() => goTo(0));
+}
+
+export function setScene({ view, terminal }: SharedMoment): void {
+  if (Object.hasOwn(LENSES, view)) setView(view as LensName);
+  if (useCluster.getState().nodes.some(({ name }) => name === terminal)) showTerminal(terminal);
+  useStage.setState({ parts: terminal === '' ? 'picture' : 'both', panel: undefined });
+  setStage(true);
+}
+
+export function showOf(moment: SharedMoment, title = ''): Show {
+  return {
+    ...{ title, about: '', moments: [{ lines: [{ kind: 'said', text: moment.caption }] }] },
+    spanOf: () => moment,
+    undo: () => standAt(moment.from),
+    async play(_first, cue) {
+      host().setSpeed(speedOf(moment));
+      await playPassage(moment, cue);
+      host().setSpeed(1);
+    },
+  };
+}

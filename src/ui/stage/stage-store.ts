@@ -1,0 +1,102 @@
+/** The stage: which show is on, at which moment, and how it looks. Presses are done in their order, however fast they come. */
+import { create } from 'zustand';
+import { host } from '../state/cluster';
+import { complain } from '../state/page-store';
+import type { Show } from './show';
+
+/** Before the first moment. */
+export const TITLE = -1;
+
+export interface StageState {
+  readonly show: Show | undefined;
+  readonly moment: number;
+  /** What hides the cluster while a show is made ready. */
+  readonly curtain: Pick<Show, 'title' | 'about'> | undefined;
+  readonly panel: 'programme' | 'keys' | undefined;
+  readonly parts: 'picture' | 'both' | 'terminal';
+  /** Keys go to the terminal. */
+  readonly isTyping: boolean;
+  readonly isBlank: boolean;
+  readonly isFilming: boolean;
+  /** Of the type, as a factor. */
+  readonly size: number;
+}
+
+export const useStage = create<StageState>(() => ({
+  show: undefined,
+  moment: TITLE,
+  curtain: undefined,
+  panel: 'programme',
+  parts: 'both',
+  isTyping: false,
+  isBlank: false,
+  isFilming: false,
+  size: 1,
+}));
+
+let wanted = TITLE;
+/** Counts what makes the moment under way void. */
+let drops = 0;
+let following: Promise<void> | undefined;
+
+/** Ends what plays; the cluster stays as it is. */
+export async function halt(): Promise<void> {
+  drops++;
+  wanted = useStage.getState().moment;
+  await following;
+}
+
+export async function putOn(show: Show | undefined, moment = TITLE): Promise<void> {
+  await halt();
+  wanted = moment;
+  useStage.setState({ show, moment, curtain: undefined, panel: undefined });
+}
+
+export function turn(by: 1 | -1): void {
+  goTo(wanted + by);
+}
+
+export function goTo(moment: number): void {
+  const { show, moment: present } = useStage.getState();
+  if (!show) return;
+  complain('');
+  if (moment < present && !host().can.rewind)
+    return complain('Real machines cannot be taken back in time.');
+  wanted = Math.max(TITLE, Math.min(moment, show.moments.length - 1));
+  if (wanted < present) drops++;
+  follow();
+}
+
+/** The moment that is shown, from its beginning. */
+export async function playAgain(): Promise<void> {
+  const { show, moment } = useStage.getState();
+  if (!show || moment === TITLE || !host().can.rewind) return;
+  goTo(moment - 1);
+  await following;
+  if (useStage.getState().show === show && wanted === moment - 1) goTo(moment);
+}
+
+function follow(): void {
+  following ??= reachWanted()
+    .catch((error: Error) => {
+      wanted = useStage.getState().moment;
+      complain(`This moment could not be shown: ${error.message}.`);
+    })
+    .finally(() => {
+      following = undefined;
+      if (wanted !== useStage.getState().moment) follow();
+    });
+}
+
+async function reachWanted(): Promise<void> {
+  const { show, moment: present } = useStage.getState();
+  if (!show || wanted === present) return;
+  const moment = wanted < present ? wanted : present + 1;
+  const dropsBefore = drops;
+  useStage.setState({ moment });
+  if (moment < present) return show.undo(moment + 1);
+  await show.play(moment, {
+    isHurried: () => wanted > moment,
+    isDropped: () => drops !== dropsBefore,
+  });
+}

@@ -1,0 +1,40 @@
+/** Who gets a key on the stage. Those of a presenter's remote work wherever the focus is. */
+import { useEffect } from 'react';
+import { usePage } from '../state/page-store';
+import { actions } from './actions';
+import { useStage } from './stage-store';
+
+const REMOTE = ['PageDown', 'PageUp', 'F5'];
+/** The list has its own use for them. */
+const CHOOSING = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Home'];
+
+export function useStageKeys(): void {
+  useEffect(() => {
+    // Before a terminal can take them.
+    addEventListener('keydown', listen, true);
+    return () => removeEventListener('keydown', listen, true);
+  }, []);
+}
+
+function listen(event: KeyboardEvent): void {
+  const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
+  const { isFilming, isTyping, panel } = useStage.getState();
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (isFilming) return void (key === 'Escape' && useStage.setState({ isFilming: false }));
+  const { shareOpen, paletteOpen, mapOpen, helpOpen, runsOpen } = usePage.getState();
+  if (shareOpen || paletteOpen || mapOpen || helpOpen || runsOpen) return;
+  if (isTyping && (key === 'F6' || REMOTE.includes(key))) useStage.setState({ isTyping: false });
+  if (panel === 'programme' && CHOOSING.includes(key)) return;
+  if (!REMOTE.includes(key) && isTaken(key, event.target)) return;
+  const action = actions().find(({ keys }) => keys.includes(key));
+  if (!action) return;
+  event.preventDefault();
+  event.stopPropagation();
+  action.run(key);
+}
+
+function isTaken(key: string, target: EventTarget | null): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.closest('input, textarea, select, [contenteditable], [role=menu]')) return true;
+  return (key === 'Enter' || key === ' ') && target.matches('button, a');
+}
