@@ -7,7 +7,8 @@ import { toBase64 } from '../../base';
 /** An image has no time of its own: what moves would stand at its beginning. */
 const STILL = '*, ::before, ::after { animation: none !important; transition: none !important }';
 /** Of the fonts' subsets the one with the Latin letters. */
-const LATIN = /^U\+0+-0*FF\b/i;
+const LATIN = /unicode-range:\s*U\+(0+-0*FF|0*\?\?)(?![\w?])/i;
+const FONT = /@font-face\s*\{[^}]*\}/g;
 
 /** `change` may alter each copy before it is drawn. */
 export async function makeCamera(
@@ -61,25 +62,21 @@ function copyOf(part: HTMLElement): HTMLElement {
   return copy;
 }
 
-async function rulesOf(sheet: CSSStyleSheet): Promise<string> {
-  try {
-    const base = sheet.href ?? location.href;
-    const rules = [...sheet.cssRules].map(async (rule) =>
-      rule instanceof CSSFontFaceRule ? fontOf(rule, base) : rule.cssText,
-    );
-    return (await Promise.all(rules)).join('\n');
-  } catch {
-    // A sheet that an extension of the browser has added may not be read.
-    return '';
-  }
+/** As it was written: the browser's own text of its rules loses shorthands with variables in them. */
+async function rulesOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
+  // Extensions of the browser add their own.
+  if (href !== null && new URL(href).origin !== location.origin) return '';
+  const text = href === null ? (ownerNode?.textContent ?? '') : await (await fetch(href)).text();
+  const fonts = (text.match(FONT) ?? []).map((rule) => fontOf(rule, href ?? location.href));
+  return [...(await Promise.all(fonts)), text.replace(FONT, '')].join('\n');
 }
 
 /** An image fetches nothing: its fonts stand in it. Without them it has the system's. */
-async function fontOf({ cssText, style }: CSSFontFaceRule, base: string): Promise<string> {
-  const [, address] = /url\("(.*?)"\)/.exec(cssText) ?? [];
-  if (address === undefined || !LATIN.test(style.getPropertyValue('unicode-range'))) return '';
+async function fontOf(rule: string, base: string): Promise<string> {
+  const [, address] = /url\(["']?(.*?)["']?\)/.exec(rule) ?? [];
+  if (address === undefined || !LATIN.test(rule)) return '';
   const answer = await fetch(new URL(address, base)).catch(() => undefined);
   if (!answer?.ok) return '';
   const font = toBase64(new Uint8Array(await answer.arrayBuffer()));
-  return cssText.replace(address, `data:font/woff2;base64,${font}`);
+  return rule.replace(address, `data:font/woff2;base64,${font}`);
 }

@@ -8,8 +8,8 @@ import { usePage } from '../state/page-store';
 import type { CaptionLine } from './show';
 import { useStage } from './stage-store';
 
-/** More letters than these are set smaller. */
-const LONG = 170;
+/** Letters in a row of the largest type; what needs more rows than there are is set smaller. */
+const ROW = 85;
 /** Of what is typed, answered and waited for there is room for the last few lines. */
 const DEEDS = 3;
 
@@ -30,7 +30,7 @@ export function Caption() {
   const kept = deeds.length > room ? [deeds[0]!, ...deeds.slice(1 - room)] : deeds;
   const letters = words && 'text' in words ? words.text.length : 0;
   return (
-    <div className="stage-caption" data-long={letters > LONG} data-words={letters > 0} aria-live="polite">
+    <div className="stage-caption" data-long={letters > ROW * Math.min(2, DEEDS - kept.length)} data-words={letters > 0} aria-live="polite">
       {asks && <Preparation />}
       {(!show || complaint !== '') && <Because first={<Idle />} />}
       {complaint === '' &&

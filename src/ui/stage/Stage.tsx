@@ -10,7 +10,7 @@ import { complain } from '../state/page-store';
 import { useTravel } from '../state/travel';
 import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
 import { TerminalPanel } from '../terminal/TerminalPanel';
-import { actions, startTyping } from './actions';
+import { actions, startTyping, stopTyping } from './actions';
 import { Caption } from './Caption';
 import { showFailure } from './failure-show';
 import './main-stage.css';
@@ -75,8 +75,6 @@ export function Stage() {
     </main>
   );
 }
-
-const stopTyping = () => useStage.setState({ isTyping: false });
 
 const fitting = () =>
   Math.max(1, Math.min(innerWidth / LAID_OUT.width, innerHeight / LAID_OUT.height));

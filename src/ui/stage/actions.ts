@@ -4,6 +4,7 @@ import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { complain, select, setShare, setStage, setTheme, setView, usePage } from '../state/page-store';
 import { chaos, leaderName } from '../state/session';
+import { frontTerminal } from '../terminal/terminal-session';
 import { goTo, playAgain, putOn, TITLE, turn, useStage, type StageState } from './stage-store';
 
 export interface Action {
@@ -72,6 +73,11 @@ export function next(): void {
 
 export function startTyping(): void {
   set(({ parts }) => ({ isTyping: true, parts: parts === 'picture' ? 'both' : parts }));
+}
+
+export function stopTyping(): void {
+  frontTerminal().terminal.blur();
+  set({ isTyping: false });
 }
 
 /** The cluster goes on from where it stands. */

@@ -12,8 +12,8 @@ import { shortly } from './passage';
 import type { Cue, Show } from './show';
 import { putOn, useStage } from './stage-store';
 
-/** How long a moment that is hurried may still take, in virtual time. */
-const PATIENCE_US = 90 * SECOND_US;
+/** How long a moment that is hurried may still take, in virtual time; the page sees its end somewhat later. */
+const PATIENCE_US = 300 * SECOND_US;
 
 class Dropped extends Error {}
 

@@ -1,7 +1,7 @@
 /** Who gets a key on the stage. Those of a presenter's remote work wherever the focus is. */
 import { useEffect } from 'react';
 import { usePage } from '../state/page-store';
-import { actions } from './actions';
+import { actions, stopTyping } from './actions';
 import { useStage } from './stage-store';
 
 const REMOTE = ['PageDown', 'PageUp', 'F5'];
@@ -23,7 +23,7 @@ function listen(event: KeyboardEvent): void {
   if (isFilming) return void (key === 'Escape' && useStage.setState({ isFilming: false }));
   const { shareOpen, paletteOpen, mapOpen, helpOpen, runsOpen } = usePage.getState();
   if (shareOpen || paletteOpen || mapOpen || helpOpen || runsOpen) return;
-  if (isTyping && (key === 'F6' || REMOTE.includes(key))) useStage.setState({ isTyping: false });
+  if (isTyping && (key === 'F6' || REMOTE.includes(key))) stopTyping();
   if (panel === 'programme' && CHOOSING.includes(key)) return;
   if (!REMOTE.includes(key) && isTaken(key, event.target)) return;
   const action = actions().find(({ keys }) => keys.includes(key));
