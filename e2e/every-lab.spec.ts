@@ -37,6 +37,9 @@ const plays =
         .flatMap((lab) => handsFor(lab).map((hands) => [lab, hands] as const))
     : [[labIn(FIRST), 'clicking'] as const];
 
+// A school's laptop.
+test.use({ viewport: { width: 1024, height: 768 } });
+
 for (const [lab, hands] of plays) {
   test(`${lab.id} by ${hands}`, async ({ page }) => {
     test.setTimeout(600_000);

@@ -10,7 +10,7 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../src/labs/lab';
-import { edit, enter, front, openPage, prompt, rows } from './terminal';
+import { edit, enter, openPage, prompt, rows } from './terminal';
 
 export type Hands = 'clicking' | 'typing';
 
@@ -27,7 +27,8 @@ export class Learner {
     private readonly page: Page,
     private readonly hands: Hands,
   ) {
-    this.guide = page.getByRole('region', { name: 'Step', exact: true });
+    // Not by its role: working that out for the whole page, at each look, is most of what a lab would cost.
+    this.guide = page.locator('.guide-body');
   }
 
   async open({ id }: Lab): Promise<void> {
@@ -47,7 +48,7 @@ export class Learner {
     const open = guide.locator('.check:not([data-state="done"])');
     await this.hurryUntil(() => open.allTextContents(), []);
     await this.answer(step, 'question');
-    await page.getByRole('button', { name: 'Next step' }).click({ timeout: 30_000 });
+    await page.locator('.guide-next', { hasText: 'Next step' }).click({ timeout: 60_000 });
   }
 
   private async follow(step: LabStep, line: SolutionLine): Promise<void> {
@@ -67,17 +68,17 @@ export class Learner {
     const { page } = this;
     const block = await this.blockOf(command);
     await this.goTo(command.node);
-    await this.settled('');
-    const before = await rows(page);
-    if (this.hands === 'clicking' && !command.byHand && (await block.count()) > 0)
+    const before = await this.settled('');
+    if (this.hands === 'clicking' && !command.byHand)
       await block.getByRole('button', { name: 'Run' }).click();
-    else for (const line of (await this.asShown(command, block)).split('\n')) await enter(page, line);
+    else
+      for (const line of (await this.asShown(command, block)).split('\n')) await enter(page, line);
     await (hasEnd ? this.settled(before) : this.letPass(1));
   }
 
   private async goTo(node: string): Promise<void> {
     const screen = this.page.locator(`.terminal-screen[aria-label="${node}, terminal"]`);
-    if ((await screen.count()) === 0) await front(this.page, node);
+    if ((await screen.count()) === 0) await this.page.locator('.terminal-tab', { hasText: `${node},` }).click();
     await screen.locator('.xterm-helper-textarea').focus();
   }
 
@@ -162,14 +163,20 @@ export class Learner {
   }
 
   /** Until there is a prompt on a screen that has changed; one that is full of equal lines never does. */
-  private async settled(before: string): Promise<void> {
-    const end = (await this.seconds()) + PATIENCE;
+  private async settled(before: string): Promise<string> {
+    let end: number | undefined;
+    let now = '';
+    const isLate = async () => {
+      const seconds = await this.seconds();
+      return seconds > (end ??= seconds + PATIENCE);
+    };
     const isSettled = async () => {
-      const now = await rows(this.page);
-      const isThere = ANY_PROMPT.test(now) && (now !== before || (await this.seconds()) > end);
+      now = await rows(this.page);
+      const isThere = ANY_PROMPT.test(now) && (now !== before || (await isLate()));
       return isThere ? 'a prompt' : now;
     };
     await this.hurryUntil(isSettled, 'a prompt');
+    return now;
   }
 
   private async letPass(seconds: number): Promise<void> {
@@ -184,7 +191,7 @@ export class Learner {
     const pace = (label: string) =>
       this.page.locator(`.bar-speed:text-is("${label}")`).dispatchEvent('click');
     await pace(speed);
-    await expect.poll<unknown>(look, { timeout: 120_000, intervals: [50, 100] }).toEqual(wanted);
+    await expect.poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] }).toEqual(wanted);
     await pace('1×');
   }
 

@@ -1,7 +1,9 @@
-/** A talk with a live cluster: a presenter's remote steps through its moments, and back. */
-import { expect, test } from '@playwright/test';
+/** A talk with a live cluster, and the main page's stage: a presenter's remote steps through moments, and back. */
+import { readFileSync } from 'node:fs';
+import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { accessible } from './accessible';
+import { openPage, shows } from './terminal';
 
 const TALK = `# One machine
 
@@ -46,3 +48,84 @@ test('a talk steps through its moments and back', async ({ page }) => {
   await expect(page.getByText('Another one')).toBeVisible();
   await expect.poll(names).toEqual(['db', 'web']);
 });
+
+const caption = (page: Page) => page.locator('.stage-caption');
+
+async function press(page: Page, ...keys: string[]): Promise<void> {
+  for (const key of keys) await page.keyboard.press(key);
+}
+
+test('a remote steps through a lab on the stage, and back', async ({ page }) => {
+  await openPage(page, './?lab=01-first-container');
+  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await expect(page.getByRole('button', { name: /Your first container/ })).toBeFocused();
+  expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
+  await press(page, 'PageDown');
+  await expect(page.getByText('Press → to begin')).toBeVisible();
+  // However fast the presses come, each command has its turn.
+  await press(page, ...Array<string>(6).fill('PageDown'));
+  await expect(caption(page)).toContainText('docker ps');
+  await shows(page, /nginx .* Up .* web/);
+  await press(page, ...Array<string>(4).fill('PageUp'));
+  await expect(caption(page)).toContainText('Not found');
+  await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
+  // Letters are the terminal's while one types there, and the stage's again after it.
+  await press(page, 'Enter');
+  await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
+  await page.keyboard.type('docker ps -aq | wc -l\n');
+  await shows(page, /\n0\n/);
+  await press(page, 'F6', 'c', 'c');
+  await expect(page.locator('.stage-terminals')).toBeHidden();
+  await press(page, 'Escape');
+  await expect(page.getByRole('complementary', { name: 'Guide' })).toBeVisible();
+  await expect(page).toHaveURL(/\?lab=01-first-container$/);
+});
+
+test('a moment of a failure is passed on as a link, and as a film', async ({ page, context }) => {
+  test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'a film takes its time');
+  const words = 'Who <b>leads</b> now?';
+  await page.goto('./?nodes=3&stage=leader-crash');
+  await expect(page.getByText('Press → to begin')).toBeVisible({ timeout: 120_000 });
+  await press(page, 'PageDown', 'x', 'PageDown');
+  await expect(caption(page)).toContainText(/node[23] leads now/);
+  await expect(page.getByText('time stands')).toBeVisible();
+  await accessible(page);
+  const end = (await page.locator('.bar-clock').textContent())!;
+  await press(page, 's');
+  await page.getByLabel('Caption').fill(words);
+  await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
+  const link = await page.getByLabel('Link to this run').inputValue();
+
+  const saved = page.waitForEvent('download', { timeout: 120_000 });
+  await page.getByRole('button', { name: 'Save as a film' }).click();
+  const film = readFileSync(await (await saved).path()).toString('base64');
+  const { width, change } = await page.evaluate(watch, film);
+  expect(width).toBe(1280);
+  expect(change).toBeGreaterThan(1000);
+  await expect(caption(page)).toContainText(/node[23] leads now/);
+  await page.close();
+
+  const other = await context.newPage();
+  await other.goto(link);
+  await expect(caption(other)).toHaveText(words);
+  await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
+  await expect(other.locator('.stage-time')).toHaveText(`time stands ${end}`, { timeout: 120_000 });
+});
+
+/** Plays a film in the page: its width, and how many colour values differ between its first and last picture. */
+async function watch(film: string): Promise<{ width: number; change: number }> {
+  const video = document.createElement('video');
+  video.src = URL.createObjectURL(await (await fetch(`data:;base64,${film}`)).blob());
+  video.muted = true;
+  await new Promise((resolve) => video.requestVideoFrameCallback(resolve));
+  const picture = () => {
+    const context = new OffscreenCanvas(320, 200).getContext('2d')!;
+    context.drawImage(video, 0, 0, 320, 200);
+    return context.getImageData(0, 0, 320, 200).data;
+  };
+  const first = picture();
+  video.playbackRate = 8;
+  await Promise.all([new Promise((resolve) => (video.onended = resolve)), video.play()]);
+  const change = picture().filter((value, i) => Math.abs(value - first[i]!) > 24).length;
+  return { width: video.videoWidth, change };
+}

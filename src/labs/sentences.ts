@@ -10,8 +10,8 @@ type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
 const count = (have: number, want: number): CheckResult => ({
   done: have === want,
-  progress: have === want ? '' : `${have} of ${want} so far`,
-  begun: have > 0,
+  progress: have === want ? '' : have > want ? `${have} now` : `${have} of ${want} so far`,
+  begun: have > 0 && want > 0,
 });
 
 /** Machines that are on and lead, as they see it themselves. */

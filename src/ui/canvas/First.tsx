@@ -2,11 +2,17 @@
 import { useLab } from '../guide/lab-store';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { useCommands } from '../state/command-store';
 import { lacksToken } from '../state/session';
 
 export function First() {
   const count = useCluster((s) => s.nodes.length);
-  const first = useLab((s) => s.lab.steps[s.progress.step]?.parts.find((p) => p.kind !== 'prose'));
+  const typed = useCommands((s) => s.commands);
+  const first = useLab((s) => s.lab.steps[s.progress.step])?.parts.find((part) =>
+    part.kind === 'command'
+      ? !typed.some(({ text }) => text === part.command.text)
+      : part.kind !== 'prose',
+  );
   if (count === 0) return null;
   if (!host().can.own) {
     return (

@@ -105,6 +105,11 @@ function LabGuide() {
         >
           <ChevronLeft size={14} aria-hidden /> Back
         </button>
+        {step && !stepDone(step, progress) && progress.results.every(({ done }) => done) && (
+          <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
+            To the question
+          </button>
+        )}
         {step && (
           <button
             type="button"
@@ -119,6 +124,13 @@ function LabGuide() {
       </nav>
     </>
   );
+}
+
+/** It may have been scrolled out of sight, while all else is done. */
+function showQuestion(body: HTMLElement | null): void {
+  const field = body?.querySelector<HTMLElement>('.question input:enabled');
+  field?.closest('.question')?.scrollIntoView({ block: 'nearest' });
+  field?.focus();
 }
 
 /** One mark a step; each leads to its step. */

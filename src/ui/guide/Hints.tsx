@@ -43,6 +43,8 @@ function Line({ line, step }: { readonly line: SolutionLine; readonly step: LabS
   if (line.kind === 'command') return <CommandBlock command={line.command} />;
   if (line.kind === 'chaos')
     return <CommandBlock command={{ node: 'node1', text: `chaos ${line.line}` }} />;
+  if (line.kind === 'keys' && line.keys.includes('\x03'))
+    return <p>Press Ctrl C on {line.node}.</p>;
   const file = line.kind === 'write' ? fileOf(step, line.path) : undefined;
   if (file) return <FileBlock file={file} />;
   return line.kind === 'wait' ? <p>Wait until {line.check.sentence}.</p> : null;

@@ -142,6 +142,23 @@ test('words and names that are mistyped', () => {
   );
 });
 
+test('slips of a first `docker run`', () => {
+  const { after } = room(1);
+  const offered = (line: string) => after('node1', line).split(' | node1$ ')[1];
+  const meant = 'docker run -d --name web nginx';
+  expect(offered('Docker run -d --name web nginx')).toBe(meant);
+  expect(offered('docker run -d -name web nginx')).toBe(meant);
+  expect(offered('docker run -d –name web nginx')).toBe(meant);
+  expect(offered('docker run-d --name web nginx')).toBe(meant);
+  expect(offered('docker run nginx -d --name web')).toBe(meant);
+  expect(offered('docker run -d --name site -p 80:8080 nginx')).toBe(
+    'docker rm -f site && docker run -d --name site -p 8080:80 nginx',
+  );
+  expect(after('node1', 'docker exec site find /etc -name motd')).toBe('');
+  expect(after('node1', 'docker run --rm nginx find /etc -name motd')).toBe('');
+  expect(after('node1', 'docker run --name redis -d nginx')).toBe('');
+});
+
 test('what only one can have, and terminals that are held', () => {
   const { after } = room(1);
   expect(after('node1', 'docker run -d --name web -p 80:80 nginx')).toBe('');

@@ -3,6 +3,7 @@
  * work, in a sentence, and a line that does.
  */
 import type { CommandRecord } from '../state/command-store';
+import { onDashes, onFlagBehind, onPortsTurned } from './flags';
 import { onHeldTerminal } from './held';
 import { GOES_AWAY, readLine, type Judge, type Known, type Remark } from './line';
 import { onImage, onName } from './names';
@@ -16,21 +17,23 @@ import {
   onManagers,
   onNoMajority,
 } from './swarm';
-import { onPlaceholder, onUnknownWord, withoutDocker } from './typed';
+import { onCapital, onPlaceholder, onUnknownWord, withoutDocker } from './typed';
 
 /** What slipped from the fingers. */
 const SLIPS: readonly Judge[] = [
   onPlaceholder,
+  onCapital,
   withoutDocker,
   onUnknownWord,
+  onDashes,
   onName,
   onHeldTerminal,
 ];
 /** The first that has something to say is heard. */
 const JUDGES: readonly Judge[] = [
-  ...[onPlaceholder, withoutDocker, onUnknownWord],
+  ...[onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes, onFlagBehind],
   ...[onInit, onJoiningTwice, onAskingWorker, onNoMajority, onManagers, onLeaving],
-  ...[onName, onImage, onNameTaken, onPort, onService, onHeldTerminal],
+  ...[onName, onImage, onNameTaken, onPort, onPortsTurned, onService, onHeldTerminal],
 ];
 /** What is asked of an engine elsewhere, by this line. */
 const ELSEWHERE = /\bssh\b|\bdocker +(-H|--host|-c|--context)\b/;

@@ -63,10 +63,25 @@ export const withoutDocker: Judge = (line) => {
   };
 };
 
+export const onCapital: Judge = (line) => {
+  const [first = ''] = line.words;
+  if (first === 'docker' || first.toLowerCase() !== 'docker') return undefined;
+  return {
+    text: 'Capitals count, and `docker` has none:',
+    command: withWord(line, first, 'docker'),
+  };
+};
+
 export const onUnknownWord: Judge = (line) => {
   const { group, verb, words } = line;
   const known = DOCKER_WORDS[group]?.split(' ');
   if (!words.includes('docker') || verb === '' || !known || known.includes(verb)) return undefined;
+  const [, head = '', flag] = /^(\w+)(--?\w.*)$/.exec(verb) ?? [];
+  if (known.includes(head))
+    return {
+      text: `A blank is missing between ${head} and ${flag}:`,
+      command: withWord(line, verb, `${head} ${flag}`),
+    };
   const meant = nearest(verb, known);
   if (meant === undefined) return undefined;
   const whole = `docker${group === '' ? '' : ` ${group}`}`;

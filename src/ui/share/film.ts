@@ -12,7 +12,9 @@ const BITS_A_SECOND = 4_000_000;
 const FRAME_MS = 1000 / 25;
 
 const kind = () =>
-  'MediaRecorder' in window ? KINDS.find(([type]) => MediaRecorder.isTypeSupported(type)) : undefined;
+  'MediaRecorder' in window
+    ? KINDS.find(([type]) => MediaRecorder.isTypeSupported(type))
+    : undefined;
 
 export const canFilm = (): boolean => kind() !== undefined;
 

@@ -24,7 +24,8 @@ export const speedOf = ({ from, to }: SharedMoment): number =>
 /** The moment that a link holds, if that is one. */
 export function momentIn(value: unknown): SharedMoment | undefined {
   const { from, to, view, terminal, caption } = (value ?? {}) as Record<string, unknown>;
-  if (!isInstant(from) || !isInstant(to) || to < from || to - from > MAX_MOMENT_US) return undefined;
+  if (!isInstant(from) || !isInstant(to) || to < from || to - from > MAX_MOMENT_US)
+    return undefined;
   if (typeof view !== 'string' || typeof terminal !== 'string' || typeof caption !== 'string')
     return undefined;
   return { from, to, view, terminal, caption: caption.slice(0, MAX_CAPTION) };

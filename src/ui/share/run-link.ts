@@ -34,7 +34,9 @@ export function addressOf(page: string, shared: SharedRun): string {
     ({ id, at } = input);
     return step;
   });
-  const text = packText(JSON.stringify({ rest, steps, lines: shared.lines, moment: shared.moment }));
+  const text = packText(
+    JSON.stringify({ rest, steps, lines: shared.lines, moment: shared.moment }),
+  );
   return `${page.split('#')[0]}#${KEY}${text}`;
 }
 

@@ -30,7 +30,12 @@ export function Caption() {
   const kept = deeds.length > room ? [deeds[0]!, ...deeds.slice(1 - room)] : deeds;
   const letters = words && 'text' in words ? words.text.length : 0;
   return (
-    <div className="stage-caption" data-long={letters > ROW * Math.min(2, DEEDS - kept.length)} data-words={letters > 0} aria-live="polite">
+    <div
+      className="stage-caption"
+      data-long={letters > ROW * Math.min(2, DEEDS - kept.length)}
+      data-words={letters > 0}
+      aria-live="polite"
+    >
       {asks && <Preparation />}
       {(!show || complaint !== '') && <Because first={<Idle />} />}
       {complaint === '' &&

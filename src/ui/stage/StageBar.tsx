@@ -39,7 +39,11 @@ export function StageBar() {
           <span data-paused={isPaused}>{isPaused ? 'time stands' : pace}</span> <Clock />
         </p>
       )}
-      <div className="stage-buttons" inert={isFilming} onMouseDown={(event) => event.preventDefault()}>
+      <div
+        className="stage-buttons"
+        inert={isFilming}
+        onMouseDown={(event) => event.preventDefault()}
+      >
         {BUTTONS.filter(([, , , rewinds]) => !rewinds || host().can.rewind).map(
           ([label, Icon, run]) => (
             <button key={label} type="button" aria-label={label} title={label} onClick={run}>

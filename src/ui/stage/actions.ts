@@ -2,7 +2,15 @@
 import { lensList } from '../lenses/table';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { complain, select, setShare, setStage, setTheme, setView, usePage } from '../state/page-store';
+import {
+  complain,
+  select,
+  setShare,
+  setStage,
+  setTheme,
+  setView,
+  usePage,
+} from '../state/page-store';
 import { chaos, leaderName } from '../state/session';
 import { frontTerminal } from '../terminal/terminal-session';
 import { goTo, playAgain, putOn, TITLE, turn, useStage, type StageState } from './stage-store';
@@ -53,7 +61,10 @@ const ACTIONS: readonly Action[] = [
   { ...letter('F', 'full screen', fillScreen), keys: ['f', 'F5'] },
   { keys: ['+', '=', '-'], shown: '+ −', does: 'larger or smaller type', run: resize },
   letter('T', 'dark or light', () => setTheme(after(['dark', 'light'], usePage.getState().theme))),
-  { ...letter('B', 'a blank screen', () => set((s) => ({ isBlank: !s.isBlank }))), keys: ['b', '.'] },
+  {
+    ...letter('B', 'a blank screen', () => set((s) => ({ isBlank: !s.isBlank }))),
+    keys: ['b', '.'],
+  },
   letter('?', 'these keys', () => togglePanel('keys')),
   { keys: ['Escape'], shown: 'Escape', does: 'close what is open, or leave', run: escape },
 ];

@@ -27,7 +27,9 @@ export function failureMoments({ script }: Demonstration, play: Play): FailureMo
     const isDeed = line.kind === 'typed' && !waits;
     if (!last || (isDeed && at - last.at > TOGETHER_US)) groups.push({ at, lines: [] });
     // What is said as the next deed begins is read while time stands just before that.
-    groups.at(-1)!.lines.push(waits ? { kind: 'until', text: line.until, at } : { ...line, at: at - 1 });
+    groups
+      .at(-1)!
+      .lines.push(waits ? { kind: 'until', text: line.until, at } : { ...line, at: at - 1 });
   }
   const end = all.at(-1)!.at + AFTERMATH_US;
   const deeds = groups.map(({ at, lines }, i) => ({

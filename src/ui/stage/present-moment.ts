@@ -37,5 +37,8 @@ function captionOf(lines: readonly CaptionLine[]): string {
     lines.find(({ kind }) => kind === 'said' || kind === 'markdown') ??
     lines.find(({ kind }) => kind === 'typed');
   if (!line || !('text' in line)) return '';
-  return (line.kind === 'markdown' ? line.text.replace(/\*\*|`/g, '') : line.text).replace(/\s+/g, ' ');
+  return (line.kind === 'markdown' ? line.text.replace(/\*\*|`/g, '') : line.text).replace(
+    /\s+/g,
+    ' ',
+  );
 }

@@ -8,7 +8,11 @@ export type CaptionLine = {
   | { readonly kind: 'said' | 'markdown' | 'answer' | 'until'; readonly text: string }
   /** `node` is '' for what is done to the room. */
   | { readonly kind: 'typed'; readonly node: string; readonly text: string }
-  | { readonly kind: 'choices'; readonly choices: readonly string[]; readonly right: readonly number[] }
+  | {
+      readonly kind: 'choices';
+      readonly choices: readonly string[];
+      readonly right: readonly number[];
+    }
 );
 
 export interface ShowMoment {

@@ -257,9 +257,9 @@ export class TerminalSession {
     return isTop && active.getLine(0)?.translateToString(true) === '';
   }
 
-  /** What stands behind the prompt on the cursor's line. */
+  /** What stands behind the prompt on the cursor's line. Before it may stand what ended without a newline. */
   private lineAtPrompt(): string | undefined {
-    return /^\[[^\]]*\] \S+ [#$] ?(.*)$/.exec(this.lineAtCursor())?.[1];
+    return /\[[^[\]]*\] \S+ [#$] ?(.*)$/.exec(this.lineAtCursor())?.[1];
   }
 
   /** The cursor's line, over all the rows that it wraps to. */

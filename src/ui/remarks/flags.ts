@@ -1,0 +1,61 @@
+/** Remarks on flags: with the wrong dashes, behind the image, with their ports the wrong way round. */
+import { containerName } from '../state/words';
+import { withWord, type Judge, type Line } from './line';
+import { WELL_KNOWN } from './names';
+
+/** Long flags that lessons begin with. */
+const LONG = /^(name|rm|detach|publish|network|replicas|token|advertise-addr|volume|image)(=|$)/;
+/** Of `docker run`, and of hardly any program that a container begins with. */
+const OWN = /^(-d|-it|-p|--name|--rm|--detach|--publish)$/;
+
+const isImage = (word: string) => WELL_KNOWN.includes(word.split(':')[0]!);
+const isRun = ({ group, verb }: Line) => verb === 'run' && /^(container)?$/.test(group);
+
+export const onDashes: Judge = (line) => {
+  const { rest, verb } = line;
+  if (verb === '' || verb === 'exec') return undefined;
+  // Behind the image they are another program's: `find -name`.
+  const end = rest.findIndex(isImage);
+  for (const word of end < 0 ? rest : rest.slice(0, end)) {
+    const [, dash, name = ''] = /^([-–—])(\w.*)$/.exec(word) ?? [];
+    const isLong = LONG.test(name);
+    if (dash === undefined || (dash === '-' && (!isLong || (end < 0 && isRun(line))))) continue;
+    const meant = `${isLong || name.length > 3 ? '--' : '-'}${name}`;
+    return {
+      text:
+        dash === '-'
+          ? `A flag that is a whole word has two dashes, \`${meant}\`:`
+          : `The dash of ${word} is that of printed text; \`${meant}\` has the keyboard's own:`,
+      command: withWord(line, word, meant),
+    };
+  }
+  return undefined;
+};
+
+export const onFlagBehind: Judge = (line) => {
+  const { node, text, rest } = line;
+  const at = rest.findIndex((word, i) => isImage(word) && OWN.test(rest[i + 1] ?? ''));
+  // A name or a network may be called like an image, which then comes later.
+  if (!isRun(line) || at < 0 || rest.slice(at + 1).some(isImage)) return undefined;
+  if (/^--(name|network|net|hostname)$/.test(rest[at - 1] ?? '')) return undefined;
+  const told = `What stands behind the image is given to its program. Flags of Docker go before ${rest[at]}`;
+  if (text.trim().split(/\s+/).join() !== line.words.join()) return { text: `${told}.` };
+  const words = line.words.toSpliced(line.words.length - rest.length + at, 1);
+  return { text: `${told}:`, command: { node, text: [...words, rest[at]].join(' ') } };
+};
+
+export const onPortsTurned: Judge = (line, { screens, before }) => {
+  const { node, rest } = line;
+  const ports = rest.find((word, i) => rest[i - 1] === '-p' && /^80:8\d\d\d$/.test(word));
+  // With a configuration of one's own, they may listen anywhere.
+  if (!isRun(line) || !ports || !/^(nginx|httpd)(:|$)/.test(rest.at(-1)!)) return undefined;
+  if (rest.some((word) => /^(-v|--volume|--mount|-e)/.test(word))) return undefined;
+  const old = new Set(before[node]?.containers.map(({ Id }) => Id));
+  const made = screens[node]?.containers.find(({ Id }) => !old.has(Id));
+  if (!made) return undefined;
+  const { text } = withWord(line, ports, ports.split(':').toReversed().join(':'));
+  return {
+    text: `First comes the port of the machine, then that of the container, and ${rest.at(-1)} listens on 80:`,
+    command: { node, text: `docker rm -f ${containerName(made.Names[0])} && ${text}` },
+  };
+};
