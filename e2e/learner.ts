@@ -78,7 +78,8 @@ export class Learner {
 
   private async goTo(node: string): Promise<void> {
     const screen = this.page.locator(`.terminal-screen[aria-label="${node}, terminal"]`);
-    if ((await screen.count()) === 0) await this.page.locator('.terminal-tab', { hasText: `${node},` }).click();
+    if ((await screen.count()) === 0)
+      await this.page.locator('.terminal-tab', { hasText: `${node},` }).click();
     await screen.locator('.xterm-helper-textarea').focus();
   }
 
@@ -191,7 +192,9 @@ export class Learner {
     const pace = (label: string) =>
       this.page.locator(`.bar-speed:text-is("${label}")`).dispatchEvent('click');
     await pace(speed);
-    await expect.poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] }).toEqual(wanted);
+    await expect
+      .poll<unknown>(look, { timeout: 120_000, intervals: [100, 100, 250] })
+      .toEqual(wanted);
     await pace('1×');
   }
 

@@ -5,6 +5,7 @@
 import { useState, type FormEvent } from 'react';
 import { areRightChoices, isRightAnswer, type LabCommand, type LabQuestion } from '../../labs';
 import { useCommands } from '../state/command-store';
+import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
 import { answerQuestion } from './lab-store';
 import { Prose } from './Prose';
@@ -103,7 +104,8 @@ function Answer({
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     const { asks } = question;
-    if (!asks || isRightAnswer(question, text)) return judge(isRightAnswer(question, text));
+    if (!asks || !mayRun(asks) || isRightAnswer(question, text))
+      return judge(isRightAnswer(question, text));
     asking('asking');
     const { stdout } = await tryScript(asks);
     judge(isRightAnswer(question, text, stdout));

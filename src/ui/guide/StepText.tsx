@@ -9,6 +9,7 @@ import { explainWords } from './explain';
 import { FileBlock } from './FileBlock';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
+import { RealScripts } from './RealScripts';
 import { useLab } from './lab-store';
 
 const Question = lazyPart(() => import('./Question').then((m) => m.Question));
@@ -51,6 +52,7 @@ export function StepText({ lab, progress }: Props) {
           />
         ))}
       </ul>
+      <RealScripts step={step} />
       <Hints step={step} key={step.title} />
     </>
   );

@@ -4,6 +4,7 @@
  */
 import { scriptKey, type Check } from '../../labs';
 import { fillTokens } from '../state/session';
+import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
 
 /**
@@ -33,7 +34,7 @@ export async function runScripts(
   try {
     const answers: Record<string, number> = {};
     for (const { script } of checks) {
-      if (!script) continue;
+      if (!script || !mayRun(script)) continue;
       const text = await fillTokens(script.text);
       const { exitCode } = await tryScript({ ...script, text });
       if (exitCode !== undefined) answers[scriptKey(script)] = exitCode;

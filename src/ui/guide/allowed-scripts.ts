@@ -1,0 +1,17 @@
+/** A stranger's scripts run on real machines only once somebody has read them and said so. */
+import { create } from 'zustand';
+import { scriptKey, type LabScript } from '../../labs';
+import { currentMode } from '../state/cluster';
+import { useLab } from './lab-store';
+
+/** By `scriptKey`. */
+export const useAllowed = create<ReadonlySet<string>>(() => new Set());
+
+export function mayRun(script: LabScript): boolean {
+  const isOurs = currentMode() === 'simulated' || !useLab.getState().isForeign;
+  return isOurs || useAllowed.getState().has(scriptKey(script));
+}
+
+export function allow(scripts: readonly LabScript[]): void {
+  useAllowed.setState((before) => new Set([...before, ...scripts.map(scriptKey)]), true);
+}
