@@ -7,7 +7,7 @@ import { areRightChoices, isRightAnswer, type LabCommand, type LabQuestion } fro
 import { useCommands } from '../state/command-store';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
-import { answerQuestion } from './lab-store';
+import { answerQuestion, useLab } from './lab-store';
 import { Prose } from './Prose';
 import './question.css';
 
@@ -104,7 +104,7 @@ function Answer({
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     const { asks } = question;
-    if (!asks || !mayRun(asks) || isRightAnswer(question, text))
+    if (!asks || !mayRun(asks, useLab.getState().isForeign) || isRightAnswer(question, text))
       return judge(isRightAnswer(question, text));
     asking('asking');
     const { stdout } = await tryScript(asks);

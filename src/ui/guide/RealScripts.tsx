@@ -2,15 +2,17 @@
 import type { LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
+import { useLab } from './lab-store';
 
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();
+  const isForeign = useLab((s) => s.isForeign);
   const scripts = [
     ...step.checks.flatMap(({ script }) => script ?? []),
     ...step.parts.flatMap((part) => ('question' in part && part.question.asks) || []),
   ];
   if (currentMode() !== 'real' || scripts.length === 0) return null;
-  const asked = scripts.filter((script) => !mayRun(script));
+  const asked = scripts.filter((script) => !mayRun(script, isForeign));
   return (
     <div className="guide-earlier" role="note">
       <p>

@@ -2,13 +2,12 @@
 import { create } from 'zustand';
 import { scriptKey, type LabScript } from '../../labs';
 import { currentMode } from '../state/cluster';
-import { useLab } from './lab-store';
 
 /** By `scriptKey`. */
 export const useAllowed = create<ReadonlySet<string>>(() => new Set());
 
-export function mayRun(script: LabScript): boolean {
-  const isOurs = currentMode() === 'simulated' || !useLab.getState().isForeign;
+export function mayRun(script: LabScript, isForeign: boolean): boolean {
+  const isOurs = currentMode() === 'simulated' || !isForeign;
   return isOurs || useAllowed.getState().has(scriptKey(script));
 }
 

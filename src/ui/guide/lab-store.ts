@@ -260,7 +260,7 @@ function look(): void {
 async function askScripts(checks: readonly Check[], isNews: boolean): Promise<void> {
   const { step } = useLab.getState().progress;
   const { runScripts } = await import('./script-checks');
-  const answers = await runScripts(checks, isNews);
+  const answers = await runScripts(checks, isNews, useLab.getState().isForeign);
   // Something else may have happened meanwhile.
   if (answers === undefined) return lookSoon(LATER_MS);
   const { lab, progress } = useLab.getState();

@@ -23,6 +23,7 @@ let pauseMs = PAUSE_MS;
 export async function runScripts(
   checks: readonly Check[],
   isNews: boolean,
+  isForeign: boolean,
 ): Promise<Readonly<Record<string, number>> | undefined> {
   if (isNews && pauseMs > PAUSE_MS) {
     earliest = 0;
@@ -34,7 +35,7 @@ export async function runScripts(
   try {
     const answers: Record<string, number> = {};
     for (const { script } of checks) {
-      if (!script || !mayRun(script)) continue;
+      if (!script || !mayRun(script, isForeign)) continue;
       const text = await fillTokens(script.text);
       const { exitCode } = await tryScript({ ...script, text });
       if (exitCode !== undefined) answers[scriptKey(script)] = exitCode;

@@ -4,11 +4,11 @@ import { Clock } from '../bar/Clock';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
-import { leaveStage, next, togglePanel } from './actions';
-import { playAgain, TITLE, turn, useStage } from './stage-store';
+import { back, leaveStage, next, togglePanel } from './actions';
+import { playAgain, TITLE, useStage } from './stage-store';
 
 const BUTTONS = [
-  ['Back', ChevronLeft, () => turn(-1), true],
+  ['Back', ChevronLeft, back, true],
   ['Next', ChevronRight, next, false],
   ['This moment again', RotateCcw, () => void playAgain(), true],
   ['What to show', List, () => togglePanel('programme'), false],

@@ -39,7 +39,7 @@ const letter = (key: string, does: string, run: () => void, needs?: Action['need
 
 const ACTIONS: readonly Action[] = [
   { keys: ['PageDown', 'ArrowRight', ' '], shown: 'PageDown → Space', does: 'next', run: next },
-  { keys: ['PageUp', 'ArrowLeft'], shown: 'PageUp ←', does: 'back', run: () => turn(-1) },
+  { keys: ['PageUp', 'ArrowLeft'], shown: 'PageUp ←', does: 'back', run: back },
   letter('R', 'this moment again', () => void playAgain(), 'rewind'),
   { keys: ['Home'], shown: 'Home', does: 'to the title', run: () => goTo(TITLE), needs: 'rewind' },
   letter('L', 'the list of what to show', () => togglePanel('programme')),
@@ -80,6 +80,12 @@ export function next(): void {
   const { show, curtain } = useStage.getState();
   set({ isBlank: false, panel: show || curtain ? undefined : 'programme' });
   turn(1);
+}
+
+/** Before the title comes the list. */
+export function back(): void {
+  if (useStage.getState().moment === TITLE) set({ panel: 'programme' });
+  else turn(-1);
 }
 
 export function startTyping(): void {

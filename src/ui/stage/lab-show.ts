@@ -14,6 +14,8 @@ import { putOn, useStage } from './stage-store';
 
 /** How long a moment that is hurried may still take, in virtual time; the page sees its end somewhat later. */
 const PATIENCE_US = 300 * SECOND_US;
+/** Of the time that a presenter talks after a deed, so much belongs to it. */
+const AFTERMATH_US = 10 * SECOND_US;
 
 class Dropped extends Error {}
 
@@ -21,11 +23,14 @@ export async function showLab(): Promise<void> {
   const { lab, progress } = useLab.getState();
   const moments = labMoments(lab, progress.finished ? 0 : progress.step);
   const marks: Awaited<ReturnType<typeof mark>>[] = [];
+  const ends: number[] = [];
   const show: Show = {
     ...{ title: lab.title, about: '', moments },
     async play(moment, cue) {
       if (host().can.rewind) marks[moment] = await mark();
+      ends[moment] = Infinity;
       await play(moments[moment]!, cue);
+      ends[moment] = useCluster.getState().clock.now + AFTERMATH_US;
     },
     async undo(moment) {
       const { run, view, guide, later } = marks[moment]!;
@@ -38,7 +43,8 @@ export async function showLab(): Promise<void> {
     spanOf(moment) {
       const deed = moments.findLastIndex(({ does }, i) => i <= moment && does.length > 0);
       const from = marks[deed]?.at;
-      return from === undefined ? undefined : { from, to: useCluster.getState().clock.now };
+      if (from === undefined) return undefined;
+      return { from, to: Math.max(from, Math.min(ends[deed]!, useCluster.getState().clock.now)) };
     },
   };
   useStage.setState({ parts: 'both' });

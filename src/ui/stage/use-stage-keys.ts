@@ -24,7 +24,10 @@ function listen(event: KeyboardEvent): void {
   const { shareOpen, paletteOpen, mapOpen, helpOpen, runsOpen } = usePage.getState();
   if (shareOpen || paletteOpen || mapOpen || helpOpen || runsOpen) return;
   if (isTyping && (key === 'F6' || REMOTE.includes(key))) stopTyping();
-  if (panel === 'programme' && CHOOSING.includes(key)) return;
+  if (panel === 'programme' && CHOOSING.includes(key))
+    return document
+      .querySelector<HTMLElement>('.stage-programme:not(:focus-within) button')
+      ?.focus();
   if (!REMOTE.includes(key) && isTaken(key, event.target)) return;
   const action = actions().find(({ keys }) => keys.includes(key));
   if (!action) return;
