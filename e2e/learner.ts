@@ -10,7 +10,7 @@ import {
   type LabStep,
   type SolutionLine,
 } from '../src/labs/lab';
-import { edit, enter, openPage, prompt, rows } from './terminal';
+import { enter, fillEditor, openPage, prompt, rows } from './terminal';
 
 export type Hands = 'clicking' | 'typing';
 
@@ -114,7 +114,12 @@ export class Learner {
   }
 
   private async write({ node, path, text }: LabFile): Promise<void> {
-    if (this.hands === 'typing') return edit(this.page, node, path, text);
+    if (this.hands === 'typing') {
+      await this.goTo(node);
+      await this.settled('');
+      await enter(this.page, `edit ${path}`);
+      return fillEditor(this.page, text);
+    }
     const name = path.replace(/^\/root\//, '');
     const block = this.guide
       .locator('.lab-file')

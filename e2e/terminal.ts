@@ -75,6 +75,11 @@ export async function shows(page: Page, expected: RegExp | string): Promise<void
 /** Writes a file in the page's editor, from `edit FILE` to Ctrl-S. */
 export async function edit(page: Page, node: string, file: string, text: string): Promise<void> {
   await type(page, node, `edit ${file}`);
+  await fillEditor(page, text);
+}
+
+/** Of the file that has just been opened. */
+export async function fillEditor(page: Page, text: string): Promise<void> {
   const content = page.locator('.editor-file:not([hidden]) .cm-content');
   await expect(content).toBeFocused();
   await page.keyboard.press('Control+a');

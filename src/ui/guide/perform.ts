@@ -10,8 +10,8 @@ import { currentLab, moveStep, useLab } from './lab-store';
 import { writeLabFile } from './run-command';
 
 /**
- * For lines that nobody watches. At full speed time leaps from event to event: it stands while machines are idle, and
- * a container's `sleep 1000` is over before the next line.
+ * For lines that nobody watches. At full speed time leaps from event to event: it stands while
+ * machines are idle, and a container's `sleep 1000` is over before the next line.
  */
 export const HURRY = 100;
 

@@ -1,6 +1,6 @@
 /**
- * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats to the last
- * bit, so the remote then only has to let its time pass, from one deed to the next.
+ * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats
+ * to the last bit, so the remote then only has to let its time pass, from one deed to the next.
  */
 import type { Demonstration } from '../../host';
 import { host, simulated } from '../state/cluster';

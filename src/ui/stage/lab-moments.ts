@@ -1,6 +1,6 @@
 /**
- * Cuts a lab into moments: one for each deed of its solution, with the paragraph that leads to it, and one for each
- * other paragraph. Questions are put to the room before they are answered.
+ * Cuts a lab into moments: one for each deed of its solution, with the paragraph that leads to it,
+ * and one for each other paragraph. Questions are put to the room before they are answered.
  */
 import type { Lab, LabPart, LabQuestion, LabStep, SolutionLine } from '../../labs';
 import type { CaptionLine, ShowMoment } from './show';
