@@ -1,4 +1,7 @@
-/** Experiments on the protocol cores alone, without machines around them: many small runs for a curve. */
+/**
+ * Experiments without machines around them: many small runs of the protocol cores for a curve, and small models of
+ * what Drydock has no whole of, such as other orchestrators.
+ */
 import { spreadRumour, watchBusyMembers } from './crowds';
 import { timeSpreads } from './elections';
 
@@ -16,3 +19,5 @@ export {
 } from './elections';
 export type { BusyRun, FalseDeath, Rumour } from './crowds';
 export { predictSpread } from '../gossip';
+export * from './control-loops';
+export * from './runtimes';

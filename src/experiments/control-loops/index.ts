@@ -1,0 +1,8 @@
+/** One failure, met by small models of three orchestrators with their usual timers. */
+import { KUBERNETES } from './kubernetes';
+import { MESOS } from './mesos';
+import { SWARM } from './swarm';
+
+export const ORCHESTRATORS = [SWARM, KUBERNETES, MESOS] as const;
+export { FROM_MS, UNTIL_MS, meetFailure, timeOf } from './outage';
+export type { Course, Failure, LoopEvent, Orchestrator } from './outage';

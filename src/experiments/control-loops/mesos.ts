@@ -1,0 +1,71 @@
+/**
+ * Mesos with Marathon as its framework: the master only pings agents and offers room, and the framework decides
+ * (mesos: src/master/master.cpp, SlaveObserver; marathon: docs/unreachable.md, with the strategy {0, 0}). Differs:
+ * no limit on the rate at which agents are given up, which DC/OS sets.
+ */
+import type { Orchestrator, Outage } from './outage';
+
+const PING_TIMEOUT_MS = 15_000;
+const ALLOCATION_INTERVAL_MS = 1000;
+
+export const MESOS: Orchestrator = {
+  name: 'Mesos',
+  parts: ['agent', 'master', 'allocator', 'Marathon'],
+  patience: { name: '--max_agent_ping_timeouts', unit: '', usual: 5, least: 1, most: 25 },
+  timers: [
+    { name: '--agent_ping_timeout', usual: '15 s', origin: 'mesos-master' },
+    { name: '--max_agent_ping_timeouts', usual: '5', origin: 'mesos-master; DC/OS sets 20' },
+    { name: '--allocation_interval', usual: '1 s', origin: 'mesos-master' },
+    {
+      name: 'inactiveAfterSeconds',
+      usual: '0 s',
+      origin: "Marathon: an app's unreachableStrategy",
+    },
+  ],
+  begin(outage, timeoutsMax) {
+    let isAnswered = true;
+    let timeouts = 0;
+    const ping = () => {
+      // The ping before this one has had its time.
+      timeouts = isAnswered ? 0 : timeouts + 1;
+      if (timeouts >= timeoutsMax && !outage.has('lost')) giveUp(outage);
+      isAnswered = outage.beat();
+      if (isAnswered && outage.has('silent') && !outage.has('back')) welcome(outage);
+    };
+    return () => {
+      if (outage.nowMs === 0)
+        outage.note(
+          'silent',
+          'agent',
+          "node2 does not answer the master's pings. Marathon is told nothing.",
+        );
+      if (outage.isDue(PING_TIMEOUT_MS)) ping();
+    };
+  },
+};
+
+function giveUp(outage: Outage): void {
+  outage.note(
+    'lost',
+    'master',
+    'Too many pings timed out. The master starts nothing: it tells Marathon TASK_UNREACHABLE.',
+  );
+  outage.after(ALLOCATION_INTERVAL_MS, () => {
+    outage.note('acts', 'allocator', 'The room on node3 is offered.');
+    outage.note(
+      'acts',
+      'Marathon',
+      'Marathon is offered the room on node3, and accepts it for a new task.',
+    );
+    outage.startCopy('agent', 'The new task runs on node3.');
+  });
+}
+
+function welcome(outage: Outage): void {
+  if (!outage.has('lost'))
+    return outage.note('back', 'master', 'A ping is answered in time. Nothing was done.');
+  outage.note('back', 'master', 'node2 registers again; Marathon hears that the old task runs.');
+  outage.after(2000, () =>
+    outage.note('stopped', 'Marathon', 'That is one too many: Marathon has the old task killed.'),
+  );
+}
