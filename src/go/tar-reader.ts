@@ -209,12 +209,17 @@ function latin1(bytes: Uint8Array): string {
   return text;
 }
 
-function attributesOf(records: ReadonlyMap<string, string>): Pick<TarEntry, 'xattrs' | 'comment'> {
+function attributesOf(
+  records: ReadonlyMap<string, string>,
+): Pick<TarEntry, 'xattrs' | 'comment' | 'records'> {
   const xattrs = new Map<string, string>();
   for (const [key, value] of records)
     if (key.startsWith(XATTR)) xattrs.set(key.slice(XATTR.length), value);
   const comment = records.get('comment');
   return {
+    ...(records.has('LINUXKIT.location')
+      ? { records: new Map([...records].filter(([key]) => key.startsWith('LINUXKIT.'))) }
+      : {}),
     ...(xattrs.size > 0 ? { xattrs } : {}),
     ...(comment === undefined ? {} : { comment }),
   };

@@ -28,6 +28,8 @@ export interface TarEntry {
   readonly xattrs?: ReadonlyMap<string, string>;
   /** What programs that unpack pass over. */
   readonly comment?: string;
+  /** Records of LinuxKit, by their whole keys: where in a system's description the entry comes from. */
+  readonly records?: ReadonlyMap<string, string>;
 }
 
 export const TYPE_FLAGS: Readonly<Record<TarType, string>> = {
@@ -219,6 +221,7 @@ function isPlain(entry: TarEntry): boolean {
     fits(mtimeSeconds, 12) &&
     fits(entry.data?.length ?? 0, 12) &&
     entry.comment === undefined &&
+    entry.records === undefined &&
     entry.xattrs === undefined
   );
 }
@@ -236,6 +239,7 @@ function extendedRecords(entry: TarEntry): Records {
   const size = entry.data?.length ?? 0;
   if (!fits(size, 12)) records.push(['size', encodeUtf8(String(size))]);
   if (entry.comment !== undefined) records.push(['comment', encodeUtf8(entry.comment)]);
+  for (const [key, value] of entry.records ?? []) records.push([key, encodeUtf8(value)]);
   for (const [name, value] of entry.xattrs ?? [])
     records.push([`SCHILY.xattr.${name}`, Uint8Array.from(value, (ch) => ch.charCodeAt(0))]);
   return records.sort(([a], [b]) => (a < b ? -1 : 1));

@@ -90,8 +90,20 @@ function* packed(tool: Context, isTold: boolean): Sys<Uint8Array> {
     if (isTold) yield* sys.write(2, `${member.name}\n`);
     parts.push(written(member, parts.length + 1));
   }
-  parts.push(written({ name: TRAILER, mode: 0, mtime: 0, data: new Uint8Array(0) }, 0));
-  const whole = concatBytes(parts);
+  return closed(parts);
+}
+
+/** Of folders, files and symbolic links; other kinds are passed over. */
+export function cpioArchive(members: readonly (Member & { readonly type: string })[]): Uint8Array {
+  const known = members.filter(({ type }) => type in KINDS);
+  return closed(
+    known.map((own, i) => written({ ...own, mode: KINDS[own.type]! | (own.mode & 0o7777) }, i + 1)),
+  );
+}
+
+function closed(parts: readonly Uint8Array[]): Uint8Array {
+  const trailer = written({ name: TRAILER, mode: 0, mtime: 0, data: new Uint8Array(0) }, 0);
+  const whole = concatBytes([...parts, trailer]);
   return concatBytes([whole, new Uint8Array((BLOCK - (whole.length % BLOCK)) % BLOCK)]);
 }
 

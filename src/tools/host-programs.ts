@@ -8,6 +8,7 @@ import { DOCKER_PACKAGE_TOOLS } from './docker-packages';
 import { hostnamectl, lsbRelease } from './about';
 import { sudo } from './accounts/sudo';
 import { git } from './git/git';
+import { linuxkit } from './linuxkit/linuxkit';
 import { make } from './make/make';
 import { netcat } from './netcat';
 import { openssl } from './openssl/openssl';
@@ -44,6 +45,7 @@ export const HOST_TOOLS: readonly Tool[] = [
   zip,
   git,
   hostnamectl,
+  linuxkit,
   lsbRelease,
   netcat,
   perl,

@@ -15,6 +15,7 @@ import { DOTNET } from './dotnet';
 import { ELSEWHERE } from './elsewhere';
 import { JAVA_TOOLS } from './java';
 import { LANGUAGES } from './languages';
+import { LINUXKIT } from './linuxkit';
 import { officialImagesOf } from '../official';
 import { officialOffers } from './by-rule';
 import { nginx } from './nginx';
@@ -42,6 +43,7 @@ const FAMILIES: readonly Family[] = [
   ...DOTNET,
   ...DISTROLESS,
   ...ELSEWHERE,
+  ...LINUXKIT,
 ];
 
 /** By repository; the same on all machines. */
