@@ -302,7 +302,7 @@ class Player {
     const all = this.lastNode === undefined ? '' : this.terminalOf(this.lastNode).text;
     const lines = way
       .stripControls(all)
-      .split(/\r?\n/)
+      .split(/[\r\n]+/)
       .slice(-LINES_SHOWN - 1);
     this.failures.push({ line, text, shown: shown ?? lines.join('\n').trim() });
   }

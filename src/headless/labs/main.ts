@@ -16,12 +16,13 @@ import { needsScript } from '../../labs/needs';
 import { proveLab, type ProofFailure } from '../../labs/proof';
 import { scriptCommand } from '../../labs/script';
 import { RELEASES, versionNamed } from '../../releases';
+import { typeBlocks } from './blocks';
 import { findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 
 const usage = (
   command: string,
-) => `usage: ${command} PATH... [--engine VERSION] [--read] [--write FOLDER]
+) => `usage: ${command} PATH... [--engine VERSION] [--read] [--type] [--write FOLDER]
 
 Reads labs and proves them: their solutions are typed into simulated machines, and each check has to
 fail before its step and to hold after it. PATH is a Markdown file, the folder of a lab, or a folder
@@ -29,6 +30,8 @@ that holds labs.
 
   --engine VERSION   play them with this version of Docker only, such as 20.10 or 28
   --read             only say what is wrong with their texts
+  --type             prove nothing: type every command, and show those that end badly or not at
+                     all. For lessons from elsewhere, which have no checks
   --write FOLDER     write them there, one file a lab, with a catalogue. Scenarios of Katacoda
                      and Killercoda, posts of Play with Docker and chapters of container.training
                      (also in a zip file or a git bundle) become labs by that`;
@@ -37,6 +40,7 @@ interface Options {
   readonly paths: readonly string[];
   readonly engine?: string | undefined;
   readonly read: boolean;
+  readonly type: boolean;
   readonly write?: string | undefined;
 }
 
@@ -65,7 +69,7 @@ export async function proveLabs(args: readonly string[], command: string): Promi
   if (options.write !== undefined) writeLabs(options.write, labs);
   let wrong = 0;
   for (const found of labs) if (!(await judge(found, options))) wrong++;
-  const told = options.read ? 'read' : 'proved';
+  const told = options.read ? 'read' : options.type ? 'typed' : 'proved';
   console.log(`\n${labs.length - wrong} ${told}, ${wrong} failed`);
   process.exitCode = wrong > 0 || labs.length === 0 ? 1 : 0;
 }
@@ -79,15 +83,18 @@ function optionsOf(args: readonly string[]): Options | string {
       options: {
         engine: { type: 'string' },
         read: { type: 'boolean', default: false },
+        type: { type: 'boolean', default: false },
         write: { type: 'string' },
         help: { type: 'boolean', short: 'h', default: false },
       },
     });
-    const { engine, read, write, help } = values;
+    const { engine, read, type, write, help } = values;
     if (help) return '';
     if (engine !== undefined && versionNamed(engine) === undefined)
       return `"${engine}" is no version of Docker`;
-    return positionals.length === 0 ? 'which labs?' : { paths: positionals, engine, read, write };
+    return positionals.length === 0
+      ? 'which labs?'
+      : { paths: positionals, engine, read, type, write };
   } catch (error) {
     return (error as Error).message;
   }
@@ -106,7 +113,7 @@ function writeLabs(folder: string, labs: readonly FoundLab[]): void {
 
 async function judge(
   { path, id, text, beside, isImported = false }: FoundLab,
-  { engine, read }: Options,
+  { engine, read, type }: Options,
 ): Promise<boolean> {
   const { lab, problems } = readLab(id, text, beside);
   console.log(`\n${path}${lab ? `: ${lab.title}` : ''}${isImported ? ' (imported)' : ''}`);
@@ -116,14 +123,14 @@ async function judge(
   const engines = engine ?? lab.engine;
   let isRight = true;
   for (const name of engines === undefined ? RELEASES : [engines])
-    isRight = (await prove(lab, name)) && isRight;
+    isRight = (await prove(lab, name, type)) && isRight;
   return isRight;
 }
 
 const problemLine = ({ file, line, text, isError }: LabProblem) =>
   `  ${isError ? 'WRONG ' : 'advice'} ${file}, line ${line}: ${text}`;
 
-async function prove(lab: Lab, engine: string): Promise<boolean> {
+async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<boolean> {
   console.log(`  Docker ${engine}`);
   const { seed, nodes } = lab;
   const shared = lab.run === undefined ? undefined : readRun(lab.run);
@@ -139,6 +146,7 @@ async function prove(lab: Lab, engine: string): Promise<boolean> {
     .exec('node1', scriptCommand(needsScript(lab)))
     .stdout.trim();
   if (lacks !== '') console.log(`    not here: ${lacks.replaceAll('\n', ', ')}`);
+  if (onlyTypes) return typeAll(lab, cluster);
   for await (const { title, proved, failures } of proveLab(lab, inlineMachines(cluster))) {
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
     console.log(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
@@ -146,6 +154,21 @@ async function prove(lab: Lab, engine: string): Promise<boolean> {
     if (failures.length > 0) return false;
   }
   return true;
+}
+
+const LINES_SHOWN = 6;
+
+function typeAll(lab: Lab, cluster: InlineCluster): boolean {
+  const ends = { well: 0, open: 0, failed: 0 };
+  for (const { command, end, printed } of typeBlocks(lab, cluster)) {
+    ends[end]++;
+    const word = { well: 'ok    ', open: 'no end', failed: 'FAILED' }[end];
+    console.log(`    ${word} ${command.node}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
+    const last = end === 'well' ? [] : printed.split('\n').slice(-LINES_SHOWN);
+    for (const line of last) console.log(`             | ${line}`);
+  }
+  console.log(`    ${ends.well} ended well, ${ends.open} had no end, ${ends.failed} failed`);
+  return ends.failed === 0;
 }
 
 function failureText({ line, text, shown }: ProofFailure): string {
