@@ -10,6 +10,7 @@ const LENSES = [
   'Layers',
   'Containers',
   'Compose',
+  'Beyond',
   'Topology',
 ];
 

@@ -109,7 +109,12 @@ function takeText(lab: Lab): void {
 function openView(name: string): void {
   const asked = name.toLowerCase();
   const found = lensList.find(([lens, { title }]) => [lens, title.toLowerCase()].includes(asked));
-  if (found) setView(found[0]);
+  if (found) return setView(found[0]);
+  for (const [lens, { parts = {} }] of lensList) {
+    const turn = Object.entries(parts).find(([part]) => part.toLowerCase() === asked)?.[1];
+    if (turn) setView(lens);
+    turn?.();
+  }
 }
 
 /** Files, commands and faults that the step begins with, unless the machines have seen them. */

@@ -3,6 +3,7 @@
  * a folder beside this file, and an entry here.
  */
 import type { ComponentType } from 'react';
+import { setPart } from './beyond/beyond-store';
 import { setTab } from './layers/layers-store';
 
 interface Lens {
@@ -59,6 +60,16 @@ export const LENSES = {
     title: 'Compose',
     shows: "a project's services, who waits for whom, what up would change",
     load: () => import('./compose/ComposeLens').then((m) => m.ComposeLens),
+  },
+  beyond: {
+    title: 'Beyond',
+    shows: 'from the kubelet to runc, Kubernetes and Mesos beside Swarm, LinuxKit',
+    load: () => import('./beyond/BeyondLens').then((m) => m.BeyondLens),
+    parts: {
+      Runtimes: () => setPart('runtimes'),
+      'Control loops': () => setPart('loops'),
+      LinuxKit: () => setPart('linuxkit'),
+    },
   },
 } as const satisfies Readonly<Record<string, Lens>>;
 

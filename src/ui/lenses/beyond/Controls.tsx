@@ -1,0 +1,54 @@
+/** A choice of few, and the two buttons by which one steps through something. */
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import type { ReactNode } from 'react';
+
+interface ChoiceProps<T> {
+  readonly label: string;
+  readonly choices: readonly (readonly [T, string])[];
+  readonly chosen: T;
+  readonly choose: (value: T) => void;
+}
+
+export function Choice<T>({ label, choices, chosen, choose }: ChoiceProps<T>) {
+  return (
+    <div className="beyond-choice" role="group" aria-label={label}>
+      {choices.map(([value, text]) => (
+        <button
+          key={text}
+          type="button"
+          aria-pressed={value === chosen}
+          onClick={() => choose(value)}
+        >
+          {text}
+        </button>
+      ))}
+    </div>
+  );
+}
+
+interface StepperProps {
+  /** Undefined at an end. */
+  readonly back: (() => void) | undefined;
+  readonly next: (() => void) | undefined;
+  readonly children: ReactNode;
+}
+
+/** At an end a button keeps the focus, so that the arrow keys still lead back. */
+export function Stepper({ back, next, children }: StepperProps) {
+  return (
+    <div
+      className="beyond-stepper"
+      role="group"
+      aria-label="Steps of the picture"
+      onKeyDown={({ key }) => (key === 'ArrowLeft' ? back?.() : key === 'ArrowRight' && next?.())}
+    >
+      <button type="button" aria-label="Before" aria-disabled={!back} onClick={back}>
+        <ChevronLeft size={14} aria-hidden />
+      </button>
+      <span>{children}</span>
+      <button type="button" className="beyond-next" aria-disabled={!next} onClick={next}>
+        Next <ChevronRight size={14} aria-hidden />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,106 @@
+/** One orchestrator through the failure: its signs of life, what it waits for, and which copies truly run. */
+import {
+  FROM_MS,
+  UNTIL_MS,
+  timeOf,
+  type Course,
+  type Failure,
+  type Orchestrator,
+} from '../../../experiments';
+
+const share = (ms: number) => `${(100 * ms) / (UNTIL_MS - FROM_MS)}%`;
+export const placeOf = (atMs: number) => share(atMs - FROM_MS);
+
+export function spanText(ms: number): string {
+  const seconds = ms / 1000;
+  if (seconds < 100) return `${seconds} s`;
+  const whole = Math.round(seconds);
+  return `${Math.floor(whole / 60)} min${whole % 60 === 0 ? '' : ` ${whole % 60} s`}`;
+}
+
+interface Props {
+  readonly orchestrator: Orchestrator;
+  readonly course: Course;
+  readonly failure: Failure;
+  readonly nowMs: number;
+  readonly patience: number;
+  readonly setPatience: (value: number) => void;
+}
+
+export function LoopLane({ orchestrator, course, failure, nowMs, patience, setPatience }: Props) {
+  const { name, unit, least, most, usual } = orchestrator.patience;
+  const latest = course.events.findLast(({ atMs }) => atMs <= nowMs);
+  const actors = course.events.filter(({ atMs }) => atMs === latest?.atMs).map(({ by }) => by);
+  return (
+    <section className="loop-lane" aria-label={orchestrator.name}>
+      <header>
+        <h2>{orchestrator.name}</h2>
+        <Result course={course} failure={failure} />
+        <label data-usual={patience === usual}>
+          <code>{name}</code>
+          <input
+            type="range"
+            min={least}
+            max={most}
+            value={patience}
+            onChange={({ target }) => setPatience(Number(target.value))}
+          />
+          <span aria-hidden>
+            {patience} {unit}
+          </span>
+        </label>
+      </header>
+      <Track course={course} failure={failure} />
+      <p>
+        <b>{actors.join(', ')}</b> {latest?.text}
+      </p>
+    </section>
+  );
+}
+
+function Result({ course, failure }: Pick<Props, 'course' | 'failure'>) {
+  const [replaced, stopped] = [timeOf(course, 'replaced'), timeOf(course, 'stopped')];
+  const [harm, ms, words] =
+    failure.kind === 'power'
+      ? ['gap', replaced, 'without a copy']
+      : replaced === undefined
+        ? ['none', undefined, 'never two copies']
+        : ['twice', (stopped ?? UNTIL_MS) - replaced, 'with two copies'];
+  return (
+    <output data-harm={harm}>
+      {ms !== undefined && <strong>{spanText(ms)}</strong>} {words}
+    </output>
+  );
+}
+
+function Track({ course, failure }: Pick<Props, 'course' | 'failure'>) {
+  const [lost, replaced, back, stopped] = (['lost', 'replaced', 'back', 'stopped'] as const).map(
+    (stage) => timeOf(course, stage),
+  );
+  const bar = (
+    kind: string,
+    fromMs: number | undefined,
+    untilMs: number | undefined,
+    text: string,
+  ) =>
+    fromMs !== undefined && (
+      <span
+        data-bar={kind}
+        title={text}
+        style={{ left: placeOf(fromMs), width: share((untilMs ?? UNTIL_MS) - fromMs) }}
+      >
+        <span>{text}</span>
+      </span>
+    );
+  return (
+    <div className="loop-track" aria-hidden>
+      {course.beats.map(({ atMs, isHeard }) => (
+        <i key={atMs} data-heard={isHeard} style={{ left: placeOf(atMs) }} />
+      ))}
+      {bar('old', FROM_MS, failure.kind === 'power' ? 0 : stopped, 'on node2')}
+      {bar('silent', 0, lost ?? back, 'not sure yet')}
+      {bar('waits', lost, replaced ?? back, 'sure, and waits')}
+      {bar('new', replaced, undefined, 'a new copy on node3')}
+    </div>
+  );
+}
