@@ -45,11 +45,21 @@ export interface LabQuestion {
   readonly asks?: { readonly node: string; readonly text: string };
   readonly after: string;
 }
+/** A box of a picture: a machine, a service, a port. */
+export interface PictureBox {
+  /** What the arrow that leads to it says; undefined where none does. */
+  readonly arrow?: string;
+  readonly name: string;
+  readonly note: string;
+  /** What is in it: tasks, files. */
+  readonly holds: readonly string[];
+}
 /** A step's text in the order of the page. */
 export type LabPart =
   | { readonly kind: 'prose'; readonly markdown: string }
   | { readonly kind: 'command'; readonly command: LabCommand }
   | { readonly kind: 'file'; readonly file: LabFile }
+  | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
   | { readonly kind: 'question'; readonly question: LabQuestion }
   /** Answered by what the next command shows. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };

@@ -16,6 +16,7 @@ export const BLOCKS = [
   'predict',
   'setup',
   'chaos',
+  'picture',
 ] as const;
 export type BlockKind = (typeof BLOCKS)[number];
 

@@ -5,6 +5,7 @@
 import type { Check, Lab, LabAct, LabPart, LabStep, SolutionLine } from '../lab';
 import { readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readSettings } from './front-matter';
+import { readPicture } from './picture';
 import { piecesOf, type Block } from './pieces';
 import { plainText } from './plain-text';
 import {
@@ -106,6 +107,8 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       if (file) step.parts.push({ kind: 'file', file });
       return;
     }
+    case 'picture':
+      return void step.parts.push({ kind: 'picture', rows: readPicture(block, problems) });
     case 'check':
       return void step.checks.push(...readChecks(block, reading));
     case 'hint':

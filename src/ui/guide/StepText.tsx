@@ -13,6 +13,8 @@ import { RealScripts } from './RealScripts';
 import { useLab } from './lab-store';
 
 const Question = lazyPart(() => import('./Question').then((m) => m.Question));
+const Picture = lazyPart(() => import('../challenge/Picture').then((m) => m.Picture));
+const Score = lazyPart(() => import('../challenge/Score').then((m) => m.Score));
 
 interface Props {
   readonly lab: Lab;
@@ -32,6 +34,8 @@ export function StepText({ lab, progress }: Props) {
           <ProseHtml key={i} html={texts[i]!} />
         ) : part.kind === 'file' ? (
           <FileBlock key={`${step.title} ${i}`} file={part.file} />
+        ) : part.kind === 'picture' ? (
+          <Picture key={i} rows={part.rows} />
         ) : part.kind === 'command' ? (
           <CommandBlock key={i} command={part.command} />
         ) : (
@@ -53,6 +57,9 @@ export function StepText({ lab, progress }: Props) {
         ))}
       </ul>
       <RealScripts step={step} />
+      {lab.path === 'challenges' && step === lab.steps.at(-1) && (
+        <Score lab={lab} progress={progress} />
+      )}
       <Hints step={step} key={step.title} />
     </>
   );

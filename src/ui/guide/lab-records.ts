@@ -13,6 +13,8 @@ export interface LabRecord {
   readonly steps: number;
   /** Somebody has once come to its end. */
   readonly isDone: boolean;
+  /** Of a challenge: the fewest commands that it was ever solved with. */
+  readonly fewest?: number;
   /** Unix time in milliseconds. */
   readonly touched: number;
   /** The machines that it was done with, if the browser keeps them. */

@@ -22,7 +22,10 @@ export function Station({ lab, record, standing, isHere, isNext }: Props) {
       <button type="button" onClick={() => void openLab(lab.id)}>
         <Disc standing={standing} share={share} />
         <span>
-          {lab.title} <small>{lab.minutes} min</small>
+          {lab.title}{' '}
+          <small>
+            {record?.fewest === undefined ? `${lab.minutes} min` : `record: ${record.fewest}`}
+          </small>
           {state !== '' && <em>{state}</em>}
           <span className="visually-hidden">{WORDS[standing]}</span>
         </span>

@@ -24,7 +24,7 @@ export interface CommandRecord {
   readonly by: number | undefined;
 }
 
-const KEEP = 200;
+export const COMMANDS_KEPT = 200;
 
 interface CommandState {
   readonly commands: readonly CommandRecord[];
@@ -100,7 +100,9 @@ export function noteInputs(inputs: readonly LoggedInput[], screens: Screens): vo
   if (found.length === 0) return;
   for (const { id } of found) before.set(id, screens);
   for (const id of [...before.keys()].slice(0, -KEEP_BEFORE)) before.delete(id);
-  useCommands.setState(({ commands }) => ({ commands: [...commands, ...found].slice(-KEEP) }));
+  useCommands.setState(({ commands }) => ({
+    commands: [...commands, ...found].slice(-COMMANDS_KEPT),
+  }));
 }
 
 function textOf({ node, kind, label }: LoggedInput): string {

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { readLab } from './read-lab';
+
+const read = (text: string) => readLab('x', `## One\n\`\`\`picture\n${text}\n\`\`\`\n`);
+
+test('a picture is rows of boxes, with arrows or without', () => {
+  const { lab, problems } = read(
+    'my-app -> web (nginx:1.25): a, b\r\n\nnode1:80 -select 1-> db | <b>',
+  );
+  expect(problems).toEqual([]);
+  const box = (name: string, more = {}) => ({ name, note: '', holds: [], ...more });
+  expect(lab!.steps[0]!.parts).toEqual([
+    {
+      kind: 'picture',
+      rows: [
+        [box('my-app'), box('web', { arrow: '', note: 'nginx:1.25', holds: ['a', 'b'] })],
+        [box('node1:80'), box('db', { arrow: 'select 1' }), box('<b>')],
+      ],
+    },
+  ]);
+});
+
+test('what is no picture is told with its line', () => {
+  const told = (text: string) =>
+    read(text).problems.map(({ line, text: words }) => `${line}: ${words}`);
+  expect(told('a\nb -> (c')).toEqual([
+    '4: a box is a name, (a note) and ": what it holds", not: (c',
+  ]);
+  expect(told('')).toEqual(['2: this block holds no picture']);
+  expect(told('a\n'.repeat(21))).toEqual(['2: a picture has up to 20 lines of up to 200 letters']);
+});

@@ -1,0 +1,32 @@
+/** A picture in words: a line is a row of boxes, `name (note): this, that`, with ` | `, ` -> ` or ` -word-> ` between them. */
+import type { PictureBox } from '../lab';
+import type { Block } from './pieces';
+import type { Problems } from './problems';
+
+const BETWEEN = / (\||->|-[^ >-][^>|]{0,40}?->) /;
+const BOX = /^([^(]*?)(?: \(([^()]*)\))?(?:: (.*))?$/;
+const [ROWS_MAX, LINE_MAX] = [20, 200];
+
+export function readPicture({ line, lines }: Block, problems: Problems): PictureBox[][] {
+  const rows = lines.flatMap((text, i) =>
+    text.trim() === '' ? [] : { text: text.trim(), at: line + 1 + i },
+  );
+  if (rows.length === 0) problems.error(line, 'this block holds no picture');
+  if (rows.length > ROWS_MAX || rows.some(({ text }) => text.length > LINE_MAX)) {
+    problems.error(line, `a picture has up to ${ROWS_MAX} lines of up to ${LINE_MAX} letters`);
+    return [];
+  }
+  return rows.map(({ text, at }) =>
+    text.split(BETWEEN).flatMap((piece, i, pieces): PictureBox[] => {
+      if (i % 2 === 1) return [];
+      const [, name = '', note = '', holds = ''] = BOX.exec(piece.trim()) ?? [];
+      if (name === '')
+        problems.error(at, `a box is a name, (a note) and ": what it holds", not: ${piece}`);
+      const before = pieces[i - 1] ?? '|';
+      const arrow = before === '|' ? {} : { arrow: before.slice(1, -2) };
+      return [
+        { ...arrow, name, note, holds: holds.split(',').flatMap((word) => word.trim() || []) },
+      ];
+    }),
+  );
+}

@@ -1,0 +1,58 @@
+/** Below a challenge: the commands that it has taken, the record of this browser, and what the solution takes. */
+import { useEffect, useRef, useState } from 'react';
+import { stepDone, type Lab, type LabProgress } from '../../labs';
+import { noteLab, readRecords } from '../guide/lab-records';
+import { useLab } from '../guide/lab-store';
+import { currentMode } from '../state/cluster';
+import { COMMANDS_KEPT, useCommands } from '../state/command-store';
+import './challenge.css';
+import { countCommands, countOfSolution } from './count';
+
+interface Props {
+  readonly lab: Lab;
+  readonly progress: LabProgress;
+}
+
+/** Real machines are not new for each lab, so nothing says where a challenge began. */
+export const Score = (props: Props) =>
+  currentMode() === 'simulated' ? <Counts {...props} /> : null;
+
+function Counts({ lab, progress }: Props) {
+  const commands = useCommands((s) => s.commands);
+  const isForeign = useLab((s) => s.isForeign);
+  const [fewest, setFewest] = useState(() =>
+    isForeign ? undefined : readRecords()[lab.id]?.fewest,
+  );
+  const count = countCommands(commands.map(({ text }) => text));
+  const isDone = stepDone(lab.steps.at(-1)!, progress);
+  // Older commands are forgotten, and a script hides its own.
+  const isKnown = commands.length < COMMANDS_KEPT && count > 0;
+  const wasDone = useRef(isDone);
+  useEffect(() => {
+    const isJustDone = isDone && !wasDone.current;
+    wasDone.current = isDone;
+    if (!isJustDone || !isKnown || count >= (fewest ?? Infinity)) return;
+    setFewest(count);
+    if (!isForeign) noteLab(lab.id, { fewest: count });
+  }, [isDone, isKnown, count, fewest, isForeign, lab.id]);
+  const usual = countOfSolution(lab);
+  return (
+    <section className="score" aria-label="Commands">
+      <dl>
+        <div>
+          <dt>so far</dt>
+          <dd>{count}</dd>
+        </div>
+        <div data-reached={fewest !== undefined && fewest <= usual}>
+          <dt>your record</dt>
+          <dd>{fewest ?? '–'}</dd>
+        </div>
+        <div>
+          <dt>our solution</dt>
+          <dd>{usual}</dd>
+        </div>
+      </dl>
+      <small>Commands that change something. Looking is free.</small>
+    </section>
+  );
+}
