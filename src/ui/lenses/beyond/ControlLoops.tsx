@@ -53,24 +53,7 @@ export function ControlLoops() {
           {spanText(nowMs)}
         </Stepper>
       </div>
-      <div className="loop-axis">
-        {MINUTES.map((minute) => (
-          <span key={minute} style={{ left: placeOf(minute * 60_000) }}>
-            {minute === 0 ? '0' : `${minute} min`}
-          </span>
-        ))}
-        <input
-          type="range"
-          min={0}
-          max={UNTIL_MS}
-          step={1000}
-          value={nowMs}
-          style={{ '--zero': placeOf(0) } as CSSProperties}
-          aria-label="Time since the failure"
-          aria-valuetext={spanText(nowMs)}
-          onChange={({ target }) => setNow(Number(target.value))}
-        />
-      </div>
+      <Axis nowMs={nowMs} setNow={setNow} />
       {ORCHESTRATORS.map((orchestrator, i) => (
         <LoopLane
           key={orchestrator.name}
@@ -81,6 +64,35 @@ export function ControlLoops() {
         />
       ))}
       <Timers />
+    </div>
+  );
+}
+
+function Axis({
+  nowMs,
+  setNow,
+}: {
+  readonly nowMs: number;
+  readonly setNow: (atMs: number) => void;
+}) {
+  return (
+    <div className="loop-axis">
+      {MINUTES.map((minute) => (
+        <span key={minute} style={{ left: placeOf(minute * 60_000) }}>
+          {minute === 0 ? '0' : `${minute} min`}
+        </span>
+      ))}
+      <input
+        type="range"
+        min={0}
+        max={UNTIL_MS}
+        step={1000}
+        value={nowMs}
+        style={{ '--zero': placeOf(0) } as CSSProperties}
+        aria-label="Time since the failure"
+        aria-valuetext={spanText(nowMs)}
+        onChange={({ target }) => setNow(Number(target.value))}
+      />
     </div>
   );
 }
