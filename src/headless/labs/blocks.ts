@@ -4,12 +4,11 @@
  */
 import { SECOND_US } from '../../base';
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
-import { fileOf, type Lab, type LabAct, type LabCommand } from '../../labs/lab';
+import { fileOf, type Lab, type LabAct, type LabCommand, type LabStep } from '../../labs/lab';
 import { stripControls } from '../../labs/progress';
 import { scriptCommand } from '../../labs/script';
 
 export interface TypedBlock {
-  readonly step: string;
   readonly command: LabCommand;
   /** `open`: no prompt came, and ^C ended it. `failed`: a line's status, or words of an error. */
   readonly end: 'well' | 'open' | 'failed';
@@ -32,14 +31,26 @@ export function* typeBlocks(lab: Lab, cluster: InlineCluster): Generator<TypedBl
   typist.prepare(lab.setup);
   for (const step of lab.steps) {
     typist.prepare(step.setup);
-    for (const line of step.solution) {
-      if (line.kind === 'command') yield { step: step.title, ...typist.type(line.command) };
-      else if (line.kind === 'write')
+    for (const [i, line] of step.solution.entries()) {
+      const next = step.solution[i + 1];
+      const isAnswered =
+        next?.kind === 'keys' || (next?.kind === 'command' && next.typed === 'program');
+      if (line.kind === 'command') {
+        const block = typist.type(line.command, isAnswered);
+        // What only the solution types is no block of the text.
+        if (isShown(step, line.command)) yield block;
+      } else if (line.kind === 'write')
         typist.prepare([{ kind: 'file', file: fileOf(step, line.path)! }]);
       else if (line.kind === 'keys') typist.press(line.node, line.keys);
     }
   }
 }
+
+const isShown = ({ parts }: LabStep, { text }: LabCommand) =>
+  parts.some(
+    (part) =>
+      part.kind === 'command' && part.command.text.replace(/\s/g, '') === text.replace(/\s/g, ''),
+  );
 
 class Typist {
   private readonly terminals = new Map<string, TypedTerminal>();
@@ -59,11 +70,12 @@ class Typist {
     this.cluster.runFor(SECOND_US);
   }
 
-  type(command: LabCommand): Omit<TypedBlock, 'step'> {
+  /** `isAnswered`: the next line is for the program that this one starts. */
+  type(command: LabCommand, isAnswered: boolean): TypedBlock {
     const terminal = this.terminalOf(command.node);
     const from = terminal.text.length;
     this.cluster.type(terminal, `${this.filled(command.text).replaceAll('\n', '\r')}\r`);
-    const isOpen = !this.waitForPrompt(terminal, from);
+    const isOpen = !this.waitForPrompt(terminal, from) && !isAnswered;
     const shown = terminal.text.slice(from);
     if (isOpen) this.press(command.node, ['\u0003']);
     this.cluster.runFor(READING_US);
@@ -84,7 +96,7 @@ class Typist {
       if (terminal.text.length !== length)
         [length, since] = [terminal.text.length, this.cluster.now];
       const tail = stripControls(terminal.text.slice(Math.max(from, length - 400)));
-      if (/[#$>] $/.test(tail) && this.cluster.now > since) return true;
+      if (/([#$>] |(name|word): |\]:)$/.test(tail) && this.cluster.now > since) return true;
     }
     return false;
   }

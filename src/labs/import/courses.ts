@@ -2,6 +2,7 @@
  * Chapters of courses in one Markdown file: posts of Play with Docker, whose fences name a terminal, and slides of
  * container.training, whose exercises stand in `.lab[ ]`.
  */
+import { withOwnIds } from './by-hand';
 import { LabText, withoutTags, type Imported } from './lab-text';
 import { fileAskedFor } from './shown-file';
 
@@ -24,12 +25,15 @@ export function importPlayWithDocker(source: string): Imported | undefined {
   const machines = Math.max(1, ...[...text.matchAll(/\.term(\d)/g)].map(([, n]) => Number(n)));
   const whole = withJoins(text, machines);
   if (/^(?!#).*\bpython (?!3)/m.test(whole)) lab.block('setup node1', PYTHON);
+  if (/^ *apk (add|update)\b/m.test(whole)) lab.block('setup node1', APK);
   const [before = '', ...parts] = whole.split(new RegExp(`^(?=${level})`, 'm'));
   takeFences(lab, before, nodeOfTerm);
   for (const part of parts) {
     lab.step(plain(/^#+ (.*)/.exec(part)![1]!));
     takeFences(lab, part.replace(/^.*\n?/, ''), nodeOfTerm);
   }
+  // A post without headings and commands only leads elsewhere.
+  if (lab.steps === 0) lab.step('Read on');
   const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(head)?.[1] ?? 'A lesson';
   return { text: lab.whole({ title, machines }), left: [...lab.left] };
 }
@@ -37,15 +41,28 @@ export function importPlayWithDocker(source: string): Imported | undefined {
 /** Lessons of its time say python where machines have python3. */
 const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
 
+/** Its machines were Alpine's. Packages of the same name come from Debian. */
+const APK = String.raw`cat > /usr/local/bin/apk <<'END'
+#!/bin/sh
+test "$1" = add || exec apt-get "$@"
+shift
+apt-get update -qq
+exec apt-get install -y $(printf '%s\n' "$@" | sed '/^-/d; s/^bridge$/bridge-utils/; s/^openssh$/openssh-server/')
+END
+chmod +x /usr/local/bin/apk`;
+
 /** "Copy the join command" is a command of the other machines. */
 function withJoins(text: string, machines: number): string {
-  if (machines === 1 || /^\s*docker swarm join --token/m.test(text)) return text;
+  if (machines === 1 || /^\s*```\.term\d\n\s*docker swarm join /m.test(text)) return text;
   const joins = Array.from(
     { length: machines - 1 },
     (_, i) =>
       `\n\n\`\`\`.term${i + 2}\ndocker swarm join --token {worker-token} 192.168.0.11:2377\n\`\`\``,
   );
-  return text.replace(/^.*\bcopy\b.*\bjoin\b.*$/im, (line) => line + joins.join(''));
+  return text.replace(
+    /^.*\b(copy\b.*\bjoin|join\b.*\bpaste)\b.*$/im,
+    (line) => line + joins.join(''),
+  );
 }
 
 const nodeOfTerm = (info: string): string | undefined => {
@@ -69,7 +86,8 @@ function takeFences(
     const file = node === undefined ? fileAskedFor(before, bare) : undefined;
     if (node === undefined && file === undefined) continue;
     takeProse(lab, before);
-    if (file === undefined) lab.block(`run ${node}`, bare.replace(/^\$ /gm, ''));
+    if (file === undefined)
+      lab.block(`run ${node}`, withOwnIds(bare.replace(/^\$ /gm, ''), text.slice(0, found.index)));
     else lab.block(`file node1 ${file}`, bare);
     at = found.index + whole.length;
   }

@@ -242,3 +242,66 @@ ${F}
     'node1$ docker build -f Dockerfile-v2 -t date .\ndocker inspect -f "{{ json .Config }}" date',
   ]);
 });
+
+const solutionsOf = (text: string) =>
+  [...text.matchAll(/```solution\n([^]*?)\n```/g)].map(([, lines]) => lines!.split('\n'));
+
+test("what a post leaves to the reader's hands is in the solution", () => {
+  const term = (text: string) => `\`\`\`.term1\n${text}\n\`\`\``;
+  const post = [
+    ...[
+      '## Inside',
+      'Type `export ME=<your docker id>`.',
+      term('docker run -it alpine sh'),
+      term('touch a'),
+    ],
+    ...['## Outside', term('docker ps -a'), '```\ndocker commit CONTAINER_ID\n```'],
+    ...[
+      term('docker run -ti \\\n alpine sh'),
+      'Leave it by Control-P / Control-Q.',
+      term('docker ps'),
+    ],
+    '```\ne71c164c36b3  mysql  db.1.puoe9lvfkciavkrzrkbrhrl6e\n```',
+    ...[
+      term('docker exec e71 ls'),
+      term('openssl req -new'),
+      '```\nCountry [AU]:US\nCity []:\n```',
+    ],
+  ].join('\n\n');
+  expect(solutionsOf(importLab(new Map([['a.md', post]]))!.text)).toEqual([
+    ['node1$ export ME=sailor', 'node1$ docker run -it alpine sh', 'node1$ touch a'],
+    [
+      ...[
+        'node1> test ! -e /.dockerenv || exit',
+        'node1$ docker ps -a',
+        'node1$ docker commit $(docker ps -lq)',
+      ],
+      ...['node1$ docker run -ti \\', '>  alpine sh', 'node1^ ^P ^Q', 'node1$ docker ps'],
+      ...[
+        'node1$ docker exec $(docker ps -qf name=db.1) ls',
+        'node1$ openssl req -new',
+        'node1> US',
+        'node1>',
+      ],
+    ],
+  ]);
+});
+
+test("a scenario's keys are pressed, one of two ways is gone, and its machine has what Killercoda's have", () => {
+  const index = { details: { intro: { background: 'b.sh' }, steps: [{ text: 's.md' }] } };
+  const step = [
+    'Modify `/root/app/Dockerfile`:\n\n<br>\n\n```plain\n# syntax=x\nFROM bash\n```{{copy}}',
+    '`top`{{exec}}\n\n`^C`{{execute ctrl-seq}}\n\n`ls`{{exec}}\n\nOR\n\n`dir`{{exec}}',
+  ].join('\n\n');
+  const files = {
+    'index.json': JSON.stringify(index),
+    's.md': step,
+    'b.sh': 'cat /etc/docker/daemon.json',
+  };
+  const { text } = importLab(new Map(Object.entries(files)))!;
+  expect(text).toContain('```setup node1 /etc/docker/daemon.json');
+  expect(text).toContain('```run node1\ndir');
+  expect(solutionsOf(text)).toEqual([
+    ['write /root/app/Dockerfile', 'node1$ top', 'node1^ ^C', 'node1$ ls'],
+  ]);
+});

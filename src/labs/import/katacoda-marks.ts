@@ -70,8 +70,8 @@ function takeLines(lab: LabText, text: string): void {
       const file = runs(word) ? undefined : fileAskedFor(prose.join('\n'), unindented(inside));
       if (runs(word) || file !== undefined) {
         flush();
-        const head = file === undefined ? `run ${nodeOf(rest)}` : `file node1 ${file}`;
-        lab.block(head, unindented(inside));
+        if (file === undefined) takeCommand(lab, unindented(inside), rest);
+        else lab.block(`file node1 ${file}`, unindented(inside));
       } else prose.push(line, ...inside, fence);
       i = end.line;
     } else if (/^\s*>>.*<</.test(line)) {
@@ -80,6 +80,22 @@ function takeLines(lab: LabText, text: string): void {
     } else i = takeLine(lab, lines, i, prose, flush);
   }
   flush();
+}
+
+/** `rest`: what the mark says besides. Keys cannot be clicked here, so the reader is asked for them. */
+function takeCommand(lab: LabText, text: string, rest: string): void {
+  const node = nodeOf(rest);
+  const press = (words: string, keys: string) => {
+    lab.prose(words);
+    lab.byHand([`${node}^ ${keys}`]);
+  };
+  const key = /ctrl-seq/i.test(rest) ? /^\^(ESC|[A-Z])$/.exec(text)?.[1] : undefined;
+  if (key !== undefined)
+    return key === 'ESC' ? press('Press Esc.', 'Esc') : press(`Press Ctrl ${key}.`, text);
+  if (/no-newline/i.test(rest) && !text.includes('\n'))
+    return press(`Type \`${text}\`, without Enter.`, JSON.stringify(text));
+  if (/interrupt/i.test(rest)) press('First press Ctrl C.', '^C');
+  lab.block(`run ${node}`, text);
 }
 
 /** The line of a closing fence, with what stands on it around the fence. */
@@ -124,7 +140,7 @@ function takeLine(
       const next = lines[++last]!;
       if (next.trim() !== '') whole.push([...next.matchAll(INLINE)][0]?.[1] ?? next);
     }
-    lab.block(`run ${nodeOf(rest)}`, whole.join('\n'));
+    takeCommand(lab, whole.join('\n'), rest);
   }
   return last;
 }

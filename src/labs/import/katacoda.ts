@@ -31,6 +31,8 @@ interface Scenario {
 }
 
 const SWARMS = /swarm/;
+const PAIRS = /2nodes/;
+const KILLERCODAS_ADDRESS = '172.30.1.2';
 const DOCKERS = /^(docker|ubuntu|debian|swarm|alpine|dind)/;
 const HOME = '/home/scrapbook/tutorial';
 
@@ -48,6 +50,7 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
   const all = [...files.values()].join('\n');
   if (all.includes(HOME)) lab.block('setup node1', `mkdir -p ${HOME}`);
   if (/\bhost01\b/.test(all)) lab.block('setup node1', 'echo 127.0.0.1 host01 >> /etc/hosts');
+  takeKillercodasMachine(lab, all, image);
   for (const [host, list] of Object.entries(assets)) takeAssets(lab, host, list, files);
   takeScripts(lab, intro, files);
   for (const [i, page] of steps.entries()) {
@@ -62,14 +65,37 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
   const ending = (textOf(finish?.text) ?? '').replace(/[#`*]/g, '').replace(/\s+/g, ' ').trim();
   const minutes = /\d+/.exec(scenario.time ?? '')?.[0];
   return {
-    text: lab.whole({
-      title: scenario.title ?? 'A scenario',
-      ...(minutes === undefined ? {} : { minutes }),
-      machines: SWARMS.test(image) || /HOST2/i.test(all) ? 2 : 1,
-      ...(ending === '' ? {} : { ending }),
-    }),
+    text: lab
+      .whole({
+        title: scenario.title ?? 'A scenario',
+        ...(minutes === undefined ? {} : { minutes }),
+        machines: SWARMS.test(image) || PAIRS.test(image) || /HOST2/i.test(all) ? 2 : 1,
+        ...(ending === '' ? {} : { ending }),
+      })
+      .replaceAll(KILLERCODAS_ADDRESS, '192.168.0.11'),
     left: [...lab.left],
   };
+}
+
+/** What its machines have and scenarios count on. Scripts edit the first one line by line, so its lines matter. */
+const KILLERCODAS_FILES = [
+  [
+    '/etc/docker/daemon.json',
+    '{\n  "log-driver": "json-file",\n  "registry-mirrors": [],\n  "mtu": 1500\n}',
+  ],
+  ['/etc/killercoda/host', 'http://node1:PORT'],
+] as const;
+
+function takeKillercodasMachine(lab: LabText, all: string, image: string): void {
+  for (const [path, text] of KILLERCODAS_FILES)
+    if (all.includes(path)) lab.block(`setup node1 ${path}`, text);
+  if (/^podman /m.test(all))
+    lab.block('setup node1', 'ln -s /usr/bin/docker /usr/local/bin/podman');
+  for (const node of PAIRS.test(image) ? ['node1', 'node2'] : [])
+    lab.block(
+      `setup ${node}`,
+      "printf '192.168.0.11 controlplane\\n192.168.0.12 node01\\n' >> /etc/hosts",
+    );
 }
 
 function readIndex(text: string | undefined): Scenario | undefined {

@@ -1,5 +1,7 @@
 /** Writes a lab's text, piece by piece. */
 
+import { Hands } from './by-hand';
+
 export interface Imported {
   readonly text: string;
   /** What was there and cannot be taken over, in plain words. */
@@ -14,8 +16,15 @@ export class LabText {
   /** What cannot be taken over, in plain words. */
   readonly left = new Set<string>();
   steps = 0;
+  private readonly hands = new Hands();
+  /** The prose ended with "or": the next command is another way, which the solution does not go as well. */
+  private isOtherWay = false;
+  /** Of the present step. It is written down only where it is more than doing what the step shows. */
+  private solution: string[] = [];
+  private isByHand = false;
 
   step(title: string): void {
+    this.endStep();
     this.steps++;
     this.lines.push('', `## ${title.replace(/\s+/g, ' ').trim() || `Step ${this.steps}`}`, '');
   }
@@ -24,15 +33,40 @@ export class LabText {
   prose(text: string): void {
     if (text.trim() === '') return;
     this.lines.push(text.replace(/^##? /gm, '### ').trim(), '');
+    this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
+    this.byHand(this.hands.read(text));
   }
 
   block(head: string, text: string): void {
     if (this.steps === 0 && !BEFORE_STEPS.test(head)) this.step('To begin with');
     const fence = /^ {0,3}```/m.test(text) ? '````' : '```';
-    this.lines.push(fence + head, text.replace(/^\n+|\s+$/g, ''), fence, '');
+    const inside = text.replace(/^\n+|\s+$/g, '');
+    this.lines.push(fence + head, inside, fence, '');
+    const [kind, node = '', path] = head.split(' ');
+    if (kind === 'file' && this.steps > 0) this.solution.push(`write ${path}`);
+    if (kind !== 'run') return;
+    if (this.isOtherWay) {
+      [this.isOtherWay, this.isByHand] = [false, true];
+      return;
+    }
+    this.byHand(this.hands.meet(node, inside));
+    this.solution.push(`${node}$ ${inside.trim().replaceAll('\n', '\n> ')}`);
+  }
+
+  /** Lines of the solution that no block shows. */
+  byHand(lines: readonly string[]): void {
+    if (lines.length === 0 || this.steps === 0) return;
+    this.solution.push(...lines);
+    this.isByHand = true;
+  }
+
+  private endStep(): void {
+    if (this.isByHand) this.block('solution', this.solution.join('\n'));
+    [this.solution, this.isByHand] = [[], false];
   }
 
   whole(settings: Readonly<Record<string, string | number>>): string {
+    this.endStep();
     const head = Object.entries(settings).map(([name, value]) => `${name}: ${value}`);
     const left = [...this.left].join('; ');
     if (left !== '') this.lines.unshift(`**Not taken over:** ${left}.`, '');

@@ -1,9 +1,10 @@
 /** Lessons show a file's text and ask to create it: by their words one knows its name. */
+import { withoutTags } from './lab-text';
 
 const ASKS =
-  /\b(creat|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|content)/i;
+  /\b(creat|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;
 const NAMES =
-  /(?<![\w/.-])(?:[\w-]+\/)*(?:[\w.-]*Dockerfile(?:[.-]\w[\w.-]*)?|Makefile|Caddyfile|\.dockerignore|\.env|[\w-]+(?:\.[\w-]+)*\.(?:ya?ml|json|js|ts|py|go|rb|php|html|css|sh|txt|conf|cfg|ini|toml|sql|xml|env))(?![\w/])/g;
+  /(?<![\w/.:-])\/?(?:[\w-]+\/)*(?:[\w.-]*Dockerfile(?:[.-]\w[\w.-]*)?|Makefile|Caddyfile|\.dockerignore|\.env|[\w-]+(?:\.[\w-]+)*\.(?:ya?ml|json|js|ts|py|go|rb|php|html|css|sh|txt|conf|cfg|ini|toml|sql|xml|env))(?![\w/])/g;
 /** What a terminal showed is no file. */
 const SHOWN =
   /^\s*(\$ |# |> |CONTAINER ID|REPOSITORY|NETWORK ID|NAME |ID {2,}|Status: |Unable to find|PING |total \d)/;
@@ -11,9 +12,9 @@ const DOCKERFILE = /^\s*(#.*\n\s*)*(ARG .*\n\s*)*FROM \S+/i;
 
 /** `before` is the prose above the block. Undefined where the block is only to be read. */
 export function fileAskedFor(before: string, text: string): string | undefined {
-  if (SHOWN.test(text) || text.trim() === '') return undefined;
+  if ((SHOWN.test(text) && !DOCKERFILE.test(text)) || text.trim() === '') return undefined;
   const asked =
-    before
+    withoutTags(before)
       .trimEnd()
       .split(/\n\s*\n/)
       .at(-1) ?? '';

@@ -3,6 +3,7 @@
  * programs and texts are our own; names of files, ports and images are those that the lessons use.
  */
 
+import { buildme, hrefCounter, note } from './go-lessons';
 import { linkExtractor } from './link-extractor';
 
 export interface LessonFiles {
@@ -13,9 +14,6 @@ export interface LessonFiles {
   /** Scripts are not yet programs: that is part of the lesson. */
   readonly isPlain?: true;
 }
-
-const note = (title: string) =>
-  `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n`;
 
 const page = (title: string, colour: string, text: string) => `<!DOCTYPE html>
 <html lang="en">
@@ -321,8 +319,14 @@ const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   // It has moved there.
   ['docker/example-voting-app', votingApp],
   ['docker/labs', labs()],
+  ['dockersamples/buildme', buildme],
+  ['alexellis/href-counter', hrefCounter],
   ['dockersamples/todo-list-app', todoProject],
-  ['dockersamples/node-bulletin-board', bulletinBoard],
+  // Its later branches need SQL Server.
+  [
+    'dockersamples/node-bulletin-board',
+    { ...bulletinBoard, branches: { v1: bulletinBoard.files } },
+  ],
   ['docker/getting-started-app', todoApp],
   ['docker/getting-started', todoInFolder],
   ['docker/welcome-to-docker', welcome],
