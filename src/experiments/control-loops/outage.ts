@@ -1,7 +1,7 @@
 /**
- * What the models of orchestrators have in common: a service with one copy on node2, a machine that falls silent at
- * time 0, and a node3 with room. Messages take no time, and every container starts equally fast, so what differs
- * between the models is their timers alone.
+ * What the models of orchestrators have in common: a service with one copy on node2, a machine that
+ * falls silent at time 0, and a node3 with room. Messages take no time, and every container starts
+ * equally fast, so what differs between the models is their timers alone.
  */
 
 export interface Failure {

@@ -1,6 +1,6 @@
 /**
- * Swarm at the size of the other two models; a test holds it against the whole simulated swarm. Differs: the period
- * of heartbeats has no jitter, and an agent that lost its manager is back with its next beat.
+ * Swarm at the size of the other two models; a test holds it against the whole simulated swarm. Differs:
+ * the period of heartbeats has no jitter, and an agent that lost its manager is back with its next beat.
  */
 import type { Orchestrator } from './outage';
 

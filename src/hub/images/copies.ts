@@ -48,7 +48,7 @@ diamol/postgres latest=postgres:11.6-alpine 11.5=postgres:11.5-alpine 11.6=postg
 diamol/redis latest=redis:4.0.14-alpine3.11
 diamol/registry latest=registry:2.6.2
 diamol/traefik latest=traefik:v2.1.1
-mhart/alpine-node 6.9.4=node:6.9.4-alpine 6=node:6-alpine 8=node:8-alpine 10=node:10-alpine 12=node:12-alpine latest=node:16-alpine
+mhart/alpine-node 6.9.4=node:6.9.4-alpine
 `;
 
 /** Tags that are other images under a further name. */

@@ -9,6 +9,7 @@ const ENTERS = /^\s*docker .*\s(-it|-ti|--interactive)\s.*[ /](a?sh|bash)\s*$/;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
 const IDS: readonly (readonly [RegExp, string])[] = [
   [/<?CONTAINER_ID>?/g, '$(docker ps -lq)'],
+  [/yourcontainerid\b/g, '$(docker ps -q | head -1)'],
   [/<?IMAGE_ID>?/g, '$(docker images -qf dangling=true | head -1)'],
 ];
 
@@ -31,8 +32,12 @@ export class Hands {
     }
     const name = /\bexport (\w+)=['<]?your.docker.id/i.exec(text)?.[1];
     if (name !== undefined) lines.push(`${node}$ export ${name}=${READER}`);
-    for (const [line] of text.matchAll(/^docker (container |image )?(commit|tag) .*_ID\b.*/gm))
-      lines.push(`${node}$ ${IDS.reduce((own, [word, id]) => own.replace(word, () => id), line)}`);
+    for (const [line] of text.matchAll(
+      /^docker (container |image )?(commit|tag|exec) .*(_ID|yourcontainerid)\b.*/gm,
+    )) {
+      const command = IDS.reduce((own, [word, id]) => own.replace(word, () => id), line);
+      lines.push(...this.meet(node, command), `${node}$ ${command}`);
+    }
     return lines;
   }
 

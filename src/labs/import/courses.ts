@@ -26,7 +26,7 @@ export function importPlayWithDocker(source: string): Imported | undefined {
   const whole = withJoins(text, machines);
   if (/^(?!#).*\bpython (?!3)/m.test(whole)) lab.block('setup node1', PYTHON);
   if (/^ *apk (add|update)\b/m.test(whole)) lab.block('setup node1', APK);
-  const [before = '', ...parts] = whole.split(new RegExp(`^(?=${level})`, 'm'));
+  const [before = '', ...parts] = `\n${whole}`.split(new RegExp(`^(?=${level})`, 'm'));
   takeFences(lab, before, nodeOfTerm);
   for (const part of parts) {
     lab.step(plain(/^#+ (.*)/.exec(part)![1]!));

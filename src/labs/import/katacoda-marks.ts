@@ -20,7 +20,11 @@ const runs = (word: string): boolean => markOf(word)?.startsWith('exec') ?? fals
 const nodeOf = (rest: string): string => `node${/HOST(\d)/i.exec(rest)?.[1] ?? 1}`;
 
 export function takeMarkdown(lab: LabText, source: string): void {
-  const text = withPlaces(source.replace(/\r\n?/g, '\n'));
+  // Marks in a plain `<pre>` are shown, and do nothing.
+  const text = withPlaces(source.replace(/\r\n?/g, '\n')).replace(
+    /^<pre>\n?([^]*?)\n?<\/pre>$/gm,
+    (_, shown: string) => `~~~~\n${unescaped(shown)}\n~~~~`,
+  );
   let at = 0;
   for (const found of text.matchAll(FILE)) {
     takeLines(lab, text.slice(at, found.index));

@@ -1,7 +1,7 @@
 /**
- * Files and configuration of an image. Differs: linuxkit has a cache of its own and asks registries itself; here the
- * machine's engine fetches the image, and is left without it afterwards. Why a registry refused is told in the
- * engine's words.
+ * Files and configuration of an image. Differs: linuxkit has a cache of its own and asks registries
+ * itself; here the machine's engine fetches the image, and is left without it afterwards. Why a registry
+ * refused is told in the engine's words.
  */
 import { jsonRequest, type ApiRequest } from '../../api';
 import { decodeUtf8 } from '../../base';

@@ -1,0 +1,50 @@
+/** The Beyond view's three parts, and a challenge with its picture and its record. */
+import { expect, test } from '@playwright/test';
+import { accessible } from './accessible';
+import { openPage, speed, type } from './terminal';
+
+test('beyond: to runc step by step, one failure in three loops, a system in layers', async ({
+  page,
+}) => {
+  await openPage(page, '/?lab=15-runtimes');
+  const next = page.getByRole('group', { name: 'Steps of the picture' }).getByText('Next');
+  const processes = page.locator('.runtime-processes');
+  await page.getByRole('button', { name: 'kubelet, CRI-O' }).click();
+  await page.locator('.runtime-map').getByRole('button', { name: /^runc/ }).click();
+  await expect(processes).toContainText('conmonrunc create');
+  await next.click();
+  await expect(processes).toContainText('conmonrunc init');
+
+  await page.getByRole('button', { name: 'Control loops' }).click();
+  const results = page.locator('.loop-lane output');
+  await expect(results).toContainText(['18 s', '5 min 53 s', '84 s']);
+  await page.getByLabel('tolerationSeconds').fill('0');
+  await page.getByRole('button', { name: 'Cable out' }).click();
+  await expect(results).toContainText(['with two', 'with two', 'never two']);
+  await accessible(page);
+
+  await page.getByRole('button', { name: 'LinuxKit' }).click();
+  await speed(page, '10×');
+  const file = String.raw`printf 'services:\n- name: one\n  image: busybox\n' > a.yml`;
+  await type(page, 'node1', `${file}; linuxkit build -f tar a.yml`, 'Create OCI config');
+  await expect(page.locator('.kit-contents')).toContainText('/containers/services/one');
+  await expect(page.locator('.kit-yaml [data-chosen=true]')).toHaveText([
+    '- name: one',
+    'image: busybox',
+  ]);
+});
+
+test('a challenge shows its goal, and keeps the fewest commands', async ({ page }) => {
+  await openPage(page, '/?lab=14-after-the-restart');
+  await expect(page.getByRole('figure', { name: 'Picture' })).toContainText('morning');
+  await expect(page.getByText('The lab prepares its machines')).toBeHidden();
+  const counts = page.locator('.score dd');
+  await type(page, 'node1', 'docker ps; docker update --restart no web', /^web$/m);
+  await expect(counts).toHaveText(['1', '–', '1']);
+  await type(page, 'node1', 'docker update --restart always web', /^web$/m);
+  await expect(counts).toHaveText(['2', '2', '1']);
+  await page.getByTitle('Map of the labs').click();
+  await expect(page.getByRole('button', { name: /The morning after/ }).last()).toContainText(
+    'record: 2',
+  );
+});
