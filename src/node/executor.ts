@@ -342,9 +342,9 @@ function overlaysOf(task: StoredTask): Network[] {
   return networks.filter((network) => !isStandIn(network));
 }
 
-/** libnetwork's `ErrNoSuchNetwork`. */
+/** libnetwork's `ErrNoSuchNetwork`, also where Docker 28 has put its own words before it. */
 function isMissingNetwork({ status, message }: ApiError): boolean {
-  return status === 404 && /^network \S+ not found$/.test(message);
+  return status === 404 && /(^|: )network \S+ not found$/.test(message);
 }
 
 function graceSeconds(task: StoredTask): number {
