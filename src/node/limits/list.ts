@@ -224,10 +224,13 @@ swarm: a swarm with more than 10000 tasks; services that run plugins
 tools: ab: https; apt: for ...: of the machine's packages only ...; apt: for an engine that goes
 back to an older version; brctl: use 'ip link' or 'docker network'; cal: -j; chroot: --userspec
 with names; chroot: of a process that runs; cowsay: other animals; cowsay: without a terminal;
-cpio: -p; curl: --help; dpkg: the packages of the base; iptables: rules of one's own: ...; lsns:
-of one namespace; machine-tools: -i; netcat: -u; nslookup: without a name; packers: --list; perl:
-whole programs of Perl; readlink: -x; readlink: b: block devices; sed: e; sysctl: -p; systemctl:
---help; systemctl: -f; systemctl: lists of units; systemctl: matches
+cpio: -p; curl: --help; dpkg: the packages of the base; iptables: rules of one's own: ...;
+linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: linuxkit pulling
+... while Docker has another image of that name; linuxkit: linuxkit without a running Docker
+engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
+namespace; machine-tools: -i; netcat: -u; nslookup: without a name; packers: --list; perl: whole
+programs of Perl; readlink: -x; readlink: b: block devices; sed: e; sysctl: -p; systemctl: --help;
+systemctl: -f; systemctl: lists of units; systemctl: matches
 
 git: am; apply; archive; bisect; blame; bundle; cat-file; clean; format-patch; fsck; gc; grep;
 gui; hash-object; lfs; ls-remote; ls-tree; notes; of the Internet's repositories there are only
