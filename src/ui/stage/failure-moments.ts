@@ -25,7 +25,11 @@ export function failureMoments({ script }: Demonstration, play: Play): FailureMo
     const waits = line.kind === 'typed' && line.until !== '';
     const last = groups.at(-1);
     const isDeed = line.kind === 'typed' && !waits;
-    if (!last || (isDeed && at - last.at > TOGETHER_US)) groups.push({ at, lines: [] });
+    if (!last || (isDeed && at - last.at > TOGETHER_US)) {
+      // What is said between two deeds may tell of either: it stays.
+      const between = last?.lines.slice(-1).filter(({ kind }) => kind === 'said');
+      groups.push({ at, lines: between ?? [] });
+    }
     // What is said as the next deed begins is read while time stands just before that.
     groups
       .at(-1)!

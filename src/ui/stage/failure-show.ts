@@ -2,9 +2,12 @@
  * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats
  * to the last bit, so the remote then only has to let its time pass, from one deed to the next.
  */
-import type { Demonstration } from '../../host';
+import { SECOND_US } from '../../base';
+import { parseRun, serialiseRun, type Demonstration } from '../../host';
+import { changeRun } from '../runs/go-on';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { knowLines } from '../state/command-store';
 import { complain, select, setView } from '../state/page-store';
 import type { Play } from '../state/play';
 import { repeating, useTravel } from '../state/travel';
@@ -37,7 +40,7 @@ export async function showFailure(demo: Demonstration): Promise<void> {
 async function rehearse({ name }: Demonstration, isWanted: () => boolean) {
   const { speed } = await simulated().clock();
   const present = () => useCluster.getState().play;
-  if (present()?.state === 'running') await host().chaos('demo stop');
+  await takeNewMachines();
   const before = present()?.cause;
   const { text, exitCode } = await host().chaos(`demo ${name}`);
   if (exitCode !== 0) throw new Error(text.trim());
@@ -50,6 +53,16 @@ async function rehearse({ name }: Demonstration, isWanted: () => boolean) {
   const play = present()!;
   if (play.state !== 'done') throw new Error(play.parts.at(-1)?.lines.at(-1)?.text);
   return play;
+}
+
+/** What an earlier failure has left may spoil this one. The run so far stays among the kept ones. */
+async function takeNewMachines(): Promise<void> {
+  const { marks: _marks, ...run } = parseRun(await host().saveRun())!;
+  await changeRun(async () => {
+    knowLines([]);
+    await repeating(host().loadRun(serialiseRun({ ...run, inputs: [], until: SECOND_US })));
+    useTravel.setState({ ways: [], later: { commands: [], xray: [], hops: [], story: [] } });
+  });
 }
 
 function showOf(demo: Demonstration, play: Play, run: string): Show {

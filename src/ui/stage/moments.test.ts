@@ -35,7 +35,7 @@ test('a failure begins where its swarm is made, and stops before each deed', () 
   expect(moments.map(({ from, lines }) => [from, ...lines.map(({ kind }) => kind)])).toEqual([
     [4999, 'said'],
     [4999, 'typed', 'until', 'said'],
-    [8999, 'typed'],
+    [8999, 'said', 'typed'],
   ]);
   expect(moments[1]!.to).toBe(8999);
 });
