@@ -15,7 +15,7 @@ const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Wor
 const VIEWS = lensList.map(([name, { title, load }]) => [name, title, lazyPart(load)] as const);
 
 /** What the names of the views take of the canvas; bars of lenses stand beside them. */
-const NAMES_WIDTH = { '--names-width': `${lensList.length * 79}px` } as CSSProperties;
+const NAMES_WIDTH = { '--names-width': `${lensList.length * 73}px` } as CSSProperties;
 
 interface Props {
   /** Stands below the picture before anything was done. */

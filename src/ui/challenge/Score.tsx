@@ -52,7 +52,7 @@ function Counts({ lab, progress }: Props) {
           <dd>{usual}</dd>
         </div>
       </dl>
-      <small>Commands that change something. Looking is free.</small>
+      <small>Commands that change things. Looking is free.</small>
     </section>
   );
 }

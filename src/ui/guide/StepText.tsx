@@ -57,10 +57,10 @@ export function StepText({ lab, progress }: Props) {
         ))}
       </ul>
       <RealScripts step={step} />
+      <Hints step={step} key={step.title} />
       {lab.path === 'challenges' && step === lab.steps.at(-1) && (
         <Score lab={lab} progress={progress} />
       )}
-      <Hints step={step} key={step.title} />
     </>
   );
 }
