@@ -36,13 +36,14 @@ tar -C "$root" -c . | docker import --change 'CMD ["/bin/sh"]' \
   --change 'LABEL drydock.stand-in="made from busybox, without apk"' - alpine:3.18
 docker tag alpine:3.18 alpine:latest
 
-for version in 1.12 1.13; do
+for version in 1.12 1.13 1.14 1.15 1.16 1.24 1.25; do
   docker build -q --build-arg "VERSION=$version" -t "nginx:$version" nginx
 done
 docker tag nginx:1.13 nginx:latest
+docker tag nginx:1.25 nginx:alpine
 rm -rf "$root"
 echo "The clusters' Docker Hub has images made from this host's own programs:" >&3
-tell "busybox:1.35, alpine:3.18, nginx:1.12 and nginx:1.13 are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
+tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
 
 site=/usr/lib/python3/dist-packages
 if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then
@@ -71,6 +72,7 @@ if [ -x /usr/bin/redis-server ]; then
   copy_with_libraries redis/root /usr/bin/redis-server /usr/bin/redis-cli
   docker build -q -t redis:7 redis
   docker tag redis:7 redis:latest
+  docker tag redis:7 redis:7-alpine
   tell "redis is $(redis-server --version | cut -d ' ' -f 1-3)"
 else
   tell 'redis is missing, which the stack lab needs: apt-get install redis-server'

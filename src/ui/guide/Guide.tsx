@@ -7,7 +7,7 @@ import { useEffect, useRef } from 'react';
 import { RemarkNote } from '../remarks/place';
 import { lazyPart } from '../faults/lazy-part';
 import { useIsPhone } from '../phone/use-is-phone';
-import { host } from '../state/cluster';
+import { currentMode, host } from '../state/cluster';
 import { setGuide, setMap, usePage } from '../state/page-store';
 import './guide.css';
 import { DRAFT, FIRST, beginLab, loadText, moveStep, nextLabStep, useLab } from './lab-store';
@@ -18,6 +18,7 @@ const Finished = lazyPart(() => import('./Finished').then((m) => m.Finished));
 const Elsewhere = lazyPart(() => import('../workshop/Elsewhere').then((m) => m.Elsewhere));
 const Lacks = lazyPart(() => import('../workshop/Lacks').then((m) => m.Lacks));
 const Preparation = lazyPart(() => import('./Preparation').then((m) => m.Preparation));
+const RealLimit = lazyPart(() => import('./RealLimit').then((m) => m.RealLimit));
 const StepText = lazyPart(() => import('./StepText').then((m) => m.StepText));
 const Visit = lazyPart(() => import('./Visit').then((m) => m.Visit));
 // It is needed as soon as the lab's text is there, which is on its way too.
@@ -92,6 +93,7 @@ function LabGuide() {
       )}
       <Steps lab={lab} current={progress.step} />
       <div className="guide-body" ref={body} tabIndex={0} role="region" aria-label="Step">
+        {currentMode() === 'real' && <RealLimit />}
         {preparation !== undefined && <Preparation />}
         {isForeign && lab.id !== DRAFT && progress.step === 0 && step && <Lacks lab={lab} />}
         {step && <StepText lab={lab} progress={progress} />}

@@ -1,0 +1,55 @@
+/**
+ * Where Drydock's labs end on real engines, and why. The guide says so before the first step; `npm run real:labs`
+ * shows that all steps before that one hold, and that it does not.
+ */
+
+export interface RealLimit {
+  /** Title of the first step that cannot be done. */
+  readonly step: string;
+  readonly why: string;
+  /** Where it depends on the host: "if ...", "unless ...". */
+  readonly where?: string;
+}
+
+const lacks = (image: string) => ({
+  why: `it needs the image ${image}`,
+  where: 'unless your admin has added an image',
+});
+const NO_SYSTEMCTL = 'these machines have no systemctl';
+
+export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
+  Object.entries({
+    '01-process': {
+      step: 'Look from outside',
+      why: 'the nginx here is a stand-in, whose processes have other names',
+    },
+    '03-small-images': { step: 'The shipyard comes along', ...lacks('golang:1.21') },
+    '05-compose': { step: 'Write it down', why: 'it needs Docker 28 with Compose' },
+    '06-upgrade': {
+      step: 'Give it the newer engine',
+      why: "all machines run their host's Docker, and install nothing",
+    },
+    '07-by-hand': {
+      step: 'Not more than its share',
+      why: 'the limit stands in another file there',
+      where: 'if the host has control groups of version 2, as most do',
+    },
+    '12-restarts-for-ever': { step: 'Make it so', ...lacks('postgres:16-alpine') },
+    '12-rumours': {
+      step: 'Who asks whom?',
+      why: 'the lab makes its swarm by ssh, which these machines do not answer',
+    },
+    '13-remote': { step: 'Open to everybody', why: NO_SYSTEMCTL },
+    '14-after-the-restart': { step: 'Make it so', why: NO_SYSTEMCTL },
+    '14-by-hand': {
+      step: 'Who is the parent?',
+      why: 'it needs pstree',
+      where: 'unless the host has the package psmisc',
+    },
+    '15-front-door': {
+      step: 'Make it so',
+      why: 'the nginx here is a stand-in, which passes nothing on',
+    },
+    '17-linuxkit': { step: 'The least that boots', why: 'it needs linuxkit and its images' },
+  }),
+);

@@ -1,0 +1,24 @@
+/** On real engines, from a lab's first step on: which of its steps cannot be done there, and why. */
+import { REAL_LIMITS } from '../../labs/real-limits';
+import { changeMode } from '../state/mode';
+import { useLab } from './lab-store';
+
+export function RealLimit() {
+  const { lab, progress, isForeign } = useLab();
+  const { step } = progress;
+  const limit = isForeign ? undefined : REAL_LIMITS.get(lab.id);
+  const at = lab.steps.findIndex(({ title }) => title === limit?.step);
+  if (!limit || at < 0 || (step > 0 && step < at)) return null;
+  return (
+    <div className="guide-earlier" role="note">
+      <p>
+        On real engines, step {at + 1} (“{limit.step}”) cannot be done
+        {limit.where === undefined ? '' : ` ${limit.where}`}: {limit.why}. Later steps may build on
+        it.
+      </p>
+      <button type="button" onClick={() => changeMode('simulated')}>
+        Do it in the simulator
+      </button>
+    </div>
+  );
+}
