@@ -31,3 +31,32 @@ test('a teacher and a member', async ({ browser, page }) => {
   await expect(page.getByText('Your teacher ended it')).toBeVisible();
   await other.close();
 });
+
+test('pupils with names, and links that end', async ({ browser, page }) => {
+  await openPage(page, `${joinLink('teacher')}&nodes=1`);
+  await page.getByRole('button', { name: 'Class' }).click();
+  const panel = page.getByRole('dialog', { name: 'Your class' });
+  await panel.getByRole('button', { name: 'Add pupils' }).click();
+  await panel.getByLabel('List', { exact: true }).fill('7b');
+  await panel.getByLabel('Machines').fill('1');
+  await panel.getByLabel('Names, one a line').fill('Ada\nAda');
+  await panel.getByRole('button', { name: 'Make their links' }).click();
+  await expect(panel.getByRole('alert')).toContainText('"Ada" stands there twice');
+  await panel.getByLabel('Names, one a line').fill('Ada\n<b>Bob</b>');
+  await panel.getByRole('button', { name: 'Make their links' }).click();
+  await expect(panel.getByText('<b>Bob</b>')).toBeVisible();
+  const link = await panel.getByRole('button', { name: 'Copy link of Ada' }).getAttribute('title');
+  const other = await browser.newContext();
+  const ada = await other.newPage();
+  await openPage(ada, `${link}&lab=03-small-images`);
+  await expect(ada.getByRole('note').filter({ hasText: 'step 1' })).toContainText('golang');
+  await expect(panel.getByRole('link', { name: 'Look into the cluster of Ada' })).toBeVisible();
+  await panel.getByRole('button', { name: 'Limits of all of 7b' }).click();
+  await panel.getByRole('button', { name: 'New link for all of 7b' }).click();
+  await panel.getByRole('button', { name: 'New link for all of 7b for good' }).click();
+  await expect(ada.getByText('This link is not valid any more')).toBeVisible();
+  await panel.getByRole('button', { name: 'Remove all of 7b' }).click();
+  await panel.getByRole('button', { name: 'Remove all of 7b for good' }).click();
+  await expect(panel.getByText('Ada')).toHaveCount(0);
+  await other.close();
+});

@@ -179,6 +179,8 @@ describe('control groups', () => {
       ['systemd'],
     ]);
     expect(hierarchiesOf('cgroup2 /sys/fs/cgroup cgroup2 rw 0 0')).toMatchObject([{ version: 2 }]);
+    const vpn = 'net_cls /run/vpn cgroup rw,net_cls 0 0\ncgroup2 /sys/fs/cgroup cgroup2 rw 0 0';
+    expect(hierarchiesOf(vpn)).toMatchObject([{ version: 2 }]);
   });
 
   it('have limits in the words of their version', () => {

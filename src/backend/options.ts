@@ -28,7 +28,7 @@ const FLAGS = [
     'driver',
     'NAME',
     'local',
-    'where machines stand: local, or docker or swarm, which DOCKER_HOST names',
+    'where machines stand: local, or docker or swarm (DOCKER_HOST, which pupils can take over)',
   ],
   ['together', '', '', 'with --driver swarm: all machines of a cluster on one of its nodes'],
   [

@@ -3,17 +3,19 @@
  * makes the nodes' disk if need be, and opens the doors.
  */
 import { createHash, randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { attach } from './attach/main';
+import { ROOT_RISK } from './containers/driver';
 import { prepareDockerHost } from './containers/prepare';
 import { logFault, outliveFaults } from './faults';
 import { checkHost, checkVisitor } from './host-check';
 import { Help, readOptions, usageOf, type Options } from './options';
 import { run } from './room/command';
 import { inGigabytes, roomAt, shareDisk, type DiskShare } from './room/disk-share';
+import { writeWhole, type SessionRecord } from './room/handover';
 import { HostDriver } from './room/host-driver';
 import { prepareGround } from './room/prepare';
 import { reachableName } from './reachable-name';
@@ -21,6 +23,7 @@ import { Access } from './server/access';
 import { Audit } from './server/audit';
 import type { Clusters } from './server/clusters';
 import { openDoors } from './server/http';
+import { Roster } from './server/roster';
 import { Sessions } from './server/sessions';
 import { unitOf } from './systemd';
 
@@ -28,13 +31,16 @@ const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 
 function secretIn(folder: string): Uint8Array {
   const path = join(folder, 'secret');
-  if (!existsSync(path)) writeFileSync(path, randomBytes(32), { mode: 0o600 });
+  if (!existsSync(path)) writeWhole(path, randomBytes(32));
   return readFileSync(path);
 }
 
-/** Others may use the same Docker host. */
+/** Others may use the same Docker host. It stays when the secret is replaced: clusters are found by it. */
 function ownerOf(state: string): string {
-  return createHash('sha256').update(secretIn(state)).update('owner').digest('hex').slice(0, 12);
+  const path = join(state, 'owner');
+  const hash = createHash('sha256').update(secretIn(state)).update('owner');
+  if (!existsSync(path)) writeWhole(path, hash.digest('hex').slice(0, 12));
+  return readFileSync(path, 'utf8');
 }
 
 function optionsOrUsage(args: readonly string[], calledAs: string): Options {
@@ -60,10 +66,14 @@ interface Offer {
   end(forGood: boolean): Promise<void>;
 }
 
-function prepareFar({ state, driver, memory, disk, together }: Options, seed: string) {
+function prepareFar(options: Options, seed: string, left: readonly SessionRecord[]) {
+  const { state, driver, memory, disk, together, resume } = options;
   const folder = join(state, 'sessions/engines');
   const swarm = driver === 'swarm' ? { swarm: { folder, memoryBytes: memory, together } } : {};
-  const plan = { seed, owner: ownerOf(state), diskBytes: disk, ...swarm };
+  const plan = {
+    ...{ seed, owner: ownerOf(state), diskBytes: disk, folder: join(state, 'far'), ...swarm },
+    ...{ kept: left.map(({ member }) => member), resumeSeconds: resume / 1000 },
+  };
   return prepareDockerHost(process.env, plan, console.log);
 }
 
@@ -80,22 +90,29 @@ async function findDisk({ state, sessions }: Options): Promise<DiskShare> {
   return share;
 }
 
-async function offerRooms(asked: Options, audit: Audit): Promise<Offer> {
+async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise<Offer> {
   const { state, disk: diskBytes, images: archives, resume } = asked;
   const plan = { state, diskBytes, archives, resumeSeconds: resume / 1000 };
   const ground = await prepareGround(plan, console.log);
   const { seed } = ground;
-  const far = asked.driver === 'local' ? undefined : await prepareFar(asked, seed);
+  const far = asked.driver === 'local' ? undefined : await prepareFar(asked, seed, ground.left);
   const disk = far ? undefined : await findDisk(asked);
   const options = { ...asked, sessions: disk?.clusters ?? asked.sessions };
   const driver = far?.driver ?? new HostDriver(ground, seed);
-  const sessions = new Sessions(options, driver, seed, audit, disk);
-  if (!far) sessions.resume(ground.left);
+  const sessions = new Sessions(options, driver, seed, audit, roster, disk);
+  const own = ground.left.filter(({ room }) => (room.site.driver ?? 'local') === asked.driver);
+  if (own.length < ground.left.length)
+    console.log(`Clusters that wait for another --driver: ${ground.left.length - own.length}.`);
+  sessions.resume(own);
   const end = async (forGood: boolean) => {
-    if (forGood || far) await sessions.endAll('The backend was stopped');
-    await far?.release();
-    if (forGood || far) await ground.release();
-    else ground.leave((await sessions.leaveAll()) ? resume / 1000 : 0);
+    if (forGood) {
+      await sessions.endAll('The backend was stopped');
+      await far?.release();
+      return ground.release();
+    }
+    const seconds = (await sessions.leaveAll()) ? resume / 1000 : 0;
+    far?.leave(seconds);
+    ground.leave(seconds);
   };
   return { clusters: sessions, options, end };
 }
@@ -106,6 +123,7 @@ async function open(options: Options): Promise<void> {
     return console.log(unitOf({ command, folder: process.cwd() }));
   }
   const visits = options.attach.length > 0;
+  if (!visits && options.driver !== 'local') console.log(ROOT_RISK);
   const { missing, notes } = visits ? checkVisitor() : await checkHost(options.sessions);
   for (const note of notes) console.log(`- ${note}`);
   if (missing.length > 0) {
@@ -115,8 +133,9 @@ async function open(options: Options): Promise<void> {
   if (options.check) return console.log('This host has all that real engines need.');
   mkdirSync(options.state, { recursive: true, mode: 0o700 });
   const audit = new Audit(join(options.state, 'audit.log'));
-  const access = new Access(secretIn(options.state));
-  const offer = await (visits ? attach(options, audit) : offerRooms(options, audit));
+  const roster = new Roster(join(options.state, 'pupils.json'));
+  const access = new Access(secretIn(options.state), roster);
+  const offer = await (visits ? attach(options, audit) : offerRooms(options, audit, roster));
   const { clusters } = offer;
   const doors = { options: offer.options, page: PAGE, access, clusters, audit };
   const server = await openDoors(doors);
@@ -127,7 +146,8 @@ async function open(options: Options): Promise<void> {
   console.log(`Drydock with real engines is ready.`);
   if (options['attach-write'])
     console.log('Who has the second link is root on all these machines.');
-  console.log(`For a class:  ${link}${access.tokens.student}`);
+  const closed = 'each pupil has a link of their own, which teachers find under Class';
+  console.log(`For a class:  ${roster.open.isOpen ? link + access.tokens.student : closed}`);
   console.log(`For you:      ${link}${access.tokens.teacher}`);
   let ending = false;
   const end = async (forGood: boolean) => {

@@ -5,6 +5,8 @@ export interface ClassCluster {
   /** Counted since the class began; what one calls a cluster that has no name. */
   readonly number: number;
   readonly id: string;
+  /** Its pupil's; '' for who came by the link for anybody. */
+  readonly name: string;
   /** Whether it is the teacher's own. */
   readonly own: boolean;
   /** Where its pages are; '' while nobody looks. */
@@ -22,4 +24,33 @@ export interface ClassList {
   /** What stands on all pages; '' if nothing. */
   readonly announcement: string;
   readonly clusters: readonly ClassCluster[];
+}
+
+/** What a pupil may use; the backend's own limits hold beside it. */
+export interface PupilTerms {
+  /** When the link ends. */
+  readonly until: number;
+  readonly machines?: number | undefined;
+  readonly diskBytes?: number | undefined;
+  /** For which the cluster may run, all lessons together. */
+  readonly timeMs?: number | undefined;
+}
+
+export interface ListedPupil {
+  readonly id: string;
+  readonly name: string;
+  /** Name of the list: "7b". */
+  readonly list: string;
+  readonly terms: PupilTerms;
+  readonly usedMs: number;
+  /** What follows `?join=` in the link. */
+  readonly token: string;
+}
+
+export interface ClassRoster {
+  readonly pupils: readonly ListedPupil[];
+  /** Of the link for anybody; '' while that is closed. */
+  readonly openToken: string;
+  /** What any cluster may have; no disk where that is not counted. */
+  readonly most: { readonly machines: number; readonly diskBytes?: number };
 }

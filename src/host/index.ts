@@ -1,4 +1,4 @@
-export type { ClassCluster, ClassList } from './class-list';
+export type { ClassCluster, ClassList, ClassRoster, ListedPupil, PupilTerms } from './class-list';
 export * from './cluster-host';
 export type { ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
 export type { ClusterControl, FromCluster, RawUpdate, ToCluster } from './messages';

@@ -2,11 +2,11 @@
  * A machine that is a container of a Docker host, with an engine inside. It gets what an engine needs of the
  * kernel and no more; who is root in it could still become root of the Docker host.
  */
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { attempt } from '../room/command';
 import type { Limits } from '../room/control-groups';
-import type { Body } from '../room/driver';
+import type { Body, BodyRecord } from '../room/driver';
 import { openDoor } from '../engine/doors';
 import type { Cable, Lan } from '../room/lan';
 import type { MachinePlan } from '../room/machine';
@@ -29,6 +29,8 @@ export const RIGHTS = [
 /** Where a machine stands. */
 export interface Site {
   readonly host: DockerHost;
+  /** Of a Swarm. */
+  readonly node?: string;
   /** Leads to the LAN, if that is on another host. */
   readonly cable?: Cable;
   /** Lets others have its place. */
@@ -41,8 +43,8 @@ export interface ContainerPlan {
   readonly container: string;
   /** By which it is found again, as flags. */
   readonly flags: readonly string[];
-  /** Asked once, when the machine is made. */
-  readonly findSite: () => Promise<Site>;
+  /** Asked once, when the machine is made or found again on that node. */
+  readonly findSite: (node?: string) => Promise<Site>;
 }
 
 /** Waits until the machine has booted, then until its dockerd answers; fails if that ends. */
@@ -59,8 +61,8 @@ const BEGIN_TERMINAL =
   'echo $$ >"/run/$0"; for try in $(seq 50); do [ "$(stty size)" = "0 0" ] || break; sleep 0.02; done; exec "$@"';
 
 export class ContainerBody implements Body {
-  /** It ends with the backend. */
-  readonly record = undefined;
+  /** Its first process, by its host's number; 0 while it is off. */
+  private pid = 0;
   private door: Server | undefined;
   private site: Site | undefined;
 
@@ -68,7 +70,32 @@ export class ContainerBody implements Body {
     private readonly plan: MachinePlan,
     private readonly lan: Lan,
     private readonly place: ContainerPlan,
+    private readonly left?: BodyRecord,
   ) {}
+
+  get record(): BodyRecord {
+    const { pid, site } = this;
+    return { entrance: site?.node ?? '', ...(pid === 0 ? {} : { process: { pid, since: '' } }) };
+  }
+
+  async resume(socket: string): Promise<boolean> {
+    this.site = await this.place.findSite(this.left?.entrance);
+    const pid = await this.host.processOf(this.place.container);
+    if (pid === 0) return false;
+    if (pid !== this.left?.process?.pid) {
+      // Somebody else has started it, without a cable.
+      await this.powerOff();
+      return false;
+    }
+    this.pid = pid;
+    await this.openDoor(socket);
+    return true;
+  }
+
+  leave(): void {
+    this.door?.close();
+    this.door = undefined;
+  }
 
   private get host(): DockerHost {
     if (!this.site) throw new Error(`${this.plan.name} has no place yet`);
@@ -80,6 +107,9 @@ export class ContainerBody implements Body {
     const { image, diskBytes, container, flags } = this.place;
     const { name, limits, folder } = this.plan;
     mkdirSync(folder, { recursive: true });
+    // Half made by a backend that was killed.
+    const old = await this.host.named(container);
+    if (old) await this.host.remove([old]);
     await this.host.run([
       ...['create', '--name', container, '--hostname', name, '--network', 'none', ...RIGHTS],
       ...[...flags, ...limitFlags(limits)],
@@ -91,17 +121,14 @@ export class ContainerBody implements Body {
   async powerOn(): Promise<void> {
     const { container } = this.place;
     await this.host.run(['start', container]);
-    const pid = await this.host.processOf(container);
-    await this.lan.connect(this.plan.number, pid, this.plan.address, this.site?.cable);
+    this.pid = await this.host.processOf(container);
+    await this.lan.connect(this.plan.number, this.pid, this.plan.address, this.site?.cable);
   }
 
   async powerOff(): Promise<void> {
-    const { container } = this.place;
-    const state = await this.host.run(['inspect', '-f', '{{.State.Status}}', container]);
-    // What is paused cannot be killed.
-    if (state === 'paused') await this.freeze(false);
-    if (state !== 'exited' && state !== 'created') await this.host.run(['kill', container]);
-    await this.host.run(['wait', container]);
+    this.pid = 0;
+    const found = await this.host.named(this.place.container);
+    if (found) await this.host.halt([found]);
   }
 
   async freeze(frozen: boolean): Promise<void> {
@@ -112,12 +139,16 @@ export class ContainerBody implements Body {
     return Promise.resolve();
   }
 
-  async startEngine(socket: string): Promise<() => boolean> {
-    const { container } = this.place;
+  private async openDoor(socket: string): Promise<void> {
+    if (this.door) return;
+    // An earlier backend's.
+    rmSync(socket, { force: true });
     const call = ['docker', 'system', 'dial-stdio'];
-    if (!existsSync(socket)) {
-      this.door = await openDoor(socket, () => this.host.dial(container, call));
-    }
+    this.door = await openDoor(socket, () => this.host.dial(this.place.container, call));
+  }
+
+  async startEngine(socket: string): Promise<() => boolean> {
+    await this.openDoor(socket);
     const { code } = await attempt(this.inside(['sh', '-c', START]));
     return () => code !== 0;
   }
@@ -137,7 +168,7 @@ export class ContainerBody implements Body {
   }
 
   async destroy(): Promise<void> {
-    this.door?.close();
+    this.leave();
     rmSync(this.plan.folder, { recursive: true, force: true });
     if (!this.site) return;
     await this.host.run(['rm', '--force', '--volumes', this.place.container]);

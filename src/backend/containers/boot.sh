@@ -13,6 +13,8 @@ fi
 # the disk: mounted twice, it would be destroyed.
 attach='mount -t devtmpfs dev /dev
 while [ -n "$(losetup -j "$0")" ]; do sleep 0.05; done
+# A host that lost its power has left it in the middle of a change.
+e2fsck -y "$0" >/dev/null 2>&1
 losetup -f --show "$0"'
 loop=$(unshare --mount sh -c "$attach" "$disk")
 IFS=: read -r major minor <"/sys/block/${loop#/dev/}/dev"

@@ -3,10 +3,12 @@
  * cluster's own, in which each of these nodes has an outlet. Between two outlets a cable is a VXLAN; its ends lie in
  * the LAN and in the machine, which see nothing of the network between.
  */
+import { randomInt } from 'node:crypto';
 import { run } from '../room/command';
 import type { Cable, Lan } from '../room/lan';
 import type { DockerHost } from './docker-host';
-import { holder, labelFlags } from './driver';
+import { hold } from './driver';
+import { haveNetwork } from './launchers';
 
 export interface CablesPlan {
   /** Makes networks of the Swarm. */
@@ -28,10 +30,11 @@ interface Outlet {
 /** Tells in a second or two that it does not reach the other outlet yet: nodes hear of each other by gossip. */
 const REACH = 'for try in $(seq 40); do busybox ping -c1 -W1 "$0" && exit; sleep 0.2; done; exit 1';
 
+const VXLAN_IDS = 2 ** 24;
+
 export class Cables {
   private near: Promise<Outlet> | undefined;
   private readonly ways = new Map<string, Promise<Cable>>();
-  private laid = 0;
 
   constructor(private readonly plan: CablesPlan) {}
 
@@ -59,20 +62,20 @@ export class Cables {
 
   private async openNetwork(): Promise<Outlet> {
     const { manager, name, labels, host } = this.plan;
-    const kind = ['--driver', 'overlay', '--attachable', '--internal'];
-    await manager.run(['network', 'create', ...kind, ...labelFlags(labels), name]);
+    await haveNetwork(manager, name, labels);
     return this.openOutlet(host);
   }
 
   private async openOutlet(host: DockerHost): Promise<Outlet> {
     const { image, name: network, labels } = this.plan;
-    await host.run(holder({ image, container: this.outlet, network, labels }));
+    await hold(host, { image, container: this.outlet, network, labels });
     const format = '{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}';
     return { host, address: await host.run(['inspect', '--format', format, this.outlet]) };
   }
 
   private async lay(near: Outlet, far: Outlet, port: string, pid: number): Promise<void> {
-    const id = ++this.laid;
+    // By chance, for those of an earlier backend may still lie there.
+    const id = randomInt(1, VXLAN_IDS);
     const end = (from: Outlet, to: Outlet, owner: number, name: string) => {
       // Carries whole frames of 1500 bytes: what is too long for the network between, the kernel cuts up.
       const kind = `vxlan id ${id} local ${from.address} remote ${to.address} dstport 4789`;

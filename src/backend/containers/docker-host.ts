@@ -3,9 +3,23 @@
  * ssh) and the person who runs the backend knows how to set it.
  */
 import type { Duplex } from 'node:stream';
-import { bothEnds, run, type CommandOptions } from '../room/command';
+import { attempt, bothEnds, run, type CommandOptions } from '../room/command';
 
 const KNOWN = ['DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_TLS_VERIFY', 'DOCKER_CONTEXT', 'HOME'];
+
+/** The label that names a container's cluster. */
+export const SESSION = 'drydock.session';
+
+export interface FoundContainer {
+  readonly name: string;
+  readonly state: string;
+  /** '' for what serves all clusters. */
+  readonly session: string;
+}
+
+export function labelFilters(labels: readonly string[]): string[] {
+  return labels.flatMap((label) => ['--filter', `label=${label}`]);
+}
 
 export class DockerHost {
   constructor(private readonly environment: Readonly<Record<string, string | undefined>>) {}
@@ -23,14 +37,45 @@ export class DockerHost {
     return (await run(this.command(...words), options)).trim();
   }
 
-  /** The command that lists all containers with a label. */
-  listing(label: string): string[] {
-    return this.command('ps', '--all', '--quiet', '--filter', `label=${label}`);
+  /** Containers that have all these labels. */
+  async find(labels: readonly string[]): Promise<FoundContainer[]> {
+    const format = `{{.Names}} {{.State}} {{.Label "${SESSION}"}}`;
+    const told = await this.run(['ps', '--all', '--format', format, ...labelFilters(labels)]);
+    return told
+      .split('\n')
+      .filter(Boolean)
+      .map((line) => {
+        const [name = '', state = '', session = ''] = line.split(' ');
+        return { name, state, session };
+      });
   }
 
-  async removeAll(label: string): Promise<void> {
-    const containers = (await run(this.listing(label))).split('\n').filter(Boolean);
-    if (containers.length > 0) await this.run(['rm', '--force', '--volumes', ...containers]);
+  async remove(containers: readonly FoundContainer[]): Promise<void> {
+    const names = containers.map(({ name }) => name);
+    if (names.length > 0) await this.run(['rm', '--force', '--volumes', ...names]);
+  }
+
+  async removeAll(labels: readonly string[]): Promise<void> {
+    await this.remove(await this.find(labels));
+  }
+
+  /** Ends what runs in them; their disks stay. */
+  async halt(containers: readonly FoundContainer[]): Promise<void> {
+    const named = (...states: string[]) =>
+      containers.flatMap(({ name, state }) => (states.includes(state) ? [name] : []));
+    const [paused, running] = [named('paused'), named('paused', 'running')];
+    // What is paused cannot be killed.
+    if (paused.length > 0) await this.run(['unpause', ...paused]);
+    if (running.length === 0) return;
+    // One may just have ended by itself.
+    await attempt(this.command('kill', ...running));
+    await this.run(['wait', ...running]);
+  }
+
+  /** Undefined where there is none of that name. */
+  async named(name: string): Promise<FoundContainer | undefined> {
+    const state = await this.run(['ps', '--all', '--format', '{{.State}}', '-f', `name=^${name}$`]);
+    return state === '' ? undefined : { name, state, session: '' };
   }
 
   /** Its first process, by the host's number. */

@@ -3,11 +3,11 @@
  * can lay cables to the machines, and has no network but the one that it makes.
  */
 import type { Refusals } from '../../host';
-import type { Driver } from '../room/driver';
+import type { BodyRecord, Driver, FarSite } from '../room/driver';
 import { Lan, type Reach } from '../room/lan';
 import type { MachinePlan } from '../room/machine';
 import { ContainerBody, RIGHTS, type ContainerPlan } from './body';
-import type { DockerHost } from './docker-host';
+import { SESSION, type DockerHost } from './docker-host';
 import { offerPort } from './lines';
 
 export interface ContainerPlace {
@@ -19,14 +19,20 @@ export interface ContainerPlace {
   readonly netem: boolean;
   /** What a machine can write. */
   readonly diskBytes: number;
+  /** Sessions of an earlier backend whose LAN ran at the start. */
+  readonly running: ReadonlySet<string>;
 }
 
 export const SHARED_DISK: Refusals = {
   'slow-disk': "all machines share the Docker host's disk, which is not ours to slow down",
 };
 
+export const ROOT_RISK =
+  'Who is root in one of these machines can take over the Docker host that it stands on.';
+
 export class ContainerDriver implements Driver {
   readonly refuses = SHARED_DISK;
+  readonly caution = ROOT_RISK;
 
   constructor(private readonly place: ContainerPlace) {}
 
@@ -34,39 +40,56 @@ export class ContainerDriver implements Driver {
     return this.place.netem;
   }
 
+  runs(session: string): boolean {
+    return this.place.running.has(session);
+  }
+
+  siteOf(): FarSite {
+    return { driver: 'docker', nodes: [] };
+  }
+
   async openLan(session: string): Promise<Lan> {
-    const { host, image, labels } = this.place;
-    const container = nameOf(`${session}/lan`);
-    const marks = [...labels, sessionLabel(session)];
-    await host.run(holder({ image, container, network: 'none', labels: marks }));
+    const { host, image } = this.place;
+    const container = lanOf(session);
+    const isNew = await hold(host, {
+      image,
+      container,
+      network: 'none',
+      labels: this.labels(session),
+    });
     const reach: Reach = {
       command: (program) => host.inside(container, program),
       listen: (_, port) => offerPort(host, container, port),
     };
     const lan = new Lan(await host.processOf(container), reach);
-    await lan.build();
+    if (isNew) await lan.build();
     return lan;
   }
 
-  body(plan: MachinePlan, lan: Lan): ContainerBody {
-    return this.bodyAt(plan, lan, () => Promise.resolve(this.place));
+  body(plan: MachinePlan, lan: Lan, record?: BodyRecord): ContainerBody {
+    return this.bodyAt(plan, lan, () => Promise.resolve(this.place), record);
   }
 
-  bodyAt(plan: MachinePlan, lan: Lan, findSite: ContainerPlan['findSite']): ContainerBody {
+  bodyAt(
+    plan: MachinePlan,
+    lan: Lan,
+    findSite: ContainerPlan['findSite'],
+    record?: BodyRecord,
+  ): ContainerBody {
     const { image, diskBytes } = this.place;
     const [session = ''] = plan.group.split('/');
-    const flags = this.flags(session);
-    return new ContainerBody(plan, lan, {
-      image,
-      diskBytes,
-      flags,
-      findSite,
-      container: nameOf(plan.group),
-    });
+    const flags = labelFlags(this.labels(session));
+    const container = nameOf(plan.group);
+    return new ContainerBody(plan, lan, { image, diskBytes, flags, findSite, container }, record);
+  }
+
+  async halt(session: string): Promise<void> {
+    const { host } = this.place;
+    await host.halt(await host.find(this.labels(session)));
   }
 
   clear(session: string): Promise<void> {
-    return this.place.host.removeAll(sessionLabel(session));
+    return this.place.host.removeAll(this.labels(session));
   }
 
   /** The Docker host's memory is not counted here. */
@@ -74,23 +97,36 @@ export class ContainerDriver implements Driver {
     return 0;
   }
 
-  private flags(session: string): string[] {
-    return labelFlags([...this.place.labels, sessionLabel(session)]);
+  private labels(session: string): string[] {
+    return [...this.place.labels, sessionLabel(session)];
   }
 }
 
-/** Starts a container that keeps a network; it sees the host's processes, so cables can be laid to them from there. */
-export function holder(plan: {
+export interface HolderPlan {
   readonly image: string;
   readonly container: string;
   readonly network: string;
   readonly labels: readonly string[];
-}): string[] {
+}
+
+/**
+ * Sees to a container that keeps a network; it sees the host's processes, so cables can be laid to them from there.
+ * Answers whether it is a new one.
+ */
+export async function hold(host: DockerHost, plan: HolderPlan): Promise<boolean> {
   const { image, container, network, labels } = plan;
-  return [
+  const old = await host.named(container);
+  if (old?.state === 'running') return false;
+  if (old) await host.remove([old]);
+  await host.run([
     ...['run', '--detach', '--name', container, '--network', network, '--pid', 'host', ...RIGHTS],
     ...[...labelFlags(labels), '--tmpfs', '/run:mode=755', image, 'sleep', 'infinity'],
-  ];
+  ]);
+  return true;
+}
+
+export function lanOf(session: string): string {
+  return nameOf(`${session}/lan`);
 }
 
 export function labelFlags(labels: readonly string[]): string[] {
@@ -102,5 +138,5 @@ export function nameOf(path: string): string {
 }
 
 export function sessionLabel(session: string): string {
-  return `drydock.session=${session}`;
+  return `${SESSION}=${session}`;
 }

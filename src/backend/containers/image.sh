@@ -7,7 +7,8 @@
 # SEED is the folder of the seed, NODE the program that runs the backend. Runs in a mount namespace of its own.
 set -e
 seed=$1 node=$2 own=$(dirname "$(realpath "$0")")
-packages='docker.io containerd runc iptables nftables iproute2 bash bash-completion coreutils util-linux mount
+packages='docker.io docker-cli docker-ce docker-ce-cli containerd containerd.io runc
+  iptables nftables iproute2 bash bash-completion coreutils util-linux mount
   findutils grep sed gawk mawk tar gzip xz-utils curl procps less nano iputils-ping busybox-static ncurses-base
   ncurses-bin libc-bin libc6 dash base-files debianutils diffutils hostname openssl tini patch e2fsprogs'
 root=$(mktemp -d)

@@ -1,7 +1,7 @@
 /**
  * Engines of a Swarm's nodes, reached through the one manager that `DOCKER_HOST` names. Services of a Swarm may not
  * have the rights that machines need, but they may hold their node's engine by its socket: a launcher on every node
- * (ports/launcher) offers that engine on a network that only this backend's containers are in.
+ * offers that engine on a network that only this backend's containers are in.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { openDoor } from '../engine/doors';
 import { attempt } from '../room/command';
-import { DockerHost } from './docker-host';
+import { DockerHost, labelFilters } from './docker-host';
 import { labelFlags, type ContainerPlace } from './driver';
 import { Caller } from './lines';
 
@@ -20,7 +20,7 @@ export interface LaunchersPlan extends ContainerPlace {
   readonly folder: string;
 }
 
-const PORT = '2375';
+export const PORT = '2375';
 const TRIES = 120;
 const TRY_MS = 500;
 /** Nodes of a Swarm hear of a new address within seconds. */
@@ -38,7 +38,7 @@ export class Launchers {
   }
 
   /** A container that can reach them, and we it. */
-  private get gate(): string {
+  get gate(): string {
     return `${this.plan.name}-gate`;
   }
 
@@ -46,29 +46,30 @@ export class Launchers {
     return this.plan.host;
   }
 
-  /** Of this very backend. */
-  private get label(): string {
-    return this.plan.labels.at(-1)!;
+  /** Of the gate, the launchers and their network, and of no cluster. */
+  get labels(): string[] {
+    return [...this.plan.labels, 'drydock.launchers=yes'];
   }
 
-  private get service(): string {
+  get service(): string {
     return `${this.plan.name}-launcher`;
   }
 
   /** Starts one on every node; rejects where a node cannot have one. */
   async start(): Promise<void> {
     const { manager, service } = this;
-    const { image, name, labels, folder } = this.plan;
-    const marks = labelFlags(labels);
+    const { image, name, folder } = this.plan;
+    const marks = labelFlags(this.labels);
+    // An earlier backend's may be of another image; no cluster needs them.
+    await this.clear();
     mkdirSync(folder, { recursive: true });
-    const network = ['--driver', 'overlay', '--attachable', '--internal', ...marks];
-    await manager.run(['network', 'create', ...network, name]);
+    await haveNetwork(manager, name, this.labels);
     await manager.run([
       ...['service', 'create', '--quiet', '--detach', '--name', service, ...marks],
       ...['--mode', 'global', '--endpoint-mode', 'dnsrr', '--network', name, '--no-resolve-image'],
       ...['--mount', 'type=bind,src=/var/run/docker.sock,dst=/run/engine.sock'],
-      ...['--stop-grace-period', '60s', await manager.idOf(image)],
-      ...['/boot/launcher', PORT, ...labels],
+      ...['--stop-grace-period', '0s', await manager.idOf(image)],
+      ...['/boot/node', '/boot/lines.mjs', 'lead', PORT, '/run/engine.sock'],
     ]);
     await this.settle();
     const gate = ['run', '--detach', '--name', this.gate, '--network', name, ...marks];
@@ -152,30 +153,46 @@ export class Launchers {
     return address;
   }
 
-  /** The launchers clear away what was started on their nodes. */
   async stop(): Promise<void> {
     for (const door of await Promise.all(this.doors.values())) door.close();
     this.caller.close();
     rmSync(this.plan.folder, { recursive: true, force: true });
-    await clearSwarm(this.manager, this.label);
+    await this.clear();
+  }
+
+  private async clear(): Promise<void> {
+    await this.manager.removeAll(this.labels);
+    await endServices(this.manager, this.labels);
   }
 }
 
-/** Ends services with that label, and waits until their network can go too. */
-export async function clearSwarm(manager: DockerHost, label: string): Promise<void> {
-  const filter = ['--quiet', '--filter', `label=${label}`];
-  const services = linesOf(await manager.run(['service', 'ls', ...filter]));
+export async function endServices(manager: DockerHost, labels: readonly string[]): Promise<void> {
+  const services = linesOf(
+    await manager.run(['service', 'ls', '--quiet', ...labelFilters(labels)]),
+  );
   if (services.length > 0) await manager.run(['service', 'rm', ...services]);
-  for (const network of linesOf(await manager.run(['network', 'ls', ...filter]))) {
-    for (let tries = 0; tries < TRIES; tries++) {
-      const gone = await manager.run(['network', 'rm', network]).then(
-        () => true,
-        () => false,
-      );
-      if (gone) break;
-      await setTimeout(TRY_MS);
-    }
+}
+
+/** Ends services with these labels, and waits until their networks are gone: an engine lets go of one late. */
+export async function clearSwarm(manager: DockerHost, labels: readonly string[]): Promise<void> {
+  await endServices(manager, labels);
+  for (let tries = 0; tries < TRIES; tries++) {
+    const networks = await networksOf(manager, labels);
+    if (networks.length === 0) return;
+    await attempt(manager.command('network', 'rm', ...networks));
+    await setTimeout(TRY_MS);
   }
+}
+
+/** Makes an overlay network without a way out, unless one with these labels is there. */
+export async function haveNetwork(manager: DockerHost, name: string, labels: readonly string[]) {
+  if ((await networksOf(manager, labels)).length > 0) return;
+  const kind = ['--driver', 'overlay', '--attachable', '--internal'];
+  await manager.run(['network', 'create', ...kind, ...labelFlags(labels), name]);
+}
+
+async function networksOf(manager: DockerHost, labels: readonly string[]): Promise<string[]> {
+  return linesOf(await manager.run(['network', 'ls', '--quiet', ...labelFilters(labels)]));
 }
 
 function linesOf(text: string): string[] {

@@ -1,19 +1,19 @@
 /**
- * What a Docker host needs before the first session: nothing left of an earlier backend, the machines' image, and
- * somebody who clears away when this backend is gone without a word.
+ * What a Docker host needs before the first session: nothing left of an earlier backend but its clusters, the
+ * machines' image, and somebody who switches them off when no backend comes back.
  */
-import { spawn } from 'node:child_process';
-import { createHash, randomUUID } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { HOST_ENVIRONMENT, attempt, run } from '../room/command';
+import { attempt, run } from '../room/command';
 import { RIGHTS } from './body';
-import { DockerHost } from './docker-host';
+import { DockerHost, SESSION, labelFilters } from './docker-host';
 import type { Driver } from '../room/driver';
-import { ContainerDriver } from './driver';
-import { Launchers, clearSwarm } from './launchers';
+import { ContainerDriver, lanOf, sessionLabel } from './driver';
+import { Launchers, clearSwarm, endServices } from './launchers';
 import { SwarmDriver } from './swarm-driver';
+import { takeOverFar, watchFar } from './watcher';
 
 interface HostInfo {
   readonly Name: string;
@@ -48,51 +48,105 @@ export interface FarPlan {
   /** What a machine can write. */
   readonly diskBytes: number;
   readonly swarm?: SwarmPlan;
+  /** For the files by which the next backend takes over. */
+  readonly folder: string;
+  /** Clusters of an earlier backend that stay. */
+  readonly kept: readonly string[];
+  /** How long clusters run on for the next backend when this one dies. */
+  readonly resumeSeconds: number;
 }
 
 export interface FarGround {
   readonly driver: Driver;
+  /** Removes all that this backend has there. */
   readonly release: () => Promise<void>;
+  /** Leaves what runs to the next backend; if none comes in time, it is switched off. */
+  readonly leave: (seconds: number) => void;
 }
 
 export async function prepareDockerHost(
   environment: NodeJS.ProcessEnv,
-  { seed, owner, diskBytes, swarm }: FarPlan,
+  { seed, owner, diskBytes, swarm, folder, kept, resumeSeconds }: FarPlan,
   tell: (text: string) => void,
 ): Promise<FarGround> {
   const host = new DockerHost(environment);
   const info = JSON.parse(await host.run(['info', '--format', '{{json .}}'])) as HostInfo;
   const complaint = complaintAbout(info, swarm !== undefined);
   if (complaint !== undefined) throw new Error(`The Docker host ${info.Name} ${complaint}`);
-  const mine = `drydock.owner=${owner}`;
-  if (info.Swarm.ControlAvailable) await clearSwarm(host, mine);
-  await host.removeAll(mine);
+  const labels = [`drydock.owner=${owner}`];
   const image = await findImage(host, seed, tell);
   const netem = await tryRights(host, info.Name, image);
-  // An earlier backend's watcher may still be at work: it does not take these for that one's.
-  const now = `drydock.run=${randomUUID()}`;
-  const place = { host, image, labels: [mine, now], netem, diskBytes };
-  const watcher = watchOver(host, now, swarm !== undefined);
-  const done = () => void watcher.stdin.end('done\n');
-  if (!swarm) {
+  await takeOverFar(folder);
+  const place = { host, image, labels, netem, diskBytes, running: new Set<string>() };
+  const launchers = swarm && new Launchers({ ...swarm, ...place, name: `drydock-${owner}` });
+  const watcher = watchFar({ host, labels, launchers, folder, seconds: resumeSeconds });
+  await launchers?.start();
+  const engines = async () => (await launchers?.engines()) ?? new Map([[info.Name, host]]);
+  const nodes = await engines();
+  place.running = await sweep([...nodes.values()], labels, kept);
+  const release = async () => {
+    await sweep([...(await engines()).values()], labels, []);
+    await launchers?.stop();
+    if (launchers) await clearSwarm(host, labels);
+    watcher.release();
+  };
+  const ends = { release, leave: (seconds: number) => watcher.wait(seconds) };
+  if (!swarm || !launchers) {
     tell(`Machines are containers of the Docker host ${info.Name}.`);
-    const release = () => host.removeAll(now).then(done);
-    return { driver: new ContainerDriver(place), release };
+    return { driver: new ContainerDriver(place), ...ends };
   }
-  const launchers = new Launchers({ ...swarm, ...place, name: `drydock-${owner}` });
-  const release = () => launchers.stop().then(done);
-  try {
-    await launchers.start();
-    const engines = [...(await launchers.engines())];
-    const trials = engines.map(([name, engine]) => tryRights(engine, name, image));
-    place.netem = !(await Promise.all(trials)).includes(false);
-  } catch (error) {
-    await release();
-    throw error;
-  }
+  await freeRoom(host, labels, kept, place.running);
+  const trials = [...nodes].map(([name, engine]) => tryRights(engine, name, image));
+  place.netem = !(await Promise.all(trials)).includes(false);
   tell(`Machines are containers on the ${info.Swarm.Nodes} nodes of the Swarm of ${info.Name}.`);
   const { memoryBytes, together } = swarm;
-  return { driver: new SwarmDriver({ ...place, launchers, memoryBytes, together }), release };
+  return { driver: new SwarmDriver({ ...place, launchers, memoryBytes, together }), ...ends };
+}
+
+/** Removes all clusters but these, and switches off those that have lost their LAN; answers the others. */
+async function sweep(
+  engines: readonly DockerHost[],
+  labels: readonly string[],
+  kept: readonly string[],
+): Promise<Set<string>> {
+  const found = await Promise.all(engines.map((engine) => engine.find([...labels, SESSION])));
+  const runs = (session: string) =>
+    found.flat().some(({ name, state }) => name === lanOf(session) && state === 'running');
+  const running = new Set(kept.filter(runs));
+  for (const [at, engine] of engines.entries()) {
+    const idle = found[at]!.filter(({ session }) => !running.has(session));
+    await engine.remove(idle.filter(({ session }) => !kept.includes(session)));
+    await engine.halt(idle.filter(({ session }) => kept.includes(session)));
+  }
+  return running;
+}
+
+/** Only clusters that run keep room in the Swarm, and only those that are kept a network. */
+async function freeRoom(
+  manager: DockerHost,
+  labels: readonly string[],
+  kept: readonly string[],
+  running: ReadonlySet<string>,
+): Promise<void> {
+  const list = ['ls', '--quiet', ...labelFilters([...labels, SESSION])];
+  for (const [kind, marks] of [
+    ['service', '.Spec.Labels'],
+    ['network', '.Labels'],
+  ] as const) {
+    const ids = (await manager.run([kind, ...list])).split('\n').filter(Boolean);
+    if (ids.length === 0) continue;
+    const told = await manager.run([
+      kind,
+      'inspect',
+      '-f',
+      `{{index ${marks} "${SESSION}"}}`,
+      ...ids,
+    ]);
+    for (const session of new Set(told.split('\n'))) {
+      const end = kept.includes(session) ? endServices : clearSwarm;
+      if (!running.has(session)) await end(manager, [...labels, sessionLabel(session)]);
+    }
+  }
 }
 
 /** Whether the kernel there can delay packets; rejects if it does not let machines do what they must. */
@@ -129,7 +183,8 @@ async function findImage(host: DockerHost, seed: string, tell: (text: string) =>
   command.push(process.execPath);
   await run(command, { timeoutMs: BUILD_MS });
   const old = known.split('\n').filter(Boolean);
-  if (old.length > 0) await host.run(['rmi', '--force', ...old]);
+  // Those stay that a kept cluster is made of.
+  if (old.length > 0) await attempt(host.command('rmi', ...old));
   return image;
 }
 
@@ -143,27 +198,4 @@ function keyOf(seed: string): string {
     if (statSync(path).isFile() && !name.endsWith('.ts')) hash.update(readFileSync(path));
   }
   return hash.digest('hex').slice(0, 12);
-}
-
-/**
- * Waits at a pipe that only this backend holds open, and removes its containers when that closes. On a Swarm it
- * removes the launchers, which do the same on their nodes, and then their network.
- */
-function watchOver(host: DockerHost, label: string, isSwarm: boolean) {
-  const filter = ['--quiet', '--filter', `label=${label}`];
-  const end = (what: readonly string[], all: readonly string[]) =>
-    `${host.command(...what).join(' ')} $(${all.join(' ')})`;
-  const containers = end(['rm', '--force', '--volumes'], host.listing(label));
-  const services = end(['service', 'rm'], host.command('service', 'ls', ...filter));
-  const network = end(['network', 'rm'], host.command('network', 'ls', ...filter));
-  const swarm = `${services}; for try in $(seq 60); do ${network} && break; sleep 1; done`;
-  const line = `read -r word && exit; ${isSwarm ? swarm : containers}`;
-  const watcher = spawn('sh', ['-c', line], {
-    stdio: ['pipe', 'ignore', 'ignore'],
-    detached: true,
-    env: HOST_ENVIRONMENT,
-  });
-  watcher.unref();
-  watcher.stdin.on('error', () => undefined);
-  return watcher;
 }

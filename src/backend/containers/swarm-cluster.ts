@@ -3,13 +3,14 @@
  * nothing but keep the room. The first machine stands beside the LAN; cables lead to those on other nodes.
  */
 import { setTimeout } from 'node:timers/promises';
+import type { BodyRecord, FarSite } from '../room/driver';
 import type { Lan } from '../room/lan';
 import type { MachinePlan } from '../room/machine';
 import type { ContainerBody, Site } from './body';
 import { Cables } from './cables';
-import type { DockerHost } from './docker-host';
+import { labelFilters, type DockerHost } from './docker-host';
 import { ContainerDriver, labelFlags, nameOf, sessionLabel, type ContainerPlace } from './driver';
-import { clearSwarm, type Launchers } from './launchers';
+import { clearSwarm, endServices, type Launchers } from './launchers';
 
 export interface SwarmPlace extends ContainerPlace {
   readonly launchers: Launchers;
@@ -41,7 +42,13 @@ export class SwarmCluster {
   constructor(
     private readonly session: string,
     private readonly place: SwarmPlace,
+    /** Where an earlier backend, or this one, has left it. */
+    private readonly left: readonly string[] = [],
   ) {}
+
+  get site(): FarSite {
+    return { driver: 'swarm', nodes: [...new Set([...this.left, ...this.engines.keys()])] };
+  }
 
   private get labels(): string[] {
     return [...this.place.labels, sessionLabel(this.session)];
@@ -50,7 +57,7 @@ export class SwarmCluster {
   async openLan(): Promise<Lan> {
     const { host: manager, image } = this.place;
     const name = nameOf(this.session);
-    const node = await this.keepRoom(name);
+    const node = await this.keepRoom(name, this.left[0]);
     const host = await this.engineOf(node);
     const driver = new ContainerDriver({ ...this.place, host });
     const lan = await driver.openLan(this.session);
@@ -59,21 +66,23 @@ export class SwarmCluster {
     return lan;
   }
 
-  body(plan: MachinePlan, lan: Lan): ContainerBody {
-    return this.centre!.driver.bodyAt(plan, lan, () => this.findSite(nameOf(plan.group)));
+  body(plan: MachinePlan, lan: Lan, record?: BodyRecord): ContainerBody {
+    const findSite = (node?: string) => this.findSite(nameOf(plan.group), node);
+    return this.centre!.driver.bodyAt(plan, lan, findSite, record);
   }
 
-  private async findSite(name: string): Promise<Site> {
+  /** A machine stays on the node that has its disk. */
+  private async findSite(name: string, own?: string): Promise<Site> {
     const { node: near, cables } = this.centre!;
-    if (this.isFirstFree) {
+    if (this.isFirstFree && (own ?? near) === near) {
       this.isFirstFree = false;
       const leave = () => Promise.resolve((this.isFirstFree = true));
-      return { host: await this.engineOf(near), leave };
+      return { host: await this.engineOf(near), node: near, leave };
     }
-    const node = await this.keepRoom(name, this.place.together ? near : undefined);
+    const node = await this.keepRoom(name, own ?? (this.place.together ? near : undefined));
     const host = await this.engineOf(node);
-    const leave = () => this.place.host.run(['service', 'rm', name]);
-    return node === near ? { host, leave } : { host, leave, cable: await cables.to(node, host) };
+    const site = { host, node, leave: () => this.place.host.run(['service', 'rm', name]) };
+    return node === near ? site : { ...site, cable: await cables.to(node, host) };
   }
 
   private async engineOf(node: string): Promise<DockerHost> {
@@ -85,10 +94,20 @@ export class SwarmCluster {
   /** Answers the node that the Swarm has chosen for a machine, by its id. */
   private async keepRoom(service: string, node?: string): Promise<string> {
     const { host, image, memoryBytes } = this.place;
+    const names = ['service', 'ls', '--format', '{{.Name}}', ...labelFilters(this.labels)];
+    const isKept = node !== undefined && (await host.run(names)).split('\n').includes(service);
+    if (isKept) return node;
     const marks = ['--name', service, ...labelFlags(this.labels)];
     await host.run([
       ...['service', 'create', '--quiet', '--detach', ...marks],
-      ...['--restart-condition', 'none', '--reserve-memory', String(memoryBytes)],
+      ...[
+        '--restart-condition',
+        'none',
+        '--stop-grace-period',
+        '0s',
+        '--reserve-memory',
+        String(memoryBytes),
+      ],
       ...(node === undefined ? [] : ['--constraint', `node.id==${node}`]),
       ...['--no-resolve-image', await host.idOf(image), 'sleep', 'infinity'],
     ]);
@@ -107,10 +126,19 @@ export class SwarmCluster {
     throw new Error(`the Swarm found no room for another machine: ${told.split('/').at(-1)}`);
   }
 
+  /** Its machines stay where they are; their room in the Swarm is free for others. */
+  async halt(): Promise<void> {
+    await this.atNodes(async (host) => host.halt(await host.find(this.labels)));
+    await endServices(this.place.host, this.labels);
+  }
+
   async clear(): Promise<void> {
-    const label = sessionLabel(this.session);
-    // What a node does not clear now, its launcher does at the end.
-    await Promise.allSettled([...this.engines.values()].map((host) => host.removeAll(label)));
-    await clearSwarm(this.place.host, label);
+    await this.atNodes((host) => host.removeAll(this.labels));
+    await clearSwarm(this.place.host, this.labels);
+  }
+
+  /** A node that is away now is seen to at the next start. */
+  private atNodes(work: (host: DockerHost) => Promise<void>): Promise<unknown> {
+    return Promise.allSettled(this.site.nodes.map(async (node) => work(await this.engineOf(node))));
   }
 }

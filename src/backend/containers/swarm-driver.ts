@@ -1,13 +1,14 @@
 /** Machines on the nodes of a Swarm, each cluster spread as the Swarm sees fit (swarm-cluster.ts). */
-import type { Driver } from '../room/driver';
+import type { BodyRecord, Driver, FarSite, SiteRecord } from '../room/driver';
 import type { Lan } from '../room/lan';
 import type { MachinePlan } from '../room/machine';
 import type { ContainerBody } from './body';
-import { SHARED_DISK } from './driver';
+import { ROOT_RISK, SHARED_DISK } from './driver';
 import { SwarmCluster, type SwarmPlace } from './swarm-cluster';
 
 export class SwarmDriver implements Driver {
   readonly refuses = SHARED_DISK;
+  readonly caution = ROOT_RISK;
   private readonly clusters = new Map<string, SwarmCluster>();
 
   constructor(private readonly place: SwarmPlace) {}
@@ -16,14 +17,30 @@ export class SwarmDriver implements Driver {
     return this.place.netem;
   }
 
-  openLan(session: string): Promise<Lan> {
-    const cluster = new SwarmCluster(session, this.place);
-    this.clusters.set(session, cluster);
-    return cluster.openLan();
+  runs(session: string): boolean {
+    return this.place.running.has(session);
   }
 
-  body(plan: MachinePlan, lan: Lan): ContainerBody {
-    return this.clusters.get(plan.group.split('/')[0]!)!.body(plan, lan);
+  siteOf(session: string): FarSite | undefined {
+    return this.clusters.get(session)?.site;
+  }
+
+  reserve(session: string, left?: SiteRecord): void {
+    const nodes = left?.driver === 'swarm' ? left.nodes : [];
+    this.clusters.set(session, new SwarmCluster(session, this.place, nodes));
+  }
+
+  openLan(session: string, left?: SiteRecord): Promise<Lan> {
+    this.reserve(session, left);
+    return this.clusters.get(session)!.openLan();
+  }
+
+  body(plan: MachinePlan, lan: Lan, record?: BodyRecord): ContainerBody {
+    return this.clusters.get(plan.group.split('/')[0]!)!.body(plan, lan, record);
+  }
+
+  async halt(session: string): Promise<void> {
+    await this.clusters.get(session)?.halt();
   }
 
   async clear(session: string): Promise<void> {

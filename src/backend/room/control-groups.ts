@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { chown } from 'node:fs/promises';
+import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
@@ -39,13 +40,14 @@ export interface DiskPace {
 const CPU_PERIOD_US = 100_000;
 /** Files of a group that its new owner may write, beside the folder itself. */
 const DELEGATED = ['cgroup.procs', 'tasks', 'cgroup.subtree_control', 'cgroup.threads'];
+const LIMITING = ['cpu', 'memory', 'pids'];
 const MOVE_TRIES = 100;
 const KILL_TRIES = 1500;
 const KILL_PAUSE_MS = 20;
 /** After so many, what remains goes at once, in whatever order. */
 const PATIENT_TRIES = 250;
 
-/** Reads the hierarchies off `/proc/mounts`. Version 2 counts only where no controller is in version 1. */
+/** Reads the hierarchies off `/proc/mounts`. Version 2 counts only where no limits are in version 1. */
 export function hierarchiesOf(mounts: string): readonly Hierarchy[] {
   const found: Hierarchy[] = [];
   for (const line of mounts.split('\n')) {
@@ -55,7 +57,12 @@ export function hierarchiesOf(mounts: string): readonly Hierarchy[] {
     else if (type === 'cgroup') found.push({ path, version: 1, controllers: namesOf(options) });
   }
   const first = found.filter(({ version }) => version === 1);
-  return first.length > 0 ? first : found.slice(0, 1);
+  // Some VPNs mount net_cls alone beside version 2.
+  const limits = first.some(({ controllers }) =>
+    controllers.some((name) => LIMITING.includes(name)),
+  );
+  const second = found.filter(({ version }) => version === 2).slice(0, 1);
+  return limits || second.length === 0 ? first : second;
 }
 
 function namesOf(options: string): string[] {
@@ -122,10 +129,11 @@ export class ControlGroups {
 
   /**
    * Gives all clusters together the weight of several programs: by itself a group weighs no more than one
-   * process of the host beside it, however many run in it.
+   * process of the host beside it, however many run in it. Who starts the backend with `nice` wants none of that.
    */
   weigh(): void {
     this.make('.');
+    if (getPriority() > 0) return;
     for (const { path } of this.hierarchies) {
       tryWrite(join(path, this.name, 'cpu.shares'), '8192');
       tryWrite(join(path, this.name, 'cpu.weight'), '800');

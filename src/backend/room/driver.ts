@@ -11,11 +11,23 @@ import type { MachinePlan } from './machine';
 export interface BodyRecord {
   /** Its first process; none while it is off. */
   readonly process?: ProcessMark;
+  /** On this host its control group; on a Swarm its node. */
   readonly entrance: string;
 }
 
-/** What a session's machines share: two processes that keep its network and its users. */
-export interface SiteRecord {
+/** What the machines of a session share. */
+export type SiteRecord = HostSite | FarSite;
+
+/** On a Docker host or a Swarm, where all is found by its name. */
+export interface FarSite {
+  readonly driver: 'docker' | 'swarm';
+  /** Nodes of the Swarm that have something of it; the first has its LAN. */
+  readonly nodes: readonly string[];
+}
+
+/** On this host: two processes that keep its network and its users. */
+export interface HostSite {
+  readonly driver?: undefined;
   readonly lan: ProcessMark;
   readonly users: ProcessMark;
   /** The host's number of their root. */
@@ -24,8 +36,11 @@ export interface SiteRecord {
 
 /** What a machine is made of. */
 export interface Body {
-  /** Undefined where it cannot do without the backend that has made it. */
-  readonly record: BodyRecord | undefined;
+  readonly record: BodyRecord;
+  /** Finds it by the record that it was made with; if it still runs, its engine answers at that socket. */
+  resume(socket: string): Promise<boolean>;
+  /** Closes what this backend holds open for it. */
+  leave?(): void;
   /** Makes it, switched off. */
   install(): Promise<void>;
   /** Gives it power, and lays its cable. */
@@ -56,12 +71,16 @@ export interface Driver {
   readonly netem: boolean;
   /** The LAN of a session; `left` by an earlier backend, it may be there already. */
   openLan(session: string, left?: SiteRecord): Promise<Lan>;
-  /** None where machines cannot do without the backend that has made them. */
-  siteOf?(session: string): SiteRecord | undefined;
-  /** Keeps the users of a session that is switched off. */
+  /** What has to be said first to whoever uses these machines. */
+  readonly caution?: string;
+  /** Whether what an earlier backend has left still runs. */
+  runs(session: string, left: SiteRecord): boolean;
+  /** None unless its LAN stands. */
+  siteOf(session: string): SiteRecord | undefined;
+  /** Keeps in mind where a session is that is switched off. */
   reserve?(session: string, left: SiteRecord): void;
   /** Ends all that runs of a session; its disks stay. */
-  halt?(session: string): Promise<void>;
+  halt(session: string): Promise<void>;
   body(plan: MachinePlan, lan: Lan, record?: BodyRecord): Body;
   /** Ends all machines of a session, and its LAN. */
   clear(session: string): Promise<void>;

@@ -3,8 +3,17 @@
  * written whenever that changes: so it is found again after a restart, a crash or a power cut. Its processes may
  * still run by then. They count only if they are the very same, not others that got their numbers.
  */
-import { readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
+import type { SiteRecord } from './driver';
 import type { RoomRecord } from './room';
 
 export interface ProcessMark {
@@ -48,16 +57,29 @@ function sinceOf(pid: number): string {
   }
 }
 
-/** Whether it can be gone on with as it is; else its machines have to be switched on again. */
+/** Whether it runs on this host and can be gone on with as it is. */
 export function isRunning({ endedAt, room: { site } }: SessionRecord): boolean {
-  return endedAt === undefined && isAlive(site.lan) && isAlive(site.users);
+  return endedAt === undefined && standsHere(site);
 }
 
-/** Replaces the file as a whole: a full disk or a crash leaves the one before. */
-export function writeRecord(folder: string, record: string): void {
-  const path = join(folder, FILE);
-  writeFileSync(`${path}.new`, record, { mode: 0o600 });
+export function standsHere(site: SiteRecord): boolean {
+  return site.driver === undefined && isAlive(site.lan) && isAlive(site.users);
+}
+
+/** Replaces a file as a whole: a full disk, a crash or a power cut leaves the one before. */
+export function writeWhole(path: string, data: string | Uint8Array): void {
+  const file = openSync(`${path}.new`, 'w', 0o600);
+  try {
+    writeFileSync(file, data);
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
   renameSync(`${path}.new`, path);
+}
+
+export function writeRecord(folder: string, record: string): void {
+  writeWhole(join(folder, FILE), record);
 }
 
 /** All clusters that can be gone on with. */

@@ -13,7 +13,7 @@ import { fileURLToPath } from 'node:url';
 import { HOST_ENVIRONMENT, childrenOf, run } from './command';
 import type { ControlGroups } from './control-groups';
 import type { Body, BodyRecord } from './driver';
-import { markOf } from './handover';
+import { isAlive, markOf } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 import type { UserNamespace } from './user-namespace';
@@ -54,13 +54,17 @@ export class HostBody implements Body {
     private readonly seed: string,
     record?: BodyRecord,
   ) {
-    this.pid = record?.process?.pid ?? 0;
+    this.pid = record?.process && isAlive(record.process) ? record.process.pid : 0;
     this.entrance = record?.entrance ?? '';
   }
 
   get record(): BodyRecord {
     const { entrance, pid } = this;
     return { entrance, ...(pid === 0 ? {} : { process: markOf(pid) }) };
+  }
+
+  resume(): Promise<boolean> {
+    return Promise.resolve(this.pid !== 0);
   }
 
   private get disk(): string {

@@ -1,7 +1,7 @@
 /** Machines in namespaces of this host, each session on a LAN and with users of its own. */
 import type { Refusals } from '../../host';
-import type { BodyRecord, Driver, SiteRecord } from './driver';
-import { isAlive, markOf } from './handover';
+import type { BodyRecord, Driver, HostSite } from './driver';
+import { markOf, standsHere } from './handover';
 import { HostBody, type Ground, type Site } from './host-body';
 import { createLan, reachIn } from './host-lan';
 import { Lan } from './lan';
@@ -24,16 +24,20 @@ export class HostDriver implements Driver {
     return this.ground.netem;
   }
 
-  reserve(session: string, { root }: SiteRecord): void {
+  runs(_session: string, left: HostSite): boolean {
+    return standsHere(left);
+  }
+
+  reserve(session: string, { root }: HostSite): void {
     this.roots.set(session, root);
   }
 
-  async openLan(session: string, left?: SiteRecord): Promise<Lan> {
+  async openLan(session: string, left?: HostSite): Promise<Lan> {
     const { groups } = this.ground;
     const group = `${session}/lan`;
     const root = left?.root ?? freeRoot(new Set(this.roots.values()));
     this.roots.set(session, root);
-    const runs = left && isAlive(left.lan) && isAlive(left.users);
+    const runs = left && standsHere(left);
     const site = runs
       ? {
           users: new UserNamespace(left.users.pid, root),
@@ -47,7 +51,7 @@ export class HostDriver implements Driver {
     return site.lan;
   }
 
-  siteOf(session: string): SiteRecord | undefined {
+  siteOf(session: string): HostSite | undefined {
     const site = this.sites.get(session);
     if (!site) return undefined;
     const { lan, users } = site;

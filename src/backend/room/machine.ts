@@ -48,15 +48,21 @@ export class Machine {
     private readonly body: Body,
   ) {}
 
-  /** The machine that an earlier backend has left. */
-  static resume({ plan, frozen, process }: MachineRecord, body: Body): Machine {
-    const machine = new Machine(plan, body);
-    return process ? Object.assign(machine, { power: 'on', frozen }) : machine;
+  /** Finds it as an earlier backend has left it; answers whether it still runs. */
+  async resume({ frozen }: MachineRecord): Promise<boolean> {
+    const runs = await this.body.resume(this.socket);
+    if (runs) Object.assign(this, { power: 'on', frozen });
+    return runs;
   }
 
-  get record(): MachineRecord | undefined {
+  get record(): MachineRecord {
     const { plan, frozen, body } = this;
-    return body.record && { plan, frozen, ...body.record };
+    return { plan, frozen, ...body.record };
+  }
+
+  /** This backend lets go of it. */
+  leave(): void {
+    this.body.leave?.();
   }
 
   /** Where the host reaches its Engine API. */

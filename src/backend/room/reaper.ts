@@ -56,14 +56,19 @@ function markIn(state: string): ProcessMark | undefined {
  */
 export function watchOver({ groups, state, seconds }: Watch): Watcher {
   const script = fileURLToPath(new URL('reap.sh', import.meta.url));
-  const claim = join(state, CLAIM);
   const own = new ControlGroups(`${groups.name}-watcher`);
   own.make('.');
   const foldersOf = ({ hierarchies, name }: ControlGroups) =>
     hierarchies.map(({ path }) => join(path, name));
   const waits = String(Math.ceil(seconds));
-  const args = [script, claim, waits, ...foldersOf(own), '--', ...foldersOf(groups)];
-  const command = own.within('.', ['sh', ...args]);
+  const folders = [...foldersOf(own), '--', ...foldersOf(groups)];
+  return startWatcher(state, (claim) => own.within('.', ['sh', script, claim, waits, ...folders]));
+}
+
+/** Starts a program that hears "done", "wait SECONDS" or nothing when this backend ends. */
+export function startWatcher(state: string, commandOf: (claim: string) => string[]): Watcher {
+  const claim = join(state, CLAIM);
+  const command = commandOf(claim);
   writeFileSync(claim, '');
   const watcher = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'ignore', 'ignore'],

@@ -22,7 +22,6 @@ import { ask } from '../engine/exchange';
 import { EngineWatch } from '../engine/watch';
 import { logged } from '../faults';
 import { Hub, type HubState } from '../hub/hub';
-import { isAlive } from './handover';
 import type { Driver, SiteRecord } from './driver';
 import { allotments } from './disk-share';
 import { BRIDGE_ADDRESS, type Lan } from './lan';
@@ -130,7 +129,7 @@ export class Room {
   onChange: (() => void) | undefined;
 
   private constructor(
-    private readonly plan: RoomPlan,
+    private plan: RoomPlan,
     private readonly driver: Driver,
     private readonly lan: Lan,
   ) {
@@ -165,14 +164,14 @@ export class Room {
     const room = new Room(plan, driver, await driver.openLan(plan.id, site));
     room.lastNumber = lastNumber;
     const stopped: Place[] = [];
-    for (const { process, ...left } of machines) {
-      const runs = process !== undefined && isAlive(process);
-      const now = runs ? { ...left, process } : left;
-      const place = room.placeOf(Machine.resume(now, driver.body(left.plan, room.lan, now)));
+    for (const left of machines) {
+      const machine = new Machine(left.plan, driver.body(left.plan, room.lan, left));
+      const runs = await machine.resume(left);
+      const place = room.placeOf(machine);
       room.places.push(place);
       room.network.add(left.plan.name);
       if (runs) place.start();
-      else if (process) stopped.push(place);
+      else if (left.process) stopped.push(place);
     }
     for (const { from, to, settings } of links) room.network.change(from, to, settings);
     room.chaos.recall(chaos);
@@ -184,11 +183,11 @@ export class Room {
     return room;
   }
 
-  /** How to go on with it later; undefined in the middle of a change, or where nobody could. */
+  /** How to go on with it later; undefined in the middle of a change. */
   get record(): RoomRecord | undefined {
-    const site = this.driver.siteOf?.(this.plan.id);
-    const machines = this.places.flatMap(({ machine }) => machine.record ?? []);
-    if (!site || this.changing > 0 || machines.length < this.places.length) return undefined;
+    const site = this.driver.siteOf(this.plan.id);
+    const machines = this.places.map(({ machine }) => machine.record);
+    if (!site || this.changing > 0) return undefined;
     return {
       ...{ plan: this.plan, site, lastNumber: this.lastNumber, machines },
       ...{ links: this.network.changed(), chaos: this.chaos.memory, hub: this.hubState },
@@ -197,7 +196,10 @@ export class Room {
 
   /** Lets go of it, running. */
   leave(): void {
-    for (const place of this.places) place.stop();
+    for (const place of this.places) {
+      place.stop();
+      place.machine.leave();
+    }
     this.hub.close();
     this.pageDoor.close();
   }
@@ -207,7 +209,7 @@ export class Room {
     this.leave();
     const running = this.places.filter(({ power, frozen }) => power === 'on' && !frozen);
     await Promise.allSettled(running.map(({ machine }) => machine.stopEngine()));
-    await this.driver.halt?.(this.plan.id);
+    await this.driver.halt(this.plan.id);
   }
 
   private async switchOn(place: Place): Promise<void> {
@@ -287,6 +289,14 @@ export class Room {
     place.start();
     this.version++;
     return name;
+  }
+
+  /** Another quota from now on; nothing that is there is taken away. */
+  async allow(quota: Pick<RoomPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
+    const { nodesMax, diskBytes } = this.plan;
+    if (this.changing > 0 || (quota.nodesMax === nodesMax && quota.diskBytes === diskBytes)) return;
+    this.plan = { ...this.plan, ...quota };
+    await this.change(() => this.shareDisk());
   }
 
   /** What its machines hold of the host's disk. */

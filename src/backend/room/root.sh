@@ -14,6 +14,8 @@ exec 9<"/proc/$2/ns/user"
 shift 4
 
 mount -t tmpfs -o "size=1m,mode=755,uid=$owner,gid=$owner" root "$folder/root"
+# A host that lost its power has left it in the middle of a change. One in good order is not read.
+e2fsck -y "$folder/disk.img" >/dev/null 2>&1 || true
 # What is deleted takes no room of the host's any more. Without nodev, which the engine could not keep when it binds a folder again (BuildKit does); nobody in there
 # can make a device.
 mount -o loop,discard "$folder/disk.img" "$folder/disk"

@@ -1,10 +1,11 @@
 /**
- * Who may use real clusters: whoever came by the link that was printed at the start. The link's token is
+ * Who may use real clusters: whoever came by a link that was printed at the start, or by their own (roster.ts). A link's token is
  * changed for a signed cookie at once, so that it stands in no address afterwards; the cookie names the
  * member, whose cluster it is, and the role. Pages of other sites are refused by their Origin.
  */
-import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import { Roster, newMemberId, type Pupil } from './roster';
 
 export type Role = 'teacher' | 'student';
 
@@ -14,24 +15,37 @@ export interface Member {
 }
 
 export const COOKIE = 'drydock';
-const ID_BYTES = 9;
+const TOKEN_LENGTH = 22;
 const DAY_MS = 86_400_000;
 
 export class Access {
-  readonly tokens: Readonly<Record<Role, string>>;
+  /** All follows from the secret and the roster: links and cookies outlive the backend's process. */
+  constructor(
+    private readonly secret: Uint8Array,
+    readonly roster = new Roster(),
+  ) {}
 
-  /** All follows from the secret: links and cookies outlive the backend's process. */
-  constructor(private readonly secret: Uint8Array) {
-    this.tokens = {
-      teacher: this.sign('link teacher').slice(0, 22),
-      student: this.sign('link student').slice(0, 22),
+  /** Of the links that name nobody. */
+  get tokens(): Readonly<Record<Role, string>> {
+    return {
+      teacher: this.sign('link teacher').slice(0, TOKEN_LENGTH),
+      student: this.sign(`link student${this.openMark}`).slice(0, TOKEN_LENGTH),
     };
   }
 
-  /** A new member for a link's token; undefined if nobody gave out that one. */
+  tokenOf({ id, link }: Pupil): string {
+    return `${id}.${this.sign(`link ${id} ${link}`).slice(0, TOKEN_LENGTH)}`;
+  }
+
+  /** The pupil whose token it is, or a new member; undefined if nobody gave it out, or it has ended. */
   join(token: string): Member | undefined {
+    const pupil = this.roster.find(token.split('.')[0]!);
     const role = (['teacher', 'student'] as const).find((each) => same(this.tokens[each], token));
-    return role && { id: randomBytes(ID_BYTES).toString('hex'), role };
+    const isOwn = pupil && same(this.tokenOf(pupil), token);
+    const member = isOwn
+      ? { id: pupil.id, role: 'student' as const }
+      : role && { id: newMemberId(), role };
+    return member && this.isWelcome(member) ? member : undefined;
   }
 
   /**
@@ -39,11 +53,10 @@ export class Access {
    * along (Lax), or whoever clicks the class link twice would be somebody new; whatever changes something asks for
    * the Origin.
    */
-  cookie({ id, role }: Member, secure: boolean, clustersMs = 0): string {
-    const text = `${role}.${id}`;
+  cookie(member: Member, secure: boolean, clustersMs = 0): string {
     const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
     const flags = `Path=/; Max-Age=${age}; HttpOnly; SameSite=Lax${secure ? '; Secure' : ''}`;
-    return `${COOKIE}=${text}.${this.sign(text)}; ${flags}`;
+    return `${COOKIE}=${member.role}.${member.id}.${this.signatureOf(member)}; ${flags}`;
   }
 
   /** The member that a request comes from. */
@@ -53,9 +66,29 @@ export class Access {
       const [role, id, signature] = value.split('.');
       if (name !== COOKIE || !id || !signature) continue;
       if (role !== 'teacher' && role !== 'student') continue;
-      if (same(this.sign(`${role}.${id}`), signature)) return { id, role };
+      const member: Member = { id, role };
+      if (same(this.signatureOf(member), signature) && this.isWelcome(member)) return member;
     }
     return undefined;
+  }
+
+  private isWelcome({ id, role }: Member): boolean {
+    if (role === 'teacher') return true;
+    const pupil = this.roster.find(id);
+    return pupil ? Date.now() < pupil.terms.until : this.roster.open.isOpen;
+  }
+
+  /** A cookie ends with the link that it was changed for. */
+  private signatureOf({ id, role }: Member): string {
+    const pupil = this.roster.find(id);
+    const mark = pupil ? ` own ${pupil.link}` : this.openMark;
+    return this.sign(`${role}.${id}${role === 'teacher' ? '' : mark}`);
+  }
+
+  /** The first link for anybody has none: it is the one that earlier releases gave out. */
+  private get openMark(): string {
+    const { link } = this.roster.open;
+    return link === 0 ? '' : ` ${link}`;
   }
 
   private sign(text: string): string {

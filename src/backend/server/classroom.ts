@@ -1,15 +1,32 @@
 /**
- * What a teacher may do with the clusters of the class: list them, end one, say something on all pages. Looking
- * into one is its page's own WebSocket with `?of=ID` (http.ts).
+ * What a teacher may do with the class: list its clusters, end one, say something on all pages, and keep lists of
+ * pupils. Looking into a cluster is its page's own WebSocket with `?of=ID` (http.ts).
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
+import type { ClassRoster } from '../../host';
 import { isOwnOrigin, type Access } from './access';
+import { sentenceOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
+import { readNames } from './names';
+import { PUPILS_MAX, TERMS } from './roster';
 
 const ANNOUNCEMENT = z.object({ text: z.string().trim().max(300) });
+
+const IDS = z.array(z.string()).max(PUPILS_MAX);
+const ORDER = z.discriminatedUnion('verb', [
+  z.object({
+    verb: z.literal('add'),
+    list: z.string().trim().min(1).max(40),
+    names: z.string().max(50_000),
+    terms: TERMS,
+  }),
+  z.object({ verb: z.literal('terms'), ids: IDS, terms: TERMS }),
+  z.object({ verb: z.enum(['renew', 'remove']), ids: IDS }),
+  z.object({ verb: z.enum(['open', 'close']) }),
+]);
 
 interface Tools {
   readonly access: Access;
@@ -18,10 +35,8 @@ interface Tools {
   readonly options: Options;
 }
 
-export function serveClass(
-  server: FastifyInstance,
-  { access, clusters, audit, options }: Tools,
-): void {
+export function serveClass(server: FastifyInstance, tools: Tools): void {
+  const { access, clusters, audit, options } = tools;
   /** Refuses everybody else, and what another site's page asks for. */
   const only = async (request: FastifyRequest, reply: FastifyReply) => {
     const isTeacher = access.member(request.headers)?.role === 'teacher';
@@ -46,4 +61,59 @@ export function serveClass(
       return reply.code(204).send();
     },
   );
+  server.get('/class/pupils', { preHandler: only }, (_request, reply) =>
+    reply.header('Cache-Control', 'no-store').send(rosterOf(tools)),
+  );
+  server.post('/class/pupils', { preHandler: only }, async ({ body }, reply) => {
+    const { success, data, error } = ORDER.safeParse(body);
+    if (!success) {
+      const { path, message } = error.issues[0]!;
+      return reply.code(400).send({ error: `${String(path.at(-1) ?? 'order')}: ${message}` });
+    }
+    try {
+      await carryOut(data, tools);
+    } catch (refusal) {
+      return reply.code(400).send({ error: sentenceOf(refusal) });
+    }
+    audit.note('teacher', `pupils ${data.verb}`, 'ids' in data ? data.ids.join(' ') : '');
+    return rosterOf(tools);
+  });
+}
+
+function rosterOf({ access, clusters, options }: Tools): ClassRoster {
+  const { pupils, open } = access.roster;
+  const { diskBytes } = clusters;
+  return {
+    pupils: pupils.map((pupil) => {
+      const { link: _, ...told } = pupil;
+      return { ...told, token: access.tokenOf(pupil) };
+    }),
+    openToken: open.isOpen ? access.tokens.student : '',
+    most: { machines: options['nodes-max'], ...(diskBytes === undefined ? {} : { diskBytes }) },
+  };
+}
+
+async function carryOut(order: z.infer<typeof ORDER>, { access, clusters }: Tools): Promise<void> {
+  const { roster } = access;
+  switch (order.verb) {
+    case 'add': {
+      const names = readNames(order.names);
+      if (roster.pupils.length + names.length > PUPILS_MAX)
+        throw new Error(`All lists together hold ${PUPILS_MAX} pupils at most.`);
+      return roster.add(order.list, names, order.terms);
+    }
+    case 'terms':
+      return roster.setTerms(order.ids, order.terms);
+    case 'renew':
+      return roster.renew(order.ids);
+    case 'remove': {
+      const ids = order.ids.filter((id) => roster.find(id));
+      roster.remove(ids);
+      for (const id of ids) await clusters.end?.(id, 'Your teacher ended it');
+      return;
+    }
+    case 'open':
+    case 'close':
+      return roster.setOpen(order.verb === 'open');
+  }
 }

@@ -25,6 +25,8 @@ export interface Clusters {
   readonly started: number;
   memoryBytes(): number;
   // Where members have clusters of their own:
+  /** What each may fill of this host's disk. */
+  readonly diskBytes?: number | undefined;
   lookInto?(member: string, listener: Listener): Session & { leave(): void };
   /** As this teacher sees it. */
   list?(teacher: string): ClassList;

@@ -1,4 +1,5 @@
 /** The backend's doors over TLS, as a class meets them, without engines behind them. */
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request, type RequestOptions } from 'node:https';
 import type { IncomingMessage } from 'node:http';
@@ -142,6 +143,7 @@ it('knows who comes again by the link on another site, which can do nothing itse
   // Whatever changes something is in this list.
   const changes = [
     ['POST', '/class/announcement'],
+    ['POST', '/class/pupils'],
     ['DELETE', '/class/clusters/ab12'],
   ] as const;
   const methods = server.printRoutes().match(/POST|PUT|PATCH|DELETE/g);
@@ -155,6 +157,38 @@ it('knows who comes again by the link on another site, which can do nothing itse
     expect(await connect(cookie, '/cluster', origin)).toBe(1008);
   }
   for (const each of [said, ended, own]) expect(each).not.toHaveBeenCalled();
+});
+
+it('gives pupils links of their own, which end', async () => {
+  const origin = `https://localhost:${port}`;
+  const order = async (cookie: string, body: object) => {
+    const headers = { origin, cookie, 'content-type': 'application/json' };
+    return (await ask('/class/pupils', { method: 'POST', headers }, JSON.stringify(body)))
+      .statusCode;
+  };
+  const [teacher, anybody] = [await enter('teacher'), await enter('student')];
+  const add = { verb: 'add', list: '7b', names: 'Ada\r\nBob\r\n', terms: { until: 2 ** 46 } };
+  expect(await order(anybody, add)).toBe(403);
+  expect((await ask('/class/pupils', { headers: { cookie: anybody } })).statusCode).toBe(403);
+  expect(await order(teacher, { ...add, terms: { until: 1, machines: 0 } })).toBe(400);
+  expect(await order(teacher, add)).toBe(200);
+  // One after the other, in one browser.
+  let cookie = anybody;
+  for (const pupil of access.roster.pupils) {
+    const { headers } = await ask(`/?join=${access.tokenOf(pupil)}`, { headers: { cookie } });
+    cookie = headers['set-cookie']![0]!.split(';')[0]!;
+    await connect(cookie, '/cluster', origin);
+    expect(own).toHaveBeenLastCalledWith(pupil.id);
+  }
+  const ids = [access.roster.pupils[1]!.id];
+  const options = { headers: { cookie, origin }, rejectUnauthorized: false };
+  const page = new WebSocket(`wss://localhost:${port}/cluster`, options);
+  await once(page, 'open');
+  const closed = once(page, 'close');
+  await order(teacher, { verb: 'renew', ids });
+  expect(String(await closed)).toBe('1008,This link is not valid any more. Ask for a new one.');
+  await order(teacher, { verb: 'remove', ids });
+  expect(ended).toHaveBeenLastCalledWith(ids[0]);
 });
 
 test('a cluster tells its pages of its end, its teacher and what is said to all', () => {
@@ -178,6 +212,10 @@ test('a cluster tells its pages of its end, its teacher and what is said to all'
   place.hint('disk', 'Look: the disk of node1 is 95 % full.');
   expect(told.at(-1)).toContain('node1 is 95 % full.');
   place.hint('disk', '');
+  place.left({ idle: 1e7, total: 1e7, keep: 1e7, deadline: { at: Date.now() + 9000, why: '' } });
+  expect(told.at(-1)).toBe(
+    'Pause! This cluster ends in 1 min. Your time is over then: save your files.',
+  );
   place.left({ idle: 50_000, total: 120_000, keep: 0 });
   expect(told.at(-1)).toBe('Pause!');
 });

@@ -32,6 +32,7 @@ const MESSAGE_MAX_BYTES = 64 << 20;
 /** Failed joins of one address in a minute. */
 const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
+const ENDED = 'This link is not valid any more. Ask for a new one.';
 
 export async function openDoors(doors: Doors): Promise<FastifyInstance> {
   const { options, page } = doors;
@@ -95,10 +96,11 @@ function servePage(server: FastifyInstance, doors: Doors): void {
       failures.set(request.ip, failed);
       return failed > JOINS_MAX
         ? turnAway(reply, 429, 'Too many wrong links. Wait a minute.')
-        : turnAway(reply, 403, 'This link is not valid any more. Ask for a new one.');
+        : turnAway(reply, 403, ENDED);
     }
-    // Who comes again by the same link keeps the cluster.
-    const kept = known?.role === member.role ? known : member;
+    // Who comes again by the same link keeps the cluster. Pupils with links of their own may share a browser.
+    const isNamed = [member, known].some((each) => each && access.roster.find(each.id));
+    const kept = !isNamed && known?.role === member.role ? known : member;
     audit.note(kept.id, 'join', `${kept.role} from ${request.ip}`);
     const rest = new URLSearchParams(request.query);
     rest.delete('join');
@@ -130,9 +132,16 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: D
         : clusters.lookInto(owner, listener);
     keepAlive(socket);
     const link = new PageLink(socket, session);
-    socket.on('message', (data: Buffer) => link.receive(data.toString()));
+    const isWelcome = () => {
+      if (access.member(request.headers)) return true;
+      socket.close(1008, ENDED);
+      return false;
+    };
+    access.roster.watchers.add(isWelcome);
+    socket.on('message', (data: Buffer) => isWelcome() && link.receive(data.toString()));
     socket.on('error', () => undefined);
     socket.on('close', () => {
+      access.roster.watchers.delete(isWelcome);
       link.close();
       session.leave();
     });

@@ -3,12 +3,15 @@ import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../room/handover';
 import type { Room } from '../room/room';
 import type { Listener } from './clusters';
+import type { Deadline } from './roster';
 
 export interface Terms {
   readonly idle: number;
   readonly total: number;
   /** How long it can be had back afterwards; 0 is not at all. */
   readonly keep: number;
+  /** Of its pupil. */
+  readonly deadline?: Deadline | undefined;
 }
 
 /** How long before its end a cluster's members are warned. */
@@ -25,6 +28,8 @@ export class Place {
   private readonly hints = new Map<string, string>();
   /** Its member may look into all clusters. */
   isTeachers = false;
+  /** Stands before all else on its pages. */
+  caution = '';
 
   constructor(
     readonly member: string,
@@ -80,14 +85,16 @@ export class Place {
   }
 
   /** Milliseconds that it still has; its pages are warned of the end. */
-  left({ idle, total, keep }: Terms): number {
+  left({ idle, total, keep, deadline }: Terms): number {
     const now = Date.now();
     const [unused, all] = [this.usedAt + idle - now, this.beganAt + total - now];
-    const left = Math.min(unused, all);
+    const own = (deadline?.at ?? Infinity) - now;
+    const left = Math.min(unused, all, own);
     const minutes = Math.max(1, Math.round(left / 60_000));
-    const unless = unused < all ? ', unless somebody types' : '';
+    const unless = unused < Math.min(all, own) ? ', unless somebody types' : '';
     const isNear = left < Math.min(WARN_MS, idle / 2);
-    const back = keep > 0 ? ` You can have it back for ${durationOf(keep)}.` : '';
+    const kept = keep > 0 ? ` You can have it back for ${durationOf(keep)}.` : '';
+    const back = left === own ? ' Your time is over then: save your files.' : kept;
     const warning = isNear ? `This cluster ends in ${minutes} min${unless}.${back}` : '';
     if (warning !== this.warning) {
       this.warning = warning;
@@ -96,7 +103,7 @@ export class Place {
     return left;
   }
 
-  row(terms: Terms, memoryBytes: number): Omit<ClassCluster, 'own'> {
+  row(terms: Terms, memoryBytes: number): Omit<ClassCluster, 'own' | 'name'> {
     const now = Date.now();
     const machines = this.stands?.nodes ?? [];
     return {
@@ -109,11 +116,11 @@ export class Place {
 
   private tell(): void {
     const watched = this.guests.size > 0 ? 'Your teacher is looking at this cluster.' : '';
-    const shared = [this.announcement, this.warning, ...this.hints.values()];
+    const shared = [this.caution, this.announcement, this.warning, ...this.hints.values()];
     for (const listener of this.own) listener.notice(sentences([...shared, watched]));
     for (const listener of this.guests) {
       const whose = `This is cluster ${this.number} of your class; its members see that you are here.`;
-      listener.notice(sentences([whose, this.warning]));
+      listener.notice(sentences([this.caution, whose, this.warning]));
     }
   }
 }

@@ -6,7 +6,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { ClassList } from '../../host';
-import { isRunning, writeRecord, type SessionRecord } from '../room/handover';
+import { writeRecord, type SessionRecord } from '../room/handover';
 import { inGigabytes, roomAt, type DiskShare } from '../room/disk-share';
 import type { Driver } from '../room/driver';
 import { Room, type RoomPlan } from '../room/room';
@@ -16,7 +16,8 @@ import type { Audit } from './audit';
 import type { Role } from './access';
 import type { Clusters, Listener } from './clusters';
 import type { Session } from './page-link';
-import { durationOf, Place } from './place';
+import { durationOf, Place, type Terms } from './place';
+import type { Roster } from './roster';
 
 interface Waiter {
   readonly listener: Listener;
@@ -46,6 +47,7 @@ export class Sessions implements Clusters {
   /** The host's disk is nearly full. */
   private isShort = false;
   private readonly timer = setInterval(() => this.look(), LOOK_MS);
+  private lookedAt = Date.now();
   started = 0;
 
   constructor(
@@ -53,6 +55,7 @@ export class Sessions implements Clusters {
     private readonly driver: Driver,
     private readonly seed: string,
     private readonly audit: Audit,
+    private readonly roster: Roster,
     /** Of this host's disk, where machines write on it. */
     private readonly disk?: DiskShare,
   ) {}
@@ -63,6 +66,10 @@ export class Sessions implements Clusters {
 
   get waiting(): number {
     return this.line.length;
+  }
+
+  get diskBytes(): number | undefined {
+    return this.disk?.bytes;
   }
 
   memoryBytes(): number {
@@ -81,6 +88,8 @@ export class Sessions implements Clusters {
     let left = false;
     const enter = async (nodes: number) => {
       await this.closing.get(member)?.catch(() => undefined);
+      const deadline = this.roster.deadlineOf(member);
+      if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
       if (!this.places.has(member)) await this.queue(listener);
       if (left) throw new Error('the page is gone');
       return this.places.get(member) ?? this.begin(member, nodes);
@@ -142,10 +151,22 @@ export class Sessions implements Clusters {
   list(teacher: string): ClassList {
     const { options, driver, waiting, announcement } = this;
     const clusters = [...this.places.values()].map((place) => ({
-      ...place.row(options, driver.memoryBytes(place.member)),
+      ...place.row(this.termsOf(place.member), driver.memoryBytes(place.member)),
+      name: this.roster.find(place.member)?.name ?? '',
       own: place.member === teacher,
     }));
     return { limit: options.sessions, waiting, announcement, clusters };
+  }
+
+  private termsOf(member: string): Terms {
+    return { ...this.options, deadline: this.roster.deadlineOf(member) };
+  }
+
+  /** What any cluster may have, or less if the teacher has said so. */
+  private quotaOf(member: string): Pick<RoomPlan, 'nodesMax' | 'diskBytes'> {
+    const { machines = Infinity, diskBytes = Infinity } = this.roster.find(member)?.terms ?? {};
+    const nodesMax = Math.min(machines, this.options['nodes-max']);
+    return { nodesMax, ...(this.disk ? { diskBytes: Math.min(diskBytes, this.disk.bytes) } : {}) };
   }
 
   /** A sentence on all pages of the class; '' takes it back. */
@@ -156,7 +177,9 @@ export class Sessions implements Clusters {
   }
 
   /** Ends a member's cluster for good, and lets the next one in. */
-  end(member: string, why: string): Promise<void> {
+  async end(member: string, why: string): Promise<void> {
+    if (this.closing.has(member)) await this.closing.get(member)!.catch(() => undefined);
+    if (this.resting.has(member)) return this.forget(member);
     return this.close(member, why, async (room) => {
       await room?.end();
       await this.forget(member);
@@ -172,7 +195,7 @@ export class Sessions implements Clusters {
     const told = `${why}. Its machines are kept for ${durationOf(this.options.keep)}`;
     return this.close(member, told, async (room) => {
       await room?.halt();
-      await this.driver.halt?.(member);
+      await this.driver.halt(member);
       this.keep({ ...record, endedAt: Date.now() });
     });
   }
@@ -230,6 +253,7 @@ export class Sessions implements Clusters {
   /** Lets go of all clusters; answers whether some run on. */
   async leaveAll(): Promise<boolean> {
     clearInterval(this.timer);
+    this.roster.save();
     let runs = false;
     for (const place of [...this.places.values()]) {
       const room = await Promise.race([place.room.catch(() => undefined), setImmediate(undefined)]);
@@ -252,7 +276,7 @@ export class Sessions implements Clusters {
       const { member, number, beganAt, room } = record;
       this.lastNumber = Math.max(this.lastNumber, number);
       this.saved.set(member, JSON.stringify(record));
-      if (!isRunning(record)) {
+      if (record.endedAt !== undefined || !this.driver.runs(member, room.site)) {
         this.keep({ ...record, endedAt: record.endedAt ?? Date.now() });
         continue;
       }
@@ -263,6 +287,7 @@ export class Sessions implements Clusters {
 
   private enter(place: Place): Place {
     const { member, room } = place;
+    place.caution = this.driver.caution ?? '';
     place.announce(this.announcement);
     this.places.set(member, place);
     const save = () => {
@@ -288,6 +313,7 @@ export class Sessions implements Clusters {
   /** Ends them for good, and what is kept of others. */
   async endAll(why: string): Promise<void> {
     clearInterval(this.timer);
+    this.roster.save();
     this.line.length = 0;
     await Promise.all([...this.places.keys()].map((member) => this.end(member, why)));
     await Promise.all([...this.resting.keys()].map((member) => this.forget(member)));
@@ -303,14 +329,11 @@ export class Sessions implements Clusters {
     const { options } = this;
     const folder = this.folder(member);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const { memory: memoryBytes, pids, cpus, 'nodes-max': nodesMax } = options;
+    const { memory: memoryBytes, pids, cpus } = options;
     const limits = { memoryBytes, pids, cpus, diskBytesPerSecond: options['disk-rate'] };
-    const plan: RoomPlan = {
-      ...{ id: member, folder, seed: this.seed, limits, nodesMax },
-      ...(this.disk ? { diskBytes: this.disk.bytes } : {}),
-    };
+    const plan: RoomPlan = { id: member, folder, seed: this.seed, limits, ...this.quotaOf(member) };
     const room = this.makeRoom().then(() => {
-      return Room.create(plan, this.driver, Math.min(nodes, nodesMax));
+      return Room.create(plan, this.driver, Math.min(nodes, plan.nodesMax));
     });
     const place = new Place(member, ++this.lastNumber, room);
     this.started++;
@@ -339,7 +362,8 @@ export class Sessions implements Clusters {
   private wake({ member, number, room }: SessionRecord): Place {
     this.resting.delete(member);
     this.audit.note(member, 'wake');
-    return this.enter(new Place(member, number, Room.resume(room, this.driver)));
+    const plan = { ...room.plan, ...this.quotaOf(member) };
+    return this.enter(new Place(member, number, Room.resume({ ...room, plan }, this.driver)));
   }
 
   private get free(): number {
@@ -370,9 +394,12 @@ export class Sessions implements Clusters {
   /** Tells whose disk is nearly full, and teachers of all of them. */
   private lookAtDisk({ floorBytes }: DiskShare): void {
     const full = [...this.places.values()].flatMap((place) => {
-      const { fullDisks, number } = place;
+      const { fullDisks, number, member } = place;
+      const name = this.roster.find(member)?.name;
       place.hint('disk', fullDisks && `Look: ${fullDisks}.`);
-      return fullDisks ? [`In cluster ${number} ${fullDisks}.`] : [];
+      return fullDisks
+        ? [`In ${name ? `the cluster of ${name}` : `cluster ${number}`} ${fullDisks}.`]
+        : [];
     });
     const { freeBytes } = roomAt(this.options.state);
     const isShort = freeBytes < floorBytes * SHORT_PART;
@@ -387,9 +414,17 @@ export class Sessions implements Clusters {
   /** Ends what has had its time. */
   private look(): void {
     if (this.disk) this.lookAtDisk(this.disk);
+    const now = Date.now();
+    // A host that has slept has used nobody's time.
+    this.roster.spend([...this.places.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
+    this.lookedAt = now;
     for (const place of this.places.values()) {
-      if (place.left(this.options) > 0) continue;
-      this.rest(place.member, 'Its time was up').catch(logged('end'));
+      place.made?.allow(this.quotaOf(place.member)).catch(logged('quota'));
+      const terms = this.termsOf(place.member);
+      if (place.left(terms) > 0) continue;
+      const { deadline } = terms;
+      const why = deadline && deadline.at <= Date.now() ? deadline.why : 'Its time was up';
+      this.rest(place.member, why).catch(logged('end'));
     }
     const last = Date.now() - this.options.keep;
     for (const { member, endedAt = 0 } of this.resting.values()) {

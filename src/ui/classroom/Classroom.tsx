@@ -3,7 +3,10 @@ import { X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState, type FormEvent } from 'react';
 import type { ClassCluster, ClassList } from '../../host';
 import { setClass } from '../state/page-store';
+import { Sure } from './Buttons';
 import './classroom.css';
+import { minutes } from './lists';
+import { Pupils } from './Pupils';
 
 const LOOK_MS = 3000;
 
@@ -41,6 +44,7 @@ export function Classroom() {
               <Row key={cluster.id} cluster={cluster} done={look} />
             ))}
           </ul>
+          <Pupils />
         </>
       )}
     </section>
@@ -94,37 +98,23 @@ function Announcement({ text, done }: { readonly text: string } & Done) {
 }
 
 function Row({ cluster, done }: { readonly cluster: ClassCluster } & Done) {
-  const { id, number, own, from } = cluster;
-  const [sure, setSure] = useState(false);
+  const { id, number, name, own, from } = cluster;
+  const called = name === '' ? `cluster ${number}` : `the cluster of ${name}`;
   const end = async () => {
-    if (!sure) return setSure(true);
     await fetch(`/class/clusters/${id}`, { method: 'DELETE' });
     await done();
   };
   return (
     <li>
-      <strong>Cluster {number}</strong>
+      <strong>{name === '' ? `Cluster ${number}` : name}</strong>
       <span>{own ? 'yours' : from === '' ? 'nobody is there' : from}</span>
       <small>{stateOf(cluster)}</small>
       {!own && (
-        <a
-          href={`/?of=${id}`}
-          target="_blank"
-          rel="noopener"
-          aria-label={`Look into cluster ${number}`}
-        >
+        <a href={`/?of=${id}`} target="_blank" rel="noopener" aria-label={`Look into ${called}`}>
           Look in
         </a>
       )}
-      <button
-        type="button"
-        aria-label={`End cluster ${number}${sure ? ' for good' : ''}`}
-        data-sure={sure}
-        onBlur={() => setSure(false)}
-        onClick={() => void end()}
-      >
-        {sure ? 'For good?' : 'End'}
-      </button>
+      <Sure text="End" label={`End ${called}`} act={end} />
     </li>
   );
 }
@@ -140,10 +130,5 @@ function stateOf({ machines, idleMs, leftMs }: ClassCluster): string {
   const off = machines.filter(({ power }) => power === 'off').length;
   const count = machines.length === 1 ? 'one machine' : `${machines.length} machines`;
   const idle = idleMs < 60_000 ? 'in use' : `unused for ${minutes(idleMs)}`;
-  return `${count}${off > 0 ? `, ${off} off` : ''} · ${idle} · ends in ${minutes(leftMs)}`;
-}
-
-function minutes(ms: number): string {
-  const all = Math.max(1, Math.round(ms / 60_000));
-  return all < 60 ? `${all} min` : `${Math.floor(all / 60)} h ${all % 60} min`;
+  return `${count}${off > 0 ? `, ${off} off` : ''} · ${idle} · ends in ${minutes(Math.max(leftMs, 60_000))}`;
 }

@@ -1,0 +1,29 @@
+/** Who switches the clusters of a Docker host off when their backend is gone and no other comes (watch.sh). */
+import { mkdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { startWatcher, takeOver, type Watcher } from '../room/reaper';
+import type { DockerHost } from './docker-host';
+import { PORT, type Launchers } from './launchers';
+
+export interface FarWatch {
+  readonly host: DockerHost;
+  /** That of the owner. */
+  readonly labels: readonly string[];
+  /** On a Swarm. */
+  readonly launchers: Launchers | undefined;
+  readonly folder: string;
+  readonly seconds: number;
+}
+
+export async function takeOverFar(folder: string): Promise<void> {
+  mkdirSync(folder, { recursive: true });
+  await takeOver(folder);
+}
+
+export function watchFar({ host, labels, launchers, folder, seconds }: FarWatch): Watcher {
+  const script = fileURLToPath(new URL('watch.sh', import.meta.url));
+  const swarm = launchers ? [launchers.gate, launchers.service, PORT] : [];
+  const settings = host.command().slice(0, -1);
+  const words = [String(Math.ceil(seconds)), labels[0]!, ...swarm];
+  return startWatcher(folder, (claim) => [...settings, 'sh', script, claim, ...words]);
+}

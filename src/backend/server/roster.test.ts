@@ -1,0 +1,82 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, expect, it, vi } from 'vitest';
+import { Access, type Member } from './access';
+import { readNames } from './names';
+import { Roster } from './roster';
+
+const HOUR_MS = 3_600_000;
+const folder = mkdtempSync(join(tmpdir(), 'roster-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => void vi.useRealTimers());
+
+function classOfAda(roster = new Roster()) {
+  vi.useFakeTimers({ now: 0 });
+  roster.add('7b', ['Ada'], { until: 10 * HOUR_MS, timeMs: HOUR_MS });
+  const access = new Access(new Uint8Array(32), roster);
+  const headersOf = (member: Member) => ({ cookie: access.cookie(member, false).split(';')[0]! });
+  const { id } = roster.pupils[0]!;
+  const token = access.tokenOf(roster.pupils[0]!);
+  const headers = headersOf(access.join(token)!);
+  const opens = () => [access.join(token)?.id, access.member(headers)?.id];
+  return { roster, access, id, opens, headersOf };
+}
+
+it('reads names as they are pasted', () => {
+  expect(readNames('\uFEFFAda\tLovelace\r\n\r\n "Zoe\u0308";B \rC')).toEqual([
+    'Ada Lovelace',
+    'Zoë B',
+    'C',
+  ]);
+  expect(() => readNames(' \n')).toThrow('one a line');
+  expect(() => readNames('Ada\nAda ')).toThrow('"Ada" stands there twice');
+  expect(() => readNames('Ada, '.repeat(30))).toThrow('more than 80 letters');
+});
+
+it('ends a link and its cookies at their time, and lets them last longer', () => {
+  const { roster, id, opens } = classOfAda();
+  expect(opens()).toEqual([id, id]);
+  vi.setSystemTime(10 * HOUR_MS);
+  expect(opens()).toEqual([undefined, undefined]);
+  roster.setTerms([id], { until: 11 * HOUR_MS });
+  expect(opens()).toEqual([id, id]);
+});
+
+it.each(['renew', 'remove'] as const)('ends them at once by %s', (verb) => {
+  const { roster, access, id, opens } = classOfAda();
+  roster[verb]([id]);
+  expect(opens()).toEqual([undefined, undefined]);
+  const members = roster.pupils.map((pupil) => access.join(access.tokenOf(pupil))?.id);
+  expect(members).toEqual(verb === 'renew' ? [id] : []);
+});
+
+it('closes the link for anybody for good, and no other', () => {
+  const { roster, access, id, opens, headersOf } = classOfAda();
+  const { student, teacher } = access.tokens;
+  const [anybody, head] = [student, teacher].map((token) => headersOf(access.join(token)!));
+  roster.setOpen(false);
+  expect(access.join(access.tokens.student)).toBeUndefined();
+  expect([...opens(), access.member(head!)?.role]).toEqual([id, id, 'teacher']);
+  roster.setOpen(true);
+  expect([access.join(student), access.member(anybody!)]).toEqual([undefined, undefined]);
+  expect(access.join(access.tokens.student)?.role).toBe('student');
+});
+
+it('counts the time of each pupil, also over a restart', () => {
+  const path = join(folder, 'pupils.json');
+  const { roster, id } = classOfAda(new Roster(path));
+  roster.add('7b', ['Ada', 'Bob'], { until: HOUR_MS });
+  vi.setSystemTime(HOUR_MS / 4);
+  roster.spend([id], HOUR_MS / 4);
+  const next = new Roster(path);
+  expect(next.pupils.map(({ name, usedMs }) => `${name} ${usedMs}`)).toEqual([
+    'Ada 900000',
+    'Bob 0',
+  ]);
+  vi.setSystemTime(2 * HOUR_MS);
+  expect(next.deadlineOf(id)?.at).toBe(2.75 * HOUR_MS);
+  expect(next.deadlineOf(next.pupils[1]!.id)?.why).toContain('link has ended');
+  writeFileSync(path, '{"pupils":');
+  expect(() => new Roster(path)).toThrow('holds no lists of pupils');
+});

@@ -1,0 +1,148 @@
+/** The pupils whom a teacher has named, in lists, with what each may use. Kept in a file of the state folder. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { z } from 'zod';
+import type { PupilTerms } from '../../host';
+import { logFault } from '../faults';
+import { writeWhole } from '../room/handover';
+
+export const TERMS = z.strictObject({
+  until: z.number().int().positive().max(8.64e15),
+  machines: z.number().int().min(1).max(7).optional(),
+  // With less, the images of the labs have no room.
+  diskBytes: z
+    .number()
+    .min(2 ** 30)
+    .optional(),
+  timeMs: z.number().min(1000).optional(),
+});
+
+const PUPIL = z.object({
+  id: z.string().regex(/^[0-9a-f]+$/),
+  name: z.string(),
+  list: z.string(),
+  terms: TERMS,
+  usedMs: z.number(),
+  /** Counts the links that were given out; only the last one opens. */
+  link: z.number().int(),
+});
+
+const BOOK = z.object({
+  pupils: z.array(PUPIL),
+  /** The link for anybody. */
+  open: z.object({ isOpen: z.boolean(), link: z.number().int() }),
+});
+
+export type Pupil = z.infer<typeof PUPIL>;
+type Book = z.infer<typeof BOOK>;
+
+/** When a pupil's cluster has to go off, and what is said then. */
+export interface Deadline {
+  readonly at: number;
+  readonly why: string;
+}
+
+export const PUPILS_MAX = 2000;
+const ID_BYTES = 9;
+/** So much of used time may be lost with a backend. */
+const SAVE_MS = 60_000;
+
+export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
+
+export class Roster {
+  private book: Book = { pupils: [], open: { isOpen: true, link: 0 } };
+  private savedAt = 0;
+  /** Called when a link may have ended. */
+  readonly watchers = new Set<() => void>();
+
+  /** Without a file nothing is kept. Throws if the file cannot be read: else closed links would open again. */
+  constructor(private readonly path?: string) {
+    if (path === undefined || !existsSync(path)) return;
+    try {
+      this.book = BOOK.parse(JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, '')));
+    } catch {
+      throw new Error(`${path} holds no lists of pupils: mend it, or delete it to begin anew`);
+    }
+  }
+
+  get pupils(): readonly Pupil[] {
+    return this.book.pupils;
+  }
+
+  get open(): Book['open'] {
+    return this.book.open;
+  }
+
+  find(id: string): Pupil | undefined {
+    return this.pupils.find((pupil) => pupil.id === id);
+  }
+
+  /** Who is in that list already stays as they are. */
+  add(list: string, names: readonly string[], terms: PupilTerms): void {
+    const known = new Set(this.pupils.flatMap((each) => (each.list === list ? [each.name] : [])));
+    const added = names
+      .filter((name) => !known.has(name))
+      .map((name) => ({ id: newMemberId(), name, list, terms, usedMs: 0, link: 0 }));
+    this.change({ pupils: [...this.pupils, ...added] });
+  }
+
+  setTerms(ids: readonly string[], terms: PupilTerms): void {
+    this.change({ pupils: this.pupils.map((p) => (ids.includes(p.id) ? { ...p, terms } : p)) });
+  }
+
+  /** The link before ends, also for those who came by it; the cluster stays. */
+  renew(ids: readonly string[]): void {
+    const pupils = this.pupils.map((p) => (ids.includes(p.id) ? { ...p, link: p.link + 1 } : p));
+    this.change({ pupils });
+  }
+
+  remove(ids: readonly string[]): void {
+    this.change({ pupils: this.pupils.filter(({ id }) => !ids.includes(id)) });
+  }
+
+  /** A link for anybody that was closed never opens again: the next is another one. */
+  setOpen(isOpen: boolean): void {
+    if (isOpen === this.open.isOpen) return;
+    this.change({ open: { isOpen, link: this.open.link + (isOpen ? 0 : 1) } });
+  }
+
+  /** The clusters of these members have run for so long. */
+  spend(ids: readonly string[], ms: number): void {
+    const running = this.pupils.filter(({ id }) => ids.includes(id));
+    for (const pupil of running) pupil.usedMs += ms;
+    if (running.length > 0 && Date.now() - this.savedAt >= SAVE_MS) this.save();
+  }
+
+  /** Writes down the time that was used; a full disk ends no lesson. */
+  save(): void {
+    try {
+      if (this.pupils.length > 0) this.write(this.book);
+    } catch (error) {
+      logFault('lists of pupils', error);
+    }
+  }
+
+  /** None for members without a name. */
+  deadlineOf(id: string): Deadline | undefined {
+    const pupil = this.find(id);
+    if (!pupil) return undefined;
+    const { until, timeMs = Infinity } = pupil.terms;
+    const usedUp = Date.now() + timeMs - pupil.usedMs;
+    return usedUp < until
+      ? { at: usedUp, why: 'Your time is used up; your teacher can give you more' }
+      : { at: until, why: 'Your link has ended; your teacher can let it last longer' };
+  }
+
+  /** What cannot be written down does not hold. */
+  private change(parts: Partial<Book>): void {
+    const book = { ...this.book, ...parts };
+    this.write(book);
+    this.book = book;
+    for (const watcher of this.watchers) watcher();
+  }
+
+  private write(book: Book): void {
+    this.savedAt = Date.now();
+    if (this.path !== undefined) writeWhole(this.path, JSON.stringify(book));
+  }
+}

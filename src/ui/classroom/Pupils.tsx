@@ -1,0 +1,197 @@
+/** A class with names: lists of pupils, each with a link of their own that ends, a quota and a time. */
+import { useEffect, useState, type ReactNode } from 'react';
+import type { ClassRoster, ListedPupil } from '../../host';
+import { CopyLink, Sure } from './Buttons';
+import { askRoster, linkOf, tableOf, termsInWords, type Order } from './lists';
+import { TermsForm } from './TermsForm';
+
+const LOOK_MS = 20_000;
+
+interface Desk {
+  readonly most: ClassRoster['most'];
+  /** Answers whether it was done. */
+  readonly give: (order: Order) => Promise<boolean>;
+}
+
+export function Pupils() {
+  const [roster, setRoster] = useState<ClassRoster>();
+  const [refusal, setRefusal] = useState('');
+  useEffect(() => {
+    const look = () => void askRoster().then((told) => typeof told === 'string' || setRoster(told));
+    look();
+    const timer = setInterval(look, LOOK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  if (!roster) return null;
+  const give = async (order: Order) => {
+    const told = await askRoster(order);
+    setRefusal(typeof told === 'string' ? told : '');
+    if (typeof told !== 'string') setRoster(told);
+    return typeof told !== 'string';
+  };
+  const { pupils, most, openToken } = roster;
+  const lists = [...new Set(pupils.map(({ list }) => list))];
+  return (
+    <div className="classroom-pupils">
+      <h3>Pupils</h3>
+      <OpenLink token={openToken} give={give} />
+      {lists.map((name) => (
+        <List
+          key={name}
+          name={name}
+          pupils={pupils.filter(({ list }) => list === name)}
+          most={most}
+          give={give}
+        />
+      ))}
+      <NewList most={most} give={give} />
+      {refusal !== '' && <p role="alert">{refusal}</p>}
+    </div>
+  );
+}
+
+function OpenLink({ token, give }: { readonly token: string } & Pick<Desk, 'give'>) {
+  return (
+    <div className="classroom-entry">
+      <strong>Link for anybody</strong>
+      <small>
+        {token === ''
+          ? 'closed: only pupils of your lists come in'
+          : 'open: no name, no quota, no end'}
+      </small>
+      <div className="classroom-actions">
+        {token === '' ? (
+          <button type="button" onClick={() => void give({ verb: 'open' })}>
+            Open a new one
+          </button>
+        ) : (
+          <>
+            <CopyLink link={linkOf(token)} label="Copy link for anybody" />
+            <Sure
+              text="Close"
+              label="Close the link for anybody"
+              act={() => give({ verb: 'close' })}
+            />
+          </>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function NewList({ most, give }: Desk) {
+  const [isOpen, setOpen] = useState(false);
+  if (!isOpen) {
+    return (
+      <div className="classroom-actions">
+        <button type="button" onClick={() => setOpen(true)}>
+          Add pupils
+        </button>
+      </div>
+    );
+  }
+  return (
+    <TermsForm
+      most={most}
+      action="Make their links"
+      cancel={() => setOpen(false)}
+      submit={(terms, fields) => {
+        const [list, names] = [fields.get('list') as string, fields.get('names') as string];
+        void give({ verb: 'add', list, names, terms }).then((done) => setOpen(!done));
+      }}
+    >
+      <label className="classroom-wide">
+        List
+        <input name="list" required maxLength={40} pattern=".*\S.*" placeholder="7b" />
+      </label>
+      <label className="classroom-wide">
+        Names, one a line
+        <textarea name="names" required rows={5} maxLength={50_000} />
+      </label>
+    </TermsForm>
+  );
+}
+
+type Some = { readonly name: string; readonly pupils: readonly ListedPupil[] } & Desk;
+
+function List({ name, pupils, ...desk }: Some) {
+  const table = `data:text/csv;charset=utf-8,${encodeURIComponent(tableOf(pupils))}`;
+  return (
+    <details open>
+      <summary>
+        {name} <small>{pupils.length === 1 ? 'one pupil' : `${pupils.length} pupils`}</small>
+      </summary>
+      <Entry name={`all of ${name}`} pupils={pupils} {...desk}>
+        <a href={table} download={`${name}.csv`} aria-label={`Save links of ${name}`}>
+          Save links
+        </a>
+      </Entry>
+      {pupils.map((pupil) => (
+        <Entry
+          key={pupil.id}
+          name={pupil.name}
+          pupils={[pupil]}
+          told={termsInWords(pupil)}
+          {...desk}
+        >
+          <CopyLink link={linkOf(pupil.token)} label={`Copy link of ${pupil.name}`} />
+        </Entry>
+      ))}
+    </details>
+  );
+}
+
+/** One pupil, or all of a list. */
+function Entry({
+  name,
+  pupils,
+  told,
+  children,
+  most,
+  give,
+}: Some & { readonly told?: string; readonly children: ReactNode }) {
+  const [isOpen, setOpen] = useState(false);
+  const ids = pupils.map(({ id }) => id);
+  return (
+    <div className="classroom-entry">
+      <strong>{told === undefined ? 'All of them' : name}</strong>
+      <small>{told}</small>
+      <div className="classroom-actions">
+        {children}
+        <button
+          type="button"
+          aria-label={`Limits of ${name}`}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          Limits
+        </button>
+      </div>
+      {isOpen && (
+        <>
+          <TermsForm
+            terms={pupils[0]!.terms}
+            most={most}
+            action="Set"
+            cancel={() => setOpen(false)}
+            submit={(terms) =>
+              void give({ verb: 'terms', ids, terms }).then((done) => setOpen(!done))
+            }
+          />
+          <div className="classroom-actions classroom-wide">
+            <Sure
+              text="New link"
+              label={`New link for ${name}`}
+              act={() => give({ verb: 'renew', ids })}
+            />
+            <Sure
+              text="Remove with all work"
+              label={`Remove ${name}`}
+              act={() => give({ verb: 'remove', ids })}
+            />
+          </div>
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+/** A teacher's lists of pupils: what the backend is told of them, and how they are said and saved. */
+import type { ClassRoster, ListedPupil, PupilTerms } from '../../host';
+
+export const GB = 2 ** 30;
+export const HOUR_MS = 3_600_000;
+
+export type Order =
+  | {
+      readonly verb: 'add';
+      readonly list: string;
+      readonly names: string;
+      readonly terms: PupilTerms;
+    }
+  | { readonly verb: 'terms'; readonly ids: readonly string[]; readonly terms: PupilTerms }
+  | { readonly verb: 'renew' | 'remove'; readonly ids: readonly string[] }
+  | { readonly verb: 'open' | 'close' };
+
+/** The lists as they are afterwards, or a sentence that says why not. */
+export async function askRoster(order?: Order): Promise<ClassRoster | string> {
+  const headers = { 'Content-Type': 'application/json' };
+  const request = order && { method: 'POST', headers, body: JSON.stringify(order) };
+  try {
+    const answer = await fetch('/class/pupils', request);
+    const told = (await answer.json()) as ClassRoster & { readonly error: string };
+    return answer.ok ? told : told.error;
+  } catch {
+    return 'The backend does not answer.';
+  }
+}
+
+export function linkOf(token: string, origin = location.origin): string {
+  return `${origin}/?join=${token}`;
+}
+
+/** For a spreadsheet, which reads UTF-8 only after a BOM, and must take no name for a formula. */
+export function tableOf(pupils: readonly ListedPupil[], origin = location.origin): string {
+  const cell = (text: string) => `"${text.replace(/^[=+@-]/, "'$&").replaceAll('"', '""')}"`;
+  const rows = pupils.map(({ name, token, terms }) => [
+    name,
+    linkOf(token, origin),
+    localTime(terms.until),
+  ]);
+  const lines = [['name', 'link', 'ends'], ...rows].map((row) => row.map(cell).join(','));
+  return `\uFEFF${lines.join('\r\n')}\r\n`;
+}
+
+/** "2026-03-01 14:30", where this browser is. */
+export function localTime(ms: number): string {
+  const there = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
+  return there.toISOString().slice(0, 16).replace('T', ' ');
+}
+
+export function minutes(ms: number): string {
+  const all = Math.round(ms / 60_000);
+  if (all < 60) return `${all} min`;
+  return `${Math.floor(all / 60)} h${all % 60 === 0 ? '' : ` ${all % 60} min`}`;
+}
+
+export function termsInWords({ terms, usedMs }: ListedPupil, now = Date.now()): string {
+  const { until, machines, diskBytes, timeMs } = terms;
+  return [
+    `${until > now ? 'until' : 'link ended'} ${localTime(until)}`,
+    `${minutes(usedMs)}${timeMs === undefined ? '' : ` of ${minutes(timeMs)}`} used`,
+    ...(machines === undefined ? [] : [machines === 1 ? 'one machine' : `${machines} machines`]),
+    ...(diskBytes === undefined ? [] : [`${Number((diskBytes / GB).toFixed(1))} GB`]),
+  ].join(' · ');
+}
