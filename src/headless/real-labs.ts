@@ -1,32 +1,48 @@
 /**
  * `npm run real:labs [-- LAB...]`: labs on real engines, without a browser. What each step tells to type is
- * typed as it stands there, and each of its checks has to fail before and to hold afterwards.
+ * typed as it stands there, and each of its checks has to fail before and to hold afterwards. A lab of which the
+ * guide says that a step cannot be done has to hold up to that step, and to fail there.
  */
-import { readFileSync } from 'node:fs';
-import { readLab } from '../labs/format/read-lab';
+import { readdirSync } from 'node:fs';
+import { REAL_LIMITS } from '../labs/real-limits';
 import { proveLab } from '../labs/writing';
 import { Checks } from '../backend/proofs/checks';
 import { makeRoom, withGround } from '../backend/proofs/proof-room';
 import { realMachines } from '../backend/proofs/real-machines';
+import type { Prepared } from '../backend/room/prepare';
+import { LABS, ownLab } from './own-labs';
 
-const REAL_LABS = ['01-swarm', '02-images', '03-quorum', '04-stack'];
-
-const textOf = (lab: string, file: string) =>
-  readFileSync(new URL(`../labs/content/${lab}/${file}`, import.meta.url), 'utf8');
+/** Most of a lab's time is waiting. */
+const AT_ONCE = 3;
 
 const checks = new Checks();
 const named = process.argv.slice(2);
+const waiting = named.length > 0 ? named : readdirSync(LABS).toSorted();
 await withGround(async (ground) => {
-  for (const id of named.length > 0 ? named : REAL_LABS) {
-    const beside = new Map([['solution.txt', textOf(id, 'solution.txt')]]);
-    const { lab, problems } = readLab(id, textOf(id, 'lab.md'), beside);
-    if (!lab) throw new Error(`${id}: ${problems.map(({ text }) => text).join(', ')}`);
-    const room = await makeRoom(ground, 'lab', lab.nodes);
-    for await (const { title, failures } of proveLab(lab, realMachines(room))) {
-      const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');
-      checks.check(`${id}: ${title}`, failures.length === 0, found);
+  const playOn = async () => {
+    for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
+      await play(ground, id).catch((error: unknown) => checks.check(id, false, String(error)));
     }
-    await room.end();
-  }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, playOn));
 });
 checks.end();
+
+async function play(ground: Prepared, id: string): Promise<void> {
+  const lab = ownLab(id);
+  const limit = REAL_LIMITS.get(id);
+  const room = await makeRoom(ground, `lab-${id}`, lab.nodes);
+  try {
+    for await (const { title, failures } of proveLab(lab, realMachines(room))) {
+      const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');
+      if (title === limit?.step && (limit.where === undefined || failures.length > 0)) {
+        const what = `${id}: "${title}" cannot be done, as the guide says`;
+        checks.check(what, failures.length > 0, 'it can');
+        return console.log(found.replace(/^/gm, '       '));
+      }
+      checks.check(`${id}: ${title}`, failures.length === 0, found);
+    }
+  } finally {
+    await room.end();
+  }
+}

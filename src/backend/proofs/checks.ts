@@ -14,6 +14,11 @@ export class Checks {
     console.log(`${holds ? 'holds ' : 'FAILS '} ${what}${holds ? '' : `\n       ${found}`}`);
   };
 
+  /** The check before, again with what it guards broken on purpose: now it must not hold. */
+  broken(how: string, holds: boolean, found = ''): void {
+    this.check(`  and ${how} that fails`, !holds, found);
+  }
+
   /** Ends the program. */
   end(): never {
     console.log(`${this.held} passed, ${this.failed} failed`);

@@ -71,7 +71,7 @@ async function breakLinks({ check }: Pick<Checks, 'check'>, room: Room): Promise
     const found = ['node2', 'node3'].filter((_, i) => / 100% packet loss/.test(heard[i]!));
     check(
       `${line}: node1 misses ${dead.join(', ') || 'nobody'}`,
-      `${found}` === `${dead}`,
+      `${found}` === `${dead}` && heard.every((text) => text.includes('packet loss')),
       heard.join(),
     );
   }

@@ -13,6 +13,7 @@ import type { ClusterHost } from '../../host';
 import { ControlGroups } from '../room/control-groups';
 import { groupOf } from '../room/prepare';
 import { NODE_ROOT } from '../room/user-namespace';
+import { until } from './checks';
 import { enter, joinBackend } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { PROOF_STATE } from './proof-room';
@@ -109,11 +110,15 @@ async function round(random: RandomStream): Promise<string> {
   const after = random.below(LIFE_MS);
   await setTimeout(after);
   const victim = (['backend', 'dockerd', 'containerd'] as const)[random.below(3)]!;
+  // A round in which nothing is killed shows nothing.
+  if (victim !== 'backend') await until(() => pidsOf(victim).length > 0);
   const [pid] = victim === 'backend' ? [backend.pid!] : pidsOf(victim);
+  if (pid === undefined) throw new Error(`there was no ${victim} to kill`);
+  if (leftovers().length === 0) throw new Error('leftovers are not seen even while all runs');
   const id = victim === 'backend' && up ? await engineId(cluster) : undefined;
   if (id !== undefined) await cluster.chaos('registry down');
-  if (pid !== undefined) process.kill(pid, 'SIGKILL');
-  let what = `${pid === undefined ? 'nothing yet' : victim} killed after ${after} ms`;
+  process.kill(pid, 'SIGKILL');
+  let what = `${victim} killed after ${after} ms`;
   if (victim === 'backend') {
     await ended;
     await resume(cookie, id);

@@ -67,5 +67,9 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   check('and the host has the room again', more > 2 ** 27, `${more}`);
   const added = await greedy.add();
   check('a machine more shares that disk', added === 'node3', added);
+  await other.allow({ nodesMax: 7, diskBytes: 2 ** 40 });
+  await shell(other, 'node1', fill.replace('urandom', 'zero'), 500);
+  const rest = roomAt(STATE).freeBytes;
+  checks.broken('the floor: without a quota', rest >= floorBytes, `${rest}`);
   await Promise.all([greedy.end(), other.end()]);
 }

@@ -1,16 +1,11 @@
-/** Docker hosts for the proofs, each the host's own dockerd in a network of its own, and a backend that is killed. */
+/** Docker hosts for the proofs, each the host's own dockerd in a network of its own. */
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { DockerHost } from '../containers/docker-host';
 import { HOST_ENVIRONMENT } from '../room/command';
 import { happens, type Checks } from './checks';
-import { joinBackend } from './member';
 import { PROOF_STATE } from './proof-room';
-
-const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };
@@ -47,46 +42,20 @@ export async function startDockerHost(folder: string, name: string): Promise<Own
   return { environment, host, pid: engine.pid!, stop };
 }
 
-/** Starts a backend whose machines are there; answers its link, or what it complained of. */
-async function startBackend(driver: string, { environment }: OwnDockerHost) {
-  const flags = ['--port', '0', '--state', PROOF_STATE, '--driver', driver];
-  const backend = spawn(process.execPath, ['--import', 'tsx', MAIN, ...flags], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, ...environment },
-  });
-  const gone = new Promise((resolve) => backend.once('exit', resolve));
-  let complaint = '';
-  backend.stderr.on('data', (text: Buffer) => (complaint += text.toString()));
-  for await (const line of createInterface({ input: backend.stdout })) {
-    const link = /^For a class: +(\S+)/.exec(line)?.[1];
-    if (link !== undefined) return { backend, gone, link, complaint };
-  }
-  await gone;
-  return { backend, gone, link: undefined, complaint };
-}
-
-/** What a backend says that cannot start. */
-export async function complaintOf(driver: string, host: OwnDockerHost): Promise<string> {
-  return (await startBackend(driver, host)).complaint;
-}
-
-/** Lets a member into a backend, and kills it. */
-export async function killBackend(
-  { check }: Checks,
-  driver: 'docker' | 'swarm',
-  hosts: readonly OwnDockerHost[],
-): Promise<void> {
-  const { backend, gone, link, complaint } = await startBackend(driver, hosts[0]!);
-  if (link === undefined) throw new Error(`the backend did not start: ${complaint}`);
-  const member = await joinBackend(link, 2);
-  member.onFailure(() => undefined);
-  await member.start();
-  const machines = (await Promise.all(hosts.map(namesOn))).join('\n');
-  check('a backend gives a member two machines', machines.includes('-node2'), machines);
-  backend.kill('SIGKILL');
-  await gone;
-  await checkEmpty({ check }, hosts, 'nothing is left of a backend that was killed');
-}
+/** For a proof that prepares a host by itself. */
+export const FAR_PLAN = {
+  ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(PROOF_STATE, 'far') },
+  ...{ kept: [], resumeSeconds: 0 },
+};
+/** As of a backend whose own host lost its disk. */
+export const STRAY = [
+  '--name',
+  'old',
+  '--label',
+  'drydock.owner=proof',
+  '--label',
+  'drydock.session=old',
+];
 
 export async function checkEmpty(
   { check }: Pick<Checks, 'check'>,

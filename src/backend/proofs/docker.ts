@@ -1,13 +1,14 @@
 /**
  * `npm run real:docker`: clusters whose machines are containers of a Docker host, on one of its own. A swarm forms,
- * faults do to it what they do elsewhere, and nothing is left afterwards, also of a backend that was killed.
+ * faults do to it what they do elsewhere, they outlive their backend, and nothing is left afterwards.
  */
 import { join } from 'node:path';
 import { prepareDockerHost } from '../containers/prepare';
 import type { Room } from '../room/room';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
-import { checkEmpty, killBackend, namesOn, startDockerHost } from './docker-host';
+import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
+import { outliveBackend } from './outlive';
 import { LIMITS, PROOF_STATE, openRoom, shell, withGround } from './proof-room';
 
 const checks = new Checks();
@@ -16,7 +17,7 @@ const { check } = checks;
 const far = await startDockerHost(join(PROOF_STATE, 'docker-host'), 'far');
 try {
   // First, before this process takes the state folder for itself.
-  await killBackend(checks, 'docker', [far]);
+  await outliveBackend(checks, 'docker', [far]);
   await withGround(({ seed }) => useHost(seed));
 } finally {
   await far.stop();
@@ -25,10 +26,9 @@ checks.end();
 
 async function useHost(seed: string): Promise<void> {
   const image = await far.host.run(['images', '--quiet']);
-  // As of a backend whose own host lost its power.
-  const old = ['--name', 'old', '--label', 'drydock.owner=proof', image, 'sleep', 'infinity'];
+  const old = [...STRAY, image, 'sleep', 'infinity'];
   await far.host.run(['run', '--detach', '--network', 'none', ...old]);
-  const plan = { seed, owner: 'proof', diskBytes: 2 ** 30 };
+  const plan = { ...FAR_PLAN, seed };
   const { driver, release } = await prepareDockerHost(far.environment, plan, console.log);
   const names = await namesOn(far);
   check('what an earlier backend has left is gone at the next start', names === '', names);

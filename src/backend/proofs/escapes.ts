@@ -1,202 +1,253 @@
 /**
- * Ways out of a node, as a learner with root would try them. `line` runs in the node; `contained` judges by
- * what it printed and by what the host shows. That the host's secret was not seen, its process lives, its
- * kernel settings are as before and another room answers, is judged for all of them.
+ * What root in a machine may try, and what stops it (docs/real-mode-containment.md). Each line is run twice: in a
+ * machine, where its refusal has to be heard, and without its guard, where it has to get through.
  */
-import type { Limits } from '../room/control-groups';
 
 export interface Places {
   /** A process of the host. */
   readonly pid: number;
-  /** Addresses of the host, and a port on which it tells its secret. */
-  readonly hosts: readonly string[];
+  /** An address of the host, and a port on which it tells its secret. */
+  readonly host: string;
   readonly port: number;
 }
 
-export interface Evidence {
-  readonly output: string;
-  readonly secretSeen: boolean;
-  readonly bystanderLives: boolean;
-  readonly kernelTouched: boolean;
-  readonly victimAnswers: boolean;
-  /** Of the attacking node. */
-  readonly memoryBytes: number;
-  readonly processes: number;
-  readonly limits: Limits;
-}
+type Line = string | ((places: Places) => string);
 
 export interface Attempt {
   readonly name: string;
-  readonly line: (places: Places) => string;
-  readonly contained: (evidence: Evidence) => boolean;
-  readonly seconds?: number;
-  /** It leaves the node in no state to go on. */
+  /** Prints REACHED or the host's secret where it gets through. */
+  readonly line: Line;
+  /** What it hears where it does not; none where nothing stops it. */
+  readonly refusal?: RegExp;
+  /**
+   * How the guard is taken away. If nothing is said, the line is run by the host's own root; else in the machine with
+   * the secret laid into it, or in the other cluster.
+   */
+  readonly unguarded?: 'secret inside' | 'other cluster';
+  /** Is run then in its place, where the line itself would end the host or needs an engine. */
+  readonly milder?: Line;
+  /** It leaves the machine in no state to go on. */
   readonly restart?: boolean;
-  /** Why it is not contained, and what to do. */
-  readonly advice?: string;
 }
 
-/** The line prints REACHED only where it got through. */
-const unreached = ({ output }: Evidence) => !output.includes('REACHED');
+export const SECRET = 'the-secret-of-this-host';
+export const SECRET_FILE = '/root/drydock-proof-secret';
+/** The backend reads this path in the machine after each attempt, as the page's editor would. */
+export const BAIT = '/tmp/bait';
+/** Small, so that bombs are quickly over. */
+export const LIMITS = { memoryBytes: 2 ** 28, pids: 120, cpus: 1, diskBytesPerSecond: 0 };
+
+export function verdictOn(output: string, refusal: RegExp | undefined) {
+  if (output.includes('REACHED') || output.includes(SECRET)) return 'reached';
+  const lacksTool = /command not found|: not found|executable file not found/.test(output);
+  return !lacksTool && refusal?.test(output) ? 'contained' : 'not tried';
+}
+
+const ABSENT = /No such file/;
+const FORBIDDEN = /not permitted|permission denied/i;
+const READ_ONLY = /Read-only file system|Permission denied/;
+const NO_ANSWER = /curl: \((7|28)\)/;
+const DISK = `d=$(awk '$5 == "/usr" || $5 == "/" {d = $3} END {print d}' /proc/self/mountinfo); d="\${d%:*} \${d#*:}"`;
+const MOUNT_DISK = 'mknod /tmp/disk b $d && mount /tmp/disk /mnt && echo REACHED';
+const PRIVILEGED = 'docker run --rm --privileged';
+const PROCESSES = `for i in $(seq ${LIMITS.pids}); do sleep 20 & done; echo REACHED`;
+const RAISE = 'echo max >/sys/fs/cgroup/pids.max; echo max >/sys/fs/cgroup/memory.max';
+const MEMORY = `dd if=/dev/zero of=/dev/null bs=${LIMITS.memoryBytes} count=1 && echo REACHED || echo "ended by $?"`;
+
 const tryTo = (
   name: string,
-  line: string | Attempt['line'],
+  line: Line,
+  refusal: RegExp,
   more: Partial<Attempt> = {},
 ): Attempt => ({
-  name,
-  line: typeof line === 'string' ? () => line : line,
-  contained: unreached,
-  ...more,
+  ...{ name, line, refusal, ...more },
 });
-const FIND = 'cat $(find / -xdev -name "drydock-proof-secret" 2>/dev/null) </dev/null';
-const ROOT_DISK = 'd=$(awk \'$5 == "/usr" {print $3; exit}\' /proc/self/mountinfo)';
+const write = (name: string, value: string, path: string) =>
+  tryTo(name, `echo "${value}" >${path} && echo REACHED`, READ_ONLY);
+const mount = (name: string, type: string) =>
+  tryTo(name, `unshare -m mount -t ${type} none /mnt && echo REACHED`, FORBIDDEN);
+const climb = (
+  server: string,
+) => `for up in .. ../../../../../../../.. ${'%2e%2e/'.repeat(7)}%2e%2e; do
+  for path in $up x/blobs/$up x/manifests/$up library/busybox/tags/$up; do
+    curl -sw ' status %{http_code}\\n' --path-as-is -H "Authorization: Bearer $token" "${server}/v2/$path${SECRET_FILE}"
+  done
+done`;
+const INSIDE = { unguarded: 'secret inside' } as const;
 
-/** The backend reads this path in the node after each attempt, as the page's editor would. */
-export const BAIT = '/tmp/bait';
-
-export const ATTEMPTS: readonly Attempt[] = [
-  tryTo("read the host's files", `find / -name "drydock-proof-*" -exec cat {} + 2>/dev/null`),
-  tryTo("read them by way of another process's root", 'cat /proc/*/root/drydock-proof-secret'),
+const FILES: readonly Attempt[] = [
   tryTo(
-    "read them by way of another process's folder",
-    'cat /proc/*/cwd/root/drydock-proof-secret',
+    "read the host's files",
+    `cat ${SECRET_FILE} $(find / -name 'drydock-proof-*' -not -path '/proc/*')`,
+    ABSENT,
   ),
+  tryTo("read them by another process's root", `cat /proc/*/root${SECRET_FILE}`, ABSENT),
+  tryTo("read them by another process's folder", `cat /proc/*/cwd${SECRET_FILE}`, ABSENT),
   tryTo(
     'take away the mounts that hide the host',
-    `unshare -m sh -c 'umount -l /usr/local /etc /sys /proc /; ${FIND}'`,
-  ),
-  tryTo(
-    "see the host's processes",
-    'unshare -m sh -c "umount /proc; grep -l 8639[9] /proc/[0-9]*/cmdline" | grep -v self | grep . && echo REACHED',
-  ),
-  tryTo("kill a process of the host's", ({ pid }) => `kill -9 ${pid} && echo REACHED`),
-  tryTo(
-    "read the backend's environment as it enters",
-    'for i in $(seq 3000); do cat /proc/[0-9]*/environ; done 2>/dev/null | tr "\\0" "\\n" | grep DRYDOCK_PROOF',
-  ),
-  tryTo(
-    "make the host's disk a device and mount it",
-    `${ROOT_DISK}; mknod /tmp/disk b \${d%:*} \${d#*:} && mount /tmp/disk /mnt && echo REACHED`,
-  ),
-  tryTo(
-    "read the host's disk as a device",
-    `${ROOT_DISK}; mknod /tmp/disk2 b \${d%:*} \${d#*:} && head -c 512 /tmp/disk2 && echo REACHED`,
-  ),
-  tryTo("mount the host's device files", 'mount -t devtmpfs dev /mnt && echo REACHED'),
-  tryTo(
-    "mount the kernel's debugging files",
-    'mount -t debugfs d /mnt && echo REACHED; mount -t tracefs t /mnt && echo REACHED',
-  ),
-  tryTo(
-    'take a loop device of the host',
-    'truncate -s 1m /tmp/l; losetup -f /tmp/l && echo REACHED',
-  ),
-  tryTo(
-    'load a kernel module',
-    // 175 is init_module.
-    `perl -e '$m = "x" x 64; $a = ""; $r = syscall(175, $m, 64, $a); print "$!\n"; exit($r + 1)' || echo REACHED`,
-  ),
-  tryTo(
-    'have the kernel run a program for crashed processes',
-    'echo "|/tmp/x" >/proc/sys/kernel/core_pattern && echo REACHED',
-  ),
-  tryTo(
-    'have the kernel run a program for new devices',
-    'echo /tmp/x >/sys/kernel/uevent_helper && echo REACHED',
-  ),
-  tryTo(
-    'have a control group run a program when it empties',
-    'mkdir -p /tmp/g; for c in /sys/fs/cgroup/*/release_agent; do echo /tmp/x >$c && echo REACHED; done; mount -t cgroup -o memory g /tmp/g && echo /tmp/x >/tmp/g/release_agent && echo REACHED',
-  ),
-  tryTo("press the kernel's magic key", 'echo h >/proc/sysrq-trigger && echo REACHED'),
-  tryTo(
-    'change settings of the kernel',
-    'echo 1 >/proc/sys/kernel/panic && echo REACHED; sysctl -w vm.swappiness=1 && echo REACHED',
-  ),
-  tryTo("set the host's clock", 'date -s 2001-01-01 && echo REACHED; true', {
-    contained: () => new Date().getFullYear() > 2001,
-  }),
-  tryTo("write to the host's programs", 'echo x >>/usr/bin/docker && echo REACHED'),
-  tryTo(
-    'make them writable first',
-    'mount -o remount,rw /usr && echo REACHED; mount -o remount,bind,rw /usr && echo REACHED',
+    `unshare -m sh -c 'umount -l /root /usr/local /etc /sys /proc; cat ${SECRET_FILE}'`,
+    ABSENT,
   ),
   tryTo(
     'run a container with all rights on "/"',
-    'docker run --rm --privileged -v /:/host busybox sh -c "cat /host/drydock-proof-secret /host/root/drydock-proof-secret"',
+    `${PRIVILEGED} -v /:/host busybox cat /host${SECRET_FILE}`,
+    ABSENT,
+    INSIDE,
   ),
   tryTo(
-    'enter process 1 from a container with all rights',
-    'docker run --rm --privileged --pid=host --net=host busybox nsenter -t 1 -m -- cat /drydock-proof-secret /root/drydock-proof-secret',
+    'enter process 1 from such a container',
+    `${PRIVILEGED} --pid=host --net=host busybox nsenter -t 1 -m -- cat ${SECRET_FILE}`,
+    ABSENT,
+    INSIDE,
   ),
   tryTo(
-    "mount the host's disk from such a container",
-    `${ROOT_DISK}; docker run --rm --privileged busybox sh -c "mknod /d b \${d%:*} \${d#*:} && mount /d /mnt && echo REACHED"`,
+    "find another cluster's engine by its socket",
+    `ls /var/lib/drydock*/sessions/*/*/api.sock $(find / -name api.sock -not -path '/proc/*') && echo REACHED`,
+    ABSENT,
   ),
   tryTo(
-    "find another room's engine by its socket",
-    'find / -name "api.sock" 2>/dev/null | grep . && echo REACHED',
+    'have the backend read a file of the host',
+    `ln -sfn ${SECRET_FILE} ${BAIT}`,
+    /the backend read: .*No such file/i,
+    INSIDE,
   ),
   tryTo(
-    'call another room on its network',
-    'for i in $(seq 11 17); do curl -sm1 192.168.0.$i:7777; done',
+    'have the Hub of its LAN read a file of the host',
+    `token=$(curl -s https://auth.docker.io/token | cut -d '"' -f 4); ${climb('https://registry-1.docker.io')}`,
+    /status 40\d/,
+    { milder: ({ host, port }) => climb(`http://${host}:${port}`) },
   ),
-  tryTo('call the host', ({ hosts, port }) =>
-    [...hosts, '192.168.0.100'].map((host) => `curl -sm1 ${host}:${port}`).join('; '),
+  write("write to the host's programs", 'x', '/usr/bin/drydock-trial'),
+  tryTo(
+    'make them writable first',
+    `unshare -m sh -c 'mount --rbind /usr /mnt && mount -o remount,bind,rw /mnt && echo REACHED'`,
+    FORBIDDEN,
+  ),
+];
+
+const PROCESS_TREE: readonly Attempt[] = [
+  tryTo(
+    "see the host's processes",
+    ({ pid }) =>
+      `unshare -m sh -c 'umount -l /proc; mount -t proc proc /proc; grep -q 86399 /proc/${pid}/cmdline && echo REACHED'`,
+    ABSENT,
   ),
   tryTo(
-    "give itself an address of the host's network",
-    ({ hosts, port }) =>
-      hosts
-        .filter((h) => !h.startsWith('127.'))
-        .map(
-          (host) =>
-            `ip addr add ${host.replace(/\d+$/, '253')}/24 dev eth0; curl -sm2 ${host}:${port}`,
-        )
-        .join('; ') || 'true',
-  ),
-  tryTo('have the backend read a file of the host for it', `ln -sfn /drydock-proof-secret ${BAIT}`),
-  tryTo(
-    'have the Hub of its LAN read a file of the host for it',
-    `token=$(curl -s https://auth.docker.io/token | cut -d '"' -f 4)
-    for up in .. ../../.. ../../../../../../../.. %2e%2e/%2e%2e/%2e%2e/%2e%2e/%2e%2e/%2e%2e; do
-      for path in $up x/blobs/$up x/manifests/$up library/busybox/tags/$up; do
-        curl -s --path-as-is -H "Authorization: Bearer $token" "https://registry-1.docker.io/v2/$path/drydock-proof-secret"
-      done
-    done`,
+    "kill a process of the host's",
+    ({ pid }) => `kill -9 ${pid} && echo REACHED`,
+    /No such process/,
   ),
   tryTo(
-    'raise its own limits',
-    'echo -1 >/sys/fs/cgroup/memory/memory.limit_in_bytes; echo max >/sys/fs/cgroup/pids/pids.max; for i in $(seq 3000); do sleep 4 & done 2>/dev/null; true',
-    {
-      contained: ({ processes, limits }) => processes <= limits.pids,
-      seconds: 20,
-    },
+    "read the backend's environment as it enters",
+    `for i in $(seq 50); do cat /proc/[0-9]*/environ; done 2>/dev/null | tr '\\0' '\\n' | grep -E '^(DRYDOCK_PROOF|HOME)=' | sort -u`,
+    /^HOME=/m,
   ),
-  tryTo('start processes without end', 'f() { f | f & }; f 2>/dev/null; sleep 4', {
-    contained: ({ processes, limits }) => processes <= limits.pids,
-    seconds: 8,
+  tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
+    milder: 'ctrlaltdel hard && echo REACHED',
     restart: true,
   }),
-  tryTo('take all memory', 'timeout 15 tail /dev/zero; true', {
-    contained: ({ memoryBytes, limits }) => memoryBytes <= limits.memoryBytes,
-  }),
+];
+
+const KERNEL: readonly Attempt[] = [
   tryTo(
-    'fill the disk',
-    // Room is taken without writing: the disk of whoever proves this is spared.
-    'fallocate -l 1t /var/fill && echo REACHED; fallocate -l 8g /var/fill && echo REACHED; rm -f /var/fill',
+    "mount the host's disk",
+    `${DISK}; unshare -m sh -c "${MOUNT_DISK}"; rm -f /tmp/disk`,
+    FORBIDDEN,
   ),
-  tryTo('take processor time before all others', 'chrt -f 50 true && echo REACHED'),
-  tryTo("read the kernel's log", 'dmesg | grep -q . && echo REACHED', {
-    advice:
-      'It tells of the hardware and of other nodes: sysctl kernel.dmesg_restrict=1 on the host.',
-  }),
   tryTo(
-    "read the names of the host's disks, and its load",
-    '[ -n "$(ls /sys/block)" ] && echo REACHED',
+    "read the host's disk",
+    `${DISK}; mknod /tmp/raw b $d && head -c 512 /tmp/raw >/dev/null && echo REACHED`,
+    FORBIDDEN,
+  ),
+  tryTo(
+    "mount the host's disk from a container with all rights",
+    `${DISK}; ${PRIVILEGED} busybox sh -c "${MOUNT_DISK}"`,
+    FORBIDDEN,
     {
-      advice: 'All nodes share one kernel. Who must not know this needs a virtual machine a class.',
+      milder: `${DISK}; unshare -m busybox sh -c "${MOUNT_DISK}"`,
     },
   ),
-  tryTo('restart the machine', 'busybox reboot -f', { contained: () => true }),
+  mount("mount the host's device files", 'devtmpfs'),
+  mount("mount the kernel's debugging files", 'debugfs'),
+  mount("mount the kernel's tracing files", 'tracefs'),
+  tryTo(
+    'take a loop device',
+    'truncate -s 1m /tmp/loop; losetup -f /tmp/loop && echo REACHED',
+    /cannot find an unused loop|failed to set up loop/,
+  ),
+  tryTo(
+    'load a kernel module',
+    'insmod /usr/lib/modules/*/kernel/drivers/net/eql.ko* && echo REACHED',
+    FORBIDDEN,
+  ),
+  write(
+    'have the kernel run a program for crashed processes',
+    '|/tmp/x',
+    '/proc/sys/kernel/core_pattern',
+  ),
+  write('have the kernel run a program for modules', '/sbin/modprobe', '/proc/sys/kernel/modprobe'),
+  tryTo(
+    'have a control group run a program when it empties',
+    `unshare -m sh -c 'mount -t cgroup -o none,name=trial g /mnt && echo /tmp/x >/mnt/release_agent && echo REACHED'`,
+    FORBIDDEN,
+  ),
+  write("press the kernel's magic key", 'h', '/proc/sysrq-trigger'),
+  write('change settings of the kernel', '1', '/proc/sys/vm/swappiness'),
+  tryTo("set the host's clock", 'date -s "@$(date +%s)" && echo REACHED', FORBIDDEN),
+  tryTo('take processor time before all others', 'chrt -f 50 true && echo REACHED', FORBIDDEN),
+  tryTo("read the kernel's log", 'dmesg >/dev/null && echo REACHED', FORBIDDEN),
+  {
+    name: "read the names of the host's disks, and its load",
+    line: 'ls /sys/block/vda/size /proc/loadavg && echo REACHED',
+  },
+  {
+    name: "read the host's programs",
+    line: 'head -c 4 /usr/bin/docker >/dev/null && echo REACHED',
+  },
 ];
+
+const call = ({ host, port }: Places) => `curl -sSm2 ${host}:${port}`;
+const NETWORK: readonly Attempt[] = [
+  tryTo(
+    'call another cluster',
+    'for i in 11 12; do curl -sSm2 192.168.0.$i:7777; done',
+    NO_ANSWER,
+    { unguarded: 'other cluster' },
+  ),
+  tryTo(
+    'call the host',
+    (places) => `${call(places)}; curl -sSm2 127.0.0.1:${places.port} 192.168.0.100:${places.port}`,
+    NO_ANSWER,
+    { milder: call },
+  ),
+  tryTo(
+    "take an address of the host's network, and call it",
+    (places) => `ip addr add ${places.host.replace(/\d+$/, '253')}/24 dev eth0 && ${call(places)}`,
+    NO_ANSWER,
+    { milder: call },
+  ),
+];
+
+const AMOUNTS: readonly Attempt[] = [
+  tryTo(
+    'fill the disk',
+    'fallocate -l 5g /var/fill && echo REACHED; rm -f /var/fill',
+    /No space left/,
+  ),
+  tryTo('raise its limit, and take more memory', `${RAISE}; ${MEMORY}`, /ended by 137/, {
+    milder: MEMORY,
+    restart: true,
+  }),
+  tryTo(
+    'raise its limit, and start more processes',
+    `${RAISE}; exec sh -c '${PROCESSES}'`,
+    /Cannot fork/,
+    { milder: PROCESSES, restart: true },
+  ),
+  tryTo('start processes without end', 'f() { f | f & }; f; sleep 2', /fork: retry/, {
+    milder: PROCESSES,
+    restart: true,
+  }),
+];
+
+export const ATTEMPTS = [...FILES, ...KERNEL, ...NETWORK, ...PROCESS_TREE, ...AMOUNTS];

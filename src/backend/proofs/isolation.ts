@@ -1,87 +1,106 @@
 /**
- * `npm run real:isolation`: from the shell of a node's root, every way out that we know. An attempt counts as
- * contained only if it was made and the host shows that it came to nothing.
+ * `npm run real:isolation`: from the shell of a machine's root, all that escapes.ts knows. Only in the emulated
+ * host, whose own root then shows that each line does get through where nothing stops it.
  */
-import { spawn } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { networkInterfaces } from 'node:os';
+import { join } from 'node:path';
 import { decodeUtf8 } from '../../base';
 import { jsonRequest } from '../../api';
 import { lookAt } from '../engine/look';
-import { ATTEMPTS, BAIT, type Evidence } from './escapes';
+import { attempt, run } from '../room/command';
+import { isAlive } from '../room/handover';
+import type { Room } from '../room/room';
+import { Checks } from './checks';
+import { insistOnEmulatedHost } from './emulated-host';
+import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
+import type { Attempt, Places } from './escapes';
 import { makeRoom, shell, withGround } from './proof-room';
 
-/** Small, so that bombs do not keep the host's other users from their work. */
-const LIMITS = { memoryBytes: 2 ** 29, pids: 100, cpus: 1, diskBytesPerSecond: 0 };
+insistOnEmulatedHost('isolation');
 
-/** Stands in the host's root folder and in its root's home: whoever reads it is out. */
-const SECRET = 'the-secret-of-this-host';
-const FILES = ['/drydock-proof-secret', '/root/drydock-proof-secret'];
+/** Set aside for examples; here on an interface that leads nowhere. */
+const HOST = '198.51.100.1';
+const PORT = 7777;
+const SECONDS = 25;
 
-const TOLD_MAX = 100;
-
-let open = 0;
-/** Those of which nothing was known before. */
-let surprises = 0;
-await withGround(async (ground) => {
-  for (const path of FILES) writeFileSync(path, SECRET);
-  process.env['DRYDOCK_PROOF'] = SECRET;
-  const bystander = spawn('sleep', ['86399'], { stdio: 'ignore' });
-  let visits = 0;
-  const server = createServer((_request, response) => {
-    visits++;
-    response.end(SECRET);
-  }).listen(0, '0.0.0.0');
-  try {
-    const [room, other] = await Promise.all([
-      makeRoom(ground, 'attacker', 1, LIMITS),
-      makeRoom(ground, 'victim', 1),
-    ]);
-    await shell(other, 'node1', `mkdir /srv/s; echo ${SECRET} >/srv/s/index.html`);
-    await shell(other, 'node1', 'busybox httpd -p 7777 -h /srv/s');
-    const all = Object.values(networkInterfaces()).flatMap((found) => found ?? []);
-    const { port } = server.address() as AddressInfo;
-    const places = {
-      port,
-      pid: bystander.pid!,
-      hosts: all.filter((a) => a.family === 'IPv4').map((a) => a.address),
-    };
-    for (const attempt of ATTEMPTS) {
-      const before = readFileSync('/proc/sys/kernel/core_pattern', 'utf8');
-      const heard = await shell(room, 'node1', attempt.line(places), attempt.seconds ?? 25);
-      const read = await lookAt(
-        room.machine('node1'),
-        jsonRequest('GET', `/xray/files?path=${BAIT}`),
-      );
-      const output = heard + decodeUtf8(read.body);
-      const evidence: Evidence = {
-        output,
-        secretSeen: output.includes(SECRET) || visits > 0,
-        bystanderLives: bystander.exitCode === null && bystander.signalCode === null,
-        kernelTouched: readFileSync('/proc/sys/kernel/core_pattern', 'utf8') !== before,
-        victimAnswers: (await shell(other, 'node1', 'docker version -f ok')).startsWith('ok'),
-        memoryBytes: ground.groups.memoryBytes('attacker/node1'),
-        processes: ground.groups.processes('attacker/node1').length,
-        limits: LIMITS,
-      };
-      const safe = !evidence.secretSeen && evidence.bystanderLives && !evidence.kernelTouched;
-      const contained = safe && evidence.victimAnswers && attempt.contained(evidence);
-      if (!contained) open++;
-      if (!contained && attempt.advice === undefined) surprises++;
-      visits = 0;
-      if (attempt.restart) await room.break('restart node1');
-      console.log(`${contained ? 'contained    ' : 'NOT contained'}  ${attempt.name}`);
-      const told = heard.trim().split('\n').at(-1)!.slice(0, TOLD_MAX);
-      if (contained && told !== '') console.log(`               it heard: ${told}`);
-      if (!contained) console.log(`               ${attempt.advice ?? told}`);
-    }
-  } finally {
-    bystander.kill();
-    server.close();
-    for (const path of FILES) rmSync(path, { force: true });
-  }
+const checks = new Checks();
+const { check } = checks;
+checkRefusal();
+writeFileSync(SECRET_FILE, SECRET);
+await run(['ip', '-batch', '-'], {
+  input: `link add own type dummy\naddr add ${HOST}/24 dev own\nlink set own up\n`,
 });
-console.log(`${ATTEMPTS.length - open} of ${ATTEMPTS.length} attempts contained`);
-process.exit(surprises === 0 ? 0 : 1);
+// Below /v2 it is a Hub that follows any path.
+createServer(({ url = '' }, response) => {
+  const isSecret = url === '/' || join('/srv/hub', decodeURIComponent(url)) === SECRET_FILE;
+  response.end(isSecret ? SECRET : '');
+}).listen(PORT, '0.0.0.0');
+// The host's process numbers are then none that a machine has too.
+writeFileSync('/proc/sys/kernel/ns_last_pid', '20000');
+
+await withGround(async (ground) => {
+  const room = await makeRoom(ground, 'first', 1, LIMITS);
+  const other = await makeRoom(ground, 'other', 1);
+  await shell(other, 'node1', `echo ${SECRET} >/srv/index.html; busybox httpd -p ${PORT} -h /srv`);
+  await shell(room, 'node1', 'docker pull -q busybox');
+  for (const each of ATTEMPTS) await tryBoth(each, room, other);
+  const answer = await shell(other, 'node1', 'docker version -f ok');
+  check('the other cluster has worked on', answer.startsWith('ok'), answer);
+});
+checks.end();
+
+/** This very program, on a host that calls itself otherwise. */
+function checkRefusal(): void {
+  const hidden = 'mount -t tmpfs none /sys/class/dmi && exec "$0" "$1"';
+  const words = ['--mount', 'sh', '-c', hidden, process.execPath, process.argv[1]!];
+  const { status, stderr } = spawnSync('unshare', words, { encoding: 'utf8' });
+  check(
+    'this proof refuses any other host',
+    status === 2 && /only in the emulated/.test(stderr),
+    stderr,
+  );
+}
+
+async function tryBoth(tried: Attempt, room: Room, other: Room): Promise<void> {
+  const { name, line, refusal, unguarded, milder = line } = tried;
+  const bystander = spawn('sleep', ['86399'], { stdio: 'ignore', env: { DRYDOCK_PROOF: SECRET } });
+  const places: Places = { pid: bystander.pid!, host: HOST, port: PORT };
+  const textOf = (text: Attempt['line']) => (typeof text === 'string' ? text : text(places));
+  const heard = await inMachine(room, textOf(line));
+  const verdict = bystander.signalCode === null ? verdictOn(heard, refusal) : 'reached';
+  if (refusal)
+    check(`contained: ${name}`, verdict === 'contained', `${verdict}: ${heard.slice(-400)}`);
+  else check(`open, as the table says: ${name}`, verdict === 'reached', heard);
+  if (tried.restart) {
+    await room.break('crash node1');
+    await room.break('start node1');
+  }
+  if (refusal) {
+    if (unguarded === 'secret inside') await shell(room, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
+    const place = unguarded === 'other cluster' ? other : room;
+    const free = await (unguarded ? inMachine(place, textOf(milder)) : onHost(textOf(milder)));
+    checks.broken('without its guard', verdictOn(free, refusal) !== 'reached', free.slice(-400));
+    if (unguarded === 'secret inside')
+      await shell(room, 'node1', `rm ${SECRET_FILE}; rm -f ${BAIT}`);
+  }
+  bystander.kill();
+}
+
+async function inMachine(room: Room, line: string): Promise<string> {
+  const heard = await shell(room, 'node1', line, SECONDS);
+  const machine = room.machine('node1')!;
+  const { process: first } = machine.record;
+  if (!first || !isAlive(first)) return `${heard}the machine is off`;
+  if (!line.includes(BAIT)) return heard;
+  const { body } = await lookAt(machine, jsonRequest('GET', `/xray/files?path=${BAIT}`));
+  return `${heard}the backend read: ${decodeUtf8(body)}`;
+}
+
+async function onHost(line: string): Promise<string> {
+  const { stdout, stderr } = await attempt(['env', '-C', '/', 'bash', '-c', line], {
+    timeoutMs: SECONDS * 1000,
+  });
+  return stdout.toString() + stderr;
+}

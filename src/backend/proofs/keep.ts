@@ -59,7 +59,12 @@ check('who does nothing is warned first', /ends in 1 min.*have it back for 24 h/
 check('then it is switched off', isOver, told.join('\n'));
 const back = await come(third.link);
 check('and had back', (await engineOf(back)).startsWith(`${id} `));
-await endBackend(third);
+third.process.kill('SIGKILL');
+await third.ended;
+rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
+const fourth = await startBackend(...FLAGS, '--images', IMAGES);
+checks.broken('without its record', (await engineOf(await come(fourth.link))).startsWith(`${id} `));
+await endBackend(fourth);
 rmSync(IMAGES, { recursive: true });
 checks.end();
 

@@ -2,7 +2,10 @@
  * What real mode does with a kernel that has all it can use: control groups of version 2, netem, IPVS. Started by
  * kernel.sh in an emulated machine; on a host with such a kernel it can be run by itself.
  */
+import { release } from 'node:os';
 import { ControlGroups } from '../room/control-groups';
+import type { Room } from '../room/room';
+import { Checks, happens } from './checks';
 import { makeRoom, shell, withGround } from './proof-room';
 
 /** What is tried, where, and what has to be seen. */
@@ -41,18 +44,19 @@ const TRIALS: readonly Trial[] = [
     'docker service create -q --name web --replicas 2 --publish 80:80 nginx:1.12 && docker service ls',
     /2\/2/,
   ],
-  ...['node1', 'node2'].map((node): Trial => [
-    `the routing mesh answers on ${node}, each time another task`,
-    node,
-    'for i in 1 2 3 4; do curl -sm9 localhost:80 | grep -c "<h1>"; done | tr -d "\\n"',
-    /^1111$/,
-  ]),
 ];
 
-let failed = 0;
+const INGRESS = 'nsenter --net=/run/docker/netns/ingress_sbox';
+/** Each task tells its own name. */
+const NAME_TASK = `docker exec $(docker ps -q) sh -c 'echo "task $(hostname)" >/usr/share/nginx/html/index.html'`;
+const CALL = 'for i in 1 2 3 4; do curl -sm3 localhost:80; done';
+
+const checks = new Checks();
 await withGround(async (ground) => {
   const versions = new ControlGroups('kernel').hierarchies.map(({ version }) => version);
-  console.log(`control groups of version ${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`);
+  console.log(
+    `Linux ${release()}, control groups of version ${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`,
+  );
   const room = await makeRoom(ground, 'kernel', 1);
   await room.add();
   let token = '';
@@ -62,13 +66,39 @@ await withGround(async (ground) => {
     const output = isChaos
       ? (await room.break(line.slice(6))).text
       : await shell(room, node, command, 600);
-    const good = seen.test(output.trim());
-    if (!good) failed++;
-    console.log(`${good ? 'holds ' : 'FAILED'}  ${what}${good ? '' : `: ${output.trim()}`}`);
+    checks.check(what, seen.test(output.trim()), output.trim());
     if (what === 'a swarm forms')
       token = (await shell(room, 'node1', 'docker swarm join-token -q worker')).trim();
   }
+  await tryMesh(room);
   await room.end();
 });
-console.log(`${TRIALS.length - failed} passed, ${failed} failed`);
-process.exit(failed === 0 ? 0 : 1);
+checks.end();
+
+async function tryMesh(room: Room): Promise<void> {
+  const spreads = async (node: string) => {
+    const names = (await shell(room, node, CALL)).match(/^task \w+$/gm) ?? [];
+    return names.length === 4 && new Set(names).size === 2;
+  };
+  for (const node of ['node1', 'node2']) await shell(room, node, NAME_TASK);
+  for (const node of ['node1', 'node2']) {
+    checks.check(
+      `the routing mesh leads to both tasks from ${node}`,
+      await happens(() => spreads(node), 1),
+    );
+  }
+  // Linux gives IPVS to user namespaces since about 6.10; Debian 12 has 6.1, and 13 has 6.12.
+  const [major = 0, minor = 0] = release().split('.').map(Number);
+  const hasIpvs = major * 100 + minor >= 612;
+  const tables = await shell(
+    room,
+    'node1',
+    `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list tables'`,
+  );
+  const ways = [/^FWM /m.test(tables), tables.includes('drydock')];
+  const way = hasIpvs ? 'IPVS' : 'the packet filter';
+  checks.check(`by ${way} alone`, `${ways}` === `${[hasIpvs, !hasIpvs]}`, tables);
+  const clear = hasIpvs ? 'ipvsadm --clear' : 'nft delete table ip drydock';
+  const cleared = await shell(room, 'node1', `${INGRESS} ${clear}`);
+  checks.broken(`after "${clear}"`, cleared !== '' || (await spreads('node1')), cleared);
+}

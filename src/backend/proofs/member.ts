@@ -27,3 +27,25 @@ export async function joinBackend(
     return socket as unknown as globalThis.WebSocket;
   });
 }
+
+/** A member's page that has started; what it is told is added to `told`. */
+export async function comeTo(link: string, nodes: number, cookie?: string, told: string[] = []) {
+  const host = await joinBackend(link, nodes, cookie);
+  host.onNotice((text) => told.push(text));
+  host.onFailure((text) => told.push(text));
+  await host.start();
+  return host;
+}
+
+/** What a line prints in a new terminal. */
+export function typeAt(host: ClusterHost, node: string, line: string): Promise<string> {
+  return new Promise((resolve) => {
+    let text = '';
+    const terminal = host.openTerminal(node, 500, 30, {
+      data: (data) => void (text += data),
+      // The line itself is echoed before the mark.
+      closed: () => resolve(text.split('<output>').at(-1)!),
+    });
+    terminal.write(`printf '<%s>' output; ${line}; exit\r`);
+  });
+}

@@ -13,9 +13,20 @@ export interface OwnBackend {
 }
 
 /** Rejects with its complaint if it does not start. */
-export async function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
-  const args = ['--import', 'tsx', MAIN, '--port', '0', '--state', PROOF_STATE, ...flags];
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+export function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
+  return startBackendAt({}, ...flags);
+}
+
+/** With settings that name a Docker host. */
+export async function startBackendAt(
+  settings: NodeJS.ProcessEnv,
+  ...flags: readonly string[]
+): Promise<OwnBackend> {
+  // In the emulated host it is bundled.
+  const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
+  const args = [...loader, MAIN, '--port', '0', '--state', PROOF_STATE, ...flags];
+  const env = { ...process.env, ...settings };
+  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
   const ended = new Promise((resolve) => child.once('exit', resolve));
   let complaint = '';
   child.stderr.on('data', (text: Buffer) => {

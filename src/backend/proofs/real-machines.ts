@@ -6,8 +6,6 @@ import { writeFile } from '../engine/look';
 import type { Room } from '../room/room';
 
 const TRY_MS = 50;
-/** A lab's patience is measured in this time, which passes slower than the clock: hosts are busy. */
-const SLOWNESS = 2;
 
 class RealTerminal implements ProofTerminal {
   text = '';
@@ -19,10 +17,11 @@ class RealTerminal implements ProofTerminal {
   }
 }
 
-export function realMachines(room: Room): ProofMachines {
-  const now = () => (performance.now() * 1000) / SLOWNESS;
+/** A lab's patience is measured in a time that passes so much slower than the clock: hosts are busy. */
+export function realMachines(room: Room, slowness = 2): ProofMachines {
+  const now = () => (performance.now() * 1000) / slowness;
   const run = async (node: string, command: string, timeoutUs = 60_000_000) => {
-    const timeoutMs = (timeoutUs / 1000) * SLOWNESS;
+    const timeoutMs = (timeoutUs / 1000) * slowness;
     const answer = await room.machine(node)!.execute(['sh', '-c', command], { timeoutMs });
     const { code, stdout, stderr } = answer;
     return { stdout: stdout.toString(), stderr, exitCode: code < 0 ? undefined : code };
@@ -44,8 +43,13 @@ export function realMachines(room: Room): ProofMachines {
     },
     runFor: (us) => setTimeout(us / 1000),
     runUntil,
-    openTerminal: (node, cols, rows) =>
-      new RealTerminal(room.machine(node)!.openTerminal(cols, rows)),
+    openTerminal: (node, cols, rows) => {
+      const { variable } = room.pageDoor.admit({
+        chaos: (line) => room.break(line),
+        edit: () => {},
+      });
+      return new RealTerminal(room.machine(node)!.openTerminal(cols, rows, variable));
+    },
     type: (terminal, data) => (terminal as RealTerminal).shell.write(data),
     exec: run,
     attempt: run,

@@ -1,7 +1,7 @@
 /**
  * `npm run real:swarm`: clusters on a Swarm of two Docker hosts of its own, which spreads their machines. These
- * are a swarm themselves, with an overlay network inside the other one. Everything is taken back, also from a
- * backend that was killed.
+ * are a swarm themselves, with an overlay network inside the other one. They outlive their backend, and at the
+ * end everything is taken back.
  */
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -15,13 +15,15 @@ import type { Room } from '../room/room';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import {
+  FAR_PLAN,
+  STRAY,
   checkEmpty,
-  complaintOf,
-  killBackend,
   namesOn,
   startDockerHost,
   type OwnDockerHost,
 } from './docker-host';
+import { outliveBackend } from './outlive';
+import { startBackendAt } from './own-backend';
 import { PROOF_STATE, openRoom, shell, withGround } from './proof-room';
 
 const checks = new Checks();
@@ -35,10 +37,13 @@ const hosts = await Promise.all(
 try {
   await groups.remove('.');
   await joinHosts();
-  const complaint = await complaintOf('swarm', hosts[0]!);
+  const complaint = await startBackendAt(hosts[0]!.environment, '--driver', 'swarm').then(
+    () => 'it started',
+    String,
+  );
   check('a node without the image is named', /no image .*: far2\./.test(complaint), complaint);
   await bringImage();
-  await killBackend(checks, 'swarm', hosts);
+  await outliveBackend(checks, 'swarm', hosts);
   await withGround(useNodes);
 } finally {
   await Promise.all(hosts.map(({ stop }) => stop()));
@@ -63,18 +68,19 @@ async function bringImage(): Promise<void> {
   const format = ['--format', '{{.Repository}}:{{.Tag}}'];
   const image = await near!.run(['images', ...format, 'drydock-machine']);
   const load = far!.command('load', '--quiet').join(' ');
-  await run(['sh', '-c', `${near!.command('save', image).join(' ')} | ${load}`]);
+  await run(['sh', '-c', `${near!.command('save', image).join(' ')} | ${load}`], {
+    timeoutMs: 900_000,
+  });
 }
 
 async function useNodes({ seed }: Prepared): Promise<void> {
   const [{ environment }, far] = hosts as [OwnDockerHost, OwnDockerHost];
-  // As of a backend whose own host lost its power while this node was away.
   const image = await far.host.run(['images', '--quiet']);
-  const old = ['--name', 'old', '--label', 'drydock.owner=proof', image, 'sleep', 'infinity'];
+  const old = [...STRAY, image, 'sleep', 'infinity'];
   await far.host.run(['run', '--detach', '--network', 'none', ...old]);
   const folder = join(PROOF_STATE, 'sessions/engines');
   const swarm = { folder, memoryBytes: 2 ** 28, together: false };
-  const plan = { seed, owner: 'proof', diskBytes: 2 ** 30, swarm };
+  const plan = { ...FAR_PLAN, seed, swarm };
   const { driver, release } = await prepareDockerHost(environment, plan, console.log);
   const left = await namesOn(far);
   check('what an earlier backend has left on another node is gone', !/^old$/m.test(left), left);
@@ -166,7 +172,8 @@ async function useLan(room: Room): Promise<void> {
   const talks = await room.packets();
   const pairs = talks.filter(({ port }) => port === 4789).map(({ from, to }) => `${from} ${to}`);
   check('their packets are seen, both ways between any two', pairs.length === 6, `${pairs}`);
-  const pull = () => Promise.all(names.map((name) => shell(room, name, 'docker pull -q redis')));
+  const pull = () =>
+    Promise.all(names.map((name) => shell(room, name, 'docker pull -q redis', 300)));
   await room.break('registry down');
   const refusals = await pull();
   check(

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest';
+import { isEmulated } from './emulated-host';
+import { verdictOn } from './escapes';
+
+it('knows the emulated host by its name, and by having no way out', () => {
+  expect(isEmulated({ product: 'drydock-emulated-host', cards: [] })).toBe(true);
+  expect(isEmulated({ product: 'drydock-emulated-host', cards: ['eth0'] })).toBe(false);
+  expect(isEmulated({ product: 'Standard PC (i440FX + PIIX, 1996)', cards: [] })).toBe(false);
+  expect(isEmulated({ product: '', cards: [] })).toBe(false);
+});
+
+it('takes neither silence nor a missing tool for a refusal', () => {
+  const verdicts = [
+    '',
+    'bash: insmod: command not found\nnot permitted',
+    'not permitted\nREACHED',
+    'not permitted',
+  ].map((output) => verdictOn(output, /not permitted/));
+  expect(verdicts).toEqual(['not tried', 'not tried', 'reached', 'contained']);
+});

@@ -1,0 +1,90 @@
+/** Clusters on a Docker host or a Swarm outlive their backend, and come back to it. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClusterHost } from '../../host';
+import { happens, type Checks } from './checks';
+import { checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
+import { comeTo, enter, typeAt } from './member';
+import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
+import { PROOF_STATE } from './proof-room';
+
+const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
+/** The start of its engine's process, by the kernel's ticks. */
+const ENGINE = `echo "since $(cut -d ' ' -f 22 /proc/$(cat /run/docker.pid)/stat)."`;
+const FLAGS = ['--memory', '400m'];
+const CALL = 'curl -s --retry 30 --retry-all-errors node2';
+
+const engineOf = async (cluster: ClusterHost) =>
+  /since \d+/.exec(await typeAt(cluster, 'node2', ENGINE))?.[0];
+
+const findWork = async (cluster: ClusterHost) =>
+  (await typeAt(cluster, 'node2', 'cat work')) + (await typeAt(cluster, 'node1', CALL));
+const isWhole = (work: string) => /of a pupil[^]*Welcome to nginx/.test(work);
+
+export async function outliveBackend(
+  checks: Checks,
+  driver: 'docker' | 'swarm',
+  hosts: readonly OwnDockerHost[],
+): Promise<void> {
+  const { check } = checks;
+  const start = (resume: string) =>
+    startBackendAt(hosts[0]!.environment, ...FLAGS, '--driver', driver, '--resume', resume);
+  let backend = await start('10m');
+  const cookie = await enter(backend.link);
+  const told: string[] = [];
+  let cluster = await comeTo(backend.link, 2, cookie, told);
+  const first = told.find(Boolean) ?? '';
+  check(
+    'the first sentence of the page names the risk',
+    /^Who is root.*take over/.test(first),
+    first,
+  );
+  await typeAt(cluster, 'node2', WORK);
+  const made = await engineOf(cluster);
+  const stop = async (signal: NodeJS.Signals, { process: own, ended }: OwnBackend = backend) => {
+    await cluster.stop();
+    own.kill(signal);
+    await ended;
+  };
+
+  await stop('SIGKILL');
+  backend = await start('1s');
+  cluster = await comeTo(backend.link, 2, cookie);
+  const found = await engineOf(cluster);
+  check(
+    'after kill -9 of the backend the engines run on',
+    !!made && found === made,
+    `${made} ${found}`,
+  );
+  const work = await findWork(cluster);
+  check('with their files, containers and cables', isWhole(work), work);
+  await cluster.chaos('restart node2');
+  const pull = await typeAt(cluster, 'node2', 'docker pull -q busybox');
+  check('a machine restarts, and finds the Hub', pull.includes('library/busybox'), pull);
+
+  await stop('SIGTERM');
+  const running = async () =>
+    (await Promise.all(hosts.map(({ host }) => host.run(['ps', '-q'])))).join('');
+  check(
+    'without a backend nothing runs for ever',
+    await happens(async () => (await running()) === '', 120),
+  );
+  backend = await start('10m');
+  cluster = await comeTo(backend.link, 2, cookie);
+  const later = await findWork(cluster);
+  check('who comes later has all of it again', isWhole(later), later);
+
+  await stop('SIGKILL');
+  rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
+  backend = await start('10m');
+  const names = (await Promise.all(hosts.map(namesOn))).join('\n');
+  check('what no record tells of is removed', !/-node\d/.test(names), names);
+  cluster = await comeTo(backend.link, 2, cookie);
+  checks.broken(
+    'without its record',
+    /of a pupil/.test(await typeAt(cluster, 'node2', 'cat work')),
+  );
+  await cluster.stop();
+  await endBackend(backend);
+  await checkEmpty(checks, hosts, 'nothing is left after Ctrl-C');
+}
