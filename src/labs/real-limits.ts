@@ -7,13 +7,13 @@ export interface RealLimit {
   /** Title of the first step that cannot be done. */
   readonly step: string;
   readonly why: string;
-  /** Where it depends on the host: "if ...", "unless ...". */
+  /** Where it depends on the host: "if ...", "unless ...", "with ...". */
   readonly where?: string;
 }
 
 const lacks = (image: string) => ({
   why: `it needs the image ${image}`,
-  where: 'unless your admin has added an image',
+  where: 'with the usual images',
 });
 const NO_SYSTEMCTL = 'these machines have no systemctl';
 
