@@ -7,6 +7,7 @@ import type { Value } from './values';
 
 interface Asked {
   callNow(fn: Value, args: readonly Value[]): Value;
+ idOf(v: Value): number;
 }
 let running: Asked | undefined;
 
@@ -18,3 +19,5 @@ export function askNow(fn: Value, args: readonly Value[]): Value {
   if (!running) throw typeError('not simulated: a method of a key before the program runs');
   return running.callNow(fn, args);
 }
+
+export const idNow = (v: Value): number => running!.idOf(v);

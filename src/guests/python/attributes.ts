@@ -5,7 +5,7 @@ import type { Sys } from '../../kernel';
 import { lookAtClass, slotsOf } from './class-making';
 import { BASE_EXCEPTION, OBJECT, plain, raised, typeError, typeOf } from './classes';
 import { innate, innateOfClass } from './innate';
-import { namesDict } from './keys';
+import { namesDict, getItem } from './keys';
 import {
   PyDict,
   PyBuiltin,
@@ -77,11 +77,12 @@ export function findAttribute(vm: Vm, self: Value, name: string): Found | undefi
 
 /** What `object.__getattribute__` and then `__getattr__` find. */
 function usualAttribute(vm: Vm, self: Value, type: PyClass, name: string): Found | undefined {
-  const found = plainAttribute(vm, self, type, name);
-  if (found !== undefined) return found;
   const fallback = self instanceof PyObject ? lookup(type, '__getattr__') : undefined;
-  return fallback === undefined ? undefined : vm.start(fallback, [self, name]);
-}
+if (fallback === undefined) return plainAttribute(vm, self, type, name);
+const inClass = lookup(type, name);
+if (inClass instanceof PyWrapper || inClass instanceof PyObject) return overseen(vm, OBJECT.names.get('__getattribute__')!, self, type, name);
+const found = plainAttribute(vm, self, type, name);
+return found === undefined ? vm.start(fallback, [self, name]) : found; }
 
 /** A slot hides what classes above have under its name. */
 function isSlotOf(type: PyClass, name: string): boolean {
@@ -96,7 +97,7 @@ export function plainAttribute(
   name: string,
 ): Found | undefined {
   const isSlot = !type.isPlain && isSlotOf(type, name);
-  const inClass = isSlot ? undefined : lookup(type, name);
+  const inClass = isSlot || name === '__qualname__' ? undefined : lookup(type, name);
   if (inClass !== undefined && isData(inClass)) return fromClass(vm, inClass, self, type);
   if (self instanceof PyObject || self instanceof PyFunction) {
     const own = self.names.get(name);
@@ -148,12 +149,16 @@ export function fromClass(vm: Vm, found: Value, self: Value, type: PyClass): Fou
   return bind(found, self, type);
 }
 
+/** Functions such as `len` are not bound where a class has them as attributes. */
+const isMethodOf = (type: PyClass, found: PyBuiltin): boolean =>
+  found.name.startsWith('__') || type.order.some((each) => each.names.get(found.name.replace(/^@/, '')) === found || each.names.has(found.name) && Object.isFrozen(each));
+
 export function bind(found: Value, self: Value, type: PyClass): Value {
   if (found instanceof PyFunction) return new PyMethod(found, self);
   if (found instanceof PyBuiltin) {
-    const inner = self instanceof PyObject && self.inner !== undefined ? self.inner : self;
-    return new PyMethod(found, inner);
-  }
+ if (!isMethodOf(type, found)) return found;
+ const inner = self instanceof PyObject && self.inner !== undefined ? self.inner : self;
+    return new PyMethod(found, OBJECT.names.get(found.name) === found ? self : inner); }
   if (found instanceof PyWrapper)
     return found.kind === 'classmethod' ? new PyMethod(found.fn, type) : found.fn;
   if (found instanceof PyObject) {
@@ -182,13 +187,15 @@ const unbound = ({ name, run, works }: PyBuiltin) =>
     works,
   );
 
+const NOT_INHERITED = new Set(['__doc__', '__qualname__', '__annotations__']);
+
 /** What a class has for itself, and then what its metaclass has. */
 function classAttribute(vm: Vm, self: PyClass, name: string): Found | undefined {
   const { meta } = self;
   const ofMeta = meta && lookup(meta, name);
   if (ofMeta !== undefined && isData(ofMeta)) return fromClass(vm, ofMeta, self, meta!);
-  const found = lookup(self, name);
-  if (found instanceof PyWrapper) {
+  if (name === '__name__' || name === '__dict__' || name === '__class__') return innateOfClass(self, name);
+const found = NOT_INHERITED.has(name) ? self.names.get(name) : lookup(self, name); if (found instanceof PyWrapper) {
     if (found.kind === 'classmethod') return new PyMethod(found.fn, self);
     return found.kind === 'staticmethod' ? found.fn : found;
   }
@@ -210,10 +217,10 @@ function classAttribute(vm: Vm, self: PyClass, name: string): Found | undefined 
       ? specialMethod(self.order, name)
       : undefined;
   if (ofAll) return ofAll;
-  if (ofMeta !== undefined) return fromClass(vm, ofMeta, self, meta!);
-  const own = innateOfClass(self, name);
+  if (ofMeta !== undefined && !NOT_INHERITED.has(name)) return fromClass(vm, ofMeta, self, meta!); const own = innateOfClass(self, name);
   if (own !== undefined) return own;
-  const common = specialMethod(self.order, name) ?? specialMethod(typeOf(self).order, name, self);
+  if (name === '__init_subclass__' || name === '__subclasshook__') return specialMethod(self.order, name, self);
+ const common = specialMethod(self.order, name) ?? specialMethod(typeOf(self).order, name, self);
   if (common) return common;
   const fallback = meta && lookup(meta, '__getattr__');
   return fallback === undefined ? undefined : vm.start(fallback, [self, name]);
@@ -233,8 +240,7 @@ function superAttribute(vm: Vm, self: PySuper, name: string): Found | undefined 
     return found instanceof PyWrapper && found.kind === 'staticmethod' ? found.fn : found;
   }
   const above = order.slice(order.indexOf(self.after) + 1);
-  return specialMethod(above, name, self.self);
-}
+  return specialMethod(above, name, isOfClass && name !== '__init_subclass__' && name !== '__subclasshook__' ? undefined : self.self); }
 
 export function setAttribute(
   vm: Vm,
@@ -249,6 +255,7 @@ export function setAttribute(
   }
   if (self instanceof PyFunction) {
     if (name === '__name__') self.name = String(value as string);
+ else if (name === '__kwdefaults__') setNamedDefaults(self, value);
     else if (name === '__defaults__') setDefaults(self, value);
     else self.names.set(name, value);
     return undefined;
@@ -258,6 +265,7 @@ export function setAttribute(
     return undefined;
   }
   if (self instanceof PyClass) return setOfClass(vm, self, name, value);
+ if (self instanceof PyWrapper && (name === '__doc__' || self.kind !== 'property')) { self.names.set(name, value); return undefined; }
   if (findAttribute(vm, self, name) !== undefined)
     throw raised(
       'AttributeError',
@@ -274,6 +282,10 @@ function setDefaults(fn: PyFunction, value: Value): void {
   );
 }
 
+function setNamedDefaults(fn: PyFunction, value: Value): void {
+ fn.fallbacks = fn.code.params.map(({ name, kind }, i) => kind !== 'named' ? fn.fallbacks[i] : value instanceof PyDict ? getItem(value, name) : undefined);
+}
+
 /** What `object.__setattr__` does. */
 export function putAttribute(
   vm: Vm,
@@ -286,9 +298,7 @@ export function putAttribute(
     self.trace = traceOf(value);
     return undefined;
   }
-  const inClass = lookup(type, name);
-  if (inClass instanceof PyWrapper && inClass.kind === 'property') {
-    if (inClass.setter === null)
+  const inClass = !type.isPlain && isSlotOf(type, name) ? undefined : lookup(type, name); if (inClass instanceof PyWrapper && inClass.kind === 'property') { if (inClass.setter === null)
       throw raised('AttributeError', `property '${name}' of '${type.name}' object has no setter`);
     return silent(vm.call(inClass.setter, [self, value]));
   }
@@ -304,8 +314,8 @@ export function putAttribute(
     const dict = plain(value);
     if (!(dict instanceof PyDict))
       throw typeError(`__dict__ must be set to a dictionary, not a '${typeOf(value).name}'`);
-    for (const key of [...self.names.keys()]) if (!key.startsWith('$')) self.names.delete(key);
-    for (const [key, entry] of dict.entries.values()) self.names.set(String(key as string), entry);
+    const entries = [...dict.entries.values()];
+for (const key of [...self.names.keys()]) if (!key.startsWith('$') && !isSlotOf(type, key)) self.names.delete(key); for (const [key, entry] of entries) self.names.set(String(key as string), entry);
     return undefined;
   }
   const slots = type.isPlain ? undefined : slotsOf(type);

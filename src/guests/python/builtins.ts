@@ -1,27 +1,20 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
+import { EVALUATING } from './evaluating';
 import { parseExpression } from './parser';
 import { Nesting, decodeUtf8, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import { arithmetic, negate, toFloat, wholeOf } from './arithmetic';
-import {
-  deleteAttribute,
-  findAttribute,
-  getAttribute,
-  isWork,
-  setAttribute,
-  silent,
-  special,
-} from './attributes';
+import { deleteAttribute, findAttribute, getAttribute, isWork, setAttribute, silent, special, missing } from './attributes';
 import { sizeOf } from './complex';
 import { fixed, format } from './format';
 import { askNow } from './asking';
 import { CompiledText, compiledFor, frameFor, importModule } from './importing';
 import { collect, isRaised, iterate, next, rangeLength, truth } from './iteration';
-import { keyOf, namesDict, setItem } from './keys';
+import { keyOf, namesDict, setItem, HASHED, identityHash } from './keys';
 import { binary, compare, quickBinary } from './operators';
 import { flushOutput, printTo } from './output';
 import { sorted } from './sorting';
-import { asIndex, idOf, repr, str } from './text';
+import { asIndex, repr, str } from './text';
 import { escaped } from './bytes-text';
 import {
   OBJECT,
@@ -33,37 +26,7 @@ import {
   typeOf,
   valueError,
 } from './classes';
-import {
-  PyWrapper,
-  Cell,
-  ELLIPSIS,
-  NOT_IMPLEMENTED,
-  PyBuiltin,
-  PyByteArray,
-  PyClass,
-  PyComplex,
-  PyDict,
-  PyFloat,
-  PyFunction,
-  PyIterator,
-  PyList,
-  PyMethod,
-  PyModule,
-  PyObject,
-  PyRange,
-  PySet,
-  PyTuple,
-  PyView,
-  int,
-  isInt,
-  isSubclass,
-  lookup,
-  tuple,
-  type Keywords,
-  type Names,
-  type Native,
-  type Value,
-} from './values';
+import { PyWrapper, Cell, ELLIPSIS, NOT_IMPLEMENTED, PyBuiltin, PyByteArray, PyClass, PyComplex, PyDict, PyFloat, PyFunction, PyIterator, PyList, PyMethod, PyModule, PyObject, PyRange, PySet, PyTuple, PyView, int, isInt, isSubclass, lookup, tuple, type Keywords, type Names, type Native, type Value, PyGenerator } from './values';
 import type { Vm } from './vm';
 
 /** Built-in functions from two tables; those of the second make calls. */
@@ -151,8 +114,10 @@ function* checkedLength(vm: Vm, method: Value): Sys<Value> {
 function* attribute(vm: Vm, args: readonly Value[]): Sys<Value> {
   const [self, name, fallback] = args as [Value, string, Value | undefined];
   try {
-    const found = getAttribute(vm, self, name);
-    return isWork(found) ? yield* found : found;
+    const found = findAttribute(vm, self, plain(name) as string);
+if (found !== undefined) return isWork(found) ? yield* found : found;
+if (fallback !== undefined) return fallback;
+throw missing(self, plain(name) as string);
   } catch (error) {
     if (fallback !== undefined && isRaised(error, 'AttributeError')) return fallback;
     throw error;
@@ -161,7 +126,7 @@ function* attribute(vm: Vm, args: readonly Value[]): Sys<Value> {
 
 function* hasAttribute(vm: Vm, [self, name]: readonly Value[]): Sys<Value> {
   try {
-    const found = findAttribute(vm, self!, name as string);
+    const found = findAttribute(vm, self!, plain(name!) as string);
     if (isWork(found)) yield* found;
     return found !== undefined;
   } catch (error) {
@@ -203,7 +168,10 @@ function isOneOf(
     const told = vm.callNow(said.fn, [subject]);
     if (told instanceof PyClass && isSubclass(told, of)) return true;
   }
-  const own = of.meta && lookup(of.meta, hook);
+  // `os.PathLike`, without the cost of a metaclass at every start.
+ const method = of.names.get('_by_method');
+ if (typeof method === 'string') return lookup(type, method) !== undefined;
+ const own = of.meta && lookup(of.meta, hook);
   return own !== undefined && vm.callNow(own, [of, subject]) === true;
 }
 
@@ -277,7 +245,7 @@ function rounded(args: readonly Value[]): Value {
 }
 
 const QUICK: Record<string, Native> = wordTable({
-  id: (vm, [v]) => idOf(vm, v!),
+  id: (vm, [v]) => vm.idOf(v!),
   abs: (vm, [v]) => {
     const own = special(v!, '__abs__');
     if (own !== undefined) return vm.callNow(own, []);
@@ -340,8 +308,16 @@ const QUICK: Record<string, Native> = wordTable({
 });
 
 function namesOf(v: Value): Names {
-  if (v instanceof PyObject || v instanceof PyModule || v instanceof PyClass) return v.names;
+  if ([PyObject, PyModule, PyClass, PyFunction].some((kind) => v instanceof kind)) return (v as PyObject).names;
   throw typeError('vars() argument must have __dict__ attribute');
+}
+
+export function usualDir(v: Value): PyList {
+ const hasNames = v instanceof PyObject || v instanceof PyModule || v instanceof PyFunction;
+ const names = new Set(hasNames ? v.names.keys() : []);
+ const types = v instanceof PyModule ? [] : v instanceof PyClass ? v.order : typeOf(v).order;
+ for (const type of types) for (const name of [...type.names.keys(), ...(type.slots ?? [])]) if (name !== '__qualname__') names.add(name);
+ return new PyList([...names].filter((name) => !String(name).startsWith('$')).sort());
 }
 
 function based(v: Value, radix: number, prefix: string): string {
@@ -358,7 +334,9 @@ function hashOf(v: Value): number | bigint {
   const key = keyOf(v);
   if (typeof key === 'number' && Number.isInteger(key)) return key === -1 ? -2 : key;
   if (typeof key === 'bigint') return int(key % 2_305_843_009_213_693_951n);
-  const text = typeof key === 'object' ? `o${(key as PyObject).mark}` : String(key as string);
+  if (typeof key === 'object') return identityHash(v);
+ if (v instanceof PyObject && key === `${HASHED}${identityHash(v)}`) return identityHash(v);
+ const text = String(key as string);
   let [high, low] = [5381, 52_711];
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
@@ -393,7 +371,7 @@ const WORKS: Record<string, Native> = wordTable({
     const value = yield* next(vm, it!);
     if (value !== undefined) return value;
     if (fallback !== undefined) return fallback;
-    throw raised('StopIteration');
+    throw vm.exception('StopIteration', ...(it instanceof PyGenerator && it.result !== null ? [it.result] : []));
   },
   reversed: function* (vm, [items]): Sys<Value> {
     const own = special(items!, '__reversed__');
@@ -407,7 +385,7 @@ const WORKS: Record<string, Native> = wordTable({
     );
   },
   setattr: function* (vm, [self, name, value]): Sys<Value> {
-    const work = setAttribute(vm, self!, name as string, value!);
+    const work = setAttribute(vm, self!, plain(name!) as string, value!);
     if (work) yield* silent(work);
     return null;
   },
@@ -417,19 +395,10 @@ const WORKS: Record<string, Native> = wordTable({
     return null;
   },
   dir: function* (vm, [v]): Sys<Value> {
-    const names = new Set<string>();
-    const value = v!;
-    if (value instanceof PyModule) return new PyList([...value.names.keys()].sort());
-    const own = special(value, '__dir__');
-    if (own instanceof PyMethod && own.fn instanceof PyFunction)
-      return new PyList(
-        yield* sorted(vm, yield* collect(vm, yield* vm.call(own, [])), null, false),
-      );
-    if (value instanceof PyObject || value instanceof PyModule)
-      [...value.names.keys()].forEach((n) => names.add(n));
-    const types = value instanceof PyClass ? value.order : typeOf(value).order;
-    for (const type of types) for (const name of type.names.keys()) names.add(name);
-    return new PyList([...names].filter((name) => !String(name).startsWith('$')).sort());
+    if (v === undefined) return new PyList([...vm.frame.visible().keys()].sort());
+    const own = special(v, '__dir__');
+    if (!(own instanceof PyMethod && own.fn instanceof PyFunction)) return usualDir(v);
+    return new PyList(yield* sorted(vm, yield* collect(vm, yield* vm.call(own, [])), null, false));
   },
   pow: function* (vm, [a, b, m]): Sys<Value> {
     if (m === undefined) return yield* binary(vm, '**', a!, b!);
@@ -461,29 +430,8 @@ const WORKS: Record<string, Native> = wordTable({
     }
     throw typeError(`__import__() argument 1 must be str, not ${typeOf(name).name}`);
   },
-  compile: (vm, [given, file, mode = 'exec']) => {
-    const source = sourceOf('compile', given);
-    const text = vm.note(mode === 'single' && isExpression(source) ? shown(source) : source);
-    const kind = mode === 'eval' ? 'eval' : 'exec';
-    compiledFor(kind, text, String(file as string), true);
-    return new CompiledText(CODE, text, String(file as string), kind);
-  },
-  eval: (vm, args, named) => evaluate(vm, 'eval', args, named),
-  exec: (vm, args, named) => evaluate(vm, 'exec', args, named),
+  ...EVALUATING,
 });
-
-const CODE = Object.freeze(new PyClass('code', [OBJECT]));
-
-/** Text of a prompt, whose value is printed. */
-const shown = (source: string) => `__import__('sys').displayhook((${source.trim()}\n))`;
-function isExpression(source: string): boolean {
-  try {
-    parseExpression(source.trim());
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** What gives 1 with `n`, by Euclid. */
 function inverse(n: bigint, modulus: bigint): bigint {
@@ -494,52 +442,6 @@ function inverse(n: bigint, modulus: bigint): bigint {
   }
   if (a !== 1n && a !== -1n) throw valueError('base is not invertible for the given modulus');
   return a * x;
-}
-
-function sourceOf(name: string, text: Value | undefined): string {
-  const v = plain(text ?? null);
-  if (typeof v === 'string') return v;
-  if (v instanceof Uint8Array) return decodeUtf8(v);
-  throw typeError(`${name}() arg 1 must be a string, bytes or code object`);
-}
-
-/** Names of a dict of the program's own, which gets back what the text sets. */
-function namesIn(given: Value): Names {
-  const names: Names = new Map();
-  for (const [key, value] of (plain(given) as PyDict).entries.values())
-    if (typeof key === 'string') names.set(key, value);
-  return names;
-}
-
-function* evaluate(
-  vm: Vm,
-  kind: 'eval' | 'exec',
-  [given, globals = null, locals = null]: readonly Value[],
-  named: Keywords,
-): Sys<Value> {
-  const { frame } = vm;
-  const [outer, inner] = [named.get('globals') ?? globals, named.get('locals') ?? locals];
-  const all = outer === null ? frame.globals : namesIn(outer);
-  const isOwn = inner === null && (outer !== null || frame.names === frame.globals);
-  const names = isOwn ? all : inner === null ? frame.visible() : namesIn(inner);
-  const code =
-    given instanceof CompiledText
-      ? given.code(names === all)
-      : compiledFor(kind, vm.note(sourceOf(kind, given)), '<string>', names === all);
-  const depth = vm.frames.length;
-  vm.push(frameFor(code, all, names));
-  try {
-    yield* vm.nest(depth);
-    return kind === 'eval' ? (names.get('__value__') ?? null) : null;
-  } finally {
-    names.delete('__value__');
-    for (const [dict, changed] of [
-      [outer, all],
-      [inner, names],
-    ] as const)
-      if (dict !== null)
-        for (const [key, value] of changed) setItem(plain(dict) as PyDict, key, value);
-  }
 }
 
 export function builtInNames(): Names {

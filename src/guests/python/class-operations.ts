@@ -1,4 +1,5 @@
 /** Instructions that make functions and classes, import, and show values at the prompt. */
+import { isRaised } from './iteration';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
 import { findAttribute, isWork, special } from './attributes';
@@ -60,7 +61,8 @@ function makeFunction(vm: Vm, f: Frame, arg: unknown): undefined {
 
 interface ClassShape {
   readonly code: Code;
-  readonly bases: number;
+  /** How many lie on the stack; below 0 where they are one tuple. */
+ readonly bases: number;
   /** Of the values by name behind the bases. */
   readonly names: readonly string[];
   readonly cells: readonly CellSource[];
@@ -80,12 +82,13 @@ function makeClass(vm: Vm, f: Frame, arg: unknown): Sys<Value> | undefined {
   const { code, bases: count, names: keys, cells } = arg as ClassShape;
   const values = f.take(keys.length);
   const named = new Map(keys.map((name, i) => [name, values[i]!]));
-  const bases = f.take(count);
+  const bases = count < 0 ? (f.pop() as PyTuple).items : f.take(count);
   const begin = (classes: readonly PyClass[]) => {
     const names: Names = new Map();
     names.set('__module__', f.globals.get('__name__') ?? 'builtins');
     names.set('__qualname__', code.qualifiedName);
     if (code.doc !== null) names.set('__doc__', code.doc);
+ if (classes !== bases) names.set('__orig_bases__', new PyTuple(bases));
     const cell = new Cell(undefined);
     const frame = new Frame(code, f.globals, names, cellsOf(f, cells), [cell as Value], 1);
     names.set('__classcell__', cell);
@@ -163,8 +166,9 @@ function absolute(f: Frame, name: string, level: number): string {
 
 function* importFrom(vm: Vm, f: Frame, name: string): Sys<Value> {
   const module = f.top() as PyModule;
-  const found = findAttribute(vm, module, name);
-  if (found !== undefined) return isWork(found) ? yield* found : found;
+  try { const found = findAttribute(vm, module, name);
+ if (found !== undefined) return isWork(found) ? yield* found : found;
+} catch (error) { if (!isRaised(error, 'AttributeError')) throw error; }
   const inner = yield* loadModule(vm, `${module.name}.${name}`);
   if (inner) return inner;
   const file = module.names.get('__file__');

@@ -110,7 +110,7 @@ SyntaxError > IndentationError
 IndentationError > TabError
 ValueError > UnicodeError
 UnicodeError > UnicodeDecodeError UnicodeEncodeError
-Warning > PendingDeprecationWarning SyntaxWarning ImportWarning
+Warning > PendingDeprecationWarning SyntaxWarning ImportWarning BytesWarning UnicodeWarning
 Warning > DeprecationWarning RuntimeWarning UserWarning FutureWarning ResourceWarning
 `;
 export const BASE_EXCEPTION = builtInType('BaseException');

@@ -418,8 +418,7 @@ export abstract class Unit {
     params: readonly Parameter[],
     bound: Bound,
     fill: (unit: Unit) => void,
-    returns?: Expr,
-  ): void {
+    returns?: Expr, firstLine = this.line, ): void {
     const bare = params.map(({ name: each, kind, isPlaced = false }) =>
       Object.freeze({ name: this.mangled(each), kind, isPlaced }),
     );
@@ -432,7 +431,7 @@ export abstract class Unit {
     fill(unit);
     unit.emit('CONST', null);
     unit.emit('RETURN');
-    const code = unit.finish(Object.freeze(bare), this.line, unit.doc);
+    const code = unit.finish(Object.freeze(bare), firstLine, unit.doc);
     const notes = this.notes(params, returns);
     this.emit('FUNCTION', Object.freeze({ code, optional, cells: unit.sources, notes }));
   }

@@ -1,13 +1,14 @@
 /** Methods of list, tuple, dict, set and generators (`Objects/listobject.c` and its neighbours). */
+import { special } from './attributes';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
 import { instanceOf } from './calling';
 import { collect, itemsOf, resume } from './iteration';
 import { addTo, keyIn, setItem, setOf } from './keys';
 import { membersOf } from './set-order';
-import { deleteItem, equal, item, keyError, sets } from './operators';
+import { deleteItem, equal, item, keyError, sets, sliceBounds } from './operators';
 import { sorted } from './sorting';
-import { asIndex } from './text';
+import { asIndex, repr } from './text';
 import {
   COROUTINE,
   DICT,
@@ -24,22 +25,7 @@ import {
   typeOf,
   valueError,
 } from './classes';
-import {
-  PyDict,
-  PyGenerator,
-  PyList,
-  PyMethod,
-  PyObject,
-  PySet,
-  PyTuple,
-  PyView,
-  Raised,
-  lookup,
-  tuple,
-  type Keywords,
-  type Native,
-  type Value,
-} from './values';
+import { PyDict, PyGenerator, PyList, PyMethod, PyObject, PySet, PyTuple, PyView, Raised, lookup, tuple, type Keywords, type Native, type Value, PySlice } from './values';
 import type { Vm } from './vm';
 
 for (const type of [LIST, DICT, SET]) type.names.set('__hash__', null);
@@ -47,9 +33,9 @@ for (const type of [LIST, DICT, SET]) type.names.set('__hash__', null);
 const list = (v: Value | undefined) => (v as PyList).items;
 const dict = (v: Value | undefined) => v as PyDict;
 
-function* position(vm: Vm, [self, value]: readonly Value[]): Sys<number> {
-  const { items } = self as PyList | PyTuple;
-  for (const [i, each] of items.entries()) if (yield* equal(vm, each, value!)) return i;
+function* position(vm: Vm, [self, value, start = null, stop = null]: readonly Value[]): Sys<number> { const { items } = self as PyList | PyTuple;
+const [first, end] = sliceBounds(new PySlice(start, stop, null), items.length);
+for (let i = first; i < end && i < items.length; i++) if (yield* equal(vm, items[i]!, value!)) return i;
   return -1;
 }
 
@@ -57,7 +43,7 @@ function* index(vm: Vm, args: readonly Value[]): Sys<Value> {
   const at = yield* position(vm, args);
   if (at >= 0) return at;
   if (args[0] instanceof PyTuple) throw valueError('tuple.index(x): x not in tuple');
-  throw valueError(`${String(args[1] as string)} is not in list`);
+  throw valueError(`${yield* repr(vm, args[1]!)} is not in list`);
 }
 
 function* count(vm: Vm, [self, value]: readonly Value[]): Sys<Value> {
@@ -133,12 +119,11 @@ export function* fill(vm: Vm, target: PyDict, args: readonly Value[], named: Key
   const source = given === undefined ? undefined : plain(given);
   if (source instanceof PyDict)
     for (const [key, entry] of source.entries) target.entries.set(key, entry);
-  else if (source instanceof PyObject && lookup(source.type, 'keys') !== undefined) {
-    const keys = yield* vm.call(new PyMethod(lookup(source.type, 'keys')!, source), []);
+  else if (source instanceof PyObject && lookup(source.type, 'keys') !== undefined) { const keys = yield* vm.call(special(source, 'keys')!, []);
     for (const key of yield* collect(vm, keys)) setItem(target, key, yield* item(vm, source, key));
   } else if (source !== undefined) {
     for (const [i, pair] of (yield* collect(vm, source)).entries()) {
-      const items = itemsOf(pair);
+      const items = pair instanceof PyObject && lookup(pair.type, '__iter__') !== undefined ? yield* collect(vm, pair) : itemsOf(pair);
       if (!items)
         throw typeError(`cannot convert dictionary update sequence element #${i} to a sequence`);
       if (items.length !== 2)
@@ -273,7 +258,7 @@ function* addAll(vm: Vm, [self, ...others]: readonly Value[]): Sys<Value> {
     for (const each of yield* collect(vm, other)) addTo(self as PySet, each);
   return null;
 }
-define(FROZENSET, {}, SET_WORKS);
+define(FROZENSET, { copy: (_vm, [self]) => self! }, SET_WORKS);
 define(
   SET,
   {
@@ -325,7 +310,8 @@ function* advanced(vm: Vm, self: Value, sent: Value, error?: Raised): Sys<Value>
 define(GENERATOR, {}, { __next__: (vm, [self]) => advanced(vm, self!, null) });
 const DRIVEN: Record<string, Native> = wordTable({
   send: (vm, [self, value]) => advanced(vm, self!, value!),
-  *throw(vm, [self, error]): Sys<Value> {
+  *throw(vm, [self, kind, value]): Sys<Value> {
+ const error = value instanceof PyObject ? value : kind;
     return yield* advanced(vm, self!, null, new Raised(yield* instanceOf(vm, error!)));
   },
   *close(vm, [self]): Sys<Value> {

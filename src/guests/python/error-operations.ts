@@ -1,4 +1,5 @@
 /** Instructions that raise, catch and clean up: `raise`, `except`, `with`. */
+import { traceObjects } from './trace-objects';
 import type { Sys } from '../../kernel';
 import { methodOf } from './attributes';
 import { instanceOf } from './calling';
@@ -75,5 +76,5 @@ function* leave(vm: Vm, exit: Value): Sys<Value> {
 function* caught(vm: Vm, f: Frame): Sys<Value> {
   const error = f.top() as PyObject;
   const exit = f.stack[f.sp - 3]!;
-  return yield* truth(vm, yield* vm.call(exit, [error.type, error, null]));
+  return yield* truth(vm, yield* vm.call(exit, [error.type, error, traceObjects(error.trace)]));
 }

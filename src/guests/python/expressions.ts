@@ -346,8 +346,7 @@ export class ExpressionReader {
 
   private subscript(): Expr {
     const { line } = this.token;
-    const first = this.sliceOr();
-    if (!this.is(',')) return first;
+    const first = this.sliceOr(); if (!this.is(',') && first.t !== 'star') return first;
     const items = [first];
     while (this.take(',')) {
       if (this.is(']')) break;
@@ -359,7 +358,7 @@ export class ExpressionReader {
   private sliceOr(): Expr {
     const { line } = this.token;
     const parts: (Expr | undefined)[] = [];
-    let part = this.is(':') ? undefined : this.namedExpression();
+    let part = this.is(':') ? undefined : this.starOr(() => this.namedExpression());
     if (!this.is(':')) return part!;
     parts.push(part);
     while (this.take(':') && parts.length < 3) {

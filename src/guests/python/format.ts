@@ -1,4 +1,5 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
+import { item } from './operators';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
 import { getItem, numeric } from './keys';
@@ -178,8 +179,11 @@ function unknownCode(kind: string, type: string): Error {
 const PERCENT = /%(?:\(([^)]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+))?[hlL]?(.)/gs;
 
 /** `'%s' % values` */
+const isMapping = (v: Value) => plain(v) instanceof PyDict || special(v, '__getitem__') !== undefined;
+
 export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
-  const list = values instanceof PyTuple ? values.items : [values];
+  const given = plain(values);
+ const list = given instanceof PyTuple ? given.items : [values];
   let used = 0;
   let out = '';
   let at = 0;
@@ -199,15 +203,12 @@ export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
     let value: Value;
     if (name === undefined) value = next();
     else {
-      const v = plain(values);
-      if (!(v instanceof PyDict)) throw typeError('format requires a mapping');
-      const item = getItem(v, name);
-      if (item === undefined) throw raised('KeyError', name);
-      value = item;
+      if (!isMapping(values)) throw typeError('format requires a mapping');
+ value = yield* item(vm, values, name);
     }
     out += yield* conversion(vm, value, kind, flags, wide, precision);
   }
-  if (used < list.length && !(plain(values) instanceof PyDict))
+  if (used < list.length && !isMapping(values))
     throw typeError('not all arguments converted during string formatting');
   return out + text.slice(at);
 }

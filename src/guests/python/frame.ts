@@ -28,6 +28,8 @@ export class Frame {
   /** Nobody wants what it returns. */
   silent = false;
   generator: PyGenerator | undefined;
+/** Of `eval`: the dict of its names, where that makes up the missing ones. */
+ declare mapping?: PyObject;
 
   constructor(
     readonly code: Code,
@@ -75,7 +77,7 @@ export class Frame {
     const found: Names = new Map();
     const add = (name: string, v: Value | undefined) => {
       const value = v instanceof Cell ? v.value : v;
-      if (value !== undefined && !name.startsWith('.')) found.set(name, value);
+      if (value !== undefined && !/^[.$]/.test(name)) found.set(name, value);
     };
     code.vars.forEach((name, i) => add(name, stack[i]));
     code.free.forEach((name, i) => add(name, cells[i]));

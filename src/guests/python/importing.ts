@@ -1,4 +1,5 @@
 /** Finds and runs modules (`Lib/importlib/_bootstrap.py`): built-in, of the library, on `sys.path`. */
+import { type Expr } from './tree';
 import { SysError, sys, type Sys } from '../../kernel';
 import type { Code } from './code';
 import { compilePython } from './compiler';
@@ -56,13 +57,6 @@ function notSimulated(name: string): Error {
   return new NotSimulated(`the module ${name}`);
 }
 
-/** Makes a module known, in `sys.modules` too. */
-function register(vm: Vm, name: string, module: PyModule): void {
-  vm.modules.set(name, module);
-  const listed = vm.modules.get('sys')?.names.get('modules');
-  if (listed instanceof PyDict) setItem(listed, name, module);
-}
-
 /** The source that `python -m name` runs, and its file; undefined where there is none. */
 export function* sourceToRun(vm: Vm, name: string): Sys<readonly [string, string] | undefined> {
   const own = SOURCE_MODULES.get(name);
@@ -91,17 +85,17 @@ function checked(home: string, names: Names): Names {
 /** Undefined where there is none of that name. */
 export function* loadModule(vm: Vm, name: string): Sys<PyModule | undefined> {
   const known = vm.modules.get(name);
-  if (known) return known;
+  if (known !== undefined) return known ?? undefined;
   const native = NATIVE_MODULES.get(name);
   let module: PyModule | undefined;
   if (native) {
     module = new PyModule(name, checked(name, native(vm)));
     module.names.set('__name__', name);
-    register(vm, name, module);
+    vm.modules.set(name, module);
     yield* addMore(vm, name, module);
   } else {
     const text = SOURCE_MODULES.get(name);
-    if (text === undefined) module = yield* fromPath(vm, name);
+    if (text === undefined) module = (yield* fromHooks(vm, name)) ?? (yield* fromPath(vm, name));
     else {
       const file = `${vm.library}/${name.replace(/\./g, '/')}.py`;
       module = yield* runModule(vm, name, file, text, name.split('.').slice(0, -1).join('.'));
@@ -155,6 +149,14 @@ export function* settle(vm: Vm): Sys<void> {
   for (const each of BEFORE_LOOKING) yield* each(vm);
 }
 
+/** Finders that a program has put into `sys.meta_path` are asked first. */
+function* fromHooks(vm: Vm, name: string): Sys<PyModule | undefined> {
+  const hooks = vm.modules.get('sys')?.names.get('meta_path');
+  if (!(hooks instanceof PyList) || hooks.items.length === 0) return undefined;
+  const { names } = yield* importModule(vm, 'importlib');
+  return ((yield* vm.call(names.get('_load_by_hooks')!, [name])) as PyModule | null) ?? undefined;
+}
+
 function* fromPath(vm: Vm, name: string): Sys<PyModule | undefined> {
   yield* settle(vm);
   const dot = name.lastIndexOf('.');
@@ -171,7 +173,7 @@ function* fromPath(vm: Vm, name: string): Sys<PyModule | undefined> {
     if (yield* isFolder(base)) {
       const module = new PyModule(name, new Map<string, Value>([['__name__', name]]));
       module.names.set('__path__', new PyList([base]));
-      register(vm, name, module);
+      vm.modules.set(name, module);
       return module;
     }
   }
@@ -207,8 +209,9 @@ function* runModule(
   names.set('__name__', name);
   names.set('__file__', file);
   names.set('__package__', home);
+ names.set('__spec__', null); names.set('__loader__', null);
   if (path !== undefined) names.set('__path__', new PyList([path]));
-  register(vm, name, module);
+  vm.modules.set(name, module);
   try {
     const depth = vm.frames.length;
     const isLibrary = SOURCE_MODULES.get(name) === text;
@@ -217,10 +220,9 @@ function* runModule(
     vm.push(new Frame(code, names, names));
     yield* vm.nest(depth);
   } catch (error) {
-    vm.modules.delete(name);
-    throw error;
-  }
-  return module;
+    vm.modules.delete(name); throw error; }
+// It may have put something else in its place.
+return vm.modules.get(name) ?? module;
 }
 
 /** Compiles, and makes a Python exception of a syntax error. */
@@ -236,34 +238,18 @@ export const compiledFor = (
 ): Code =>
   compiled(text, file, () => {
     if (kind === 'exec') return compilePython(parsePython(text), file, { isWhole });
-    const targets = [{ t: 'name', id: '__value__', line: 1 }] as const;
-    const value = parseExpression(text);
-    return compilePython([{ t: 'assign', targets, value, line: 1 }], file, { isWhole });
+    return compileValue(parseExpression(text), file, isWhole);
   });
+
+export function compileValue(value: Expr, file: string, isWhole: boolean): Code {
+  const targets = [{ t: 'name', id: '__value__', line: 1 }] as const;
+  return compilePython([{ t: 'assign', targets, value, line: 1 }], file, { isWhole });
+}
 
 /** A frame for such code. */
 export function frameFor(code: Code, globals: Names, names: Names): Frame {
   const stack = code.vars.map((): Value => new Cell(undefined));
   return new Frame(code, globals, names, undefined, stack, stack.length);
-}
-
-/** What `compile()` answers. */
-export class CompiledText extends PyObject {
-  constructor(
-    type: PyClass,
-    readonly text: string,
-    readonly file: string,
-    readonly mode: 'eval' | 'exec',
-  ) {
-    super(type);
-    this.names.set('co_filename', file);
-    this.names.set('co_name', '<module>');
-    this.names.set('co_firstlineno', 1);
-  }
-
-  code(isWhole: boolean): Code {
-    return compiledFor(this.mode, this.text, this.file, isWhole);
-  }
 }
 
 export function compiled<T>(text: string, file: string, compile: () => T): T {

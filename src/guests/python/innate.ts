@@ -2,7 +2,7 @@
 import { isSubclass, lookup, tuple } from './values';
 import { BASE_EXCEPTION, OBJECT, TYPE, typeOf } from './classes';
 import { namesDict } from './keys';
-import { traceObjects } from './trace-objects';
+import { traceObjects, codeObject } from './trace-objects';
 import {
   PyBuiltin,
   PyClass,
@@ -43,7 +43,7 @@ export function innate(vm: Vm, self: Value, name: string, type: PyClass): Value 
     return name === 'real' ? self : name === 'imag' ? new PyFloat(0) : undefined;
   if (self instanceof PyComplex && (name === 'real' || name === 'imag'))
     return new PyFloat(name === 'real' ? self.re : self.im);
-  if (self instanceof PyWrapper) return ofWrapper(self, name);
+  if (self instanceof PyWrapper) return self.names.get(name) ?? ofWrapper(vm, self, name);
   if (self instanceof PyRange || self instanceof PySlice)
     return name === 'start'
       ? self.start
@@ -95,9 +95,7 @@ function ofFunction(self: PyFunction, name: string): Value | undefined {
       return self.globals.get('__name__') ?? null;
     case '__dict__':
       return namesDict(self.names);
-    case '__annotations__':
-      return new PyDict();
-    case '__globals__':
+    case '__annotations__': return new PyDict(); case '__globals__':
       return namesDict(self.globals);
     case '__closure__':
       return self.cells.length === 0 ? null : new PyTuple(self.cells);
@@ -114,44 +112,10 @@ function ofFunction(self: PyFunction, name: string): Value | undefined {
       return dict.entries.size === 0 ? null : dict;
     }
     case '__code__':
-      return codeObject(self);
+      return codeObject(code);
     default:
       return undefined;
   }
-}
-
-const CODE = Object.freeze(new PyClass('code', [OBJECT]));
-function codeObject({ code }: PyFunction): PyObject {
-  const made = new PyObject(CODE);
-  // As CPython lays them out: what takes the rest comes last.
-  const namesOf = (wanted: string) =>
-    code.params.filter(({ kind }) => kind === wanted).map(({ name }) => name);
-  const [rest, others] = [namesOf('args'), namesOf('kwargs')];
-  const params = [...namesOf('plain'), ...namesOf('named'), ...rest, ...others];
-  const locals = code.vars.filter((name) => !name.startsWith('.') && !params.includes(name));
-  const plains = namesOf('plain').length;
-  const fields: readonly [string, Value][] = [
-    ['co_name', code.name],
-    ['co_qualname', code.qualifiedName],
-    ['co_filename', code.file],
-    ['co_firstlineno', code.line],
-    ['co_argcount', plains],
-    ['co_kwonlyargcount', code.params.filter(({ kind }) => kind === 'named').length],
-    ['co_posonlyargcount', code.params.filter(({ isPlaced }) => isPlaced).length],
-    ['co_varnames', tuple(...params, ...locals)],
-    ['co_freevars', tuple(...code.free)],
-    ['co_nlocals', code.vars.length],
-    [
-      'co_flags',
-      (code.generates ? 32 : 0) |
-        (code.isAsync ? 128 : 0) |
-        3 |
-        (rest.length * 4) |
-        (others.length * 8),
-    ],
-  ];
-  for (const [key, value] of fields) made.names.set(key, value);
-  return made;
 }
 
 function ofBuiltin(self: PyBuiltin, name: string): Value | undefined {
@@ -160,11 +124,11 @@ function ofBuiltin(self: PyBuiltin, name: string): Value | undefined {
   return name === '__doc__' ? null : undefined;
 }
 
-function ofWrapper(self: PyWrapper, name: string): Value | undefined {
+function ofWrapper(vm: Vm, self: PyWrapper, name: string): Value | undefined {
+ const { fn } = self;
+ if (name === '__isabstractmethod__') return (fn instanceof PyFunction && fn.names.get(name)) ?? false;
   if (self.kind !== 'property') {
-    if (name === '__func__' || name === '__wrapped__') return self.fn;
-    return undefined;
-  }
+    if (name === '__func__' || name === '__wrapped__') return fn; return /^__(name|qualname|doc|module|annotations)__$/.test(name) ? innate(vm, fn, name, typeOf(fn)) : undefined; }
   switch (name) {
     case 'fget':
       return self.fn;

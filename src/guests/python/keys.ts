@@ -1,27 +1,10 @@
 /** Equality and hashing: what makes two keys of a dict, or members of a set, the same. */
 import { Nesting } from '../../base';
 import { toComplex } from './complex';
-import { bytesOf, plain, raised, typeError, typeOf } from './classes';
-import { askNow } from './asking';
+import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes';
+import { askNow, idNow } from './asking';
 import { LiveEntries } from './live-entries';
-import {
-  PyByteArray,
-  PyClass,
-  PyComplex,
-  PyDict,
-  PyFloat,
-  PyFunction,
-  PyList,
-  PyObject,
-  PyRange,
-  PySet,
-  PySingleton,
-  PyTuple,
-  lookup,
-  type Key,
-  type Names,
-  type Value,
-} from './values';
+import { PyByteArray, PyClass, PyComplex, PyDict, PyFloat, PyFunction, PyList, PyObject, PyRange, PySet, PySingleton, PyTuple, lookup, type Key, type Names, type Value, PyBuiltin, PyMethod, PyView } from './values';
 
 /** Values within values. */
 const NESTING = new Nesting(300, () =>
@@ -40,14 +23,15 @@ export function keyOf(value: Value): Key {
       break;
   }
   if (value instanceof PyObject) return keyOfObject(value);
+ if (value instanceof PyMethod) return `\0m${idNow(value.fn)},${idNow(value.self)}`;
   if (value instanceof PyFloat)
     return Number.isInteger(value.value) ? value.value : `\0float${value.value}`;
   if (value instanceof PyComplex)
     return value.im === 0 ? keyOf(new PyFloat(value.re)) : `\0complex${value.re},${value.im}`;
-  if (value instanceof PyTuple)
-    return NESTING.within(
-      () => `\0(${value.items.map((item) => textOf(keyOf(item))).join('\0,')}\0)`,
-    );
+  if (value instanceof PyTuple) {
+ const parts = NESTING.within(() => value.items.map((item) => textOf(keyOf(item))).join('\0,'));
+ return `${parts.includes(HASHED) ? HASHED : '\0'}(${parts}\0)`;
+}
   if (value instanceof Uint8Array) return `\0b${value.join(',')}`;
   if (
     value instanceof PyList ||
@@ -61,7 +45,10 @@ export function keyOf(value: Value): Key {
   return value;
 }
 
-/** Of an object with a `__hash__` of its own, that; such keys still have to be compared. */
+/**
+ * Of an object, its hash; such keys still have to be compared. One without a `__hash__` of its own has such a key
+ * too, since another object may claim its hash and be equal to it.
+ */
 function keyOfObject(value: PyObject): Key {
   const hash = lookup(value.type, '__hash__');
   if (hash === null) throw typeError(`unhashable type: '${value.type.name}'`);
@@ -71,9 +58,14 @@ function keyOfObject(value: PyObject): Key {
       throw typeError('__hash__ method should return an integer');
     return `${HASHED}${found}`;
   }
-  return value.inner === undefined ? value : keyOf(value.inner);
+  const isItself = value.inner === undefined || hash === OWN_HASH;
+  return isItself ? `${HASHED}${identityHash(value)}` : keyOf(value.inner!);
 }
-const HASHED = '\0h';
+export const HASHED = '\0h';
+
+/** `object.__hash__`: an address without its last bits. */
+export const identityHash = (v: Value): number => idNow(v) / 16;
+export const OWN_HASH = new PyBuiltin('__hash__', (_vm, [self]) => identityHash(self!), false);
 
 function isEqualNow(a: Value, b: Value): boolean {
   if (a === b) return true;
@@ -84,10 +76,12 @@ function isEqualNow(a: Value, b: Value): boolean {
     const equals = x instanceof PyObject ? lookup(x.type, '__eq__') : undefined;
     if (!(equals instanceof PyFunction)) continue;
     const answer = askNow(equals, [x, y]);
-    if (!(answer instanceof PySingleton)) return answer === true;
+    if (!(answer instanceof PySingleton)) return isTrueNow(answer);
   }
   return same(a, b);
 }
+
+const isTrueNow = (v: Value): boolean => typeof v === 'boolean' ? v : askNow(BOOL, [v]) === true;
 
 /** The key under which a dict or set holds an equal value; where there is none, the one for a new value. */
 export function keyIn(entries: ReadonlyMap<Key, unknown>, value: Value): Key {
@@ -105,8 +99,7 @@ function textOf(key: Key): string {
   if (typeof key === 'string') return `s${key}`;
   if (typeof key === 'number' || typeof key === 'bigint') return `n${key}`;
   if (key === null) return 'N';
-  if (key instanceof PyClass || key instanceof PyFunction) return `c${key.name}`;
-  return `o${typeOf(key as Value).name} ${key instanceof PyObject ? key.mark : ''}`;
+  return `o${idNow(key as Value)}`;
 }
 
 /** Without methods of classes; those are asked for before. */
@@ -120,6 +113,8 @@ export function same(a: Value, b: Value): boolean {
   const n = numeric(y);
   if (m !== undefined && n !== undefined) return m == n; // oxlint-disable-line eqeqeq -- bigint, number
   if (x instanceof PyObject || y instanceof PyObject) return false;
+if (x instanceof PyMethod && y instanceof PyMethod) return x.fn === y.fn && x.self === y.self;
+if (x instanceof PyView || y instanceof PyView) return sameMembers(x, y);
   if (x instanceof PyList && y instanceof PyList) return sameItems(x.items, y.items);
   if (x instanceof PyTuple && y instanceof PyTuple) return sameItems(x.items, y.items);
   const [p, q] = [bytesOf(x), bytesOf(y)];
@@ -132,7 +127,7 @@ export function same(a: Value, b: Value): boolean {
     if (x.entries.size !== y.entries.size) return false;
     return [...x.entries].every(([key, [, value]]) => {
       const other = y.entries.get(key);
-      return other !== undefined && NESTING.within(() => same(value, other[1]));
+      return other !== undefined && NESTING.within(() => isEqualNow(value, other[1]));
     });
   }
   if (x instanceof PySet && y instanceof PySet)
@@ -144,9 +139,20 @@ export function same(a: Value, b: Value): boolean {
   return false;
 }
 
+/** The keys and the items of a dict compare as sets do. */
+function sameMembers(a: Value, b: Value): boolean {
+  if (!(a instanceof PyView)) return sameMembers(b, a);
+  if (a.kind === 'dict_values') return false;
+  if (b instanceof PyView && b.kind === 'dict_items' && a.kind === b.kind) return same(a.of, b.of);
+  const other = b instanceof PyView && b.kind === 'dict_keys' ? b.of : b;
+  if (!(other instanceof PySet || (other !== b && other instanceof PyDict))) return false;
+  const members = [...a.of.entries.values()].map((entry) => a.kind === 'dict_keys' ? entry[0] : new PyTuple(entry));
+  return members.length === other.entries.size && members.every((each) => other.entries.has(keyIn(other.entries, each)));
+}
+
 function sameItems(a: readonly Value[], b: readonly Value[]): boolean {
   if (a.length !== b.length) return false;
-  return NESTING.within(() => a.every((item, i) => same(item, b[i]!)));
+  return NESTING.within(() => a.every((item, i) => isEqualNow(item, b[i]!)));
 }
 
 /** A number to compare by; undefined for what is none. */

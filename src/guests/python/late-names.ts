@@ -10,7 +10,7 @@ export const LATE: ReadonlyMap<string, string> = new Map([
     (name): [string, string] => [name, name],
   ),
   ['$type', 'type_parameter'],
-  ['$alias', 'TypeAliasType'],
+  ['$alias', 'type_alias'],
   ['$generic', 'GenericAlias'],
   ['$union', 'union'],
 ]);

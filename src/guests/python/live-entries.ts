@@ -4,10 +4,10 @@ import type { Key, Names, Value } from './values';
 
 type Entry = readonly [Value, Value];
 /** Names that cannot be written in Python are ours. */
-const isSeen = (name: string) => !name.startsWith('$');
+const isSeen = (name: unknown) => typeof name !== 'string' || !name.startsWith('$');
 
 export class LiveEntries extends Map<Key, Entry> {
-  constructor(private readonly names: Names) {
+  constructor(readonly names: Names) {
     super();
   }
 
@@ -18,7 +18,7 @@ export class LiveEntries extends Map<Key, Entry> {
   }
 
   override get(key: Key): Entry | undefined {
-    const found = typeof key === 'string' && isSeen(key) ? this.names.get(key) : undefined;
+    const found = isSeen(key) ? this.names.get(key as string) : undefined;
     return found === undefined ? undefined : [key as string, found];
   }
 

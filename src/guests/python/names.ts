@@ -28,7 +28,7 @@ export function boundNames(body: readonly Stmt[]): Bound {
 /** Yields and `:=` in an expression; what is inside lambdas and comprehensions is their own. */
 export function visitExpression(value: Expr | undefined, bound: Bound): void {
   if (!value) return;
-  if (value.t === 'lambda') return;
+  if (value.t === 'lambda' || value.t === 'name' || value.t === 'const') return;
   if (value.t === 'comp') {
     visitExpression(value.loops[0]!.source, bound);
     return;
@@ -36,7 +36,7 @@ export function visitExpression(value: Expr | undefined, bound: Bound): void {
   if (value.t === 'yield') bound.yields = true;
   if (value.t === 'yield' || value.t === 'from') bound.generates = true;
   if (value.t === 'walrus') bound.names.add(value.id);
-  for (const child of Object.values(value)) visitChild(child, bound);
+  for (const child of Object.values(value)) if (child !== value.place) visitChild(child, bound);
 }
 
 /** Whether any of them waits, or yields. */

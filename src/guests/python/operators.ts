@@ -321,7 +321,7 @@ function* contains(vm: Vm, container: Value, item: Value): Sys<boolean> {
   if (fn !== undefined) return yield* truth(vm, yield* vm.call(fn, [item]));
   const c = plain(container);
   if (typeof c === 'string') {
-    if (typeof item === 'string') return c.includes(item);
+    if (typeof plain(item) === 'string') return c.includes(plain(item) as string);
     throw typeError(`'in <string>' requires string as left operand, not ${typeOf(item).name}`);
   }
   if (c instanceof PyDict || c instanceof PySet) return c.entries.has(keyIn(c.entries, item));
@@ -335,8 +335,7 @@ function* contains(vm: Vm, container: Value, item: Value): Sys<boolean> {
   const [whole, part] = [bytesOf(c), bytesOf(item)];
   if (whole && part) return latinText(whole).includes(latinText(part));
   const items = itemsOf(c);
-  if (items) {
-    for (const each of items) if (yield* equal(vm, each, item)) return true;
+  if (items) { for (const each of items) if (yield* equal(vm, each, item)) return true;
     return false;
   }
   const isOpen = ['__iter__', '__getitem__'].some((name) => special(container, name) !== undefined);

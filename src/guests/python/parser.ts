@@ -118,7 +118,7 @@ class StatementReader extends ExpressionReader {
   /** `match` is a name like any other, unless cases stand below. */
   private casesFollow(): boolean {
     const end = this.tokens.findIndex(({ kind }, i) => i > this.at && kind === 'newline');
-    const [colon, , indent, word] = this.tokens.slice(end - 1);
+    const [colon, , indent, word] = this.tokens.slice(end - 1, end + 3);
     return end > 0 && colon?.text === ':' && indent?.kind === 'indent' && word?.text === 'case';
   }
 
@@ -277,19 +277,33 @@ class StatementReader extends ExpressionReader {
     const { line } = this.token;
     this.at++;
     const items: { value: Expr; target?: Expr | undefined }[] = [];
-    do {
-      const value = this.expression();
+const isBracketed = this.itemsInBrackets() && this.take('(');
+do { if (isBracketed && this.is(')')) break; const value = this.expression();
       const target = this.take('as') ? this.assignable(this.binary(0)) : undefined;
       items.push({ value, target });
     } while (this.take(','));
-    this.blocks += items.length - 1;
+    if (isBracketed) this.expect(')');
+ this.blocks += items.length - 1;
     if (this.blocks > BLOCKS_MAX) this.fail(TOO_MANY_BLOCKS);
     const body = this.block("'with' statement", line);
     this.blocks -= items.length - 1;
     return { t: 'with', items, body, line };
   }
 
-  private decorated(): readonly Stmt[] {
+  /** `with (a as b, c):` */
+private itemsInBrackets(): boolean {
+  if (!this.is('(') || this.tokens[this.at + 1]?.text === ')') return false;
+  for (let i = this.at, depth = 0; i < this.tokens.length; i++) {
+    const { kind, text } = this.tokens[i]!;
+    if (depth === 1 && kind === 'name' && (text === 'for' || text === 'yield')) return false;
+    if (kind !== 'op') continue;
+    if ('([{'.includes(text)) depth++;
+    else if (')]}'.includes(text) && --depth === 0) return this.tokens[i + 1]?.text === ':';
+  }
+  return false;
+}
+
+private decorated(): readonly Stmt[] {
     const decorators: Expr[] = [];
     while (this.take('@')) {
       decorators.push(this.namedExpression());

@@ -3,6 +3,8 @@
  * Models CPython 3.10 (`Modules/main.c`) on a machine of our own, see vm.ts. Not modelled is named:
  * modules of the library that are missing, complex numbers.
  */
+import { plain } from './classes';
+import { traceObjects } from './trace-objects';
 import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../base';
 import {
   SysError,
@@ -33,7 +35,7 @@ import { makeEnvironments, siteOf } from './sites';
 import { schedule } from './threads';
 import { isError, tracebackText } from './traceback';
 import { notModelled } from './unmodelled';
-import { NotSimulated, PyList, PyModule, PyTuple, type PyObject, type Value } from './values';
+import { NotSimulated, PyList, PyModule, PyTuple, type PyObject, type Value, PyFunction } from './values';
 import { Vm } from './vm';
 import { WARM_UP } from './warm-up';
 
@@ -237,13 +239,23 @@ function* ended(vm: Vm, error: unknown): Sys<number> {
   const { value } = thrown;
   if (value.type.name === 'SystemExit') return yield* exitCode(vm, value);
   yield* closeOutput(vm);
-  yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
-  const missing = notModelled(value) ?? saidSo(value);
+  const hook = vm.modules.get('sys')?.names.get('excepthook');
+if (hook instanceof PyFunction) yield* tellHook(vm, hook, value);
+else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
+  const missing = notModelled(vm, value) ?? saidSo(value);
   if (missing !== undefined) {
     yield* sys.write(2, `python: not simulated: ${missing}\n`);
     return NOT_SIMULATED;
   }
   return isError(value) || value.type.name !== 'KeyboardInterrupt' ? 1 : INTERRUPTED;
+}
+
+function* tellHook(vm: Vm, hook: Value, error: PyObject): Sys<void> {
+ try { yield* vm.call(hook, [error.type, error, traceObjects(error.trace)]); } catch (thrown) {
+  const own = yield* tracebackText(vm, vm.asRaised(thrown).value);
+  const first = yield* tracebackText(vm, error);
+  yield* printTo(vm, 'stderr', `Error in sys.excepthook:\n${own}\nOriginal exception was:\n${first}`);
+ }
 }
 
 /** Our library refuses by NotImplementedError, which a program may catch. */
@@ -256,7 +268,7 @@ function saidSo(error: PyObject): string | undefined {
 function* exitCode(vm: Vm, value: PyObject): Sys<number> {
   const args = value.names.get('args');
   const first = args instanceof PyTuple ? args.items[0] : undefined;
-  const code = value.names.get('code') ?? first ?? null;
+  const code = plain(value.names.get('code') ?? first ?? null);
   if (code === null) return 0;
   if (typeof code === 'number') return code & 255;
   if (typeof code === 'boolean') return code ? 1 : 0;

@@ -2,32 +2,18 @@
  * Special methods of built-in types where a program names them: `super().__setitem__(...)` in a class on
  * dict, `(5).__add__(3)`. Operators do not come by here; they know the built-in types themselves.
  */
+import { usualDir } from './builtins';
+import { OWN_HASH } from './keys';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
-import {
-  SPECIAL_METHODS,
-  findAttribute,
-  missing,
-  plainAttribute,
-  putAttribute,
-  putOfClass,
-  removeAttribute,
-} from './attributes';
+import { SPECIAL_METHODS, findAttribute, missing, plainAttribute, putAttribute, putOfClass, removeAttribute, special } from './attributes';
 import { construct, isFilledLater, typeNew, wrappedType } from './calling';
 import * as T from './classes';
 import { iterate, next, truth } from './iteration';
 import { binary, compare, deleteItem, item, quickItem, quickSetItem, setItemOf } from './operators';
 import { format } from './format';
-import { repr, str } from './text';
-import {
-  NOT_IMPLEMENTED,
-  PyBuiltin,
-  PyClass,
-  PyDict,
-  PyObject,
-  type Native,
-  type Value,
-} from './values';
+import { repr, str, usualRepr, usualStr } from './text';
+import { NOT_IMPLEMENTED, PyBuiltin, PyClass, PyDict, PyObject, type Native, type Value, isSubclass } from './values';
 
 const { define, plain, typeError } = T;
 
@@ -82,7 +68,7 @@ const works: Record<string, Native> = wordTable({
   __str__: (vm, [self]) => str(vm, self!),
   __hash__: (vm, [self]) => vm.call(vm.builtins.get('hash')!, [self!]),
   __format__: (vm, [self, spec]) => format(vm, self!, spec as string),
-  __dir__: (vm, [self]) => vm.call(vm.builtins.get('dir')!, [self!]),
+  
   __init_subclass__: (_vm, [type], named) => {
     if (named.size === 0) return null;
     const { name } = type as PyClass;
@@ -113,7 +99,8 @@ for (const [name, op] of Object.entries(COMPARING))
 /** `object.__new__(cls)`: an object before `__init__`; it is never bound. */
 function* bare(vm: Parameters<Native>[0], [type, ...args]: readonly Value[]): Sys<Value> {
   if (!(type instanceof PyClass)) throw typeError('object.__new__(X): X is not a type object');
-  const made = new PyObject(type, ++vm.made);
+  if (isSubclass(type, T.BASE_EXCEPTION)) return T.makeException(type, ...args);
+ const made = new PyObject(type, ++vm.made);
   const wrapped = wrappedType(type);
   if (wrapped) made.inner = yield* vm.call(wrapped, isFilledLater(wrapped) ? [] : args);
   return made;
@@ -126,7 +113,7 @@ const SEQUENCE = 'getitem contains iter len add mul rmul';
 const SETS = `contains iter len ${reflected('sub and or xor')}`;
 /** Which type has which, as `hasattr` tells; a type has those of its bases too. */
 const OWNERS: readonly (readonly [readonly PyClass[], string])[] = [
-  [[T.OBJECT], 'new repr str eq ne lt le gt ge hash format init_subclass subclasshook dir sizeof'],
+  [[T.OBJECT], 'new format init_subclass subclasshook sizeof'],
   [[T.INT], `${NUMBER} invert index ${reflected(`${ARITHMETIC} and or xor lshift rshift`)}`],
   [[T.FLOAT], `${NUMBER} ${reflected(ARITHMETIC)}`],
   [[T.STR, T.BYTES], `${SEQUENCE} mod rmod`],
@@ -159,6 +146,8 @@ const OF_TYPE = new Map(
       vm.enter(() => construct(vm, type as PyClass, args, named)),
     __init__: () => null,
     __prepare__: () => new PyDict(),
+__instancecheck__: (_vm, [type, v]) => isSubclass(T.typeOf(v!), type as PyClass),
+__subclasscheck__: (_vm, [type, other]) => isSubclass(other as PyClass, type as PyClass),
   }).map(([name, run]): [string, PyBuiltin] => [name, new PyBuiltin(name, run, true)]),
 );
 for (const [types, names] of OWNERS) {
@@ -167,6 +156,29 @@ for (const [types, names] of OWNERS) {
   for (const type of types) SPECIAL_METHODS.set(type, own);
 }
 SPECIAL_METHODS.set(T.TYPE, OF_TYPE);
+
+const ordering: Native = () => NOT_IMPLEMENTED;
+/** What `super().__repr__()` comes to: these must not ask the object's class again. */
+const OF_OBJECT: Readonly<Record<string, Native>> = {
+  __repr__: (vm, [self]) => usualRepr(vm, self!),
+  __str__: (vm, [self]) => usualStr(vm, self!),
+  __eq__: (_vm, [a, b]) => a === b || NOT_IMPLEMENTED,
+  *__ne__(vm, [a, b]): Sys<Value> {
+    const own = special(a!, '__eq__');
+    const found = own === undefined ? a === b || NOT_IMPLEMENTED : yield* vm.call(own, [b!]);
+    return found === NOT_IMPLEMENTED ? found : !(yield* truth(vm, found));
+  },
+  __lt__: ordering, __le__: ordering, __gt__: ordering, __ge__: ordering,
+  __dir__: (_vm, [self]) => usualDir(self!),
+};
+const ofObject = SPECIAL_METHODS.get(T.OBJECT) as Map<string, PyBuiltin>;
+for (const type of [T.INT, T.FLOAT, T.STR, T.BYTES, T.TUPLE, T.LIST, T.DICT, T.SET, T.FROZENSET]) {
+  const own = new Map(SPECIAL_METHODS.get(type));
+  for (const name of ['repr', 'eq', 'ne', 'lt', 'le', 'gt', 'ge', 'hash', ...(type === T.STR ? ['str'] : [])]) own.set(`__${name}__`, shared.get(`__${name}__`)!);
+  SPECIAL_METHODS.set(type, own);
+}
+for (const [name, run] of Object.entries(OF_OBJECT)) ofObject.set(name, new PyBuiltin(name, run, true));
+ofObject.set('__hash__', OWN_HASH);
 
 const objectOf = (self: Value | undefined, what: string): PyObject => {
   if (self instanceof PyObject) return self;

@@ -31,6 +31,7 @@ const FIRST_OF_NUMBERS = 24 satisfies Is<'ADD'>;
 const LAST_OF_NUMBERS = 37 satisfies Is<'AT_LEAST'>;
 const FIRST_COMPARISON = 32 satisfies Is<'EQUAL'>;
 
+const UNDERSCORE = 95;
 const MOST = Number.MAX_SAFE_INTEGER;
 /** Longer texts may pass V8's limit when they are joined. */
 const TEXT_MAX = 1 << 26;
@@ -317,6 +318,8 @@ export function steps(vm: Vm, base: number): Work {
           if (!(self instanceof PyObject) || !self.type.isPlain) break;
           // What is there already needs no look at its class but for properties.
           if (lookup(self.type, arg as string) !== undefined) break;
+ // `__class__` and its like are no attributes as others.
+ if ((arg as string).charCodeAt(1) === UNDERSCORE) break;
           self.names.set(arg as string, stack[sp - 2]!);
           sp -= 2;
           continue;

@@ -90,17 +90,7 @@ export function bytesText(bytes: Uint8Array): string {
 }
 
 const TOO_DEEP = 'maximum recursion depth exceeded while getting the repr of an object';
-const ADDRESSES = 'ids';
-/** A number that stays the same for an object: `id()`, and what `repr` shows. */
-export function idOf(vm: Vm, v: Value): number {
-  if (typeof v === 'number') return 139_900_000_000_000 + v * 32;
-  let ids = vm.held.get(ADDRESSES) as Map<Value, number> | undefined;
-  if (!ids) vm.held.set(ADDRESSES, (ids = new Map()));
-  let id = ids.get(v);
-  if (id === undefined) ids.set(v, (id = vm.nextId += 48));
-  return id;
-}
-const address = (vm: Vm, v: Value) => `0x${idOf(vm, v).toString(16)}`;
+const address = (vm: Vm, v: Value) => `0x${vm.idOf(v).toString(16)}`;
 
 /** `around`: what it is a part of, which is not told again. */
 export function* repr(vm: Vm, v: Value, around: readonly Value[] = []): Sys<string> {
@@ -158,23 +148,31 @@ function* reprDict(vm: Vm, dict: PyDict, around: readonly Value[]): Sys<string> 
 function* reprObject(vm: Vm, v: PyObject, around: readonly Value[]): Sys<string> {
   const method = special(v, '__repr__');
   if (method !== undefined) {
-    const text = yield* vm.call(method, []);
-    if (typeof text !== 'string')
-      throw typeError(`__repr__ returned non-string (type ${typeOf(text).name})`);
-    return text;
-  }
-  if (v.inner !== undefined) return yield* repr(vm, v.inner, around);
+    const text = plain(yield* vm.call(method, [])); if (typeof text !== 'string') throw typeError(`__repr__ returned non-string (type ${typeOf(text).name})`); return text; }
+return yield* usualRepr(vm, v, around);
+}
+
+/** What it is where its class has no `__repr__`. */
+export function* usualRepr(vm: Vm, v: Value, around: readonly Value[] = []): Sys<string> {
+if (v instanceof PyClass) return reprOther(vm, v);
+if (!(v instanceof PyObject)) return yield* repr(vm, v);
+if (v.inner !== undefined) return yield* repr(vm, v.inner, around);
   if (isSubclass(v.type, BASE_EXCEPTION)) {
     const args = argsOf(v);
     return `${v.type.name}(${yield* reprs(vm, args, around)})`;
   }
   const module = v.type.module === 'builtins' ? '' : `${v.type.module}.`;
-  return `<${module}${v.type.name} object at ${address(vm, v)}>`;
+  return `<${module}${qualified(v.type)} object at ${address(vm, v)}>`;
+}
+
+function qualified({ name, names }: PyClass): string {
+ const whole = names.get('__qualname__');
+ return typeof whole === 'string' && whole.endsWith(`.${name}`) ? whole : name;
 }
 
 function reprOther(vm: Vm, v: Value): string {
   if (v instanceof PyClass)
-    return `<class '${v.module === 'builtins' ? '' : `${v.module}.`}${v.name}'>`;
+    return `<class '${v.module === 'builtins' ? '' : `${v.module}.`}${qualified(v)}'>`;
   if (v instanceof PyFunction) return `<function ${v.qualifiedName} at ${address(vm, v)}>`;
   if (v instanceof PyBuiltin) return `<built-in function ${v.name.replace(/^@/, '')}>`;
   if (v instanceof PyMethod) {
@@ -209,13 +207,16 @@ export function* str(vm: Vm, v: Value): Sys<string> {
   if (!(v instanceof PyObject || v instanceof PyClass)) return yield* repr(vm, v);
   const method = special(v, '__str__');
   if (method !== undefined) {
-    const text = yield* vm.call(method, []);
-    if (typeof text === 'string') return text;
+    const text = plain(yield* vm.call(method, [])); if (typeof text === 'string') return text;
     throw typeError(`__str__ returned non-string (type ${typeOf(text).name})`);
   }
-  if (v instanceof PyClass) return yield* repr(vm, v);
-  if (typeof v.inner === 'string' && special(v, '__repr__') === undefined) return v.inner;
-  if (isSubclass(v.type, BASE_EXCEPTION) && special(v, '__repr__') === undefined)
+  return yield* usualStr(vm, v);
+}
+
+/** What it is where its class has no `__str__`. */
+export function* usualStr(vm: Vm, v: Value): Sys<string> {
+if (typeof v === 'string') return v;
+if (!(v instanceof PyObject)) return yield* repr(vm, v); if (typeof v.inner === 'string') return v.inner; if (isSubclass(v.type, BASE_EXCEPTION))
     return yield* vm.within(errorText(vm, v));
   return yield* repr(vm, v);
 }

@@ -2,6 +2,9 @@
  * Tells errors that a real program would not have had: a name of CPython 3.10 that exists there and not
  * here. The program ends as not simulated then, instead of with an error that says something untrue.
  */
+import { nearestAttribute } from './suggestions';
+import { PACKAGES } from './packages/catalogue';
+import { type Vm } from './vm';
 import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
 import { absentNames } from './absent-names';
 import type { PyObject } from './values';
@@ -11,7 +14,7 @@ const BUILT_IN_NAMES: ReadonlySet<string> = new Set('compile'.split(' '));
 const MARK = 'not simulated: ';
 
 /** What is not simulated, for an exception that nobody caught; undefined where it is the program's own. */
-export function notModelled(error: PyObject): string | undefined {
+export function notModelled(vm: Vm, error: PyObject): string | undefined {
   const message = argsOf(error)[0];
   if (typeof message !== 'string') return undefined;
   if (message.startsWith(MARK)) return message.slice(MARK.length);
@@ -20,7 +23,18 @@ export function notModelled(error: PyObject): string | undefined {
   const [, module, attribute] = /^module '([\w.]+)' has no attribute '(\w+)'$/.exec(message) ?? [];
   if (module !== undefined && isAbsent(module, attribute!)) return `${module}.${attribute}`;
   const [, name, from] = /^cannot import name '(\w+)' from '([\w.]+)'/.exec(message) ?? [];
-  return from !== undefined && isAbsent(from, name!) ? `${from}.${name}` : undefined;
+  if (from !== undefined && isAbsent(from, name!)) return `${from}.${name}`;
+const [, above, below] = /^No module named '([\w.]+)\.(\w+)'/.exec(message) ?? [];
+const [home, part] = [module ?? from ?? above, attribute ?? name ?? below];
+return home !== undefined && isLeftOut(vm, home, part!) ? `${home}.${part}` : undefined; }
+
+/** Of a package of our own: what is not there, and is no slip for something that is. */
+function isLeftOut(vm: Vm, name: string, part: string): boolean {
+ const module = vm.modules.get(name);
+ const file = module?.names.get('__file__');
+ const path = typeof file === 'string' ? /\/site-packages\/(.*)$/.exec(file)?.[1] : undefined;
+ const isOurs = path !== undefined && [...PACKAGES.values()].some(({ files }) => path in files);
+ return isOurs && nearestAttribute(module!, part) === undefined;
 }
 
 /** Of a module of ours that is in no table, all that is not there counts as absent. */

@@ -7,6 +7,7 @@
  */
 import type { Sys } from '../../kernel';
 import type { Code } from './code';
+import type { Frame } from './frame';
 import type { Place } from './tree';
 import type { Vm } from './vm';
 
@@ -31,7 +32,7 @@ export class PyTuple {
 /** What two equal keys have in common; see `keyOf`. */
 export type Key = unknown;
 export class PyDict {
-  constructor(readonly entries = new Map<Key, readonly [Value, Value]>()) {}
+  constructor(public entries = new Map<Key, readonly [Value, Value]>()) {}
 }
 /** What is in a dict, as it is at each moment. */
 export class PyView {
@@ -105,7 +106,9 @@ export interface TraceLine {
   readonly name: string;
   readonly qualifiedName?: string;
   readonly place?: Place | undefined;
-  /** The line of code, where no file has it. */
+  /** Whose line it is, for programs that look at its variables. */
+ readonly frame?: Frame;
+/** The line of code, where no file has it. */
   readonly text?: string;
 }
 /** A variable that functions inside its own hold on to. */
@@ -153,8 +156,8 @@ export class PyBuiltin {
   }
 }
 /** property, staticmethod, classmethod */
-export class PyWrapper {
-  constructor(
+export class PyWrapper { readonly names: Names = new Map();
+ constructor(
     readonly kind: 'property' | 'staticmethod' | 'classmethod',
     readonly fn: Value,
     readonly setter: Value = null,
@@ -229,8 +232,7 @@ export type Value =
   | Cell;
 
 /** A Python exception on its way through our own code. */
-export class Raised extends Error {
-  override readonly name = 'Raised';
+export class Raised extends Error { override readonly name = 'Raised';
   /** Our own code raised it, and nobody has heard of it yet. */
   isOurs = false;
   /** `again`: it is raised anew, so this frame already stands in its trace. */

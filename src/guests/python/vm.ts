@@ -25,16 +25,7 @@ import { libraryPath } from './library-names';
 import { osError } from './os-error';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
-import {
-  PyTuple,
-  Raised,
-  type Keywords,
-  type Names,
-  type PyModule,
-  type PyObject,
-  type TraceLine,
-  type Value,
-} from './values';
+import { PyTuple, Raised, type Keywords, type Names, type PyModule, PyObject, type TraceLine, type Value } from './values';
 import { isWork } from './attributes';
 import { argsOf, invoke } from './calling';
 import { TooDeep } from './tree-depth';
@@ -73,7 +64,7 @@ export class Vm {
   readonly handlers = new Map<Signal, Value>();
   /** State of modules that is not visible in Python, by module. */
   readonly held = new Map<string, unknown>();
-  nextId = 140_000_000_000_000;
+  private readonly ids = new Map<Value, number>();
   private steps = 0;
   /** Objects of Python's classes so far. */
   made = 0;
@@ -141,7 +132,16 @@ export class Vm {
     return text;
   }
 
-  /** Objects were made; every so often the heap is measured. */
+  /** A number that stays the same for an object: `id()`, and what `repr` shows. */
+idOf(v: Value): number {
+  if (typeof v === 'number') return 139_900_000_000_000 + v * 32;
+  if (v instanceof PyObject && v.mark > 0) return 139_200_000_000_000 + v.mark * 48;
+  let id = this.ids.get(v);
+  if (id === undefined) this.ids.set(v, (id = 140_000_000_000_048 + this.ids.size * 48));
+  return id;
+}
+
+/** Objects were made; every so often the heap is measured. */
   count(objects: number): void {
     this.pace.count(objects);
   }
@@ -241,8 +241,7 @@ export class Vm {
     try {
       work = invoke(this, fn, args, named);
       if (work === undefined && frames.length === depth) return frame.pop();
-      if (frames.length > depth) {
-        work = this.advance(depth);
+      if (work === undefined) { work = this.advance(depth);
         if (work === DONE) return this.answer;
         return this.within(this.run(depth, work ?? this.pausing(), this.waiting));
       }
@@ -285,8 +284,7 @@ export class Vm {
     const { frame } = this;
     const height = frame?.sp ?? 0;
     const work = begin();
-    if (this.frames.length > depth) return yield* this.run(depth);
-    if (work !== undefined) return yield* work;
+    if (work !== undefined) return yield* work; if (this.frames.length > depth) return yield* this.run(depth);
     assertHeight(frame.sp === height + 1);
     return frame.pop();
   }
@@ -418,7 +416,7 @@ export class Vm {
     const line = lineOf(frame);
     if (!this.isInline(frame)) return line;
     const around = this.frames.findLast((each) => each !== frame && !this.isInline(each));
-    return around ? { ...line, name: around.code.name } : line;
+    return around ? { ...line, name: around.code.name, frame: around } : line;
   }
 
   /** For `sys.exit` and friends. */
@@ -445,7 +443,7 @@ const PAIRS = /[\ud800-\udbff]|\\U000|\\N\{|\\u[dD][89abAB]/;
 export function lineOf(frame: Frame): TraceLine {
   const { file, name, qualifiedName, places } = frame.code;
   const place = places[Math.max(0, frame.at - 1)];
-  return { file, line: frame.line, name, qualifiedName, place };
+  return { file, line: frame.line, name, qualifiedName, place, frame };
 }
 
 function assertHeight(holds: boolean): void {

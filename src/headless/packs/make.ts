@@ -21,7 +21,7 @@ import { gzipSync } from 'fflate';
 import { writeTar, type TarEntry } from '../../go';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
 import { fromWheel } from '../../guests/python/wheels';
-import { LIST, PACKS, PINNED, WHEELS, WHEEL_LIST, heldFirst, titleOf } from './places';
+import { LIST, PACKS, PINNED, WHEELS, WHEEL_LIST, heldFirst, titleOf, isNpmPacked } from './places';
 
 /** What npm's lock file says of a package. */
 interface Locked {
@@ -174,8 +174,9 @@ function packWheels(): void {
     .map((wheel) => {
       const bytes = new Uint8Array(readFileSync(join(WHEELS, wheel)));
       const { name, version, requires, summary } = fromWheel(bytes, wheel, '3.12');
-      const pack = writePack(`py-${name}`, bytes);
-      return { name, version, wheel, bytes: bytes.length, requires, summary, pack };
+      const older = fromWheel(bytes, wheel, '3.10').requires.filter((each) => !requires.includes(each));
+const pack = writePack(`py-${name}`, bytes);
+return { name, version, wheel, bytes: bytes.length, requires, ...(older.length > 0 && { older }), summary, pack };
     });
   writeFileSync(WHEEL_LIST, `[\n${list.map((each) => JSON.stringify(each)).join(',\n')}\n]\n`);
 }
@@ -221,4 +222,6 @@ function make(): void {
   }
 }
 
-make();
+// Wheels need no installation: where only they are missing, that is spared.
+if (process.argv.includes('--missing') && isNpmPacked()) packWheels();
+else make();

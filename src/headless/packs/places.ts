@@ -44,8 +44,7 @@ export function heldPacks(): readonly string[] {
   return [...[...packsIn(readList())].filter(isHeld), ...wheelPacks()];
 }
 
-/** Whether all files are there that the list names. */
-export const isPacked = (): boolean =>
-  [...packsIn(readList()), ...wheelPacks()].every((name) =>
-    existsSync(join(PACKS, `${name}.pack`)),
-  );
+const isThere = (name: string) => existsSync(join(PACKS, `${name}.pack`));
+export const isNpmPacked = (): boolean => [...packsIn(readList())].every(isThere);
+/** Whether all files are there that the lists name. */
+export const isPacked = (): boolean => isNpmPacked() && wheelPacks().every(isThere);

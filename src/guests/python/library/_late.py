@@ -11,8 +11,8 @@ def type_parameter(kind, name):
     return getattr(typing, kind)(name)
 
 class TypeAliasType:
-    def __init__(self, name, late, type_params=()):
-        self.__name__, self._late, self.__type_params__ = name, late, type_params
+    def __init__(self, name, value, *, type_params=()):
+        self.__name__, self._late, self.__type_params__ = name, lambda: value, type_params
     @property
     def __value__(self):
         return self._late()
@@ -24,6 +24,11 @@ class TypeAliasType:
         return UnionType(self, other)
     def __ror__(self, other):
         return UnionType(other, self)
+
+def type_alias(name, late):
+    made = TypeAliasType(name, None)
+    made._late = late
+    return made
 
 class memoryview:
     def __init__(self, of, _start=0, _stop=None, _step=1):

@@ -74,11 +74,13 @@ class _Loop:
             try:
                 result = fn(*args)
             except Exception as error:
-                self.call_soon_threadsafe(future.set_exception, error)
+                self.call_soon_threadsafe(lambda error=error: future.done() or future.set_exception(error))
             else:
-                self.call_soon_threadsafe(future.set_result, result)
+                self.call_soon_threadsafe(_give, future, result)
         threading.Thread(target=work, daemon=True).start()
         return future
+    async def sock_recv(self, sock, nbytes):
+        return await self.run_in_executor(None, sock.recv, nbytes)
     def _once(self):
         while self._timers and self._timers[0][2]._cancelled:
             heapq.heappop(self._timers)
@@ -427,6 +429,7 @@ def _pass(out):
 def _generator(fn):
     def make(*args, **kwargs):
         return _AsyncGenerator(fn(*args, **kwargs))
+    make._is_async_generator = True
     make.__name__ = fn.__name__
     return make
 async def _drain(items):

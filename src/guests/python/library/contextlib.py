@@ -58,16 +58,16 @@ class _GeneratorContextManager(ContextDecorator):
         except StopIteration as stop:
             return stop is not value
         except RuntimeError as error:
-            if error is value:
-                return False
-            if isinstance(value, StopIteration) and error.__cause__ is value:
-                return False
-            raise
+            if error is not value and not (isinstance(value, StopIteration) and error.__cause__ is value):
+                raise
         except BaseException as error:
             if error is not value:
                 raise
-            return False
-        raise RuntimeError("generator didn't stop after throw()")
+        else:
+            raise RuntimeError("generator didn't stop after throw()")
+        if sys.version_info >= (3, 11):
+            value.__traceback__ = trace
+        return False
 
 def contextmanager(func):
     @wraps(func)

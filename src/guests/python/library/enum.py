@@ -225,10 +225,6 @@ class Enum(metaclass=EnumType):
         return '%s.%s' % (type(self).__name__, self._name_)
     def __format__(self, spec):
         return str.__format__(str(self), spec)
-    def __hash__(self):
-        return hash(self._name_)
-    def __eq__(self, other):
-        return self is other
     def __copy__(self):
         return self
     def __deepcopy__(self, memo):
@@ -243,21 +239,13 @@ class Enum(metaclass=EnumType):
 class ReprEnum(Enum):
     pass
 
-class _Same:
-    def __eq__(self, other):
-        return self._value_ == (other._value_ if isinstance(other, Enum) else other)
-    def __hash__(self):
-        return hash(self._value_)
-
 class IntEnum(int, ReprEnum):
-    __eq__, __hash__ = _Same.__eq__, _Same.__hash__
     if _NEW:
         def __str__(self):
             return int.__repr__(self._value_)
     def __format__(self, spec):
         return int.__format__(self._value_, spec)
 class StrEnum(str, ReprEnum):
-    __eq__, __hash__ = _Same.__eq__, _Same.__hash__
     def __new__(cls, *values):
         for value in values:
             if not isinstance(value, str):
@@ -330,7 +318,6 @@ class Flag(Enum):
     def __eq__(self, other):
         return self is other or (isinstance(other, type(self)) and self._value_ == other._value_)
 class IntFlag(int, ReprEnum, Flag):
-    __eq__, __hash__ = _Same.__eq__, _Same.__hash__
     if _NEW:
         def __str__(self):
             return int.__repr__(self._value_)

@@ -21,3 +21,19 @@ def reload(module):
         exec(compile(file.read(), module.__file__, 'exec'), module.__dict__)
     return module
 __import__ = __import__
+def _load_by_hooks(name):
+    parent = name.rpartition('.')[0]
+    path = getattr(sys.modules[parent], '__path__', None) if parent else None
+    if parent and path is None or name.startswith('importlib.'):
+        return None
+    for finder in list(sys.meta_path):
+        spec = finder.find_spec(name, path, None) if hasattr(finder, 'find_spec') else None
+        if spec is not None:
+            from importlib.util import module_from_spec
+            module = sys.modules[name] = module_from_spec(spec)
+            try:
+                spec.loader.exec_module(module)
+            except BaseException:
+                sys.modules.pop(name, None)
+                raise
+            return sys.modules[name]

@@ -14,7 +14,8 @@ def isroutine(o): return isbuiltin(o) or isfunction(o) or ismethod(o)
 def isgenerator(o): return isinstance(o, types.GeneratorType)
 def isgeneratorfunction(o): return hasattr(o, '__code__') and o.__code__.co_flags & 160 == 32
 def iscoroutinefunction(o): return hasattr(o, '__code__') and o.__code__.co_flags & 128 != 0
-def isasyncgenfunction(o): return False
+def isasyncgenfunction(o): return getattr(o, '_is_async_generator', False) is True
+def isasyncgen(o): return type(o).__name__ == '_AsyncGenerator'
 def iscoroutine(o): return isinstance(o, types.CoroutineType)
 def isawaitable(o): return iscoroutine(o) or hasattr(o, '__await__')
 def istraceback(o): return isinstance(o, types.TracebackType)
@@ -44,6 +45,9 @@ def unwrap(func, *, stop=None):
     while hasattr(func, '__wrapped__') and not (stop and stop(func)):
         func = func.__wrapped__
     return func
+def _code_of(object):
+    object = object.tb_frame if istraceback(object) else object
+    return object.f_code if isframe(object) else getattr(object, '__code__', object)
 def getfile(object):
     if ismodule(object):
         if getattr(object, '__file__', None):
@@ -54,11 +58,8 @@ def getfile(object):
         if getattr(module, '__file__', None):
             return module.__file__
         raise TypeError('%r is a built-in class' % object)
-    object = getattr(unwrap(object), '__func__', object)
-    if hasattr(object, '__code__'):
-        return object.__code__.co_filename
-    if isframe(object):
-        return object.f_code.co_filename
+    if iscode(_code_of(object)):
+        return _code_of(object).co_filename
     raise TypeError('module, class, method, function, traceback, frame, or code object was expected, got %s' % type(object).__name__)
 getsourcefile = getfile
 def cleandoc(doc):
@@ -73,34 +74,56 @@ def getdoc(object):
     return cleandoc(doc) if isinstance(doc, str) else None
 def getcomments(object):
     return None
-def getsourcelines(object):
+def findsource(object):
     import linecache, re
-    object = unwrap(object)
     lines = linecache.getlines(getfile(object))
     if not lines:
         raise OSError('could not get source code')
     if ismodule(object):
         return lines, 0
-    if isclass(object):
-        at = next((i for i, line in enumerate(lines) if re.match(r'\s*class\s+%s\b' % object.__name__, line)), None)
-        if at is None:
-            raise OSError('could not find class definition')
-    else:
-        at = getattr(object, '__func__', object).__code__.co_firstlineno - 1
+    if not isclass(object):
+        return lines, _code_of(object).co_firstlineno - 1
+    at = next((i for i, line in enumerate(lines) if re.match(r'\s*class\s+%s\b' % object.__name__, line)), None)
+    if at is None:
+        raise OSError('could not find class definition')
     while at > 0 and lines[at - 1].lstrip().startswith('@'):
         at -= 1
-    indent = len(lines[at]) - len(lines[at].lstrip())
-    end, opened = at, False
-    while end < len(lines):
-        line = lines[end]
-        if opened and line.strip() and len(line) - len(line.lstrip()) <= indent and not line.lstrip().startswith(')'):
-            break
-        if line.lstrip().startswith(('def ', 'class ', 'async def ')) or not line.lstrip().startswith('@'):
-            opened = True
-        end += 1
-    while not lines[end - 1].strip():
-        end -= 1
-    return lines[at:end], at + 1
+    return lines, at
+class EndOfBlock(Exception):
+    pass
+class BlockFinder:
+    # Is fed with tokens, and notes the last line of the block that they begin with.
+    def __init__(self):
+        self.started, self.last, self._depth, self._is_lambda, self._fresh, self._decorates = False, 1, 0, False, True, False
+    def tokeneater(self, type, token, srowcol, erowcol, line):
+        import tokenize
+        if type == tokenize.NEWLINE:
+            self.last, self._fresh, self._decorates = srowcol[0], self.started, False
+            if self._is_lambda:
+                raise EndOfBlock
+        elif not self.started:
+            self._decorates = self._decorates or token == '@'
+            if not self._decorates and token in ('def', 'class', 'lambda'):
+                self.started, self._is_lambda, self._fresh = True, token == 'lambda', False
+        elif self._fresh and type not in (tokenize.COMMENT, tokenize.NL):
+            self._depth += (type == tokenize.INDENT) - (type == tokenize.DEDENT)
+            if self._depth <= 0:
+                raise EndOfBlock
+def getblock(lines):
+    import tokenize
+    finder = BlockFinder()
+    try:
+        for token in tokenize.generate_tokens(iter(lines).__next__):
+            finder.tokeneater(*token)
+    except (EndOfBlock, IndentationError):
+        pass
+    return lines[:finder.last]
+def getsourcelines(object):
+    object = unwrap(object)
+    lines, at = findsource(object)
+    if ismodule(object) or not isclass(object) and _code_of(object).co_name == '<module>':
+        return lines, 0
+    return getblock(lines[at:]), at + 1
 def getsource(object):
     return ''.join(getsourcelines(object)[0])
 
@@ -286,12 +309,18 @@ def stack(context=1):
         found.append(FrameInfo(frame, frame.f_code.co_filename, frame.f_lineno, frame.f_code.co_name, [line] if line else None, 0 if line else None))
         frame = frame.f_back
     return found
-def getattr_static(obj, attr, *default):
+Traceback = namedtuple('Traceback', 'filename lineno function code_context index')
+def getframeinfo(frame, context=1):
+    import linecache
+    frame = frame.tb_frame if istraceback(frame) else frame
+    line = linecache.getline(frame.f_code.co_filename, frame.f_lineno)
+    return Traceback(frame.f_code.co_filename, frame.f_lineno, frame.f_code.co_name, [line] if line else None, 0 if line else None)
+def getattr_static(obj, attr, default=_empty):
     for each in (getattr(obj, '__dict__', {}),) + tuple([kind.__dict__ for kind in (obj if isclass(obj) else type(obj)).__mro__]):
         if attr in each:
             return each[attr]
-    if default:
-        return default[0]
+    if default is not _empty:
+        return default
     raise AttributeError(attr)
 def getgeneratorstate(generator):
     return 'GEN_RUNNING' if generator.gi_running else 'GEN_SUSPENDED'

@@ -155,7 +155,7 @@ class TextIOWrapper(TextIOBase):
         self.buffer, self.encoding, self.errors = buffer, encoding or 'UTF-8', errors or 'strict'
         self.line_buffering, self.write_through, self._newline, self._rest = line_buffering, write_through, newline, None
     def _text(self):
-        if self._rest is None:
+        if not self._rest:
             text = self.buffer.read().decode(self.encoding, self.errors)
             self._rest = text if self._newline is not None else text.replace('\r\n', '\n').replace('\r', '\n')
         return self._rest
@@ -179,6 +179,8 @@ class TextIOWrapper(TextIOBase):
         if not isinstance(text, str):
             raise TypeError('write() argument must be str, not ' + type(text).__name__)
         self.buffer.write(text.encode(self.encoding, self.errors))
+        if self.write_through or self.line_buffering:
+            self.buffer.flush()
         return len(text)
     def writelines(self, lines, /):
         for line in lines:
@@ -213,6 +215,8 @@ class TextIOWrapper(TextIOBase):
     def seek(self, place, whence=0, /):
         self._rest = None
         return self.buffer.seek(place, whence)
+    def truncate(self, size=None):
+        return self.buffer.truncate(size)
     def tell(self):
         return self.buffer.tell()
 TextIOWrapper.register(_Native)

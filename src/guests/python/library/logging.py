@@ -59,12 +59,32 @@ class LogRecord:
 
 _started = time.time()
 
+class PercentStyle:
+    default_format = '%(message)s'
+    def __init__(self, fmt, *, defaults=None):
+        self._fmt, self._defaults = fmt or self.default_format, defaults or {}
+    def usesTime(self):
+        return 'asctime' in self._fmt
+    def format(self, record):
+        return self._fmt % {**self._defaults, **record.__dict__}
+class StrFormatStyle(PercentStyle):
+    default_format = '{message}'
+    def format(self, record):
+        return self._fmt.format(**{**self._defaults, **record.__dict__})
+class StringTemplateStyle(PercentStyle):
+    default_format = '$' + '{message}'
+    def format(self, record):
+        import string
+        return string.Template(self._fmt).substitute({**self._defaults, **record.__dict__})
+
 class Formatter:
     default_time_format = '%Y-%m-%d %H:%M:%S'
     converter = time.localtime
     def __init__(self, fmt=None, datefmt=None, style='%', validate=True, defaults=None):
-        self._fmt = fmt or {'%': '%(message)s', '{': '{message}', '$': '$' + '{message}'}[style]
-        self._style, self.datefmt = style, datefmt
+        self._style = {'%': PercentStyle, '{': StrFormatStyle, '$': StringTemplateStyle}[style](fmt, defaults=defaults)
+        self._fmt, self.datefmt = self._style._fmt, datefmt
+    def usesTime(self):
+        return self._style.usesTime()
     def formatTime(self, record, datefmt=None):
         at = time.gmtime(record.created)
         if datefmt:
@@ -73,15 +93,10 @@ class Formatter:
     def formatException(self, info):
         return ''.join(traceback.format_exception(*info)).rstrip('\n')
     def formatMessage(self, record):
-        if self._style == '{':
-            return self._fmt.format(**record.__dict__)
-        if self._style == '$':
-            import string
-            return string.Template(self._fmt).substitute(record.__dict__)
-        return self._fmt % record.__dict__
+        return self._style.format(record)
     def format(self, record):
         record.message = record.getMessage() #@ logging/__init__.py:678
-        if 'asctime' in self._fmt:
+        if self.usesTime():
             record.asctime = self.formatTime(record, self.datefmt)
         text = self.formatMessage(record)
         if record.exc_info:
@@ -127,6 +142,7 @@ class Handler(Filterer):
         sys.stderr.write('Message: %r\nArguments: %s\n' % (record.msg, record.args))
     def flush(self):
         pass
+    createLock = acquire = release = flush
     def close(self):
         pass
     def __repr__(self):
@@ -136,7 +152,7 @@ class StreamHandler(Handler):
     terminator = '\n'
     def __init__(self, stream=None):
         Handler.__init__(self)
-        self.stream = stream or sys.stderr
+        self.stream = sys.stderr if stream is None else stream
     def emit(self, record):
         try:
             text = self.format(record) #@ logging/__init__.py:1100 | msg = self.format(record)
@@ -147,9 +163,10 @@ class StreamHandler(Handler):
     def flush(self):
         self.stream.flush()
     def setStream(self, stream):
-        self.stream = stream
+        before, self.stream = self.stream, stream
+        return before
     def __repr__(self):
-        return '<%s %s (%s)>' % (type(self).__name__, self.stream.name, getLevelName(self.level))
+        return '<%s %s (%s)>' % (type(self).__name__, getattr(self.stream, 'name', ''), getLevelName(self.level))
 
 class FileHandler(StreamHandler):
     def __init__(self, filename, mode='a', encoding=None, delay=False, errors=None):
@@ -165,7 +182,9 @@ class NullHandler(Handler):
         pass
 
 _plain = Formatter()
-lastResort = StreamHandler()
+class _StderrHandler(StreamHandler):
+    stream = property(lambda self: sys.stderr, lambda self, stream: None)
+lastResort = _StderrHandler()
 lastResort.level = WARNING
 
 class Manager:

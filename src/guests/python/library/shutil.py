@@ -20,13 +20,29 @@ def copytree(source, target, dirs_exist_ok=False, ignore=None):
         a, b = os.path.join(source, name), os.path.join(target, name)
         copytree(a, b, dirs_exist_ok) if os.path.isdir(a) else copyfile(a, b)
     return target
-def rmtree(path, ignore_errors=False):
-    if ignore_errors and not os.path.isdir(path):
-        return
-    for name in os.listdir(path):
-        inner = os.path.join(path, name)
-        rmtree(inner) if os.path.isdir(inner) else os.remove(inner)
-    os.rmdir(path)
+def rmtree(path, ignore_errors=False, onerror=None, *, onexc=None):
+    def attempt(function, path):
+        try:
+            return function(path)
+        except OSError as error:
+            if onexc or onerror:
+                onexc(function, path, error) if onexc else onerror(function, path, (type(error), error, error.__traceback__))
+            elif not ignore_errors:
+                raise
+    for each in attempt(os.scandir, path) or ():
+        if each.is_dir(follow_symlinks=False):
+            rmtree(each.path, ignore_errors, onerror, onexc=onexc)
+        else:
+            attempt(os.unlink, each.path)
+    attempt(os.rmdir, path)
+def copyfileobj(fsrc, fdst, length=65536):
+    while part := fsrc.read(length):
+        fdst.write(part)
+def disk_usage(path):
+    from collections import namedtuple
+    disk = os.statvfs(path)
+    total, free = disk.f_blocks * disk.f_frsize, disk.f_bfree * disk.f_frsize
+    return namedtuple('usage', 'total used free')(total, total - free, free)
 def move(source, target):
     target = os.path.join(target, os.path.basename(source)) if os.path.isdir(target) else target
     try:

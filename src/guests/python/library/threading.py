@@ -120,24 +120,31 @@ class Barrier:
         return at
 
 class local:
-    def __init__(self):
-        self.__dict__['_all'] = {}
-    def __getattr__(self, name):
-        mine = object_dict(self).get(get_ident(), {})
-        if name not in mine:
-            raise AttributeError("'_thread._local' object has no attribute '%s'" % name)
-        return mine[name]
+    def __new__(cls, /, *args, **kw):
+        made = object.__new__(cls)
+        object.__setattr__(made, '_local', ({get_ident(): {}}, args, kw))
+        return made
+    def __getattribute__(self, name):
+        mine = _values_of(self)
+        return mine if name == '__dict__' else mine[name] if name in mine else object.__getattribute__(self, name)
     def __setattr__(self, name, value):
-        object_dict(self).setdefault(get_ident(), {})[name] = value
+        _values_of(self)[name] = value
+    def __delattr__(self, name):
+        getattr(self, name)
+        del _values_of(self)[name]
+local.__module__, local.__name__ = '_thread', '_local'
+def _values_of(of):
+    by_thread, args, kw = object.__getattribute__(of, '_local')
+    if get_ident() not in by_thread:
+        by_thread[get_ident()] = {}
+        type(of).__init__(of, *args, **kw)
+    return by_thread[get_ident()]
 
-_locals = []
-def object_dict(of):
-    for each, values in _locals:
-        if each is of:
-            return values
-    values = {}
-    _locals.append((of, values))
-    return values
+class ExceptHookArgs(tuple):
+    exc_type, exc_value, exc_traceback, thread = [property(lambda self, i=i: self[i]) for i in range(4)]
+def excepthook(args):
+    sys.stderr.write('Exception in thread %s:\n%s' % (args.thread.name, ''.join(traceback.format_exception(args.exc_value))))
+__excepthook__ = excepthook
 
 _known = {}
 _made = 0
@@ -170,8 +177,8 @@ class Thread:
             self.run() #@ threading.py:1073
         except SystemExit:
             pass
-        except BaseException:
-            sys.stderr.write('Exception in thread %s:\n%s' % (self.name, traceback.format_exc()))
+        except BaseException as error:
+            excepthook(ExceptHookArgs((type(error), error, error.__traceback__, self)))
         finally:
             self._over = True
             _known.pop(self.ident, None)

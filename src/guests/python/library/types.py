@@ -91,6 +91,18 @@ class _Listed(list):
     def __hash__(self):
         return hash(tuple(self))
 
+def _variables(args):
+    found = []
+    for each in args:
+        if isinstance(each, (list, tuple)):
+            inner = _variables(each)
+        elif isinstance(each, (GenericAlias, UnionType)):
+            inner = _variables(each.__args__)
+        else:
+            inner = (each,) if not isinstance(each, type) and hasattr(each, '__bound__') else ()
+        found += [one for one in inner if one not in found]
+    return tuple(found)
+
 def _filled(each, given):
     if isinstance(each, (list, tuple)):
         return type(each)([_filled(one, given) for one in each])
@@ -109,18 +121,13 @@ class GenericAlias:
         self.__args__ = tuple([_Listed(each) if isinstance(each, list) else each for each in args])
     @property
     def __parameters__(self):
-        found = []
-        for each in self.__args__:
-            for one in getattr(each, '__parameters__', (each,) if hasattr(each, '__bound__') else ()):
-                if one not in found:
-                    found.append(one)
-        return tuple(found)
+        return _variables(self.__args__)
     def __repr__(self):
         return '%s[%s]' % (_shown(self.__origin__), ', '.join([_shown(each) for each in self.__args__]) or '()')
     def __call__(self, *args, **kw):
         return self.__origin__(*args, **kw)
     def __getattr__(self, name):
-        if name.startswith('__') and name != '__name__':
+        if name.startswith('__') and name not in ('__name__', '__qualname__'):
             raise AttributeError(name)
         return getattr(self.__origin__, name)
     def __getitem__(self, args):

@@ -4,7 +4,7 @@ import sys
 import collections
 import collections.abc as _abc
 from abc import ABCMeta, abstractmethod
-from types import GenericAlias, UnionType, NoneType, _shown, _filled
+from types import GenericAlias, UnionType, NoneType, _shown, _filled, _variables
 
 TYPE_CHECKING = False
 
@@ -37,14 +37,17 @@ class _Alias(GenericAlias):
         if self._shown is None:
             return GenericAlias.__repr__(self)
         return '%s[%s]' % (self._shown, ', '.join([_shown(each) for each in self.__args__]) or '()')
+    @property
+    def _name(self):
+        return self._shown and self._shown.removeprefix('typing.')
     def __getitem__(self, args):
         args = args if isinstance(args, tuple) else (args,)
-        given = dict(zip(self.__parameters__, args))
-        return _Alias(self.__origin__, tuple([_filled(each, given) for each in self.__args__]), self._shown)
+        given = dict(zip(self.__parameters__, [_checked(each) for each in args]))
+        return self.copy_with([_filled(each, given) for each in self.__args__])
+    def copy_with(self, args):
+        return type(self)(self.__origin__, tuple(args), self._shown)
     def __mro_entries__(self, bases):
-        if isinstance(self.__origin__, type):
-            return (self.__origin__,)
-        return ()
+        return _entries(self, bases) if self._shown else (self.__origin__,)
     def __or__(self, other):
         return Union[self, other]
     def __ror__(self, other):
@@ -52,7 +55,17 @@ class _Alias(GenericAlias):
 
 _GenericAlias = _Alias
 
+def _is_generic_later(base, bases):
+    at = [each is base for each in bases].index(True)
+    return any([isinstance(each, (_Alias, _Kind)) or isinstance(each, type) and issubclass(each, Generic) for each in bases[at + 1:]])
+def _entries(base, bases):
+    # What `List[int]` stands for among bases: list, and Generic unless that comes anyway.
+    own = () if any([each is base.__origin__ for each in bases]) else (base.__origin__,)
+    return own if _is_generic_later(base, bases) else own + (Generic,)
+
 class _Union(_Alias):
+    def copy_with(self, args):
+        return Union[tuple(args)]
     def __repr__(self):
         args = self.__args__
         if len(args) == 2 and NoneType in args:
@@ -84,15 +97,23 @@ def _made(special, args):
                     found.append(one)
         return found[0] if len(found) == 1 else _Union(Union, tuple(found))
     if name == 'Annotated':
-        made = _Alias(args[0], (args[0],), 'typing.Annotated')
-        made.__metadata__ = args[1:]
-        made.__class__ = _Annotated
+        kind, notes = _checked(args[0]), args[1:]
+        if isinstance(kind, _Annotated):
+            kind, notes = kind.__origin__, kind.__metadata__ + notes
+        made = _Annotated(kind, (kind,), 'typing.Annotated')
+        made.__metadata__ = notes
         return made
     if name in ('ClassVar', 'Final', 'Required', 'NotRequired', 'Literal', 'TypeGuard', 'TypeIs', 'Unpack', 'Concatenate', 'ReadOnly'):
         return _Alias(special, args if name == 'Literal' else tuple([_checked(each) for each in args]), 'typing.' + name)
     raise TypeError('%r is not subscriptable' % special)
 
 class _Annotated(_Alias):
+    def copy_with(self, args):
+        return Annotated[(args[0],) + self.__metadata__]
+    def __eq__(self, other):
+        return isinstance(other, _Annotated) and (self.__origin__, self.__metadata__) == (other.__origin__, other.__metadata__)
+    def __hash__(self):
+        return hash((self.__origin__, self.__metadata__))
     def __repr__(self):
         return 'typing.Annotated[%s, %s]' % (_shown(self.__origin__), ', '.join([repr(each) for each in self.__metadata__]))
 
@@ -123,7 +144,7 @@ class _Kind(_Special):
     def __call__(self, *args, **kw):
         return self.__origin__(*args, **kw)
     def __mro_entries__(self, bases):
-        return (self.__origin__,)
+        return _entries(self, bases)
     def __instancecheck__(self, value):
         return isinstance(value, self.__origin__)
     def __subclasscheck__(self, value):
@@ -176,9 +197,13 @@ class Generic:
         if cls is Generic:
             return _GenericBase(cls, args, 'typing.Generic')
         return _Alias(cls, tuple([_checked(each) for each in args]))
+    def __init_subclass__(cls, *args, **kw):
+        super().__init_subclass__(*args, **kw)
+        bases = cls.__dict__.get('__orig_bases__', ())
+        cls.__parameters__ = _variables([each for each in bases if isinstance(each, _GenericBase)] or bases)
 class _GenericBase(_Alias):
     def __mro_entries__(self, bases):
-        return (Generic,)
+        return () if Protocol in bases or _is_generic_later(self, bases) else (Generic,)
 
 class _ProtocolMeta(ABCMeta):
     def __instancecheck__(cls, value):
@@ -197,14 +222,14 @@ def _members(cls):
         if each.__dict__.get('_is_protocol', False) and each is not Protocol:
             for name in list(each.__dict__) + list(each.__dict__.get('__annotations__', {})):
                 if not name.startswith('_abc_') and name not in ('__module__', '__qualname__', '__doc__', '__dict__', '__annotations__', '__abstractmethods__',
-                        '_is_protocol', '_is_runtime_protocol', '__init__', '__slots__', '__parameters__', '__hash__'):
+                        '_is_protocol', '_is_runtime_protocol', '__init__', '__slots__', '__parameters__', '__orig_bases__', '__hash__'):
                     found.append(name)
     return found
 class Protocol(Generic, metaclass=_ProtocolMeta):
     _is_protocol = True
     def __class_getitem__(cls, args):
         args = args if isinstance(args, tuple) else (args,)
-        return _ProtocolBase(cls, args, 'typing.Protocol') if cls is Protocol else _Alias(cls, args)
+        return _ProtocolBase(cls, args, 'typing.Protocol') if cls is Protocol else _Alias(cls, tuple([_checked(each) for each in args]))
     def __init_subclass__(cls, **kw):
         super().__init_subclass__(**kw)
         cls._is_protocol = Protocol in cls.__bases__
@@ -212,9 +237,10 @@ class Protocol(Generic, metaclass=_ProtocolMeta):
             def __init__(self, *args, **kwargs):
                 if type(self)._is_protocol:
                     raise TypeError('Protocols cannot be instantiated')
+                super(cls, self).__init__(*args, **kwargs)
             if '__init__' not in cls.__dict__:
                 cls.__init__ = __init__
-class _ProtocolBase(_Alias):
+class _ProtocolBase(_GenericBase):
     def __mro_entries__(self, bases):
         return (Protocol,)
 def runtime_checkable(cls):
@@ -229,7 +255,11 @@ for _name, _method, _result in (('Int', '__int__', int), ('Float', '__float__', 
 class ForwardRef:
     __forward_is_class__ = False
     def __init__(self, arg, is_argument=True, module=None, *, is_class=False):
-        self.__forward_arg__ = arg
+        self.__forward_arg__, self.__forward_module__ = arg, module
+    def __or__(self, other):
+        return Union[self, other]
+    def __ror__(self, other):
+        return Union[other, self]
     def __repr__(self):
         return 'ForwardRef(%r)' % self.__forward_arg__
     def __eq__(self, other):
@@ -282,18 +312,19 @@ def get_origin(tp):
         return Annotated
     if isinstance(tp, UnionType):
         return UnionType
-    return getattr(tp, '__origin__', None)
+    return tp.__origin__ if isinstance(tp, (GenericAlias, _Kind)) else Generic if tp is Generic else None
 def get_args(tp):
     if isinstance(tp, _Annotated):
         return (tp.__origin__,) + tp.__metadata__
-    args = getattr(tp, '__args__', ())
-    return args if isinstance(args, tuple) else ()
+    return tp.__args__ if isinstance(tp, (GenericAlias, UnionType)) else ()
 
 def _resolved(note, names, more):
     if note is None:
         return NoneType
     if isinstance(note, ForwardRef):
         note = note.__forward_arg__
+    if isinstance(note, _Alias) and note.__origin__ is not Literal and not isinstance(note, _CallableAlias):
+        return note.copy_with([_resolved(each, names, more) for each in note.__args__])
     return _resolved(eval(note, names, more), names, more) if isinstance(note, str) else note
 def get_type_hints(obj, globalns=None, localns=None, include_extras=False):
     found = {}
@@ -368,8 +399,9 @@ class TextIO(IO):
     pass
 class BinaryIO(IO):
     pass
-ContextManager = _Kind('ContextManager', object)
-AsyncContextManager = _Kind('AsyncContextManager', object)
+import contextlib as _contextlib
+ContextManager = _Kind('ContextManager', _contextlib.AbstractContextManager)
+AsyncContextManager = _Kind('AsyncContextManager', _contextlib.AbstractAsyncContextManager)
 import re as _re
 Pattern, Match = _Kind('Pattern', type(_re.compile(''))), _Kind('Match', type(_re.match('', '')))
 if sys.version_info >= (3, 12):

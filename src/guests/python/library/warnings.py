@@ -32,6 +32,13 @@ def filterwarnings(action, message='', category=Warning, module='', lineno=0, ap
     if one in filters:
         filters.remove(one)
     filters.append(one) if append else filters.insert(0, one)
+class _OptionError(Exception):
+    pass
+def _getaction(action):
+    for each in ('default', 'always', 'ignore', 'module', 'once', 'error'):
+        if each.startswith('always' if action == 'all' else action):
+            return each
+    raise _OptionError('invalid action: %r' % action)
 def simplefilter(action, category=Warning, lineno=0, append=False):
     filterwarnings(action, '', category, '', lineno, append)
 def resetwarnings():

@@ -45,6 +45,7 @@ interface TextManner {
   readonly errors: string;
   /** Line ends stay as they are, as with `newline=''`. */
   readonly keepsEnds: boolean;
+ readonly isUnbuffered: boolean;
 }
 
 const rawMode = (mode: string) => (mode.includes('+') ? 'rb+' : mode.replace(/[+]/, ''));
@@ -54,7 +55,7 @@ interface OpenText extends TextManner {
   readonly binary: boolean;
   held: Uint8Array;
   written: Uint8Array[];
-  ended: boolean;
+  
   closed: boolean;
 }
 
@@ -71,7 +72,7 @@ function fileOf(vm: Vm, self: Value | undefined): OpenText {
 }
 
 function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
-  const path = args[0]!;
+  const path = args[0] ?? named.get('file') ?? null;
   const mode = (args[1] ?? named.get('mode') ?? 'r') as string;
   if (!/^[rwax]?[bt]?\+?[bt]?$/.test(mode)) throw valueError(`invalid mode: '${mode}'`);
   const flags = {
@@ -83,7 +84,14 @@ function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
     truncate: mode.includes('w'),
   };
   const name = typeof path === 'number' ? path : pathText(path);
-  if (typeof name === 'number') return fileOn(vm, name, name, mode);
+  const newline = named.get('newline') ?? args[5];
+const manner = {
+ encoding: codecName((args[3] ?? named.get('encoding') ?? 'utf-8') as string),
+ errors: (args[4] ?? named.get('errors') ?? 'strict') as string,
+ keepsEnds: newline !== undefined && newline !== null,
+ isUnbuffered: [0, 1].includes((args[2] ?? named.get('buffering')) as number),
+};
+if (typeof name === 'number') return fileOn(vm, name, name, mode, manner);
   if (mode.includes('b') && (args[3] ?? named.get('encoding') ?? null) !== null)
     throw valueError("binary mode doesn't take an encoding argument");
   yield* settle(vm);
@@ -94,13 +102,7 @@ function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
     return opened;
   }, 'EINTR');
   if (fd instanceof SysError) throw new Raised(osError(fd.errno, name));
-  const newline = named.get('newline') ?? args[5];
-  const made = fileOn(vm, fd, path, mode, {
-    encoding: codecName((args[3] ?? named.get('encoding') ?? 'utf-8') as string),
-    errors: (args[4] ?? named.get('errors') ?? 'strict') as string,
-    keepsEnds: newline !== undefined && newline !== null,
-  });
-  return made;
+  return fileOn(vm, fd, name, mode, manner);
 }
 
 /** A file object on an open descriptor. */
@@ -109,7 +111,7 @@ export function fileOn(
   fd: number,
   name: Value,
   mode: string,
-  { encoding = 'utf-8', errors = 'strict', keepsEnds = false }: Partial<TextManner> = {},
+  { encoding = 'utf-8', errors = 'strict', keepsEnds = false, isUnbuffered = false }: Partial<TextManner> = {},
 ): PyObject {
   const binary = mode.includes('b');
   const kind = !binary
@@ -130,8 +132,8 @@ export function fileOn(
     made.names.set('line_buffering', false);
   }
   const held = new Uint8Array(0);
-  const more = { encoding, errors, keepsEnds };
-  filesOf(vm).set(made, { fd, binary, held, written: [], ended: false, closed: false, ...more });
+  const more = { encoding, errors, keepsEnds, isUnbuffered };
+  filesOf(vm).set(made, { fd, binary, held, written: [],  closed: false, ...more });
   return made;
 }
 
@@ -146,17 +148,12 @@ BEFORE_LOOKING.add(function* (vm) {
 });
 
 function* more(vm: Vm, file: OpenText): Sys<boolean> {
-  if (file.ended) return false;
   const bytes = yield* vm.wait(() => sys.read(file.fd));
-  if (bytes.length === 0) file.ended = true;
-  else {
-    vm.hasPairs ||= bytes.some((byte) => byte >= 0xf0);
+if (bytes.length === 0) return false; vm.hasPairs ||= bytes.some((byte) => byte >= 0xf0);
     const joined = new Uint8Array(file.held.length + bytes.length);
     joined.set(file.held);
     joined.set(bytes, file.held.length);
-    file.held = joined;
-  }
-  return !file.ended;
+    file.held = joined; return true;
 }
 
 /** Where CPython's library finds what is no text. */
@@ -238,7 +235,7 @@ function* write(vm: Vm, [self, data]: readonly Value[]): Sys<Value> {
       ? (encodeText(data, [file.encoding, file.errors, new Map()]) as Uint8Array)
       : given!;
   file.written.push(bytes);
-  if (file.written.reduce((sum, part) => sum + part.length, 0) >= 8192) yield* flush(vm, file);
+  if (file.isUnbuffered || file.written.reduce((sum, part) => sum + part.length, 0) >= 8192) yield* flush(vm, file);
   return typeof data === 'string' ? data.length : bytes.length;
 }
 
@@ -307,7 +304,7 @@ const METHODS = {
       );
     const held = from === 'cur' ? file.held.length : 0;
     file.held = new Uint8Array(0);
-    file.ended = false;
+    
     return yield* sys.lseek(file.fd, asIndex(at!)! - held, from);
   },
   *truncate(vm: Vm, [self, size]: readonly Value[]): Sys<Value> {

@@ -1,5 +1,5 @@
 /** The native half of the module ast: our syntax tree as CPython's nodes (`Parser/Python.asdl`). */
-import { wordTable } from '../../../base';
+import { BINARY, COMPARE, UNARY } from '../node-names';
 import { natives } from '../builtins';
 import { compiled } from '../importing';
 import { NATIVE_MODULES } from '../importing';
@@ -12,7 +12,7 @@ import { setItem } from '../keys';
 function node(
   kind: string,
   fields: Readonly<Record<string, Value>> = {},
-  from?: Expr | Stmt,
+  from?: Pick<Expr, 'line' | 'place'>,
 ): Value {
   const made = new PyDict();
   for (const [name, value] of Object.entries(fields)) setItem(made, name, value);
@@ -27,39 +27,6 @@ function node(
 }
 const list = (items: readonly Value[]) => new PyList([...items]);
 
-const BINARY: Readonly<Record<string, string>> = wordTable({
-  '+': 'Add',
-  '-': 'Sub',
-  '*': 'Mult',
-  '@': 'MatMult',
-  '/': 'Div',
-  '%': 'Mod',
-  '**': 'Pow',
-  '<<': 'LShift',
-  '>>': 'RShift',
-  '|': 'BitOr',
-  '^': 'BitXor',
-  '&': 'BitAnd',
-  '//': 'FloorDiv',
-});
-const UNARY: Readonly<Record<string, string>> = wordTable({
-  not: 'Not',
-  '-': 'USub',
-  '+': 'UAdd',
-  '~': 'Invert',
-});
-const COMPARE: Readonly<Record<string, string>> = wordTable({
-  '==': 'Eq',
-  '!=': 'NotEq',
-  '<': 'Lt',
-  '<=': 'LtE',
-  '>': 'Gt',
-  '>=': 'GtE',
-  is: 'Is',
-  'is not': 'IsNot',
-  in: 'In',
-  'not in': 'NotIn',
-});
 type Use = 'Load' | 'Store' | 'Del';
 
 const optional = (e: Expr | undefined): Value => (e ? expression(e) : null);
@@ -263,8 +230,7 @@ function statement(s: Stmt): Value {
         node('ExceptHandler', {
           type: optional(each.type),
           name: each.name ?? null,
-          body: body(each.body),
-        }),
+          body: body(each.body), }, each),
       );
       const fields = { body: body(s.body), handlers: list(handlers), orelse: body(s.other) };
       return node('Try', { ...fields, finalbody: body(s.last) }, s);

@@ -1,4 +1,6 @@
 /** The modules sys, os and os.path, time, signal, and the files of `open()`. */
+import { tracebackText } from '../traceback';
+import { printTo } from '../output';
 import { getAttribute } from '../attributes';
 import { wordTable } from '../../../base';
 import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../kernel';
@@ -28,7 +30,7 @@ import {
 } from '../values';
 import { strftime } from './strftime';
 import { lineOf, type Vm } from '../vm';
-import { traceObjects } from '../trace-objects';
+import { traceObjects, frameOf } from '../trace-objects';
 
 /** A failed call as the OSError that names the path. */
 export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>): Sys<T> {
@@ -102,9 +104,7 @@ function sizeOf(value: Value): number {
 function frameObject(vm: Vm, depth: number): Value {
   const frame = vm.frames.at(-1 - depth);
   if (!frame) throw valueError('call stack is not deep enough');
-  const object = traceObjects([lineOf(frame)])!.names.get('tb_frame') as PyObject;
-  object.names.set('f_globals', namesDict(frame.globals));
-  object.names.set('f_locals', namesDict(frame.visible()));
+  const object = frameOf(lineOf(frame));
   object.names.set('f_back', depth + 1 < vm.frames.length ? frameObject(vm, depth + 1) : null);
   return object;
 }
@@ -128,6 +128,7 @@ const SYS_CALLS: Record<string, Native> = wordTable({
   setswitchinterval: () => null,
   gettrace: () => null,
   settrace: () => null,
+ unraisablehook: () => null,
   setprofile: () => null,
   getprofile: () => null,
   is_finalizing: () => false,
@@ -150,6 +151,11 @@ function* displayhook(vm: Vm, [value]: readonly Value[]): Sys<Value> {
   return null;
 }
 
+function* excepthook(vm: Vm, [, error]: readonly Value[]): Sys<Value> {
+ if (error instanceof PyObject) yield* printTo(vm, 'stderr', yield* tracebackText(vm, error));
+ return null;
+}
+
 function sysModule(vm: Vm): Names {
   const version = vm.environment['PYTHON_VERSION'] ?? '3.10.5';
   const numbers = version.split('.').map(Number);
@@ -157,7 +163,7 @@ function sysModule(vm: Vm): Names {
   info.inner = new PyTuple([...numbers, 'final', 0]);
   ['major', 'minor', 'micro'].forEach((name, i) => info.names.set(name, numbers[i]!));
   const streams = (['stdin', 'stdout', 'stderr'] as const).map(stream);
-  const modules = dictOf([...vm.modules].map(([name, module]) => [name, module]));
+  const modules = namesDict(vm.modules);
   return new Map<string, Value>([
     ['argv', new PyList([...vm.argv])],
     ['path', new PyList([])],
@@ -181,7 +187,7 @@ function sysModule(vm: Vm): Names {
     ['copyright', 'Copyright (c) 2001-2023 Python Software Foundation.'],
     ['orig_argv', new PyList(['python', ...vm.argv])],
     ['warnoptions', new PyList([])],
-    ['dont_write_bytecode', false],
+    ['dont_write_bytecode', true],
     ['pycache_prefix', null],
     ['platlibdir', 'lib'],
     ['api_version', 1013],
@@ -195,7 +201,7 @@ function sysModule(vm: Vm): Names {
     ['stdin', streams[0]!],
     ['stdout', streams[1]!],
     ['stderr', streams[2]!],
-    ...natives(SYS_CALLS, { displayhook }),
+    ...natives(SYS_CALLS, { displayhook, excepthook, __excepthook__: excepthook }),
   ]);
 }
 
@@ -211,7 +217,7 @@ const OS_QUICK: Record<string, Native> = wordTable({
 const done = (call: (args: readonly string[]) => Sys<unknown>): Native =>
   function* (vm, args): Sys<Value> {
     const texts: string[] = [];
-    for (const arg of args) texts.push(yield* str(vm, arg));
+    for (const arg of args) texts.push(typeof arg === 'number' ? '' : text(arg));
     yield* about(vm, args[0]!, () => call(texts));
     return null;
   };
@@ -351,9 +357,7 @@ function pathModule(): Names {
           const shared = fork < 0 ? from.length : fork;
           return [...from.slice(shared).fill('..'), ...to.slice(shared)].join('/') || '.';
         },
-        *realpath(_vm, [p]) {
-          return normal(joined([yield* sys.getcwd(), text(p)]));
-        },
+        
         *getsize(vm, [p]) {
           return (yield* about(vm, p!, () => sys.stat(text(p)))).size;
         },

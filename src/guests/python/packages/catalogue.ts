@@ -10,7 +10,9 @@ export interface Package {
   readonly bytes: number;
   /** As `pip` prints them: "Collecting Werkzeug>=2.0". */
   readonly requires: readonly string[];
-  readonly summary: string;
+  /** What it needs besides before Python 3.11. */
+ readonly older?: readonly string[] | undefined;
+ readonly summary: string;
   readonly files: Readonly<Record<string, string | Uint8Array>>;
   /** File that has its wheel, where that is the one that its makers published. */
   readonly pack?: string;
@@ -72,10 +74,7 @@ const ALL: readonly Package[] = [
     95_200,
     ['Werkzeug>=2.0', 'Jinja2>=3.0', 'itsdangerous>=2.0', 'click>=8.0'],
     'A simple framework for building complex web applications.',
-    filesOf(
-      'flask',
-      '__init__ globals wrappers routing exceptions cli sessions templating testing json __main__ app',
-    ),
+    folderOf('flask'),
     { scripts: { flask: 'flask.cli:main' } },
   ),
   named(
@@ -84,7 +83,7 @@ const ALL: readonly Package[] = [
     224_900,
     [],
     'The comprehensive WSGI web application library.',
-    filesOf('werkzeug', '__init__ serving exceptions'),
+    folderOf('werkzeug'),
   ),
   named(
     'Jinja2',
@@ -246,9 +245,9 @@ const ALL: readonly Package[] = [
     marker('charset_normalizer'),
     { tag: musl },
   ),
-  named('idna', '3.6', 61_600, [], 'Internationalized Domain Names', marker('idna')),
+  
   named('urllib3', '2.1.0', 104_600, [], 'HTTP library', marker('urllib3')),
-  named('certifi', '2023.11.17', 162_500, [], 'Root certificates', marker('certifi')),
+  named('certifi', '2023.11.17', 162_500, [], 'Root certificates', { 'certifi/__init__.py': "def where():\n    return __path__[0] + '/cacert.pem'\n", 'certifi/cacert.pem': '' }),
   named(
     'Flask-Cors',
     '4.0.0',
@@ -277,9 +276,7 @@ const ALL: readonly Package[] = [
     tag: musl,
   }),
   named('annotated-types', '0.6.0', 12_300, [], 'Reusable constraints', marker('annotated_types')),
-  named('typing-extensions', '4.8.0', 31_600, [], 'Backported type hints', {
-    'typing_extensions.py': 'from typing import *\nfrom typing import get_type_hints\n',
-  }),
+  named('typing-extensions', '4.8.0', 31_600, [], 'Backported type hints', shared('typing_extensions.py', 'typing_extensions.py')),
   named(
     'pydantic-settings',
     '2.1.0',
@@ -296,10 +293,8 @@ const ALL: readonly Package[] = [
     'The little ASGI library that shines.',
     folderOf('starlette'),
   ),
-  named('anyio', '3.7.1', 80_900, ['idna>=2.8', 'sniffio>=1.1'], 'Asynchronous networking', {
-    ...marker('anyio'),
-  }),
-  named('sniffio', '1.3.0', 10_200, [], 'Sniff out which async library is used', marker('sniffio')),
+  named('anyio', '3.7.1', 80_900, ['idna>=2.8', 'sniffio>=1.1'], 'Asynchronous networking', folderOf('anyio')),
+  named('sniffio', '1.3.0', 10_200, [], 'Sniff out which async library is used', { 'sniffio/__init__.py': "def current_async_library():\n    return 'asyncio'\n" }),
   named(
     'fastapi',
     '0.104.1',
@@ -310,8 +305,8 @@ const ALL: readonly Package[] = [
     {
       scripts: { fastapi: 'fastapi.cli:main' },
       extras: {
-        standard: ['uvicorn>=0.12.0', 'Jinja2>=2.11.2', 'python-multipart>=0.0.7'],
-        all: ['uvicorn>=0.12.0', 'Jinja2>=2.11.2', 'python-multipart>=0.0.7'],
+        standard: ['uvicorn>=0.12.0', 'Jinja2>=2.11.2', 'python-multipart>=0.0.7', 'httpx>=0.23.0'],
+        all: ['uvicorn>=0.12.0', 'Jinja2>=2.11.2', 'python-multipart>=0.0.7', 'httpx>=0.23.0'],
       },
     },
   ),
@@ -332,7 +327,9 @@ const ALL: readonly Package[] = [
     folderOf('uvicorn'),
     { scripts: { uvicorn: 'uvicorn:main' } },
   ),
-  named('h11', '0.14.0', 58_300, [], 'A pure-Python HTTP/1.1 implementation', marker('h11')),
+  named('greenlet', '3.0.1', 613_000, [], 'Lightweight in-process concurrent programming', {}, { tag: musl }),
+named('exceptiongroup', '1.2.0', 16_200, [], 'Backport of PEP 654 (exception groups)', { 'exceptiongroup.py': 'from builtins import BaseExceptionGroup, ExceptionGroup\nfrom traceback import format_exception, print_exception\n' }),
+named('tomli', '2.0.1', 12_800, [], 'A TOML parser', { 'tomli.py': 'from tomllib import TOMLDecodeError, load, loads\n' }),
   named(
     'Django',
     '4.2.7',

@@ -51,7 +51,7 @@ const PROGRAMS: Readonly<Record<string, string>> = wordTable({
 const SAME = new Set(
   (
     'alembic black celery coverage daphne flake8 hypercorn ipython isort jupyterlab mkdocs mypy pip-tools pipenv ' +
-    'poetry pre-commit pylint pytest ruff scrapy streamlit tox twine uv uvicorn virtualenv waitress yamllint'
+    'poetry pre-commit pylint ruff scrapy streamlit tox twine uv uvicorn virtualenv waitress yamllint'
   ).split(' '),
 );
 

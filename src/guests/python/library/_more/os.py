@@ -16,6 +16,7 @@ supports_bytes_environ = True
 supports_dir_fd = supports_follow_symlinks = supports_fd = supports_effective_ids = set()
 
 class PathLike:
+    _by_method = '__fspath__'
     def __fspath__(self):
         raise NotImplementedError
     def __class_getitem__(cls, item):

@@ -46,3 +46,17 @@ def commonpath(paths):
         raise ValueError("Can't mix absolute and relative paths")
     parts = commonprefix([[part for part in each.split('/') if part and part != '.'] for each in paths])
     return ('/' if paths[0].startswith('/') else '') + '/'.join(parts)
+def realpath(filename, *, strict=False):
+    import os
+    left, found, links = os.path.join(os.getcwd(), _fs(filename)).split('/'), '', 0
+    while left:
+        name = left.pop(0)
+        if name == '..':
+            found = found.rpartition('/')[0]
+        elif name not in ('', '.'):
+            if links < 40 and islink(found + '/' + name):
+                target = os.readlink(found + '/' + name)
+                left, found, links = target.split('/') + left, '' if target.startswith('/') else found, links + 1
+            else:
+                found += '/' + name
+    return found or '/'

@@ -45,3 +45,16 @@ class SourceFileLoader:
         return '<_frozen_importlib_external.SourceFileLoader object at 0x%x>' % id(self)
 class BuiltinImporter:
     pass
+class NamespaceLoader:
+    pass
+class PathFinder:
+    @classmethod
+    def find_spec(cls, fullname, path=None, target=None):
+        import os, sys
+        from importlib.util import spec_from_file_location
+        for folder in sys.path if path is None else path:
+            base = os.path.join(folder or '.', fullname.rpartition('.')[2])
+            for file in (base + '/__init__.py', base + '.py'):
+                if os.path.isfile(file):
+                    return spec_from_file_location(fullname, file)
+        return None

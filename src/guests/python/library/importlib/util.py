@@ -2,7 +2,8 @@
 #@ -
 import os
 import sys
-from importlib.machinery import ModuleSpec, SourceFileLoader, BuiltinImporter
+from importlib.machinery import ModuleSpec, SourceFileLoader, BuiltinImporter, PathFinder
+MAGIC_NUMBER = b'\xcb\r\r\n'
 def find_spec(name, package=None):
     if name.startswith('.'):
         name = package + name
@@ -11,15 +12,9 @@ def find_spec(name, package=None):
     parent, _, last = name.rpartition('.')
     if parent:
         __import__(parent)
-    places = getattr(sys.modules[parent], '__path__', []) if parent else sys.path
-    for folder in places:
-        base = os.path.join(folder or '.', last)
-        if os.path.isfile(base + '/__init__.py'):
-            spec = spec_from_file_location(name, base + '/__init__.py')
-            spec.submodule_search_locations = [base]
-            return spec
-        if os.path.isfile(base + '.py'):
-            return spec_from_file_location(name, base + '.py')
+    spec = PathFinder.find_spec(name, getattr(sys.modules[parent], '__path__', []) if parent else None)
+    if spec is not None:
+        return spec
     from _class import is_module
     if is_module(name):
         if name in sys.builtin_module_names:
@@ -29,6 +24,8 @@ def find_spec(name, package=None):
 def spec_from_file_location(name, location=None, *, loader=None, submodule_search_locations=None):
     spec = ModuleSpec(name, loader or SourceFileLoader(name, os.fspath(location)), origin=os.fspath(location))
     spec.has_location = True
+    if submodule_search_locations is None and spec.origin.endswith('/__init__.py'):
+        submodule_search_locations = [os.path.dirname(spec.origin)]
     spec.submodule_search_locations = submodule_search_locations
     return spec
 def spec_from_loader(name, loader, *, origin=None, is_package=None):
@@ -37,6 +34,8 @@ def module_from_spec(spec):
     module = spec.loader.create_module(spec) if hasattr(spec.loader, 'create_module') else None
     module = module or type(sys)(spec.name)
     module.__spec__, module.__loader__, module.__package__ = spec, spec.loader, spec.parent
+    if spec.submodule_search_locations is not None:
+        module.__path__ = spec.submodule_search_locations
     if spec.has_location:
         module.__file__ = spec.origin
     return module

@@ -21,6 +21,15 @@ class Request:
     def __init__(self, url, data=None, headers=None, method=None):
         self.full_url, self.data, self.headers = url, data, dict(headers or {})
         self.method = method or ('POST' if data is not None else 'GET')
+    def add_header(self, key, val):
+        self.headers[key.capitalize()] = val
+    add_unredirected_header = add_header
+    def has_header(self, header_name):
+        return header_name.lower() in [name.lower() for name in self.headers]
+    def get_method(self):
+        return self.method
+    def get_full_url(self):
+        return self.full_url
 
 def fetch(url, method='GET', data=None, headers=None, timeout=None, agent='Python-urllib/3.10'):
     parts = urlparse(url)
@@ -106,3 +115,6 @@ def install_opener(opener):
     urlopen = opener.open
 def getproxies():
     return {}
+def parse_http_list(s):
+    import re
+    return [each.strip() for each in re.findall(r'(?:"(?:\\.|[^"])*"|[^,])+', s)]

@@ -5,7 +5,7 @@ from .globals import request, g, session, current_app, _state
 from .exceptions import HTTPException, http_error
 from .templating import render_template, render_template_string
 from markupsafe import escape, Markup
-import json
+from . import json
 import os
 import time
 from .wrappers import http_date
@@ -17,8 +17,8 @@ def abort(code, *args, **kw):
 
 def jsonify(*args, **kw):
     data = kw if not args else (args[0] if len(args) == 1 else list(args))
-    sort = _state.app.config.get('JSON_SORT_KEYS', True) if _state.app else True
-    if _state.app is not None and _state.app.debug:
+    sort = _state.app.config.get('JSON_SORT_KEYS', True)
+    if _state.app.debug:
         text = json.dumps(data, indent=2, sort_keys=sort, separators=(', ', ': '))
     else:
         text = json.dumps(data, sort_keys=sort, separators=(',', ':'))
@@ -37,19 +37,20 @@ def redirect(location, code=302, Response=None):
     response.headers['Location'] = location
     return response
 
-def url_for(endpoint, **values):
+def url_for(endpoint, _external=False, _anchor=None, **values):
     if endpoint.startswith('.') and request.endpoint and '.' in request.endpoint:
         endpoint = request.endpoint.rsplit('.', 1)[0] + endpoint
     for rule in _state.app.rules:
         if rule.endpoint == endpoint:
             url = rule.build(values)
             if url is not None:
-                return url
+                return (request.host_url.rstrip('/') if _external else '') + url + ('#' + _anchor if _anchor else '')
     raise RuntimeError("Could not build url for endpoint %r." % endpoint)
 
 def send_from_directory(directory, path, **kw):
+    directory = os.path.normpath(os.path.join(_state.app.root_path, directory))
     full = os.path.normpath(os.path.join(directory, path))
-    if not full.startswith(os.path.normpath(directory)) or not os.path.isfile(full):
+    if not full.startswith(directory.rstrip('/') + '/') or not os.path.isfile(full):
         abort(404)
     return send_file(full, **kw)
 
@@ -77,4 +78,7 @@ def get_flashed_messages(with_categories=False, **kw):
     return flashes if with_categories else [text for _, text in flashes]
 
 def has_request_context():
-    return _state.app is not None
+    return _state.in_request
+
+def has_app_context():
+    return bool(_state.contexts)

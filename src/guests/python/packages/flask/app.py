@@ -8,12 +8,33 @@ import json as _json
 import traceback
 import logging
 from .wrappers import Request, Response
-from .globals import request, g, session, _state
-from .routing import Rule, NotFound, MethodNotAllowed, RequestRedirect
+from .globals import AppContext, request, session, _state
+from .routing import Rule, NotFound, RequestRedirect, not_allowed
 from .exceptions import HTTPException, http_error
 
 class Config(dict):
+    def from_pyfile(self, filename, silent=False):
+        module = type(sys)('config')
+        module.__file__ = os.path.join(self.root_path, filename)
+        if silent and not os.path.isfile(module.__file__):
+            return False
+        with open(module.__file__) as file:
+            exec(compile(file.read(), module.__file__, 'exec'), module.__dict__)
+        self.from_object(module)
+        return True
+    def from_prefixed_env(self, prefix='FLASK'):
+        for key, value in sorted(os.environ.items()):
+            if key.startswith(prefix + '_'):
+                try:
+                    value = _json.loads(value)
+                except ValueError:
+                    pass
+                self[key[len(prefix) + 1:]] = value
+        return True
     def from_object(self, obj):
+        if isinstance(obj, str):
+            from werkzeug.utils import import_string
+            obj = import_string(obj)
         for key in dir(obj):
             if key.isupper():
                 self[key] = getattr(obj, key)
@@ -23,7 +44,7 @@ class Config(dict):
     def from_envvar(self, name, silent=False):
         if name not in os.environ and not silent:
             raise RuntimeError("The environment variable %r is not set and as such configuration could not be loaded." % name)
-        return name in os.environ
+        return name in os.environ and self.from_pyfile(os.environ[name], silent)
 
 class _Scaffold:
     def route(self, rule, **options):
@@ -48,15 +69,22 @@ class _Scaffold:
         self.after_request_funcs.append(f)
         return f
     def teardown_request(self, f):
+        self.teardown_request_funcs.append(f)
         return f
-    def teardown_appcontext(self, f):
-        return f
+    def register_error_handler(self, code, f):
+        self.errorhandler(code)(f)
+    @property
+    def cli(self):
+        if '_cli' not in self.__dict__:
+            import click
+            self._cli = click.Group(self.name)
+        return self._cli
     def context_processor(self, f):
         self.template_context_processors.append(f)
         return f
     def errorhandler(self, code):
         def decorator(f):
-            self.error_handlers[code] = f
+            self.error_handlers[code if isinstance(code, int) else getattr(code, 'code', None) or code] = f
             return f
         return decorator
 
@@ -70,13 +98,34 @@ class Blueprint(_Scaffold):
         self.after_request_funcs = []
         self.template_context_processors = []
         self.error_handlers = {}
+        self.teardown_request_funcs = []
+        self._later = []
     def add_url_rule(self, rule, endpoint=None, view_func=None, **options):
         self.rules.append((rule, endpoint or view_func.__name__, view_func, options))
+    def _for_app(self, register, f):
+        self._later.append(lambda app: register(app)(f))
+        return f
+    def before_app_request(self, f):
+        return self._for_app(lambda app: app.before_request, f)
+    def after_app_request(self, f):
+        return self._for_app(lambda app: app.after_request, f)
+    def app_context_processor(self, f):
+        return self._for_app(lambda app: app.context_processor, f)
+    def app_errorhandler(self, code):
+        return lambda f: self._for_app(lambda app: app.errorhandler(code), f)
+
+def _setting(key):
+    return property(lambda self: self.config[key], lambda self, value: self.config.__setitem__(key, value))
+
+class _Map:
+    def __init__(self, rules):
+        self.iter_rules = lambda: iter(rules)
 
 class Flask(_Scaffold):
     request_class = Request
     response_class = Response
-    def __init__(self, import_name, static_url_path=None, static_folder='static', template_folder='templates', **options):
+    debug, testing, secret_key = _setting('DEBUG'), _setting('TESTING'), _setting('SECRET_KEY')
+    def __init__(self, import_name, static_url_path=None, static_folder='static', template_folder='templates', instance_path=None, instance_relative_config=False, **options):
         self.import_name = import_name
         module = sys.modules.get(import_name)
         file = getattr(module, '__file__', None)
@@ -85,13 +134,20 @@ class Flask(_Scaffold):
             self.name = os.path.splitext(os.path.basename(file))[0] if file else '__main__'
         else:
             self.name = import_name
-        self.static_folder = os.path.join(self.root_path, static_folder)
+        self.static_folder = static_folder and os.path.join(self.root_path, static_folder)
         self.template_folder = os.path.join(self.root_path, template_folder)
-        self.debug = os.environ.get('FLASK_DEBUG', '') not in ('', '0', 'false') or os.environ.get('FLASK_ENV') == 'development'
+        debug = os.environ.get('FLASK_DEBUG', '') not in ('', '0', 'false') or os.environ.get('FLASK_ENV') == 'development'
         self.env = os.environ.get('FLASK_ENV') or 'production'
-        self.config = Config(ENV=self.env, DEBUG=self.debug, TESTING=False, SECRET_KEY=None,
+        self.config = Config(ENV=self.env, DEBUG=debug, TESTING=False, SECRET_KEY=None,
                              JSON_SORT_KEYS=True)
+        above = os.path.dirname(self.root_path) if hasattr(module, '__path__') or getattr(module, '__package__', None) else self.root_path
+        self.instance_path = instance_path or os.path.join(above, 'instance')
+        self.config.root_path = self.instance_path if instance_relative_config else self.root_path
+        self.extensions = {}
+        self.teardown_request_funcs, self.teardown_appcontext_funcs, self.shell_context_processors = [], [], []
+        self._filters, self._globals = {}, {}
         self.rules = []
+        self.url_map = _Map(self.rules)
         self.view_functions = {}
         self.before_request_funcs = []
         self.after_request_funcs = []
@@ -99,9 +155,24 @@ class Flask(_Scaffold):
         self.template_context_processors = []
         self.error_handlers = {}
         self.blueprints = {}
-        self.secret_key = None
         self._logger = None
-        self.add_url_rule('/static/<path:filename>', 'static', self._static)
+        if static_folder is not None:
+            place = '/' + os.path.basename(static_folder.rstrip('/')) if static_url_path is None else static_url_path
+            self.add_url_rule(place.rstrip('/') + '/<path:filename>', 'static', self._static)
+    def teardown_appcontext(self, f):
+        self.teardown_appcontext_funcs.append(f)
+        return f
+    def shell_context_processor(self, f):
+        self.shell_context_processors.append(f)
+        return f
+    def template_filter(self, name=None):
+        return lambda f: self._filters.setdefault(name or f.__name__, f)
+    def template_global(self, name=None):
+        return lambda f: self._globals.setdefault(name or f.__name__, f)
+    def send_static_file(self, filename):
+        return self._static(filename)
+    def open_resource(self, resource, mode='rb'):
+        return open(os.path.join(self.root_path, resource), mode)
     def __repr__(self):
         return "<Flask %r>" % self.name
     def _static(self, filename):
@@ -113,22 +184,27 @@ class Flask(_Scaffold):
     def add_url_rule(self, rule, endpoint=None, view_func=None, methods=None, **options):
         endpoint = endpoint or view_func.__name__
         known = self.view_functions.get(endpoint)
-        if known is not None and known is not view_func:
+        if known is not None and view_func is not None and known != view_func:
             raise AssertionError("View function mapping is overwriting an existing endpoint function: %s" % endpoint)
-        self.view_functions[endpoint] = view_func
-        self.rules.append(Rule(rule, endpoint, methods or ['GET'], options.get('defaults')))
+        self.view_functions[endpoint] = view_func or known
+        self.rules.append(Rule(rule, endpoint, methods or getattr(view_func, 'methods', None) or ['GET'], options.get('defaults')))
     def register_blueprint(self, blueprint, url_prefix=None, **options):
         prefix = url_prefix or blueprint.url_prefix or ''
         self.blueprints[blueprint.name] = blueprint
         for rule, endpoint, f, more in blueprint.rules:
             self.add_url_rule(prefix + rule, blueprint.name + '.' + endpoint, f, **more)
-        self.before_request_funcs.extend(blueprint.before_request_funcs)
-        self.after_request_funcs.extend(blueprint.after_request_funcs)
-        self.error_handlers.update(blueprint.error_handlers)
+        for each in blueprint._later:
+            each(self)
+        if '_cli' in blueprint.__dict__:
+            self.cli.add_command(blueprint.cli)
+    def _scopes(self):
+        # The application, and the blueprint that the request is for.
+        return [self] + ([self.blueprints[request.blueprint]] if request.blueprint in self.blueprints else [])
     def app_context(self):
-        return _Context(self)
-    def test_request_context(self, *args, **kw):
-        return _Context(self)
+        return AppContext(self)
+    def test_request_context(self, path='/', **kw):
+        from .testing import raw_request
+        return RequestContext(self, raw_request(path, **kw))
     def test_client(self):
         from .testing import FlaskClient
         return FlaskClient(self)
@@ -145,7 +221,7 @@ class Flask(_Scaffold):
                 return rule, values
             allowed.extend(rule.methods)
         if allowed:
-            raise MethodNotAllowed(allowed)
+            raise not_allowed(allowed)
         raise NotFound()
     def make_response(self, rv):
         status = headers = None
@@ -158,11 +234,13 @@ class Flask(_Scaffold):
                 rv, status = rv
         if rv is None:
             raise TypeError("The view function for %r did not return a valid response. The function either returned None or ended without a return statement." % request.endpoint) #@ flask/app.py:1701 | raise TypeError(
-        if isinstance(rv, dict):
+        if isinstance(rv, (dict, list)):
             from . import jsonify
             rv = jsonify(rv)
         elif isinstance(rv, (str, bytes)):
             rv = Response(rv)
+        elif isinstance(rv, HTTPException):
+            rv = rv.get_response()
         elif not isinstance(rv, Response):
             if hasattr(rv, '__next__'):
                 rv = Response(''.join(list(rv)))
@@ -174,12 +252,10 @@ class Flask(_Scaffold):
             rv.headers.update(headers)
         return rv
     def handle_error(self, error):
-        handler = self.error_handlers.get(getattr(error, 'code', None))
-        if handler is None:
-            for kind in type(error).__mro__:
-                if kind in self.error_handlers:
-                    handler = self.error_handlers[kind]
-                    break
+        keys = ([error.code] if isinstance(error, HTTPException) else []) + list(type(error).__mro__)
+        handler = next((each.error_handlers[key] for key in keys for each in reversed(self._scopes()) if key in each.error_handlers), None)
+        if isinstance(error, RequestRedirect):
+            handler = None
         if handler is not None:
             return self.make_response(handler(error))
         if isinstance(error, HTTPException):
@@ -210,7 +286,7 @@ class Flask(_Scaffold):
         return self.finalize_request(rv) #@ flask/app.py:1526
     def finalize_request(self, rv):
         response = self.make_response(rv) #@ flask/app.py:1545
-        for f in reversed(self.after_request_funcs):
+        for f in reversed([f for each in self._scopes() for f in each.after_request_funcs]):
             response = f(response)
         session.save(self, response)
         return response
@@ -235,7 +311,7 @@ class Flask(_Scaffold):
     def preprocess_request(self):
         while self.before_first:
             self.before_first.pop(0)()
-        for f in self.before_request_funcs:
+        for f in [f for each in self._scopes() for f in each.before_request_funcs]:
             rv = f()
             if rv is not None:
                 return rv
@@ -253,30 +329,21 @@ class Flask(_Scaffold):
         self.logger.error("Exception on %s [%s]\n%s" % (request.path, request.method, text.rstrip('\n')))
 #@ line 2065
     def wsgi_app(self, req):
-        _state.app = self
-        request._load(req)
-        session.load(self, request.cookies)
-        g._clear()
-        _state.rule = None
-        _state.routing_error = None
-        try:
-            _state.rule, request.view_args = self.match(req)
-            request.endpoint = _state.rule.endpoint
-            request.url_rule = _state.rule
-        except HTTPException as error:
-            _state.routing_error = error
+        context, error = RequestContext(self, req), None
+        context.push()
         try:
             response = self.full_dispatch_request() #@ flask/app.py:2077
         except Exception as e:
-            if self.debug:
+            error = e
+            if self.debug or self.testing:
                 raise
             self.log_exception(traceback.format_exc())
-            handler = self.error_handlers.get(500) or self.error_handlers.get(Exception)
-            if handler:
-                response = self.make_response(handler(e))
-                response.status_code = response.status_code if response.status_code != 200 else 500
-            else:
-                response = http_error(500).get_response()
+            handler = self.error_handlers.get(500) or self.error_handlers.get(HTTPException)
+            failure = http_error(500)
+            failure.original_exception = e
+            response = self.finalize_request(handler(failure) if handler else failure)
+        finally:
+            context.pop(error)
         return response
     def __call__(self, req):
         return self.wsgi_app(req) #@ flask/app.py:2095 | return self.wsgi_app(environ, start_response) ;; flask/app.py:2080 wsgi_app | response = self.handle_exception(e)
@@ -290,13 +357,33 @@ class Flask(_Scaffold):
         from werkzeug.serving import run_simple
         run_simple(host or '127.0.0.1', int(port or 5000), self, use_debugger=self.debug)
 
-class _Context:
-    def __init__(self, app):
-        self.app = app
-    def __enter__(self):
-        _state.app = self.app
-        return self
-    def __exit__(self, *args):
-        return None
+class RequestContext:
+    def __init__(self, app, raw):
+        self.app, self._raw, self.request, self.session = app, raw, request, session
     def push(self):
-        _state.app = self.app
+        contexts = _state.contexts
+        self._own = None if contexts and contexts[-1].app is self.app else AppContext(self.app)
+        if self._own:
+            self._own.push()
+        request._load(self._raw)
+        session.load(self.app, request.cookies)
+        _state.rule, _state.routing_error, _state.in_request = None, None, True
+        try:
+            _state.rule, request.view_args = self.app.match(request)
+            request.endpoint = _state.rule.endpoint
+            request.url_rule = _state.rule
+        except HTTPException as error:
+            _state.routing_error = error
+    def pop(self, error=None):
+        try:
+            for f in reversed([f for each in self.app._scopes() for f in each.teardown_request_funcs]):
+                f(error)
+        finally:
+            _state.in_request = False
+            if self._own:
+                self._own.pop(error)
+    def __enter__(self):
+        self.push()
+        return self
+    def __exit__(self, kind, error, trace):
+        self.pop(error)

@@ -14,6 +14,10 @@ def show_server_banner(env, debug, app_import_path, eager_loading):
         print("   Use a production WSGI server instead.", flush=True)
     print(" * Debug mode: " + ('on' if debug else 'off'), flush=True)
 
+def with_appcontext(f):
+    # Commands run in the application's context anyway.
+    return f
+
 def _option(args, *names):
     for i, arg in enumerate(args):
         for name in names:
@@ -61,7 +65,8 @@ def main():
         print("Python %s\nFlask 2.1.2\nWerkzeug 2.1.2" % sys.version.split()[0])
         return 0
     path = _option(args, '--app', '-A') or os.environ.get('FLASK_APP')
-    if 'run' not in args and 'routes' not in args:
+    words = [arg for i, arg in enumerate(args) if not arg.startswith('--app=') and not {'--app', '-A'} & set(args[max(i - 1, 0):i + 1])]
+    if 'run' not in args and (not words or words[0] in ('shell', 'routes', 'db') or words[0].startswith('-')):
         print("flask: not simulated: this command", file=sys.stderr)
         return 125
     if not path:
@@ -75,6 +80,10 @@ def main():
     if not path:
         print("Usage: flask run [OPTIONS]\nTry 'flask run --help' for help.\n\nError: Could not locate a Flask application. You did not provide the \"FLASK_APP\" environment variable, and a \"wsgi.py\" or \"app.py\" module was not found in the current directory.", file=sys.stderr)
         return 2
+    if 'run' not in args:
+        app = _load(path)
+        with app.app_context():
+            return app.cli.main(words, 'flask')
     host = _option(args, '--host', '-h') or os.environ.get('FLASK_RUN_HOST') or '127.0.0.1'
     port = int(_option(args, '--port', '-p') or os.environ.get('FLASK_RUN_PORT') or 5000)
     show_server_banner(env, debug, path, False)

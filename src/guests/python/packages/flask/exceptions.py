@@ -11,22 +11,24 @@ TEXTS = {
     409: ('Conflict', 'A conflict happened while processing the request. The resource might have been modified while the request was being processed.'),
     410: ('Gone', 'The requested URL is no longer available on this server and there is no forwarding address. If you followed a link from a foreign page, please contact the author of this page.'),
     418: ("I'm a teapot", 'This server is a teapot, not a coffee machine'),
+    415: ('Unsupported Media Type', 'The server does not support the media type transmitted in the request.'),
+    422: ('Unprocessable Entity', 'The request was well-formed but was unable to be followed due to semantic errors.'),
     429: ('Too Many Requests', 'This user has exceeded an allotted request count. Try again later.'),
     500: ('Internal Server Error', 'The server encountered an internal error and was unable to complete your request. Either the server is overloaded or there is an error in the application.'),
     503: ('Service Unavailable', 'The server is temporarily unable to service your request due to maintenance downtime or capacity problems. Please try again later.'),
 }
 
 class HTTPException(Exception):
-    code = 500
-    def __init__(self, code=None, description=None):
-        if code is not None:
-            self.code = code
-        name, text = TEXTS.get(self.code, (REASONS.get(self.code, 'Unknown').title(), ''))
+    code = description = None
+    def __init__(self, description=None, response=None):
+        name, text = TEXTS.get(self.code, (REASONS.get(self.code, 'Unknown Error').title(), ''))
         self.name = name
-        self.description = description or text
+        self.description = description or self.description or text
         self.allowed = None
     def __str__(self):
         return '%d %s: %s' % (self.code, self.name, self.description)
+    def __repr__(self):
+        return "<%s '%s: %s'>" % (type(self).__name__, self.code, self.name)
     def get_response(self):
         name = html.escape(self.name)
         text = '<!doctype html>\n<html lang=en>\n<title>%d %s</title>\n<h1>%s</h1>\n<p>%s</p>\n' % (self.code, name, name, self.description)
@@ -37,11 +39,16 @@ class HTTPException(Exception):
             response.headers['Content-Length'] = str(len(response.data))
         return response
 
-class BadRequestKeyError(HTTPException, KeyError):
-    code = 400
+default_exceptions = {}
+for _code, _reason in REASONS.items():
+    if _code >= 400:
+        _name = 'ImATeapot' if _code == 418 else _reason.title().replace(' ', '')
+        globals()[_name] = default_exceptions[_code] = type(_name, (HTTPException,), {'code': _code, '__module__': 'werkzeug.exceptions'})
+
+class BadRequestKeyError(BadRequest, KeyError):
     def __init__(self, key):
-        HTTPException.__init__(self, 400)
+        HTTPException.__init__(self)
         self.args = (key,)
 
 def http_error(code, description=None, **kw):
-    return HTTPException(code, description)
+    return (default_exceptions.get(code) or type('HTTPException', (HTTPException,), {'code': code}))(description)

@@ -1,22 +1,17 @@
 # Our own flask.routing, for the parts of its interface that courses use.
 import re
-from .exceptions import HTTPException, http_error
+from urllib.parse import quote, urlencode
+from .exceptions import HTTPException, NotFound, http_error
 
-class NotFound(HTTPException):
-    code = 404
-    def __init__(self):
-        HTTPException.__init__(self, 404)
-
-class MethodNotAllowed(HTTPException):
-    code = 405
-    def __init__(self, allowed):
-        HTTPException.__init__(self, 405)
-        self.allowed = [m for m in ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE'] if m in allowed]
+def not_allowed(allowed):
+    error = http_error(405)
+    error.allowed = [m for m in ['GET', 'HEAD', 'OPTIONS', 'POST', 'PUT', 'PATCH', 'DELETE'] if m in allowed]
+    return error
 
 class RequestRedirect(HTTPException):
     code = 308
     def __init__(self, url):
-        HTTPException.__init__(self, 308)
+        HTTPException.__init__(self)
         self.url = url
     def get_response(self):
         from . import redirect
@@ -75,12 +70,12 @@ class Rule:
             if kind is None:
                 out.append(name)
             elif name in values:
-                out.append(str(values[name]))
+                out.append(quote(str(values[name]), "/!$&'()*+,:;=@"))
                 used.append(name)
             else:
                 return None
         url = '/' + '/'.join(out) + ('/' if self.rule.endswith('/') and len(self.rule) > 1 else '')
-        rest = ['%s=%s' % (k, v) for k, v in values.items() if k not in used]
-        return url + ('?' + '&'.join(rest) if rest else '')
+        rest = [(k, v) for k, v in values.items() if k not in used and v is not None]
+        return url + ('?' + urlencode(rest, doseq=True, safe="!$'()*,/:;?@") if rest else '')
     def __str__(self):
         return self.rule

@@ -8,6 +8,8 @@ def _environment():
     env = jinja2.Environment(_Templates(), autoescape=True)
     env.globals.update(request=request, g=g, session=session, config=_state.app.config)
     env.globals.update(url_for=url_for, get_flashed_messages=get_flashed_messages)
+    env.globals.update(_state.app._globals)
+    env.filters.update(_state.app._filters)
     return env
 
 def _context(values):

@@ -1,25 +1,81 @@
 # Our own flask.testing, for the parts of its interface that courses use.
+#@ -
+from contextlib import contextmanager
+from urllib.parse import unquote, urlencode, urljoin, urlsplit
+from . import json as _json
+from .globals import request, session
+from .wrappers import Headers, Response
+
 class _Raw:
-    pass
+    peer = '127.0.0.1'
+
+def _multipart(fields):
+    body = b''
+    for name, value in fields.items():
+        head = 'Content-Disposition: form-data; name="%s"' % name
+        if isinstance(value, tuple):
+            head, value = head + '; filename="%s"' % value[1], value[0].read()
+        body += b'--WerkzeugFormPart\r\n' + head.encode() + b'\r\n\r\n' + (value if isinstance(value, bytes) else str(value).encode()) + b'\r\n'
+    return body + b'--WerkzeugFormPart--\r\n', 'multipart/form-data; boundary=WerkzeugFormPart'
+
+def raw_request(path='/', method='GET', data=b'', json=None, headers=None, query_string=None, content_type=None):
+    raw, url = _Raw(), urlsplit(path)
+    query = urlencode(query_string, doseq=True) if isinstance(query_string, dict) else query_string or url.query
+    raw.method, raw.path, raw.target = method.upper(), unquote(url.path), url.path + ('?' + query if query else '')
+    raw.headers = {'Host': url.netloc or 'localhost', **dict(headers or {})}
+    if json is not None:
+        data, content_type = _json.dumps(json), content_type or 'application/json'
+    elif isinstance(data, dict):
+        has_files = content_type == 'multipart/form-data' or any([isinstance(each, tuple) for each in data.values()])
+        data, content_type = _multipart(data) if has_files else (urlencode(data, doseq=True), 'application/x-www-form-urlencoded')
+    if content_type:
+        raw.headers['Content-Type'] = content_type
+    raw.body = data.encode() if isinstance(data, str) else data or b''
+    return raw
+
+class WrapperTestResponse(Response):
+    def __repr__(self):
+        return '<WrapperTestResponse streamed [%s]>' % self.status
+
+def _asking(method):
+    return lambda self, *args, **kw: self.open(*args, method=method, **kw)
 
 class FlaskClient:
+    get, post, put, patch, delete, head, options = [_asking(each) for each in ('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS')]
     def __init__(self, app):
-        self.app = app
-    def open(self, target, method='GET', data=b'', json=None, headers=None):
-        import json as encoder
-        raw = _Raw()
-        raw.method = method
-        raw.target = target
-        raw.path = target.partition('?')[0]
-        raw.headers = dict(headers or {})
-        raw.headers.setdefault('Host', 'localhost')
-        if json is not None:
-            data = encoder.dumps(json)
-            raw.headers['Content-Type'] = 'application/json'
-        raw.body = data.encode() if isinstance(data, str) else data
-        raw.peer = '127.0.0.1'
-        return self.app.wsgi_app(raw)
-    def get(self, target, **kw):
-        return self.open(target, 'GET', **kw)
-    def post(self, target, **kw):
-        return self.open(target, 'POST', **kw)
+        self.application, self._cookies = app, {}
+    def __enter__(self):
+        return self
+    def __exit__(self, *error):
+        pass
+    def _headers(self, given=None):
+        cookies = '; '.join(['%s=%s' % pair for pair in self._cookies.items()])
+        return {**({'Cookie': cookies} if cookies else {}), **dict(given or {})}
+    def _keep_cookies(self, response):
+        for text in response.headers.getlist('Set-Cookie'):
+            name, _, value = text.partition(';')[0].partition('=')
+            self._cookies[name] = value
+            if 'Max-Age=0' in text:
+                del self._cookies[name]
+    def open(self, path='/', method='GET', follow_redirects=False, headers=None, **kw):
+        import copy
+        history = []
+        while True:
+            response = copy.copy(self.application.wsgi_app(raw_request(path, method, headers=self._headers(headers), **kw)))
+            response.__class__, response.request, response.history = WrapperTestResponse, copy.copy(request), tuple(history)
+            self._keep_cookies(response)
+            if not follow_redirects or response.status_code not in (301, 302, 303, 307, 308):
+                return response
+            if len(history) > 20:
+                raise RuntimeError('Loop detected: A %d redirect to %s was already made.' % (response.status_code, response.location))
+            history.append(response)
+            path = urljoin(path, response.location)
+            if response.status_code < 307:
+                method, kw = 'GET', {}
+    @contextmanager
+    def session_transaction(self):
+        with self.application.test_request_context(headers=self._headers()):
+            yield session
+            response = Response()
+            session.save(self.application, response)
+            self._keep_cookies(response)

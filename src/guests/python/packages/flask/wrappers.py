@@ -54,6 +54,26 @@ class Headers(dict):
         return value
     def __contains__(self, key):
         return self.get(key) is not None
+    def getlist(self, key):
+        return [value for name, value in self.items() if name.strip().lower() == key.lower()]
+
+def _form_parts(body, kind):
+    import re
+    from werkzeug.datastructures import FileStorage
+    fields, files = [], []
+    for part in body.split(b'--' + kind.partition('boundary=')[2].strip('"').encode())[1:-1]:
+        head, _, data = part[2:-2].partition(b'\r\n\r\n')
+        about = dict(re.findall(r'(\w+)="([^"]*)"', head.decode()))
+        if 'filename' in about:
+            said = re.search(r'(?i)content-type: *(\S+)', head.decode())
+            files.append((about.get('name'), FileStorage(data, about['filename'], about.get('name'), said and said[1])))
+        else:
+            fields.append((about.get('name'), data.decode()))
+    return fields, files
+
+class Authorization(dict):
+    def __getattr__(self, name):
+        return self.get(name)
 
 class Request:
     method = 'GET'
@@ -77,15 +97,17 @@ class Request:
         self.url_root = self.host_url
         self.base_url = 'http://' + self.host + path
         self.url = self.base_url + ('?' + query if query else '')
-        self.args = MultiDict.of(parse_qsl(query))
+        self.args = MultiDict.of(parse_qsl(query, keep_blank_values=True))
         kind = self.headers.get('Content-Type', '')
         self.content_type = kind
         self.mimetype = kind.split(';')[0].strip().lower()
         self.content_length = len(raw.body)
         self.is_json = self.mimetype == 'application/json'
-        self.form = MultiDict.of(parse_qsl(raw.body.decode()) if self.mimetype == 'application/x-www-form-urlencoded' else [])
+        fields, files = _form_parts(raw.body, kind) if self.mimetype == 'multipart/form-data' else ([], [])
+        if self.mimetype == 'application/x-www-form-urlencoded':
+            fields = parse_qsl(raw.body.decode(), keep_blank_values=True)
+        self.form, self.files = MultiDict.of(fields), MultiDict.of(files)
         self.values = MultiDict.of(self.args.all + self.form.all)
-        self.files = MultiDict.of([])
         self.user_agent = self.headers.get('User-Agent', '')
         self.environ = {'REMOTE_ADDR': raw.peer, 'REQUEST_METHOD': raw.method, 'PATH_INFO': path}
         self.cookies = {}
@@ -95,6 +117,20 @@ class Request:
                 self.cookies[name] = value
         self.endpoint = None
         self.view_args = {}
+    @property
+    def blueprint(self):
+        return (self.endpoint or '').rpartition('.')[0] or None
+    @property
+    def referrer(self):
+        return self.headers.get('Referer')
+    @property
+    def authorization(self):
+        import base64
+        kind, _, rest = self.headers.get('Authorization', '').partition(' ')
+        if kind.lower() != 'basic':
+            return Authorization(type=kind.lower(), token=rest) if kind else None
+        username, _, password = base64.b64decode(rest).decode().partition(':')
+        return Authorization(type='basic', username=username, password=password)
     def get_data(self, as_text=False, **kw):
         return self.data.decode() if as_text else self.data
     def get_json(self, force=False, silent=False, **kw):
@@ -132,13 +168,20 @@ class Response:
         if headers:
             self.headers.update(headers)
     def set_status(self, status):
-        if isinstance(status, str):
-            code, _, reason = status.partition(' ')
-            self.status_code = int(code)
-            self.status = status if reason else code + ' ' + REASONS.get(int(code), 'UNKNOWN')
-        else:
-            self.status_code = int(status)
-            self.status = '%d %s' % (self.status_code, REASONS.get(self.status_code, 'UNKNOWN'))
+        code, _, reason = (status if isinstance(status, str) else str(int(status))).partition(' ')
+        self._status = code + ' ' + (reason or REASONS.get(int(code), 'UNKNOWN'))
+    status = property(lambda self: self._status, set_status)
+    status_code = property(lambda self: int(self._status[:3]), set_status)
+    content_type = property(lambda self: self.headers.get('Content-Type'), lambda self, kind: self.headers.update({'Content-Type': kind}))
+    location = property(lambda self: self.headers.get('Location'))
+    is_json = property(lambda self: self.mimetype == 'application/json')
+    def __repr__(self):
+        return '<Response %d bytes [%s]>' % (len(self.data), self.status)
+    def set_data(self, value):
+        self.data = value.encode() if isinstance(value, str) else value
+        self.headers['Content-Length'] = str(len(self.data))
+    def get_json(self, force=False, silent=False):
+        return json.loads(self.data.decode()) if force or self.is_json else None
     def set_cookie(self, name, value='', max_age=None, expires=None, path='/', domain=None, secure=False, httponly=False, samesite=None):
         if ' ' in value or ';' in value or ',' in value:
             value = '"%s"' % value
@@ -162,9 +205,12 @@ class Response:
     @property
     def mimetype(self):
         return self.headers['Content-Type'].split(';')[0]
+    @mimetype.setter
+    def mimetype(self, kind):
+        self.content_type = kind + '; charset=utf-8' if kind.startswith('text/') else kind
     @property
     def json(self):
-        return json.loads(self.data.decode())
+        return self.get_json()
     @property
     def text(self):
         return self.data.decode()

@@ -51,3 +51,7 @@ def register_uuid(*args, **kwargs):
 def register_default_json(*args, **kwargs):
     pass
 register_default_jsonb = register_hstore = register_default_json
+class HstoreAdapter:
+    @classmethod
+    def get_oids(cls, conn_or_curs):
+        return (), ()

@@ -93,7 +93,7 @@ def _proof(password, noise, method):
 
 class Session:
     """A connection: each query answers its columns (name, type, may be NULL), rows, how many changed, and the last number."""
-    def __init__(self, host, port, user, password, database, timeout=None):
+    def __init__(self, host, port, user, password, database, timeout=None, flags=0):
         try:
             self._socket = socket.create_connection((host, port), timeout)
             self._socket.settimeout(None)
@@ -108,7 +108,7 @@ class Session:
         about.take(19)
         noise += about.text()
         method = about.text()
-        flags = 1 | 4 | 512 | 8192 | 32768 | 131072 | 524288 | (8 if database else 0)
+        flags |= 1 | 4 | 512 | 8192 | 32768 | 131072 | 524288 | (8 if database else 0)
         secret = _proof(password, noise, method)
         self._write(flags.to_bytes(4, 'little') + (1 << 24).to_bytes(4, 'little') + b'\x2d' + bytes(23) + user.encode() + b'\0' + bytes([len(secret)]) + secret + (database.encode() + b'\0' if database else b'') + method + b'\0')
         while True:

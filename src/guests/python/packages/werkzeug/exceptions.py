@@ -1,2 +1,3 @@
 # Our own werkzeug.exceptions, for the parts of its interface that courses use.
-from flask.exceptions import HTTPException
+from flask.exceptions import *
+from flask import abort

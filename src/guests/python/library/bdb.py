@@ -1,0 +1,3 @@
+# What ends a debugger, which is not simulated.
+class BdbQuit(Exception):
+    pass
