@@ -24,19 +24,26 @@ function difference(real: string, ours: string): string {
 
 let [passed, failed] = [0, 0];
 for (const [file, examples] of allExamples()) {
-  const chosen = examples.filter(({ name }) => words.length === 0 || words.some((word) => `${file} ${name}`.includes(word)));
+  const chosen = examples.filter(
+    ({ name }) => words.length === 0 || words.some((word) => `${file} ${name}`.includes(word)),
+  );
   if (chosen.length === 0) continue;
   if (isRecording) {
-    for (const example of chosen) for (const [line, text] of record(example)) example.commands.set(line, text);
+    for (const example of chosen)
+      for (const [line, text] of record(example)) example.commands.set(line, text);
     writeFileSync(`${FOLDER}${file}`, writeExamples(examples));
     continue;
   }
   const player = new Player();
   if (chosen.some(({ settings }) => !settings.has('pip'))) player.bring(npmArchive());
   for (const example of chosen) {
-    const wrong = [...player.play(example)].filter(([line, text]) => text !== example.commands.get(line));
+    const wrong = [...player.play(example)].filter(
+      ([line, text]) => text !== example.commands.get(line),
+    );
     for (const [line, text] of wrong)
-      console.log(`DIFFERS ${example.name}: ${line}\n${difference(example.commands.get(line)!, text)}`);
+      console.log(
+        `DIFFERS ${example.name}: ${line}\n${difference(example.commands.get(line)!, text)}`,
+      );
     const { faults } = takeFaults();
     for (const { stack } of faults) console.log(`FAULT ${example.name}: ${stack}`);
     if (wrong.length + faults.length > 0) failed++;

@@ -7,7 +7,7 @@ import type { Value } from './values';
 
 interface Asked {
   callNow(fn: Value, args: readonly Value[]): Value;
- idOf(v: Value): number;
+  idOf(v: Value): number;
 }
 let running: Asked | undefined;
 

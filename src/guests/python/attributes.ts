@@ -78,11 +78,13 @@ export function findAttribute(vm: Vm, self: Value, name: string): Found | undefi
 /** What `object.__getattribute__` and then `__getattr__` find. */
 function usualAttribute(vm: Vm, self: Value, type: PyClass, name: string): Found | undefined {
   const fallback = self instanceof PyObject ? lookup(type, '__getattr__') : undefined;
-if (fallback === undefined) return plainAttribute(vm, self, type, name);
-const inClass = lookup(type, name);
-if (inClass instanceof PyWrapper || inClass instanceof PyObject) return overseen(vm, OBJECT.names.get('__getattribute__')!, self, type, name);
-const found = plainAttribute(vm, self, type, name);
-return found === undefined ? vm.start(fallback, [self, name]) : found; }
+  if (fallback === undefined) return plainAttribute(vm, self, type, name);
+  const inClass = lookup(type, name);
+  if (inClass instanceof PyWrapper || inClass instanceof PyObject)
+    return overseen(vm, OBJECT.names.get('__getattribute__')!, self, type, name);
+  const found = plainAttribute(vm, self, type, name);
+  return found === undefined ? vm.start(fallback, [self, name]) : found;
+}
 
 /** A slot hides what classes above have under its name. */
 function isSlotOf(type: PyClass, name: string): boolean {
@@ -151,14 +153,20 @@ export function fromClass(vm: Vm, found: Value, self: Value, type: PyClass): Fou
 
 /** Functions such as `len` are not bound where a class has them as attributes. */
 const isMethodOf = (type: PyClass, found: PyBuiltin): boolean =>
-  found.name.startsWith('__') || type.order.some((each) => each.names.get(found.name.replace(/^@/, '')) === found || each.names.has(found.name) && Object.isFrozen(each));
+  found.name.startsWith('__') ||
+  type.order.some(
+    (each) =>
+      each.names.get(found.name.replace(/^@/, '')) === found ||
+      (each.names.has(found.name) && Object.isFrozen(each)),
+  );
 
 export function bind(found: Value, self: Value, type: PyClass): Value {
   if (found instanceof PyFunction) return new PyMethod(found, self);
   if (found instanceof PyBuiltin) {
- if (!isMethodOf(type, found)) return found;
- const inner = self instanceof PyObject && self.inner !== undefined ? self.inner : self;
-    return new PyMethod(found, OBJECT.names.get(found.name) === found ? self : inner); }
+    if (!isMethodOf(type, found)) return found;
+    const inner = self instanceof PyObject && self.inner !== undefined ? self.inner : self;
+    return new PyMethod(found, OBJECT.names.get(found.name) === found ? self : inner);
+  }
   if (found instanceof PyWrapper)
     return found.kind === 'classmethod' ? new PyMethod(found.fn, type) : found.fn;
   if (found instanceof PyObject) {
@@ -194,8 +202,10 @@ function classAttribute(vm: Vm, self: PyClass, name: string): Found | undefined 
   const { meta } = self;
   const ofMeta = meta && lookup(meta, name);
   if (ofMeta !== undefined && isData(ofMeta)) return fromClass(vm, ofMeta, self, meta!);
-  if (name === '__name__' || name === '__dict__' || name === '__class__') return innateOfClass(self, name);
-const found = NOT_INHERITED.has(name) ? self.names.get(name) : lookup(self, name); if (found instanceof PyWrapper) {
+  if (name === '__name__' || name === '__dict__' || name === '__class__')
+    return innateOfClass(self, name);
+  const found = NOT_INHERITED.has(name) ? self.names.get(name) : lookup(self, name);
+  if (found instanceof PyWrapper) {
     if (found.kind === 'classmethod') return new PyMethod(found.fn, self);
     return found.kind === 'staticmethod' ? found.fn : found;
   }
@@ -217,10 +227,12 @@ const found = NOT_INHERITED.has(name) ? self.names.get(name) : lookup(self, name
       ? specialMethod(self.order, name)
       : undefined;
   if (ofAll) return ofAll;
-  if (ofMeta !== undefined && !NOT_INHERITED.has(name)) return fromClass(vm, ofMeta, self, meta!); const own = innateOfClass(self, name);
+  if (ofMeta !== undefined && !NOT_INHERITED.has(name)) return fromClass(vm, ofMeta, self, meta!);
+  const own = innateOfClass(self, name);
   if (own !== undefined) return own;
-  if (name === '__init_subclass__' || name === '__subclasshook__') return specialMethod(self.order, name, self);
- const common = specialMethod(self.order, name) ?? specialMethod(typeOf(self).order, name, self);
+  if (name === '__init_subclass__' || name === '__subclasshook__')
+    return specialMethod(self.order, name, self);
+  const common = specialMethod(self.order, name) ?? specialMethod(typeOf(self).order, name, self);
   if (common) return common;
   const fallback = meta && lookup(meta, '__getattr__');
   return fallback === undefined ? undefined : vm.start(fallback, [self, name]);
@@ -240,7 +252,14 @@ function superAttribute(vm: Vm, self: PySuper, name: string): Found | undefined 
     return found instanceof PyWrapper && found.kind === 'staticmethod' ? found.fn : found;
   }
   const above = order.slice(order.indexOf(self.after) + 1);
-  return specialMethod(above, name, isOfClass && name !== '__init_subclass__' && name !== '__subclasshook__' ? undefined : self.self); }
+  return specialMethod(
+    above,
+    name,
+    isOfClass && name !== '__init_subclass__' && name !== '__subclasshook__'
+      ? undefined
+      : self.self,
+  );
+}
 
 export function setAttribute(
   vm: Vm,
@@ -255,7 +274,7 @@ export function setAttribute(
   }
   if (self instanceof PyFunction) {
     if (name === '__name__') self.name = String(value as string);
- else if (name === '__kwdefaults__') setNamedDefaults(self, value);
+    else if (name === '__kwdefaults__') setNamedDefaults(self, value);
     else if (name === '__defaults__') setDefaults(self, value);
     else self.names.set(name, value);
     return undefined;
@@ -265,7 +284,10 @@ export function setAttribute(
     return undefined;
   }
   if (self instanceof PyClass) return setOfClass(vm, self, name, value);
- if (self instanceof PyWrapper && (name === '__doc__' || self.kind !== 'property')) { self.names.set(name, value); return undefined; }
+  if (self instanceof PyWrapper && (name === '__doc__' || self.kind !== 'property')) {
+    self.names.set(name, value);
+    return undefined;
+  }
   if (findAttribute(vm, self, name) !== undefined)
     throw raised(
       'AttributeError',
@@ -283,7 +305,9 @@ function setDefaults(fn: PyFunction, value: Value): void {
 }
 
 function setNamedDefaults(fn: PyFunction, value: Value): void {
- fn.fallbacks = fn.code.params.map(({ name, kind }, i) => kind !== 'named' ? fn.fallbacks[i] : value instanceof PyDict ? getItem(value, name) : undefined);
+  fn.fallbacks = fn.code.params.map(({ name, kind }, i) =>
+    kind !== 'named' ? fn.fallbacks[i] : value instanceof PyDict ? getItem(value, name) : undefined,
+  );
 }
 
 /** What `object.__setattr__` does. */
@@ -298,7 +322,9 @@ export function putAttribute(
     self.trace = traceOf(value);
     return undefined;
   }
-  const inClass = !type.isPlain && isSlotOf(type, name) ? undefined : lookup(type, name); if (inClass instanceof PyWrapper && inClass.kind === 'property') { if (inClass.setter === null)
+  const inClass = !type.isPlain && isSlotOf(type, name) ? undefined : lookup(type, name);
+  if (inClass instanceof PyWrapper && inClass.kind === 'property') {
+    if (inClass.setter === null)
       throw raised('AttributeError', `property '${name}' of '${type.name}' object has no setter`);
     return silent(vm.call(inClass.setter, [self, value]));
   }
@@ -315,7 +341,9 @@ export function putAttribute(
     if (!(dict instanceof PyDict))
       throw typeError(`__dict__ must be set to a dictionary, not a '${typeOf(value).name}'`);
     const entries = [...dict.entries.values()];
-for (const key of [...self.names.keys()]) if (!key.startsWith('$') && !isSlotOf(type, key)) self.names.delete(key); for (const [key, entry] of entries) self.names.set(String(key as string), entry);
+    for (const key of [...self.names.keys()])
+      if (!key.startsWith('$') && !isSlotOf(type, key)) self.names.delete(key);
+    for (const [key, entry] of entries) self.names.set(String(key as string), entry);
     return undefined;
   }
   const slots = type.isPlain ? undefined : slotsOf(type);

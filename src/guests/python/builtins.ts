@@ -1,32 +1,62 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
 import { EVALUATING } from './evaluating';
-import { parseExpression } from './parser';
 import { Nesting, decodeUtf8, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import { arithmetic, negate, toFloat, wholeOf } from './arithmetic';
-import { deleteAttribute, findAttribute, getAttribute, isWork, setAttribute, silent, special, missing } from './attributes';
+import {
+  deleteAttribute,
+  findAttribute,
+  getAttribute,
+  isWork,
+  setAttribute,
+  silent,
+  special,
+  missing,
+} from './attributes';
 import { sizeOf } from './complex';
 import { fixed, format } from './format';
 import { askNow } from './asking';
-import { CompiledText, compiledFor, frameFor, importModule } from './importing';
+import { importModule } from './importing';
 import { collect, isRaised, iterate, next, rangeLength, truth } from './iteration';
-import { keyOf, namesDict, setItem, HASHED, identityHash } from './keys';
+import { keyOf, namesDict, HASHED, identityHash, noteHash } from './keys';
 import { binary, compare, quickBinary } from './operators';
 import { flushOutput, printTo } from './output';
 import { sorted } from './sorting';
 import { asIndex, repr, str } from './text';
 import { escaped } from './bytes-text';
+import { builtInTypes, builtin, plain, raised, typeError, typeOf, valueError } from './classes';
 import {
-  OBJECT,
-  builtInTypes,
-  builtin,
-  plain,
-  raised,
-  typeError,
-  typeOf,
-  valueError,
-} from './classes';
-import { PyWrapper, Cell, ELLIPSIS, NOT_IMPLEMENTED, PyBuiltin, PyByteArray, PyClass, PyComplex, PyDict, PyFloat, PyFunction, PyIterator, PyList, PyMethod, PyModule, PyObject, PyRange, PySet, PyTuple, PyView, int, isInt, isSubclass, lookup, tuple, type Keywords, type Names, type Native, type Value, PyGenerator } from './values';
+  PyWrapper,
+  Cell,
+  ELLIPSIS,
+  NOT_IMPLEMENTED,
+  PyBuiltin,
+  PyByteArray,
+  PyClass,
+  PyComplex,
+  PyDict,
+  PyFloat,
+  PyFunction,
+  PyIterator,
+  PyList,
+  PyMethod,
+  PyModule,
+  PyObject,
+  PyRange,
+  PySet,
+  PyTuple,
+  PyView,
+  int,
+  isInt,
+  isSubclass,
+  lookup,
+  tuple,
+  type Keywords,
+  type Names,
+  type Native,
+  type Value,
+  PyGenerator,
+} from './values';
 import type { Vm } from './vm';
 
 /** Built-in functions from two tables; those of the second make calls. */
@@ -115,9 +145,9 @@ function* attribute(vm: Vm, args: readonly Value[]): Sys<Value> {
   const [self, name, fallback] = args as [Value, string, Value | undefined];
   try {
     const found = findAttribute(vm, self, plain(name) as string);
-if (found !== undefined) return isWork(found) ? yield* found : found;
-if (fallback !== undefined) return fallback;
-throw missing(self, plain(name) as string);
+    if (found !== undefined) return isWork(found) ? yield* found : found;
+    if (fallback !== undefined) return fallback;
+    throw missing(self, plain(name) as string);
   } catch (error) {
     if (fallback !== undefined && isRaised(error, 'AttributeError')) return fallback;
     throw error;
@@ -169,9 +199,9 @@ function isOneOf(
     if (told instanceof PyClass && isSubclass(told, of)) return true;
   }
   // `os.PathLike`, without the cost of a metaclass at every start.
- const method = of.names.get('_by_method');
- if (typeof method === 'string') return lookup(type, method) !== undefined;
- const own = of.meta && lookup(of.meta, hook);
+  const method = of.names.get('_by_method');
+  if (typeof method === 'string') return lookup(type, method) !== undefined;
+  const own = of.meta && lookup(of.meta, hook);
   return own !== undefined && vm.callNow(own, [of, subject]) === true;
 }
 
@@ -290,7 +320,7 @@ const QUICK: Record<string, Native> = wordTable({
     if (own !== undefined) return vm.callNow(own, digits === undefined ? [] : [digits]);
     return rounded([plain(args[0]!), digits!]);
   },
-  hash: (_vm, [v]) => hashOf(v!),
+  hash: (_vm, [v]) => noteHash(v!, hashOf(v!)),
   globals: (vm) => namesDict(vm.frame.globals),
   locals: (vm) => namesDict(vm.frame.visible()),
   vars: (vm, [v]) => namesDict(v === undefined ? vm.frame.visible() : namesOf(v)),
@@ -308,16 +338,19 @@ const QUICK: Record<string, Native> = wordTable({
 });
 
 function namesOf(v: Value): Names {
-  if ([PyObject, PyModule, PyClass, PyFunction].some((kind) => v instanceof kind)) return (v as PyObject).names;
+  if ([PyObject, PyModule, PyClass, PyFunction].some((kind) => v instanceof kind))
+    return (v as PyObject).names;
   throw typeError('vars() argument must have __dict__ attribute');
 }
 
 export function usualDir(v: Value): PyList {
- const hasNames = v instanceof PyObject || v instanceof PyModule || v instanceof PyFunction;
- const names = new Set(hasNames ? v.names.keys() : []);
- const types = v instanceof PyModule ? [] : v instanceof PyClass ? v.order : typeOf(v).order;
- for (const type of types) for (const name of [...type.names.keys(), ...(type.slots ?? [])]) if (name !== '__qualname__') names.add(name);
- return new PyList([...names].filter((name) => !String(name).startsWith('$')).sort());
+  const hasNames = v instanceof PyObject || v instanceof PyModule || v instanceof PyFunction;
+  const names = new Set(hasNames ? v.names.keys() : []);
+  const types = v instanceof PyModule ? [] : v instanceof PyClass ? v.order : typeOf(v).order;
+  for (const type of types)
+    for (const name of [...type.names.keys(), ...(type.slots ?? [])])
+      if (name !== '__qualname__') names.add(name);
+  return new PyList([...names].filter((name) => !String(name).startsWith('$')).sort());
 }
 
 function based(v: Value, radix: number, prefix: string): string {
@@ -335,8 +368,8 @@ function hashOf(v: Value): number | bigint {
   if (typeof key === 'number' && Number.isInteger(key)) return key === -1 ? -2 : key;
   if (typeof key === 'bigint') return int(key % 2_305_843_009_213_693_951n);
   if (typeof key === 'object') return identityHash(v);
- if (v instanceof PyObject && key === `${HASHED}${identityHash(v)}`) return identityHash(v);
- const text = String(key as string);
+  if (v instanceof PyObject && key === `${HASHED}${identityHash(v)}`) return identityHash(v);
+  const text = String(key as string);
   let [high, low] = [5381, 52_711];
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
@@ -371,7 +404,10 @@ const WORKS: Record<string, Native> = wordTable({
     const value = yield* next(vm, it!);
     if (value !== undefined) return value;
     if (fallback !== undefined) return fallback;
-    throw vm.exception('StopIteration', ...(it instanceof PyGenerator && it.result !== null ? [it.result] : []));
+    throw vm.exception(
+      'StopIteration',
+      ...(it instanceof PyGenerator && it.result !== null ? [it.result] : []),
+    );
   },
   reversed: function* (vm, [items]): Sys<Value> {
     const own = special(items!, '__reversed__');

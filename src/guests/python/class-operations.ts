@@ -62,7 +62,7 @@ function makeFunction(vm: Vm, f: Frame, arg: unknown): undefined {
 interface ClassShape {
   readonly code: Code;
   /** How many lie on the stack; below 0 where they are one tuple. */
- readonly bases: number;
+  readonly bases: number;
   /** Of the values by name behind the bases. */
   readonly names: readonly string[];
   readonly cells: readonly CellSource[];
@@ -88,7 +88,7 @@ function makeClass(vm: Vm, f: Frame, arg: unknown): Sys<Value> | undefined {
     names.set('__module__', f.globals.get('__name__') ?? 'builtins');
     names.set('__qualname__', code.qualifiedName);
     if (code.doc !== null) names.set('__doc__', code.doc);
- if (classes !== bases) names.set('__orig_bases__', new PyTuple(bases));
+    if (classes !== bases) names.set('__orig_bases__', new PyTuple(bases));
     const cell = new Cell(undefined);
     const frame = new Frame(code, f.globals, names, cellsOf(f, cells), [cell as Value], 1);
     names.set('__classcell__', cell);
@@ -166,9 +166,12 @@ function absolute(f: Frame, name: string, level: number): string {
 
 function* importFrom(vm: Vm, f: Frame, name: string): Sys<Value> {
   const module = f.top() as PyModule;
-  try { const found = findAttribute(vm, module, name);
- if (found !== undefined) return isWork(found) ? yield* found : found;
-} catch (error) { if (!isRaised(error, 'AttributeError')) throw error; }
+  try {
+    const found = findAttribute(vm, module, name);
+    if (found !== undefined) return isWork(found) ? yield* found : found;
+  } catch (error) {
+    if (!isRaised(error, 'AttributeError')) throw error;
+  }
   const inner = yield* loadModule(vm, `${module.name}.${name}`);
   if (inner) return inner;
   const file = module.names.get('__file__');

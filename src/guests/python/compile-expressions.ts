@@ -418,7 +418,9 @@ export abstract class Unit {
     params: readonly Parameter[],
     bound: Bound,
     fill: (unit: Unit) => void,
-    returns?: Expr, firstLine = this.line, ): void {
+    returns?: Expr,
+    firstLine = this.line,
+  ): void {
     const bare = params.map(({ name: each, kind, isPlaced = false }) =>
       Object.freeze({ name: this.mangled(each), kind, isPlaced }),
     );

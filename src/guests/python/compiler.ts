@@ -371,7 +371,14 @@ class StatementUnit extends Unit {
       unit.doc = docOf(s.body);
       unit.body(s.body);
     };
-    this.function(s.name, s.params, bound, fill, s.returns, s.decorators[0]?.place?.line ?? s.decorators[0]?.line);
+    this.function(
+      s.name,
+      s.params,
+      bound,
+      fill,
+      s.returns,
+      s.decorators[0]?.place?.line ?? s.decorators[0]?.line,
+    );
     if (isGenerator) this.decorate(1);
     this.decorate(s.decorators.length);
     this.access('SET', s.name);
@@ -390,13 +397,18 @@ class StatementUnit extends Unit {
     const code = unit.finish([], s.line, docOf(s.body));
     const bases = s.args.filter((arg) => arg.name === undefined);
     const isSpread = bases.some((base) => base.star);
-    const items = bases.map(({ star, value }): Expr => star ? { t: 'star', value, line: value.line } : value);
+    const items = bases.map(({ star, value }): Expr =>
+      star ? { t: 'star', value, line: value.line } : value,
+    );
     if (isSpread) this.value({ t: 'tuple', items, line: s.line });
     else items.forEach((base) => this.value(base));
     const named = s.args.filter((arg) => arg.name !== undefined);
     named.forEach((arg) => this.value(arg.value));
     const names = Object.freeze(named.map((arg) => arg.name!));
-    this.emit('CLASS', Object.freeze({ code, bases: isSpread ? -1 : bases.length, names, cells: unit.sources }));
+    this.emit(
+      'CLASS',
+      Object.freeze({ code, bases: isSpread ? -1 : bases.length, names, cells: unit.sources }),
+    );
     this.emit('BUILT');
     this.decorate(s.decorators.length);
     this.access('SET', s.name);

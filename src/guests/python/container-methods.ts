@@ -25,7 +25,22 @@ import {
   typeOf,
   valueError,
 } from './classes';
-import { PyDict, PyGenerator, PyList, PyMethod, PyObject, PySet, PyTuple, PyView, Raised, lookup, tuple, type Keywords, type Native, type Value, PySlice } from './values';
+import {
+  PyDict,
+  PyGenerator,
+  PyList,
+  PyObject,
+  PySet,
+  PyTuple,
+  PyView,
+  Raised,
+  lookup,
+  tuple,
+  type Keywords,
+  type Native,
+  type Value,
+  PySlice,
+} from './values';
 import type { Vm } from './vm';
 
 for (const type of [LIST, DICT, SET]) type.names.set('__hash__', null);
@@ -33,9 +48,14 @@ for (const type of [LIST, DICT, SET]) type.names.set('__hash__', null);
 const list = (v: Value | undefined) => (v as PyList).items;
 const dict = (v: Value | undefined) => v as PyDict;
 
-function* position(vm: Vm, [self, value, start = null, stop = null]: readonly Value[]): Sys<number> { const { items } = self as PyList | PyTuple;
-const [first, end] = sliceBounds(new PySlice(start, stop, null), items.length);
-for (let i = first; i < end && i < items.length; i++) if (yield* equal(vm, items[i]!, value!)) return i;
+function* position(
+  vm: Vm,
+  [self, value, start = null, stop = null]: readonly Value[],
+): Sys<number> {
+  const { items } = self as PyList | PyTuple;
+  const [first, end] = sliceBounds(new PySlice(start, stop, null), items.length);
+  for (let i = first; i < end && i < items.length; i++)
+    if (yield* equal(vm, items[i]!, value!)) return i;
   return -1;
 }
 
@@ -119,11 +139,15 @@ export function* fill(vm: Vm, target: PyDict, args: readonly Value[], named: Key
   const source = given === undefined ? undefined : plain(given);
   if (source instanceof PyDict)
     for (const [key, entry] of source.entries) target.entries.set(key, entry);
-  else if (source instanceof PyObject && lookup(source.type, 'keys') !== undefined) { const keys = yield* vm.call(special(source, 'keys')!, []);
+  else if (source instanceof PyObject && lookup(source.type, 'keys') !== undefined) {
+    const keys = yield* vm.call(special(source, 'keys')!, []);
     for (const key of yield* collect(vm, keys)) setItem(target, key, yield* item(vm, source, key));
   } else if (source !== undefined) {
     for (const [i, pair] of (yield* collect(vm, source)).entries()) {
-      const items = pair instanceof PyObject && lookup(pair.type, '__iter__') !== undefined ? yield* collect(vm, pair) : itemsOf(pair);
+      const items =
+        pair instanceof PyObject && lookup(pair.type, '__iter__') !== undefined
+          ? yield* collect(vm, pair)
+          : itemsOf(pair);
       if (!items)
         throw typeError(`cannot convert dictionary update sequence element #${i} to a sequence`);
       if (items.length !== 2)
@@ -311,7 +335,7 @@ define(GENERATOR, {}, { __next__: (vm, [self]) => advanced(vm, self!, null) });
 const DRIVEN: Record<string, Native> = wordTable({
   send: (vm, [self, value]) => advanced(vm, self!, value!),
   *throw(vm, [self, kind, value]): Sys<Value> {
- const error = value instanceof PyObject ? value : kind;
+    const error = value instanceof PyObject ? value : kind;
     return yield* advanced(vm, self!, null, new Raised(yield* instanceOf(vm, error!)));
   },
   *close(vm, [self]): Sys<Value> {

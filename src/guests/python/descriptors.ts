@@ -15,14 +15,22 @@ const changing = (part: 'setter' | 'deleter'): Native =>
   };
 
 export function defineDescriptors(): void {
-  T.define(T.FUNCTION, { __get__: (_vm, [self, of = null]) => (of === null ? self! : new PyMethod(self!, of)) });
+  T.define(T.FUNCTION, {
+    __get__: (_vm, [self, of = null]) => (of === null ? self! : new PyMethod(self!, of)),
+  });
   for (const type of [T.STATICMETHOD, T.CLASSMETHOD])
     T.define(type, {
-      __get__: (_vm, [self, of = null, owner]) => bind(wrapperOf(self), of, owner instanceof PyClass ? owner : T.typeOf(of)),
+      __get__: (_vm, [self, of = null, owner]) =>
+        bind(wrapperOf(self), of, owner instanceof PyClass ? owner : T.typeOf(of)),
     });
-  T.define(T.PROPERTY, {}, {
-    __get__: (vm, [self, of = null]) => of === null ? self! : fromClass(vm, wrapperOf(self), of, T.typeOf(of)),
-    __set__: changing('setter'),
-    __delete__: changing('deleter'),
-  });
+  T.define(
+    T.PROPERTY,
+    {},
+    {
+      __get__: (vm, [self, of = null]) =>
+        of === null ? self! : fromClass(vm, wrapperOf(self), of, T.typeOf(of)),
+      __set__: changing('setter'),
+      __delete__: changing('deleter'),
+    },
+  );
 }

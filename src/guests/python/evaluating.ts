@@ -3,7 +3,7 @@ import { special } from './attributes';
 import { str } from './text';
 import { decodeUtf8 } from '../../base';
 import type { Sys } from '../../kernel';
-import { plain, typeError, typeOf, DICT } from './classes';
+import { plain, typeError, typeOf } from './classes';
 import type { Code } from './code';
 import { compilePython } from './compiler';
 import { compiled, compiledFor, compileValue, frameFor, importModule } from './importing';
@@ -55,15 +55,26 @@ function sourceOf(name: string, text: Value | undefined): string {
 }
 
 function* compile(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
-  const [given = null, place = null, mode = 'exec', flags = 0] = ['source', 'filename', 'mode', 'flags'].map((name, i) => args[i] ?? named.get(name));
+  const [given = null, place = null, mode = 'exec', flags = 0] = [
+    'source',
+    'filename',
+    'mode',
+    'flags',
+  ].map((name, i) => args[i] ?? named.get(name));
   const file = yield* str(vm, place);
   const kind = mode === 'eval' ? 'eval' : 'exec';
   if ((Number(flags) & ONLY_TREE) !== 0)
-    return yield* vm.call((yield* importModule(vm, 'ast')).names.get('parse')!, [given, file, mode]);
+    return yield* vm.call((yield* importModule(vm, 'ast')).names.get('parse')!, [
+      given,
+      file,
+      mode,
+    ]);
   if (given instanceof PyObject && given.inner === undefined && given.names.has('body')) {
     const body = given.names.get('body')!;
     const code = compiled('', file, () =>
-      kind === 'eval' ? compileValue(expressionFrom(body), file, false) : compilePython(statementsFrom(body), file),
+      kind === 'eval'
+        ? compileValue(expressionFrom(body), file, false)
+        : compilePython(statementsFrom(body), file),
     );
     return new Compiled(code, file, kind);
   }
@@ -76,10 +87,13 @@ function* compile(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
 /** The names in a dict of the program's own. From now on it shows them: functions that a text makes keep them. */
 function namesIn(given: Value, what: string): Names {
   const dict = plain(given);
-  if (!(dict instanceof PyDict)) throw typeError(`${what} must be a dict, not ${typeOf(given).name}`);
+  if (!(dict instanceof PyDict))
+    throw typeError(`${what} must be a dict, not ${typeOf(given).name}`);
   if (dict.entries instanceof LiveEntries) return dict.entries.names;
   const entries = [...dict.entries.values()];
-  const names: Names = new Map(entries.flatMap(([key, value]) => (typeof key === 'string' ? [[key, value] as const] : [])));
+  const names: Names = new Map(
+    entries.flatMap(([key, value]) => (typeof key === 'string' ? [[key, value] as const] : [])),
+  );
   if (names.size === entries.length) dict.entries = new LiveEntries(names);
   return names;
 }
@@ -94,7 +108,17 @@ function* evaluate(
   const [outer, inner] = [named.get('globals') ?? globals, named.get('locals') ?? locals];
   const all = outer === null ? frame.globals : namesIn(outer, `${kind}() globals`);
   const isOwn = inner === null && (outer !== null || frame.names === frame.globals);
-  const names = isOwn ? all : inner === null ? frame.visible() : namesIn(yield* asDict(vm, inner), 'locals');
+  // Local names may be any mapping, which is then asked for each.
+  const isAsked =
+    inner instanceof PyObject &&
+    (special(inner, '__missing__') ?? special(inner, '__getitem__')) !== undefined;
+  const own =
+    inner === null
+      ? frame.visible()
+      : isAsked && inner.inner === undefined
+        ? new Map<string, Value>()
+        : namesIn(inner, 'locals');
+  const names = isOwn ? all : own;
   const code =
     given instanceof Compiled
       ? given.code(names === all)
@@ -102,7 +126,7 @@ function* evaluate(
   if (code.doc !== null) names.set('__doc__', code.doc);
   const depth = vm.frames.length;
   const made = frameFor(code, all, names);
-  if (inner instanceof PyObject && special(inner, '__missing__') !== undefined) made.mapping = inner;
+  if (isAsked) made.mapping = inner;
   vm.push(made);
   try {
     yield* vm.nest(depth);
@@ -110,11 +134,6 @@ function* evaluate(
   } finally {
     names.delete('__value__');
   }
-}
-
-/** Local names may be any mapping. */
-function* asDict(vm: Vm, given: Value): Sys<Value> {
-  return plain(given) instanceof PyDict ? given : yield* vm.call(DICT, [given]);
 }
 
 export const EVALUATING: Readonly<Record<string, Native>> = {

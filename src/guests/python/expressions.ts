@@ -346,7 +346,8 @@ export class ExpressionReader {
 
   private subscript(): Expr {
     const { line } = this.token;
-    const first = this.sliceOr(); if (!this.is(',') && first.t !== 'star') return first;
+    const first = this.sliceOr();
+    if (!this.is(',') && first.t !== 'star') return first;
     const items = [first];
     while (this.take(',')) {
       if (this.is(']')) break;

@@ -2,7 +2,7 @@
 import { item } from './operators';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
-import { getItem, numeric } from './keys';
+import { numeric } from './keys';
 import { floatText, repr, str } from './text';
 import { plain, raised, typeError, typeOf, valueError } from './classes';
 import { PyDict, PyFloat, PyTuple, isInt, type Value } from './values';
@@ -179,11 +179,12 @@ function unknownCode(kind: string, type: string): Error {
 const PERCENT = /%(?:\(([^)]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+))?[hlL]?(.)/gs;
 
 /** `'%s' % values` */
-const isMapping = (v: Value) => plain(v) instanceof PyDict || special(v, '__getitem__') !== undefined;
+const isMapping = (v: Value) =>
+  plain(v) instanceof PyDict || special(v, '__getitem__') !== undefined;
 
 export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
   const given = plain(values);
- const list = given instanceof PyTuple ? given.items : [values];
+  const list = given instanceof PyTuple ? given.items : [values];
   let used = 0;
   let out = '';
   let at = 0;
@@ -204,7 +205,7 @@ export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
     if (name === undefined) value = next();
     else {
       if (!isMapping(values)) throw typeError('format requires a mapping');
- value = yield* item(vm, values, name);
+      value = yield* item(vm, values, name);
     }
     out += yield* conversion(vm, value, kind, flags, wide, precision);
   }

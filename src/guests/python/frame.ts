@@ -28,8 +28,8 @@ export class Frame {
   /** Nobody wants what it returns. */
   silent = false;
   generator: PyGenerator | undefined;
-/** Of `eval`: the dict of its names, where that makes up the missing ones. */
- declare mapping?: PyObject;
+  /** Of `eval`: a mapping of the program's, which is asked for names. */
+  declare mapping?: PyObject;
 
   constructor(
     readonly code: Code,

@@ -4,7 +4,6 @@ import { SysError, sys, type Sys } from '../../kernel';
 import type { Code } from './code';
 import { compilePython } from './compiler';
 import { Frame } from './frame';
-import { setItem } from './keys';
 import { PySyntaxError } from './lexer';
 import { parseExpression, parsePython } from './parser';
 import { builtin, exceptionType, makeException } from './classes';
@@ -13,7 +12,6 @@ import {
   Cell,
   PyBuiltin,
   PyClass,
-  PyDict,
   PyList,
   PyModule,
   PyObject,
@@ -209,7 +207,8 @@ function* runModule(
   names.set('__name__', name);
   names.set('__file__', file);
   names.set('__package__', home);
- names.set('__spec__', null); names.set('__loader__', null);
+  names.set('__spec__', null);
+  names.set('__loader__', null);
   if (path !== undefined) names.set('__path__', new PyList([path]));
   vm.modules.set(name, module);
   try {
@@ -220,9 +219,11 @@ function* runModule(
     vm.push(new Frame(code, names, names));
     yield* vm.nest(depth);
   } catch (error) {
-    vm.modules.delete(name); throw error; }
-// It may have put something else in its place.
-return vm.modules.get(name) ?? module;
+    vm.modules.delete(name);
+    throw error;
+  }
+  // It may have put something else in its place.
+  return vm.modules.get(name) ?? module;
 }
 
 /** Compiles, and makes a Python exception of a syntax error. */

@@ -1,5 +1,5 @@
 /** Attributes that built-in types have without a place for them: `__name__`, `__class__`, `real`. */
-import { isSubclass, lookup, tuple } from './values';
+import { isSubclass, lookup } from './values';
 import { BASE_EXCEPTION, OBJECT, TYPE, typeOf } from './classes';
 import { namesDict } from './keys';
 import { traceObjects, codeObject } from './trace-objects';
@@ -95,7 +95,9 @@ function ofFunction(self: PyFunction, name: string): Value | undefined {
       return self.globals.get('__name__') ?? null;
     case '__dict__':
       return namesDict(self.names);
-    case '__annotations__': return new PyDict(); case '__globals__':
+    case '__annotations__':
+      return new PyDict();
+    case '__globals__':
       return namesDict(self.globals);
     case '__closure__':
       return self.cells.length === 0 ? null : new PyTuple(self.cells);
@@ -125,10 +127,15 @@ function ofBuiltin(self: PyBuiltin, name: string): Value | undefined {
 }
 
 function ofWrapper(vm: Vm, self: PyWrapper, name: string): Value | undefined {
- const { fn } = self;
- if (name === '__isabstractmethod__') return (fn instanceof PyFunction && fn.names.get(name)) ?? false;
+  const { fn } = self;
+  if (name === '__isabstractmethod__')
+    return (fn instanceof PyFunction && fn.names.get(name)) ?? false;
   if (self.kind !== 'property') {
-    if (name === '__func__' || name === '__wrapped__') return fn; return /^__(name|qualname|doc|module|annotations)__$/.test(name) ? innate(vm, fn, name, typeOf(fn)) : undefined; }
+    if (name === '__func__' || name === '__wrapped__') return fn;
+    return /^__(name|qualname|doc|module|annotations)__$/.test(name)
+      ? innate(vm, fn, name, typeOf(fn))
+      : undefined;
+  }
   switch (name) {
     case 'fget':
       return self.fn;

@@ -4,7 +4,27 @@ import { toComplex } from './complex';
 import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes';
 import { askNow, idNow } from './asking';
 import { LiveEntries } from './live-entries';
-import { PyByteArray, PyClass, PyComplex, PyDict, PyFloat, PyFunction, PyList, PyObject, PyRange, PySet, PySingleton, PyTuple, lookup, type Key, type Names, type Value, PyBuiltin, PyMethod, PyView } from './values';
+import {
+  PyByteArray,
+  PyComplex,
+  PyDict,
+  PyFloat,
+  PyFunction,
+  PyList,
+  PyObject,
+  PyRange,
+  PySet,
+  PySingleton,
+  PyTuple,
+  lookup,
+  type Key,
+  type Names,
+  type Value,
+  PyBuiltin,
+  PyMethod,
+  PyView,
+  Raised,
+} from './values';
 
 /** Values within values. */
 const NESTING = new Nesting(300, () =>
@@ -23,15 +43,15 @@ export function keyOf(value: Value): Key {
       break;
   }
   if (value instanceof PyObject) return keyOfObject(value);
- if (value instanceof PyMethod) return `\0m${idNow(value.fn)},${idNow(value.self)}`;
+  if (value instanceof PyMethod) return `\0m${idNow(value.fn)},${idNow(value.self)}`;
   if (value instanceof PyFloat)
     return Number.isInteger(value.value) ? value.value : `\0float${value.value}`;
   if (value instanceof PyComplex)
     return value.im === 0 ? keyOf(new PyFloat(value.re)) : `\0complex${value.re},${value.im}`;
   if (value instanceof PyTuple) {
- const parts = NESTING.within(() => value.items.map((item) => textOf(keyOf(item))).join('\0,'));
- return `${parts.includes(HASHED) ? HASHED : '\0'}(${parts}\0)`;
-}
+    const parts = NESTING.within(() => value.items.map((item) => textOf(keyOf(item))).join('\0,'));
+    return `${parts.includes(HASHED) ? HASHED : '\0'}(${parts}\0)`;
+  }
   if (value instanceof Uint8Array) return `\0b${value.join(',')}`;
   if (
     value instanceof PyList ||
@@ -53,13 +73,33 @@ function keyOfObject(value: PyObject): Key {
   const hash = lookup(value.type, '__hash__');
   if (hash === null) throw typeError(`unhashable type: '${value.type.name}'`);
   if (hash instanceof PyFunction) {
+    hashed = undefined;
     const found = askNow(hash, [value]);
     if (typeof found !== 'number' && typeof found !== 'bigint' && typeof found !== 'boolean')
       throw typeError('__hash__ method should return an integer');
-    return `${HASHED}${found}`;
+    return twinOf(value, found) ?? `${HASHED}${found}`;
   }
   const isItself = value.inner === undefined || hash === OWN_HASH;
   return isItself ? `${HASHED}${identityHash(value)}` : keyOf(value.inner!);
+}
+
+/** The tuple that `hash()` was last asked about; it is looked at only right after that. */
+let hashed: { readonly tuple: PyTuple; readonly hash: Value } | undefined;
+export function noteHash(v: Value, hash: Value): Value {
+  hashed = v instanceof PyTuple ? { tuple: v, hash } : undefined;
+  return hash;
+}
+/** A sequence that has the hash of a tuple and is equal to it, as a row of a query, has that tuple's key. */
+function twinOf(value: PyObject, hash: Value): Key | undefined {
+  const last = hashed;
+  hashed = undefined;
+  if (last?.hash !== hash || lookup(value.type, '__len__') === undefined) return undefined;
+  try {
+    return isEqualNow(value, last.tuple) ? keyOf(last.tuple) : undefined;
+  } catch (error) {
+    if (error instanceof Raised) return undefined;
+    throw error;
+  }
 }
 export const HASHED = '\0h';
 
@@ -81,7 +121,7 @@ function isEqualNow(a: Value, b: Value): boolean {
   return same(a, b);
 }
 
-const isTrueNow = (v: Value): boolean => typeof v === 'boolean' ? v : askNow(BOOL, [v]) === true;
+const isTrueNow = (v: Value): boolean => (typeof v === 'boolean' ? v : askNow(BOOL, [v]) === true);
 
 /** The key under which a dict or set holds an equal value; where there is none, the one for a new value. */
 export function keyIn(entries: ReadonlyMap<Key, unknown>, value: Value): Key {
@@ -113,8 +153,8 @@ export function same(a: Value, b: Value): boolean {
   const n = numeric(y);
   if (m !== undefined && n !== undefined) return m == n; // oxlint-disable-line eqeqeq -- bigint, number
   if (x instanceof PyObject || y instanceof PyObject) return false;
-if (x instanceof PyMethod && y instanceof PyMethod) return x.fn === y.fn && x.self === y.self;
-if (x instanceof PyView || y instanceof PyView) return sameMembers(x, y);
+  if (x instanceof PyMethod && y instanceof PyMethod) return x.fn === y.fn && x.self === y.self;
+  if (x instanceof PyView || y instanceof PyView) return sameMembers(x, y);
   if (x instanceof PyList && y instanceof PyList) return sameItems(x.items, y.items);
   if (x instanceof PyTuple && y instanceof PyTuple) return sameItems(x.items, y.items);
   const [p, q] = [bytesOf(x), bytesOf(y)];
@@ -146,8 +186,13 @@ function sameMembers(a: Value, b: Value): boolean {
   if (b instanceof PyView && b.kind === 'dict_items' && a.kind === b.kind) return same(a.of, b.of);
   const other = b instanceof PyView && b.kind === 'dict_keys' ? b.of : b;
   if (!(other instanceof PySet || (other !== b && other instanceof PyDict))) return false;
-  const members = [...a.of.entries.values()].map((entry) => a.kind === 'dict_keys' ? entry[0] : new PyTuple(entry));
-  return members.length === other.entries.size && members.every((each) => other.entries.has(keyIn(other.entries, each)));
+  const members = [...a.of.entries.values()].map((entry) =>
+    a.kind === 'dict_keys' ? entry[0] : new PyTuple(entry),
+  );
+  return (
+    members.length === other.entries.size &&
+    members.every((each) => other.entries.has(keyIn(other.entries, each)))
+  );
 }
 
 function sameItems(a: readonly Value[], b: readonly Value[]): boolean {

@@ -16,7 +16,27 @@ import { collect, iterate, truth } from './iteration';
 import { setOf } from './keys';
 import { asIndex, quoted, simpleStr, str } from './text';
 import * as T from './classes';
-import { PyModule, PyByteArray, PyClass, PyComplex, PyDict, PyFloat, PyIterator, PyList, PyObject, PyRange, PySlice, PySuper, PyTuple, PyWrapper, int, type Keywords, type Native, type Value, PyMethod } from './values';
+import {
+  PyModule,
+  PyByteArray,
+  PyClass,
+  PyComplex,
+  PyDict,
+  PyFloat,
+  PyIterator,
+  PyList,
+  PyObject,
+  PyRange,
+  PySlice,
+  PySuper,
+  PyTuple,
+  PyWrapper,
+  int,
+  type Keywords,
+  type Native,
+  type Value,
+  PyMethod,
+} from './values';
 import type { Vm } from './vm';
 
 const { plain, raised, typeError, typeOf, valueError } = T;
@@ -180,10 +200,15 @@ const QUICK = new Map<PyClass, Native>([
     (_vm, [a, b, c]) =>
       b === undefined ? new PySlice(null, a ?? null, null) : new PySlice(a!, b, c ?? null),
   ],
-  [T.PROPERTY, (_vm, args, named) => {
-    const [get, set, del] = ['fget', 'fset', 'fdel'].map((name, i) => args[i] ?? named.get(name) ?? null);
-    return new PyWrapper('property', get ?? null, set, del);
-  }],
+  [
+    T.PROPERTY,
+    (_vm, args, named) => {
+      const [get, set, del] = ['fget', 'fset', 'fdel'].map(
+        (name, i) => args[i] ?? named.get(name) ?? null,
+      );
+      return new PyWrapper('property', get ?? null, set, del);
+    },
+  ],
   [T.METHOD, (_vm, [fn, self]) => new PyMethod(fn!, self!)],
   [T.NONE, () => null],
   [T.STATICMETHOD, (_vm, [fn]) => new PyWrapper('staticmethod', fn!)],
@@ -284,7 +309,7 @@ export function installMakers(): void {
     },
   });
   defineNumberMethods();
- defineDescriptors();
+  defineDescriptors();
   T.define(T.exceptionType('SystemExit'), {
     __init__: (_vm, [self, ...args]) => {
       (self as PyObject).names.set('args', new PyTuple(args));

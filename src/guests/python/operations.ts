@@ -9,7 +9,18 @@ import { OPS, type CallShape, type OpName } from './code';
 import type { Frame } from './frame';
 import { DONE, NO_VALUE, type Handler, type Work } from './handler';
 import { format } from './format';
-import { collect, iterate, next, resume, simpleIterator, simpleNext, simpleTruth, truth, wake, isRaised } from './iteration';
+import {
+  collect,
+  iterate,
+  next,
+  resume,
+  simpleIterator,
+  simpleNext,
+  simpleTruth,
+  truth,
+  wake,
+  isRaised,
+} from './iteration';
 import { addTo, setItem, setOf } from './keys';
 import {
   binary,
@@ -84,11 +95,13 @@ function pushGlobal(vm: Vm, f: Frame, name: string): Work {
 }
 
 function* mapped(vm: Vm, f: Frame, name: string): Sys<Value> {
- try { return yield* item(vm, f.mapping!, name); } catch (error) {
-  if (!isRaised(error, 'KeyError')) throw error;
-  const found = global(vm, f, name);
-  return found === undefined ? yield* lateName(vm, name) : found;
- }
+  try {
+    return yield* item(vm, f.mapping!, name);
+  } catch (error) {
+    if (!isRaised(error, 'KeyError')) throw error;
+    const found = global(vm, f, name);
+    return found === undefined ? yield* lateName(vm, name) : found;
+  }
 }
 
 const unboundLocal = (name: string) =>
@@ -155,7 +168,8 @@ const NAMES: Partial<Record<OpName, Handler>> = {
   GLOBAL: (vm, f, arg) => pushGlobal(vm, f, arg as string),
   NAME: (vm, f, arg) => {
     const own = f.names!.get(arg as string);
-    if (own === undefined) return f.mapping ? mapped(vm, f, arg as string) : pushGlobal(vm, f, arg as string);
+    if (own === undefined)
+      return f.mapping ? mapped(vm, f, arg as string) : pushGlobal(vm, f, arg as string);
     f.push(own);
     return undefined;
   },
@@ -441,7 +455,10 @@ const DISPLAYS: Partial<Record<OpName, Handler>> = {
 };
 
 function* unpack(vm: Vm, f: Frame, value: Value, count: number): Sys<Value> {
-  if (simpleIterator(value) === undefined && (special(value, '__iter__') ?? special(value, '__getitem__')) === undefined)
+  if (
+    simpleIterator(value) === undefined &&
+    (special(value, '__iter__') ?? special(value, '__getitem__')) === undefined
+  )
     throw typeError(`cannot unpack non-iterable ${typeOf(value).name} object`);
   const items = yield* collect(vm, value);
   if (items.length > count) throw valueError(`too many values to unpack (expected ${count})`);
@@ -498,7 +515,8 @@ const CALLS: Partial<Record<OpName, Handler>> = {
   CALL_EX: (vm, f) => {
     const [fn, args, named] = f.take(3) as [Value, PyList, PyDict];
     const names = new Map<string, Value>();
-    for (const [key, value] of named.entries.values()) names.set(plain(key) as string, value); return invoke(vm, fn, args.items, names);
+    for (const [key, value] of named.entries.values()) names.set(plain(key) as string, value);
+    return invoke(vm, fn, args.items, names);
   },
   RETURN: (vm, f) => {
     const value = f.pop();

@@ -335,7 +335,8 @@ function* contains(vm: Vm, container: Value, item: Value): Sys<boolean> {
   const [whole, part] = [bytesOf(c), bytesOf(item)];
   if (whole && part) return latinText(whole).includes(latinText(part));
   const items = itemsOf(c);
-  if (items) { for (const each of items) if (yield* equal(vm, each, item)) return true;
+  if (items) {
+    for (const each of items) if (yield* equal(vm, each, item)) return true;
     return false;
   }
   const isOpen = ['__iter__', '__getitem__'].some((name) => special(container, name) !== undefined);

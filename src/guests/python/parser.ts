@@ -277,13 +277,15 @@ class StatementReader extends ExpressionReader {
     const { line } = this.token;
     this.at++;
     const items: { value: Expr; target?: Expr | undefined }[] = [];
-const isBracketed = this.itemsInBrackets() && this.take('(');
-do { if (isBracketed && this.is(')')) break; const value = this.expression();
+    const isBracketed = this.itemsInBrackets() && this.take('(');
+    do {
+      if (isBracketed && this.is(')')) break;
+      const value = this.expression();
       const target = this.take('as') ? this.assignable(this.binary(0)) : undefined;
       items.push({ value, target });
     } while (this.take(','));
     if (isBracketed) this.expect(')');
- this.blocks += items.length - 1;
+    this.blocks += items.length - 1;
     if (this.blocks > BLOCKS_MAX) this.fail(TOO_MANY_BLOCKS);
     const body = this.block("'with' statement", line);
     this.blocks -= items.length - 1;
@@ -291,19 +293,19 @@ do { if (isBracketed && this.is(')')) break; const value = this.expression();
   }
 
   /** `with (a as b, c):` */
-private itemsInBrackets(): boolean {
-  if (!this.is('(') || this.tokens[this.at + 1]?.text === ')') return false;
-  for (let i = this.at, depth = 0; i < this.tokens.length; i++) {
-    const { kind, text } = this.tokens[i]!;
-    if (depth === 1 && kind === 'name' && (text === 'for' || text === 'yield')) return false;
-    if (kind !== 'op') continue;
-    if ('([{'.includes(text)) depth++;
-    else if (')]}'.includes(text) && --depth === 0) return this.tokens[i + 1]?.text === ':';
+  private itemsInBrackets(): boolean {
+    if (!this.is('(') || this.tokens[this.at + 1]?.text === ')') return false;
+    for (let i = this.at, depth = 0; i < this.tokens.length; i++) {
+      const { kind, text } = this.tokens[i]!;
+      if (depth === 1 && kind === 'name' && (text === 'for' || text === 'yield')) return false;
+      if (kind !== 'op') continue;
+      if ('([{'.includes(text)) depth++;
+      else if (')]}'.includes(text) && --depth === 0) return this.tokens[i + 1]?.text === ':';
+    }
+    return false;
   }
-  return false;
-}
 
-private decorated(): readonly Stmt[] {
+  private decorated(): readonly Stmt[] {
     const decorators: Expr[] = [];
     while (this.take('@')) {
       decorators.push(this.namedExpression());

@@ -258,7 +258,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
     const found = self ?? remote ?? packageAt(wish.name, versionFor(wish.name, range));
     yield* say(`Collecting ${wish.text}\n`);
     yield* download(found, say);
-    chosen.push(found); queue.unshift(...wishesOf(found, place.short), ...extrasOf(wish));
+    chosen.push(found);
+    queue.unshift(...wishesOf(found, place.short), ...extrasOf(wish));
   }
   if (chosen.length === 0) return 0;
   const order = inOrder(chosen);
@@ -271,15 +272,17 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
   if (named.length > 0)
     yield* err(`WARNING: not simulated: ${named.join(', ')}: installed by name only\n`);
   for (const each of order) yield* warnOfMajor(each);
- if ((yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
+  if ((yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
 }
 
 /** SQLAlchemy 1 is another thing than SQLAlchemy 2. */
 function* warnOfMajor({ name, version, pack }: Package): Sys<void> {
- const here = PACKAGES.get(canonical(name))?.version ?? version;
- if (pack !== undefined && Number.parseInt(here, 10) !== Number.parseInt(version, 10))
-  yield* err(`WARNING: not simulated: ${name} ${version}: ${here} is installed under that number\n`);
+  const here = PACKAGES.get(canonical(name))?.version ?? version;
+  if (pack !== undefined && Number.parseInt(here, 10) !== Number.parseInt(version, 10))
+    yield* err(
+      `WARNING: not simulated: ${name} ${version}: ${here} is installed under that number\n`,
+    );
 }
 
 function* nothing(): Sys<void> {}
@@ -309,7 +312,8 @@ function processing({ text }: Wish, { name, wheel }: Package): string {
 
 /** Of a requirement of another package pip tells where it came from. */
 const inside = (place: Place, wish: Wish) => ` in ${place.folder}${wish.from}`;
-const wishesOf = (from: Package | undefined, short = '3.11'): Wish[] => [...(from?.requires ?? []), ...(isIn(short, '<3.11') ? (from?.older ?? []) : [])].flatMap(
+const wishesOf = (from: Package | undefined, short = '3.11'): Wish[] =>
+  [...(from?.requires ?? []), ...(isIn(short, '<3.11') ? (from?.older ?? []) : [])].flatMap(
     (text) => parseWish(text, ` (from ${from!.name.toLowerCase()})`) ?? [],
   );
 /** `uvicorn` for `fastapi[standard]`. */

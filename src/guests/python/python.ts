@@ -35,7 +35,15 @@ import { makeEnvironments, siteOf } from './sites';
 import { schedule } from './threads';
 import { isError, tracebackText } from './traceback';
 import { notModelled } from './unmodelled';
-import { NotSimulated, PyList, PyModule, PyTuple, type PyObject, type Value, PyFunction } from './values';
+import {
+  NotSimulated,
+  PyList,
+  PyModule,
+  PyTuple,
+  type PyObject,
+  type Value,
+  PyFunction,
+} from './values';
 import { Vm } from './vm';
 import { WARM_UP } from './warm-up';
 
@@ -240,8 +248,8 @@ function* ended(vm: Vm, error: unknown): Sys<number> {
   if (value.type.name === 'SystemExit') return yield* exitCode(vm, value);
   yield* closeOutput(vm);
   const hook = vm.modules.get('sys')?.names.get('excepthook');
-if (hook instanceof PyFunction) yield* tellHook(vm, hook, value);
-else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
+  if (hook instanceof PyFunction) yield* tellHook(vm, hook, value);
+  else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
   const missing = notModelled(vm, value) ?? saidSo(value);
   if (missing !== undefined) {
     yield* sys.write(2, `python: not simulated: ${missing}\n`);
@@ -251,11 +259,17 @@ else yield* printTo(vm, 'stderr', yield* tracebackText(vm, value));
 }
 
 function* tellHook(vm: Vm, hook: Value, error: PyObject): Sys<void> {
- try { yield* vm.call(hook, [error.type, error, traceObjects(error.trace)]); } catch (thrown) {
-  const own = yield* tracebackText(vm, vm.asRaised(thrown).value);
-  const first = yield* tracebackText(vm, error);
-  yield* printTo(vm, 'stderr', `Error in sys.excepthook:\n${own}\nOriginal exception was:\n${first}`);
- }
+  try {
+    yield* vm.call(hook, [error.type, error, traceObjects(error.trace)]);
+  } catch (thrown) {
+    const own = yield* tracebackText(vm, vm.asRaised(thrown).value);
+    const first = yield* tracebackText(vm, error);
+    yield* printTo(
+      vm,
+      'stderr',
+      `Error in sys.excepthook:\n${own}\nOriginal exception was:\n${first}`,
+    );
+  }
 }
 
 /** Our library refuses by NotImplementedError, which a program may catch. */

@@ -6,14 +6,32 @@ import { usualDir } from './builtins';
 import { OWN_HASH } from './keys';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
-import { SPECIAL_METHODS, findAttribute, missing, plainAttribute, putAttribute, putOfClass, removeAttribute, special } from './attributes';
+import {
+  SPECIAL_METHODS,
+  findAttribute,
+  missing,
+  plainAttribute,
+  putAttribute,
+  putOfClass,
+  removeAttribute,
+  special,
+} from './attributes';
 import { construct, isFilledLater, typeNew, wrappedType } from './calling';
 import * as T from './classes';
 import { iterate, next, truth } from './iteration';
 import { binary, compare, deleteItem, item, quickItem, quickSetItem, setItemOf } from './operators';
 import { format } from './format';
 import { repr, str, usualRepr, usualStr } from './text';
-import { NOT_IMPLEMENTED, PyBuiltin, PyClass, PyDict, PyObject, type Native, type Value, isSubclass } from './values';
+import {
+  NOT_IMPLEMENTED,
+  PyBuiltin,
+  PyClass,
+  PyDict,
+  PyObject,
+  type Native,
+  type Value,
+  isSubclass,
+} from './values';
 
 const { define, plain, typeError } = T;
 
@@ -68,7 +86,7 @@ const works: Record<string, Native> = wordTable({
   __str__: (vm, [self]) => str(vm, self!),
   __hash__: (vm, [self]) => vm.call(vm.builtins.get('hash')!, [self!]),
   __format__: (vm, [self, spec]) => format(vm, self!, spec as string),
-  
+
   __init_subclass__: (_vm, [type], named) => {
     if (named.size === 0) return null;
     const { name } = type as PyClass;
@@ -100,7 +118,7 @@ for (const [name, op] of Object.entries(COMPARING))
 function* bare(vm: Parameters<Native>[0], [type, ...args]: readonly Value[]): Sys<Value> {
   if (!(type instanceof PyClass)) throw typeError('object.__new__(X): X is not a type object');
   if (isSubclass(type, T.BASE_EXCEPTION)) return T.makeException(type, ...args);
- const made = new PyObject(type, ++vm.made);
+  const made = new PyObject(type, ++vm.made);
   const wrapped = wrappedType(type);
   if (wrapped) made.inner = yield* vm.call(wrapped, isFilledLater(wrapped) ? [] : args);
   return made;
@@ -146,8 +164,8 @@ const OF_TYPE = new Map(
       vm.enter(() => construct(vm, type as PyClass, args, named)),
     __init__: () => null,
     __prepare__: () => new PyDict(),
-__instancecheck__: (_vm, [type, v]) => isSubclass(T.typeOf(v!), type as PyClass),
-__subclasscheck__: (_vm, [type, other]) => isSubclass(other as PyClass, type as PyClass),
+    __instancecheck__: (_vm, [type, v]) => isSubclass(T.typeOf(v!), type as PyClass),
+    __subclasscheck__: (_vm, [type, other]) => isSubclass(other as PyClass, type as PyClass),
   }).map(([name, run]): [string, PyBuiltin] => [name, new PyBuiltin(name, run, true)]),
 );
 for (const [types, names] of OWNERS) {
@@ -168,16 +186,31 @@ const OF_OBJECT: Readonly<Record<string, Native>> = {
     const found = own === undefined ? a === b || NOT_IMPLEMENTED : yield* vm.call(own, [b!]);
     return found === NOT_IMPLEMENTED ? found : !(yield* truth(vm, found));
   },
-  __lt__: ordering, __le__: ordering, __gt__: ordering, __ge__: ordering,
+  __lt__: ordering,
+  __le__: ordering,
+  __gt__: ordering,
+  __ge__: ordering,
   __dir__: (_vm, [self]) => usualDir(self!),
 };
 const ofObject = SPECIAL_METHODS.get(T.OBJECT) as Map<string, PyBuiltin>;
 for (const type of [T.INT, T.FLOAT, T.STR, T.BYTES, T.TUPLE, T.LIST, T.DICT, T.SET, T.FROZENSET]) {
   const own = new Map(SPECIAL_METHODS.get(type));
-  for (const name of ['repr', 'eq', 'ne', 'lt', 'le', 'gt', 'ge', 'hash', ...(type === T.STR ? ['str'] : [])]) own.set(`__${name}__`, shared.get(`__${name}__`)!);
+  for (const name of [
+    'repr',
+    'eq',
+    'ne',
+    'lt',
+    'le',
+    'gt',
+    'ge',
+    'hash',
+    ...(type === T.STR ? ['str'] : []),
+  ])
+    own.set(`__${name}__`, shared.get(`__${name}__`)!);
   SPECIAL_METHODS.set(type, own);
 }
-for (const [name, run] of Object.entries(OF_OBJECT)) ofObject.set(name, new PyBuiltin(name, run, true));
+for (const [name, run] of Object.entries(OF_OBJECT))
+  ofObject.set(name, new PyBuiltin(name, run, true));
 ofObject.set('__hash__', OWN_HASH);
 
 const objectOf = (self: Value | undefined, what: string): PyObject => {

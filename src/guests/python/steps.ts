@@ -318,8 +318,8 @@ export function steps(vm: Vm, base: number): Work {
           if (!(self instanceof PyObject) || !self.type.isPlain) break;
           // What is there already needs no look at its class but for properties.
           if (lookup(self.type, arg as string) !== undefined) break;
- // `__class__` and its like are no attributes as others.
- if ((arg as string).charCodeAt(1) === UNDERSCORE) break;
+          // `__class__` and its like are no attributes as others.
+          if ((arg as string).charCodeAt(1) === UNDERSCORE) break;
           self.names.set(arg as string, stack[sp - 2]!);
           sp -= 2;
           continue;

@@ -148,15 +148,19 @@ function* reprDict(vm: Vm, dict: PyDict, around: readonly Value[]): Sys<string> 
 function* reprObject(vm: Vm, v: PyObject, around: readonly Value[]): Sys<string> {
   const method = special(v, '__repr__');
   if (method !== undefined) {
-    const text = plain(yield* vm.call(method, [])); if (typeof text !== 'string') throw typeError(`__repr__ returned non-string (type ${typeOf(text).name})`); return text; }
-return yield* usualRepr(vm, v, around);
+    const text = plain(yield* vm.call(method, []));
+    if (typeof text !== 'string')
+      throw typeError(`__repr__ returned non-string (type ${typeOf(text).name})`);
+    return text;
+  }
+  return yield* usualRepr(vm, v, around);
 }
 
 /** What it is where its class has no `__repr__`. */
 export function* usualRepr(vm: Vm, v: Value, around: readonly Value[] = []): Sys<string> {
-if (v instanceof PyClass) return reprOther(vm, v);
-if (!(v instanceof PyObject)) return yield* repr(vm, v);
-if (v.inner !== undefined) return yield* repr(vm, v.inner, around);
+  if (v instanceof PyClass) return reprOther(vm, v);
+  if (!(v instanceof PyObject)) return yield* repr(vm, v);
+  if (v.inner !== undefined) return yield* repr(vm, v.inner, around);
   if (isSubclass(v.type, BASE_EXCEPTION)) {
     const args = argsOf(v);
     return `${v.type.name}(${yield* reprs(vm, args, around)})`;
@@ -166,8 +170,8 @@ if (v.inner !== undefined) return yield* repr(vm, v.inner, around);
 }
 
 function qualified({ name, names }: PyClass): string {
- const whole = names.get('__qualname__');
- return typeof whole === 'string' && whole.endsWith(`.${name}`) ? whole : name;
+  const whole = names.get('__qualname__');
+  return typeof whole === 'string' && whole.endsWith(`.${name}`) ? whole : name;
 }
 
 function reprOther(vm: Vm, v: Value): string {
@@ -207,7 +211,8 @@ export function* str(vm: Vm, v: Value): Sys<string> {
   if (!(v instanceof PyObject || v instanceof PyClass)) return yield* repr(vm, v);
   const method = special(v, '__str__');
   if (method !== undefined) {
-    const text = plain(yield* vm.call(method, [])); if (typeof text === 'string') return text;
+    const text = plain(yield* vm.call(method, []));
+    if (typeof text === 'string') return text;
     throw typeError(`__str__ returned non-string (type ${typeOf(text).name})`);
   }
   return yield* usualStr(vm, v);
@@ -215,9 +220,10 @@ export function* str(vm: Vm, v: Value): Sys<string> {
 
 /** What it is where its class has no `__str__`. */
 export function* usualStr(vm: Vm, v: Value): Sys<string> {
-if (typeof v === 'string') return v;
-if (!(v instanceof PyObject)) return yield* repr(vm, v); if (typeof v.inner === 'string') return v.inner; if (isSubclass(v.type, BASE_EXCEPTION))
-    return yield* vm.within(errorText(vm, v));
+  if (typeof v === 'string') return v;
+  if (!(v instanceof PyObject)) return yield* repr(vm, v);
+  if (typeof v.inner === 'string') return v.inner;
+  if (isSubclass(v.type, BASE_EXCEPTION)) return yield* vm.within(errorText(vm, v));
   return yield* repr(vm, v);
 }
 

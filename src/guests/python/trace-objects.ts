@@ -7,15 +7,17 @@ import { PyClass, PyObject, type TraceLine, type Value, tuple } from './values';
 const TRACEBACK = Object.freeze(new PyClass('traceback', [OBJECT]));
 const FRAME = Object.freeze(new PyClass('frame', [OBJECT]));
 /** Nothing can be set on its objects. */
-export const CODE = Object.freeze(Object.assign(new PyClass('code', [OBJECT]), { isPlain: false, slots: [] }));
+export const CODE = Object.freeze(
+  Object.assign(new PyClass('code', [OBJECT]), { isPlain: false, slots: [] }),
+);
 
 /** Programs tell by `is` whether a method is overridden. Like the code itself, they are shared by all machines. */
 const CODE_OBJECTS = new WeakMap<Code, PyObject>();
 export function codeObject(code: Code): PyObject {
- const known = CODE_OBJECTS.get(code);
- if (known) return known;
- const made = Object.freeze(new PyObject(CODE));
- CODE_OBJECTS.set(code, made);
+  const known = CODE_OBJECTS.get(code);
+  if (known) return known;
+  const made = Object.freeze(new PyObject(CODE));
+  CODE_OBJECTS.set(code, made);
   // As CPython lays them out: what takes the rest comes last.
   const namesOf = (wanted: string) =>
     code.params.filter(({ kind }) => kind === wanted).map(({ name }) => name);
@@ -47,8 +49,6 @@ export function codeObject(code: Code): PyObject {
   return made;
 }
 
-
-
 function object(type: PyClass, fields: Readonly<Record<string, Value>>): PyObject {
   const made = new PyObject(type);
   for (const [name, value] of Object.entries(fields)) made.names.set(name, value);
@@ -58,7 +58,12 @@ function object(type: PyClass, fields: Readonly<Record<string, Value>>): PyObjec
 export function frameOf({ file, line, name, qualifiedName = name, frame }: TraceLine): PyObject {
   const code = frame
     ? codeObject(frame.code)
-    : object(CODE, { co_filename: file, co_name: name, co_qualname: qualifiedName, co_firstlineno: line });
+    : object(CODE, {
+        co_filename: file,
+        co_name: name,
+        co_qualname: qualifiedName,
+        co_firstlineno: line,
+      });
   return object(FRAME, {
     f_code: code,
     f_lineno: line,

@@ -24,17 +24,18 @@ export function notModelled(vm: Vm, error: PyObject): string | undefined {
   if (module !== undefined && isAbsent(module, attribute!)) return `${module}.${attribute}`;
   const [, name, from] = /^cannot import name '(\w+)' from '([\w.]+)'/.exec(message) ?? [];
   if (from !== undefined && isAbsent(from, name!)) return `${from}.${name}`;
-const [, above, below] = /^No module named '([\w.]+)\.(\w+)'/.exec(message) ?? [];
-const [home, part] = [module ?? from ?? above, attribute ?? name ?? below];
-return home !== undefined && isLeftOut(vm, home, part!) ? `${home}.${part}` : undefined; }
+  const [, above, below] = /^No module named '([\w.]+)\.(\w+)'/.exec(message) ?? [];
+  const [home, part] = [module ?? from ?? above, attribute ?? name ?? below];
+  return home !== undefined && isLeftOut(vm, home, part!) ? `${home}.${part}` : undefined;
+}
 
 /** Of a package of our own: what is not there, and is no slip for something that is. */
 function isLeftOut(vm: Vm, name: string, part: string): boolean {
- const module = vm.modules.get(name);
- const file = module?.names.get('__file__');
- const path = typeof file === 'string' ? /\/site-packages\/(.*)$/.exec(file)?.[1] : undefined;
- const isOurs = path !== undefined && [...PACKAGES.values()].some(({ files }) => path in files);
- return isOurs && nearestAttribute(module!, part) === undefined;
+  const module = vm.modules.get(name);
+  const file = module?.names.get('__file__');
+  const path = typeof file === 'string' ? /\/site-packages\/(.*)$/.exec(file)?.[1] : undefined;
+  const isOurs = path !== undefined && [...PACKAGES.values()].some(({ files }) => path in files);
+  return isOurs && nearestAttribute(module!, part) === undefined;
 }
 
 /** Of a module of ours that is in no table, all that is not there counts as absent. */

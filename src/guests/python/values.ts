@@ -107,8 +107,8 @@ export interface TraceLine {
   readonly qualifiedName?: string;
   readonly place?: Place | undefined;
   /** Whose line it is, for programs that look at its variables. */
- readonly frame?: Frame;
-/** The line of code, where no file has it. */
+  readonly frame?: Frame;
+  /** The line of code, where no file has it. */
   readonly text?: string;
 }
 /** A variable that functions inside its own hold on to. */
@@ -156,8 +156,9 @@ export class PyBuiltin {
   }
 }
 /** property, staticmethod, classmethod */
-export class PyWrapper { readonly names: Names = new Map();
- constructor(
+export class PyWrapper {
+  readonly names: Names = new Map();
+  constructor(
     readonly kind: 'property' | 'staticmethod' | 'classmethod',
     readonly fn: Value,
     readonly setter: Value = null,
@@ -232,7 +233,8 @@ export type Value =
   | Cell;
 
 /** A Python exception on its way through our own code. */
-export class Raised extends Error { override readonly name = 'Raised';
+export class Raised extends Error {
+  override readonly name = 'Raised';
   /** Our own code raised it, and nobody has heard of it yet. */
   isOurs = false;
   /** `again`: it is raised anew, so this frame already stands in its trace. */

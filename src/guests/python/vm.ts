@@ -25,7 +25,16 @@ import { libraryPath } from './library-names';
 import { osError } from './os-error';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
-import { PyTuple, Raised, type Keywords, type Names, type PyModule, PyObject, type TraceLine, type Value } from './values';
+import {
+  PyTuple,
+  Raised,
+  type Keywords,
+  type Names,
+  type PyModule,
+  PyObject,
+  type TraceLine,
+  type Value,
+} from './values';
 import { isWork } from './attributes';
 import { argsOf, invoke } from './calling';
 import { TooDeep } from './tree-depth';
@@ -133,15 +142,15 @@ export class Vm {
   }
 
   /** A number that stays the same for an object: `id()`, and what `repr` shows. */
-idOf(v: Value): number {
-  if (typeof v === 'number') return 139_900_000_000_000 + v * 32;
-  if (v instanceof PyObject && v.mark > 0) return 139_200_000_000_000 + v.mark * 48;
-  let id = this.ids.get(v);
-  if (id === undefined) this.ids.set(v, (id = 140_000_000_000_048 + this.ids.size * 48));
-  return id;
-}
+  idOf(v: Value): number {
+    if (typeof v === 'number') return 139_900_000_000_000 + v * 32;
+    if (v instanceof PyObject && v.mark > 0) return 139_200_000_000_000 + v.mark * 48;
+    let id = this.ids.get(v);
+    if (id === undefined) this.ids.set(v, (id = 140_000_000_000_048 + this.ids.size * 48));
+    return id;
+  }
 
-/** Objects were made; every so often the heap is measured. */
+  /** Objects were made; every so often the heap is measured. */
   count(objects: number): void {
     this.pace.count(objects);
   }
@@ -241,7 +250,8 @@ idOf(v: Value): number {
     try {
       work = invoke(this, fn, args, named);
       if (work === undefined && frames.length === depth) return frame.pop();
-      if (work === undefined) { work = this.advance(depth);
+      if (work === undefined) {
+        work = this.advance(depth);
         if (work === DONE) return this.answer;
         return this.within(this.run(depth, work ?? this.pausing(), this.waiting));
       }
@@ -284,7 +294,8 @@ idOf(v: Value): number {
     const { frame } = this;
     const height = frame?.sp ?? 0;
     const work = begin();
-    if (work !== undefined) return yield* work; if (this.frames.length > depth) return yield* this.run(depth);
+    if (work !== undefined) return yield* work;
+    if (this.frames.length > depth) return yield* this.run(depth);
     assertHeight(frame.sp === height + 1);
     return frame.pop();
   }

@@ -174,9 +174,20 @@ function packWheels(): void {
     .map((wheel) => {
       const bytes = new Uint8Array(readFileSync(join(WHEELS, wheel)));
       const { name, version, requires, summary } = fromWheel(bytes, wheel, '3.12');
-      const older = fromWheel(bytes, wheel, '3.10').requires.filter((each) => !requires.includes(each));
-const pack = writePack(`py-${name}`, bytes);
-return { name, version, wheel, bytes: bytes.length, requires, ...(older.length > 0 && { older }), summary, pack };
+      const older = fromWheel(bytes, wheel, '3.10').requires.filter(
+        (each) => !requires.includes(each),
+      );
+      const pack = writePack(`py-${name}`, bytes);
+      return {
+        name,
+        version,
+        wheel,
+        bytes: bytes.length,
+        requires,
+        ...(older.length > 0 && { older }),
+        summary,
+        pack,
+      };
     });
   writeFileSync(WHEEL_LIST, `[\n${list.map((each) => JSON.stringify(each)).join(',\n')}\n]\n`);
 }

@@ -200,9 +200,8 @@ def _process(cls, init, repr, eq, order, unsafe_hash, frozen, match_args, kw_onl
         _add(cls, '__repr__', _repr([one.name for one in kept if one.repr]))
     values = _values([one.name for one in kept if one.compare])
     if eq:
-        def __eq__(self, other):
-            return values(self) == values(other) if other.__class__ is self.__class__ else NotImplemented
-        _add(cls, '__eq__', __eq__)
+        # From a text, as CPython's: by that pytest knows that it may compare the fields itself.
+        _add(cls, '__eq__', eval('lambda self, other: values(self) == values(other) if other.__class__ is self.__class__ else NotImplemented', {'values': values}))
     if order:
         def __lt__(self, other):
             return values(self) < values(other) if other.__class__ is self.__class__ else NotImplemented

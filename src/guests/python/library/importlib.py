@@ -1,6 +1,8 @@
 # Our own importlib, with the interface of CPython's.
 #@ -
 import sys
+# CPython's own frames of an import are not shown either.
+__tracebackhide__ = True
 def import_module(name, package=None):
     if name.startswith('.'):
         if not package:

@@ -3,6 +3,10 @@
 cache = {}
 def getlines(filename, module_globals=None):
     if filename not in cache:
+        from _class import module_source
+        own = module_source(str(filename).partition('/lib/python3.')[2].partition('/')[2].removesuffix('.py').replace('/', '.'))
+        if own is not None:
+            return [line.partition(' #@ ')[0] + '\n' for line in own.splitlines()]
         try:
             with open(filename, encoding='utf-8') as file:
                 cache[filename] = file.readlines()

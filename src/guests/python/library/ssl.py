@@ -10,6 +10,8 @@ class SSLError(OSError):
 class SSLCertVerificationError(SSLError, ValueError):
     pass
 CertificateError = SSLCertVerificationError
+class SSLSocket:
+    pass
 class TLSVersion:
     TLSv1, TLSv1_1, TLSv1_2, TLSv1_3 = 769, 770, 771, 772
 class Purpose:

@@ -4,6 +4,7 @@ import sys
 import time
 import traceback
 
+__unittest = True
 class SkipTest(Exception):
     pass
 class _ShouldStop(Exception):

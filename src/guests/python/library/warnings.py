@@ -95,9 +95,11 @@ def warn(message, category=None, stacklevel=1, source=None, *, skip_file_prefixe
     warn_explicit(message, category, file, line, module)
 class catch_warnings:
     def __init__(self, *, record=False, module=None, action=None, category=Warning, lineno=0, append=False):
+        self._entered = False
         self._record, self._action = record, action and (action, category, lineno, append)
     def __enter__(self):
         global _log
+        self._entered = True
         self._old = filters[:], showwarning, _log, set(_once)
         _once.clear()
         if self._record:

@@ -45,7 +45,7 @@ interface TextManner {
   readonly errors: string;
   /** Line ends stay as they are, as with `newline=''`. */
   readonly keepsEnds: boolean;
- readonly isUnbuffered: boolean;
+  readonly isUnbuffered: boolean;
 }
 
 const rawMode = (mode: string) => (mode.includes('+') ? 'rb+' : mode.replace(/[+]/, ''));
@@ -55,7 +55,7 @@ interface OpenText extends TextManner {
   readonly binary: boolean;
   held: Uint8Array;
   written: Uint8Array[];
-  
+
   closed: boolean;
 }
 
@@ -85,13 +85,13 @@ function* open(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
   };
   const name = typeof path === 'number' ? path : pathText(path);
   const newline = named.get('newline') ?? args[5];
-const manner = {
- encoding: codecName((args[3] ?? named.get('encoding') ?? 'utf-8') as string),
- errors: (args[4] ?? named.get('errors') ?? 'strict') as string,
- keepsEnds: newline !== undefined && newline !== null,
- isUnbuffered: [0, 1].includes((args[2] ?? named.get('buffering')) as number),
-};
-if (typeof name === 'number') return fileOn(vm, name, name, mode, manner);
+  const manner = {
+    encoding: codecName((args[3] ?? named.get('encoding') ?? 'utf-8') as string),
+    errors: (args[4] ?? named.get('errors') ?? 'strict') as string,
+    keepsEnds: newline !== undefined && newline !== null,
+    isUnbuffered: [0, 1].includes((args[2] ?? named.get('buffering')) as number),
+  };
+  if (typeof name === 'number') return fileOn(vm, name, name, mode, manner);
   if (mode.includes('b') && (args[3] ?? named.get('encoding') ?? null) !== null)
     throw valueError("binary mode doesn't take an encoding argument");
   yield* settle(vm);
@@ -111,7 +111,12 @@ export function fileOn(
   fd: number,
   name: Value,
   mode: string,
-  { encoding = 'utf-8', errors = 'strict', keepsEnds = false, isUnbuffered = false }: Partial<TextManner> = {},
+  {
+    encoding = 'utf-8',
+    errors = 'strict',
+    keepsEnds = false,
+    isUnbuffered = false,
+  }: Partial<TextManner> = {},
 ): PyObject {
   const binary = mode.includes('b');
   const kind = !binary
@@ -133,7 +138,7 @@ export function fileOn(
   }
   const held = new Uint8Array(0);
   const more = { encoding, errors, keepsEnds, isUnbuffered };
-  filesOf(vm).set(made, { fd, binary, held, written: [],  closed: false, ...more });
+  filesOf(vm).set(made, { fd, binary, held, written: [], closed: false, ...more });
   return made;
 }
 
@@ -149,11 +154,13 @@ BEFORE_LOOKING.add(function* (vm) {
 
 function* more(vm: Vm, file: OpenText): Sys<boolean> {
   const bytes = yield* vm.wait(() => sys.read(file.fd));
-if (bytes.length === 0) return false; vm.hasPairs ||= bytes.some((byte) => byte >= 0xf0);
-    const joined = new Uint8Array(file.held.length + bytes.length);
-    joined.set(file.held);
-    joined.set(bytes, file.held.length);
-    file.held = joined; return true;
+  if (bytes.length === 0) return false;
+  vm.hasPairs ||= bytes.some((byte) => byte >= 0xf0);
+  const joined = new Uint8Array(file.held.length + bytes.length);
+  joined.set(file.held);
+  joined.set(bytes, file.held.length);
+  file.held = joined;
+  return true;
 }
 
 /** Where CPython's library finds what is no text. */
@@ -235,7 +242,8 @@ function* write(vm: Vm, [self, data]: readonly Value[]): Sys<Value> {
       ? (encodeText(data, [file.encoding, file.errors, new Map()]) as Uint8Array)
       : given!;
   file.written.push(bytes);
-  if (file.isUnbuffered || file.written.reduce((sum, part) => sum + part.length, 0) >= 8192) yield* flush(vm, file);
+  if (file.isUnbuffered || file.written.reduce((sum, part) => sum + part.length, 0) >= 8192)
+    yield* flush(vm, file);
   return typeof data === 'string' ? data.length : bytes.length;
 }
 
@@ -304,7 +312,7 @@ const METHODS = {
       );
     const held = from === 'cur' ? file.held.length : 0;
     file.held = new Uint8Array(0);
-    
+
     return yield* sys.lseek(file.fd, asIndex(at!)! - held, from);
   },
   *truncate(vm: Vm, [self, size]: readonly Value[]): Sys<Value> {

@@ -251,6 +251,11 @@ function textOf(self: Value | undefined, v: Value | undefined): string {
 }
 
 type Span = readonly (Value | undefined)[];
+const spanOf = ([from, to]: Span, named: Keywords): Span => [
+  from ?? named.get('pos'),
+  to ?? named.get('endpos'),
+];
+
 function once(
   self: Value,
   text: Value | undefined,
@@ -366,11 +371,12 @@ function expand(match: PyObject, by: string): string {
 define(
   PATTERN,
   {
-    search: (_vm, [self, text, ...span]) => once(self!, text, 'search', span),
-    match: (_vm, [self, text, ...span]) => once(self!, text, 'match', span),
-    fullmatch: (_vm, [self, text, ...span]) => once(self!, text, 'fullmatch', span),
-    findall: (_vm, [self, text, ...span]) => found(self!, text, span),
-    finditer: (_vm, [self, text, ...span]) => each(all(self!, text, span)),
+    search: (_vm, [self, text, ...span], named) => once(self!, text, 'search', spanOf(span, named)),
+    match: (_vm, [self, text, ...span], named) => once(self!, text, 'match', spanOf(span, named)),
+    fullmatch: (_vm, [self, text, ...span], named) =>
+      once(self!, text, 'fullmatch', spanOf(span, named)),
+    findall: (_vm, [self, text, ...span], named) => found(self!, text, spanOf(span, named)),
+    finditer: (_vm, [self, text, ...span], named) => each(all(self!, text, spanOf(span, named))),
     split: (_vm, [self, text, most], named) =>
       cut(self!, text, flag(most ?? named.get('maxsplit'))),
   },

@@ -227,10 +227,15 @@ function statement(s: Stmt): Value {
     }
     case 'try': {
       const handlers = s.handlers.map((each) =>
-        node('ExceptHandler', {
-          type: optional(each.type),
-          name: each.name ?? null,
-          body: body(each.body), }, each),
+        node(
+          'ExceptHandler',
+          {
+            type: optional(each.type),
+            name: each.name ?? null,
+            body: body(each.body),
+          },
+          each,
+        ),
       );
       const fields = { body: body(s.body), handlers: list(handlers), orelse: body(s.other) };
       return node('Try', { ...fields, finalbody: body(s.last) }, s);

@@ -7,13 +7,13 @@ import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../ker
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing';
-import { dictOf, getItem, namesDict } from '../keys';
+import { getItem, namesDict } from '../keys';
 import { environmentOf, makeEnviron } from './environ';
 import { osError } from '../os-error';
 import { pathText } from '../paths';
 import { STREAM } from './files';
 import { OBJECT, TUPLE, plain, typeError, typeOf, valueError } from '../classes';
-import { repr, asIndex, str } from '../text';
+import { repr, asIndex } from '../text';
 import {
   PyClass,
   PyDict,
@@ -128,7 +128,7 @@ const SYS_CALLS: Record<string, Native> = wordTable({
   setswitchinterval: () => null,
   gettrace: () => null,
   settrace: () => null,
- unraisablehook: () => null,
+  unraisablehook: () => null,
   setprofile: () => null,
   getprofile: () => null,
   is_finalizing: () => false,
@@ -152,8 +152,8 @@ function* displayhook(vm: Vm, [value]: readonly Value[]): Sys<Value> {
 }
 
 function* excepthook(vm: Vm, [, error]: readonly Value[]): Sys<Value> {
- if (error instanceof PyObject) yield* printTo(vm, 'stderr', yield* tracebackText(vm, error));
- return null;
+  if (error instanceof PyObject) yield* printTo(vm, 'stderr', yield* tracebackText(vm, error));
+  return null;
 }
 
 function sysModule(vm: Vm): Names {
@@ -357,7 +357,7 @@ function pathModule(): Names {
           const shared = fork < 0 ? from.length : fork;
           return [...from.slice(shared).fill('..'), ...to.slice(shared)].join('/') || '.';
         },
-        
+
         *getsize(vm, [p]) {
           return (yield* about(vm, p!, () => sys.stat(text(p)))).size;
         },

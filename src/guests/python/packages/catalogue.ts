@@ -11,8 +11,8 @@ export interface Package {
   /** As `pip` prints them: "Collecting Werkzeug>=2.0". */
   readonly requires: readonly string[];
   /** What it needs besides before Python 3.11. */
- readonly older?: readonly string[] | undefined;
- readonly summary: string;
+  readonly older?: readonly string[] | undefined;
+  readonly summary: string;
   readonly files: Readonly<Record<string, string | Uint8Array>>;
   /** File that has its wheel, where that is the one that its makers published. */
   readonly pack?: string;
@@ -245,9 +245,12 @@ const ALL: readonly Package[] = [
     marker('charset_normalizer'),
     { tag: musl },
   ),
-  
+
   named('urllib3', '2.1.0', 104_600, [], 'HTTP library', marker('urllib3')),
-  named('certifi', '2023.11.17', 162_500, [], 'Root certificates', { 'certifi/__init__.py': "def where():\n    return __path__[0] + '/cacert.pem'\n", 'certifi/cacert.pem': '' }),
+  named('certifi', '2023.11.17', 162_500, [], 'Root certificates', {
+    'certifi/__init__.py': "def where():\n    return __path__[0] + '/cacert.pem'\n",
+    'certifi/cacert.pem': '',
+  }),
   named(
     'Flask-Cors',
     '4.0.0',
@@ -276,7 +279,14 @@ const ALL: readonly Package[] = [
     tag: musl,
   }),
   named('annotated-types', '0.6.0', 12_300, [], 'Reusable constraints', marker('annotated_types')),
-  named('typing-extensions', '4.8.0', 31_600, [], 'Backported type hints', shared('typing_extensions.py', 'typing_extensions.py')),
+  named(
+    'typing-extensions',
+    '4.8.0',
+    31_600,
+    [],
+    'Backported type hints',
+    shared('typing_extensions.py', 'typing_extensions.py'),
+  ),
   named(
     'pydantic-settings',
     '2.1.0',
@@ -293,8 +303,17 @@ const ALL: readonly Package[] = [
     'The little ASGI library that shines.',
     folderOf('starlette'),
   ),
-  named('anyio', '3.7.1', 80_900, ['idna>=2.8', 'sniffio>=1.1'], 'Asynchronous networking', folderOf('anyio')),
-  named('sniffio', '1.3.0', 10_200, [], 'Sniff out which async library is used', { 'sniffio/__init__.py': "def current_async_library():\n    return 'asyncio'\n" }),
+  named(
+    'anyio',
+    '3.7.1',
+    80_900,
+    ['idna>=2.8', 'sniffio>=1.1'],
+    'Asynchronous networking',
+    folderOf('anyio'),
+  ),
+  named('sniffio', '1.3.0', 10_200, [], 'Sniff out which async library is used', {
+    'sniffio/__init__.py': "def current_async_library():\n    return 'asyncio'\n",
+  }),
   named(
     'fastapi',
     '0.104.1',
@@ -327,9 +346,22 @@ const ALL: readonly Package[] = [
     folderOf('uvicorn'),
     { scripts: { uvicorn: 'uvicorn:main' } },
   ),
-  named('greenlet', '3.0.1', 613_000, [], 'Lightweight in-process concurrent programming', {}, { tag: musl }),
-named('exceptiongroup', '1.2.0', 16_200, [], 'Backport of PEP 654 (exception groups)', { 'exceptiongroup.py': 'from builtins import BaseExceptionGroup, ExceptionGroup\nfrom traceback import format_exception, print_exception\n' }),
-named('tomli', '2.0.1', 12_800, [], 'A TOML parser', { 'tomli.py': 'from tomllib import TOMLDecodeError, load, loads\n' }),
+  named(
+    'greenlet',
+    '3.0.1',
+    613_000,
+    [],
+    'Lightweight in-process concurrent programming',
+    {},
+    { tag: musl },
+  ),
+  named('exceptiongroup', '1.2.0', 16_200, [], 'Backport of PEP 654 (exception groups)', {
+    'exceptiongroup.py':
+      'from builtins import BaseExceptionGroup, ExceptionGroup\nfrom traceback import format_exception, print_exception\n',
+  }),
+  named('tomli', '2.0.1', 12_800, [], 'A TOML parser', {
+    'tomli.py': 'from tomllib import TOMLDecodeError, load, loads\n',
+  }),
   named(
     'Django',
     '4.2.7',

@@ -145,13 +145,15 @@ export const int64 = (value: number) =>
 const ZERO = new Uint8Array(1);
 const cstring = (text: string) => [encodeUtf8(text), ZERO];
 
+const double = (value: number) =>
+  [0x01, [numbers(8, (view) => view.setFloat64(0, value, true))]] as const;
+
 /** The type and the bytes of a value. */
 function encoded(value: Value, depth: number): readonly [number, readonly Uint8Array[]] {
   if (value === null) return [0x0a, []];
   if (typeof value === 'boolean') return [0x08, [Uint8Array.of(value ? 1 : 0)]];
   if (typeof value === 'number') {
-    if (!Number.isInteger(value) || !Number.isSafeInteger(value))
-      return [0x01, [numbers(8, (view) => view.setFloat64(0, value, true))]];
+    if (!Number.isInteger(value) || !Number.isSafeInteger(value)) return double(value);
     return value >= -INT32 && value < INT32 ? [0x10, [int32(value)]] : [0x12, [int64(value)]];
   }
   if (typeof value === 'string') {
@@ -182,7 +184,9 @@ function encoded(value: Value, depth: number): readonly [number, readonly Uint8A
 function docBytes(entries: readonly (readonly [string, Value])[], depth: number): Uint8Array {
   if (depth > DEPTH_MAX) throw notSimulated('documents that are so deep');
   const parts = entries.flatMap(([name, value]) => {
-    const [type, bytes] = encoded(value, depth);
+    // That of an answer is a double, which drivers of Python show.
+    const isOk = depth === 0 && name === 'ok' && typeof value === 'number';
+    const [type, bytes] = isOk ? double(value) : encoded(value, depth);
     return [Uint8Array.of(type), ...cstring(name), ...bytes];
   });
   const body = concatBytes(parts);

@@ -16,6 +16,7 @@ import {
   type Doc,
   type Value,
   wordOf,
+  compare,
 } from './values';
 
 export interface Index {
@@ -323,7 +324,7 @@ const COMMANDS: Readonly<Record<string, Run>> = wordTable({
     const steps = stepsOf(wordOf(command['key']));
     const docs = work.read(name).filter((doc) => matches(doc, docOf(command['query'])));
     const values = docs.flatMap((doc) => reached(doc, steps).flat() as (Value | undefined)[]);
-    return { values: unique(values.filter((one) => one !== undefined)) };
+    return { values: unique(values.filter((one) => one !== undefined)).toSorted(compare) };
   },
   create(work, name) {
     if (work.collection(name) !== NEW)

@@ -131,6 +131,7 @@ export const SYSTEM_FUNCTIONS: Functions = {
   pg_is_in_recovery: own(() => false, 'boolean'),
   pg_postmaster_start_time: own((work) => `${work.around.now}+00`, 'timestamp with time zone'),
   pg_table_is_visible: yes,
+  pg_type_is_visible: yes,
   ...{ has_table_privilege: yes, has_schema_privilege: yes, has_database_privilege: yes },
   ...{ obj_description: noText, col_description: noText, shobj_description: noText },
   to_regclass: ofTexts(

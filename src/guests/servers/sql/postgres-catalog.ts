@@ -335,8 +335,14 @@ const TABLES: Readonly<Record<string, readonly [columns: string, read: Read]>> =
       ),
   ],
   pg_type: [
-    'oid:o typname:n typtype',
-    ({ database }) => ordered(database.enums).map(([name], i) => [18_000 + i, name, 'e']),
+    'oid:o typname:n typtype typnamespace:o',
+    ({ database }) =>
+      ordered(database.enums).map(([name], i) => [
+        18_000 + i,
+        name,
+        'e',
+        spaceNumber(database, split(name)[0]),
+      ]),
   ],
   pg_proc: [
     'oid:o proname:n prosrc',

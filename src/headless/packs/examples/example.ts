@@ -21,9 +21,12 @@ export interface Example {
 
 export function readExamples(text: string): Example[] {
   const examples: Example[] = [];
-  for (const [, kind = '', rest = '', below = ''] of text.matchAll(/^(\S+) (.*)\n((?: {2}.*\n|\n)*)/gm)) {
+  for (const [, kind = '', rest = '', below = ''] of text.matchAll(
+    /^(\S+) (.*)\n((?: {2}.*\n|\n)*)/gm,
+  )) {
     const body = below.replace(/^ {2}/gm, '').trimEnd();
-    if (kind === '=') examples.push({ name: rest, settings: new Map(), files: new Map(), commands: new Map() });
+    if (kind === '=')
+      examples.push({ name: rest, settings: new Map(), files: new Map(), commands: new Map() });
     else if (kind === '+') examples.at(-1)!.files.set(rest, `${body}\n`);
     else if (kind === '$') examples.at(-1)!.commands.set(rest, body);
     else examples.at(-1)!.settings.set(kind, rest);
@@ -31,15 +34,20 @@ export function readExamples(text: string): Example[] {
   return examples;
 }
 
-const block = (head: string, body: string) => `${`${head}\n${body.replace(/^(?=.)/gm, '  ')}`.trimEnd()}\n`;
+const block = (head: string, body: string) =>
+  `${`${head}\n${body.replace(/^(?=.)/gm, '  ')}`.trimEnd()}\n`;
 
 export const writeExamples = (examples: readonly Example[]): string =>
-  examples.map(({ name, settings, files, commands }) => [
-    `= ${name}\n`,
-    ...[...settings].map(([kind, rest]) => `${kind} ${rest}\n`),
-    ...[...files].map(([path, text]) => block(`+ ${path}`, text)),
-    ...[...commands].map(([line, text]) => block(`$ ${line}`, text)),
-  ].join('')).join('\n');
+  examples
+    .map(({ name, settings, files, commands }) =>
+      [
+        `= ${name}\n`,
+        ...[...settings].map(([kind, rest]) => `${kind} ${rest}\n`),
+        ...[...files].map(([path, text]) => block(`+ ${path}`, text)),
+        ...[...commands].map(([line, text]) => block(`$ ${line}`, text)),
+      ].join(''),
+    )
+    .join('\n');
 
 /** By the names of their files. */
 export const allExamples = (): readonly (readonly [file: string, examples: Example[]])[] =>
@@ -53,8 +61,9 @@ export const steady = (text: string, exitCode: number): string =>
     .replace(/[ \r]+$/gm, '')
     .replace(/0x[0-9a-f]{8,}/g, '0xADDRESS')
     .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g, 'TIME')
-    .replace(/\b(in|since) \d+\.\d+(?:e-\d+)?s\b/g, '$1 SECONDS')
+    .replace(/\b(in|since|no key)  \d+\.\d+(?:e-\d+)?s\b/g, '$1 SECONDS')
     .replace(/^=+( .* SECONDS )=+$/gm, '===$1===')
+    .replace(/(errors\.pydantic\.dev\/2)\.\d+/g, '$1')
     .replace(/Python 3\.\d+\.\d+/g, 'Python 3')
     .replace(/[\w/.]*\/lib\/python3\.\d+/g, 'LIBRARY')
     .trimEnd();

@@ -33,19 +33,27 @@ export class Player {
   /** What each of its commands prints. */
   play({ settings, files, commands }: Example): Map<string, string> {
     for (const name of settings.get('needs')?.split(' ') ?? []) {
-      if (!this.servers.has(name)) this.must(`docker run -d --network host ${SERVERS[name]!} && sleep 30`);
+      if (!this.servers.has(name))
+        this.must(`docker run -d --network host ${SERVERS[name]!} && sleep 30`);
       this.servers.add(name);
     }
     this.run('docker rm -f app; rm -rf /root/app');
-    for (const [path, text] of files) this.cluster.writeFile('node1', `/root/app/${path}`, encodeUtf8(text), 0o644);
+    for (const [path, text] of files)
+      this.cluster.writeFile('node1', `/root/app/${path}`, encodeUtf8(text), 0o644);
     const wanted = settings.get('pip');
     const image = settings.get('image') ?? (wanted === undefined ? 'node:20' : 'python:3.12');
     const mounts = '-v /root/app:/app -v /root/node_modules:/node_modules';
-    this.must(`docker run -d --name app --network host -e SERVERS=127.0.0.1 -e PYTHONUNBUFFERED=1 ${mounts} -w /app ${image} sleep 100000`);
+    this.must(
+      `docker run -d --name app --network host -e SERVERS=127.0.0.1 -e PYTHONUNBUFFERED=1 ${mounts} -w /app ${image} sleep 100000`,
+    );
     if (wanted !== undefined) this.must(`docker exec app pip install ${wanted}`);
-    return new Map([...commands.keys()].map((line) => {
-      const { stdout, exitCode } = this.run(`docker exec app sh -c ${quoted(`exec 2>&1; ${line}`)}`);
-      return [line, steady(stdout, exitCode)];
-    }));
+    return new Map(
+      [...commands.keys()].map((line) => {
+        const { stdout, exitCode } = this.run(
+          `docker exec app sh -c ${quoted(`exec 2>&1; ${line}`)}`,
+        );
+        return [line, steady(stdout, exitCode)];
+      }),
+    );
   }
 }

@@ -1,7 +1,16 @@
 /** What examples need of this computer: the real interpreters, and npm's packages as they are published. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { FOLDER, steady, type Example } from './example';
@@ -13,12 +22,20 @@ function installed(): string {
   const folder = join(FOLDER, `../../node_modules/.cache/examples-${digest}`);
   if (existsSync(join(folder, 'package-lock.json'))) return folder;
   cpSync(list, join(folder, 'package.json'));
-  execFileSync('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'], { cwd: folder, stdio: 'inherit' });
+  execFileSync(
+    'npm',
+    ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'],
+    { cwd: folder, stdio: 'inherit' },
+  );
   return folder;
 }
 
 export const npmArchive = (): Uint8Array =>
-  execFileSync('tar', ['cf', '-', '--exclude=*.map', '--exclude=*.d.ts', '--exclude=*.md', 'node_modules'], { cwd: installed(), maxBuffer: 2 ** 30 });
+  execFileSync(
+    'tar',
+    ['cf', '-', '--exclude=*.map', '--exclude=*.d.ts', '--exclude=*.md', 'node_modules'],
+    { cwd: installed(), maxBuffer: 2 ** 30 },
+  );
 
 /** What each of its commands prints with the programs on this computer's PATH. */
 export function record({ name, settings, files, commands }: Example): Map<string, string> {
@@ -31,12 +48,20 @@ export function record({ name, settings, files, commands }: Example): Map<string
       mkdirSync(dirname(join(cwd, path)), { recursive: true });
       writeFileSync(join(cwd, path), text);
     }
-    if (!settings.has('pip')) symlinkSync(join(installed(), 'node_modules'), join(top, 'node_modules'));
+    if (!settings.has('pip'))
+      symlinkSync(join(installed(), 'node_modules'), join(top, 'node_modules'));
     const env = { ...process.env, PYTHONUNBUFFERED: '1' };
-    return new Map([...commands.keys()].map((line) => {
-      const { stdout, status } = spawnSync('sh', ['-c', `exec 2>&1; ${line}`], { cwd, env, encoding: 'utf8', timeout: 300_000 });
-      return [line, steady(stdout.replaceAll(top, ''), status ?? 124)];
-    }));
+    return new Map(
+      [...commands.keys()].map((line) => {
+        const { stdout, status } = spawnSync('sh', ['-c', `exec 2>&1; ${line}`], {
+          cwd,
+          env,
+          encoding: 'utf8',
+          timeout: 300_000,
+        });
+        return [line, steady(stdout.replaceAll(top, ''), status ?? 124)];
+      }),
+    );
   } finally {
     rmSync(top, { recursive: true, force: true });
   }

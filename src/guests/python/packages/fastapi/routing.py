@@ -66,13 +66,12 @@ async def _values(call, request, state, errors):
         if each.kind == 'depends':
             key = each.call.f
             override = request.app.dependency_overrides.get(key)
-            if override:
-                each.call = Call(override, '')
+            used = Call(override, '') if override else each.call
             if key not in state['known']:
-                inner = await _values(each.call, request, state, errors)
+                inner = await _values(used, request, state, errors)
                 if errors:
                     continue
-                value = await _entered(each.call.f, inner, state)
+                value = await _entered(used.f, inner, state)
                 state['known'][key] = value
             found[each.name] = state['known'][key]
         elif each.kind == 'request':
@@ -153,6 +152,8 @@ class APIRoute(Route):
         errors, state = [], {'known': {}, 'open': [], 'tasks': BackgroundTasks(), 'response': Response(), 'root': self.call, 'bodies': []}
         try:
             for each in self.before:
+                if each.f in request.app.dependency_overrides:
+                    each = Call(request.app.dependency_overrides[each.f], self.path)
                 values = await _values(each, request, state, errors)
                 if not errors:
                     await _entered(each.f, values, state)

@@ -1,5 +1,6 @@
 # Our own flask.exceptions, for the parts of its interface that courses use.
 import html
+from markupsafe import escape
 from .wrappers import Response, REASONS
 
 TEXTS = {
@@ -31,7 +32,7 @@ class HTTPException(Exception):
         return "<%s '%s: %s'>" % (type(self).__name__, self.code, self.name)
     def get_response(self):
         name = html.escape(self.name)
-        text = '<!doctype html>\n<html lang=en>\n<title>%d %s</title>\n<h1>%s</h1>\n<p>%s</p>\n' % (self.code, name, name, self.description)
+        text = '<!doctype html>\n<html lang=en>\n<title>%d %s</title>\n<h1>%s</h1>\n<p>%s</p>\n' % (self.code, name, name, escape(self.description))
         response = Response(text, status=self.code)
         if self.allowed:
             response.headers.pop('Content-Length')

@@ -34,8 +34,13 @@ def raw_request(path='/', method='GET', data=b'', json=None, headers=None, query
     return raw
 
 class WrapperTestResponse(Response):
+    _is_read = False
+    @property
+    def data(self):
+        self._is_read = True
+        return self.__dict__['data']
     def __repr__(self):
-        return '<WrapperTestResponse streamed [%s]>' % self.status
+        return '<WrapperTestResponse %s [%s]>' % ('%d bytes' % len(self.data) if self._is_read else 'streamed', self.status)
 
 def _asking(method):
     return lambda self, *args, **kw: self.open(*args, method=method, **kw)
@@ -44,6 +49,8 @@ class FlaskClient:
     get, post, put, patch, delete, head, options = [_asking(each) for each in ('GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS')]
     def __init__(self, app):
         self.application, self._cookies = app, {}
+    def __repr__(self):
+        return '<FlaskClient %r>' % self.application
     def __enter__(self):
         return self
     def __exit__(self, *error):

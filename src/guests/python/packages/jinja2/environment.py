@@ -125,15 +125,16 @@ class Macros:
 
 class Walk:
     """One rendering: its environment, whether to escape, and the blocks of all that was extended."""
-    def __init__(self, env):
-        self.env, self.auto, self.blocks = env, env.autoescape, {}
+    def __init__(self, env, name):
+        self.env, self.auto, self.blocks = env, env.autoescape(name) if callable(env.autoescape) else env.autoescape, {}
     def value(self, code, names):
         def name(word):
             # An imported file sees no other names than these of the environment.
             known = names if word in names else self.env.globals
-            return known[word] if word in known else Undefined(word)
+            return known[word] if word in known else self.env.undefined(word)
         helpers = {'_name': name, '_attr': attribute, '_item': item, '_join': join, '_filter': apply_filter, '_test': apply_test}
-        return evaluate_in(code, helpers)
+        found = evaluate_in(code, helpers)
+        return self.env.undefined(found._name) if type(found) is Undefined else found
     def template(self, code, names):
         return Parser(self.env.read(self.value(code, names)), self.env).body()[0]
     def whole(self, nodes, names):
@@ -245,20 +246,21 @@ class _Namespace:
         for name, value in kw.items():
             setattr(self, name, value)
 
-def render(source, context, env):
-    return Walk(env).whole(Parser(source, env).body()[0], dict(context))
+def render(source, context, env, name=None):
+    return Walk(env, name).whole(Parser(source, env).body()[0], dict(context))
 
 class Template:
+    name = None
     def __init__(self, source, environment=None, **options):
         self.source, self.environment = source, environment or Environment(**options)
     def render(self, *args, **values):
         context = dict(*args)
         context.update(values)
-        return render(self.source, context, self.environment)
+        return render(self.source, context, self.environment, self.name)
 
 class FileSystemLoader:
     def __init__(self, searchpath):
-        self.paths = [searchpath] if isinstance(searchpath, str) else list(searchpath)
+        self.paths = [searchpath] if isinstance(searchpath, (str, os.PathLike)) else list(searchpath)
     def read(self, name):
         for path in self.paths:
             if os.path.isfile(os.path.join(path, name)):
@@ -279,11 +281,11 @@ QUIET = ('auto_reload', 'bytecode_cache', 'cache_size', 'optimized')
 
 class Environment:
     def __init__(self, loader=None, autoescape=False, trim_blocks=False, lstrip_blocks=False,
-                 keep_trailing_newline=False, **options):
+                 keep_trailing_newline=False, undefined=Undefined, **options):
         for name in options:
             if name not in QUIET:
                 raise NotImplementedError('not simulated: the option %s of jinja2' % name)
-        self.loader, self.autoescape = loader, bool(autoescape)
+        self.loader, self.autoescape, self.undefined = loader, autoescape, undefined
         self.trim_blocks, self.lstrip_blocks = trim_blocks, lstrip_blocks
         self.keep_trailing_newline = keep_trailing_newline
         self.filters = FILTERS
@@ -291,9 +293,16 @@ class Environment:
     def read(self, name):
         return self.loader.read(name)
     def get_template(self, name):
-        return Template(self.read(name), self)
+        made = Template(self.read(name), self)
+        made.name = name
+        return made
     def from_string(self, source):
         return Template(source, self)
 
-def select_autoescape(*args, **kw):
-    return True
+def select_autoescape(enabled_extensions=('html', 'htm', 'xml'), disabled_extensions=(), default_for_string=True, default=False):
+    def autoescape(name):
+        if name is None:
+            return default_for_string
+        has = lambda endings: name.lower().endswith(tuple(['.' + each.lstrip('.') for each in endings]))
+        return has(enabled_extensions) or default and not has(disabled_extensions)
+    return autoescape

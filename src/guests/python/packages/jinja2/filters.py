@@ -29,6 +29,9 @@ class Undefined:
     __call__ = __getitem__ = __add__ = __radd__ = __sub__ = _wrong
     __mul__ = __truediv__ = __lt__ = __gt__ = _wrong
 
+class StrictUndefined(Undefined):
+    __str__ = __bool__ = __len__ = __iter__ = __eq__ = Undefined._wrong
+
 def attribute(value, name):
     if isinstance(value, Undefined):
         value._wrong()
@@ -74,7 +77,7 @@ def _sort(value, reverse=False, case_sensitive=False, attribute=None):
     return sorted(value, key=fold, reverse=reverse)
 
 def _tojson(value, indent=None):
-    text = json.dumps(value, indent=indent)
+    text = json.dumps(value, indent=indent, sort_keys=True)
     for plain, code in (('<', '\\u003c'), ('>', '\\u003e'), ('&', '\\u0026'), ("'", '\\u0027')):
         text = text.replace(plain, code)
     return Markup(text)
@@ -111,7 +114,7 @@ def _int(value, default=0, base=10):
 
 FILTERS = {
     'safe': lambda v: Markup(str(v)), 'e': escape, 'escape': escape, 'string': str, 'upper': lambda v: str(v).upper(),
-    'lower': lambda v: str(v).lower(), 'title': lambda v: str(v).title(), 'capitalize': lambda v: str(v).capitalize(),
+    'lower': lambda v: str(v).lower(), 'title': lambda v: ''.join([part[:1].upper() + part[1:].lower() for part in re.split(r'([-\s({\[<]+)', str(v))]), 'capitalize': lambda v: str(v).capitalize(),
     'length': len, 'count': len, 'trim': lambda v, chars=None: str(v).strip(chars), 'list': list, 'abs': abs,
     'join': lambda v, by='', attribute=None: by.join([str(x) for x in (_map(v, attribute=attribute) if attribute else v)]),
     'default': _default, 'd': _default, 'int': _int, 'float': float, 'round': _round, 'sort': _sort, 'sum': _sum,

@@ -174,7 +174,7 @@ class Connection:
             address = socket.gethostbyname(self._host)
         except socket.gaierror as error:
             raise OperationalError('could not translate host name "%s" to address: %s\n' % (self._host, error.strerror)) from None
-        place = 'connection to server at "%s" (%s), port %d failed: ' % (self._host, address, self._port)
+        place = 'connection to server at "%s"%s, port %d failed: ' % (self._host, '' if address == self._host else ' (%s)' % address, self._port)
         try:
             self._socket = socket.create_connection((address, self._port), timeout and float(timeout))
             self._socket.settimeout(None)

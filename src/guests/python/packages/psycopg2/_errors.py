@@ -19,6 +19,8 @@ class ProgrammingError(DatabaseError):
     pass
 class NotSupportedError(DatabaseError):
     pass
+for _each in [Warning, Error] + Error.__subclasses__() + DatabaseError.__subclasses__():
+    _each.__module__ = 'psycopg2'
 
 _KINDS = {'08': OperationalError, '0A': NotSupportedError, '22': DataError, '23': IntegrityError, '25': InternalError,
     '28': OperationalError, '3D': OperationalError, '40': OperationalError, '42': ProgrammingError, '53': OperationalError, '55': OperationalError, '57': OperationalError}

@@ -43,7 +43,11 @@ def _bool(value, loc, errors):
         return False
     _wrong(errors, 'bool_parsing', loc, 'Input should be a valid boolean, unable to interpret input', value)
 def _str(value, loc, errors):
-    if not isinstance(value, str) or isinstance(value, enum.Enum):
+    if isinstance(value, (bytes, bytearray)):
+        return value.decode()
+    if isinstance(value, str) and isinstance(value, enum.Enum):
+        return value.value
+    if not isinstance(value, str):
         _wrong(errors, 'string_type', loc, 'Input should be a valid string', value)
     return value
 def _moment(kind, name):

@@ -15,6 +15,8 @@ class _Transport(httpx.BaseTransport):
     async def _answer(self, request):
         answer = await self._inner.handle_async_request(request)
         body = b''.join([part async for part in answer.stream])
+        if answer.status_code == 500 and not answer.headers:
+            return httpx.Response(500, text='Internal Server Error')
         return httpx.Response(answer.status_code, headers=answer.headers, stream=httpx.ByteStream(body))
 
 class TestClient(httpx.Client):
