@@ -1,4 +1,5 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
+import { finalize } from './finalizers';
 import { EVALUATING } from './evaluating';
 import { Nesting, decodeUtf8, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';
@@ -77,8 +78,8 @@ function between(named: Keywords, name: string, usual: string): string {
 }
 
 function* print(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
-  const texts: string[] = [];
-  for (const arg of args) texts.push(yield* str(vm, arg));
+  if (vm.mortal.length > 0) yield* finalize(vm, [...args, ...named.values()]);
+ const texts: string[] = []; for (const arg of args) texts.push(yield* str(vm, arg));
   for (const name of named.keys())
     if (!/^(sep|end|file|flush)$/.test(name))
       throw typeError(`'${name}' is an invalid keyword argument for print()`);
@@ -89,7 +90,9 @@ function* print(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
     yield* printTo(vm, file.names.get('$stream') as 'stdout', text);
   else {
     const write = getAttribute(vm, file, 'write');
-    yield* vm.call(isWork(write) ? yield* write : write, [text]);
+    const method = isWork(write) ? yield* write : write;
+ const pieces = texts.flatMap((each, i) => (i === 0 ? [each] : [separator, each]));
+ for (const piece of [...pieces, end]) yield* vm.call(method, [piece]);
   }
   if (named.get('flush') === true) yield* flushOutput(vm);
   return null;
@@ -242,9 +245,16 @@ function* sum(vm: Vm, [items, start]: readonly Value[], named: Keywords): Sys<Va
     return int(BigInt(total) + (BigInt(count) * (BigInt(items.start) + BigInt(last))) / 2n);
   }
   const it = yield* iterate(vm, items!);
-  for (let item = yield* next(vm, it); item !== undefined; item = yield* next(vm, it))
-    total = quickBinary('+', total, item) ?? (yield* binary(vm, '+', total, item));
-  return total;
+  // Since 3.12 what floats lose in each addition is kept apart (Neumaier).
+let lost = 0;
+for (let item = yield* next(vm, it); item !== undefined; item = yield* next(vm, it)) {
+ if (total instanceof PyFloat && item instanceof PyFloat && vm.minor >= 12) {
+  const [a, b] = [total.value, item.value];
+  lost += Math.abs(a) >= Math.abs(b) ? a - (a + b) + b : b - (a + b) + a;
+ }
+ total = quickBinary('+', total, item) ?? (yield* binary(vm, '+', total, item));
+}
+return total instanceof PyFloat && lost !== 0 && Number.isFinite(lost) ? new PyFloat(total.value + lost) : total;
 }
 
 function* every(vm: Vm, [items]: readonly Value[], until: boolean): Sys<Value> {

@@ -227,7 +227,7 @@ export function construct(
     return created(vm, type, own instanceof PyWrapper ? own.fn : own, args, named);
   vm.count(3);
   const isError = isSubclass(type, BASE_EXCEPTION);
-  const made = isError ? makeException(type, ...args) : new PyObject(type, ++vm.made);
+  const made = isError ? makeException(type, ...args) : vm.newObject(type);
   const found = lookup(type, '__init__');
   const init = found === OBJECT.names.get('__init__') ? undefined : found;
   if (init instanceof PyFunction) {

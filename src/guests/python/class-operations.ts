@@ -1,4 +1,5 @@
 /** Instructions that make functions and classes, import, and show values at the prompt. */
+import { nearestAttribute } from './suggestions';
 import { isRaised } from './iteration';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
@@ -176,7 +177,10 @@ function* importFrom(vm: Vm, f: Frame, name: string): Sys<Value> {
   if (inner) return inner;
   const file = module.names.get('__file__');
   const where = typeof file === 'string' ? file : 'unknown location';
-  throw raised('ImportError', `cannot import name '${name}' from '${module.name}' (${where})`);
+  const error = raised('ImportError', `cannot import name '${name}' from '${module.name}' (${where})`);
+const near = vm.minor >= 12 ? nearestAttribute(module, name) : undefined;
+if (near !== undefined) error.value.names.set('$near', near);
+throw error;
 }
 
 function importAll(f: Frame): undefined {

@@ -79,9 +79,9 @@ const SINGLETONS = new Map([
 ]);
 /** By the kind of what they go over. */
 export const ITERATORS: ReadonlyMap<string, PyClass> = new Map([
-  ...['list', 'range', 'items', 'callable'].map((kind): [string, PyClass] => [
+  ...['list', 'range', 'items', 'indexed', 'callable'].map((kind): [string, PyClass] => [
     kind,
-    new PyClass(kind === 'items' ? 'iterator' : `${kind}_iterator`, [OBJECT]),
+    new PyClass(kind.startsWith('i') ? 'iterator' : `${kind}_iterator`, [OBJECT]),
   ]),
   ...['zip', 'enumerate', 'map', 'filter'].map((kind): [string, PyClass] => [
     kind,

@@ -1,10 +1,11 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
+import { latinText } from './bytes-text';
 import { item } from './operators';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
 import { numeric } from './keys';
 import { floatText, repr, str } from './text';
-import { plain, raised, typeError, typeOf, valueError } from './classes';
+import { plain, raised, typeError, typeOf, valueError, bytesOf } from './classes';
 import { PyDict, PyFloat, PyTuple, isInt, type Value } from './values';
 import type { Vm } from './vm';
 
@@ -181,6 +182,14 @@ const PERCENT = /%(?:\(([^)]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+))?[hlL]?(.)/gs
 /** `'%s' % values` */
 const isMapping = (v: Value) =>
   plain(v) instanceof PyDict || special(v, '__getitem__') !== undefined;
+
+/** The same of bytes, where `%s` and `%b` take bytes. */
+export function* bytesPercent(vm: Vm, bytes: Uint8Array, values: Value): Sys<Uint8Array> {
+ const asText = (v: Value) => { const own = bytesOf(v); return own ? latinText(own) : v; };
+ const given = values instanceof PyTuple ? new PyTuple(values.items.map(asText)) : asText(values);
+ const text = latinText(bytes).replace(/%%|(%[-\d.]*)b/g, (all, head?: string) => (head ? `${head}s` : all));
+ return Uint8Array.from(yield* percent(vm, text, given), (c) => c.charCodeAt(0));
+}
 
 export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
   const given = plain(values);

@@ -1,4 +1,5 @@
 /** Iterators (`Objects/iterobject.c`, generators of `genobject.c`). */
+import { same } from './keys';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
 import { OP_NUMBERS } from './code';
@@ -61,17 +62,8 @@ export function* iterate(vm: Vm, value: Value): Sys<Value> {
   if (simple) return simple;
   const method = special(value, '__iter__');
   if (method !== undefined) return yield* vm.call(method, []);
-  if (special(value, '__getitem__') !== undefined) {
-    const items: Value[] = [];
-    for (let i = 0; ; i++) {
-      try {
-        items.push(yield* vm.call(special(value, '__getitem__')!, [i]));
-      } catch (error) {
-        if (!isRaised(error, 'IndexError')) throw error;
-        return new PyIterator('items', items);
-      }
-    }
-  }
+  const indexed = special(value, '__getitem__');
+  if (indexed !== undefined) return new PyIterator('indexed', [], indexed);
   throw typeError(`'${typeOf(value).name}' object is not iterable`);
 }
 
@@ -139,9 +131,14 @@ function* composed(vm: Vm, it: PyIterator): Sys<Value | undefined> {
   switch (it.kind) {
     case 'callable': {
       const value = yield* vm.call(it.fn, []);
-      return value === sources[0] ? undefined : value;
+      return same(value, sources[0]!) ? undefined : value;
     }
-    case 'enumerate': {
+    case 'indexed':
+ try { return yield* vm.call(it.fn, [it.at++]); } catch (error) {
+  if (isRaised(error, 'IndexError')) return undefined;
+  throw error;
+ }
+case 'enumerate': {
       const value = yield* next(vm, sources[0]!);
       return value === undefined ? undefined : tuple((sources[1] as number) + it.at++, value);
     }
@@ -157,12 +154,19 @@ function* composed(vm: Vm, it: PyIterator): Sys<Value | undefined> {
       if (sources.length === 0) return undefined;
       for (const source of sources) {
         const value = yield* next(vm, source);
-        if (value === undefined) return undefined;
-        values.push(value);
+        if (value === undefined && it.kind === 'zip' && it.fn === true) yield* checkEnds(vm, sources, values.length);
+ if (value === undefined) return undefined; values.push(value);
       }
       return it.kind === 'map' ? yield* vm.call(it.fn, values) : tuple(...values);
     }
   }
+}
+
+/** `zip(strict=True)`, where one of them has ended. */
+function* checkEnds(vm: Vm, sources: readonly Value[], ended: number): Sys<void> {
+ const wrong = (at: number, how: string) => raised('ValueError', `zip() argument ${at + 1} is ${how} than argument${at === 1 ? ' 1' : `s 1-${at}`}`);
+ if (ended > 0) throw wrong(ended, 'shorter');
+ for (let i = 1; i < sources.length; i++) if ((yield* next(vm, sources[i]!)) !== undefined) throw wrong(i, 'longer');
 }
 
 /** Runs a generator to its next `yield`; undefined at its end. */

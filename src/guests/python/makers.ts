@@ -173,8 +173,7 @@ function makeType(vm: Vm, args: readonly Value[], named: Keywords): Value | Sys<
   return typeNew(vm, undefined, args, named);
 }
 
-function* iterators(vm: Vm, kind: 'zip' | 'map' | 'filter', args: readonly Value[]): Sys<Value> {
-  const fn = kind === 'zip' ? null : args[0]!;
+function* iterators(vm: Vm, kind: 'zip' | 'map' | 'filter', args: readonly Value[], named: Keywords): Sys<Value> { const fn = kind === 'zip' ? (named.get('strict') ?? null) : args[0]!;
   const sources: Value[] = [];
   for (const source of kind === 'zip' ? args : args.slice(1))
     sources.push(yield* iterate(vm, source));
@@ -287,7 +286,7 @@ export function installMakers(): void {
   for (const [type, run] of WORKS) MAKERS.set(type, { run, works: true });
   for (const [name, type] of T.builtInTypes()) {
     if (name === 'zip' || name === 'map' || name === 'filter')
-      MAKERS.set(type, { run: (vm, args) => iterators(vm, name, args), works: true });
+      MAKERS.set(type, { run: (vm, args, named) => iterators(vm, name, args, named), works: true });
     if (name === 'enumerate')
       MAKERS.set(type, {
         *run(vm, [source, start], named): Sys<Value> {

@@ -25,18 +25,26 @@ export function boundNames(body: readonly Stmt[]): Bound {
   return bound;
 }
 
-/** Yields and `:=` in an expression; what is inside lambdas and comprehensions is their own. */
+/** Yields and `:=` in an expression; what is inside lambdas is their own. */
 export function visitExpression(value: Expr | undefined, bound: Bound): void {
   if (!value) return;
   if (value.t === 'lambda' || value.t === 'name' || value.t === 'const') return;
   if (value.t === 'comp') {
     visitExpression(value.loops[0]!.source, bound);
-    return;
+ for (const name of namedWithin([value.item, value.value, ...value.loops.flatMap(({ tests }) => tests)])) bound.names.add(name);
+ return;
   }
   if (value.t === 'yield') bound.yields = true;
   if (value.t === 'yield' || value.t === 'from') bound.generates = true;
   if (value.t === 'walrus') bound.names.add(value.id);
   for (const child of Object.values(value)) if (child !== value.place) visitChild(child, bound);
+}
+
+/** What `:=` binds in the parts of a comprehension: names of the function around it. */
+function namedWithin(values: readonly (Expr | undefined)[]): ReadonlySet<string> {
+ const bound = boundNames([]);
+ for (const value of values) visitExpression(value, bound);
+ return bound.names;
 }
 
 /** Whether any of them waits, or yields. */

@@ -3,9 +3,9 @@ import { concatBytes, wordTable } from '../../base';
 import type { Sys } from '../../kernel';
 import { arithmetic } from './arithmetic';
 import { special } from './attributes';
-import { encodeUtf8, latinText } from './bytes-text';
+import { latinText } from './bytes-text';
 import { lateName } from './late-names';
-import { percent } from './format';
+import { percent, bytesPercent } from './format';
 import { collect, iterate, itemsOf, next, rangeLength, truth } from './iteration';
 import { getItem, keyIn, numeric, same, setItem, setOf } from './keys';
 import { asIndex } from './text';
@@ -170,7 +170,10 @@ export function* binary(vm: Vm, op: string, a: Value, b: Value, inPlace = false)
     [a, `__${name}__`, b],
     [b, `__r${name}__`, a],
   ];
-  if (inPlace) tries.unshift([a, `__i${name}__`, b]);
+  // A subclass on the right that has a method of its own is asked first.
+const [left, right] = [typeOf(a), typeOf(b)];
+if (left !== right && right.order.includes(left) && lookup(right, `__r${name}__`) !== lookup(left, `__r${name}__`)) tries.reverse();
+if (inPlace) tries.unshift([a, `__i${name}__`, b]);
   for (const [self, method, other] of tries) {
     const fn = special(self, method);
     if (fn === undefined) continue;
@@ -184,8 +187,7 @@ export function* binary(vm: Vm, op: string, a: Value, b: Value, inPlace = false)
   )
     return yield* vm.call(yield* lateName(vm, '$union'), [a, b]);
   const [x, y] = [plain(a), plain(b)];
-  const own = op === '%' && x instanceof Uint8Array ? latinText(x) : undefined;
-  if (own !== undefined) return encodeUtf8(yield* percent(vm, own, b));
+  if (op === '%' && x instanceof Uint8Array) return yield* bytesPercent(vm, x, b);
   const repetition = op === '*' ? repetitionOf(x, y) : undefined;
   if (repetition) {
     yield* vm.claim(roomOf(repetition));
@@ -406,7 +408,7 @@ function position(index: Value, length: number, what: string): number {
   const at = asIndex(index);
   if (at === undefined)
     throw typeError(
-      `${what === 'string' ? 'string' : what} indices must be integers${what === 'string' ? '' : ' or slices'}${what === 'string' ? '' : `, not ${typeOf(index).name}`}`,
+      what === 'string' ? `string indices must be integers, not '${typeOf(index).name}'` : `${what.replace(' assignment', '')} indices must be integers or slices, not ${typeOf(index).name}`,
     );
   const real = at < 0 ? at + length : at;
   if (real < 0 || real >= length) throw raised('IndexError', `${what} index out of range`);

@@ -3,6 +3,7 @@
  * Models CPython 3.10 (`Modules/main.c`) on a machine of our own, see vm.ts. Not modelled is named:
  * modules of the library that are missing, complex numbers.
  */
+import { finalize } from './finalizers';
 import { plain } from './classes';
 import { traceObjects } from './trace-objects';
 import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../base';
@@ -228,8 +229,8 @@ function* mainThread(vm: Vm, run: () => Sys<unknown>): Sys<number> {
   }
   for (const [module, name] of AT_END) {
     const last = vm.modules.get(module)?.names.get(name);
-    if (last !== undefined) yield* vm.call(last, []);
-  }
+    if (last !== undefined) yield* vm.call(last, []); }
+ yield* finalize(vm);
   return code;
 }
 

@@ -118,7 +118,7 @@ for (const [name, op] of Object.entries(COMPARING))
 function* bare(vm: Parameters<Native>[0], [type, ...args]: readonly Value[]): Sys<Value> {
   if (!(type instanceof PyClass)) throw typeError('object.__new__(X): X is not a type object');
   if (isSubclass(type, T.BASE_EXCEPTION)) return T.makeException(type, ...args);
-  const made = new PyObject(type, ++vm.made);
+  const made = vm.newObject(type);
   const wrapped = wrappedType(type);
   if (wrapped) made.inner = yield* vm.call(wrapped, isFilledLater(wrapped) ? [] : args);
   return made;

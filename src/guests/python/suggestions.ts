@@ -1,4 +1,6 @@
 /** "Did you mean" behind errors about names (`Python/suggestions.c`). */
+import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
+import { UNKNOWN_MODULES } from './library-names';
 import { absentNames } from './absent-names';
 import { raised, typeOf } from './classes';
 import { PyClass, PyFunction, PyModule, PyObject, type Value } from './values';
@@ -46,13 +48,18 @@ function nearest(name: string, names: Iterable<string>): string | undefined {
   return found;
 }
 
+const isLibraryName = (name: string) => UNKNOWN_MODULES.has(name) || SOURCE_MODULES.has(name) || NATIVE_MODULES.has(name);
+
 /** A name that nobody knows, with the nearest of those that can be seen from here. */
 export function notDefined(vm: Vm, name: string): Error {
   const { frame, builtins } = vm;
   const error = raised('NameError', `name '${name}' is not defined`);
   error.value.names.set('name', name);
-  const near =
-    nearest(name, frame.visible().keys()) ??
+  const isNew = vm.minor >= 12;
+const self = frame.visible().get('self');
+const isOfSelf = isNew && self instanceof PyObject && attributeNames(self).includes(name);
+if (isNew && isLibraryName(name)) error.value.names.set('$module', name);
+const near = (isOfSelf ? `self.${name}` : undefined) ?? nearest(name, frame.visible().keys()) ??
     nearest(name, frame.globals.keys()) ??
     nearest(name, builtins.keys());
   if (near !== undefined) error.value.names.set('$near', near);

@@ -183,7 +183,10 @@ function suggestion({ names, type }: PyObject): string {
   const name = names.get('name');
   const near = names.get('$near');
   if (typeof name !== 'string' || names.get('obj') === undefined) {
-    return typeof near === 'string' ? `. Did you mean: '${near}'?` : '';
+    const meant = typeof near === 'string' ? `. Did you mean: '${near}'?` : '';
+const module = names.get('$module');
+if (typeof module !== 'string') return meant;
+return `${meant === '' ? '. Did' : `${meant} Or did`} you forget to import '${module}'?`;
   }
   const found = type.name === 'AttributeError' && nearestAttribute(names.get('obj')!, name);
   return typeof found === 'string' ? `. Did you mean: '${found}'?` : '';

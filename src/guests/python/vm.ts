@@ -25,16 +25,7 @@ import { libraryPath } from './library-names';
 import { osError } from './os-error';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
-import {
-  PyTuple,
-  Raised,
-  type Keywords,
-  type Names,
-  type PyModule,
-  PyObject,
-  type TraceLine,
-  type Value,
-} from './values';
+import { PyTuple, Raised, type Keywords, type Names, type PyModule, PyObject, type TraceLine, type Value, type PyClass, type PyGenerator } from './values';
 import { isWork } from './attributes';
 import { argsOf, invoke } from './calling';
 import { TooDeep } from './tree-depth';
@@ -77,7 +68,10 @@ export class Vm {
   private steps = 0;
   /** Objects of Python's classes so far. */
   made = 0;
-  /** Threads that are to begin, the one that runs, and how many there are. */
+  /** Those of them with a `__del__` that has not run, and how often it was looked whether it has to. */
+ mortal: PyObject[] = [];
+ looks = 0;
+/** Threads that are to begin, the one that runs, and how many there are. */
   readonly beginnings: Beginning[] = [];
   threadId = 0;
   nextThread = 1;
@@ -150,7 +144,13 @@ export class Vm {
     return id;
   }
 
-  /** Objects were made; every so often the heap is measured. */
+  newObject(type: PyClass): PyObject {
+ const made = new PyObject(type, ++this.made);
+ if (type.isMortal) this.mortal.push(made);
+ return made;
+}
+
+/** Objects were made; every so often the heap is measured. */
   count(objects: number): void {
     this.pace.count(objects);
   }
@@ -414,7 +414,8 @@ export class Vm {
       this.frames.pop();
       this.frame = this.frames[this.frames.length - 1]!;
       again = this.isInline(frame);
-    }
+if (frame.generator && value.type === exceptionType('StopIteration') && !frame.code.file.includes('/lib/python3'))
+ return this.unwind(stoppedIn(frame.generator, value)); }
     throw error;
   }
 
@@ -434,6 +435,13 @@ export class Vm {
   exception(name: string, ...args: Value[]): Raised {
     return new Raised(makeException(exceptionType(name), ...args));
   }
+}
+
+/** PEP 479 */
+function stoppedIn({ isCoroutine }: PyGenerator, stop: PyObject): Raised {
+ const error = raised('RuntimeError', `${isCoroutine ? 'coroutine' : 'generator'} raised StopIteration`);
+ error.value.names.set('__cause__', stop);
+ return error;
 }
 
 const RECURSION = 'maximum recursion depth exceeded';

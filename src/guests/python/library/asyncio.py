@@ -1,4 +1,4 @@
-# A loop over coroutines, with the interface of CPython's; no streams.
+# A loop over coroutines, with the interface of CPython's.
 import heapq
 from _class import is_async
 import sys
@@ -692,3 +692,9 @@ class Runner:
         return self
     def __exit__(self, *info):
         self.close()
+
+def __getattr__(name):
+    if name in ('start_server', 'open_connection', 'StreamReader', 'StreamWriter', 'Server', 'IncompleteReadError'):
+        import _streams
+        return getattr(_streams, name)
+    raise AttributeError("module 'asyncio' has no attribute '%s'" % name)

@@ -14,12 +14,18 @@ def copy(source, target):
         target = os.path.join(target, os.path.basename(source))
     return copyfile(source, target)
 copy2 = copy
-def copytree(source, target, dirs_exist_ok=False, ignore=None):
-    os.makedirs(target, exist_ok=dirs_exist_ok)
-    for name in os.listdir(source):
-        a, b = os.path.join(source, name), os.path.join(target, name)
-        copytree(a, b, dirs_exist_ok) if os.path.isdir(a) else copyfile(a, b)
-    return target
+def ignore_patterns(*patterns):
+    import fnmatch
+    return lambda folder, names: {name for each in patterns for name in fnmatch.filter(names, each)}
+def copytree(src, dst, symlinks=False, ignore=None, dirs_exist_ok=False):
+    names = os.listdir(src)
+    left_out = ignore(os.fspath(src), names) if ignore else ()
+    os.makedirs(dst, exist_ok=dirs_exist_ok)
+    for name in names:
+        a, b = os.path.join(src, name), os.path.join(dst, name)
+        if name not in left_out:
+            copytree(a, b, symlinks, ignore, dirs_exist_ok) if os.path.isdir(a) else copyfile(a, b)
+    return dst
 def rmtree(path, ignore_errors=False, onerror=None, *, onexc=None):
     def attempt(function, path):
         try:

@@ -485,7 +485,8 @@ function reModule(): Names {
         purge: () => null,
       },
       {
-        *sub(vm, [p, by, text, most, flags], named) {
+        *sub(vm, args, named) {
+ const [p, by, text, most, flags] = ['pattern', 'repl', 'string', 'count', 'flags'].map((name, i) => args[i] ?? named.get(name));
           const self = made(p, flags, named);
           return (yield* replaced(vm, self, by!, text, flag(most ?? named.get('count')))).items[0]!;
         },

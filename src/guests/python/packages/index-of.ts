@@ -50,7 +50,7 @@ const PROGRAMS: Readonly<Record<string, string>> = wordTable({
 });
 const SAME = new Set(
   (
-    'alembic black celery coverage daphne flake8 hypercorn ipython isort jupyterlab mkdocs mypy pip-tools pipenv ' +
+    'alembic black coverage daphne flake8 hypercorn ipython isort jupyterlab mkdocs mypy pip-tools pipenv ' +
     'poetry pre-commit pylint ruff scrapy streamlit tox twine uv uvicorn virtualenv waitress yamllint'
   ).split(' '),
 );

@@ -61,7 +61,7 @@ export const steady = (text: string, exitCode: number): string =>
     .replace(/[ \r]+$/gm, '')
     .replace(/0x[0-9a-f]{8,}/g, '0xADDRESS')
     .replace(/\d{4}-\d\d-\d\d \d\d:\d\d:\d\d,\d{3}/g, 'TIME')
-    .replace(/\b(in|since|no key)  \d+\.\d+(?:e-\d+)?s\b/g, '$1 SECONDS')
+    .replace(/\b(in|since|no key) \d+\.\d+(?:e-\d+)?s\b/g, '$1 SECONDS')
     .replace(/^=+( .* SECONDS )=+$/gm, '===$1===')
     .replace(/(errors\.pydantic\.dev\/2)\.\d+/g, '$1')
     .replace(/Python 3\.\d+\.\d+/g, 'Python 3')

@@ -3,10 +3,18 @@ import socket
 from urllib.parse import urlparse
 from urllib.error import URLError, HTTPError
 
+class _Headers(dict):
+    def get(self, name, failobj=None):
+        return next((value for key, value in self.items() if key.lower() == name.lower()), failobj)
+    def __getitem__(self, name):
+        return self.get(name)
+    def __contains__(self, name):
+        return self.get(name) is not None
+
 class _Response:
     def __init__(self, url, status, reason, headers, body):
         self.url, self.status, self.reason = url, status, reason
-        self.headers, self._body = headers, body
+        self.headers, self._body = _Headers(headers), body
         self.code = status
     def read(self):
         return self._body

@@ -1,0 +1,1 @@
+# Our own wsgiref: only its server.
