@@ -2,9 +2,9 @@
  * Errors and their stack traces as V8 writes them (`src/objects/call-site-info.cc`). Frames of Node's own
  * library are left out unless node-lines.ts knows what the real ones are called.
  */
-import { placeOf } from './code';
+import { placeOf, type Source } from './code';
 import { className } from './conversions';
-import { Fault } from './fault';
+import { Fault, tooDeep } from './fault';
 import type { Frame } from './frame';
 import { placeIn } from './node-lines';
 import { defineHidden, findProperty, functionName, get } from './properties';
@@ -47,9 +47,9 @@ function callName(vm: Vm, frame: Frame): string {
   return `${isIdentifier(name) ? `${type}.` : ''}${name}${as}`;
 }
 
-function siteText(vm: Vm, frame: Frame): string {
+function siteText(vm: Vm, frame: Frame, at = frame.place): string {
   const { source } = frame.code;
-  const { line, column } = placeOf(source, frame.place);
+  const { line, column } = placeOf(source, at);
   const place = `${source.file}:${line}:${column}`;
   const name = callName(vm, frame);
   return name === '' ? place : `${name} (${place})`;
@@ -63,7 +63,8 @@ function libraryLine(vm: Vm, frame: Frame): string | undefined {
     return called.includes('.') ? `${called} (<anonymous>)` : undefined;
   }
   const isShown =
-    /^(?:\w+Sync|emit|onceWrapper)$/.test(name) && /^node:(?:fs|events)$/.test(source.file);
+    /^(?:\w+Sync|emit|onceWrapper|readFileAfter\w+)$/.test(name) &&
+    /^node:(?:fs|events)$/.test(source.file);
   const place = isShown ? placeIn(vm.lines, name) : undefined;
   return place === undefined ? undefined : `${callName(vm, frame)} (${place})`;
 }
@@ -190,9 +191,23 @@ export function captureStack(
 /** File, line and a mark under the place: what is printed above an error that nobody catches. */
 export function arrowAt(vm: Vm): string {
   const frame = vm.frames.findLast(({ code }) => !code.source.isLibrary);
-  if (!frame || frame.code.source.file === '') return '';
-  const { source } = frame.code;
-  const { line, column } = placeOf(source, frame.place);
+  return frame ? arrowIn(frame.code.source, frame.place) : '';
+}
+
+/** V8 finds that the stack is full in the function that is called, where its parameters begin. */
+export function tooDeepAt(vm: Vm, frame: Frame): Fault {
+  const fault = tooDeep();
+  const { source, start, kind } = frame.code;
+  if (source.isLibrary) return fault;
+  const place = kind === 'arrow' ? start : Math.max(start, source.text.indexOf('(', start));
+  fault.above = [siteText(vm, frame, place)];
+  fault.arrow = arrowIn(source, place);
+  return fault;
+}
+
+function arrowIn(source: Source, place: number): string {
+  if (source.file === '') return '';
+  const { line, column } = placeOf(source, place);
   const end = source.lines[line] ?? source.text.length + 1;
   const text = source.text.slice(source.lines[line - 1], end - 1);
   return `${source.file}:${line}\n${text}\n${text.slice(0, column - 1).replace(/[^\t]/g, ' ')}^\n`;

@@ -94,6 +94,8 @@ const TWENTY: Places = {
   listen: 'node:net:2008:7',
   afterConnect: 'node:net:1595:16',
   readFileUtf8: 'node:internal/fs/sync:25:18',
+  readFileAfterOpen: 'node:fs:295:13',
+  readFileAfterClose: 'node:internal/fs/read/context:68:3',
   readText: 'node:fs:441:19',
   '!text':
     'node:internal/fs/sync:25\n  return binding.readFileUtf8(path, stringToFlags(flag));\n                 ^\n',

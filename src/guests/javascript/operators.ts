@@ -14,7 +14,7 @@ import {
 } from './conversions';
 import { fail } from './fault';
 import { findProperty, get } from './properties';
-import { JsArray, JsBound, JsObject, isCallable, type Value } from './values';
+import { JsArray, JsBound, JsObject, isCallable, type Value, JsProxy } from './values';
 import type { Vm } from './vm';
 
 /** Undefined where an operand is an object. */
@@ -190,7 +190,7 @@ export function* isInstance(vm: Vm, a: Value, type: Value): Sys<boolean> {
 
 export function ordinaryInstance(vm: Vm, a: Value, of: JsObject): boolean {
   let type = of;
-  while (type instanceof JsBound) type = type.target;
+  while (type instanceof JsBound || type instanceof JsProxy) type = type.target;
   if (!(a instanceof JsObject)) return false;
   const proto = get(vm, type, 'prototype');
   if (!(proto instanceof JsObject))

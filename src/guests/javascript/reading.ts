@@ -90,7 +90,11 @@ export function write(
 
 function refuse(vm: Vm, o: JsObject, key: Key): never {
   const found = findProperty(vm, o, key);
-  const what = o instanceof JsArray ? '[object Array]' : `#<${className(vm, o)}>`;
+  // V8 names the class only of what has no `toString` of its own.
+  const isUsual =
+    findProperty(vm, o, 'toString') === findProperty(vm, vm.realm.protos['Object']!, 'toString');
+  const other = o instanceof JsArray ? '[object Array]' : '[object Object]';
+  const what = isUsual ? `#<${className(vm, o)}>` : other;
   if (found instanceof Slot && found.isAccessor)
     fail('TypeError', `Cannot set property ${shownKey(key)} of ${what} which has only a getter`);
   if (found === ABSENT)

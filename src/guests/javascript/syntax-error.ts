@@ -120,6 +120,7 @@ function markOf(text: string, at: number, end: number, message: string): readonl
     return [start, start + length];
   }
   if (message.startsWith('Function statements')) return [at - 8, at];
+  if (message.startsWith('Private field') && text[at - 1] === '.') return [at - 1, at];
   if (message.startsWith('Only one underscore')) return [at, at + 1];
   if (/already been declared/.test(message)) return [at, at + 1];
   const before = text.slice(0, at).trimEnd();

@@ -8,7 +8,7 @@
 import { SysError, atDepth, sys, type Sys } from '../../kernel';
 import { Pace } from '../interpreter/pace';
 import { construct, invoke } from './calls';
-import { arrowAt, makeError } from './errors';
+import { arrowAt, makeError, tooDeepAt } from './errors';
 import { Loop } from './event-loop';
 import { Fault, tooDeep } from './fault';
 import { FRAMES_MAX, Frame } from './frame';
@@ -86,7 +86,7 @@ export class Vm {
   }
 
   push(frame: Frame): void {
-    if (this.frames.length >= FRAMES_MAX) throw tooDeep();
+    if (this.frames.length >= FRAMES_MAX) throw tooDeepAt(this, frame);
     this.frames.push(frame);
     this.frame = frame;
   }

@@ -79,7 +79,8 @@ function between(named: Keywords, name: string, usual: string): string {
 
 function* print(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
   if (vm.mortal.length > 0) yield* finalize(vm, [...args, ...named.values()]);
- const texts: string[] = []; for (const arg of args) texts.push(yield* str(vm, arg));
+  const texts: string[] = [];
+  for (const arg of args) texts.push(yield* str(vm, arg));
   for (const name of named.keys())
     if (!/^(sep|end|file|flush)$/.test(name))
       throw typeError(`'${name}' is an invalid keyword argument for print()`);
@@ -91,8 +92,8 @@ function* print(vm: Vm, args: readonly Value[], named: Keywords): Sys<Value> {
   else {
     const write = getAttribute(vm, file, 'write');
     const method = isWork(write) ? yield* write : write;
- const pieces = texts.flatMap((each, i) => (i === 0 ? [each] : [separator, each]));
- for (const piece of [...pieces, end]) yield* vm.call(method, [piece]);
+    const pieces = texts.flatMap((each, i) => (i === 0 ? [each] : [separator, each]));
+    for (const piece of [...pieces, end]) yield* vm.call(method, [piece]);
   }
   if (named.get('flush') === true) yield* flushOutput(vm);
   return null;
@@ -246,15 +247,17 @@ function* sum(vm: Vm, [items, start]: readonly Value[], named: Keywords): Sys<Va
   }
   const it = yield* iterate(vm, items!);
   // Since 3.12 what floats lose in each addition is kept apart (Neumaier).
-let lost = 0;
-for (let item = yield* next(vm, it); item !== undefined; item = yield* next(vm, it)) {
- if (total instanceof PyFloat && item instanceof PyFloat && vm.minor >= 12) {
-  const [a, b] = [total.value, item.value];
-  lost += Math.abs(a) >= Math.abs(b) ? a - (a + b) + b : b - (a + b) + a;
- }
- total = quickBinary('+', total, item) ?? (yield* binary(vm, '+', total, item));
-}
-return total instanceof PyFloat && lost !== 0 && Number.isFinite(lost) ? new PyFloat(total.value + lost) : total;
+  let lost = 0;
+  for (let item = yield* next(vm, it); item !== undefined; item = yield* next(vm, it)) {
+    if (total instanceof PyFloat && item instanceof PyFloat && vm.minor >= 12) {
+      const [a, b] = [total.value, item.value];
+      lost += Math.abs(a) >= Math.abs(b) ? a - (a + b) + b : b - (a + b) + a;
+    }
+    total = quickBinary('+', total, item) ?? (yield* binary(vm, '+', total, item));
+  }
+  return total instanceof PyFloat && lost !== 0 && Number.isFinite(lost)
+    ? new PyFloat(total.value + lost)
+    : total;
 }
 
 function* every(vm: Vm, [items]: readonly Value[], until: boolean): Sys<Value> {
@@ -281,7 +284,9 @@ function rounded(args: readonly Value[]): Value {
   }
   if (places >= 0) return new PyFloat(Number(fixed(x, places)));
   const unit = Number(`1e${-places}`);
-  return Math.round(x / unit) * unit;
+  const [low, rest] = [Math.floor(x / unit), x - Math.floor(x / unit) * unit];
+  const made = (rest * 2 > unit || (rest * 2 === unit && low % 2 !== 0) ? low + 1 : low) * unit;
+  return value instanceof PyFloat ? new PyFloat(made) : made;
 }
 
 const QUICK: Record<string, Native> = wordTable({

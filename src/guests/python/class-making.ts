@@ -29,8 +29,8 @@ export function lookAtClass(type: PyClass): void {
     (each) => each !== OBJECT && OVERSEERS.some((name) => each.names.has(name)),
   );
   type.isPlain = !isWatched;
- const last = lookup(type, '__del__');
- type.isMortal = last instanceof PyFunction && !last.code.file.includes('/lib/python3');
+  const last = lookup(type, '__del__');
+  type.isMortal = last instanceof PyFunction && !last.code.file.includes('/lib/python3');
 }
 
 /** Functions that are class or static methods without saying so. */

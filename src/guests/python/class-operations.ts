@@ -3,7 +3,7 @@ import { nearestAttribute } from './suggestions';
 import { isRaised } from './iteration';
 import { wordTable } from '../../base';
 import type { Sys } from '../../kernel';
-import { findAttribute, isWork, special } from './attributes';
+import { findAttribute, isWork, special, bind } from './attributes';
 import type { Code } from './code';
 import { Frame } from './frame';
 import { importModule, loadModule } from './importing';
@@ -12,7 +12,7 @@ import { metaOf, newClass } from './class-making';
 import type { CellSource } from './compile-expressions';
 import { dictOf, setItem } from './keys';
 import { repr } from './text';
-import { raised, typeError, typeOf } from './classes';
+import { raised, typeError, typeOf, plain } from './classes';
 import {
   Cell,
   PyClass,
@@ -23,6 +23,8 @@ import {
   PyTuple,
   type Names,
   type Value,
+  lookup,
+  type Keywords,
 } from './values';
 import type { Vm } from './vm';
 import { printTo } from './output';
@@ -84,8 +86,7 @@ function makeClass(vm: Vm, f: Frame, arg: unknown): Sys<Value> | undefined {
   const values = f.take(keys.length);
   const named = new Map(keys.map((name, i) => [name, values[i]!]));
   const bases = count < 0 ? (f.pop() as PyTuple).items : f.take(count);
-  const begin = (classes: readonly PyClass[]) => {
-    const names: Names = new Map();
+  const begin = (classes: readonly PyClass[], names: Names = new Map()) => {
     names.set('__module__', f.globals.get('__name__') ?? 'builtins');
     names.set('__qualname__', code.qualifiedName);
     if (code.doc !== null) names.set('__doc__', code.doc);
@@ -97,10 +98,36 @@ function makeClass(vm: Vm, f: Frame, arg: unknown): Sys<Value> | undefined {
     vm.push(frame);
   };
   if (bases.every((base) => base instanceof PyClass)) {
+    const meta = named.get('metaclass') ?? bases.find((base) => base.meta)?.meta;
+    const prepare = meta instanceof PyClass ? lookup(meta, '__prepare__') : undefined;
+    if (prepare !== undefined)
+      return prepared(
+        vm,
+        bind(prepare, meta!, meta as PyClass),
+        [code.name, new PyTuple(bases)],
+        named,
+        (names) => begin(bases, names),
+      );
     begin(bases);
     return undefined;
   }
   return withEntries(vm, bases, begin);
+}
+
+/** The body begins with the names that the metaclass gives it; their mapping is not told of the others. */
+function* prepared(
+  vm: Vm,
+  prepare: Value,
+  args: readonly Value[],
+  named: Keywords,
+  begin: (names: Names) => void,
+): Sys<Value> {
+  const given = plain(
+    yield* vm.call(prepare, args, new Map([...named].filter(([name]) => name !== 'metaclass'))),
+  );
+  const entries = given instanceof PyDict ? [...given.entries.values()] : [];
+  begin(new Map(entries as [string, Value][]));
+  return NO_VALUE;
 }
 
 /** A base that is no class, as `Generic[T]`, says what stands for it. */
@@ -177,10 +204,13 @@ function* importFrom(vm: Vm, f: Frame, name: string): Sys<Value> {
   if (inner) return inner;
   const file = module.names.get('__file__');
   const where = typeof file === 'string' ? file : 'unknown location';
-  const error = raised('ImportError', `cannot import name '${name}' from '${module.name}' (${where})`);
-const near = vm.minor >= 12 ? nearestAttribute(module, name) : undefined;
-if (near !== undefined) error.value.names.set('$near', near);
-throw error;
+  const error = raised(
+    'ImportError',
+    `cannot import name '${name}' from '${module.name}' (${where})`,
+  );
+  const near = vm.minor >= 12 ? nearestAttribute(module, name) : undefined;
+  if (near !== undefined) error.value.names.set('$near', near);
+  throw error;
 }
 
 function importAll(f: Frame): undefined {

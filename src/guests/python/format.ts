@@ -185,10 +185,15 @@ const isMapping = (v: Value) =>
 
 /** The same of bytes, where `%s` and `%b` take bytes. */
 export function* bytesPercent(vm: Vm, bytes: Uint8Array, values: Value): Sys<Uint8Array> {
- const asText = (v: Value) => { const own = bytesOf(v); return own ? latinText(own) : v; };
- const given = values instanceof PyTuple ? new PyTuple(values.items.map(asText)) : asText(values);
- const text = latinText(bytes).replace(/%%|(%[-\d.]*)b/g, (all, head?: string) => (head ? `${head}s` : all));
- return Uint8Array.from(yield* percent(vm, text, given), (c) => c.charCodeAt(0));
+  const asText = (v: Value) => {
+    const own = bytesOf(v);
+    return own ? latinText(own) : v;
+  };
+  const given = values instanceof PyTuple ? new PyTuple(values.items.map(asText)) : asText(values);
+  const text = latinText(bytes).replace(/%%|(%[-\d.]*)b/g, (all, head?: string) =>
+    head ? `${head}s` : all,
+  );
+  return Uint8Array.from(yield* percent(vm, text, given), (c) => c.charCodeAt(0));
 }
 
 export function* percent(vm: Vm, text: string, values: Value): Sys<string> {

@@ -270,6 +270,7 @@ export function syntaxError(error: PySyntaxError, file: string, text: string): P
   const column = word === undefined ? error.column : Math.max(0, line.indexOf(word));
   made.names.set('msg', error.message);
   made.names.set('$at', tuple(file, error.line, column, line, error.end));
+  if (error.older !== undefined) made.names.set('$older', error.older);
   made.names.set('filename', file);
   made.names.set('lineno', error.line);
   return made;

@@ -134,11 +134,13 @@ function* composed(vm: Vm, it: PyIterator): Sys<Value | undefined> {
       return same(value, sources[0]!) ? undefined : value;
     }
     case 'indexed':
- try { return yield* vm.call(it.fn, [it.at++]); } catch (error) {
-  if (isRaised(error, 'IndexError')) return undefined;
-  throw error;
- }
-case 'enumerate': {
+      try {
+        return yield* vm.call(it.fn, [it.at++]);
+      } catch (error) {
+        if (isRaised(error, 'IndexError')) return undefined;
+        throw error;
+      }
+    case 'enumerate': {
       const value = yield* next(vm, sources[0]!);
       return value === undefined ? undefined : tuple((sources[1] as number) + it.at++, value);
     }
@@ -154,8 +156,10 @@ case 'enumerate': {
       if (sources.length === 0) return undefined;
       for (const source of sources) {
         const value = yield* next(vm, source);
-        if (value === undefined && it.kind === 'zip' && it.fn === true) yield* checkEnds(vm, sources, values.length);
- if (value === undefined) return undefined; values.push(value);
+        if (value === undefined && it.kind === 'zip' && it.fn === true)
+          yield* checkEnds(vm, sources, values.length);
+        if (value === undefined) return undefined;
+        values.push(value);
       }
       return it.kind === 'map' ? yield* vm.call(it.fn, values) : tuple(...values);
     }
@@ -164,9 +168,14 @@ case 'enumerate': {
 
 /** `zip(strict=True)`, where one of them has ended. */
 function* checkEnds(vm: Vm, sources: readonly Value[], ended: number): Sys<void> {
- const wrong = (at: number, how: string) => raised('ValueError', `zip() argument ${at + 1} is ${how} than argument${at === 1 ? ' 1' : `s 1-${at}`}`);
- if (ended > 0) throw wrong(ended, 'shorter');
- for (let i = 1; i < sources.length; i++) if ((yield* next(vm, sources[i]!)) !== undefined) throw wrong(i, 'longer');
+  const wrong = (at: number, how: string) =>
+    raised(
+      'ValueError',
+      `zip() argument ${at + 1} is ${how} than argument${at === 1 ? ' 1' : `s 1-${at}`}`,
+    );
+  if (ended > 0) throw wrong(ended, 'shorter');
+  for (let i = 1; i < sources.length; i++)
+    if ((yield* next(vm, sources[i]!)) !== undefined) throw wrong(i, 'longer');
 }
 
 /** Runs a generator to its next `yield`; undefined at its end. */

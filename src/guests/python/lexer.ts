@@ -17,6 +17,9 @@ export interface Token {
 
 /** A SyntaxError (or a kind of it) before the program runs. */
 export class PySyntaxError extends Error {
+  /** What Python 3.10 says instead. */
+  older: string | undefined;
+
   constructor(
     readonly kind: 'SyntaxError' | 'IndentationError' | 'TabError',
     message: string,

@@ -173,7 +173,13 @@ function makeType(vm: Vm, args: readonly Value[], named: Keywords): Value | Sys<
   return typeNew(vm, undefined, args, named);
 }
 
-function* iterators(vm: Vm, kind: 'zip' | 'map' | 'filter', args: readonly Value[], named: Keywords): Sys<Value> { const fn = kind === 'zip' ? (named.get('strict') ?? null) : args[0]!;
+function* iterators(
+  vm: Vm,
+  kind: 'zip' | 'map' | 'filter',
+  args: readonly Value[],
+  named: Keywords,
+): Sys<Value> {
+  const fn = kind === 'zip' ? (named.get('strict') ?? null) : args[0]!;
   const sources: Value[] = [];
   for (const source of kind === 'zip' ? args : args.slice(1))
     sources.push(yield* iterate(vm, source));

@@ -31,8 +31,13 @@ export function visitExpression(value: Expr | undefined, bound: Bound): void {
   if (value.t === 'lambda' || value.t === 'name' || value.t === 'const') return;
   if (value.t === 'comp') {
     visitExpression(value.loops[0]!.source, bound);
- for (const name of namedWithin([value.item, value.value, ...value.loops.flatMap(({ tests }) => tests)])) bound.names.add(name);
- return;
+    for (const name of namedWithin([
+      value.item,
+      value.value,
+      ...value.loops.flatMap(({ tests }) => tests),
+    ]))
+      bound.names.add(name);
+    return;
   }
   if (value.t === 'yield') bound.yields = true;
   if (value.t === 'yield' || value.t === 'from') bound.generates = true;
@@ -42,9 +47,9 @@ export function visitExpression(value: Expr | undefined, bound: Bound): void {
 
 /** What `:=` binds in the parts of a comprehension: names of the function around it. */
 function namedWithin(values: readonly (Expr | undefined)[]): ReadonlySet<string> {
- const bound = boundNames([]);
- for (const value of values) visitExpression(value, bound);
- return bound.names;
+  const bound = boundNames([]);
+  for (const value of values) visitExpression(value, bound);
+  return bound.names;
 }
 
 /** Whether any of them waits, or yields. */

@@ -171,9 +171,14 @@ export function* binary(vm: Vm, op: string, a: Value, b: Value, inPlace = false)
     [b, `__r${name}__`, a],
   ];
   // A subclass on the right that has a method of its own is asked first.
-const [left, right] = [typeOf(a), typeOf(b)];
-if (left !== right && right.order.includes(left) && lookup(right, `__r${name}__`) !== lookup(left, `__r${name}__`)) tries.reverse();
-if (inPlace) tries.unshift([a, `__i${name}__`, b]);
+  const [left, right] = [typeOf(a), typeOf(b)];
+  if (
+    left !== right &&
+    right.order.includes(left) &&
+    lookup(right, `__r${name}__`) !== lookup(left, `__r${name}__`)
+  )
+    tries.reverse();
+  if (inPlace) tries.unshift([a, `__i${name}__`, b]);
   for (const [self, method, other] of tries) {
     const fn = special(self, method);
     if (fn === undefined) continue;
@@ -408,7 +413,9 @@ function position(index: Value, length: number, what: string): number {
   const at = asIndex(index);
   if (at === undefined)
     throw typeError(
-      what === 'string' ? `string indices must be integers, not '${typeOf(index).name}'` : `${what.replace(' assignment', '')} indices must be integers or slices, not ${typeOf(index).name}`,
+      what === 'string'
+        ? `string indices must be integers, not '${typeOf(index).name}'`
+        : `${what.replace(' assignment', '')} indices must be integers or slices, not ${typeOf(index).name}`,
     );
   const real = at < 0 ? at + length : at;
   if (real < 0 || real >= length) throw raised('IndexError', `${what} index out of range`);

@@ -163,7 +163,12 @@ class StatementReader extends ExpressionReader {
 
   private block(after: string, line: number): readonly Stmt[] {
     // Only there CPython says what it misses, or where nothing else could follow.
-    const isSure = this.atKind('newline') || /^'(?:for|try|else|finally)'|^function/.test(after);
+    const isSure = this.atKind('newline') || /^'(?:try|else|finally)'|^function/.test(after);
+    if (!isSure && !this.is(':') && after.startsWith("'for'")) {
+      const { line: at, column, end } = this.token;
+      const error = new PySyntaxError('SyntaxError', 'invalid syntax', at, column, false, end);
+      throw Object.assign(error, { older: "expected ':'" });
+    }
     if (!this.take(':')) this.fail(isSure ? "expected ':'" : 'invalid syntax');
     if (!this.atKind('newline')) {
       const body = [this.simple()];

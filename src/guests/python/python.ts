@@ -229,8 +229,9 @@ function* mainThread(vm: Vm, run: () => Sys<unknown>): Sys<number> {
   }
   for (const [module, name] of AT_END) {
     const last = vm.modules.get(module)?.names.get(name);
-    if (last !== undefined) yield* vm.call(last, []); }
- yield* finalize(vm);
+    if (last !== undefined) yield* vm.call(last, []);
+  }
+  yield* finalize(vm);
   return code;
 }
 

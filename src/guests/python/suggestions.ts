@@ -48,7 +48,8 @@ function nearest(name: string, names: Iterable<string>): string | undefined {
   return found;
 }
 
-const isLibraryName = (name: string) => UNKNOWN_MODULES.has(name) || SOURCE_MODULES.has(name) || NATIVE_MODULES.has(name);
+const isLibraryName = (name: string) =>
+  UNKNOWN_MODULES.has(name) || SOURCE_MODULES.has(name) || NATIVE_MODULES.has(name);
 
 /** A name that nobody knows, with the nearest of those that can be seen from here. */
 export function notDefined(vm: Vm, name: string): Error {
@@ -56,10 +57,12 @@ export function notDefined(vm: Vm, name: string): Error {
   const error = raised('NameError', `name '${name}' is not defined`);
   error.value.names.set('name', name);
   const isNew = vm.minor >= 12;
-const self = frame.visible().get('self');
-const isOfSelf = isNew && self instanceof PyObject && attributeNames(self).includes(name);
-if (isNew && isLibraryName(name)) error.value.names.set('$module', name);
-const near = (isOfSelf ? `self.${name}` : undefined) ?? nearest(name, frame.visible().keys()) ??
+  const self = frame.visible().get('self');
+  const isOfSelf = isNew && self instanceof PyObject && attributeNames(self).includes(name);
+  if (isNew && isLibraryName(name)) error.value.names.set('$module', name);
+  const near =
+    (isOfSelf ? `self.${name}` : undefined) ??
+    nearest(name, frame.visible().keys()) ??
     nearest(name, frame.globals.keys()) ??
     nearest(name, builtins.keys());
   if (near !== undefined) error.value.names.set('$near', near);

@@ -173,7 +173,8 @@ function* lastLine(vm: Vm, error: PyObject): Sys<string> {
   if (at instanceof PyTuple) {
     const [file, line, column, code, end] = at.items as [string, number, number, string, number];
     const mark = marked(code, column, end);
-    return `  File "${file}", line ${line}\n${mark}${name}: ${yield* str(vm, error.names.get('msg')!)}\n`;
+    const said = (vm.minor < 11 ? error.names.get('$older') : undefined) ?? error.names.get('msg')!;
+    return `  File "${file}", line ${line}\n${mark}${name}: ${yield* str(vm, said)}\n`;
   }
   const text = (yield* str(vm, error)) + suggestion(error);
   return text === '' ? `${name}\n` : `${name}: ${text}\n`;
@@ -184,9 +185,9 @@ function suggestion({ names, type }: PyObject): string {
   const near = names.get('$near');
   if (typeof name !== 'string' || names.get('obj') === undefined) {
     const meant = typeof near === 'string' ? `. Did you mean: '${near}'?` : '';
-const module = names.get('$module');
-if (typeof module !== 'string') return meant;
-return `${meant === '' ? '. Did' : `${meant} Or did`} you forget to import '${module}'?`;
+    const module = names.get('$module');
+    if (typeof module !== 'string') return meant;
+    return `${meant === '' ? '. Did' : `${meant} Or did`} you forget to import '${module}'?`;
   }
   const found = type.name === 'AttributeError' && nearestAttribute(names.get('obj')!, name);
   return typeof found === 'string' ? `. Did you mean: '${found}'?` : '';

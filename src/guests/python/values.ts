@@ -77,8 +77,8 @@ export class PyClass {
   /** What its `__slots__` name. */
   slots: readonly string[] | undefined;
   hasDict = false;
-/** It has a `__del__` of the program's own. */
- isMortal = false;
+  /** It has a `__del__` of the program's own. */
+  isMortal = false;
   constructor(
     public name: string,
     readonly bases: readonly PyClass[],
@@ -177,7 +177,16 @@ export class PySuper {
 export class PyIterator {
   at = 0;
   constructor(
-    readonly kind: 'items' | 'list' | 'range' | 'zip' | 'enumerate' | 'map' | 'filter' | 'callable' | 'indexed',
+    readonly kind:
+      | 'items'
+      | 'list'
+      | 'range'
+      | 'zip'
+      | 'enumerate'
+      | 'map'
+      | 'filter'
+      | 'callable'
+      | 'indexed',
     readonly source: Value | readonly Value[],
     readonly fn: Value = null,
     /** How many there are, of items and ranges. */

@@ -25,7 +25,18 @@ import { libraryPath } from './library-names';
 import { osError } from './os-error';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
-import { PyTuple, Raised, type Keywords, type Names, type PyModule, PyObject, type TraceLine, type Value, type PyClass, type PyGenerator } from './values';
+import {
+  PyTuple,
+  Raised,
+  type Keywords,
+  type Names,
+  type PyModule,
+  PyObject,
+  type TraceLine,
+  type Value,
+  type PyClass,
+  type PyGenerator,
+} from './values';
 import { isWork } from './attributes';
 import { argsOf, invoke } from './calling';
 import { TooDeep } from './tree-depth';
@@ -69,9 +80,9 @@ export class Vm {
   /** Objects of Python's classes so far. */
   made = 0;
   /** Those of them with a `__del__` that has not run, and how often it was looked whether it has to. */
- mortal: PyObject[] = [];
- looks = 0;
-/** Threads that are to begin, the one that runs, and how many there are. */
+  mortal: PyObject[] = [];
+  looks = 0;
+  /** Threads that are to begin, the one that runs, and how many there are. */
   readonly beginnings: Beginning[] = [];
   threadId = 0;
   nextThread = 1;
@@ -145,12 +156,12 @@ export class Vm {
   }
 
   newObject(type: PyClass): PyObject {
- const made = new PyObject(type, ++this.made);
- if (type.isMortal) this.mortal.push(made);
- return made;
-}
+    const made = new PyObject(type, ++this.made);
+    if (type.isMortal) this.mortal.push(made);
+    return made;
+  }
 
-/** Objects were made; every so often the heap is measured. */
+  /** Objects were made; every so often the heap is measured. */
   count(objects: number): void {
     this.pace.count(objects);
   }
@@ -414,8 +425,13 @@ export class Vm {
       this.frames.pop();
       this.frame = this.frames[this.frames.length - 1]!;
       again = this.isInline(frame);
-if (frame.generator && value.type === exceptionType('StopIteration') && !frame.code.file.includes('/lib/python3'))
- return this.unwind(stoppedIn(frame.generator, value)); }
+      if (
+        frame.generator &&
+        value.type === exceptionType('StopIteration') &&
+        !frame.code.file.includes('/lib/python3')
+      )
+        return this.unwind(stoppedIn(frame.generator, value));
+    }
     throw error;
   }
 
@@ -439,9 +455,12 @@ if (frame.generator && value.type === exceptionType('StopIteration') && !frame.c
 
 /** PEP 479 */
 function stoppedIn({ isCoroutine }: PyGenerator, stop: PyObject): Raised {
- const error = raised('RuntimeError', `${isCoroutine ? 'coroutine' : 'generator'} raised StopIteration`);
- error.value.names.set('__cause__', stop);
- return error;
+  const error = raised(
+    'RuntimeError',
+    `${isCoroutine ? 'coroutine' : 'generator'} raised StopIteration`,
+  );
+  error.value.names.set('__cause__', stop);
+  return error;
 }
 
 const RECURSION = 'maximum recursion depth exceeded';

@@ -144,6 +144,9 @@ class Body {
   async json() {
     return JSON.parse(await this.text());
   }
+  async blob() {
+    return new Blob([await this._take()], { type: this.headers.get('content-type') ?? '' });
+  }
   async arrayBuffer() {
     const bytes = await this._take();
     return bytes.buffer.slice(bytes.byteOffset, bytes.byteOffset + bytes.length);
@@ -185,6 +188,10 @@ class Response extends Body {
     });
   }
 }
+function unpacked(bytes, encoding) {
+  if (bytes.length === 0 || !/^(gzip|deflate)$/.test(encoding)) return bytes;
+  return require('zlib')[encoding === 'gzip' ? 'gunzipSync' : 'inflateSync'](bytes);
+}
 function fetch(target, given = {}) {
   const options = target instanceof Request ? asked(target, given) : given;
   return new Promise((resolve, reject) => {
@@ -200,8 +207,10 @@ function fetch(target, given = {}) {
       Object.defineProperty(error, 'cause', { value: cause, configurable: true, writable: true });
       reject(cause.name === 'AbortError' || cause.name === 'TimeoutError' ? cause : error);
     };
-    const headers = new Headers(options.headers),
-      body = options.body;
+    const headers = new Headers(options.headers);
+    const isForm = /^(FormData|Blob|File)$/.test(options.body?.[Symbol.toStringTag]);
+    const [type, body] = isForm ? require('_form_data').encoded(options.body) : ['', options.body];
+    if (type !== '' && !headers.has('content-type')) headers.set('content-type', type);
     if (body !== undefined && !headers.has('content-type'))
       headers.set(
         'content-type',
@@ -214,6 +223,7 @@ function fetch(target, given = {}) {
       ['accept-language', '*'],
       ['sec-fetch-mode', 'cors'],
       ['user-agent', 'node'],
+      ['accept-encoding', 'gzip, deflate'],
     ])
       if (!headers.has(name)) headers.set(name, value);
     const request = require('http').request(
@@ -241,12 +251,15 @@ function fetch(target, given = {}) {
             response.on('error', broken);
           });
         resolve(
-          new Response(read, {
-            status,
-            statusText: response.statusMessage,
-            headers: given,
-            url: url.href,
-          }),
+          new Response(
+            read.then((bytes) => unpacked(bytes, given['content-encoding'])),
+            {
+              status,
+              statusText: response.statusMessage,
+              headers: given,
+              url: url.href,
+            },
+          ),
         );
       },
     );

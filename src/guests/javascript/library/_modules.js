@@ -133,6 +133,12 @@ const absent = (what) =>
           : absent(what + '.' + key),
     },
   );
+/** What programs ask such modules before they use them. */
+const FACTS = { cluster: { isPrimary: true, isMaster: true, isWorker: false } };
+const absentModule = (name) => {
+  const parts = absent(name);
+  return new Proxy({ ...FACTS[name] }, { get: (own, key) => (key in own ? own[key] : parts[key]) });
+};
 const absentModules = new Map();
 const core = (name) => {
   const bare = name.replace(/^node:/, '');
@@ -141,7 +147,7 @@ const core = (name) => {
     if (name.startsWith('node:')) $.notSimulated('the module ' + bare);
     return;
   }
-  if (!absentModules.has(bare)) absentModules.set(bare, absent(bare));
+  if (!absentModules.has(bare)) absentModules.set(bare, absentModule(bare));
   return { exports: absentModules.get(bare) };
 };
 class Module {

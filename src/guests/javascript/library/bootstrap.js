@@ -116,20 +116,14 @@ late(
   ],
   '_fetch',
 );
+late(['Blob', 'File', 'FormData'], '_form_data');
 late(['performance'], 'perf_hooks');
 late(['Intl'], '_intl');
 late(['DataView'], '_data_view');
 late(
   [
     ...['ReadableStream', 'WritableStream', 'TransformStream', 'CompressionStream'],
-    ...[
-      'DecompressionStream',
-      'TextDecoderStream',
-      'TextEncoderStream',
-      'Blob',
-      'File',
-      'FormData',
-    ],
+    ...['DecompressionStream', 'TextDecoderStream', 'TextEncoderStream'],
     ...['BroadcastChannel', 'MessageChannel', 'MessagePort'],
   ],
   '_absent_classes',

@@ -279,6 +279,25 @@ const withoutTrace = (error) => {
   if (error instanceof Error) error.stack = error.name + ': ' + error.message;
   return error;
 };
+// The way by which Node calls back from `readFile`, which traces show.
+class ReadFileContext {
+  constructor(callback) {
+    this.callback = callback;
+  }
+}
+class FSReqCallback {
+  constructor(oncomplete, callback) {
+    this.oncomplete = oncomplete;
+    this.context = new ReadFileContext(callback);
+  }
+}
+function readFileAfterOpen(error) {
+  this.context.callback(error);
+}
+function readFileAfterClose(data) {
+  const { callback } = this.context;
+  callback(null, data);
+}
 const promises = {};
 for (const name of Object.keys(fs)) {
   if (!name.endsWith('Sync')) continue;
@@ -306,10 +325,13 @@ for (const name of Object.keys(fs)) {
       try {
         made = run(...args);
       } catch (error) {
-        done(withoutTrace(error));
+        if (plain === 'readFile')
+          new FSReqCallback(readFileAfterOpen, done).oncomplete(withoutTrace(error));
+        else done(withoutTrace(error));
         return;
       }
-      if (made === undefined) done(null);
+      if (plain === 'readFile') new FSReqCallback(readFileAfterClose, done).oncomplete(made);
+      else if (made === undefined) done(null);
       else if (plain === 'read') done(null, made, args[1]);
       else done(null, made);
     });

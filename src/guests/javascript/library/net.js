@@ -50,6 +50,9 @@ class Socket extends Duplex {
     }
     this.push(bytes);
   }
+  _writev(items, done) {
+    this._write(Buffer.concat(items.map(({ chunk }) => chunk)), 'buffer', done);
+  }
   _write(chunk, encoding, done) {
     if (this._fd === undefined) {
       this.once('connect', () => this._write(chunk, encoding, done));

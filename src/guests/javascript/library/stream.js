@@ -269,7 +269,14 @@ const writable = {
     return room;
   },
   _writeNext() {
-    const item = this.__queue.shift();
+    if (this.__corked > 0) return;
+    const all = this._writev && this.__queue.length > 1 ? this.__queue.splice(0) : undefined;
+    const item = all
+      ? {
+          size: all.reduce((sum, { size }) => sum + size, 0),
+          done: (error) => all.forEach(({ done }) => done && done(error)),
+        }
+      : this.__queue.shift();
     if (!item) {
       if (this._full) {
         this._full = false;
@@ -280,17 +287,24 @@ const writable = {
     }
     this.__busy = true;
     let called = false;
-    this._write(item.chunk, item.encoding, (error) => {
+    let isAtOnce = true;
+    const written = (error) => {
       if (called) return;
       called = true;
       this.writableLength -= item.size;
+      // After a write that is done at once the next one need not wait; only the callback does.
+      const isFree = isAtOnce && !error && this.__queue.length === 0;
+      if (isFree) this.__busy = false;
       next(() => {
-        this.__busy = false;
+        if (!isFree) this.__busy = false;
         if (item.done) item.done(error || null);
         if (error) this.destroy(error);
         else if (!this.__busy) this._writeNext();
       });
-    });
+    };
+    if (all) this._writev(all, written);
+    else this._write(item.chunk, item.encoding, written);
+    isAtOnce = false;
   },
   _write(chunk, encoding, done) {
     throw $.coded(Error, 'ERR_METHOD_NOT_IMPLEMENTED', 'The _write() method is not implemented');
@@ -309,6 +323,7 @@ const writable = {
       else this.once('finish', done);
     }
     if (this.writableEnded) return this;
+    while (this.__corked > 0) this.uncork();
     this.writableEnded = true;
     this.writable = false;
     if (!this.__busy && this.__queue.length === 0) this._end();
@@ -334,8 +349,12 @@ const writable = {
     if (this._final) this._final(done);
     else done();
   },
-  cork() {},
-  uncork() {},
+  cork() {
+    this.__corked++;
+  },
+  uncork() {
+    if (this.__corked > 0 && --this.__corked === 0 && !this.__busy) this._writeNext();
+  },
   setDefaultEncoding() {
     return this;
   },

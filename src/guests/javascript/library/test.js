@@ -10,9 +10,12 @@ const CHILD = process.env.NODE_TEST_CONTEXT === 'child-v8';
 const EVENT = '\u0002test:';
 const counts = { tests: 0, suites: 0, pass: 0, fail: 0, cancelled: 0, skipped: 0, todo: 0 };
 const begun = now();
-const reporter = CHILD
-  ? { event: (event) => $.print(1, EVENT + JSON.stringify(event) + '\n') }
-  : require('_test_reporters').reporter();
+let reporter;
+/** Nothing is reported of a program that only loads the module. */
+const beginReport = () =>
+  (reporter ??= CHILD
+    ? { event: (event) => $.print(1, EVENT + JSON.stringify(event) + '\n') }
+    : require('_test_reporters').reporter());
 
 // Where a test was made, which a failure tells.
 function place() {
@@ -293,6 +296,7 @@ function add(isSuite, more) {
   return (name, options, fn) => {
     const node = new Node(declaring, name, options, fn, isSuite);
     Object.assign(node, more);
+    beginReport();
     declaring.children.push(node);
     start();
     if (isSuite && !node.skip) {

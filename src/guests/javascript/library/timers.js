@@ -91,7 +91,18 @@ function clearImmediate(immediate) {
   if (immediate) $.clearImmediate(immediate);
 }
 const promises = {
-  setTimeout: (after, value) => new Promise((resolve) => setTimeout(resolve, after, value)),
+  setTimeout: (after, value, { signal, ref = true } = {}) =>
+    new Promise((resolve, reject) => {
+      const timer = setTimeout(resolve, after, value);
+      const abort = () => {
+        clearTimeout(timer);
+        const error = new Error('The operation was aborted', { cause: signal.reason });
+        reject(Object.assign(error, { code: 'ABORT_ERR', name: 'AbortError' }));
+      };
+      if (!ref) timer.unref();
+      if (signal?.aborted) abort();
+      else signal?.addEventListener('abort', abort, { once: true });
+    }),
   setImmediate: (value) => new Promise((resolve) => setImmediate(resolve, value)),
   async *setInterval(after, value) {
     for (;;) {

@@ -486,7 +486,9 @@ function reModule(): Names {
       },
       {
         *sub(vm, args, named) {
- const [p, by, text, most, flags] = ['pattern', 'repl', 'string', 'count', 'flags'].map((name, i) => args[i] ?? named.get(name));
+          const [p, by, text, most, flags] = ['pattern', 'repl', 'string', 'count', 'flags'].map(
+            (name, i) => args[i] ?? named.get(name),
+          );
           const self = made(p, flags, named);
           return (yield* replaced(vm, self, by!, text, flag(most ?? named.get('count')))).items[0]!;
         },

@@ -371,8 +371,11 @@ const ALL: readonly Package[] = [
     folderOf('django'),
     { scripts: { 'django-admin': 'django.core.management:execute_from_command_line' } },
   ),
-  named('celery', '5.3.6', 422_000, [], 'Distributed Task Queue.', folderOf('celery'), { scripts: { celery: 'celery.__main__:main' }, extras: { redis: ['redis>=4.3.4'] } }),
- named('asgiref', '3.7.2', 24_100, [], 'ASGI specs, helper code, and adapters', marker('asgiref')),
+  named('celery', '5.3.6', 422_000, [], 'Distributed Task Queue.', folderOf('celery'), {
+    scripts: { celery: 'celery.__main__:main' },
+    extras: { redis: ['redis>=4.3.4'] },
+  }),
+  named('asgiref', '3.7.2', 24_100, [], 'ASGI specs, helper code, and adapters', marker('asgiref')),
   named('sqlparse', '0.4.4', 41_200, [], 'A non-validating SQL parser.', marker('sqlparse')),
 ];
 
