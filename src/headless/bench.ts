@@ -6,6 +6,7 @@ import { measureCluster } from './bench/cluster';
 import { measureCompose } from './bench/compose';
 import { measureElections } from './bench/elections';
 import { measureEmbed } from './bench/embed';
+import { measureFirstRun } from './bench/first-run';
 import { measureGossip } from './bench/gossip';
 import { measureImages } from './bench/images';
 import { measureInterpreters } from './bench/interpreters';
@@ -30,6 +31,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   compose: measureCompose,
   interpreters: measureInterpreters,
   page: measurePage,
+  'first-run': measureFirstRun,
   embed: measureEmbed,
   reload: measureReload,
   serve: measureServe,

@@ -281,7 +281,7 @@ function* warnOfMajor({ name, version, pack }: Package): Sys<void> {
   const here = PACKAGES.get(canonical(name))?.version ?? version;
   if (pack !== undefined && Number.parseInt(here, 10) !== Number.parseInt(version, 10))
     yield* err(
-      `WARNING: not simulated: ${name} ${version}: ${here} is installed under that number\n`,
+      `WARNING: not simulated: another major of ${name}: ${here} is installed as ${version}\n`,
     );
 }
 

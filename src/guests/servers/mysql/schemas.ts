@@ -12,7 +12,10 @@ export function qualified(
   const visit = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map(visit);
-    const { schema, ...rest } = value as Record<string, unknown>;
+    const { schema: given, ...rest } = value as Record<string, unknown>;
+    // The one database whose name may be written in any case.
+    const isSchema = typeof given === 'string' && given.toLowerCase() === 'information_schema';
+    const schema = isSchema ? 'information_schema' : given;
     if (typeof schema === 'string' && schema !== own) others.add(schema);
     const copy = Object.fromEntries(
       Object.entries(rest).map(([name, part]) => [name, visit(part)]),
