@@ -224,7 +224,7 @@ export function* install(
   const counts = yield* apply(folder, before, tree);
   if (typed.length > 0 && !flags.includes('--no-save')) yield* writeManifest(project);
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
-  yield* writeLocks(project, tree, isKept || (typed.length === 0 && isWhole(tree, lock)));
+  yield* writeLocks(project, tree, isKept || (typed.length === 0 && isWhole(project, tree, lock)));
   yield* warn(standInsOf(tree));
   if (!flags.some((flag) => /^(?:-s|-q|--silent|--quiet)$/.test(flag)))
     yield* summary(tree, counts, monotonicUs);
@@ -237,11 +237,16 @@ function without({ paths, wishes }: Lock, typed: readonly string[]): Lock {
   return { paths: new Map([...paths].filter(([path]) => !names.includes(path))), wishes };
 }
 
-/** A lock that has all that was installed is left as it is. */
-const isWhole = (tree: Tree, lock: Lock | undefined) =>
-  lock !== undefined &&
-  lock.wishes.size === 0 &&
-  [...tree].every(([path, { version }]) => lock.paths.get(path) === version);
+/** A lock that has all that the project asks for is left as it is, whatever stands in for what that needs. */
+function isWhole({ manifest }: Project, tree: Tree, lock: Lock | undefined): boolean {
+  if (lock === undefined || lock.wishes.size > 0) return false;
+  const { dependencies, devDependencies, optionalDependencies } = manifest;
+  const own = Object.keys({ ...dependencies, ...devDependencies, ...optionalDependencies });
+  const paths = [...tree.values()].some(isOtherVersion)
+    ? own.map((name) => `node_modules/${name}`).filter((path) => tree.has(path))
+    : [...tree.keys()];
+  return paths.every((path) => lock.paths.get(path) === tree.get(path)!.version);
+}
 
 function checkStep(manifest: Manifest, { paths }: Lock): void {
   const wishes = { ...manifest.dependencies, ...manifest.devDependencies };

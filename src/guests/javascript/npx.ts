@@ -5,6 +5,8 @@ import { apply, findTyped, readWish, treeOf } from './npm-install';
 import { remoteOf } from './npm/remote';
 import { programsOf } from './packages/programs';
 
+const NOT_SIMULATED = 125;
+
 export function* npx(start: ProcessStart, args: readonly string[]): Sys<number> {
   const words = [...args];
   let wanted: string | undefined;
@@ -40,12 +42,21 @@ export function* npx(start: ProcessStart, args: readonly string[]): Sys<number> 
     if (program === undefined) throw new NpmError(['could not determine executable to run']);
     return yield* run(`${folder}/node_modules/.bin/${program}`, [program, ...rest], start);
   }
-  if (!programsOf(found.name).includes(name) && wanted === undefined)
-    throw new NpmError([`could not determine executable to run`]);
-  const path = `/tmp/.npx-${name}`;
+  // Of a package that is here by name only, nobody knows whether it has a program.
+  const program = wanted === undefined ? programsOf(found.name)[0] : name;
+  if (program === undefined) throw byNameOnly(found.name);
+  const path = `/tmp/.npx-${program}`;
   yield* sys.writeFile(path, '#!drydock npm-program\n', 0o755);
-  return yield* run(path, [name, ...rest], start);
+  return yield* run(path, [program, ...rest], start);
 }
+
+const byNameOnly = (name: string) =>
+  new NpmError(
+    [
+      `not simulated: the package ${name}. It can come as a file: \`npm pack ${name}\` makes one, \`npm install ./FILE.tgz\` takes it`,
+    ],
+    NOT_SIMULATED,
+  );
 
 function* run(path: string, argv: readonly string[], { env }: ProcessStart): Sys<number> {
   const fds = [0, 1, 2].map((fd) => [fd, fd] as const);

@@ -101,6 +101,11 @@ export class TreeMaker {
       : this.lock.wishes.get(`${name}@${range}`);
     const found = yield* this.find(...realName(name, range), version, isOptional);
     if (!found) return;
+    // A package that stands in for another version has other needs than those that the lock was written for.
+    if (version !== undefined && from !== '' && !(found.from && suits(found, range))) {
+      const own = yield* this.find(...realName(name, range), undefined, isOptional);
+      if (own?.from) return this.put(this.placeFor(places, name, own), name, own);
+    }
     this.put(isFree ? locked : this.placeFor(places, name, found), name, found);
   }
 
