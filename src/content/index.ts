@@ -30,6 +30,8 @@ export {
 } from './rootfs/busybox';
 export { debianRoot, redhatRoot } from './rootfs/gnu';
 export { type DebianPackage, debianPackages, dpkgEntry } from './rootfs/debian-packages';
+export { initScript } from './rootfs/debian-scripts';
+export { zoneFiles } from './rootfs/zones';
 export { type Distribution, groupOf, passwdOf } from './rootfs/users';
 export {
   layerFromTar,

@@ -17,11 +17,12 @@ const PARTS = {
     'traefik wordpress httpbin',
   stores:
     'redis-server//7168 redis-cli memcached rabbitmq-entrypoint rabbitmq-server rabbitmq-management rabbitmqctl ' +
-    'rabbitmq-diagnostics',
+    'rabbitmq-diagnostics rabbitmq-plugins',
   databases:
     'mysql-entrypoint mysqld mariadbd mysql mysqladmin mysqldump postgres-entrypoint postgres psql pg_isready pg_dump ' +
-    'pg_dumpall pg_restore',
-  mongo: 'mongo-entrypoint mongod mongo mongosh',
+    'pg_dumpall pg_restore createdb dropdb createuser dropuser',
+  mongo: 'mongo-entrypoint mongod mongo mongosh mongoimport',
+  utilities: 'socat ssh-keygen stress supervisord//20480',
   lessons:
     'coins-rng coins-hasher coins-webui coins-worker voting-vote voting-result voting-wait voting-worker ' +
     'swarm-visualizer',
@@ -38,6 +39,7 @@ const LOADERS = {
   stores: () => import('./parts/stores'),
   databases: () => import('./parts/databases'),
   mongo: () => import('./parts/mongo'),
+  utilities: () => import('./parts/utilities'),
   lessons: () => import('./parts/lessons'),
 } satisfies Record<PartName, () => unknown>;
 

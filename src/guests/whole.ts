@@ -8,6 +8,7 @@ import { programs as mongo } from './parts/mongo';
 import { programs as php } from './parts/php';
 import { programs as python } from './parts/python';
 import { programs as stores } from './parts/stores';
+import { programs as utilities } from './parts/utilities';
 import { programs as web } from './parts/web';
 import type { PartName } from './parts';
 
@@ -20,6 +21,7 @@ const WHOLE = {
   php,
   python,
   stores,
+  utilities,
   web,
 } satisfies Record<PartName, unknown>;
 

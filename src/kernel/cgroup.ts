@@ -100,8 +100,11 @@ export class Cgroup {
     const { cpuQuotaUs: quota, cpuPeriodUs: period = CPU_PERIOD_US } = this.limits;
     if (quota === undefined || quota <= 0) return at + costUs;
     if (at >= this.periodStart + period) {
-      this.periodStart = at - (at % period);
-      this.usedInPeriodUs = 0;
+      const start = at - (at % period);
+      // What was taken in advance counts against the periods since: several processes share the quota.
+      const paidUs = ((start - this.periodStart) / period) * quota;
+      this.usedInPeriodUs = Math.max(0, this.usedInPeriodUs - Math.ceil(paidUs));
+      this.periodStart = start;
     }
     this.usedInPeriodUs += costUs;
     if (this.usedInPeriodUs <= quota) return at + costUs;

@@ -4,7 +4,7 @@ import { UTC, formatTime, isTime } from '../shell';
 import { parseBusyboxDate, parseDate } from './date-text';
 import { statOrNone } from './paths';
 import type { Context, Options, Tool } from './tool';
-import { zoneOf } from './zone';
+import { zoneOf, zoneRule } from './zone';
 
 /** The forms of `date -d` that BusyBox knows. */
 /** Without a format of one's own. */
@@ -43,7 +43,8 @@ function* runDate(tool: Context): Sys<number> {
     },
   });
   const { flags, values, operands } = options;
-  const zoneAt = (at: number) => (flags.has('u') ? UTC : zoneOf(tool.env['TZ'], at, tool.busybox));
+  const rule = yield* zoneRule(tool.env['TZ']);
+  const zoneAt = (at: number) => (flags.has('u') ? UTC : zoneOf(rule, at, tool.busybox));
   let us = (yield* sys.clock()).unixUs;
   const text = values.get('d');
   if (text !== undefined) {

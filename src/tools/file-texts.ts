@@ -1,4 +1,4 @@
-/** strings, dos2unix and unix2dos, as BusyBox has them. */
+/** strings, dos2unix and unix2dos, as BusyBox has them; the last two also as their own package does. */
 import { wordTable } from '../base';
 import { errnoText, sys, SysError, type Sys } from '../kernel';
 import { fromByteText, toByteText } from './byte-text';
@@ -29,7 +29,7 @@ function* runStrings(tool: Context): Sys<number> {
 }
 
 function* runLineEnds(tool: Context): Sys<number> {
-  const { flags, operands } = yield* tool.options({ short: 'ud' });
+  const { flags, operands } = yield* tool.options({ short: tool.busybox ? 'ud' : 'qkfo' });
   const toDos = flags.has('d') || (tool.name === 'unix2dos' && !flags.has('u'));
   const turn = (bytes: Uint8Array) => {
     const text = toByteText(bytes).replace(/\r\n/g, '\n');
@@ -41,12 +41,27 @@ function* runLineEnds(tool: Context): Sys<number> {
   }
   for (const path of operands) {
     const bytes = yield* sys.attempt(sys.readFile(path));
-    if (bytes instanceof SysError)
-      return yield* tool.fail(`can't open '${path}': ${errnoText(bytes.errno)}`);
-    yield* sys.writeFile(path, turn(bytes));
+    if (bytes instanceof SysError) {
+      if (tool.busybox) return yield* tool.fail(`can't open '${path}': ${errnoText(bytes.errno)}`);
+      yield* tool.warn(`${path}: ${errnoText(bytes.errno)}`);
+      continue;
+    }
+    if (!tool.busybox && !flags.has('q'))
+      yield* tool.say(
+        `${tool.name}: converting file ${path} to ${toDos ? 'DOS' : 'Unix'} format...\n`,
+      );
+    // Only the package's program takes a byte order mark away.
+    const hasMark = !tool.busybox && !toDos && toByteText(bytes.subarray(0, 3)) === '\xef\xbb\xbf';
+    yield* sys.writeFile(path, turn(bytes.subarray(hasMark ? 3 : 0)));
   }
-  return 0;
+  return tool.status;
 }
+
+export const LINE_END_TOOLS: readonly Tool[] = ['dos2unix', 'unix2dos'].map((name) => ({
+  name,
+  fixedName: true,
+  run: runLineEnds,
+}));
 
 const lineEndsUsage = (name: string, from: string, to: string) => `${name} [-ud] [FILE]
 

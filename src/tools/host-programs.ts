@@ -20,11 +20,14 @@ import { zip } from './zip';
 import { perl } from './perl';
 import { type Context, type Tool } from './tool';
 
+const CAPTURING = 'capturing packets; the page shows them on the links of the topology';
+
 /** With what to do instead: programs that are not simulated. */
 export const ABSENT: Readonly<Record<string, string>> = wordTable({
   man: "manual pages; try 'docker COMMAND --help'",
   htop: "its windows; try 'top' or 'docker stats'",
-  tcpdump: 'capturing packets; the page shows them on the links of the topology',
+  tcpdump: CAPTURING,
+  ngrep: CAPTURING,
   gcc: 'compilers',
 });
 

@@ -187,6 +187,13 @@ function* refuse(tool: Context, text: string): Sys<never> {
   throw new ToolExit(22);
 }
 
+function* bodyOf(tool: Context, path: string | undefined): Sys<Uint8Array | undefined> {
+  const bytes = path === undefined ? undefined : yield* sys.attempt(sys.readFile(path));
+  if (!(bytes instanceof SysError)) return bytes;
+  yield* tool.say(`ab: Could not open POST data file (${path}): ${errnoText(bytes.errno)}\n`);
+  throw new ToolExit(2);
+}
+
 function* runAb(tool: Context): Sys<number> {
   const { flags, values, all, operands } = yield* tool.options({
     short: 'n:c:t:s:b:B:p:u:T:v:wix:y:z:C:H:A:P:X:VkdSqlg:e:rm:hIZ:f:E:',
@@ -195,10 +202,10 @@ function* runAb(tool: Context): Sys<number> {
   if (url === undefined || more !== undefined)
     return yield* refuse(tool, 'wrong number of arguments');
   if (url.startsWith('https:')) return yield* tool.notSimulated('https');
-  for (const flag of ['p', 'u', 'X', 't'])
-    if (flags.has(flag)) return yield* tool.notSimulated(`-${flag}`);
+  for (const flag of ['X', 't']) if (flags.has(flag)) return yield* tool.notSimulated(`-${flag}`);
   const target = targetOf(url);
   if (!target) return yield* refuse(tool, 'invalid URL');
+  const body = yield* bodyOf(tool, values.get('p') ?? values.get('u'));
   const count = Number(values.get('n') ?? 1);
   const together = Number(values.get('c') ?? 1);
   if (!(count >= 1) || !(together >= 1)) return yield* refuse(tool, 'Invalid number of requests');
@@ -219,10 +226,15 @@ function* runAb(tool: Context): Sys<number> {
   const headers = all.flatMap(([flag, value]) => (flag === 'H' ? [`${value!}\r\n`] : []));
   const cookies = all.flatMap(([flag, value]) => (flag === 'C' ? [`Cookie: ${value!}\r\n`] : []));
   const port = target.port === 80 ? '' : `:${target.port}`;
-  const request = encodeUtf8(
-    `${flags.has('i') ? 'HEAD' : (values.get('m') ?? 'GET')} ${target.path} HTTP/1.0\r\n${cookies.join('')}` +
+  const sent = body
+    ? `Content-length: ${body.length}\r\nContent-type: ${values.get('T') ?? 'text/plain'}\r\n`
+    : '';
+  const usual = flags.has('p') ? 'POST' : flags.has('u') ? 'PUT' : flags.has('i') ? 'HEAD' : 'GET';
+  const head = encodeUtf8(
+    `${values.get('m') ?? usual} ${target.path} HTTP/1.0\r\n${cookies.join('')}${sent}` +
       `Host: ${target.host}${port}\r\nUser-Agent: ApacheBench/2.3\r\nAccept: */*\r\n${headers.join('')}\r\n`,
   );
+  const request = concatBytes(body ? [head, body] : [head]);
   const plan = { address: found.addresses[0]!, target, request, count, together };
   const beganUs = yield* usOf();
   const state = yield* sys.attemptExcept(runCalls(tool, plan), 'EINTR');

@@ -149,6 +149,23 @@ function* runDig(tool: Context): Sys<number> {
   return 0;
 }
 
+function* runHost(tool: Context): Sys<number> {
+  const { operands } = yield* tool.options({ short: '4t:W:' });
+  const [name] = operands;
+  if (name === undefined) return yield* tool.notSimulated('without a name');
+  const arpa = `${name.split('.').reverse().join('.')}.in-addr.arpa`;
+  const owner = isNumeric(name) ? yield* nameOf(name) : undefined;
+  const addresses = isNumeric(name) ? [] : ((yield* askServer(name))?.addresses ?? []);
+  if (owner !== undefined) yield* tool.print(`${arpa} domain name pointer ${owner}.\n`);
+  for (const address of addresses) yield* tool.print(`${name} has address ${address}\n`);
+  if (owner !== undefined || addresses.length > 0) return 0;
+  yield* tool.print(`Host ${isNumeric(name) ? `${arpa}.` : name} not found: 3(NXDOMAIN)\n`);
+  return 1;
+}
+
+/** BIND's, which comes with dig. */
+export const host: Tool = { name: 'host', fixedName: true, run: runHost };
+
 export const NAME_TOOLS: readonly Tool[] = [
   {
     name: 'nslookup',

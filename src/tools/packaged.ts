@@ -5,8 +5,10 @@ import { capsh } from './capsh';
 import { cpio } from './cpio';
 import { cron } from './cron';
 import { figlet } from './figlet';
+import { LINE_END_TOOLS } from './file-texts';
 import { ab } from './load-test';
 import { file } from './machine-tools';
+import { host } from './name-tools';
 import { PACKERS } from './packers';
 import { patch } from './patch';
 import { perl } from './perl';
@@ -16,6 +18,8 @@ import type { Tool } from './tool';
 export const PACKAGED_TOOLS: readonly Tool[] = [
   ...AMUSEMENTS,
   ...PACKERS,
+  ...LINE_END_TOOLS,
+  host,
   ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, perl],
   // Debian's base has none.
   { ...patch, only: 'gnu' },

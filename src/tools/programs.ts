@@ -2,7 +2,7 @@
  * The shells and tools of the simulated machines as programs of the kernel. `shellPrograms` goes into
  * the kernel's table; `debianTools` and `busyboxApplets` say which files name them in a root.
  */
-import type { Program, ProgramTable } from '../kernel';
+import { sys, type Program, type ProgramTable } from '../kernel';
 import { shellProgram, describeSignal } from '../shell';
 import {
   busyboxProgram,
@@ -15,6 +15,15 @@ import {
 
 const ash = shellProgram('ash');
 
+const bash = shellProgram('bash');
+
+/** What people type into zsh is mostly right in bash too. */
+const zsh: Program = function* (start) {
+  if (start.resume === undefined && start.image === undefined)
+    yield* sys.write(2, 'zsh: not simulated: its own syntax; bash stands in for it\n');
+  return yield* bash(start);
+};
+
 const gnu: readonly Tool[] = TOOLS.filter((t) => t.only !== 'busybox');
 const applets: ReadonlyMap<string, Tool> = new Map(
   TOOLS.filter((t) => t.only !== 'gnu').map((t) => [t.name, t]),
@@ -24,7 +33,8 @@ export { describeSignal };
 
 /** Every program by its name. `sh` is dash, as in Debian; `busybox` looks at its own name. */
 export const shellPrograms: ProgramTable = new Map<string, Program>([
-  ['bash', shellProgram('bash')],
+  ['bash', bash],
+  ['zsh', zsh],
   ['dash', shellProgram('dash')],
   ['sh', shellProgram('dash')],
   ['ash', ash],

@@ -2,6 +2,8 @@
 import type { LayerBuilder } from '../layer';
 import { debianPackages, dpkgEntry } from './debian-packages';
 import { debianFiles, redhatFiles } from './distribution-files';
+import { DEBIAN_SCRIPTS } from './debian-scripts';
+import { zoneFiles } from './zones';
 import { groupOf, passwdOf, shadowFile } from './users';
 
 const PATHS =
@@ -25,9 +27,9 @@ const TOOLS =
   'test timeout top touch tput tr true truncate tsort tty umount uname unexpand uniq unlink unshare ' +
   'uptime users vdir vmstat w watch wc whereis which who whoami xargs yes zcat lsns b2sum chrt ' +
   'fallocate findmnt groups iconv ldd locale lscpu mawk pidof reset run-parts setpriv';
-const TOOLS_DEBIAN = 'dpkg';
+const TOOLS_DEBIAN = 'dpkg dpkg-divert dpkg-query apt-config chage chsh gpasswd';
 const ACCOUNT_TOOLS = 'chpasswd groupadd groupdel groupmod useradd userdel usermod';
-const ACCOUNT_TOOLS_DEBIAN = 'addgroup adduser delgroup deluser';
+const ACCOUNT_TOOLS_DEBIAN = 'addgroup adduser delgroup deluser runuser start-stop-daemon';
 const TOOLS_REDHAT = 'curl dnf microdnf rpm yum';
 
 /** What both kinds have, with merged /usr. */
@@ -67,7 +69,15 @@ export function debianRoot(layer: LayerBuilder, osRelease: string, version: stri
   layer.file('/etc/bash.bashrc', BASHRC).file('/root/.profile', ROOT_PROFILE);
   debianFiles(layer, osRelease, version);
   aptSettings(layer);
+  for (const [path, text] of Object.entries(DEBIAN_SCRIPTS)) layer.file(path, text, 0o755);
+  // Ubuntu's images come without tzdata.
+  if (osRelease.includes('ID=debian')) zones(layer);
   return layer;
+}
+
+function zones(layer: LayerBuilder): void {
+  for (const [path, text] of zoneFiles()) layer.file(path, text);
+  layer.symlink('/etc/localtime', '/usr/share/zoneinfo/Etc/UTC');
 }
 
 /** What images of Docker's set besides. */
@@ -90,6 +100,7 @@ export function redhatRoot(
 ): LayerBuilder {
   gnuRoot(layer, PATHS_REDHAT, TOOLS_REDHAT).symlink('/usr/bin/sh', 'bash');
   redhatFiles(layer, id, name, version);
+  zones(layer);
   layer.file('/etc/passwd', passwdOf('redhat')).file('/etc/group', groupOf('redhat'));
   return layer.file('/etc/shells', '/bin/sh\n/bin/bash\n/usr/bin/sh\n/usr/bin/bash\n');
 }

@@ -33,6 +33,7 @@ export const STAND_INS: Readonly<Record<string, string>> = wordTable({
       .map((name) => [name, COMPILES]),
   ),
   ...Object.fromEntries('composer gem bundle pecl'.split(' ').map((name) => [name, BY_NAME])),
+  zsh: 'is bash under another name',
   java: 'runs no program: a server answers "501 Not Implemented", any other ends',
   'built-program': 'was compiled by name only, and ends at once',
   'unsimulated-server': 'runs, but nothing is in it: requests get "501 Not Implemented"',

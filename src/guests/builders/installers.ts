@@ -128,7 +128,7 @@ export const INSTALLERS: readonly (readonly [string, Program])[] = [
   ),
   // Settings that show nowhere here.
   ...(
-    'locale-gen update-locale add-apt-repository apt-key ' +
+    'locale-gen update-locale localedef add-apt-repository apt-key ' +
     'update-ca-certificates fc-cache setcap dirmngr'
   )
     .split(' ')

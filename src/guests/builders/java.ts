@@ -211,7 +211,7 @@ export function* java(start: ProcessStart): Sys<number> {
     start.argv.slice(1),
     /^-(jar|cp|classpath|p)$|^--(class-path|module-path|module|add-modules|add-opens)$/,
   );
-  const version = /(\d+(?:u\d+|[.\d]*))/.exec(start.env['JAVA_VERSION'] ?? '')?.[1] ?? '17.0.9';
+  const version = versionOf(start);
   if (flags.some((flag) => /^--?version$/.test(flag))) {
     const text = `openjdk version "${version.replace(/^8u/, '1.8.0_')}"\nOpenJDK Runtime Environment\nOpenJDK 64-Bit Server VM`;
     yield* flags.includes('--version') ? out(text) : err(text);
@@ -246,7 +246,14 @@ export function* java(start: ProcessStart): Sys<number> {
   return yield* refuse('java', `running ${main}`);
 }
 
+const versionOf = ({ env }: ProcessStart) =>
+  /(\d+(?:u\d+|[.\d]*))/.exec(env['JAVA_VERSION'] ?? '')?.[1] ?? '17.0.9';
+
 export function* javac(start: ProcessStart): Sys<number> {
+  if (/^--?version$/.test(start.argv[1] ?? '')) {
+    yield* out(`javac ${versionOf(start)}`);
+    return 0;
+  }
   const { values, words } = optionsOf(
     start.argv.slice(1),
     /^-(d|cp|classpath|source|target|encoding)$|^--(release|class-path)$/,

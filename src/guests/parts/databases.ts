@@ -9,6 +9,7 @@ import { pgDump, pgDumpAll, pgRestore } from '../servers/postgres/dump-programs'
 import { postgresEntrypoint } from '../servers/postgres/entrypoint';
 import { pgIsReady, psql } from '../servers/postgres/psql';
 import { postgres } from '../servers/postgres/server';
+import { statementWrapper } from '../servers/postgres/wrappers';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['mysql-entrypoint', mysqlEntrypoint],
@@ -24,4 +25,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['pg_dump', pgDump],
   ['pg_dumpall', pgDumpAll],
   ['pg_restore', pgRestore],
+  ...['createdb', 'dropdb', 'createuser', 'dropuser'].map(
+    (name) => [name, statementWrapper] as const,
+  ),
 ]);

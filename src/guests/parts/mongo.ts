@@ -1,6 +1,7 @@
 /** MongoDB. */
 import type { Program, ProgramTable } from '../../kernel';
 import { mongoEntrypoint, mongod } from '../servers/mongo';
+import { mongoimport } from '../servers/mongo/import';
 import { mongosh } from '../servers/mongo/mongosh';
 
 export const programs: ProgramTable = new Map<string, Program>([
@@ -8,4 +9,5 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['mongod', mongod],
   ['mongo', mongosh],
   ['mongosh', mongosh],
+  ['mongoimport', mongoimport],
 ]);

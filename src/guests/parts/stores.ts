@@ -4,6 +4,7 @@ import { memcached } from '../servers/memcached';
 import {
   rabbitmqEntrypoint,
   rabbitmqManagement,
+  rabbitmqPlugins,
   rabbitmqServer,
   rabbitmqctl,
 } from '../servers/rabbitmq';
@@ -17,6 +18,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['rabbitmq-entrypoint', rabbitmqEntrypoint],
   ['rabbitmq-server', rabbitmqServer],
   ['rabbitmq-management', rabbitmqManagement],
+  ['rabbitmq-plugins', rabbitmqPlugins],
   ['rabbitmqctl', rabbitmqctl],
   ['rabbitmq-diagnostics', rabbitmqctl],
 ]);

@@ -21,7 +21,9 @@ const NOT_FOUND = 127;
 
 export function* dockerInit(start: ProcessStart): Sys<number> {
   const words = start.argv.slice(1);
-  const command = words[0] === '--' ? words.slice(1) : words;
+  // tini's own options (-g, -s, -v) change nothing that shows here.
+  const first = words.findIndex((word, i) => !word.startsWith('-') || words[i - 1] === '--');
+  const command = first < 0 ? [] : words.slice(first);
   const resumed = start.resume as number | undefined;
   const child = resumed ?? (yield* begin(command, start.env));
   if (child === undefined) return NOT_FOUND;

@@ -9,36 +9,43 @@ curl: curl
 wget: wget
 bash: bash
 iputils iputils-ping inetutils-ping: ping
-bind-tools dnsutils bind-utils bind9-dnsutils bind9-host: dig nslookup host
+bind-tools dnsutils bind-utils bind9-dnsutils bind9-host host: dig nslookup host
 iproute2 iproute: ip ss
-net-tools: ifconfig netstat route
+net-tools: ifconfig netstat route arp
 procps procps-ng: ps top free pgrep pkill
 netcat netcat-openbsd netcat-traditional nmap-ncat nc ncat: nc
-traceroute: traceroute
+traceroute inetutils-traceroute: traceroute=busybox
+telnet inetutils-telnet: telnet=busybox
+bc: bc=busybox dc=busybox
+dos2unix: dos2unix unix2dos
 jq: jq
 less: less
 vim vim-tiny vim-nox neovim: vim vi
 nano: nano
 git git-core: git
 gcc g++ build-base build-essential alpine-sdk gcc-c++: gcc=cc g++ cc c++ make
+gfortran: gfortran
+perl: perl
 make cmake ninja ninja-build autoconf automake libtool m4 bison flex pkgconf nasm yasm:
 pkg-config pkgconfig: pkg-config
 clang llvm: clang clang++
-nginx nginx-light nginx-core nginx-extras: nginx
+nginx nginx-light nginx-core nginx-full nginx-extras: nginx
 redis redis-server redis-tools: redis-server redis-cli
 python3 python python3-minimal python3-full: python3
+python-is-python3: python=python3
 python2 python2.7 python-minimal: python2
-py3-pip python3-pip python-pip py-pip: python3 pip3=pip pip
+py3-pip python3-pip python-pip py-pip py2-pip: pip3=pip pip
 python3-venv python3-virtualenv virtualenv: virtualenv
 nodejs: node
 npm: npm npx
 yarn: yarn
-postgresql-client postgresql postgresql15-client: psql pg_isready
-mysql-client mariadb-client default-mysql-client mariadb: mysql mysqladmin
+postgresql-client postgresql postgresql15-client: psql pg_isready pg_dump pg_dumpall pg_restore createdb dropdb createuser dropuser
+mysql-client mariadb-client default-mysql-client mariadb mysql: mysql mysqladmin mysqldump
 mysql-server mariadb-server default-mysql-server: mysql mysqladmin
 openssl libressl: openssl
 cowsay: cowsay=cowsay-cow cowthink=cowsay-cow
-tini dumb-init: tini=docker-init
+tini: tini=docker-init
+dumb-init: dumb-init=docker-init
 su-exec: su-exec=gosu
 gosu: gosu
 golang golang-go go: go
@@ -52,11 +59,12 @@ default-jdk default-jre default-jdk-headless default-jre-headless: java javac ja
 apache2 httpd: apache2 httpd=apache2 apachectl=apache2ctl apache2ctl
 apache2-utils httpd-tools: ab htpasswd
 docker docker.io docker-cli docker-ce-cli docker-ce moby: docker
+containerd containerd.io: containerd ctr
 docker-compose docker-compose-plugin docker-cli-compose: docker-compose
 gnupg gnupg2 gnupg1 gpg dirmngr: gpg dirmngr apt-key
 software-properties-common: add-apt-repository lsb_release
 lsb-release: lsb_release
-locales: locale-gen update-locale
+locales: locale-gen update-locale localedef
 ca-certificates: update-ca-certificates
 fontconfig: fc-cache fc-list
 libcap libcap-utils libcap2-bin: capsh setcap getcap
@@ -66,9 +74,12 @@ ffmpeg: ffmpeg ffprobe
 bzip2: bzip2 bunzip2 bzcat
 xz xz-utils: xz unxz xzcat
 unzip zip p7zip-full: unzip zip 7z
-openssh openssh-client openssh-clients openssh-server: ssh scp ssh-keygen ssh-keyscan sshd
-coreutils findutils util-linux shadow diffutils gawk sed grep tar gzip file: file
-cron cronie dcron: cron crontab
+openssh-client openssh-clients openssh-client-default openssh-keygen: ssh scp ssh-keygen ssh-keyscan
+ssh openssh openssh-server: ssh scp ssh-keygen ssh-keyscan sshd
+shadow shadow-utils: useradd userdel usermod groupadd groupdel groupmod
+coreutils findutils util-linux diffutils gawk sed grep tar gzip file: file
+cron: cron crontab
+cronie dcron: crond=cron crontab
 chromium chromium-browser firefox firefox-esr:
 supervisor: supervisord supervisorctl
 gettext gettext-base: envsubst
@@ -96,13 +107,13 @@ mongodb mongodb-org: mongod mongo
 /** Those that are a program of their own name. */
 const PLAIN = new Set(
   (
-    'ansible at bats bc cmatrix consul cpio dialog dos2unix ebtables ed emacs entr etcd ethtool expect ' +
-    'fakeroot figlet fio fish gdb git-lfs gpg-agent groff gzip hping3 htop hugo iftop iotop iperf iperf3 ' +
-    'iptables ipset ipvsadm jo keepalived kmod locate lsof ltrace lynx mc mtr mtr-tiny ncdu neofetch nmap ntp ' +
+    'ansible at bats cmatrix consul cpio dialog ebtables ed emacs entr etcd ethtool expect ' +
+    'fakeroot figlet fio fish gdb git-lfs gpg-agent groff gzip hping3 htop httping hugo iftop iotop iperf iperf3 ' +
+    'iptables ipset ipvsadm jo keepalived kmod locate lsof ltrace lynx mc mtr mtr-tiny ncdu neofetch ngrep nmap ntp ' +
     'ntpdate openresty openvpn pandoc parallel parted patch patchelf picocom pigz postfix privoxy proftpd pv ' +
     'pwgen qemu-img qemu-system-x86_64 rabbitmq-server rclone rename rethinkdb rpm rsync rsyslog runit s3cmd ' +
-    's6 screen setpriv sl socat sshfs sshpass squid stow strace stress stress-ng sudo swig tcpdump telnet ' +
-    'terraform time tmux tor traceroute tree tshark ufw unrar valgrind vault vsftpd w3m watchman whois ' +
+    's6 screen setpriv sl socat sshfs sshpass squid stow strace stress stress-ng sudo swig tcpdump ' +
+    'terraform time tmux tor tree tshark ufw unrar valgrind vault vsftpd w3m watchman whois ' +
     'wkhtmltopdf xauth xmlstarlet xsltproc yamllint zsh zstd'
   ).split(' '),
 );
@@ -114,7 +125,9 @@ const SILENT = new Set(
     'e2fsprogs equivs krb5-user ldap-utils nfs-common nfs-utils nfs-kernel-server openrc samba sysstat ' +
     'systemd sysvinit-utils texinfo tzdata uuid-runtime wireguard-tools xdg-utils xvfb zlib devscripts ' +
     'debhelper musl-utils busybox-extras build-dependencies build-deps build-runtime epel-release yum-utils ' +
-    'dnf-plugins-core redhat-lsb-core initscripts glibc-langpack-en passwd init hostname which s6-overlay'
+    'dnf-plugins-core redhat-lsb-core initscripts glibc-langpack-en passwd init hostname which s6-overlay ' +
+    'docker-buildx-plugin docker-cli-buildx python-setuptools python-dev apt-file man-db manpages netbase mime-support ' +
+    'media-types dpkg gnupg-agent glibc-locale-source'
   ).split(' '),
 );
 
@@ -132,9 +145,28 @@ const VERSIONED: readonly (readonly [RegExp, string])[] = [
   [/^dotnet\d?-/, 'dotnet'],
 ];
 
-/** What a package brings; undefined for one that is not known. */
+/** Without a version or an architecture. */
+export const bareName = (name: string): string =>
+  name.replace(/[=<>~@].*/, '').replace(/:\w+$/, '');
+
+/** What comes along with a package, as far as that shows. */
+const NEEDS: readonly (readonly [RegExp, string])[] = [
+  [/^(python3-|py3-|py2?-pip$|python-pip$|python-is-python3$|supervisor$)/, 'python3'],
+  [/^(npm|yarn)$/, 'nodejs'],
+  [/^(curl|wget|git)$/, 'ca-certificates'],
+];
+
+export const needsOf = (name: string): string[] =>
+  NEEDS.flatMap(([names, needed]) => (names.test(bareName(name)) ? [needed] : []));
+
+/** What a package brings, with what it needs; undefined for one that is not known. */
 export function programsOf(name: string): readonly string[] | undefined {
-  const bare = name.replace(/[=<>~@].*/, '').replace(/:\w+$/, '');
+  const own = ownProgramsOf(name);
+  return own && [...own, ...needsOf(name).flatMap((needed) => ownProgramsOf(needed)!)];
+}
+
+export function ownProgramsOf(name: string): readonly string[] | undefined {
+  const bare = bareName(name);
   for (const line of TABLE.trim().split('\n')) {
     const [names = '', programs = ''] = line.split(':');
     if (!names.split(' ').includes(bare)) continue;

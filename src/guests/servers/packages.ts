@@ -3,83 +3,20 @@
  * package-names.ts has for it, where the mirrors can be reached; of one it does not know they say that it
  * is not simulated.
  *
- * Knowingly different: versions, sizes and dependencies are not told, and libraries bring no files.
+ * Knowingly different: versions and sizes are not told, few dependencies come along, and libraries bring no files.
  */
-import { welcomePage } from '../../hub';
 import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { makeFolder } from '../builders/stand-in';
 import { onDemand } from '../on-demand';
-import { placeApache } from './apache/package-files';
 import { apkAdded, apkRemoved, aptAdded, aptRemoved, askApk, askApt } from './package-lists';
-import { modulesIn, programsOf } from './package-names';
+import { bareName, modulesIn, programsOf } from './package-names';
+import { isInstalled, placePackage, removePackage } from './package-placing';
 
 const pythonModules = onDemand('python', 'python-modules');
 
 /** Packages of a distribution that are modules of Python. */
 function* installModules(start: ProcessStart, names: readonly string[]): Sys<void> {
   if (names.length > 0) yield* pythonModules({ ...start, argv: ['apt', ...names] });
-}
-
-const NGINX_CONF = `events {}
-http {
-    include /etc/nginx/mime.types;
-    access_log /var/log/nginx/access.log;
-    error_log /var/log/nginx/error.log;
-    include /etc/nginx/conf.d/*.conf;
-    include /etc/nginx/sites-enabled/*;
-    include /etc/nginx/http.d/*.conf;
-}
-`;
-const DEBIAN_SITE = `server {
-    listen 80 default_server;
-    root /var/www/html;
-    index index.html index.htm index.nginx-debian.html;
-}
-`;
-const ALPINE_SITE = 'server {\n    listen 80 default_server;\n    return 404;\n}\n';
-
-/** With those above it. */
-function* makeFolder(path: string): Sys<void> {
-  for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
-    yield* sys.attempt(sys.mkdir(end < 0 ? path : path.slice(0, end), 0o755), 'EEXIST');
-    if (end < 0) return;
-  }
-}
-
-/** The server's files, as Debian's package has them, or Alpine's. */
-function* placeNginx(isAlpine: boolean): Sys<void> {
-  const files = {
-    '/etc/nginx/nginx.conf': NGINX_CONF,
-    '/etc/nginx/mime.types': 'types {\n    text/html html htm;\n    text/css css;\n}\n',
-    ...(isAlpine
-      ? { '/etc/nginx/http.d/default.conf': ALPINE_SITE }
-      : {
-          '/etc/nginx/sites-enabled/default': DEBIAN_SITE,
-          '/var/www/html/index.nginx-debian.html': welcomePage(false),
-        }),
-  };
-  for (const folder of ['/etc/nginx/conf.d', '/var/log/nginx']) yield* makeFolder(folder);
-  for (const [path, text] of Object.entries(files)) {
-    yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
-    yield* sys.writeFile(path, text, 0o644);
-  }
-}
-
-/** Debian has them in a folder of their own, where root does not look. */
-const GAMES = /^(cowsay|cowthink|fortune|sl|cmatrix)$/;
-
-function* place(programs: readonly string[], manager: 'apk' | 'apt' | 'yum'): Sys<void> {
-  const isAlpine = manager === 'apk';
-  if (programs[0] === 'nginx') yield* placeNginx(isAlpine);
-  if (programs[0] === 'apache2') yield* placeApache(manager);
-  for (const word of programs) {
-    const [file = '', name = file] = word.split('=');
-    if (manager === 'apt' ? file === 'httpd' : /^a(pache)?2/.test(file)) continue;
-    const path = `${isAlpine && /^(bash|zsh)$/.test(file) ? '' : '/usr'}/${manager === 'apt' && GAMES.test(file) ? 'games' : 'bin'}/${file}`;
-    if ((yield* sys.attempt(sys.access(path, { execute: true }))) instanceof SysError) {
-      yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
-      yield* sys.writeFile(path, `#!drydock ${name}\n`, name === 'sudo' ? 0o4755 : 0o755);
-    }
-  }
 }
 
 function* isReachable(mirror: string): Sys<boolean> {
@@ -90,7 +27,11 @@ function* isReachable(mirror: string): Sys<boolean> {
   return !(found instanceof SysError) && found.addresses.length > 0;
 }
 
-const wordsOf = (args: readonly string[]) => args.filter((arg) => !arg.startsWith('-'));
+/** Options that take the next word. */
+const VALUED =
+  /^(-[otX]|--(virtual|repository|target-release|option|enablerepo|disablerepo|setopt|cache-dir))$/;
+const wordsOf = (args: readonly string[]) =>
+  args.filter((arg, i) => !arg.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
 const say = (text: string) => sys.write(1, `${text}\n`);
 
 /** Ends a command that names what is not known here. */
@@ -102,20 +43,33 @@ function* refuse(manager: string, names: readonly string[]): Sys<number | undefi
 }
 
 export function* apk(start: ProcessStart): Sys<number> {
-  const args = [...start.argv.slice(1)];
+  const args = start.argv.slice(1);
   const isQuiet = args.some((arg) => /^(-\w*q\w*|--quiet)$/.test(arg));
   const tell = (text: string) => sys.write(1, isQuiet ? '' : `${text}\n`);
-  const virtual = args.findIndex((arg) => arg === '--virtual' || arg === '-t');
-  if (virtual >= 0) args.splice(virtual, 2);
+  const group =
+    args.find((_, i) => /^(--virtual|-t)$/.test(args[i - 1] ?? '')) ??
+    args.find((arg) => arg.startsWith('--virtual='))?.slice('--virtual='.length);
   const [command = '', ...names] = wordsOf(args);
-  if (command === 'del') return yield* apkRemoved(names);
+  if (args.includes('--print-arch')) {
+    yield* say('x86_64');
+    return 0;
+  }
+  // Nothing is ever kept in its cache.
+  if (command === 'cache') return 0;
+  if (command === 'del') {
+    for (const [i, name] of names.entries())
+      if (yield* removePackage(name, 'apk'))
+        yield* tell(`(${i + 1}/${names.length}) Purging ${name}`);
+    yield* tell('OK');
+    return yield* apkRemoved(names);
+  }
   if (command === 'info' || command === 'search' || command === 'list')
     return yield* askApk(
       command,
       args.filter((arg) => arg !== command),
     );
   if (!['add', 'update', 'upgrade'].includes(command)) {
-    yield* sys.write(2, `apk: not simulated: ${command}\n`);
+    yield* sys.write(2, `apk: not simulated: ${command || args.join(' ')}\n`);
     return 125;
   }
   const release = (yield* sys.readText('/etc/alpine-release')).split('.').slice(0, 2).join('.');
@@ -137,10 +91,10 @@ export function* apk(start: ProcessStart): Sys<number> {
   if (code !== undefined) return code;
   for (const [i, name] of names.entries()) {
     yield* tell(`(${i + 1}/${names.length}) Installing ${name}`);
-    yield* place(programsOf(name)!, 'apk');
+    yield* placePackage(name, 'apk', group);
   }
   yield* installModules(start, modulesIn(names));
-  yield* apkAdded(names);
+  yield* apkAdded(group === undefined ? names : [group]);
   if (names.length > 0) yield* tell('Executing busybox.trigger');
   yield* tell(command === 'update' ? 'OK: 20071 distinct packages available' : 'OK');
   return 0;
@@ -150,10 +104,10 @@ const LISTS = '/var/lib/apt/lists';
 
 /** `apt-get`, `apt` and `apt-cache`. */
 export function* aptGet(start: ProcessStart): Sys<number> {
-  const args = start.argv.slice(1).filter((arg, i, all) => arg !== '-o' && all[i - 1] !== '-o');
+  const args = start.argv.slice(1);
   const [command = '', ...names] = wordsOf(args);
   const isQuiet = args.some((arg) => /^-(y?q+y?)$/.test(arg));
-  if (/^(purge|remove)$/.test(command)) return yield* aptRemoved(names);
+  if (/^(purge|remove)$/.test(command)) return yield* aptRemove(names);
   if (/^(clean|autoclean|autoremove|upgrade|dist-upgrade)$/.test(command)) return 0;
   if (/^(list|search|policy|show)$/.test(command)) return yield* askApt(command, names, start.argv);
   if (command === 'update') return yield* updateLists(isQuiet);
@@ -161,18 +115,51 @@ export function* aptGet(start: ProcessStart): Sys<number> {
     yield* sys.write(2, `apt-get: not simulated: ${command}\n`);
     return 125;
   }
-  yield* say('Reading package lists...\nBuilding dependency tree...\nReading state information...');
+  return yield* aptInstall(start, names);
+}
+
+const READING =
+  'Reading package lists...\nBuilding dependency tree...\nReading state information...';
+const counts = (added: number, removed: number) =>
+  `0 upgraded, ${added} newly installed, ${removed} to remove and 0 not upgraded.`;
+/** They need nothing that the base lacks. apt asks only where more comes than was named. */
+const SELF_CONTAINED =
+  /^(dos2unix|dumb-init|figlet|gosu|less|make|net-tools|pv|stress|tini|tree|unzip)$/;
+
+function* aptRemove(names: readonly string[]): Sys<number> {
+  yield* say(READING);
+  const gone: string[] = [];
+  for (const name of names) if (yield* removePackage(name, 'apt')) gone.push(name);
+  if (gone.length > 0) yield* say(`The following packages will be REMOVED:\n  ${gone.join(' ')}`);
+  yield* say(counts(0, gone.length));
+  for (const name of gone) yield* say(`Removing ${name} ...`);
+  return yield* aptRemoved(names);
+}
+
+function* aptInstall(start: ProcessStart, wanted: readonly string[]): Sys<number> {
+  const args = start.argv.slice(1);
+  yield* say(READING);
+  const names: string[] = [];
+  for (const name of wanted)
+    if (yield* isInstalled(name, 'apt'))
+      yield* say(`${bareName(name)} is already the newest version.`);
+    else names.push(name);
+  if (names.length === 0) {
+    yield* say(counts(0, 0));
+    return 0;
+  }
   yield* makeFolder(LISTS);
   const lists = yield* sys.readdir(LISTS);
   if (!lists.some(({ name }) => name.endsWith('InRelease'))) {
     for (const name of names) yield* sys.write(2, `E: Unable to locate package ${name}\n`);
-    return names.length === 0 ? 0 : 100;
+    return 100;
   }
   const code = yield* refuse('apt-get', names);
   if (code !== undefined) return code;
-  const count = `0 upgraded, ${names.length} newly installed, 0 to remove and 0 not upgraded.`;
+  const count = counts(names.length, 0);
   yield* say(`The following NEW packages will be installed:\n  ${names.join(' ')}\n${count}`);
-  if (!args.some((arg) => /^(-\w*y\w*|--yes|--assume-yes)$/.test(arg))) {
+  const isAgreed = args.some((arg) => /^(-\w*(y|qq)\w*|--yes|--assume-yes)$/.test(arg));
+  if (!isAgreed && !names.every((name) => SELF_CONTAINED.test(name))) {
     yield* sys.write(1, 'Do you want to continue? [Y/n] ');
     const answer = (yield* sys.isatty(0)) ? yield* sys.read(0) : new Uint8Array(0);
     // Enter alone means yes.
@@ -183,7 +170,7 @@ export function* aptGet(start: ProcessStart): Sys<number> {
   }
   for (const name of names) {
     yield* say(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...`);
-    yield* place(programsOf(name)!, 'apt');
+    yield* placePackage(name, 'apt');
   }
   for (const name of names) yield* say(`Setting up ${name} ...`);
   yield* aptAdded(names);
@@ -218,8 +205,15 @@ function* updateLists(isQuiet: boolean): Sys<number> {
 
 /** `yum`, `dnf` and `microdnf`. */
 export function* yum(start: ProcessStart): Sys<number> {
-  const [command = '', ...names] = wordsOf(start.argv.slice(1));
-  if (/^(clean|update|upgrade|makecache|remove)$/.test(command)) return 0;
+  const [verb = '', ...words] = wordsOf(start.argv.slice(1));
+  const isCompilers = /^group ?install development.tools$/i.test(`${verb} ${words.join(' ')}`);
+  const [command, names] = isCompilers ? ['install', ['gcc', 'git']] : [verb, words];
+  if (/^(clean|update|upgrade|makecache|autoremove)$/.test(command)) return 0;
+  if (/^(remove|erase)$/.test(command)) {
+    for (const name of names) yield* removePackage(name, 'yum');
+    yield* say('Complete!');
+    return 0;
+  }
   const tool = start.argv[0]!.replace(/.*\//, '');
   if (command !== 'install') {
     yield* sys.write(2, `${tool}: not simulated: ${command}\n`);
@@ -234,7 +228,8 @@ export function* yum(start: ProcessStart): Sys<number> {
   }
   const code = yield* refuse(tool, names);
   if (code !== undefined) return code;
-  for (const name of names) yield* place(programsOf(name)!, 'yum');
+  for (const name of names) yield* placePackage(name, 'yum');
+  yield* installModules(start, modulesIn(names));
   yield* say(`\nInstalled:\n${names.map((name) => `  ${name}.x86_64\n`).join('')}\nComplete!`);
   return 0;
 }

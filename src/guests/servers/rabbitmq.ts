@@ -90,8 +90,33 @@ export function* rabbitmqManagement(start: ProcessStart): Sys<number> {
 }
 
 function* hasManagement(): Sys<boolean> {
-  const text = yield* sys.attempt(sys.readText('/etc/rabbitmq/enabled_plugins'));
-  return !(text instanceof SysError) && text.includes('rabbitmq_management');
+  return (yield* enabledPlugins()).includes('rabbitmq_management');
+}
+
+const PLUGINS = '/etc/rabbitmq/enabled_plugins';
+
+function* enabledPlugins(): Sys<string[]> {
+  const text = yield* sys.attempt(sys.readText(PLUGINS));
+  return text instanceof SysError ? [] : (text.match(/\w+/g) ?? []);
+}
+
+/** Changes the list that the server reads at its start. */
+export function* rabbitmqPlugins({ argv }: ProcessStart): Sys<number> {
+  const [verb = '', ...names] = argv.slice(1).filter((arg) => !arg.startsWith('-'));
+  if (verb !== 'enable' && verb !== 'disable') {
+    yield* sys.write(2, `not simulated: rabbitmq-plugins ${verb}\n`);
+    return 125;
+  }
+  const others = (yield* enabledPlugins()).filter((name) => !names.includes(name));
+  const all = verb === 'enable' ? [...others, ...names].sort() : others;
+  yield* sys.attempt(sys.mkdir('/etc/rabbitmq', 0o755), 'EEXIST');
+  yield* sys.writeFile(PLUGINS, `[${all.join(',')}].\n`, 0o644);
+  const listed = names.map((name) => `  ${name}\n`).join('');
+  yield* sys.write(1, `The following plugins have been ${verb}d:\n${listed}`);
+  yield* sys.write(1, 'Offline change; changes will take effect at broker restart.\n');
+  if (verb === 'enable')
+    yield* sys.write(2, 'not simulated: what plugins do; they are enabled by name only\n');
+  return 0;
 }
 
 function banner(version: string): string {

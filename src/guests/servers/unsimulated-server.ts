@@ -15,10 +15,15 @@ import {
   type ServerState,
 } from './http-server';
 import { nginxProxy } from './nginx-proxy';
+import { which } from './which';
 import { onDemand } from '../on-demand';
 
 /** Asked for that, a program ends; nothing is known to say. */
-const QUESTIONS = ['--help', '-h', 'help', '--version', '-v', '-V', 'version'];
+const QUESTIONS = ['--help', '-h', 'help', '--version', '-version', '-v', '-V', 'version'];
+
+/** What people run in an image to look around. */
+const COMMANDS =
+  /^(\/bin\/)?(sh|bash|cat|ls|env|printenv|id|whoami|pwd|echo|sleep|tail|find|uname)$/;
 
 const PHP_SERVERS = new Map(
   (['php-fpm', 'apache2-foreground'] as const).map((name) => [
@@ -31,19 +36,28 @@ const PHP_SERVERS = new Map(
 interface Outside {
   readonly name: string;
   readonly ports: readonly string[];
+  /** It stands for what an image of the Hub starts with, not for something that was compiled. */
+  readonly isEntry?: boolean;
 }
 
 /** The facts stand in the executable's second line, unless they are given. */
 function* outsideOfFile(): Sys<Outside> {
   const fd = yield* sys.open('/proc/self/exe', { read: true });
-  const [, facts = ''] = decodeUtf8(yield* sys.read(fd, 4096)).split('\n');
+  const [first = '', facts = ''] = decodeUtf8(yield* sys.read(fd, 4096)).split('\n');
   yield* sys.close(fd);
   const [name = '', ...ports] = facts.split(' ');
-  return { name, ports };
+  return { name, ports, isEntry: first.startsWith('#!') };
 }
 
 export function* unsimulatedServer(start: ProcessStart, given?: Outside): Sys<number> {
-  const { name, ports } = given ?? (yield* outsideOfFile());
+  const { name, ports, isEntry } = given ?? (yield* outsideOfFile());
+  const [, command = '', ...args] = start.argv;
+  // As the entry scripts of images do: `docker run IMAGE bash` is a shell.
+  if (isEntry && start.resume === undefined && COMMANDS.test(command)) {
+    const path = yield* which(command, start.env['PATH'] ?? '');
+    if (path !== undefined && (yield* sys.exists(path)))
+      return yield* sys.exec(path, [command, ...args], start.env);
+  }
   if (start.argv.slice(1).some((word) => QUESTIONS.includes(word))) {
     yield* sys.write(2, `not simulated: ${name}\n`);
     return 125;

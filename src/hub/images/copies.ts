@@ -13,6 +13,7 @@ const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
   [/^(?:amd64|i386|arm32v[5-7]|arm64v8|ppc64le|s390x)\/([^/]+)$/, 'library/$1'],
   [/^docker\.elastic\.co\/(elasticsearch|kibana|logstash)\/\1$/, 'library/$1'],
   [/^quay\.io\/prometheus\/(\w+(?:-\w+)?)$/, 'prom/$1'],
+  [/^grafana\/grafana-(?:oss|enterprise)$/, 'grafana/grafana'],
   [/^quay\.io\/(minio\/minio)$/, '$1'],
   [/^quay\.io\/(jupyter\/.+)$/, '$1'],
   [/^public\.ecr\.aws\/(bitnami\/.+)$/, '$1'],
@@ -49,6 +50,7 @@ diamol/redis latest=redis:4.0.14-alpine3.11
 diamol/registry latest=registry:2.6.2
 diamol/traefik latest=traefik:v2.1.1
 mhart/alpine-node 6.9.4=node:6.9.4-alpine
+teamcloudyuga/python alpine=python:3.6-alpine
 `;
 
 /** Tags that are other images under a further name. */

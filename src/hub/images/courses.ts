@@ -104,6 +104,22 @@ CMD ["python", "./app.py"]`,
     FLASK_APPS,
   ),
   plain(
+    'polinux/stress',
+    'alpine:%',
+    'RUN apk add --update bash g++ make curl && make install\n  rest /usr/local/bin/stress /bin/bash',
+    `latest 1.0.4; 2020-05-12; on:3.11 9.8/4.1`,
+  ),
+  plain(
+    'ajeetraina/hellowhale',
+    'nginx:%',
+    'COPY html /usr/share/nginx/html\n  rest &site',
+    `latest; 2018-01-22; on:1.13 109/44.5`,
+    {
+      site: (layer) =>
+        layer.file('/usr/share/nginx/html/index.html', '<h1>Hello Docker Whale!</h1>\n'),
+    },
+  ),
+  plain(
     'jpetazzo/clock',
     'busybox:%',
     `CMD ["/bin/sh", "-c", "while date; do sleep 1; done"]`,

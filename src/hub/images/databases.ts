@@ -254,7 +254,7 @@ ENV MONGO_VERSION=%V%
 RUN |2 MONGO_PACKAGE=mongodb-org MONGO_REPO=repo.mongodb.org /bin/sh -c set -x \t&& export \
 DEBIAN_FRONTEND=noninteractive \t&& apt-get install -y $MONGO_PACKAGE=$MONGO_VERSION
   rest /usr/bin/mongod /usr/bin/mongos /usr/bin/mongodump /usr/bin/mongorestore \
-/usr/bin/mongostat &shell
+/usr/bin/mongostat /usr/bin/mongoimport /usr/bin/mongoexport &shell
 VOLUME [/data/db /data/configdb]
 ENV HOME=/data/db
 COPY docker-entrypoint.sh /usr/local/bin/

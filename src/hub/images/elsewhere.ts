@@ -63,9 +63,9 @@ provectuslabs/kafka-ui; latest v0.7.2; 2024-04-10; 280/150; alpine:3.18; /bin/sh
 keycloak/keycloak; latest @17..26.0; 2024-11-01; 440/220; rockylinux:9; /opt/keycloak/bin/kc.sh; 8080 8443
 hashicorp/terraform; latest 1.@0..10.0; 2024-11-27; 118/40; alpine:3.20; /bin/terraform
 hashicorp/packer; latest 1.11.2 light; 2024-07-22; 220/80; alpine:3.20; /bin/packer
-prom/pushgateway; latest v1.@0..10.0; 2024-09-20; 25/12; scratch; /bin/pushgateway; 9091
-prom/blackbox-exporter; latest v0.@16..25.0; 2024-04-09; 27/13; scratch; /bin/blackbox_exporter; 9115
-prom/mysqld-exporter; latest v0.@12..16.0; 2024-11-01; 22/11; scratch; /bin/mysqld_exporter; 9104
+prom/pushgateway; latest v1.@0..10.0; 2024-09-20; 25/12; busybox:1.36; /bin/pushgateway; 9091
+prom/blackbox-exporter; latest v0.@16..25.0; 2024-04-09; 27/13; busybox:1.36; /bin/blackbox_exporter; 9115
+prom/mysqld-exporter; latest v0.@12..16.0; 2024-11-01; 22/11; busybox:1.36; /bin/mysqld_exporter; 9104
 grafana/loki; latest 2.@0..9.0 3.@0..3.0; 2024-11-20; 100/35; scratch; /usr/bin/loki -config.file=/etc/loki/local-config.yaml; 3100
 grafana/promtail; latest 2.@0..9.0 3.@0..3.0; 2024-11-20; 200/70; debian:bookworm-slim; /usr/bin/promtail -config.file=/etc/promtail/config.yml; 9080
 netdata/netdata; latest stable v1.@30..47.0; 2024-11-01; 750/260; debian:bookworm-slim; /usr/sbin/run.sh; 19999
@@ -77,7 +77,7 @@ giantswarm/helloworld; latest; 2018-01-10; 5/2.2; scratch; /bin/helloworld; 8080
 kodekloud/webapp-color; latest v1 v2 v3; 2019-01-22; 85/32; alpine:3.8; /usr/bin/python /opt/app.py; 8080
 kodekloud/simple-webapp; latest; 2019-01-22; 85/32; alpine:3.8; /usr/bin/python /opt/app.py; 8080
 mmumshad/simple-webapp-color; latest; 2019-01-22; 85/32; alpine:3.8; /usr/bin/python /opt/app.py; 8080
-nigelpoulton/gsd; latest swarm2023 swarm-stack web2023 first-container; 2023-02-20; 186/60; alpine:3.17; /usr/bin/node app.js; 8080
+nigelpoulton/gsd; latest ctr2023 swarm2023 swarm-stack web2023 first-container; 2023-02-20; 186/60; alpine:3.17; /usr/bin/node app.js; 8080
 nigelpoulton/ddd-book; latest ai-be ai-fe swarm-app web0.1 web0.2; 2024-02-20; 186/60; alpine:3.19; /usr/bin/node app.js; 8080
 pypiserver/pypiserver; latest v1.5.2 v2.0.1 v2.1.1; 2024-04-25; 90/34; alpine:3.19; /entrypoint.sh run; 8080
 stefanprodan/caddy; latest; 2018-05-30; 40/15; alpine:3.7; /usr/bin/caddy -agree; 80 443
@@ -245,6 +245,18 @@ in28min/todo-front-end 0.0.1-SNAPSHOT 80
 in28min/todo-web-application-mysql 0.0.1-SNAPSHOT 8080
 in28min/todo-web-application-h2 0.0.1-SNAPSHOT 8080
 ajeetraina/apache latest 80
+ajeetraina/apache-jmeter-base latest 1099
+ajeetraina/apache-jmeter-master latest 60000
+ajeetraina/apache-jmeter-server latest 1099
+alexellis2/href-counter latest,0.1.0 8080
+basi/alertmanager v0.1.0 9093
+basi/grafana v4.1.1 3000
+basi/node-exporter v1.13.0 9100
+basi/prometheus-swarm v0.4.1,v0.4.3 9090
+basi/socat v0.1.0 4999
+mcano/compose-to-swarm v1 80
+percona/percona-xtradb-cluster latest,5.7,8.0 3306
+selaworkshops/python-app 1.0,2.0 5000
 ajeetraina/redis-flask latest 5000
 amouat/dnmonster 1.0,latest 8080
 fundamentalsofdocker/ch11-db 2.0 5432
@@ -252,6 +264,7 @@ fundamentalsofdocker/ch11-web 2.0 3000
 teamcloudyuga/rsvpapp mooc,latest 5000
 sebmoule/vote_result latest 80
 sebmoule/vote_vote latest 80
+sebmoule/vote_worker latest 80
 sheepkiller/kafka-manager latest 9000
 cloudflare/unsee v0.8.0 8080
 anchore/anchore-engine v0.5.1,v0.5.2,latest 8228

@@ -63,7 +63,8 @@ ENV LANG=C.UTF-8
 ENV JAVA_VERSION=%V%
 RUN set -eux; \tcurl -fL -o openjdk.tgz "$downloadUrl"; \ttar --extract --file openjdk.tgz \
 --directory "$JAVA_HOME" --strip-components 1; \tjava --version
-  rest /opt/java/openjdk/bin/java /opt/java/openjdk/bin/javac /opt/java/openjdk/bin/jar
+  rest /opt/java/openjdk/bin/java /opt/java/openjdk/bin/javac /opt/java/openjdk/bin/jar \
+/opt/java/openjdk/bin/jshell /opt/java/openjdk/bin/keytool /opt/java/openjdk/bin/jlink
 CMD ["jshell"]`;
   const withFiles = (files: string) =>
     recipe.replace('openjdk/bin/java ', `openjdk/bin/java ${files} `);

@@ -1,6 +1,6 @@
 /** The official nginx images, from 1.7 of 2014 to the ones of today. */
 import { wordTable } from '../../base';
-import type { LayerBuilder } from '../../content';
+import { initScript, type LayerBuilder } from '../../content';
 import type { Values } from './layer-files';
 import { onAlpine, onDebian, type Family } from './recipe';
 
@@ -37,12 +37,12 @@ until 1.15: RUN set -x \t&& apt-get update \t&& apt-get install --no-install-rec
 --no-install-suggests -y gnupg1 apt-transport-https ca-certificates nginx=$NGINX_VERSION \
 nginx-module-njs=$NJS_VERSION
   rest user:nginx:101:/nonexistent:/bin/false /usr/sbin/nginx /usr/sbin/nginx-debug->nginx &site \
-&later
+&service &later
 since 1.16: RUN set -x     && groupadd --system --gid 101 nginx     && useradd --system --gid \
 nginx --uid 101 nginx     && apt-get update     && apt-get install -y nginx=$NGINX_VERSION \
 nginx-module-njs
   rest user:nginx:101:/nonexistent:/bin/false /usr/sbin/nginx /usr/sbin/nginx-debug->nginx &site \
-&later${ENDING}`;
+&service &later${ENDING}`;
 
 const ALPINE = `
 ${MAINTAINER}
@@ -57,7 +57,12 @@ RUN set -x     && addgroup -g 101 -S nginx     && adduser -S -D -H -u 101 -h /va
 export const nginx: Family = {
   name: 'nginx',
   flavours: { debian: onDebian(DEBIAN), alpine: onAlpine(ALPINE) },
-  fills: { site: siteFiles, later: laterFiles },
+  fills: {
+    site: siteFiles,
+    later: laterFiles,
+    service: (layer) =>
+      layer.file('/etc/init.d/nginx', initScript('nginx', 'nginx', 'nginx -s reload'), 0o755),
+  },
   releases: `
 1.25.3 1.25 1 mainline latest; 2023-10-24T22:44:45Z; debian:bookworm 186.8/70.6; alpine:3.18 42.6/17.5; NJS=0.8.2
 1.27.3 1.27 1..2; 2024-11-26; debian:bookworm 192/72.9; alpine:3.20 47/18.9; NJS=0.8.7

@@ -70,9 +70,9 @@ minio/minio; latest edge RELEASE.2019-02-26T19-51-46Z RELEASE.2021-06-17T00-10-4
 portainer/agent; 2.19.1 latest; 2023-09-20; 166/60; scratch; /app/agent; 9001
 portainer/portainer; 1.24.2 latest; 2021-01-04; 170/71; scratch; /portainer; 9000; /data
 portainer/portainer-ce; 2.19.5 latest alpine linux-amd64 lts sts; 2023-09-20; 279/99; scratch; /portainer; 8000 9000 9443; /data
-prom/alertmanager; v0.26.0 latest; 2023-08-23; 69.7/31; scratch; /bin/alertmanager; 9093; /alertmanager
-prom/node-exporter; v1.6.1 latest; 2023-07-17; 22.8/12; scratch; /bin/node_exporter; 9100
-prom/prometheus; v2.47.2 latest; 2023-10-11; 245/97; scratch; /bin/prometheus --config.file=/etc/prometheus/prometheus.yml; 9090; /prometheus
+prom/alertmanager; v0.26.0 latest; 2023-08-23; 69.7/31; busybox:1.36; /bin/alertmanager; 9093; /alertmanager
+prom/node-exporter; v1.6.1 latest; 2023-07-17; 22.8/12; busybox:1.36; /bin/node_exporter; 9100
+prom/prometheus; v2.47.2 latest; 2023-10-11; 245/97; busybox:1.36; /bin/prometheus --config.file=/etc/prometheus/prometheus.yml; 9090; /prometheus
 swarmpit/swarmpit; 1.9 latest; 2020-05-21; 282/138; debian:buster-slim; /usr/bin/java -jar swarmpit.jar; 8080
 bitnami/redis; 7.2 latest; 2023-11-15; 95/34; debian:bookworm-slim; /opt/bitnami/scripts/redis/run.sh; 6379
 bitnami/nginx; 1.25 latest; 2023-11-15; 95/34; debian:bookworm-slim; /opt/bitnami/scripts/nginx/run.sh; 8080 8443
@@ -93,8 +93,8 @@ hashicorp/vault; 1.15.2 latest; 2023-11-09; 420/151; alpine:3.18; /bin/vault ser
 jenkins; 2.60.3 latest; 2018-07-17; 696/310; debian:stretch; /usr/local/bin/jenkins.sh; 8080 50000; /var/jenkins_home
 kennethreitz/httpbin; latest; 2018-10-24; 534/200; ubuntu:18.04; /usr/local/bin/gunicorn -b 0.0.0.0:80 httpbin:app -k gevent; 80
 mendhak/http-https-echo; 31 latest; 2023-10-20; 165/57; alpine:3.18; /usr/local/bin/node ./index.js; 8080 8443
-polinux/stress; latest; 2020-05-12; 9.8/4.1; alpine:3.11; /usr/local/bin/stress
-progrium/stress; latest; 2014-07-28; 282/105; ubuntu:14.04; /usr/bin/stress --verbose
+byrnedo/alpine-curl; 0.1.8 0.1.7 0.1 latest; 2019-02-15; 6.9/3.4; alpine:3.9; /usr/bin/curl
+progrium/stress; latest; 2014-07-28; 282/105; ubuntu:14.04; /usr/bin/stress
 swarm; 1.2.9 latest; 2018-05-18; 13/5.4; scratch; /swarm --help; 2375
 `;
 
@@ -104,6 +104,9 @@ const TOOLS = ['traefik', 'certbot/certbot', 'swarm'];
 /** Those whose programs run here. */
 const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'alpine/git': '/usr/bin/git',
+  'alpine/socat': '/usr/bin/socat',
+  'byrnedo/alpine-curl': '/usr/bin/curl',
+  'progrium/stress': '/usr/bin/stress',
   composer: '/usr/bin/composer',
   'ghcr.io/astral-sh/uv': '/uv /uvx',
   'kennethreitz/httpbin': '/usr/local/bin/gunicorn=httpbin',

@@ -73,7 +73,7 @@ ENV REDIS_DOWNLOAD_URL=http://download.redis.io/releases/redis-%V%.tar.gz
 ENV REDIS_DOWNLOAD_SHA=%SHA%
 RUN set -eux; \t\twget -O redis.tar.gz "$REDIS_DOWNLOAD_URL"; \techo "$REDIS_DOWNLOAD_SHA \
 *redis.tar.gz" | sha256sum -c -; \tmake -C /usr/src/redis install; \tredis-server --version
-  rest /usr/local/bin/redis-server /usr/local/bin/redis-cli \
+  rest /usr/local/bin/redis-server /usr/local/bin/redis-cli /usr/local/bin/redis-benchmark \
 /usr/local/bin/redis-sentinel->redis-server
 RUN mkdir /data && chown redis:redis /data
   0 98 /data/:999

@@ -99,10 +99,12 @@ after; 2017-04-28; on:3.11 157/56; A=Java B=.NET`,
 }
 
 const TOOLBOX =
-  'bash curl dig drill ip iperf iperf3 jq nc netstat nmap nslookup ping ss tcpdump traceroute';
-const toolPaths = TOOLBOX.split(' ')
-  .map((name) => `/usr/bin/${name}`)
-  .join(' ');
+  'ab conntrack ctop curl dig drill ethtool file fping git host http iftop ip iperf iperf3 iptables ipvsadm jq ' +
+  'mtr nc netstat nft ngrep nmap nslookup openssl ping socat ss ssh strace tcpdump tshark vim';
+const toolPaths = [
+  ...TOOLBOX.split(' ').map((name) => `/usr/bin/${name}`),
+  '/bin/bash /bin/zsh /usr/sbin/brctl',
+].join(' ');
 
 export const TUTORIALS: readonly Family[] = [
   ...['traefik/whoami', 'containous/whoami', 'emilevauge/whoami'].map((name) =>

@@ -73,14 +73,22 @@ export class FileWork implements StepWork, Wakeable {
     const result = this.vertex.inputs[action.from]?.result ?? EMPTY_RESULT;
     const source = this.solver.open(result);
     const paths =
-      action.wildcard && hasWildcards(action.src)
-        ? wildcardMatches(source, action.src).map(({ path }) => path)
-        : [action.src];
+      action.wildcard && hasWildcards(action.src) ? this.matches(source, action.src) : [action.src];
     for (const path of paths) {
       if (target.excludes?.matches(joinPath('/', path).slice(1)) === true) continue;
       if (action.unpack && this.unpack(target, action, source, path)) continue;
       copyOne(target, action, source, path);
     }
+  }
+
+  /** fsutil's `ResolveWildcards` walks the folder before the first wildcard, which has to be there. */
+  private matches(source: FileSystem, pattern: string): string[] {
+    const folder = joinPath('/', pattern).replace(/\/[^/]*[*?[].*/s, '');
+    if (folder !== '' && !findIn(source, folder)) {
+      const mount = '/var/lib/docker/tmp/buildkit-mount000000000';
+      throw new BuildFailure(`lstat ${mount}${folder}: no such file or directory`);
+    }
+    return wildcardMatches(source, pattern).map(({ path }) => path);
   }
 
   /** ADD of an archive; false for what is none. */

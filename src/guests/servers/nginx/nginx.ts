@@ -4,16 +4,19 @@
  * pages and logs. What a configuration asks for beyond that stops it with a word about it.
  */
 import { wordTable } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { catchSignals } from '../http-server';
 import { checkBlock } from './directives';
 import { readSettings } from './read-settings';
 import type { Settings } from './settings';
-import { ConfigFault, readFile } from './syntax';
+import { ConfigFault, readFile, type Directive } from './syntax';
 
 import { ERROR_LOG, errorTime, openLog } from './logs';
 
 const CONFIG = '/etc/nginx/nginx.conf';
+
+const USAGE =
+  'Usage: nginx [-?hvVtTq] [-s signal] [-p prefix]\n             [-e filename] [-c filename] [-g directives]\n';
 
 function versionOf(start: ProcessStart): string {
   return (start.env['NGINX_VERSION'] ?? '1.25.3').replace(/-.*$/, '');
@@ -21,7 +24,15 @@ function versionOf(start: ProcessStart): string {
 
 /** The program `nginx`. */
 export function* nginx(start: ProcessStart): Sys<number> {
-  const args = start.argv.slice(1);
+  // Letters without a value may stand together: `-tq`.
+  const args = start.argv.slice(1).flatMap((arg) =>
+    /^-[vVtTq]+$/.test(arg)
+      ? arg
+          .slice(1)
+          .split('')
+          .map((letter) => `-${letter}`)
+      : arg,
+  );
   const version = versionOf(start);
   if (args.includes('-v') || args.includes('-V')) {
     yield* sys.write(2, `nginx version: nginx/${version}\n`);
@@ -29,9 +40,15 @@ export function* nginx(start: ProcessStart): Sys<number> {
   }
   const at = args.findIndex((arg) => arg === '-c');
   const file = at < 0 ? CONFIG : (args[at + 1] ?? CONFIG);
-  if (args.includes('-t') || args.includes('-T')) return yield* testConfig(file);
-  if (args.includes('-s')) return yield* signalMaster(args[args.indexOf('-s') + 1] ?? '');
-  const bad = args.find((arg) => arg.startsWith('-') && !['-g', '-c', '-p'].includes(arg));
+  if (args.includes('-t') || args.includes('-T')) return yield* testConfig(file, args);
+  if (args.includes('-s')) return yield* signalMaster(args[args.indexOf('-s') + 1] ?? '', file);
+  if (args.includes('-h') || args.includes('-?')) {
+    yield* sys.write(2, `nginx version: nginx/${version}\n${USAGE}`);
+    return 0;
+  }
+  const bad = args.find(
+    (arg) => arg.startsWith('-') && !['-g', '-c', '-p', '-e', '-q'].includes(arg),
+  );
   if (bad !== undefined) {
     yield* sys.write(2, `nginx: invalid option: "${bad.slice(1)}"\n`);
     return 1;
@@ -67,29 +84,84 @@ function* loadConfig(file: string): Sys<Settings | number> {
   }
 }
 
-function* testConfig(file: string): Sys<number> {
+function* testConfig(file: string, args: readonly string[]): Sys<number> {
   const settings = yield* loadConfig(file);
   if (typeof settings === 'number') {
     yield* sys.write(2, `nginx: configuration file ${file} test failed\n`);
     return settings;
   }
-  yield* sys.write(
-    2,
-    `nginx: the configuration file ${file} syntax is ok\n` +
-      `nginx: configuration file ${file} test is successful\n`,
-  );
+  if (!args.includes('-q'))
+    yield* sys.write(
+      2,
+      `nginx: the configuration file ${file} syntax is ok\n` +
+        `nginx: configuration file ${file} test is successful\n`,
+    );
+  if (args.includes('-T'))
+    for (const path of filesOf(file, yield* readFile(file)))
+      yield* sys.write(1, `# configuration file ${path}:\n${yield* sys.readText(path)}\n`);
   return 0;
+}
+
+/** The files that directives came from, in the order in which they were read. */
+function filesOf(main: string, directives: readonly Directive[]): Set<string> {
+  const files = new Set([main]);
+  const waiting = directives.toReversed();
+  for (let next = waiting.pop(); next; next = waiting.pop()) {
+    files.add(next.file);
+    for (const inner of next.block?.toReversed() ?? []) waiting.push(inner);
+  }
+  return files;
 }
 
 const SIGNALS = { stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' } as const;
 
-/** `nginx -s reload`: the master is process 1 of its container. */
-function* signalMaster(name: string): Sys<number> {
+/** `nginx -s reload`. */
+function* signalMaster(name: string, file: string): Sys<number> {
   if (!Object.hasOwn(SIGNALS, name)) {
     yield* sys.write(2, `nginx: invalid option: "-s ${name}"\n`);
     return 1;
   }
-  yield* sys.kill(1, SIGNALS[name as keyof typeof SIGNALS]);
+  const settings = yield* loadConfig(file);
+  if (typeof settings === 'number') return settings;
+  const written = yield* sys.attempt(sys.readText(settings.pidFile));
+  // A master that may not write its file runs here all the same, as process 1.
+  const isFirst = written instanceof SysError && (yield* isMaster(1));
+  const pid = isFirst ? 1 : written instanceof SysError ? 0 : Number(written);
+  const signal = SIGNALS[name as keyof typeof SIGNALS];
+  if (pid > 0 && !((yield* sys.attempt(sys.kill(pid, signal))) instanceof SysError)) return 0;
+  const why =
+    pid > 0
+      ? `[alert] kill(${pid}, ${signalNumber(signal)}) failed (3: No such process)`
+      : `[error] open() "${settings.pidFile}" failed (2: No such file or directory)`;
+  yield* sys.write(2, `nginx: ${why}\n`);
+  return 1;
+}
+
+function* isMaster(pid: number): Sys<boolean> {
+  const line = yield* sys.attempt(sys.readText(`/proc/${pid}/cmdline`));
+  return !(line instanceof SysError) && line.startsWith('nginx: master');
+}
+
+/** What a master in the background is started with: its sockets, from descriptor 3 on. */
+interface Detached {
+  readonly listeners: readonly number[];
+}
+
+/** As a daemon does: a copy goes on, and whoever started this one sees it end. A container ends with it. */
+function* detach(start: ProcessStart, listeners: readonly number[], pidFile: string): Sys<number> {
+  const nothing = yield* sys.open('/dev/null', { read: true, write: true });
+  // The images lead their logs to the streams that nginx was started with.
+  const log = yield* sys.attempt(sys.lstat(ERROR_LOG));
+  const keepsStreams = !(log instanceof SysError) && log.type === 'symlink';
+  const image: Detached = { listeners: listeners.map((_, i) => 3 + i) };
+  const pid = yield* sys.spawn({
+    ...{ program: 'nginx', image, argv: start.argv, env: start.env, setsid: true },
+    fds: [
+      ...[0, 1, 2].map((fd) => [fd, fd > 0 && keepsStreams ? fd : nothing] as const),
+      ...listeners.map((fd, i) => [3 + i, fd] as const),
+    ],
+  });
+  yield* sys.attempt(sys.writeFile(pidFile, `${pid}\n`));
   return 0;
 }
 
@@ -107,12 +179,16 @@ function* master(start: ProcessStart, version: string, file: string): Sys<number
   if (!state) {
     const settings = yield* loadConfig(file);
     if (typeof settings === 'number') return settings;
-    const listeners: number[] = [];
-    for (const port of settings.ports) {
+    const detached = start.image as Detached | undefined;
+    const listeners = [...(detached?.listeners ?? [])];
+    for (const port of detached ? [] : settings.ports) {
       const fd = yield* listenOn(port);
       if (fd === undefined) return 1;
       listeners.push(fd);
     }
+    const staysInFront = start.argv.some((arg) => /\bdaemon\s+off\b/.test(arg));
+    if (settings.isDaemon && !staysInFront && !detached)
+      return yield* detach(start, listeners, settings.pidFile);
     yield* catchSignals(['TERM', 'QUIT', 'INT', 'HUP']);
     const errorLog = yield* openLog(ERROR_LOG, 2);
     if (Number(version.split('.')[1]) >= 21) yield* announce(start, version, errorLog);

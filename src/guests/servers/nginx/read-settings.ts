@@ -40,6 +40,7 @@ export function* readSettings(main: readonly Directive[]): Sys<Settings> {
     ports: [...new Set(servers.flatMap((server) => server.ports))],
     upstreams: Object.fromEntries(upstreams),
     maps: mapsOf(http),
+    isDaemon: all(main, 'daemon')[0]?.args[0] !== 'off',
     pidFile: all(main, 'pid')[0]?.args[0] ?? '/var/run/nginx.pid',
   };
 }

@@ -186,6 +186,8 @@ export interface Settings {
   readonly maps: Readonly<Record<string, VariableMap>>;
   /** Holds the master's number while it runs. */
   readonly pidFile: string;
+  /** It leaves for the background, unless its command line says otherwise. */
+  readonly isDaemon: boolean;
 }
 
 const UNITS_US: Readonly<Record<string, number>> = wordTable({

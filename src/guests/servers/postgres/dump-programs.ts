@@ -69,7 +69,7 @@ function* called(start: ProcessStart, words = WORDS): Sys<Called | number> {
   const all = (letter: string) =>
     given.letters.flatMap(([own, value]) => (own === letter ? [value] : []));
   const has = (letter: string) => all(letter).length > 0;
-  return { name, given, has, all, version, target: targetOf(given, start.env) };
+  return { name, given, has, all, version, target: yield* targetOf(given, start.env) };
 }
 
 function* connected({ name }: Called, target: Target): Sys<number | undefined> {

@@ -1,6 +1,6 @@
 /** The command line of psql, and of pg_isready, which takes some of it. */
 import { wordTable } from '../../../base';
-import type { ProcessStart } from '../../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../../kernel';
 import type { Target } from './connection';
 
 export interface Format {
@@ -84,7 +84,7 @@ export function splitOptions(
   return { letters, words };
 }
 
-export function optionsOf({ argv, env }: ProcessStart): Options | string {
+export function* optionsOf({ argv, env }: ProcessStart): Sys<Options | string> {
   const given = splitOptions(argv.slice(1), { valued: VALUED, plain: PLAIN });
   if (typeof given === 'string') return `${argv[0]}: ${given}`;
   const { letters } = given;
@@ -101,7 +101,7 @@ export function optionsOf({ argv, env }: ProcessStart): Options | string {
     .map(([, value]) => value.split(/=(.*)/s).slice(0, 2) as [string, string?])
     .map(([name, value = '']) => [name, value] as const);
   return {
-    ...{ target: targetOf(given, env), actions, variables: Object.fromEntries(variables) },
+    ...{ target: yield* targetOf(given, env), actions, variables: Object.fromEntries(variables) },
     format: {
       ...{ isAligned: !has('A'), isCsv: has('csv'), isBare: has('t'), isExpanded: has('x') },
       ...{ separator: last('F') ?? '|', missing: nullOf(letters) },
@@ -112,9 +112,9 @@ export function optionsOf({ argv, env }: ProcessStart): Options | string {
 }
 
 /** Whom the clients of PostgreSQL mean: by their options, their words and the environment. */
-export function targetOf({ letters, words }: Given, env: ProcessStart['env']): Target {
+export function* targetOf({ letters, words }: Given, env: ProcessStart['env']): Sys<Target> {
   const last = (letter: string) => letters.findLast(([own]) => own === letter)?.[1];
-  const user = last('U') ?? words[1] ?? env['PGUSER'] ?? env['USER'] ?? 'root';
+  const user = last('U') ?? words[1] ?? env['PGUSER'] ?? (yield* ownName());
   const host = last('h') ?? env['PGHOST'] ?? '';
   return {
     // Without a host the socket of the filesystem is meant, which trusts everybody.
@@ -123,6 +123,14 @@ export function targetOf({ letters, words }: Given, env: ProcessStart['env']): T
     ...{ user, password: env['PGPASSWORD'] },
     ...addressOf(last('d') ?? words[0] ?? env['PGDATABASE'] ?? user),
   };
+}
+
+/** libpq goes by the account that it runs as, whatever USER says. */
+function* ownName(): Sys<string> {
+  const { uid } = yield* sys.getuid();
+  const accounts = yield* sys.attempt(sys.readText('/etc/passwd'));
+  const entry = new RegExp(`^([^:\\n]+):[^:\\n]*:${uid}:`, 'm');
+  return (typeof accounts === 'string' ? entry.exec(accounts)?.[1] : undefined) ?? 'root';
 }
 
 const nullOf = (letters: Given['letters']) =>

@@ -14,7 +14,7 @@ export function* psql(start: ProcessStart, given?: string): Sys<number> {
     yield* sys.write(1, `psql (PostgreSQL) ${version}\n`);
     return 0;
   }
-  const options = optionsOf(start);
+  const options = yield* optionsOf(start);
   if (typeof options === 'string') {
     yield* sys.write(2, `${options}\npsql: hint: Try "psql --help" for more information.\n`);
     return 1;
@@ -261,7 +261,7 @@ function* readLine(): Sys<string | undefined> {
 
 /** The program `pg_isready`. */
 export function* pgIsReady(start: ProcessStart): Sys<number> {
-  const options = optionsOf(start);
+  const options = yield* optionsOf(start);
   if (typeof options === 'string') {
     yield* sys.write(
       2,

@@ -27,12 +27,26 @@ export function* redisServer(start: ProcessStart): Sys<number> {
       else yield* sys.write(2, options.text);
       return 1;
     }
+    if (options.settings.get('daemonize') === 'yes' && start.image === undefined)
+      return yield* detach(start);
     const begun = yield* begin(version, options);
     if (typeof begun === 'number') return begun;
     server = begun;
   }
   const { server: ended } = yield* converse(server, answer, start.resume !== undefined, leave);
   return yield* end(ended.world);
+}
+
+/** Time for the server to listen, which the real one takes before it leaves. */
+const DETACH_US = 50_000;
+
+/** `daemonize yes`: a copy goes on in the background. A container ends with the first. */
+function* detach({ argv, env }: ProcessStart): Sys<number> {
+  const nothing = yield* sys.open('/dev/null', { read: true, write: true });
+  const fds = [0, 1, 2].map((fd) => [fd, nothing] as const);
+  yield* sys.spawn({ program: 'redis-server', image: 'daemon', argv, env, fds, setsid: true });
+  yield* sys.sleep(DETACH_US);
+  return 0;
 }
 
 function* end(world: World): Sys<number> {

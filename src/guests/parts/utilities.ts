@@ -1,0 +1,13 @@
+/** Programs of system packages that people put into their images. */
+import type { Program, ProgramTable } from '../../kernel';
+import { socat } from '../servers/utilities/socat';
+import { sshKeygen } from '../servers/utilities/ssh-keygen';
+import { stress } from '../servers/utilities/stress';
+import { supervisord } from '../servers/utilities/supervisord';
+
+export const programs: ProgramTable = new Map<string, Program>([
+  ['socat', socat],
+  ['ssh-keygen', sshKeygen],
+  ['stress', stress],
+  ['supervisord', supervisord],
+]);
