@@ -20,7 +20,7 @@ const bash = shellProgram('bash');
 /** What people type into zsh is mostly right in bash too. */
 const zsh: Program = function* (start) {
   if (start.resume === undefined && start.image === undefined)
-    yield* sys.write(2, 'zsh: not simulated: its own syntax; bash stands in for it\n');
+    yield* sys.write(2, 'zsh: not simulated: the syntax of zsh; bash stands in for it\n');
   return yield* bash(start);
 };
 

@@ -22,7 +22,8 @@ case "$1" in
   --set)
     [ -L "/etc/alternatives/$2" ] || { echo "update-alternatives: error: no alternatives for $2" >&2; exit 2; }
     ln -sf "$3" "/etc/alternatives/$2" ;;
-  *) echo "not simulated: update-alternatives $1" >&2; exit 125 ;;
+  *) echo >&2 not simulated: other verbs of update-alternatives
+    exit 125 ;;
 esac
 `;
 
@@ -43,7 +44,8 @@ verb=$1; shift
 case "$verb" in
   hold) for name; do echo "$name set on hold."; done ;;
   unhold|auto|manual|showmanual) ;;
-  *) echo "not simulated: apt-mark $verb" >&2; exit 125 ;;
+  *) echo >&2 not simulated: other verbs of apt-mark
+    exit 125 ;;
 esac
 `;
 

@@ -53,7 +53,7 @@ export function* npx(start: ProcessStart, args: readonly string[]): Sys<number> 
 const byNameOnly = (name: string) =>
   new NpmError(
     [
-      `not simulated: the package ${name}. It can come as a file: \`npm pack ${name}\` makes one, \`npm install ./FILE.tgz\` takes it`,
+      `not simulated: the package ${name}; it can come as a file: npm pack ${name} makes one, npm install ./FILE.tgz takes it`,
     ],
     NOT_SIMULATED,
   );

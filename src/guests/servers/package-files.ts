@@ -31,7 +31,7 @@ export function pathOfProgram(file: string, manager: Manager): string {
 }
 
 const noService = (name: string, image: string): Files => ({
-  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: the server of this package; ${image}" >&2\nexit 125\n`,
+  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: servers of databases and ssh as packages; ${image}" >&2\nexit 125\n`,
 });
 
 const nginxConf = (user: string, includes: readonly string[], site = '') => `user ${user};
