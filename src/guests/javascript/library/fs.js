@@ -83,6 +83,8 @@ const fs = {
     }
   },
   writeFileSync(path, data, options) {
+    // Before Node 14 anything was made text.
+    if (typeof data === 'number' && parseInt(process.versions.node, 10) < 14) data = String(data);
     if (typeof data !== 'string' && !ArrayBuffer.isView(data))
       throw $.invalid(
         'data',

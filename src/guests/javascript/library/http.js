@@ -343,10 +343,17 @@ function request(target, options, done) {
   return new ClientRequest(options, done);
 }
 const get = (...args) => request(...args).end();
+// Node's is a function that also works without `new`, which is how lessons about socket.io call it.
+function PlainServer(...args) {
+  if (new.target) return Reflect.construct(Server, args, new.target);
+  return this instanceof Server ? Server.apply(this, args) : new Server(...args);
+}
+PlainServer.prototype = Server.prototype;
+Object.defineProperty(PlainServer, 'name', { value: 'Server' });
 module.exports = {
   STATUS_CODES,
   METHODS,
-  Server,
+  Server: PlainServer,
   IncomingMessage,
   ServerResponse,
   OutgoingMessage,
