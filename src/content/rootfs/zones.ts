@@ -1,7 +1,7 @@
 /**
- * /usr/share/zoneinfo: the places of the tz database (public domain) where people live, each with the rule that holds
- * today, in the form of POSIX. Knowingly different: a file has only its first word and the last line of a real one,
- * which is that rule; so it knows nothing of the past.
+ * /usr/share/zoneinfo: the places of the tz database (public domain) where people live, each with the rule that
+ * holds today, in the form of POSIX. Knowingly different: a file has only its first word and the last line of a
+ * real one, which is that rule; so it knows nothing of the past.
  */
 
 /** A rule, then its places; `/Name` lies in the folder of the one before. */

@@ -68,7 +68,8 @@ function* begin(start: ProcessStart): Sys<State | number> {
   yield* sys.attempt(sys.symlink('/dev/stderr', '/var/log/nginx/error.log'), 'EEXIST');
   yield* writeSites();
   const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
-  const nginx = yield* sys.spawn({ program: 'nginx', argv: ['nginx'], env: start.env, fds });
+  const argv = ['nginx', '-g', 'daemon off;'];
+  const nginx = yield* sys.spawn({ program: 'nginx', argv, env: start.env, fds });
   yield* untilServed();
   return { events, nginx };
 }

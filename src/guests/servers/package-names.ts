@@ -39,7 +39,8 @@ python3-venv python3-virtualenv virtualenv: virtualenv
 nodejs: node
 npm: npm npx
 yarn: yarn
-postgresql-client postgresql postgresql15-client: psql pg_isready pg_dump pg_dumpall pg_restore createdb dropdb createuser dropuser
+postgresql-client postgresql postgresql15-client: psql pg_isready pg_dump \
+pg_dumpall pg_restore createdb dropdb createuser dropuser
 mysql-client mariadb-client default-mysql-client mariadb mysql: mysql mysqladmin mysqldump
 mysql-server mariadb-server default-mysql-server: mysql mysqladmin
 openssl libressl: openssl

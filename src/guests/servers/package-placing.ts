@@ -1,6 +1,6 @@
 /**
- * Puts packages onto the disk and takes them off again. As with dpkg, each has a list of its programs; settings stay
- * when it goes.
+ * Puts packages onto the disk and takes them off again. As with dpkg, each has a list of its programs; settings
+ * stay when it goes.
  */
 import { SysError, sys, type Sys } from '../../kernel';
 import { makeFolder } from '../builders/stand-in';

@@ -51,7 +51,8 @@ test.each(SEEDS)('random texts, seed %i', (begin) => {
   );
   own.serve('mysqld', '/var/lib/mysql', 'mysql');
   own.write('/etc/nginx/nginx.conf', NGINX);
-  for (const server of ['redis-server', 'nginx']) own.start(server, []);
+  own.start('redis-server', []);
+  own.start('nginx', ['-g', 'daemon off;']);
   for (let i = 0; i < TEXTS; i++) {
     own.run('psql', ['-U', 'postgres'], text());
     own.run('mysql', [], text());

@@ -1,6 +1,6 @@
 /**
- * mongoimport, with which lessons seed a database: JSON, a document a line or as one array. Models the database tools
- * 100.9 as a script for the shell. Knowingly different: no CSV, and one document that is refused ends it.
+ * mongoimport, with which lessons seed a database: JSON, a document a line or as one array. Models the database
+ * tools 100.9 as a script for the shell. Knowingly different: no CSV, and one document that is refused ends it.
  */
 import { decodeUtf8 } from '../../../base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';

@@ -1,6 +1,6 @@
 /**
- * socat: joins two streams, mostly a port that it listens on and another server. Models socat 1.7 for TCP, sockets of
- * the filesystem as the second address, and the standard streams.
+ * socat: joins two streams, mostly a port that it listens on and another server. Models socat 1.7 for TCP,
+ * sockets of the filesystem as the second address, and the standard streams.
  */
 import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { refuse } from '../../builders/stand-in';
