@@ -1,41 +1,42 @@
 /** What is not simulated. Made of the code: `npx vitest run headless/limits -u`. */
 export const LIMITS = `
-images that start nothing real: adminer; ajeetraina/apache; ajeetraina/redis-flask; alpine/socat;
-amazon/aws-cli; amazon/dynamodb-local; amouat/dnmonster; anchore/anchore-engine; apache/airflow;
-apache/kafka; aquasec/trivy; axllent/mailpit; bitnami/... (14); bretfisher/jekyll-serve;
-browserless/chrome; caddy; cassandra; certbot/certbot; cloudflare/cloudflared; cloudflare/unsee;
-codercom/code-server; confluentinc/cp-kafka; confluentinc/cp-schema-registry;
-confluentinc/cp-zookeeper; consul; containrrr/watchtower; couchdb; cypress/included;
-devopsdockeruh/... (5); diamol/... (38); docker.elastic.co/apm/apm-server;
-docker.elastic.co/beats/filebeat; docker.elastic.co/beats/metricbeat;
-docker.redpanda.com/redpandadata/redpanda; docker.redpanda.com/vectorized/redpanda;
-docker/dockerfile; dockerdemos/lab-db; dockerdemos/lab-web; dockerdemos/lab-words;
-dockersamples/... (10); dpage/pgadmin4; drupal; ealen/echo-server; eclipse-mosquitto; elixir;
-fluentd; frrouting/frr; fundamentalsofdocker/ch11-db; fundamentalsofdocker/ch11-web;
-gcr.io/google-samples/gb-frontend; gcr.io/google-samples/hello-app;
-gcr.io/google-samples/node-hello; gcr.io/kaniko-project/executor;
+images that start nothing real: adminer; ajeetraina/... (5); alexellis2/href-counter;
+amazon/aws-cli; amazon/dynamodb-local; amazoncorretto; amouat/dnmonster; anchore/anchore-engine;
+apache/airflow; apache/kafka; aquasec/trivy; axllent/mailpit; basi/... (5); bitnami/... (14);
+bretfisher/jekyll-serve; browserless/chrome; caddy; cassandra; certbot/certbot;
+cloudflare/cloudflared; cloudflare/unsee; codercom/code-server; confluentinc/cp-kafka;
+confluentinc/cp-schema-registry; confluentinc/cp-zookeeper; consul; containrrr/watchtower;
+couchdb; cypress/included; devopsdockeruh/... (5); diamol/... (38);
+docker.elastic.co/apm/apm-server; docker.elastic.co/beats/filebeat;
+docker.elastic.co/beats/metricbeat; docker.redpanda.com/redpandadata/redpanda;
+docker.redpanda.com/vectorized/redpanda; docker/dockerfile; dockerdemos/lab-db;
+dockerdemos/lab-web; dockerdemos/lab-words; dockersamples/... (10); dpage/pgadmin4; drupal;
+ealen/echo-server; eclipse-mosquitto; eclipse-temurin; elixir; fluentd; frrouting/frr;
+fundamentalsofdocker/ch11-db; fundamentalsofdocker/ch11-web; gcr.io/google-samples/gb-frontend;
+gcr.io/google-samples/hello-app; gcr.io/google-samples/node-hello; gcr.io/kaniko-project/executor;
 ghcr.io/home-assistant/home-assistant; ghcr.io/open-webui/open-webui; ghcr.io/puppeteer/puppeteer;
 ghost; giantswarm/helloworld; gitea/gitea; gitlab/gitlab-ce; gogs/gogs; gogs/gogs-rpi;
 google/cadvisor; grafana/grafana; grafana/loki; grafana/promtail; hadolint/hadolint; haproxy;
 hashicorp/consul; hashicorp/packer; hashicorp/terraform; hashicorp/vault; in28min/... (9);
-influxdb; itzg/minecraft-server; jaegertracing/all-in-one; jboss/keycloak; jboss/wildfly;
+influxdb; itzg/minecraft-server; jaegertracing/all-in-one; java; jboss/keycloak; jboss/wildfly;
 jc21/nginx-proxy-manager; jekyll/jekyll; jenkins; jenkins/jenkins; jetty; joomla;
 jrcs/letsencrypt-nginx-proxy-companion; jupyter/base-notebook; jupyter/datascience-notebook;
 jupyter/minimal-notebook; jupyter/scipy-notebook; jwilder/nginx-proxy; keycloak/keycloak; kibana;
 kodekloud/simple-webapp; kodekloud/webapp-color; linuxserver/... (5); localstack/localstack;
-logstash; maildev/maildev; mailhog/mailhog; mcr.microsoft.com/azure-sql-edge;
-mcr.microsoft.com/mssql/server; mcr.microsoft.com/powershell; mendhak/http-https-echo;
-minio/minio; mmumshad/simple-webapp-color; mongo-express; nats; neo4j; netdata/netdata; nextcloud;
-nginxproxy/acme-companion; nginxproxy/nginx-proxy; ngrok/ngrok; nigelpoulton/ddd-book;
-nigelpoulton/gsd; odoo; ollama/ollama; openzipkin/zipkin; packtworkshops/the-docker-workshop;
-phpdockerio/php74-fpm; phpmyadmin; phpmyadmin/phpmyadmin; phusion/baseimage; pihole/pihole;
-polinux/stress; portainer/agent; portainer/portainer; portainer/portainer-ce; progrium/stress;
-prom/... (6); provectuslabs/kafka-ui; public.ecr.aws/lambda/provided; pypiserver/pypiserver;
-quay.io/argoproj/argocd; quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base;
-redis/redis-stack; redis/redis-stack-server; rediscommander/redis-commander; redmine;
+logstash; maildev/maildev; mailhog/mailhog; mcano/compose-to-swarm;
+mcr.microsoft.com/azure-sql-edge; mcr.microsoft.com/mssql/server; mcr.microsoft.com/powershell;
+mendhak/http-https-echo; minio/minio; mmumshad/simple-webapp-color; mongo-express; nats; neo4j;
+netdata/netdata; nextcloud; nginxproxy/acme-companion; nginxproxy/nginx-proxy; ngrok/ngrok;
+nigelpoulton/ddd-book; nigelpoulton/gsd; odoo; ollama/ollama; openjdk; openzipkin/zipkin;
+packtworkshops/the-docker-workshop; percona/percona-xtradb-cluster; phpdockerio/php74-fpm;
+phpmyadmin; phpmyadmin/phpmyadmin; phusion/baseimage; pihole/pihole; portainer/agent;
+portainer/portainer; portainer/portainer-ce; prom/... (6); provectuslabs/kafka-ui;
+public.ecr.aws/lambda/provided; pypiserver/pypiserver; quay.io/argoproj/argocd;
+quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base; redis/redis-stack;
+redis/redis-stack-server; rediscommander/redis-commander; redmine;
 registry.k8s.io/e2e-test-images/agnhost; registry.k8s.io/echoserver; registry.k8s.io/etcd;
-registry.k8s.io/pause; ruby; sebmoule/vote_result; sebmoule/vote_vote; selenium/hub;
-selenium/standalone-chrome; sheepkiller/kafka-manager;
+registry.k8s.io/pause; ruby; sebmoule/vote_result; sebmoule/vote_vote; sebmoule/vote_worker;
+selaworkshops/python-app; selenium/hub; selenium/standalone-chrome; sheepkiller/kafka-manager;
 sidpalas/devops-directive-docker-course-api-golang;
 sidpalas/devops-directive-docker-course-api-node;
 sidpalas/devops-directive-docker-course-client-react-nginx; solr; sonarqube; splunk/splunk;
@@ -46,22 +47,23 @@ wagoodman/dive; weaveworksdemos/... (12); webdevops/php-nginx; wordpress; wurstm
 wurstmeister/zookeeper; xcellenthub/identicon; xcellenthub/jenkins; xcellenthub/reverse-proxy;
 zabbix/zabbix-agent2; zabbix/zabbix-server-mysql; zabbix/zabbix-web-apache-mysql; zookeeper
 
-programs: 7z; ansible; aria2c; at; autoconf; automake; aws; az; bats; bc; chromium; clusterdb;
-cmatrix; consul; convert; createdb; createuser; csplit; dialog; diff3; dircolors;
-dockerfile-frontend; dos2unix; drill; dropdb; dropuser; ebtables; ed; emacs; entr; erl; etcd;
-ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; gdb; getcap; getfacl;
-git-lfs; gm; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg; host; hping3; htop; hugo; iconv;
-identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset; irb; jo; keepalived;
-kmod; ld; ldd; locate; login; ltrace; lynx; mc; mongodump; mongorestore; mongos; mongostat; mtr;
-mtr-tiny; mysqlsh; ncdu; neofetch; nft; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn;
-pandoc; parallel; parted; patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config;
-postfix; privoxy; proftpd; ptx; pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64;
-rabbitmq-plugins; rake; rclone; reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; ruby; runcon;
-runit; rustc; s3cmd; s6; screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; socat; sq;
-sqlite3; squid; ssh-keygen; ssh-keyscan; sshd; sshfs; sshpass; stow; strace; stress; stress-ng;
-strip; supervisorctl; supervisord; svn; swig; tabs; tcpdump; telnet; terraform; tmux; tor;
-traceroute; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m; watchman;
-whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zsh; zstd
+programs: 7z; ansible; apt-config; aria2c; at; autoconf; automake; aws; az; bats; chage; chromium;
+chsh; clusterdb; cmatrix; conntrack; consul; containerd; convert; csplit; ctop; ctr; dialog;
+diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; drill; ebtables; ed; emacs; entr;
+erl; etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb;
+getcap; getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg;
+hping3; htop; http; httping; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop;
+iperf; iperf3; ipset; irb; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login;
+ltrace; lynx; mc; mongodump; mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh;
+ncdu; neofetch; nft; ngrep; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc;
+parallel; parted; patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix;
+privoxy; proftpd; ptx; pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake;
+rclone; redis-benchmark; reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; ruby; runcon; runit;
+runuser; rustc; s3cmd; s6; screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq;
+sqlite3; squid; ssh-keyscan; sshd; sshfs; sshpass; start-stop-daemon; stow; strace; stress-ng;
+strip; supervisorctl; svn; swig; tabs; tcpdump; terraform; tmux; tor; tshark; ufw; unrar; upnpc;
+vacuumdb; valgrind; varnishd; vault; vsftpd; w3m; watchman; whois; wkhtmltopdf; xauth; xmlstarlet;
+xsltproc; yamllint; zstd
 
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
@@ -86,8 +88,8 @@ bridge; publishing Compose applications
 the engine: a log of any length; a registry that asks for ...; a sparse file of ... bytes; an
 archive of more than 512 MiB; archives compressed with zstd; archives of images without a
 manifest.json; BuildKit sessions; GET /debug/pprof/{name:.*}; IPv6 subnets of overlay networks;
-kernel settings of one interface; networks without IPv4; POST /plugins/create; POST
-/plugins/{name:.*}/upgrade; pushing plugins; settings given to start
+kernel settings of one interface; networks without IPv4; other verbs of apt-mark; POST
+/plugins/create; POST /plugins/{name:.*}/upgrade; pushing plugins; settings given to start
 
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
@@ -179,7 +181,7 @@ uwsgi_ssl_name; uwsgi_ssl_password_file; uwsgi_ssl_protocols; uwsgi_ssl_server_n
 uwsgi_ssl_session_reuse; uwsgi_ssl_trusted_certificate; uwsgi_ssl_verify; uwsgi_ssl_verify_depth;
 uwsgi_store; uwsgi_store_access; uwsgi_string; valid_referers; worker_rlimit_core
 
-package: versions of packages
+package: servers of databases and ssh as packages; versions of packages
 
 postgres: acosd(); acosh(); ALTER DATABASE ... SET SCHEMA; any_value(); asinh(); atanh();
 bit_count(); box(); center(); circle(); CLOSE; convert(); convert_from(); convert_to(); cosh();
@@ -196,7 +198,7 @@ dFp; dFt; dl; dP; dPi; dPt; drds; dRp; dRs; dX; e; edit; ef; errverbose; ev; gde
 html; lo_export; lo_import; lo_list; lo_unlink; password; prompt; psql with results for another
 program; s; T
 
-rabbitmq: AMQP
+rabbitmq: AMQP; plugins of RabbitMQ
 
 registry: garbage-collect
 
@@ -229,8 +231,8 @@ linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: 
 ... while Docker has another image of that name; linuxkit: linuxkit without a running Docker
 engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
 namespace; machine-tools: -i; netcat: -u; nslookup: without a name; packers: --list; perl: whole
-programs of Perl; readlink: -x; readlink: b: block devices; sed: e; sysctl: -p; systemctl: --help;
-systemctl: -f; systemctl: lists of units; systemctl: matches
+programs of Perl; programs: the syntax of zsh; readlink: -x; readlink: b: block devices; sed: e;
+sysctl: -p; systemctl: --help; systemctl: -f; systemctl: lists of units; systemctl: matches
 
 git: am; apply; archive; bisect; blame; bundle; cat-file; clean; format-patch; fsck; gc; grep;
 gui; hash-object; lfs; ls-remote; ls-tree; notes; of the Internet's repositories there are only
