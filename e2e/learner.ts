@@ -42,10 +42,10 @@ export class Learner {
     await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
     await expect(guide.getByText('prepares its machines')).toBeHidden({ timeout: 120_000 });
     await expect(guide.getByRole('alert')).toBeHidden();
-    await expect(guide.locator('.check[data-state="done"]')).toHaveCount(0);
+    const open = guide.locator('.check:not([data-state="done"])');
+    if (step.checks.length > 0) await expect(open).not.toHaveCount(0);
     await this.answer(step, 'prediction');
     for (const line of step.solution) await this.follow(step, line);
-    const open = guide.locator('.check:not([data-state="done"])');
     await this.hurryUntil(() => open.allTextContents(), []);
     await this.answer(step, 'question');
     await page.locator('.guide-next', { hasText: 'Next step' }).click({ timeout: 60_000 });

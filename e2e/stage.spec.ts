@@ -66,7 +66,10 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await press(page, ...Array<string>(6).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
   await shows(page, /nginx .* Up .* web/);
-  await press(page, ...Array<string>(4).fill('PageUp'));
+  // A view that the text names is opened.
+  await press(page, 'PageDown');
+  await expect(page.getByRole('tabpanel', { name: 'Containers' })).toBeVisible();
+  await press(page, ...Array<string>(5).fill('PageUp'));
   await expect(caption(page)).toContainText('Not found');
   await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
   // Letters are the terminal's while one types there, and the stage's again after it.

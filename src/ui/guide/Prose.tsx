@@ -24,6 +24,12 @@ const DOORS = new Map(
 );
 const NAMES = new RegExp(`<strong>(${[...DOORS.keys()].join('|')})</strong>`, 'g');
 
+/** Opens the first view that a text names, as a click on it would. */
+export function openNamedView(markdown: string): void {
+  const [[, name = ''] = []] = micromark(markdown).matchAll(NAMES);
+  DOORS.get(name)?.();
+}
+
 export function htmlOf(markdown: string, isForeign: boolean): string {
   const made = micromark(markdown);
   const safe = isForeign ? plainHtml(made) : made;

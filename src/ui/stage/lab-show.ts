@@ -2,7 +2,7 @@
 import { SECOND_US } from '../../base';
 import { useLab } from '../guide/lab-store';
 import { HURRY, perform, type Until } from '../guide/perform';
-import { lensList } from '../lenses/table';
+import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setView, usePage } from '../state/page-store';
@@ -61,9 +61,7 @@ async function mark() {
 }
 
 async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
-  const words = lines.map((line) => (line.kind === 'markdown' ? line.text : '')).join();
-  const named = lensList.find(([, { title }]) => words.includes(`**${title}**`));
-  if (named) setView(named[0]);
+  for (const line of lines) if (line.kind === 'markdown') openNamedView(line.text);
   const { pacing } = host().can;
   const now = () => useCluster.getState().clock.now;
   let speedBefore: number | undefined;
