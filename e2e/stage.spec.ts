@@ -86,6 +86,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
 
 test('a moment of a failure is passed on as a link, and as a film', async ({ page, context }) => {
   test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'a film takes its time');
+  test.setTimeout(480_000);
   const words = 'Who <b>leads</b> now?';
   await page.goto('./?nodes=3&stage=leader-crash');
   await expect(page.getByText('Press → to begin')).toBeVisible({ timeout: 120_000 });
@@ -110,7 +111,7 @@ test('a moment of a failure is passed on as a link, and as a film', async ({ pag
 
   const other = await context.newPage();
   await other.goto(link);
-  await expect(caption(other)).toHaveText(words);
+  await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
   await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
   await expect(other.locator('.stage-time')).toHaveText(`time stands ${end}`, { timeout: 120_000 });
 });
