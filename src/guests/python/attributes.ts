@@ -163,9 +163,12 @@ const isMethodOf = (type: PyClass, found: PyBuiltin): boolean =>
 export function bind(found: Value, self: Value, type: PyClass): Value {
   if (found instanceof PyFunction) return new PyMethod(found, self);
   if (found instanceof PyBuiltin) {
-    if (!isMethodOf(type, found)) return found;
-    const inner = self instanceof PyObject && self.inner !== undefined ? self.inner : self;
-    return new PyMethod(found, OBJECT.names.get(found.name) === found ? self : inner);
+    if (self instanceof PyObject && !isMethodOf(type, found)) return found;
+    const wraps =
+      self instanceof PyObject &&
+      self.inner !== undefined &&
+      OBJECT.names.get(found.name) !== found;
+    return new PyMethod(found, wraps ? self.inner! : self);
   }
   if (found instanceof PyWrapper)
     return found.kind === 'classmethod' ? new PyMethod(found.fn, type) : found.fn;

@@ -30,7 +30,8 @@ function reachable(vm: Vm, more: readonly Value[]): ReadonlySet<unknown> {
 }
 
 function partsOf(v: object): Iterable<unknown> {
-  if (v instanceof Frame) return Object.values({ ...v, stack: v.stack.slice(0, v.sp) });
+  if (v instanceof Frame)
+    return [...Object.values(v).filter((part) => part !== v.stack), v.stack.slice(0, v.sp)];
   if (v instanceof LiveEntries) return [v.names];
   return v instanceof Map ? v.values() : Object.values(v);
 }

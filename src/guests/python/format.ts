@@ -1,9 +1,9 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
 import { latinText } from './bytes-text';
-import { item } from './operators';
+
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
-import { numeric } from './keys';
+import { numeric, getItem } from './keys';
 import { floatText, repr, str } from './text';
 import { plain, raised, typeError, typeOf, valueError, bytesOf } from './classes';
 import { PyDict, PyFloat, PyTuple, isInt, type Value } from './values';
@@ -183,6 +183,15 @@ const PERCENT = /%(?:\(([^)]*)\))?([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+))?[hlL]?(.)/gs
 const isMapping = (v: Value) =>
   plain(v) instanceof PyDict || special(v, '__getitem__') !== undefined;
 
+function* mapped(vm: Vm, mapping: Value, name: string): Sys<Value> {
+  const own = special(mapping, '__getitem__');
+  const found = own === undefined ? getItem(plain(mapping) as PyDict, name) : undefined;
+  if (found !== undefined) return found;
+  const ask = own ?? special(mapping, '__missing__');
+  if (ask === undefined) throw raised('KeyError', name);
+  return yield* vm.call(ask, [name]);
+}
+
 /** The same of bytes, where `%s` and `%b` take bytes. */
 export function* bytesPercent(vm: Vm, bytes: Uint8Array, values: Value): Sys<Uint8Array> {
   const asText = (v: Value) => {
@@ -219,7 +228,7 @@ export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
     if (name === undefined) value = next();
     else {
       if (!isMapping(values)) throw typeError('format requires a mapping');
-      value = yield* item(vm, values, name);
+      value = yield* mapped(vm, values, name);
     }
     out += yield* conversion(vm, value, kind, flags, wide, precision);
   }
