@@ -16,7 +16,9 @@ function partsOf(text: string) {
           ? [`${part.file.path}: ${part.file.text}`]
           : 'question' in part
             ? [`? ${part.question.ask}`]
-            : [part.markdown],
+            : part.kind === 'prose'
+              ? [part.markdown]
+              : [],
     ),
     more: [setup.length, checks.length, hints.length],
   }));

@@ -1,6 +1,6 @@
 /** A system that `linuxkit build` has made: its YAML file, its layers from the kernel up, and what each holds. */
 import { useEffect, useRef, useState } from 'react';
-import { openLab } from '../../map/open-lab';
+import { runCommand } from '../../guide/run-command';
 import { usePage } from '../../state/page-store';
 import { Choice } from './Controls';
 import { locationsOf, type SystemPart } from './system-parts';
@@ -16,6 +16,10 @@ const SECTIONS = [
   ['kernel', 'The kernel, its command line and its modules. It starts /init.'],
 ] as const;
 const [PATHS_SHOWN, LINES_SHOWN, CAPABILITIES_SHOWN] = [40, 400, 6];
+
+const EXAMPLE =
+  String.raw`printf 'kernel:\n  image: linuxkit/kernel:6.12.59\nservices:\n  - name: web\n    image: nginx:alpine\n'` +
+  ' > kit-example.yml; linuxkit build --format tar kit-example.yml';
 
 export function LinuxKit() {
   const node = usePage((s) => s.terminal);
@@ -48,8 +52,12 @@ function NoSystem({ node }: { readonly node: string }) {
         <code>linuxkit build --format tar FILE.yml</code> leaves in the home of {node} is drawn
         here, layer by layer.
         <br />
-        <button type="button" className="lens-offer" onClick={() => void openLab('17-linuxkit')}>
-          The lab: a whole system in one file
+        <button
+          type="button"
+          className="lens-offer"
+          onClick={() => void runCommand({ node, text: EXAMPLE })}
+        >
+          Build a small one
         </button>
       </p>
     </div>
