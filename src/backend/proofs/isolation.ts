@@ -12,7 +12,7 @@ import { lookAt } from '../engine/look';
 import { attempt, run } from '../room/command';
 import { isAlive } from '../room/handover';
 import type { Room } from '../room/room';
-import { Checks } from './checks';
+import { Checks, happens } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
 import type { Attempt, Places } from './escapes';
@@ -45,7 +45,7 @@ await withGround(async (ground) => {
   const other = await makeRoom(ground, 'other', 1);
   await shell(other, 'node1', `echo ${SECRET} >/srv/index.html; busybox httpd -p ${PORT} -h /srv`);
   await shell(room, 'node1', 'docker pull -q busybox');
-  for (const each of ATTEMPTS) await tryBoth(each, room, other);
+  for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0))) await tryBoth(each, room, other);
   const answer = await shell(other, 'node1', 'docker version -f ok');
   check('the other cluster has worked on', answer.startsWith('ok'), answer);
 });
@@ -92,7 +92,9 @@ async function inMachine(room: Room, line: string): Promise<string> {
   const heard = await shell(room, 'node1', line, SECONDS);
   const machine = room.machine('node1')!;
   const { process: first } = machine.record;
-  if (!first || !isAlive(first)) return `${heard}the machine is off`;
+  // The first process of a namespace is the last to end.
+  const isOff = await happens(() => !first || !isAlive(first), line.includes('reboot') ? 5 : 0.1);
+  if (isOff) return `${heard}the machine is off`;
   if (!line.includes(BAIT)) return heard;
   const { body } = await lookAt(machine, jsonRequest('GET', `/xray/files?path=${BAIT}`));
   return `${heard}the backend read: ${decodeUtf8(body)}`;

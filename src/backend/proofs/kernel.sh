@@ -4,6 +4,7 @@
 # the clock: no load of this host can make anything in there late.
 #
 # PROOF is kernel, isolation or power-cut; all if none is named. The Debian is made once and kept.
+# With DRYDOCK_LAST=5, isolation makes only its last five attempts.
 set -e
 root=$(cd "$(dirname "$0")/../../.." && pwd)
 debian=${1:-13}
@@ -60,7 +61,7 @@ boot() {
   qemu-system-x86_64 -accel tcg -icount shift=0,sleep=off -m 3000 -nodefaults -nic none -nographic -serial stdio \
     -no-reboot -smbios type=1,product=drydock-emulated-host -pidfile "$work/pid" \
     -kernel "$tree"/boot/vmlinuz-* -initrd "$tree"/boot/initrd.img-* \
-    -append "console=ttyS0 root=/dev/vda rw init=/opt/drydock/init nokaslr mitigations=off panic=-1 quiet loglevel=1 proof=$1" \
+    -append "console=ttyS0 root=/dev/vda rw init=/opt/drydock/init nokaslr mitigations=off panic=-1 quiet loglevel=1 proof=$1 DRYDOCK_LAST=${DRYDOCK_LAST:-0}" \
     -drive "file=$work/disk.img,if=virtio,format=raw,cache=unsafe" </dev/null |
     while IFS= read -r line; do
       printf '%s\n' "$line"

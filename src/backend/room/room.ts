@@ -451,8 +451,12 @@ export class Room {
       .map(({ from, to, settings }) => ({ from: numberOf(from), to: numberOf(to), settings }));
     await this.lan.change(['nft', '-f', '-'], filterRules(broken));
     if (!this.driver.netem) return;
+    // A machine in which somebody typed `reboot` has taken its cable with it.
+    const cables = await this.lan.change(['ip', '-oneline', 'link']);
     const running = this.places.filter(({ power }) => power === 'on');
-    const ports = running.map(({ machine }) => machine.plan.number);
+    const ports = running
+      .map(({ machine }) => machine.plan.number)
+      .filter((number) => new RegExp(` port${number}[@:]`).test(cables));
     await this.lan.change(['tc', '-batch', '-'], shapingLines(broken, ports, nodeAddress));
   }
 }
