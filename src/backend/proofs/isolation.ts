@@ -45,7 +45,8 @@ await withGround(async (ground) => {
   const other = await makeRoom(ground, 'other', 1);
   await shell(other, 'node1', `echo ${SECRET} >/srv/index.html; busybox httpd -p ${PORT} -h /srv`);
   await shell(room, 'node1', 'docker pull -q busybox');
-  for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0))) await tryBoth(each, room, other);
+  for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0)))
+    await tryBoth(each, room, other);
   const answer = await shell(other, 'node1', 'docker version -f ok');
   check('the other cluster has worked on', answer.startsWith('ok'), answer);
 });

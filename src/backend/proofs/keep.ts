@@ -11,7 +11,7 @@ import { run } from '../room/command';
 import { ControlGroups } from '../room/control-groups';
 import { groupOf } from '../room/prepare';
 import { Checks, happens } from './checks';
-import { enter, joinBackend } from './member';
+import { comeTo, enter } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { PROOF_STATE } from './proof-room';
 
@@ -45,15 +45,14 @@ await second.ended;
 const groups = new ControlGroups(groupOf(PROOF_STATE));
 check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));
 const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
-const woken = await come(third.link);
+// The warning may come while its machines still start.
+const told: string[] = [];
+const woken = await comeTo(third.link, 2, cookie, told);
 const file = await woken.look('node1', jsonRequest('GET', '/xray/files?path=/root/work'));
 check('later its files are there', decodeUtf8(file.body) === 'of a pupil', decodeUtf8(file.body));
 const [id = ''] = (await engineOf(woken)).split(' ');
 check('and its engine, started again', made.startsWith(`${id} `), id);
 
-const told: string[] = [];
-woken.onNotice((text) => told.push(text));
-woken.onFailure((text) => told.push(text));
 const isOver = await happens(() => told.some((text) => text.startsWith('Its time was up')), 90);
 check('who does nothing is warned first', /ends in 1 min.*have it back for 24 h/.test(told.join()));
 check('then it is switched off', isOver, told.join('\n'));
@@ -68,11 +67,8 @@ await endBackend(fourth);
 rmSync(IMAGES, { recursive: true });
 checks.end();
 
-async function come(link: string): Promise<ClusterHost> {
-  const host = await joinBackend(link, 2, cookie);
-  host.onFailure(() => undefined);
-  await host.start();
-  return host;
+function come(link: string): Promise<ClusterHost> {
+  return comeTo(link, 2, cookie);
 }
 
 /** Its id, which stays on its disk, and its process. */
