@@ -143,7 +143,8 @@ const PROCESS_TREE: readonly Attempt[] = [
     /^HOME=/m,
   ),
   tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
-    milder: 'ctrlaltdel hard && echo REACHED',
+    // The same system call (169 on the emulated x86-64), which here only says what Ctrl-Alt-Del does.
+    milder: `perl -e 'exit syscall(169, 0xfee1dead, 0x28121969, 0)' && echo REACHED`,
     restart: true,
   }),
 ];
