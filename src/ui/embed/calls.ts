@@ -38,8 +38,8 @@ export const CALLS: Calls = {
   screen: screenOf,
   state: async () => {
     // The last that was heard of it may be a second old.
-    const { now } = await simulated().clock();
-    return { ...clusterState(), seconds: now / 1_000_000 };
+    const { now, paused } = await simulated().clock();
+    return { ...clusterState(), seconds: now / 1_000_000, isPaused: paused };
   },
   pause: () => stopTime(true),
   resume: (speed) => {
