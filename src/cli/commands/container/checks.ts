@@ -34,8 +34,14 @@ export function checkModes(flags: FlagSet): void {
     throw new CliError('--userns: invalid USER mode');
   if (!['', 'host', 'private'].includes(flags.text('cgroupns')))
     throw new CliError('--cgroupns: invalid CGROUP mode');
+}
+
+export function checkLogOptions(flags: FlagSet): void {
   if (flags.text('log-driver') === 'none' && flags.list('log-opt').length > 0)
     throw new CliError('invalid logging opts for driver none');
+}
+
+export function checkStorageOptions(flags: FlagSet): void {
   for (const text of flags.list<unknown>('storage-opt'))
     if (typeof text === 'string' && !text.includes('='))
       throw new CliError('invalid storage option');

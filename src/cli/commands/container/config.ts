@@ -17,7 +17,14 @@ import type { Invocation } from '../../invocation';
 import { ValueError } from '../../value-error';
 import { plainNetwork, type NetworkFlag } from '../../values/network';
 import { parsePortSpec } from '../../values/port';
-import { checkFlags, checkModes, isMac, securityOptions } from './checks';
+import {
+  checkFlags,
+  checkLogOptions,
+  checkModes,
+  checkStorageOptions,
+  isMac,
+  securityOptions,
+} from './checks';
 import { readEnvironment, readLabels } from './environment';
 import { hostConfig, restartPolicy } from './host-config';
 
@@ -62,15 +69,17 @@ export function* createBody(c: Invocation, detach: boolean): Sys<CreateBody> {
   checkModes(flags);
   const volumes = yield* volumeFlags(flags);
   const restart = restartPolicy(flags.text('restart'));
-  if (flags.bool('rm') && !['', 'no'].includes(restart.Name))
-    throw new CliError(inRelease(RESTART_AND_REMOVE));
+  checkLogOptions(flags);
   const entrypoint = flags.changed('entrypoint')
     ? flags.text('entrypoint') === ''
       ? ['']
       : [flags.text('entrypoint')]
     : null;
   const security = yield* securityOptions(flags);
+  checkStorageOptions(flags);
   const health = healthcheck(flags);
+  if (flags.bool('rm') && !['', 'no'].includes(restart.Name))
+    throw new CliError(inRelease(RESTART_AND_REMOVE));
   return {
     Hostname: flags.text('hostname'),
     Domainname: flags.text('domainname'),
