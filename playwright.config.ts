@@ -14,6 +14,19 @@ const LONG = [
 const now = inTurn(LONG);
 const later = LONG.filter((share) => !now.includes(share)).flat();
 
+/** Chromium draws its own toolbar as web pages, anew for each test: a second of processor time that nobody sees. */
+const UNSEEN = [
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'InitialWebUI'],
+  ...['WebUIReloadButton', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'],
+];
+/** Only the last such list counts, so it repeats what Playwright switches off. */
+const BY_PLAYWRIGHT = [
+  ...['AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades'],
+  ...['HttpsFirstBalancedModeAutoEnable', 'LensOverlay', 'MediaRouter', 'PaintHolding'],
+  ...['ThirdPartyStoragePartitioning', 'AvoidCorsURLLoaderRestartOnRedirect', 'Translate'],
+  ...['OptimizationHints', 'NetworkTimeServiceQuerying', 'AimEnabled'],
+];
+
 export default defineConfig({
   testDir: 'e2e',
   // Those of `real` need root and a Linux host: npm run real:test.
@@ -37,7 +50,10 @@ export default defineConfig({
     // Tests plant faults in what the page fetches; offline.spec.ts is about the worker.
     serviceWorkers: 'block',
     launchOptions: {
-      args: ['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking'],
+      args: [
+        ...['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking'],
+        `--disable-features=${[...BY_PLAYWRIGHT, ...UNSEEN].join()}`,
+      ],
       ...(executablePath ? { executablePath } : {}),
     },
   },
