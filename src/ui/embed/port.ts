@@ -9,7 +9,7 @@ import { CALLS } from './calls';
 import { clusterState } from './cluster-state';
 import { whileItRuns } from './pace';
 import type { Call, Told } from './protocol';
-import type { ClusterEvents } from './embed-api';
+import type { ClusterEvents, ClusterState } from './embed-api';
 
 /** Changes are told at most so often. */
 const CHANGE_MS = 200;
@@ -45,18 +45,21 @@ function serve(port: MessagePort, started: Promise<void>): void {
   });
 }
 
+/** What counts as a change: the passing of time does not. */
+const gistOf = ({ leader, nodes, services }: ClusterState) =>
+  JSON.stringify([leader, nodes, services]);
+
 function follow(
   event: <Name extends keyof ClusterEvents>(name: Name, detail: ClusterEvents[Name]) => void,
 ): void {
   let leader = leaderName();
-  let shown = '';
+  let shown = gistOf(clusterState());
   let timer: ReturnType<typeof setTimeout> | undefined;
   const look = () => {
     timer = undefined;
     const state = clusterState();
-    const { seconds: _seconds, isPaused: _isPaused, ...rest } = state;
-    const text = JSON.stringify(rest);
-    if (shown !== '' && shown !== text) event('change', state);
+    const text = gistOf(state);
+    if (shown !== text) event('change', state);
     shown = text;
     if (state.leader === leader) return;
     ({ leader } = state);
