@@ -16,6 +16,9 @@ export interface HostCheck {
 /** Machines see the host's programs in these; /usr/local is their own. */
 const FOLDERS = ['/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
+/** Engines load these, and in a machine they may not. Without IPVS, room/mesh.ts does its work. */
+const MODULES = ['br_netfilter', 'nf_conntrack', 'ip_vs', 'ip_vs_rr', 'xt_ipvs'];
+
 /** Programs, and the packages that hold them. */
 type Needs = readonly (readonly [program: string, pack: string])[];
 
@@ -26,6 +29,8 @@ const PROGRAMS: Needs = [
   ['runc', 'runc'],
   ['iptables', 'iptables'],
   ['nft', 'nftables'],
+  ['ip', 'iproute2'],
+  ['ps', 'procps'],
   ['mkfs.ext4', 'e2fsprogs'],
   ['curl', 'curl'],
   ['busybox', 'busybox-static'],
@@ -75,6 +80,10 @@ function thisHost(): Distribution {
   };
 }
 
+export function missingPackages(): string[] {
+  return packagesFor(PROGRAMS, thisHost());
+}
+
 /** What it takes to show a swarm that runs already. */
 export function checkVisitor(): HostCheck {
   return { missing: lacking(VISITOR_PROGRAMS), notes: [] };
@@ -115,8 +124,7 @@ export async function checkHost(clusters = 1): Promise<HostCheck> {
     const { code } = await attempt(['modprobe', 'overlay']).catch(() => ({ code: 1 }));
     if (code !== 0) missing.push('The kernel has no overlayfs, which images need.');
   }
-  // Machines cannot load it themselves. Without it, room/mesh.ts does its work.
-  await attempt(['modprobe', '-a', 'ip_vs', 'ip_vs_rr', 'xt_ipvs']).catch(() => undefined);
+  await attempt(['modprobe', '-a', ...MODULES]).catch(() => undefined);
   if (!(await hasNetem())) {
     notes.push('This kernel has no netem: links can be cut and lose packets, but not delay them.');
   }

@@ -5,6 +5,8 @@ const GIB = 2 ** 30;
 const roomy = {
   keys: 200,
   watchers: 8192,
+  connections: 262_144,
+  loopDevices: Infinity,
   processes: 4_194_304,
   threads: 250_000,
   memoryBytes: 32 * GIB,
@@ -17,12 +19,14 @@ it('says nothing of a host that has enough', () => {
 
 it('names each limit that a class would meet, with the line that raises it', () => {
   const small = { keys: 100, watchers: 128, processes: 4096, threads: 9000, memoryBytes: 4 * GIB };
-  const told = adviceOn(small, pupils);
-  expect(told.map((line) => /sysctl.*|--sessions.*/.exec(line)?.[0])).toEqual([
+  const told = adviceOn({ ...small, connections: 16_384, loopDevices: 64 }, pupils);
+  expect(told.map((line) => /sysctl.*|loop\.max.*|--sessions.*/.exec(line)?.[0])).toEqual([
     'sysctl -w kernel.keys.maxkeys=200',
     'sysctl -w fs.inotify.max_user_instances=784',
+    'sysctl -w net.netfilter.nf_conntrack_max=45000',
     'sysctl -w kernel.pid_max=15500',
     'sysctl -w kernel.threads-max=15500',
+    'loop.max_loop=0',
     '--sessions 13',
   ]);
 });

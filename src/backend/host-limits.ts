@@ -1,5 +1,5 @@
 /** Limits of the host that only a class meets: what its clusters need, and the line that raises each. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 
 export interface HostLimits {
@@ -7,6 +7,10 @@ export interface HostLimits {
   readonly keys: number;
   /** What root and all that is started by it may watch with inotify. */
   readonly watchers: number;
+  /** That the kernel tracks: each machine may have so many, and all share one table of that size. */
+  readonly connections: number;
+  /** Each machine's disk takes one. */
+  readonly loopDevices: number;
   readonly processes: number;
   readonly threads: number;
   readonly memoryBytes: number;
@@ -21,9 +25,12 @@ export interface ClassPlan {
 /** A lab has three. */
 export const LAB_MACHINES = 3;
 const KEYS = 200;
+const LOOP_DEFAULT = 8;
 /** A machine's engine, its shells and a dozen containers. */
 const WATCHERS_EACH = 8;
 const THREADS_EACH = 150;
+/** Gossip, Raft, and two minutes of a loop that calls a service. */
+const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
 /** The host's own. */
 const WATCHERS_OWN = 64;
@@ -31,35 +38,69 @@ const THREADS_OWN = 2000;
 
 export function hostLimits(): HostLimits {
   const read = (name: string) => {
-    const text = readFileSync(`/proc/sys/${name}`, 'utf8');
+    const text = existsSync(`/proc/sys/${name}`)
+      ? readFileSync(`/proc/sys/${name}`, 'utf8')
+      : 'max';
     return text.trim() === 'max' ? Infinity : Number(text);
   };
   return {
     keys: read('kernel/keys/maxkeys'),
     watchers: read('fs/inotify/max_user_instances'),
+    connections: read('net/netfilter/nf_conntrack_max'),
+    loopDevices: loopDevices(),
     processes: read('kernel/pid_max'),
     threads: read('kernel/threads-max'),
     memoryBytes: totalmem(),
   };
 }
 
-/** One sentence for each limit that such a class would meet. */
-export function adviceOn(limits: HostLimits, { clusters, machines }: ClassPlan): string[] {
+/** The module's setting is a limit only where somebody has named it; its default, 8, is none. */
+function loopDevices(): number {
+  const setting = '/sys/module/loop/parameters/max_loop';
+  const most = existsSync(setting) ? Number(readFileSync(setting, 'utf8')) : 0;
+  return most === 0 || most === LOOP_DEFAULT ? Infinity : most;
+}
+
+/** Settings of the kernel that are too low for such a class. */
+export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPlan) {
   const all = clusters * machines;
-  const told: string[] = [];
-  const want = (is: number, least: number, what: string, setting: string) => {
-    if (is >= least) return;
-    told.push(
-      `${what}: ${is}, and ${clusters} clusters may need ${least}: sysctl -w ${setting}=${least}`,
-    );
-  };
-  want(limits.keys, KEYS, 'Keys of a cluster', 'kernel.keys.maxkeys');
-  const watchers = WATCHERS_OWN + all * WATCHERS_EACH;
-  want(limits.watchers, watchers, 'Users of inotify', 'fs.inotify.max_user_instances');
   // Threads have numbers too.
   const threads = THREADS_OWN + all * THREADS_EACH;
-  want(limits.processes, threads, 'Processes', 'kernel.pid_max');
-  want(limits.threads, threads, 'Threads', 'kernel.threads-max');
+  const wanted = [
+    ['Keys of a cluster', 'kernel.keys.maxkeys', limits.keys, KEYS],
+    [
+      'Users of inotify',
+      'fs.inotify.max_user_instances',
+      limits.watchers,
+      WATCHERS_OWN + all * WATCHERS_EACH,
+    ],
+    [
+      'Tracked connections',
+      'net.netfilter.nf_conntrack_max',
+      limits.connections,
+      all * CONNECTIONS_EACH,
+    ],
+    ['Processes', 'kernel.pid_max', limits.processes, threads],
+    ['Threads', 'kernel.threads-max', limits.threads, threads],
+  ] as const;
+  return wanted.flatMap(([what, setting, is, least]) =>
+    is < least ? [{ what, setting, is, least }] : [],
+  );
+}
+
+/** One sentence for each limit that such a class would meet. */
+export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
+  const { clusters, machines } = plan;
+  const short = (what: string, is: number, least: number, remedy: string) =>
+    `${what}: ${is}, and ${clusters} clusters may need ${least}: ${remedy}`;
+  const told = settingsFor(limits, plan).map(({ what, setting, is, least }) =>
+    short(what, is, least, `sysctl -w ${setting}=${least}`),
+  );
+  const disks = clusters * machines;
+  if (limits.loopDevices < disks)
+    told.push(
+      short('Loop devices', limits.loopDevices, disks, 'start the kernel with loop.max_loop=0'),
+    );
   const fit = Math.floor(limits.memoryBytes / MEMORY_EACH / machines);
   if (fit < clusters)
     told.push(

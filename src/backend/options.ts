@@ -41,6 +41,7 @@ const FLAGS = [
   ['config', 'FILE', '', 'these settings as JSON'],
   ['check', '', '', 'only tell what the host lacks for these settings'],
   ['systemd', '', '', 'only print a unit for systemd that starts this with these settings'],
+  ['install', '', '', 'install what the host lacks, raise its limits, and start this as that unit'],
 ] as const;
 
 export function usageOf(calledAs: string): string {
@@ -97,6 +98,7 @@ const OPTIONS = z.strictObject({
   'attach-write': z.boolean(),
   check: z.boolean(),
   systemd: z.boolean(),
+  install: z.boolean(),
 });
 
 export type Options = z.infer<typeof OPTIONS>;
@@ -121,7 +123,8 @@ function checkFiles(options: Options): Options {
 
 function readSettings(file: string): object {
   try {
-    return JSON.parse(readFileSync(file, 'utf8')) as object;
+    const text = readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
+    return { ...(JSON.parse(text) as object) };
   } catch (error) {
     throw new Error(`--config ${file}: ${(error as Error).message}`);
   }
@@ -136,7 +139,7 @@ export function readOptions(args: readonly string[]): Options {
     options: {
       ...known,
       ...{ attach: MANY, 'attach-write': SWITCH, together: SWITCH },
-      ...{ check: SWITCH, systemd: SWITCH },
+      ...{ check: SWITCH, systemd: SWITCH, install: SWITCH },
     },
     allowPositionals: true,
   });
@@ -147,10 +150,12 @@ export function readOptions(args: readonly string[]): Options {
   const presets = Object.fromEntries(FLAGS.map(([name, , preset]) => [name, preset]));
   const file = single['config'] as string | undefined;
   const fromFile = file === undefined ? {} : readSettings(file);
+  // The service would install itself at each start.
+  if ('install' in fromFile) throw new Error(`--config ${file}: "install" is only a flag`);
   const hosts = named.length > 0 ? { attach: [...named, ...positionals] } : {};
   const unset = {
     ...{ attach: [], 'attach-write': false, together: false },
-    ...{ check: false, systemd: false },
+    ...{ check: false, systemd: false, install: false },
   };
   const {
     config: _,

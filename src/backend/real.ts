@@ -12,6 +12,7 @@ import { ROOT_RISK } from './containers/driver';
 import { prepareDockerHost } from './containers/prepare';
 import { logFault, outliveFaults } from './faults';
 import { checkHost, checkVisitor } from './host-check';
+import { install } from './install';
 import { Help, readOptions, usageOf, type Options } from './options';
 import { run } from './room/command';
 import { inGigabytes, roomAt, shareDisk, type DiskShare } from './room/disk-share';
@@ -118,9 +119,10 @@ async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise
 }
 
 async function open(options: Options): Promise<void> {
-  if (options.systemd) {
+  if (options.systemd || options.install) {
     const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
-    return console.log(unitOf({ command, folder: process.cwd() }));
+    const unit = unitOf({ command, folder: process.cwd() });
+    return options.systemd ? console.log(unit) : install(unit, options.sessions);
   }
   const visits = options.attach.length > 0;
   if (!visits && options.driver !== 'local') console.log(ROOT_RISK);

@@ -6,6 +6,7 @@ it('starts the backend as it was called, and leaves its clusters alone at the en
     '/usr/bin/node',
     '/opt/a b/start.mjs',
     '--systemd',
+    '--install',
     '--public',
     'https://a/%20$',
   ];

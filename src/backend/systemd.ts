@@ -1,4 +1,4 @@
-/** `--systemd`: a unit that starts the backend as it was called. */
+/** `--systemd`, `--install`: a unit that starts the backend as it was called. */
 
 export interface Call {
   /** The program and its arguments. */
@@ -6,10 +6,10 @@ export interface Call {
   readonly folder: string;
 }
 
-const FLAG = '--systemd';
+const FLAGS = ['--systemd', '--install'];
 
 export function unitOf({ command, folder }: Call): string {
-  const words = command.filter((word) => word !== FLAG).map(quoted);
+  const words = command.filter((word) => !FLAGS.includes(word)).map(quoted);
   return `[Unit]
 Description=Drydock: Docker Swarm clusters for a class
 After=network.target

@@ -1,7 +1,7 @@
 /**
  * Keeps a node's screen up to date: asks its engine again when an event says that something happened, and
- * every second besides, for tasks change without events. What may hang while a swarm has no leader is asked
- * apart from what never does.
+ * now and then besides; a manager for its tasks every second, for these change without events. What may hang while a
+ * swarm has no leader is asked apart from what never does.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
@@ -16,6 +16,10 @@ import { NO_ANSWERS, screenOf, type Answers, type Cluster } from './screen';
 
 /** Between two rounds of questions without an event. */
 const ROUND_MS = 1000;
+/** For `/info` an engine starts programs: asked every second, ninety idle ones keep a processor busy. */
+const CALM_MS = 5000;
+/** What an event tells of may go on for so long. */
+const LIVELY_MS = 2500;
 /** After an event, so that a flood of them is one round. */
 const SOON_MS = 120;
 const ANSWER_MS = 4000;
@@ -42,6 +46,8 @@ export class EngineWatch {
   private gossip: GossipState = new Map();
   private readonly timers = new Map<Lane, NodeJS.Timeout>();
   private readonly asking = new Set<Lane>();
+  private newsAt = 0;
+  private readonly askedAt = { engine: -Infinity, swarm: -Infinity };
   private events: ClientRequest | undefined;
   private log: ChildProcess | undefined;
   private running = false;
@@ -99,6 +105,7 @@ export class EngineWatch {
   }
 
   private askSoon(delayMs: number): void {
+    this.newsAt = performance.now();
     for (const lane of ['engine', 'swarm'] as const) this.schedule(lane, delayMs);
   }
 
@@ -114,7 +121,7 @@ export class EngineWatch {
   private async round(lane: Lane): Promise<void> {
     this.asking.add(lane);
     try {
-      const found = await (lane === 'engine' ? this.askEngine() : this.askSwarm());
+      const found = await this.askDue(lane);
       if (!this.running) return;
       this.answers = { ...this.answers, ...found };
       this.changed();
@@ -125,6 +132,22 @@ export class EngineWatch {
       this.asking.delete(lane);
     }
     this.schedule(lane, ROUND_MS);
+  }
+
+  private async askDue(lane: Lane): Promise<Partial<Answers>> {
+    const now = performance.now();
+    const askedAt = this.askedAt[lane];
+    if (this.silent || askedAt < this.newsAt + LIVELY_MS || now - askedAt >= CALM_MS) {
+      this.askedAt[lane] = now;
+      return lane === 'engine' ? this.askEngine() : this.askSwarm();
+    }
+    const { cluster } = this;
+    if (lane === 'engine' || !cluster) return {};
+    const [nodes, tasks] = await Promise.all([
+      this.get<Cluster['nodes']>('/nodes'),
+      this.get<Cluster['tasks']>('/tasks'),
+    ]);
+    return nodes && tasks ? { cluster: { ...cluster, nodes, tasks } } : {};
   }
 
   private async askEngine(): Promise<Partial<Answers>> {
@@ -202,8 +225,9 @@ export class EngineWatch {
       const { raft, gossip } = this;
       this.raft = readRaftLine(raft, line);
       this.gossip = readGossipLine(gossip, line);
-      if (this.raft !== raft) this.askSoon(SOON_MS);
-      if (this.raft !== raft || this.gossip !== gossip) this.changed();
+      if (this.raft === raft && this.gossip === gossip) return;
+      this.askSoon(SOON_MS);
+      this.changed();
     });
     this.log = log;
   }

@@ -52,7 +52,9 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
     const told = await shell(greedy, node, fill, 500);
     check(`a full disk of ${node} is told to who fills it`, /No space left/.test(told), told);
   }
-  const free = await shell(greedy, 'node1', 'df --output=avail /var | tail -n 1');
+  // A large write that fails leaves a part of its room.
+  const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
+  const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
   check('df says so too', Number(free) < 100, free);
   check('its cluster is named', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
   const left = roomAt(STATE).freeBytes;

@@ -6,44 +6,20 @@
 # PROOF is kernel, isolation or power-cut; all if none is named. The Debian is made once and kept.
 # With DRYDOCK_LAST=5, isolation makes only its last five attempts.
 set -e
-root=$(cd "$(dirname "$0")/../../.." && pwd)
+here=$(dirname "$0")
 debian=${1:-13}
 case $debian in
-  12) suite=bookworm more= ;;
-  13) suite=trixie more=,docker-cli ;;
+  12 | 13) ;;
   *) echo 'usage: npm run real:kernel -- 12|13 [kernel] [isolation] [power-cut]' >&2; exit 2 ;;
 esac
 if [ $# -gt 0 ]; then shift; fi
-for tool in qemu-system-x86_64 mmdebstrap; do
-  command -v $tool >/dev/null || { echo "$tool is missing: apt-get install qemu-system-x86 mmdebstrap" >&2; exit 1; }
-done
-work=/var/lib/drydock-kernel/$debian
-tree=$work/tree
+command -v qemu-system-x86_64 >/dev/null || { echo 'qemu is missing: apt-get install qemu-system-x86' >&2; exit 1; }
+tree=$(sh "$here/debian.sh" "$debian")
+work=${tree%/*} own=$tree/opt/drydock
 state=/var/lib/drydock-emulated
 
-if ! [ -e "$tree" ]; then
-  packages=linux-image-amd64,kmod,iproute2,procps,e2fsprogs,libstdc++6,libatomic1,ipvsadm
-  packages=$packages,docker.io,nftables,busybox-static,curl,openssl$more
-  rm -rf "$tree.new"
-  mkdir -p "$work"
-  mmdebstrap --quiet --variant=minbase --include="$packages" --dpkgopt=force-unsafe-io $suite "$tree.new"
-  mv "$tree.new" "$tree"
-fi
-
-# Bundled, for to translate TypeScript would take an emulated processor minutes.
-own=$tree/opt/drydock
-rm -rf "$own"
-(cd "$root" && node node_modules/vite/bin/vite.js build --logLevel error -c src/headless/build/proofs.ts --outDir "$own/programs")
-(cd "$root" && tar -c src/backend node_modules/@lydell) | tar -C "$own" --no-same-owner -x
-mkdir "$own/dist"
-echo '<html>' >"$own/dist/index.html"
-echo '{ "type": "module" }' >"$own/package.json"
-cp "$(command -v node)" "$own/node"
-
-# So would building images: that Debian's programs do it on this host's kernel.
-build='mount --bind . . && cd "$PWD" && mount --rbind /dev dev && mount --rbind /sys sys && mount -t proc proc proc &&
-  pivot_root . mnt && umount -l /mnt && exec /opt/drydock/node /opt/drydock/programs/seed.js'
-(cd "$tree" && DRYDOCK_PROOF_STATE=$state unshare --mount --net sh -c "$build")
+# To build images would take an emulated processor minutes: that Debian's programs do it on this host's kernel.
+DRYDOCK_PROOF_STATE=$state unshare --net sh "$here/enter.sh" "$tree" /opt/drydock/node /opt/drydock/programs/seed.js
 
 cat >"$own/init" <<EOS
 #!/bin/sh

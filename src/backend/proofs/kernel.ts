@@ -2,7 +2,10 @@
  * What real mode does with a kernel that has all it can use: control groups of version 2, netem, IPVS. Started by
  * kernel.sh in an emulated machine; on a host with such a kernel it can be run by itself.
  */
+import { readFileSync } from 'node:fs';
 import { release } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { RequestFinder } from '../engine/requests';
 import { ControlGroups } from '../room/control-groups';
 import type { Room } from '../room/room';
 import { Checks, happens } from './checks';
@@ -49,7 +52,12 @@ const TRIALS: readonly Trial[] = [
 const INGRESS = 'nsenter --net=/run/docker/netns/ingress_sbox';
 /** Each task tells its own name. */
 const NAME_TASK = `docker exec $(docker ps -q) sh -c 'echo "task $(hostname)" >/usr/share/nginx/html/index.html'`;
-const CALL = 'for i in 1 2 3 4; do curl -sm3 localhost:80; done';
+const CALL = 'for i in 1 2 3 4; do curl -sSm2 localhost:80 || break; done; sleep 1';
+const INNER = `docker network create -d overlay back
+docker service create -q --name inner --network back --constraint node.hostname==node1 nginx:1.12`;
+const CALL_INNER = 'sleep 1; docker exec $(docker ps -qf name=inner) timeout 3 wget -qO- inner';
+/** Without arguments it deletes all services. */
+const IPVS = fileURLToPath(new URL('../room/ipvs.pl', import.meta.url));
 
 const checks = new Checks();
 await withGround(async (ground) => {
@@ -76,29 +84,46 @@ await withGround(async (ground) => {
 checks.end();
 
 async function tryMesh(room: Room): Promise<void> {
-  const spreads = async (node: string) => {
-    const names = (await shell(room, node, CALL)).match(/^task \w+$/gm) ?? [];
-    return names.length === 4 && new Set(names).size === 2;
+  let heard = '';
+  const reaches = async (tasks: number, node: string, line = CALL) => {
+    heard = await shell(room, node, line);
+    const names = heard.match(/^task \w+$/gm) ?? [];
+    return names.length === 4 && new Set(names).size === tasks;
   };
+  const tables = () =>
+    shell(room, 'node1', `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list table ip drydock'`);
+  const expect = async (what: string, holds: () => Promise<boolean>) =>
+    checks.check(what, await happens(holds, 0.5), heard + (await tables()));
   for (const node of ['node1', 'node2']) await shell(room, node, NAME_TASK);
-  for (const node of ['node1', 'node2']) {
-    checks.check(
-      `the routing mesh leads to both tasks from ${node}`,
-      await happens(() => spreads(node), 1),
-    );
-  }
-  // Linux gives IPVS to user namespaces since about 6.10; Debian 12 has 6.1, and 13 has 6.12.
+  const finder = new RequestFinder();
+  finder.find(await room.connections(), room.screens());
+  for (const node of ['node1', 'node2'])
+    await expect(`the routing mesh leads to both tasks from ${node}`, () => reaches(2, node));
+  const hops = JSON.stringify(finder.find(await room.connections(), room.screens()));
+  checks.check("the request's way is found", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
+  // Linux lets user namespaces set what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
   const [major = 0, minor = 0] = release().split('.').map(Number);
-  const hasIpvs = major * 100 + minor >= 612;
-  const tables = await shell(
-    room,
-    'node1',
-    `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list tables'`,
+  const hasIpvs = major * 100 + minor >= 610;
+  const found = await tables();
+  const ways = [/^FWM /m.test(found), found.includes('dnat to')];
+  checks.check(
+    `by ${hasIpvs ? 'IPVS' : 'the packet filter'} alone`,
+    `${ways}` === `${[hasIpvs, !hasIpvs]}`,
+    found,
   );
-  const ways = [/^FWM /m.test(tables), tables.includes('drydock')];
-  const way = hasIpvs ? 'IPVS' : 'the packet filter';
-  checks.check(`by ${way} alone`, `${ways}` === `${[hasIpvs, !hasIpvs]}`, tables);
-  const clear = hasIpvs ? 'ipvsadm --clear' : 'nft delete table ip drydock';
+  await shell(room, 'node1', 'docker service scale web=1', 600);
+  await expect('and to the one that is left', () => reaches(1, 'node1'));
+  await shell(room, 'node1', INNER, 600);
+  await expect("a service's own address leads to its task", async () =>
+    /Welcome to nginx/.test((heard = await shell(room, 'node1', CALL_INNER))),
+  );
+  const clear = hasIpvs
+    ? `perl -e '${readFileSync(IPVS, 'utf8').replaceAll("'", `'"'"'`)}'`
+    : 'nft delete table ip drydock';
   const cleared = await shell(room, 'node1', `${INGRESS} ${clear}`);
-  checks.broken(`after "${clear}"`, cleared !== '' || (await spreads('node1')), cleared);
+  checks.broken(
+    'the mesh: with its tables emptied',
+    cleared !== '' || (await reaches(1, 'node1')),
+    cleared,
+  );
 }

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { PROOF_STATE } from './proof-room';
 
 const MAIN = fileURLToPath(new URL('../main.ts', import.meta.url));
+const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url));
 
 export interface OwnBackend {
   readonly process: ChildProcess;
@@ -18,15 +19,33 @@ export function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
 }
 
 /** With settings that name a Docker host. */
-export async function startBackendAt(
+export function startBackendAt(
   settings: NodeJS.ProcessEnv,
   ...flags: readonly string[]
 ): Promise<OwnBackend> {
   // In the emulated host it is bundled.
   const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
-  const args = [...loader, MAIN, '--port', '0', '--state', PROOF_STATE, ...flags];
+  return startProgram([process.execPath, ...loader, MAIN, '--state', PROOF_STATE], settings, flags);
+}
+
+/** With the programs of a Debian that debian.sh has made, on this host's kernel. */
+export function startBackendIn(
+  tree: string,
+  state: string,
+  ...flags: readonly string[]
+): Promise<OwnBackend> {
+  const main = ['/opt/drydock/node', '/opt/drydock/programs/main.js', '--state', state];
+  return startProgram(['sh', ENTER, tree, ...main], { DRYDOCK_SHARED: state }, flags);
+}
+
+async function startProgram(
+  [program, ...words]: readonly string[],
+  settings: NodeJS.ProcessEnv,
+  flags: readonly string[],
+): Promise<OwnBackend> {
+  const args = [...words, '--port', '0', ...flags];
   const env = { ...process.env, ...settings };
-  const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
+  const child = spawn(program!, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
   const ended = new Promise((resolve) => child.once('exit', resolve));
   let complaint = '';
   child.stderr.on('data', (text: Buffer) => {

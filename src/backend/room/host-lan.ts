@@ -1,5 +1,6 @@
 /** LANs in network namespaces of this host, which have no way out. */
 import { spawn } from 'node:child_process';
+import type { Socket } from 'node:dgram';
 import { readlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
@@ -12,11 +13,18 @@ const TRIES = 500;
 const OPEN_PORT =
   "const door = require('node:net').createServer(); process.on('disconnect', () => process.exit()); " +
   "door.listen(Number(process.argv[1]), '0.0.0.0', () => process.send('', door, () => door.close()));";
+const OPEN_UDP_PORT =
+  "const door = require('node:dgram').createSocket('udp4'); process.on('disconnect', () => process.exit()); " +
+  "door.bind(Number(process.argv[1]), () => process.send('', door, () => door.close()));";
 
 /** All that works for a LAN does so in its control group. */
 export function reachIn(groups: ControlGroups, group: string): Reach {
   const command = (program: readonly string[]) => groups.within(group, program);
-  return { command, listen: (pid, port) => openPort(command, pid, port) };
+  return {
+    command,
+    listen: (pid, port) => openPort<Server>(command, OPEN_PORT, pid, port),
+    receive: (pid, port) => openPort<Socket>(command, OPEN_UDP_PORT, pid, port),
+  };
 }
 
 export async function createLan(groups: ControlGroups, group: string): Promise<Lan> {
@@ -35,8 +43,13 @@ export async function createLan(groups: ControlGroups, group: string): Promise<L
   return lan;
 }
 
-function openPort(command: Reach['command'], pid: number, port: number): Promise<Server> {
-  const enter = ['nsenter', '-t', String(pid), '-n', process.execPath, '-e', OPEN_PORT];
+function openPort<Door>(
+  command: Reach['command'],
+  program: string,
+  pid: number,
+  port: number,
+): Promise<Door> {
+  const enter = ['nsenter', '-t', String(pid), '-n', process.execPath, '-e', program];
   const words = command([...enter, String(port)]);
   const opener = spawn(words[0]!, words.slice(1), {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
@@ -45,7 +58,7 @@ function openPort(command: Reach['command'], pid: number, port: number): Promise
   return new Promise((resolve, reject) => {
     opener.once('message', (_, door) => {
       opener.disconnect();
-      resolve(door as Server);
+      resolve(door as Door);
     });
     opener.once('error', reject);
     opener.once('exit', () => reject(new Error(`port ${port} of the LAN could not be opened`)));

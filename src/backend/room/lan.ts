@@ -2,11 +2,14 @@
  * The LAN of one session: a bridge in a network namespace of its own, which has no way out. Each node's
  * eth0 is one end of a cable whose other end is a port of the bridge.
  */
+import type { Socket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
 import { bothEnds, run } from './command';
+import { answerName } from './names';
 
 /** Whatever the backend itself offers to a cluster is here. */
 export const BRIDGE_ADDRESS = '192.168.0.100';
+const NAMES_PORT = 53;
 const NOBODY = '65534';
 /** Connections to machines of one session, from outside. */
 const DIALLED_MAX = 32;
@@ -31,6 +34,8 @@ export interface Reach {
   command(program: readonly string[]): string[];
   /** Opens a port at all addresses of the network that process `pid` lives in. */
   listen(pid: number, port: number): Promise<PortDoor>;
+  /** The same for UDP, where this process can have such a port. */
+  receive?(pid: number, port: number): Promise<Socket>;
 }
 
 export class Lan {
@@ -58,7 +63,7 @@ export class Lan {
       `addr add ${BRIDGE_ADDRESS}/24 dev lan`,
       'link set lan up',
     );
-    // Nobody answers names here: every question is refused at once, not only one in a second.
+    // Where nobody answers names, every question is refused at once, not only one in a second.
     await this.change(['sh', '-c', 'echo 0 >/proc/sys/net/ipv4/icmp_ratelimit']);
   }
 
@@ -93,6 +98,16 @@ export class Lan {
   /** Opens a port at the bridge's own address; who connects is served by this very process. */
   listen(port: number): Promise<PortDoor> {
     return this.reach.listen(this.pid, port);
+  }
+
+  /** Answers names at the bridge's address, until that is closed. */
+  async serveNames(addressOf: (name: string) => string | undefined): Promise<Socket | undefined> {
+    const socket = await this.reach.receive?.(this.pid, NAMES_PORT);
+    socket?.on('error', () => undefined);
+    return socket?.on('message', (packet, { port, address }) => {
+      const answer = answerName(packet, addressOf);
+      if (answer && port > 0) socket.send(answer, port, address);
+    });
   }
 
   /** Runs a program in its network (nft, tc); answers what it printed. */

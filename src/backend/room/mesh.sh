@@ -1,10 +1,10 @@
 # Does in a machine what its engine leaves undone without IPVS, with the same chains.
 #
-#   mesh.sh SANDBOX ADDRESSES PORTS <RULES
+#   mesh.sh SANDBOX ADDRESSES PORTS [PROGRAM SERVICES] <RULES
 #
 # SANDBOX is the file of a network's namespace, which may be gone by now; ADDRESSES stand for services and are the
 # sandbox's; RULES lead on from there (mesh.ts). PORTS ("tcp:80 udp:53") are the machine's, and lead to the sandbox of
-# the ingress network; without that one, nowhere.
+# the ingress network; without that one, nowhere. PROGRAM (ipvs.pl) sets up SERVICES, where RULES only mark packets.
 sandbox=/run/docker/netns/$1 addresses=$2 ports=$3
 at=
 if [ -e "$sandbox" ]; then
@@ -14,7 +14,8 @@ if [ -e "$sandbox" ]; then
       case " $1 " in *" $old "*) ;; *) ip addr del "$old/32" dev eth0 ;; esac
     done
     for new in $1; do ip addr add "$new/32" dev eth0 2>/dev/null; done
-    exec nft -f -' sh "$addresses" || exit 1
+    if [ -n "$2" ]; then echo 1 >/proc/sys/net/ipv4/vs/conntrack && perl -e "$2" $3 || exit; fi
+    exec nft -f -' sh "$addresses" "$4" "$5" || exit 1
   at=$(nsenter --net="$sandbox" ip -4 -o addr show eth1 2>/dev/null | sed 's|.*inet \([0-9.]*\)/.*|\1|')
 fi
 if [ "$1" != ingress_sbox ]; then exit 0; fi

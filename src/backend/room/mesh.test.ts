@@ -27,6 +27,14 @@ it('leads a published port round all tasks of its service', () => {
   });
 });
 
+it('only marks packets where IPVS spreads them', () => {
+  const network = ingress({ web: { ...web, Tasks: [task('10.0.0.6'), task('10.0.0.5')] } });
+  const { rules, spread } = meshOrder(network, [], 'ipvs');
+  expect(rules).toContain('th dport 8080 meta mark set 167772164\n');
+  expect(rules).not.toContain('dnat');
+  expect(spread).toBe('167772164=10.0.0.5,10.0.0.6');
+});
+
 it('leads nowhere without a task, nor to what is no service', () => {
   const sandbox = { VIP: '<nil>', Ports: [], Tasks: [task('10.0.0.2')] };
   expect(leads(ingress({ '': sandbox, web: { ...web, Tasks: [] } }))).toEqual([]);

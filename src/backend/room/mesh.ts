@@ -1,7 +1,8 @@
 /**
- * The routing mesh where the kernel gives machines no IPVS, by which engines spread the connections to a service
- * over its tasks. The packet filter does it then, in the same place: the sandbox that an engine has for each
- * overlay network. Each machine goes by what its own engine heard of tasks by gossip, also while it is cut off.
+ * The routing mesh. Engines spread the connections to a service over its tasks by IPVS, which they set up by netlink:
+ * in a user namespace no kernel lets them. So it is done for them, in the same place, the sandbox that an engine has
+ * for each overlay network: by IPVS too where that works there, and else by the packet filter.
+ * Each machine goes by what its own engine heard of tasks by gossip, also while it is cut off.
  */
 import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
@@ -38,9 +39,17 @@ export interface MeshKnowledge {
 const LOOK_MS = 1000;
 const ANSWER_MS = 4000;
 const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 'utf8');
+const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
-/** What engines write before they use IPVS: some kernels let nobody but the host do it, others have none. */
-const HAS_IPVS = ['unshare', '--net', 'sh', '-c', 'echo 1 >/proc/sys/net/ipv4/vs/conntrack'];
+/**
+ * Tries IPVS in a network of its own. Answers find their way back only with this setting, which older kernels leave
+ * to the host. A machine that is a container has the host's users, and its engine needs no help.
+ */
+const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
+if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
+else perl -e "$1" 167772162=10.0.0.3 && echo ipvs; fi`;
+/** Marks are set after the engine's own, and before IPVS reads them. */
+const HOOKS = { ipvs: 'filter hook input priority 0', filter: 'nat hook prerouting priority -100' };
 const ALL_PROTOCOLS: readonly PortProtocol[] = ['tcp', 'udp', 'sctp'];
 
 /** The sandbox of a network, by its file in Docker's folder. */
@@ -48,25 +57,40 @@ export function sandboxOf({ Id, Ingress }: MeshNetwork): string {
   return Ingress ? INGRESS : `lb_${Id.slice(0, 9)}`;
 }
 
+export type MeshWay = 'ipvs' | 'filter';
+
 /** What mesh.sh is told of a network. */
 export interface MeshOrder {
   readonly sandbox: string;
   readonly addresses: string;
   readonly ports: string;
   readonly rules: string;
+  /** What ipvs.pl is told. */
+  readonly spread: string;
 }
 
 /**
  * Published ports of the ingress network, and the address that stands for a service in any other, lead round the
  * service's tasks. These see the sandbox's own address, as with IPVS.
  */
-export function meshOrder(network: MeshNetwork, services: readonly Service[]): MeshOrder {
+export function meshOrder(
+  network: MeshNetwork,
+  services: readonly Service[],
+  way: MeshWay = 'filter',
+): MeshOrder {
   const [addresses, ports, leads]: [string[], string[], string[]] = [[], [], []];
+  const spread: string[] = [];
   for (const [name, { VIP, Ports, Tasks }] of Object.entries(network.Services ?? {})) {
     const tasks = Tasks.map(({ EndpointIP }) => EndpointIP).toSorted();
     if (!isIPv4(VIP) || tasks.length === 0) continue;
     const places = tasks.map((address, i) => `${i} : ${address}`).join(', ');
-    const lead = `dnat to numgen inc mod ${tasks.length} map { ${places} }`;
+    // Packets for a service are marked with its address, as a number.
+    const mark = VIP.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
+    const lead =
+      way === 'ipvs'
+        ? `meta mark set ${mark}`
+        : `dnat to numgen inc mod ${tasks.length} map { ${places} }`;
+    spread.push(`${mark}=${tasks.join(',')}`);
     addresses.push(VIP);
     if (!network.Ingress) leads.push(`ip daddr ${VIP} ${lead}`);
     for (const port of publishedOf(Ports ?? [])) {
@@ -83,18 +107,24 @@ export function meshOrder(network: MeshNetwork, services: readonly Service[]): M
     'delete table ip drydock',
     'table ip drydock {',
     '  chain lead {',
-    '    type nat hook prerouting priority -100; policy accept;',
+    `    type ${HOOKS[way]}; policy accept;`,
     ...leads.toSorted().map((rule) => `    ${rule}`),
     '  }',
     '  chain hide {',
     '    type nat hook postrouting priority 100; policy accept;',
-    '    ct status dnat masquerade',
+    `    ${way === 'ipvs' ? 'meta mark >= 0x1000000' : 'ct status dnat'} masquerade`,
     '  }',
     '}',
     '',
   ].join('\n');
   const sandbox = sandboxOf(network);
-  return { sandbox, addresses: addresses.join(' '), ports: ports.join(' '), rules };
+  return {
+    sandbox,
+    addresses: addresses.join(' '),
+    ports: ports.join(' '),
+    rules,
+    spread: spread.toSorted().join(' '),
+  };
 }
 
 function publishedOf(ports: readonly string[]): string[] {
@@ -114,6 +144,7 @@ export class Mesh {
   private readonly applied = new Map<string, MeshOrder>();
   private timer: NodeJS.Timeout | undefined;
   private runs = 0;
+  private way: MeshWay = 'filter';
 
   constructor(
     private readonly machine: Machine,
@@ -125,8 +156,18 @@ export class Mesh {
     this.stop();
     this.applied.clear();
     const run = this.runs;
-    const { code } = await this.machine.execute(HAS_IPVS);
-    if (code !== 0) await this.follow(run);
+    const { stdout } = await this.machine.execute([
+      'unshare',
+      '--net',
+      'sh',
+      '-c',
+      TRIAL,
+      'sh',
+      IPVS,
+    ]);
+    const found = stdout.toString().trim();
+    this.way = found === 'ipvs' ? found : 'filter';
+    if (found !== 'engine') await this.follow(run);
   }
 
   stop(): void {
@@ -145,21 +186,28 @@ export class Mesh {
     for (const [id, { sandbox }] of this.applied) {
       if (networks.includes(id)) continue;
       this.applied.delete(id);
-      await this.carryOut({ sandbox, addresses: '', ports: '', rules: '' });
+      await this.carryOut({ sandbox, addresses: '', ports: '', rules: '', spread: '' });
     }
     for (const id of networks) {
       const call = jsonRequest('GET', `/networks/${id}?verbose=true`);
       const { status, body } = await ask(this.machine.socket, call, ANSWER_MS);
       if (status !== 200) continue;
       const network = JSON.parse(Buffer.from(body).toString()) as MeshNetwork;
-      const order = meshOrder(network, services);
+      const order = meshOrder(network, services, this.way);
       if (isDeepStrictEqual(this.applied.get(id), order)) continue;
       if (await this.carryOut(order)) this.applied.set(id, order);
     }
   }
 
-  private async carryOut({ sandbox, addresses, ports, rules }: MeshOrder): Promise<boolean> {
-    const command = ['sh', '-c', SCRIPT, 'mesh', sandbox, addresses, ports];
+  private async carryOut({
+    sandbox,
+    addresses,
+    ports,
+    rules,
+    spread,
+  }: MeshOrder): Promise<boolean> {
+    const ipvs = this.way === 'ipvs' ? [IPVS, spread] : [];
+    const command = ['sh', '-c', SCRIPT, 'mesh', sandbox, addresses, ports, ...ipvs];
     return (await this.machine.execute(command, { input: rules })).code === 0;
   }
 }

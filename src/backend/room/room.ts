@@ -121,6 +121,7 @@ export class Room {
   private readonly hub: Hub;
   readonly pageDoor = new PageDoor();
   private readonly counter: PacketCounter;
+  private names: { close(): void } | undefined;
   private hubState: HubState = 'up';
   private lastNumber = 0;
   /** Machines being changed at this moment. */
@@ -148,7 +149,7 @@ export class Room {
   static async create(plan: RoomPlan, driver: Driver, nodes: number): Promise<Room> {
     const room = new Room(plan, driver, await driver.openLan(plan.id));
     const machines = Array.from({ length: nodes }, () => room.add());
-    const parts = [room.hub.become('up'), room.openPageDoor(), ...machines];
+    const parts = [room.hub.become('up'), room.openDoors(), ...machines];
     // Who clears away after a failure finds nothing that is still being made.
     await Promise.allSettled(parts);
     await Promise.all(parts);
@@ -175,7 +176,7 @@ export class Room {
     }
     for (const { from, to, settings } of links) room.network.change(from, to, settings);
     room.chaos.recall(chaos);
-    const parts = [room.turnHub(hub), room.openPageDoor(), room.shareDisk()];
+    const parts = [room.turnHub(hub), room.openDoors(), room.shareDisk()];
     parts.push(...stopped.map((place) => room.change(() => room.switchOn(place))));
     await Promise.allSettled(parts);
     await Promise.all(parts);
@@ -202,6 +203,8 @@ export class Room {
     }
     this.hub.close();
     this.pageDoor.close();
+    this.names?.close();
+    this.names = undefined;
   }
 
   /** Switches all off in good order; the disks stay. */
@@ -370,7 +373,8 @@ export class Room {
     return { text, exitCode };
   }
 
-  private async openPageDoor(): Promise<void> {
+  private async openDoors(): Promise<void> {
+    this.names = await this.lan.serveNames((name) => this.machine(name)?.plan.address);
     this.pageDoor.open(await this.lan.listen(PAGE_PORT), `${BRIDGE_ADDRESS}/${PAGE_PORT}`);
   }
 

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { packageCommands } from './install';
+
+it('keeps the services of what it installs from starting, and no others', () => {
+  expect(packageCommands(['curl', 'docker-registry']).map((words) => words.join(' '))).toEqual([
+    'apt-get update',
+    'systemctl mask --quiet docker-registry.service',
+    'apt-get install --yes --no-install-recommends curl docker-registry',
+  ]);
+  expect(packageCommands([])).toEqual([]);
+});

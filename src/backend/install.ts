@@ -1,0 +1,75 @@
+/** `--install`: makes a Debian or Ubuntu host ready for a class, and the backend its service. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import { checkHost, missingPackages } from './host-check';
+import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
+
+/** What images and labs are made of. */
+const FOR_LABS = [
+  'busybox-static',
+  'psmisc',
+  'python3-flask',
+  'python3-pip-whl',
+  'redis-server',
+  'docker-registry',
+];
+/** Debian starts these with their packages, the registry for the whole network. Only their programs are needed. */
+const SERVICES: Readonly<Record<string, readonly string[]>> = {
+  'docker.io': ['docker.service', 'docker.socket'],
+  containerd: ['containerd.service'],
+  'redis-server': ['redis-server.service'],
+  'docker-registry': ['docker-registry.service'],
+};
+
+/** What the host had before stays as it is. */
+export function packageCommands(packages: readonly string[]): string[][] {
+  if (packages.length === 0) return [];
+  const services = packages.flatMap((name) => SERVICES[name] ?? []);
+  return [
+    ['apt-get', 'update'],
+    ...(services.length > 0 ? [['systemctl', 'mask', '--quiet', ...services]] : []),
+    ['apt-get', 'install', '--yes', '--no-install-recommends', ...packages],
+  ];
+}
+
+/** Throws an Error whose message is for the person who typed it. */
+export async function install(unit: string, clusters: number): Promise<void> {
+  if (!['/usr/bin/apt-get', '/usr/bin/systemctl'].every((path) => existsSync(path)))
+    throw new Error('--install needs apt and systemd. Elsewhere, --check names what is missing.');
+  if (process.getuid?.() !== 0) throw new Error('--install needs root: start this with sudo.');
+  const more = FOR_LABS.filter((name) => !existsSync(`/var/lib/dpkg/info/${name}.list`));
+  packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
+  const { missing } = await checkHost(clusters);
+  if (missing.length > 0) throw new Error(missing.join('\n'));
+  raiseLimits(clusters);
+  for (const note of (await checkHost(clusters)).notes) console.log(`- ${note}`);
+  write('/etc/systemd/system/drydock.service', unit);
+  must(['systemctl', 'daemon-reload']);
+  must(['systemctl', 'enable', 'drydock']);
+  must(['systemctl', 'restart', 'drydock']);
+  console.log('It starts, the first time for some minutes. Its links: journalctl -fu drydock');
+}
+
+function raiseLimits(clusters: number): void {
+  const settings = settingsFor(hostLimits(), { clusters, machines: LAB_MACHINES });
+  for (const { setting, least } of settings) {
+    // One file each: a later call, for more pupils, finds only some of them too low.
+    write(`/etc/sysctl.d/60-drydock-${setting}.conf`, `${setting} = ${least}\n`);
+    // Its setting is there only once the module is.
+    if (setting.includes('conntrack')) write('/etc/modules-load.d/drydock.conf', 'nf_conntrack\n');
+    must(['sysctl', '-w', `${setting}=${least}`]);
+  }
+}
+
+function write(path: string, text: string): void {
+  console.log(`+ writes ${path}`);
+  writeFileSync(path, text);
+}
+
+function must([program, ...words]: readonly string[]): void {
+  const line = [program, ...words].join(' ');
+  console.log(`+ ${line}`);
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  const { status } = spawnSync(program!, words, { stdio: 'inherit', env });
+  if (status !== 0) throw new Error(`This failed, and nothing more was done: ${line}`);
+}

@@ -1,0 +1,28 @@
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import { expect, it, onTestFinished } from 'vitest';
+import { answerName } from './names';
+
+const addressOf = (name: string) => (name === 'node1' ? '192.168.0.11' : undefined);
+
+it('tells a real resolver the machines, and that there is nothing else', async () => {
+  const socket = createSocket('udp4').bind(0, '127.0.0.1');
+  onTestFinished(() => void socket.close());
+  socket.on('message', (packet, { port, address }) =>
+    socket.send(answerName(packet, addressOf)!, port, address),
+  );
+  await once(socket, 'listening');
+  const resolver = new Resolver();
+  resolver.setServers([`127.0.0.1:${socket.address().port}`]);
+  expect(await resolver.resolve4('Node1')).toEqual(['192.168.0.11']);
+  await expect(resolver.resolve6('node1')).rejects.toThrow('ENODATA');
+  await expect(resolver.resolve4('cache')).rejects.toThrow('ENOTFOUND');
+});
+
+it('does not answer what is cut off, or an answer itself', () => {
+  const whole = Buffer.from('000101000001000000000000016100' + '00010001', 'hex');
+  for (let size = 0; size < whole.length; size++)
+    expect(answerName(whole.subarray(0, size), addressOf)).toBeUndefined();
+  expect(answerName(answerName(whole, addressOf)!, addressOf)).toBeUndefined();
+});

@@ -1,0 +1,36 @@
+/** The name server of a LAN (RFC 1035): it knows the machines, and says of all else that there is no such name. */
+
+const HEADER = 12;
+const LABEL_MAX = 63;
+/** An answer, from who knows it best, and needs to ask nobody. */
+const ANSWER = 0x8480;
+const WANTS_RECURSION = 0x0100;
+const NO_SUCH_NAME = 3;
+const TYPE_A = 1;
+/** The name of the question, type A, the Internet, good for a minute, four bytes. */
+const RECORD = [0xc0, HEADER, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4];
+
+/** Undefined for what is not one plain question. */
+export function answerName(
+  packet: Buffer,
+  addressOf: (name: string) => string | undefined,
+): Buffer | undefined {
+  if (packet.length < HEADER || packet[2]! >> 3 !== 0 || packet.readUInt16BE(4) !== 1)
+    return undefined;
+  const labels: string[] = [];
+  let at = HEADER;
+  for (let size = packet[at]; size && size <= LABEL_MAX; size = packet[at]) {
+    labels.push(packet.toString('latin1', at + 1, at + 1 + size));
+    at += 1 + size;
+  }
+  const end = at + 5;
+  if (packet[at] !== 0 || end > packet.length) return undefined;
+  const address = addressOf(labels.join('.').toLowerCase());
+  const isTold = address !== undefined && packet.readUInt16BE(at + 1) === TYPE_A;
+  const record = isTold ? [...RECORD, ...address.split('.').map(Number)] : [];
+  const answer = Buffer.concat([packet.subarray(0, end), Buffer.from(record)]);
+  const flags = ANSWER | (packet.readUInt16BE(2) & WANTS_RECURSION);
+  answer.writeUInt16BE(address === undefined ? flags | NO_SUCH_NAME : flags, 2);
+  answer.fill(0, 6, HEADER).writeUInt16BE(isTold ? 1 : 0, 6);
+  return answer;
+}
