@@ -20,6 +20,7 @@ import { removeImageIdFile, writeImageIdFile } from '../image-id-file';
 import { out, type Invocation } from '../invocation';
 import type { WireMessage } from '../message-display';
 import { BuildProgress } from './progress';
+import { roundsOfTurn } from './rounds';
 import { SessionServer, type SessionOffer } from './session-server';
 import { checkSsh, parseOutputs, readSecrets, targetOf } from './specs';
 
@@ -212,6 +213,7 @@ interface Following {
   imageId: string;
   text: string;
   sessionOpen: boolean;
+  stepsTold: number;
 }
 
 function* follow(
@@ -232,11 +234,14 @@ function* follow(
   let state: Following = {
     server: session.server,
     progress: display ?? new BuildProgress(terminal),
-    ...{ pending: NO_BYTES, imageId: '', text: '', sessionOpen: true },
+    ...{ pending: NO_BYTES, imageId: '', text: '', sessionOpen: true, stepsTold: 0 },
   };
   let failure: CliError | undefined;
-  for (;;) {
-    state = yield* sys.turn('buildkit', state);
+  for (let left = 0; ; left--) {
+    if (left === 0) {
+      state = yield* sys.turn('buildkit', state);
+      left = roundsOfTurn(state.stepsTold);
+    }
     const entries = [{ fd, read: true }];
     if (state.sessionOpen) entries.push({ fd: session.fd, read: true });
     const ready = yield* sys.poll(entries, DISPLAY_TICK_US);
@@ -277,6 +282,7 @@ function* takeLines(state: Following, bytes: Uint8Array): Sys<CliError | undefin
       state.imageId = (message.aux as { ID?: string }).ID ?? '';
     else if (message.id === 'moby.buildkit.trace') {
       const status = traceOf(message.aux);
+      state.stepsTold += status?.vertexes.length ?? 0;
       if (status) state.progress.update(status, unixUs);
     } else state.text += message.stream ?? '';
   }

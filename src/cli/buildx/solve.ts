@@ -17,7 +17,7 @@ import {
 } from '../../api';
 import { toHex } from '../../base';
 import { sys, type Sys } from '../../kernel';
-import { SessionServer, type BuildDisplay, type SessionOffer } from '../buildkit';
+import { roundsOfTurn, SessionServer, type BuildDisplay, type SessionOffer } from '../buildkit';
 import { open } from '../client';
 import {
   CONTROL,
@@ -121,6 +121,7 @@ class Solving<D extends BuildDisplay> {
   response: Attributes = new Map();
   over: GrpcStatus | undefined;
   sessionIsOpen = true;
+  stepsTold = 0;
   private solveCall = 0;
   private statusCall = 0;
   private gatewayCall = 0;
@@ -162,6 +163,7 @@ class Solving<D extends BuildDisplay> {
   private takeMessage(stream: number, data: Uint8Array, nowUs: number): void {
     if (stream === this.statusCall) {
       const status: BuildStatus | undefined = readBuildStatus(data);
+      this.stepsTold += status?.vertexes.length ?? 0;
       if (status) this.display.update(status, nowUs);
     } else if (stream === this.gatewayCall) {
       const result = (readProto(data) ?? []).find(({ field }) => field === 3);
@@ -177,8 +179,11 @@ class Solving<D extends BuildDisplay> {
 
 function* follow<D extends BuildDisplay>(begun: Solving<D>, sessionFd: number): Sys<Solving<D>> {
   let solving = begun;
-  for (;;) {
-    solving = yield* sys.turn('buildx', solving);
+  for (let left = 0; ; left--) {
+    if (left === 0) {
+      solving = yield* sys.turn('buildx', solving);
+      left = roundsOfTurn(solving.stepsTold);
+    }
     const entries = [{ fd: solving.control.fd, read: true }];
     if (solving.sessionIsOpen) entries.push({ fd: sessionFd, read: true });
     const ready = yield* sys.poll(entries, DISPLAY_TICK_US);

@@ -141,6 +141,9 @@ export class Solver implements StepHost {
     const { kind } = vertex.node.op;
     if (vertex.inputs.some((input) => input?.phase === 'failed')) return;
     if (kind !== 'exec' && kind !== 'file') return this.startSource(vertex);
+    // Most steps of a long file only wait for the one before.
+    if (vertex.phase === 'new' && vertex.inputs.length === 1 && vertex.inputs[0]?.key === '')
+      return;
     try {
       this.lookIntoContexts(vertex);
     } catch (error) {
