@@ -1,4 +1,5 @@
 import { defineConfig } from '@playwright/test';
+import { THIRDS } from './e2e/thirds';
 import { inTurn } from './src/headless/turn';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];
@@ -13,6 +14,7 @@ const LONG = [
 ];
 const now = inTurn(LONG);
 const later = LONG.filter((share) => !now.includes(share)).flat();
+const laterTags = THIRDS.filter((tag) => !inTurn(THIRDS).includes(tag));
 
 /** Chromium draws its own toolbar as web pages, anew for each test: a second of processor time that nobody sees. */
 const UNSEEN = [
@@ -32,6 +34,7 @@ export default defineConfig({
   testDir: 'e2e',
   // Those of `real` need root and a Linux host: npm run real:test.
   testIgnore: ['real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
+  grepInvert: laterTags.map((tag) => new RegExp(tag)),
   timeout: 240_000,
   // Three machines start in workers of their own; two busy cores take their time over it.
   expect: { timeout: 30_000 },

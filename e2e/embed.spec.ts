@@ -5,6 +5,7 @@ import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { accessible } from './accessible';
 import { embed } from './cluster';
 import { Site } from './site';
+import { inThird } from './thirds';
 
 const COURSE = readFileSync('docs/examples/course-page.html', 'utf8');
 
@@ -18,7 +19,7 @@ test.afterEach(() => site.close());
 const cluster = (page: Page, at: number) => page.locator('drydock-cluster').nth(at);
 const frame = (page: Page, at: number) => cluster(page, at).locator('iframe').contentFrame();
 
-test('a course page with three clusters', async ({ page }) => {
+test('a course page with three clusters', inThird(1), async ({ page }) => {
   await page.goto(site.put('course.html', COURSE));
   const [first, managers, service] = [0, 1, 2].map((at) => cluster(page, at));
 

@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { listenToCluster, plantFaults, plantScreen } from './faults';
 import { enter, front, openPage, prompt, shows, type } from './terminal';
+import { inThird } from './thirds';
 
 const MYSQL = { scope: 'program', where: 'mysql', message: 'nested too deeply' } as const;
 const MACHINE = { scope: 'machine', where: 'node2', message: 'a route has its device' } as const;
@@ -62,7 +63,7 @@ test('a machine that crashed says so and is switched on with one click', async (
   await shows(page, /\nnode1\n/);
 });
 
-test('faults in pictures', async ({ page }) => {
+test('faults in pictures', inThird(0), async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await listenToCluster(page);
   await openPage(page);

@@ -2,24 +2,27 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt } from './terminal';
+import { inThird } from './thirds';
 
-test('a first visit shows a swarm that survives its leader, and becomes the page', async ({
-  page,
-}) => {
-  await page.goto('/');
-  await page.getByRole('button', { name: 'Crash the leader' }).click();
-  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-  await expect(page.getByRole('status')).toContainText('was elected');
-  await accessible(page);
-  await page.getByRole('button', { name: 'Just play' }).click();
-  await expect(page.getByRole('heading', { name: 'See it fail' })).toBeVisible();
-  await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
-  await page.goto('about:blank');
-  await page.goto('/');
-  await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
-});
+test(
+  'a first visit shows a swarm that survives its leader, and becomes the page',
+  inThird(1),
+  async ({ page }) => {
+    await page.goto('/');
+    await page.getByRole('button', { name: 'Crash the leader' }).click();
+    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+    await expect(page.getByRole('status')).toContainText('was elected');
+    await accessible(page);
+    await page.getByRole('button', { name: 'Just play' }).click();
+    await expect(page.getByRole('heading', { name: 'See it fail' })).toBeVisible();
+    await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
+    await page.goto('about:blank');
+    await page.goto('/');
+    await expect(page.getByRole('button', { name: 'Share', exact: true })).toBeVisible();
+  },
+);
 
-test('the map knows where one was', async ({ page }) => {
+test('the map knows where one was', inThird(2), async ({ page }) => {
   await page.goto('/?lab=01-first-container');
   await page.getByRole('button', { name: 'Skip this step' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();

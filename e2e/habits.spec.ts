@@ -3,6 +3,7 @@ import { expect, test, type Page } from '@playwright/test';
 import type { FromCluster } from '../src/host/messages';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, rows, shows } from './terminal';
+import { inThird } from './thirds';
 
 declare global {
   interface Window {
@@ -40,7 +41,7 @@ const overhang = (page: Page) =>
     );
   });
 
-test('the last row and column are whole at every size and zoom', async ({ page }) => {
+test('the last row and column are whole at every size and zoom', inThird(2), async ({ page }) => {
   await openPage(page);
   await prompt(page);
   const device = await page.context().newCDPSession(page);

@@ -2,6 +2,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { front, openPage, prompt, shows, type } from './terminal';
+import { inThird } from './thirds';
 
 interface TabState {
   readonly drydock?: { readonly id: string };
@@ -14,99 +15,106 @@ async function keptRun(page: Page): Promise<string> {
   return id();
 }
 
-test('a reload, a second tab and a new one each go on with the right run', async ({
-  page,
-  context,
-}) => {
-  await openPage(page);
-  await type(page, 'node1', 'docker swarm init', /join-token manager/);
-  await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
-  await page.getByRole('tab', { name: 'Raft' }).click();
-  const first = await keptRun(page);
-  await page.reload();
-  await shows(page, '\nprecious\n');
-  await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
-  await type(page, 'node1', 'docker node ls', /Leader/);
-  expect(await keptRun(page)).toBe(first);
+test(
+  'a reload, a second tab and a new one each go on with the right run',
+  inThird(1),
+  async ({ page, context }) => {
+    await openPage(page);
+    await type(page, 'node1', 'docker swarm init', /join-token manager/);
+    await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
+    await page.getByRole('tab', { name: 'Raft' }).click();
+    const first = await keptRun(page);
+    await page.reload();
+    await shows(page, '\nprecious\n');
+    await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
+    await type(page, 'node1', 'docker node ls', /Leader/);
+    expect(await keptRun(page)).toBe(first);
 
-  // A tab beside it has machines of its own, and so has one that asks for its own kind.
-  const beside = await context.newPage();
-  await openPage(beside, '/');
-  await type(beside, 'node1', 'docker node ls; echo mine > work', 'not a swarm manager');
-  const second = await keptRun(beside);
-  expect(second).not.toBe(first);
-  await type(page, 'node1', 'cat work', 'No such file');
+    // A tab beside it has machines of its own, and so has one that asks for its own kind.
+    const beside = await context.newPage();
+    await openPage(beside, '/');
+    await type(beside, 'node1', 'docker node ls; echo mine > work', 'not a swarm manager');
+    const second = await keptRun(beside);
+    expect(second).not.toBe(first);
+    await type(page, 'node1', 'cat work', 'No such file');
 
-  // What was closed last comes back in a new tab.
-  await page.close();
-  await beside.close();
-  const later = await context.newPage();
-  await openPage(later, '/');
-  await shows(later, 'echo mine > work');
-  expect(await keptRun(later)).toBe(second);
-  await later.getByRole('button', { name: 'Start afresh' }).click();
-  await shows(later, /^\[node1\] ~ # ?$/);
+    // What was closed last comes back in a new tab.
+    await page.close();
+    await beside.close();
+    const later = await context.newPage();
+    await openPage(later, '/');
+    await shows(later, 'echo mine > work');
+    expect(await keptRun(later)).toBe(second);
+    await later.getByRole('button', { name: 'Start afresh' }).click();
+    await shows(later, /^\[node1\] ~ # ?$/);
 
-  await later.getByRole('button', { name: 'My runs' }).click();
-  await accessible(later);
-  const runs = later.getByRole('dialog', { name: 'My runs' });
-  await runs.getByRole('button', { name: 'Rename docker swarm init' }).click();
-  await runs.getByRole('textbox').fill('Monday');
-  await runs.getByRole('textbox').press('Enter');
-  const file = later.waitForEvent('download');
-  await runs.getByRole('button', { name: 'Export Monday' }).click();
-  const saved = await (await file).path();
-  await runs.getByRole('button', { name: 'Delete Monday' }).click();
-  await expect(runs.getByRole('alert')).toContainText('Delete “Monday” for good?');
-  await runs.getByRole('button', { name: 'Delete it' }).click();
-  await expect(runs.getByRole('listitem')).toHaveCount(1);
-  await runs.locator('input[type="file"]').setInputFiles(saved);
-  await expect(runs.getByRole('listitem')).toHaveCount(2);
-  await runs.locator('.runs-name').first().click();
-  await front(later, 'node2');
-  await shows(later, '\nprecious\n');
-});
+    await later.getByRole('button', { name: 'My runs' }).click();
+    await accessible(later);
+    const runs = later.getByRole('dialog', { name: 'My runs' });
+    await runs.getByRole('button', { name: 'Rename docker swarm init' }).click();
+    await runs.getByRole('textbox').fill('Monday');
+    await runs.getByRole('textbox').press('Enter');
+    const file = later.waitForEvent('download');
+    await runs.getByRole('button', { name: 'Export Monday' }).click();
+    const saved = await (await file).path();
+    await runs.getByRole('button', { name: 'Delete Monday' }).click();
+    await expect(runs.getByRole('alert')).toContainText('Delete “Monday” for good?');
+    await runs.getByRole('button', { name: 'Delete it' }).click();
+    await expect(runs.getByRole('listitem')).toHaveCount(1);
+    await runs.locator('input[type="file"]').setInputFiles(saved);
+    await expect(runs.getByRole('listitem')).toHaveCount(2);
+    await runs.locator('.runs-name').first().click();
+    await front(later, 'node2');
+    await shows(later, '\nprecious\n');
+  },
+);
 
-test('a pasted link opens, and a dead cluster leaves its run', async ({ page, context }) => {
-  await openPage(page);
-  await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-  await keptRun(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const link = page.getByLabel('Link to this run');
-  await expect(link).toHaveValue(/#run=/);
-  const address = await link.inputValue();
+test(
+  'a pasted link opens, and a dead cluster leaves its run',
+  inThird(2),
+  async ({ page, context }) => {
+    await openPage(page);
+    await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
+    await keptRun(page);
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const link = page.getByLabel('Link to this run');
+    await expect(link).toHaveValue(/#run=/);
+    const address = await link.inputValue();
 
-  const other = await context.newPage();
-  await openPage(other, '/?nodes=2');
-  await prompt(other);
-  const loaded = other.waitForEvent('load');
-  await other.evaluate((to) => location.assign(to), `/?nodes=2${new URL(address).hash}`);
-  await loaded;
-  await shows(other, '\nprecious\n');
+    const other = await context.newPage();
+    await openPage(other, '/?nodes=2');
+    await prompt(other);
+    const loaded = other.waitForEvent('load');
+    await other.evaluate((to) => location.assign(to), `/?nodes=2${new URL(address).hash}`);
+    await loaded;
+    await shows(other, '\nprecious\n');
 
-  // A run that is dropped onto the page takes no other's place on the shelf.
-  await type(other, 'node1', 'echo theirs', '\ntheirs\n');
-  const theirs = await keptRun(other);
-  const data = await other.evaluateHandle((text) => {
-    const transfer = new DataTransfer();
-    transfer.items.add(new File([text], 'run.txt', { type: 'text/plain' }));
-    return transfer;
-  }, address);
-  await other.dispatchEvent('body', 'drop', { dataTransfer: data });
-  await expect.poll(() => keptRun(other)).not.toBe(theirs);
-  await other.getByRole('button', { name: 'My runs' }).click();
-  await expect(other.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(3);
-  await other.close();
+    // A run that is dropped onto the page takes no other's place on the shelf.
+    await type(other, 'node1', 'echo theirs', '\ntheirs\n');
+    const theirs = await keptRun(other);
+    const data = await other.evaluateHandle((text) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([text], 'run.txt', { type: 'text/plain' }));
+      return transfer;
+    }, address);
+    await other.dispatchEvent('body', 'drop', { dataTransfer: data });
+    await expect.poll(() => keptRun(other)).not.toBe(theirs);
+    await other.getByRole('button', { name: 'My runs' }).click();
+    await expect(other.getByRole('dialog', { name: 'My runs' }).getByRole('listitem')).toHaveCount(
+      3,
+    );
+    await other.close();
 
-  // As a tab that was discarded: the process is gone, the entry in its history is not.
-  const session = await context.newCDPSession(page);
-  const gone = page.waitForEvent('crash');
-  void session.send('Page.crash').catch(() => undefined);
-  await gone;
-  const again = await context.newPage();
-  await openPage(again, '/');
-  await shows(again, '\nprecious\n');
-});
+    // As a tab that was discarded: the process is gone, the entry in its history is not.
+    const session = await context.newCDPSession(page);
+    const gone = page.waitForEvent('crash');
+    void session.send('Page.crash').catch(() => undefined);
+    await gone;
+    const again = await context.newPage();
+    await openPage(again, '/');
+    await shows(again, '\nprecious\n');
+  },
+);
 
 test('where nothing can be kept the page says so once, and all else works', async ({ page }) => {
   await page.addInitScript(() => {

@@ -2,6 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows, type } from './terminal';
+import { inThird } from './thirds';
 
 const SIZES = [
   ['desk', 1440, 900],
@@ -10,7 +11,7 @@ const SIZES = [
 ] as const;
 const THEMES = ['dark', 'light'] as const;
 
-test('first visit at every size, both themes', async ({ page }) => {
+test('first visit at every size, both themes', inThird(2), async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'no-preference' });
   await openPage(page);
   await expect(page.getByRole('heading', { name: 'Make the first manager' })).toBeVisible();

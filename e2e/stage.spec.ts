@@ -4,6 +4,7 @@ import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
 import { accessible } from './accessible';
 import { openPage, shows } from './terminal';
+import { inThird } from './thirds';
 
 const TALK = `# One machine
 
@@ -18,7 +19,7 @@ docker run -d --name db redis
 \`\`\`
 `;
 
-test('a talk steps through its moments and back', async ({ page }) => {
+test('a talk steps through its moments and back', inThird(0), async ({ page }) => {
   await page.route('**/talk.md', (route) =>
     route.fulfill({ body: TALK, contentType: 'text/markdown' }),
   );

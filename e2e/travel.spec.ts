@@ -2,37 +2,42 @@
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, prompt, shows, type } from './terminal';
+import { inThird } from './thirds';
 
-test('goes back, takes another way, returns, and shares the run', async ({ page, context }) => {
-  await openPage(page);
-  await type(page, 'node1', 'docker swarm init', /join-token manager/);
-  await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
-  await expect(page.locator('.machine')).toContainText(['web.1', '', '']);
+test(
+  'goes back, takes another way, returns, and shares the run',
+  inThird(2),
+  async ({ page, context }) => {
+    await openPage(page);
+    await type(page, 'node1', 'docker swarm init', /join-token manager/);
+    await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
+    await expect(page.locator('.machine')).toContainText(['web.1', '', '']);
 
-  await page.getByRole('button', { name: 'Back to before your last command' }).click();
-  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
-  await expect(page.locator('.machine').first()).not.toContainText('web.1');
-  await accessible(page);
-  await shows(page, /# docker service create -d --name web nginx$/);
-  await page.keyboard.press('Control+c');
-  await prompt(page);
-  await type(page, 'node1', 'docker service create -d --name other redis', /\n\w{25}\n/);
-  await expect(page.locator('.machine').first()).toContainText('other.1');
+    await page.getByRole('button', { name: 'Back to before your last command' }).click();
+    await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+    await expect(page.locator('.machine').first()).not.toContainText('web.1');
+    await accessible(page);
+    await shows(page, /# docker service create -d --name web nginx$/);
+    await page.keyboard.press('Control+c');
+    await prompt(page);
+    await type(page, 'node1', 'docker service create -d --name other redis', /\n\w{25}\n/);
+    await expect(page.locator('.machine').first()).toContainText('other.1');
 
-  await page.getByRole('button', { name: 'Way 1' }).click();
-  await expect(page.locator('.machine').first()).toContainText('web.1');
-  await expect(page.locator('.machine').first()).not.toContainText('other.1');
+    await page.getByRole('button', { name: 'Way 1' }).click();
+    await expect(page.locator('.machine').first()).toContainText('web.1');
+    await expect(page.locator('.machine').first()).not.toContainText('other.1');
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const link = page.getByLabel('Link to this run');
-  await expect(link).toHaveValue(/#run=/);
-  const other = await context.newPage();
-  await openPage(other, await link.inputValue());
-  await expect(other.locator('.machine').first()).toContainText('web.1');
-  await shows(other, 'docker service create -d --name web nginx');
-});
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const link = page.getByLabel('Link to this run');
+    await expect(link).toHaveValue(/#run=/);
+    const other = await context.newPage();
+    await openPage(other, await link.inputValue());
+    await expect(other.locator('.machine').first()).toContainText('web.1');
+    await shows(other, 'docker service create -d --name web nginx');
+  },
+);
 
-test('a computation without an end leaves a way back', async ({ page }) => {
+test('a computation without an end leaves a way back', inThird(0), async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
