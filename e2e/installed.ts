@@ -25,8 +25,8 @@ export class Installed {
   /** The package of the build that is there. */
   pack(): string {
     const to = ['--pack-destination', this.folder];
-    const name = this.npm(ROOT, 'pack', '--ignore-scripts', '--loglevel=error', ...to).trim();
-    return join(this.folder, name);
+    const told = this.npm(ROOT, 'pack', '--ignore-scripts', '--loglevel=error', ...to);
+    return join(this.folder, told.trim().split('\n').at(-1)!);
   }
 
   install(what: string): void {

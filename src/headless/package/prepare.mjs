@@ -5,4 +5,6 @@
 import { execSync } from 'node:child_process';
 
 const makesPackage = process.env.npm_package_resolved !== undefined;
-if (makesPackage) execSync('npm run package', { stdio: 'inherit' });
+// npm 10.9 runs this also where it was told not to.
+const isWanted = process.env.npm_config_ignore_scripts !== 'true';
+if (makesPackage && isWanted) execSync('npm run package', { stdio: 'inherit' });
