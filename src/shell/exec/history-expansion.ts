@@ -38,8 +38,12 @@ const EVENT =
   /!(!|-?[0-9]+|\?[^?\n]+\??|[A-Za-z_./][^\s:;&|()<>"'!]*|(?=[$^*:]))(:?[$^*]|:[0-9]+(?:-[0-9$]+)?)?/y;
 
 /** The line with events replaced; undefined after a complaint. Shows what it became. */
-export function* expandHistory(sh: Shell, line: string): Sys<string | undefined> {
-  const quick = /^\^([^^]*)\^([^^]*)\^?(.*)$/.exec(line);
+export function* expandHistory(
+  sh: Shell,
+  line: string,
+  beginsQuoted = false,
+): Sys<string | undefined> {
+  const quick = !beginsQuoted && /^\^([^^]*)\^([^^]*)\^?(.*)$/.exec(line);
   if (quick) {
     const last = sh.history.at(-1) ?? '';
     if (!last.includes(quick[1]!)) {
@@ -53,7 +57,7 @@ export function* expandHistory(sh: Shell, line: string): Sys<string | undefined>
   if (!line.includes('!')) return line;
   let out = '';
   let changed = false;
-  let single = false;
+  let single = beginsQuoted;
   for (let i = 0; i < line.length;) {
     const ch = line[i]!;
     if (ch === "'" && !single) single = true;

@@ -3,7 +3,7 @@
  * `main.c: cmdloop`. Its state is kept by a checkpoint before each prompt.
  */
 import { sys, SysError, type Sys } from '../../kernel';
-import { SyntaxFault, type ListNode } from '../syntax';
+import { SyntaxFault, type Unfinished, type ListNode } from '../syntax';
 import { countsBytes } from './locale';
 import { LineEditor, type EditorResult } from '../edit';
 import { LineAbort, LoopJump, FunctionReturn, ShellExit } from './control';
@@ -82,6 +82,7 @@ function* mayLeave(sh: Shell): Sys<boolean> {
 function* readCommand(sh: Shell): Sys<ListNode[] | 'eof'> {
   let text = '';
   let remembered = '';
+  let within: Unfinished['within'];
   for (;;) {
     const first = text === '';
     if (first && sh.isBash) yield* promptCommand(sh);
@@ -102,8 +103,8 @@ function* readCommand(sh: Shell): Sys<ListNode[] | 'eof'> {
       if (first) return 'eof';
       return yield* endWithin(sh, text);
     }
-    const expanded =
-      sh.isBash && sh.has('histexpand') ? yield* expandHistory(sh, got.text) : got.text;
+    const expands = sh.isBash && sh.has('histexpand') && within !== 'here-document';
+    const expanded = expands ? yield* expandHistory(sh, got.text, within === "'") : got.text;
     if (expanded === undefined) return [];
     text += `${expanded}\n`;
     remembered = yield* rememberLine(sh, remembered, expanded, text);
@@ -113,6 +114,7 @@ function* readCommand(sh: Shell): Sys<ListNode[] | 'eof'> {
       return lists;
     } catch (error) {
       if (!(error instanceof SyntaxFault)) throw error;
+      within = error.unfinished?.within;
       if (error.unfinished) continue;
       yield* complainSyntax(sh, error);
       sh.status = 2;

@@ -8,7 +8,11 @@ import type { Dialect } from './ast';
 export interface Unfinished {
   /** `quote`: in quotes or an expansion; `structure`: in a command. */
   readonly kind: 'quote' | 'structure';
+  /** What the next line begins in, where that keeps `!` from meaning the history. */
+  readonly within?: 'here-document' | "'";
 }
+
+export const IN_HERE_DOCUMENT: Unfinished = { kind: 'structure', within: 'here-document' };
 
 /** Thrown by the reader. `lines` are complete sentences without the `$0: line N: ` in front. */
 export class SyntaxFault extends Error {
@@ -82,7 +86,7 @@ export function unclosed(
   startLine: number,
   endLine: number,
 ): SyntaxFault {
-  const unfinished = { kind: 'quote' } as const;
+  const unfinished: Unfinished = { kind: 'quote', ...(open === "'" && { within: open }) };
   if (dialect === 'bash') {
     const close = open === '${' ? '}' : open.endsWith('(') ? ')' : open;
     const text = `unexpected EOF while looking for matching \`${close}'`;

@@ -6,7 +6,7 @@
  */
 import { Nesting } from '../../base';
 import type { Assign, Dialect, ListNode, Redirect, Word } from './ast';
-import { SyntaxFault, unexpectedToken } from './faults';
+import { IN_HERE_DOCUMENT, SyntaxFault, unexpectedToken } from './faults';
 import { readWord, type ReadWord, type WordMode } from './word-reader';
 
 export interface Token {
@@ -276,7 +276,7 @@ export class Lexer {
     for (;;) {
       if (this.pos >= this.src.length) {
         if (!this.final) {
-          throw new SyntaxFault(pending.line, ['here-document'], { kind: 'structure' });
+          throw new SyntaxFault(pending.line, ['here-document'], IN_HERE_DOCUMENT);
         }
         const from = this.lineAt(Math.max(0, this.pos - 1));
         this.warnings.push({

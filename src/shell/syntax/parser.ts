@@ -17,7 +17,7 @@ import type {
 } from './ast';
 import { brace, caseCommand, forCommand, ifCommand, parenthesis, whileCommand } from './compounds';
 import { parseConditional } from './conditional';
-import { SyntaxFault, unclosed, unexpectedToken } from './faults';
+import { IN_HERE_DOCUMENT, SyntaxFault, unclosed, unexpectedToken } from './faults';
 import { hereDocRedirect, Lexer, type Token } from './lexer';
 
 const COMMON = ['!', '{', '}', 'case', 'do', 'done', 'elif', 'else', 'esac', 'fi', 'for', 'if'];
@@ -65,7 +65,7 @@ export class Parser {
       }
       if (after.type === 'eof') {
         if (lexer.hasPending) {
-          if (!lexer.final) throw new SyntaxFault(line, ['here-document'], { kind: 'structure' });
+          if (!lexer.final) throw new SyntaxFault(line, ['here-document'], IN_HERE_DOCUMENT);
           lexer.rewind(lexer.src.length);
           lexer.readHereDocs();
         }
