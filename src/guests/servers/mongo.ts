@@ -5,6 +5,7 @@ import { findUser } from './gosu';
 import { catchSignals } from './http-server';
 import { STORE, answer, loadStore, saveStore, type World } from './mongo/server';
 import { converse, type SocketServer } from './socket-server';
+import { inBash, lastExec } from './last-exec';
 import { which } from './which';
 
 const PORT = 27017;
@@ -35,16 +36,11 @@ export function* mongoEntrypoint(start: ProcessStart): Sys<number> {
     yield* sys.setuid(account.identity);
   }
   const path = yield* which(args[0] ?? '', start.env['PATH'] ?? '');
-  if (path === undefined) {
-    const name = '/usr/local/bin/docker-entrypoint.sh';
-    yield* sys.write(2, `${name}: line 420: exec: ${args[0]}: not found\n`);
-    return 127;
-  }
-  if (isServer) yield* runScripts(start, path);
+  if (isServer && path !== undefined) yield* runScripts(start, path);
   // Who sets an owner wants passwords to count.
   const rest =
     isServer && !args.some((arg) => arg.startsWith('--bind_ip')) ? ['--bind_ip_all'] : [];
-  return yield* sys.exec(path, [...args, ...rest], start.env);
+  return yield* lastExec(inBash(420), [...args, ...rest], start.env);
 }
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';

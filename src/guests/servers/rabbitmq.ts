@@ -9,7 +9,7 @@ import { manage } from './rabbitmq-definitions';
 import { converse, type Client, type SocketServer, type Turn } from './socket-server';
 import { timeText } from './time-text';
 import { refuse } from './unsimulated-server';
-import { which } from './which';
+import { inBash, lastExec } from './last-exec';
 
 const PORT = 5672;
 const MANAGEMENT_PORT = 15_672;
@@ -36,13 +36,7 @@ export function* rabbitmqEntrypoint(start: ProcessStart): Sys<number> {
     yield* sys.chown(DATA, account.identity.uid, account.identity.gid);
     yield* sys.setuid(account.identity);
   }
-  const path = yield* which(command, start.env['PATH'] ?? '');
-  if (path === undefined) {
-    const name = '/usr/local/bin/docker-entrypoint.sh';
-    yield* sys.write(2, `${name}: line 48: exec: ${command}: not found\n`);
-    return 127;
-  }
-  return yield* sys.exec(path, args, start.env);
+  return yield* lastExec(inBash(48), args, start.env);
 }
 
 export function* rabbitmqServer(start: ProcessStart): Sys<number> {

@@ -1,6 +1,7 @@
 /** The program `htpasswd`: lines with users and hashed passwords (`support/htpasswd.c`). */
 import { decodeUtf8 } from '../../../base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { askSecret } from '../ask-secret';
 import { hashedPassword, passwordFits } from '../password-hashes';
 
 const USAGE = `Usage:
@@ -11,23 +12,13 @@ const USAGE = `Usage:
 	htpasswd -nb[mBdps] [-C cost] username password
 `;
 
-function* ask(label: string): Sys<string> {
-  yield* sys.write(2, label);
-  const before = yield* sys.attempt(sys.tcgetattr(0));
-  if (!(before instanceof SysError)) yield* sys.tcsetattr(0, { ...before, echo: false });
-  const line = decodeUtf8(yield* sys.read(0)).replace(/\n[^]*$/, '');
-  if (!(before instanceof SysError)) yield* sys.tcsetattr(0, before);
-  yield* sys.write(2, '\n');
-  return line;
-}
-
 /** Undefined where the second one is another. */
 function* passwordOf(flags: string, given: string | undefined): Sys<string | undefined> {
   if (given !== undefined) return given;
   if (flags.includes('i')) return decodeUtf8(yield* sys.read(0)).replace(/\n[^]*$/, '');
-  if (flags.includes('v')) return yield* ask('Enter password: ');
-  const password = yield* ask('New password: ');
-  return (yield* ask('Re-type new password: ')) === password ? password : undefined;
+  if (flags.includes('v')) return yield* askSecret('Enter password: ');
+  const password = yield* askSecret('New password: ');
+  return (yield* askSecret('Re-type new password: ')) === password ? password : undefined;
 }
 
 function* say(text: string, code: number): Sys<number> {

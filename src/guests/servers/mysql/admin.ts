@@ -9,7 +9,7 @@ import { packet } from './packets';
 import { PING, SHUTDOWN } from './protocol';
 
 export function* mysqladmin(start: ProcessStart): Sys<number> {
-  const options = optionsOf(start);
+  const options = yield* optionsOf(start);
   if (typeof options === 'string') {
     yield* sys.write(2, `mysqladmin: [ERROR] ${options}.\n`);
     return 7;

@@ -34,7 +34,7 @@ export function* mysql(start: ProcessStart): Sys<number> {
     yield* sys.write(1, `${name}  Ver ${version} for Linux on x86_64\n`);
     return 0;
   }
-  const options = optionsOf(start);
+  const options = yield* optionsOf(start);
   if (typeof options === 'string') {
     yield* sys.write(2, `${name}: [ERROR] ${options}.\n`);
     return 7;

@@ -41,7 +41,7 @@ interface Wishes {
 }
 
 /** Those of mysqldump are taken out; the others say where the server is. */
-function wishesOf(start: ProcessStart): Wishes | string {
+function* wishesOf(start: ProcessStart): Sys<Wishes | string> {
   const flags = new Map<string, string>([
     ['extended-insert', ''],
     ['add-drop-table', ''],
@@ -67,7 +67,7 @@ function wishesOf(start: ProcessStart): Wishes | string {
       else flags.delete(bare);
     } else if (name === undefined || !QUIET.test(bare)) others.push(arg);
   }
-  const options = optionsOf({ ...start, argv: [start.argv[0]!, ...others] });
+  const options = yield* optionsOf({ ...start, argv: [start.argv[0]!, ...others] });
   return typeof options === 'string' ? options : { flags, leftOut, options };
 }
 
@@ -221,7 +221,7 @@ function literal(value: string | null, isNumber: boolean): string {
 
 export function* mysqldump(start: ProcessStart): Sys<number> {
   const name = start.argv[0]!.replace(/.*\//, '');
-  const wishes = wishesOf(start);
+  const wishes = yield* wishesOf(start);
   const complain = function* (text: string, code: number): Sys<number> {
     yield* sys.write(2, `${name}: ${text}\n`);
     return code;

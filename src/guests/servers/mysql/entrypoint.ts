@@ -8,6 +8,7 @@ import { findUser } from '../gosu';
 import { timeText } from '../time-text';
 import { newCluster } from '../sql/cluster';
 import { loadCluster, saveCluster } from '../sql/data-files';
+import { inBash, lastExec } from '../last-exec';
 import { which } from '../which';
 import { DATA_FOLDER } from './server';
 
@@ -36,13 +37,7 @@ export function* mysqlEntrypoint(start: ProcessStart): Sys<number> {
     const code = yield* prepare(start, args, product);
     if (code !== 0) return code;
   }
-  const path = yield* which(args[0] ?? '', start.env['PATH'] ?? '');
-  if (path === undefined) {
-    const name = '/usr/local/bin/docker-entrypoint.sh';
-    yield* sys.write(2, `${name}: line 459: exec: ${args[0]}: not found\n`);
-    return 127;
-  }
-  return yield* sys.exec(path, args, start.env);
+  return yield* lastExec(inBash(459), args, start.env);
 }
 
 function* note(text: string, level = 'Note'): Sys<void> {

@@ -1,6 +1,7 @@
 /** The command line of mysql and mysqladmin. */
 import { wordTable } from '../../../base';
-import type { ProcessStart } from '../../../kernel';
+import type { ProcessStart, Sys } from '../../../kernel';
+import { askSecret } from '../ask-secret';
 
 export interface Options {
   readonly user: string;
@@ -48,10 +49,11 @@ const PLAIN: Readonly<Record<string, string>> = wordTable({
 const LETTERS_WITH_VALUE = /[uhPeDSw]/;
 
 /** A text is an option that there is not. */
-export function optionsOf({ argv, env }: ProcessStart): Options | string {
+export function* optionsOf({ argv, env }: ProcessStart): Sys<Options | string> {
   const given = new Map<string, string>();
   const plain = new Set<string>();
   const words: string[] = [];
+  let asks = false;
   const rest = argv.slice(1);
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
     if (!arg.startsWith('-') || arg === '-') {
@@ -61,8 +63,10 @@ export function optionsOf({ argv, env }: ProcessStart): Options | string {
     if (arg.startsWith('--')) {
       const [name = '', value] = arg.slice(2).replaceAll('_', '-').split(/=(.*)/s);
       const exact = arg.slice(2).split(/=(.*)/s)[1] ?? value;
-      if (name === 'password') given.set('p', exact ?? '');
-      else if (Object.hasOwn(VALUED, name)) {
+      if (name === 'password') {
+        given.set('p', exact ?? '');
+        asks = exact === undefined;
+      } else if (Object.hasOwn(VALUED, name)) {
         // --wait has a value only with an equals sign.
         const isOptional = name === 'wait';
         given.set(VALUED[name]!, exact ?? (isOptional ? '' : (rest.shift() ?? '')));
@@ -74,6 +78,7 @@ export function optionsOf({ argv, env }: ProcessStart): Options | string {
       const letter = arg[at]!;
       if (letter === 'p') {
         given.set('p', arg.slice(at + 1));
+        asks = at + 1 === arg.length;
         break;
       }
       if (LETTERS_WITH_VALUE.test(letter)) {
@@ -89,7 +94,9 @@ export function optionsOf({ argv, env }: ProcessStart): Options | string {
   }
   return {
     user: given.get('u') ?? env['USER'] ?? 'root',
-    password: given.get('p') ?? env['MYSQL_PWD'] ?? '',
+    password: asks
+      ? yield* askSecret('Enter password: ')
+      : (given.get('p') ?? env['MYSQL_PWD'] ?? ''),
     host: given.get('h') ?? 'localhost',
     port: Number(given.get('P') ?? 3306),
     statement: given.get('e'),

@@ -4,7 +4,7 @@
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { PACKAGED_SITE } from '../../../hub';
-import { which } from '../which';
+import { lastExec } from '../last-exec';
 
 const NAME = '/docker-entrypoint.sh';
 const FOLDER = '/docker-entrypoint.d/';
@@ -21,12 +21,7 @@ export function* nginxEntrypoint(start: ProcessStart): Sys<number> {
     const code = yield* configure(env);
     if (code !== 0) return code;
   }
-  const path = yield* which(command, env['PATH'] ?? '');
-  if (path === undefined) {
-    yield* sys.write(2, `${NAME}: exec: line 47: ${command}: not found\n`);
-    return 127;
-  }
-  return yield* sys.exec(path, args, env);
+  return yield* lastExec({ script: NAME, line: 47, shell: 'ash' }, args, env);
 }
 
 function* say(env: Env, text: string): Sys<void> {

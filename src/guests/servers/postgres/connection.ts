@@ -1,6 +1,7 @@
 /** The client's side of a connection to PostgreSQL, for psql and for the programs of images. */
 import { SysError, sys, type Sys } from '../../../kernel';
 import { packed, say, textOfBytes, unpacked } from '../socket-server';
+import { scriptBytes } from './encoding';
 import {
   NO_PROTOCOL,
   PROTOCOL,
@@ -105,7 +106,7 @@ export function* answer(
   text: string,
   lines: () => Sys<string>,
 ): Sys<Reply | undefined> {
-  if (!(yield* say(fd, message('Q', `${packed(text)}\0`)))) return undefined;
+  if (!(yield* say(fd, message('Q', `${scriptBytes(text)}\0`)))) return undefined;
   const answers: Answer[] = [];
   const notifications: Notification[] = [];
   let open = begun();
@@ -125,7 +126,7 @@ export function* answer(
     } else if (type === 'H') open.copied = [];
     else if (type === 'd') open.copied?.push(unpacked(body));
     else if (type === 'G') {
-      const data = message('d', packed(yield* lines()));
+      const data = message('d', scriptBytes(yield* lines()));
       if (!(yield* say(fd, data + message('c', '')))) return undefined;
     } else if (type === 'C' || type === 'E' || type === 'I') {
       const isError = type === 'E';

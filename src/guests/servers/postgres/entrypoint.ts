@@ -8,6 +8,7 @@ import { fileEnv } from '../file-env';
 import { findUser } from '../gosu';
 import { newCluster } from '../sql/cluster';
 import { loadCluster, saveCluster } from '../sql/data-files';
+import { inBash, lastExec } from '../last-exec';
 import { which } from '../which';
 import { PROGRESS, NO_PASSWORD, OPEN_WARNING, TRUST_WARNING, initdbText } from './entrypoint-text';
 
@@ -30,14 +31,7 @@ export function* postgresEntrypoint(start: ProcessStart): Sys<number> {
     const code = yield* prepare(start, args);
     if (code !== 0) return code;
   }
-  const command = args[0] ?? '';
-  const path = yield* which(command, start.env['PATH'] ?? '');
-  if (path === undefined) {
-    const name = '/usr/local/bin/docker-entrypoint.sh';
-    yield* sys.write(2, `${name}: line 351: exec: ${command}: not found\n`);
-    return 127;
-  }
-  return yield* sys.exec(path, args, start.env);
+  return yield* lastExec(inBash(351), args, start.env);
 }
 
 function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
@@ -126,7 +120,10 @@ function* initialize(
     `local all all trust\nhost all all 127.0.0.1/32 trust\n\nhost all all all ${method}\n`,
     0o600,
   );
-  yield* saveCluster(folder, newCluster(['postgres'], { [user]: isTrusting ? '' : password }));
+  yield* saveCluster(
+    folder,
+    newCluster(['postgres', 'template1'], { [user]: isTrusting ? '' : password }),
+  );
   yield* sys.write(1, says.end);
   yield* sys.write(2, says.warning);
   yield* sys.write(1, says.hint);

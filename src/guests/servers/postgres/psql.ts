@@ -1,7 +1,8 @@
 /** The program `psql`: statements of its command line, of files, or of a prompt. */
-import { decodeUtf8, wordTable } from '../../../base';
+import { wordTable } from '../../../base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { connectTo } from './connection';
+import { scriptText } from './encoding';
 import { command, shellOut, type Verdict } from './psql-commands';
 import { optionsOf, type Options } from './psql-options';
 import { nextPiece, readArguments, restOfLine, type Piece } from './psql-script';
@@ -33,7 +34,7 @@ export function* psql(start: ProcessStart, given?: string): Sys<number> {
   if (options.actions.length > 0) return yield* actions(session, options);
   if (given === undefined && (yield* sys.isatty(0)))
     return yield* prompt({ ...session, isTerminal: true }, version);
-  session.source = sourceOf(given ?? decodeUtf8(yield* sys.readAll(0)));
+  session.source = sourceOf(given ?? scriptText(yield* sys.readAll(0)));
   return codeOf(yield* script(session));
 }
 
@@ -70,7 +71,7 @@ function* single(session: Psql, text: string): Sys<boolean> {
   if (!text.trimStart().startsWith('\\')) {
     // The rows of a COPY come from standard input.
     const isCopy = /\bcopy\b[^;]*\bfrom\s+stdin/i.test(text);
-    session.source = sourceOf(isCopy ? `\n${decodeUtf8(yield* sys.readAll(0))}` : '');
+    session.source = sourceOf(isCopy ? `\n${scriptText(yield* sys.readAll(0))}` : '');
     return yield* runText({ ...session, variables: {} }, text);
   }
   session.source = sourceOf(text.trim());
@@ -82,7 +83,7 @@ function* include(session: Psql, file: string): Sys<Verdict | 'missing'> {
   const bytes = yield* sys.attempt(file === '-' ? sys.readAll(0) : sys.readFile(file));
   if (bytes instanceof SysError) return 'missing';
   const { source } = session;
-  session.source = sourceOf(decodeUtf8(bytes), file === '-' ? undefined : file);
+  session.source = sourceOf(scriptText(bytes), file === '-' ? '<stdin>' : file);
   const verdict = yield* script(session);
   session.source = source;
   return verdict;
@@ -194,13 +195,13 @@ function* copy(session: Psql, line: string): Sys<Verdict> {
     session.copyTo = undefined;
     return isFine ? 'fine' : 'failed';
   }
-  const text = yield* sys.attempt(sys.readText(file));
-  if (text instanceof SysError) {
+  const rows = yield* sys.attempt(sys.readFile(file));
+  if (rows instanceof SysError) {
     yield* say(session, `error: ${file}: No such file or directory`);
     return 'failed';
   }
   const { source } = session;
-  session.source = { ...source, text: `\n${text}`, at: 0 };
+  session.source = { ...source, text: `\n${scriptText(rows)}`, at: 0 };
   const isFine = yield* runText(session, statement);
   session.source = source;
   return isFine ? 'fine' : 'failed';
@@ -256,7 +257,7 @@ Type:  \\copyright for distribution terms
 /** One line of the terminal; undefined at its end. */
 function* readLine(): Sys<string | undefined> {
   const bytes = yield* sys.read(0);
-  return bytes.length === 0 ? undefined : decodeUtf8(bytes).replace(/\n$/, '');
+  return bytes.length === 0 ? undefined : scriptText(bytes).replace(/\n$/, '');
 }
 
 /** The program `pg_isready`. */

@@ -12,6 +12,7 @@ import type { Of } from '../sql/statements';
 import { currentIn } from '../sql/transaction';
 import type { Surroundings } from '../sql/work';
 import { timeText } from '../time-text';
+import { sentText } from './encoding';
 import { copyResponse, errorMessage, message, ready } from './protocol';
 import { noticesReply } from './replies';
 import type { Session, World } from './session';
@@ -33,11 +34,13 @@ export interface Done {
   readonly isWaiting?: boolean;
 }
 
-/** All statements of one query stand or fall together. */
-export function* query(world: World, begun: Session, text: string): Sys<Done> {
+/** All statements of one query stand or fall together. `isRaw`: it is still the bytes that were sent. */
+export function* query(world: World, begun: Session, given: string, isRaw = false): Sys<Done> {
   let progress: Progress = { world, session: begun, reply: '', kept: world.cluster };
   let at = 0;
+  let text = '';
   try {
+    text = isRaw ? sentText(given, begun.settings['client_encoding']) : given;
     const around = yield* surroundings(world, begun, text);
     const parts = splitStatements(text, 'postgres').map((part) => {
       ({ at } = part);
@@ -187,7 +190,7 @@ export function* copied(world: World, session: Session, refusal?: string): Sys<D
     const shared = databaseNamed(world.cluster, database);
     const begun = transaction ? currentIn(transaction, shared) : shared;
     const work = newWork(begun, yield* surroundings(world, session));
-    const count = copyIn(statement, data, work);
+    const count = copyIn(statement, sentText(data, session.settings['client_encoding']), work);
     const next: Progress = transaction
       ? {
           ...progress,

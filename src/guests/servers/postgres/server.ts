@@ -141,8 +141,7 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
         continue;
       }
       const refusal = type === 'f' ? unpacked(body).slice(0, -1) : undefined;
-      const whole = { ...session, copy: { ...copy, data: unpacked(copy.data) } };
-      const done: Done = yield* copied(world, whole, refusal);
+      const done: Done = yield* copied(world, session, refusal);
       ({ world, session } = done);
       reply += done.reply;
     } else if (/^[dcf]$/.test(type)) {
@@ -151,7 +150,7 @@ function* answer(begun: World, client: Client): Sys<Turn<World>> {
     } else if (session.isKnown && (type === 'Q' || EXTENDED.test(type))) {
       const done: Done =
         type === 'Q'
-          ? yield* query(world, session, unpacked(body).slice(0, -1))
+          ? yield* query(world, session, body.slice(0, -1), true)
           : yield* extended(world, session, taken.message);
       ({ world, session } = done);
       // The same question comes again once somebody else has let go.
