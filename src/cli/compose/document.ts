@@ -63,21 +63,22 @@ function parseNew(text: string): Dict {
   const decoder = new NodeDecoder();
   const value = node ? decoder.value(node) : null;
   decoder.finish();
-  const plain = newPlain(value, '');
+  const plain = newPlain(value);
   if (!isDict(plain) || value instanceof Map) throw noMapping();
   return plain;
 }
 
-function newPlain(value: YamlData, parent: string): unknown {
+/** `own`: the key of the value; `parent`: that of the mapping which it stands in. */
+function newPlain(value: YamlData, own = '', parent = ''): unknown {
   if (typeof value === 'number' || typeof value === 'bigint' || value instanceof GoFloat)
     return numberOf(Number(value), String(value), parent);
   if (value instanceof GoDate) return TEXTS.includes(parent) ? String(value) : value.text;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item) => newPlain(item, ''));
+  if (Array.isArray(value)) return value.map((item) => newPlain(item));
   if (value instanceof Map)
     throw new CliError('json: unsupported type: map[interface {}]interface {}');
   const dict: Dict = {};
-  for (const [key, item] of Object.entries(value)) setField(dict, key, newPlain(item, key));
+  for (const [key, item] of Object.entries(value)) setField(dict, key, newPlain(item, key, own));
   return dict;
 }
 

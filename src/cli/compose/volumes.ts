@@ -57,6 +57,10 @@ function mountOf(volume: Dict, { compose, namespace, env }: ServiceContext): Mou
     if (size !== undefined) base.TmpfsOptions = { SizeBytes: Number(size) };
     return base;
   }
+  if (text(volume['type']) === 'npipe') {
+    if (source === '') throw new CliError('invalid npipe source, source cannot be empty');
+    return base;
+  }
   if (type !== 'volume') throw new CliError('volume type must be volume, bind, tmpfs or npipe');
   if (source === '') return base;
   const entry = compose.volumes[source];

@@ -133,8 +133,11 @@ function takeAddress(network: NetworkRecord, attachment: Attachment): string | A
   if (network.driver === 'host' || network.driver === 'null') return '';
   if (network.overlay) return (attachment.granted?.address ?? attachment.ipv4 ?? '').split('/')[0]!;
   const pool = network.pool!;
-  if (attachment.ipv4 === undefined) return pool.takeLowest();
-  return pool.takeThis(attachment.ipv4) ?? attachment.ipv4;
+  if (attachment.ipv4 !== undefined) return pool.takeThis(attachment.ipv4) ?? attachment.ipv4;
+  const address = pool.takeLowest();
+  if (typeof address === 'string') return address;
+  const pools = `this network's address pools: ${network.name} (${network.id})`;
+  return { ...address, message: `no available IPv4 addresses on ${pools}` };
 }
 
 function takeAddress6({ six }: NetworkRecord, { ipv6 }: Attachment): string | ApiError {

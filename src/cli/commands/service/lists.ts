@@ -45,11 +45,11 @@ function changeMap(
   removed: ReadonlySet<string>,
 ): Record<string, string> {
   const map = { ...before };
+  for (const key of removed) delete map[key];
   for (const item of added) {
     const mark = item.indexOf('=');
     map[mark < 0 ? item : item.slice(0, mark)] = mark < 0 ? '' : item.slice(mark + 1);
   }
-  for (const key of removed) delete map[key];
   return map;
 }
 
@@ -97,7 +97,9 @@ function* environment(
   if (!given(flags, 'env') && !flags.changed('env-file')) return;
   const items = [...additions(flags, creating, 'env')];
   const lines = yield* readEnvironment(flags.list('env-file'), items, own);
-  const env = changeList(container.Env, lines, removals(flags, 'env'), keyOf);
+  // What is both removed and added stays, as with labels; in the other lists it goes.
+  const kept = changeList(container.Env, [], removals(flags, 'env'), keyOf);
+  const env = changeList(kept, lines, new Set(), keyOf);
   if (env) container.Env = env;
   else delete container.Env;
 }
@@ -139,9 +141,9 @@ function applySimpleLists(container: ContainerSpec, flags: FlagSet, creating: bo
     );
   if (given(flags, 'ulimit')) {
     const limits = new Map((container.Ulimits ?? []).map((item) => [item.Name, item]));
+    for (const name of removals(flags, 'ulimit')) limits.delete(name);
     for (const item of additions<UlimitFlag>(flags, creating, 'ulimit'))
       limits.set(item.Name, item);
-    for (const name of removals(flags, 'ulimit')) limits.delete(name);
     container.Ulimits = [...limits.values()].toSorted((a, b) => compareText(a.Name, b.Name));
   }
 }
