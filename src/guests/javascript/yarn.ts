@@ -9,7 +9,7 @@ import { omitsDev, orderOf } from './npm/flags';
 import { readLock, readTree, writeLocks } from './npm/locks';
 import { remoteOf } from './npm/remote';
 import { apply, install, standInsOf, treeOf } from './npm-install';
-import { findProject } from './npm-project';
+import { findProject, writeManifest } from './npm-project';
 import { npx } from './npx';
 import { script } from './npm';
 
@@ -33,7 +33,7 @@ export function* yarn(start: ProcessStart): Sys<number> {
   const { monotonicUs } = yield* sys.clock();
   try {
     const code = yield* run(tool, command, args, start, version);
-    if (code === 0 && /^(?:install|i|add|remove|global)$/.test(command)) {
+    if (code === 0 && /^(?:install|i|init|add|remove|global)$/.test(command)) {
       const now = yield* sys.clock();
       yield* out(`Done in ${((now.monotonicUs - monotonicUs) / 1e6).toFixed(2)}s.`);
     }
@@ -75,6 +75,8 @@ function* run(
       yield* out(`${tool} global v${version}`);
       return yield* install(what === 'remove' ? 'uninstall' : 'install', ['-g', ...names], start);
     }
+    case 'init':
+      return yield* init(tool, args, version);
     case 'cache':
     case 'config':
     case 'set':
@@ -91,6 +93,21 @@ function* run(
         return yield* runScript(command, args, start, tool, version);
       throw new NpmError([`not simulated: ${tool} ${command}`], 125);
   }
+}
+
+function* init(tool: string, args: readonly string[], version: string): Sys<number> {
+  if (tool !== 'yarn' || !args.some((arg) => /^(?:-y|--yes)$/.test(arg)))
+    throw new NpmError([`not simulated: ${tool} init, but for yarn init -y`], 125);
+  const folder = yield* sys.getcwd();
+  const found = yield* findProject(false);
+  const name = folder.slice(folder.lastIndexOf('/') + 1);
+  const standard = { name, version: '1.0.0', main: 'index.js', license: 'MIT' };
+  yield* writeManifest({
+    folder,
+    manifest: { ...standard, ...(found.folder === folder && found.manifest) },
+  });
+  yield* out(`yarn init v${version}\nsuccess Saved package.json`);
+  return 0;
 }
 
 /** A script of the project, or a program of its packages. */

@@ -55,10 +55,17 @@ function notSimulated(name: string): Error {
   return new NotSimulated(`the module ${name}`);
 }
 
+/** Modules of the library that are also programs, of which ours are only the modules. */
+const NO_PROGRAMS =
+  /^(ast|asyncio|code|filecmp|fileinput|gzip|inspect|mimetypes|pdb|pickle|random|runpy|sqlite3|sysconfig|tarfile|tokenize)$/;
+
 /** The source that `python -m name` runs, and its file; undefined where there is none. */
 export function* sourceToRun(vm: Vm, name: string): Sys<readonly [string, string] | undefined> {
-  const own = SOURCE_MODULES.get(name);
-  if (own !== undefined) return [own, `${vm.library}/${name.replace(/\./g, '/')}.py`];
+  if (NO_PROGRAMS.test(name)) throw new NotSimulated(`the module ${name} as a program`);
+  for (const module of [`${name}.__main__`, name]) {
+    const own = SOURCE_MODULES.get(module);
+    if (own !== undefined) return [own, `${vm.library}/${module.replace(/\./g, '/')}.py`];
+  }
   const dot = name.lastIndexOf('.');
   const parent = dot < 0 ? '' : name.slice(0, dot);
   if (parent !== '') yield* importModule(vm, parent);

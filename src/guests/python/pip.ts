@@ -27,6 +27,7 @@ interface Place {
   readonly folder: string;
   /** Where programs go. */
   readonly programs: string;
+  readonly isVirtual: boolean;
   readonly env: Readonly<Record<string, string>>;
 }
 interface Installed {
@@ -45,6 +46,7 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
     short,
     folder: site.folder,
     programs: `${site.prefix}/bin`,
+    isVirtual: site.prefix !== '/usr/local',
     env: start.env,
   };
   // The simulated index is trusted anyway.
@@ -56,7 +58,7 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
   switch (command) {
     case '--version':
     case '-V': {
-      const version = (yield* find(place, 'pip'))?.version ?? '22.0.4';
+      const version = yield* ownVersion(place);
       yield* out(`pip ${version} from ${place.folder}/pip (python ${short})\n`);
       return 0;
     }
@@ -95,9 +97,16 @@ export function* pip(start: ProcessStart, given = start.argv.slice(1)): Sys<numb
   }
 }
 
+/** A virtual environment has the pip of the interpreter that made it. */
+function* ownVersion(place: Place): Sys<string> {
+  const own = yield* find(place, 'pip');
+  const folder = `/usr/local/lib/python${place.short}/site-packages`;
+  return (own ?? (yield* find({ ...place, folder }, 'pip')))?.version ?? '22.0.4';
+}
+
 /** What pip says at the end when a newer pip exists. */
 function* warned(place: Place, silent: boolean, code: number): Sys<number> {
-  const version = (yield* find(place, 'pip'))?.version ?? '22.0.4';
+  const version = yield* ownVersion(place);
   const quiet = silent || (place.env['PIP_DISABLE_PIP_VERSION_CHECK'] ?? '') !== '';
   if (version === '22.0.4' && code < 2 && !quiet)
     yield* err(
@@ -272,7 +281,7 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
   if (named.length > 0)
     yield* err(`WARNING: not simulated: ${named.join(', ')}: installed by name only\n`);
   for (const each of order) yield* warnOfMajor(each);
-  if ((yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
+  if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
 }
 

@@ -112,3 +112,10 @@ def encodebytes(s):
     return b''.join([binascii.b2a_base64(s[i:i + 57]) for i in range(0, len(s), 57)])
 def decodebytes(s):
     return binascii.a2b_base64(_binary(s))
+
+if __name__ == '__main__':
+    import getopt, sys
+    _options, _files = getopt.getopt(sys.argv[1:], 'deu')
+    _given = sys.stdin.buffer.read() if _files[:1] in ([], ['-']) else open(_files[0], 'rb').read()
+    _decodes = bool(_options) and _options[-1][0] != '-e'
+    sys.stdout.buffer.write(b64decode(_given) if _decodes else encodebytes(_given))

@@ -27,3 +27,6 @@ def python_compiler():
     return 'GCC 12.2.0'
 def python_build():
     return 'main', 'Jun  6 2022 12:02:29'
+
+if __name__ == '__main__':
+    print(platform())

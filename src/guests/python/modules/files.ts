@@ -196,21 +196,26 @@ const UNSUPPORTED = builtInType('UnsupportedOperation', exceptionType('OSError')
 UNSUPPORTED.module = 'io';
 
 function* read(vm: Vm, [self, count]: readonly Value[]): Sys<Value> {
-  if (isStream(self)) return yield* readStream(vm);
+  const most = count === undefined || count === null ? Infinity : asIndex(count)!;
+  if (isStream(self)) return yield* readStream(vm, most < 0 ? Infinity : most);
   const file = fileOf(vm, self);
   allow(self, /r|\+|^[bt]?$/, 'readable');
   yield* flush(vm, file);
-  const most = count === undefined || count === null ? Infinity : asIndex(count)!;
   while ((most < 0 || file.held.length < most) && (yield* more(vm, file)));
   return take(vm, file, most < 0 ? file.held.length : Math.min(most, file.held.length));
 }
 
 const isStream = (self: Value | undefined) => self instanceof PyObject && self.type === STREAM;
 
-function* readStream(vm: Vm): Sys<string> {
+function* readStream(vm: Vm, most: number): Sys<string> {
   let text = '';
-  for (let line = yield* readLine(vm); line !== ''; line = yield* readLine(vm)) text += line;
-  return text;
+  while (text.length < most) {
+    const line = yield* readLine(vm);
+    if (line === '') return text;
+    text += line;
+  }
+  vm.held.set('stdin', text.slice(most) + ((vm.held.get('stdin') as string | undefined) ?? ''));
+  return text.slice(0, most);
 }
 
 function* line(vm: Vm, self: Value): Sys<Value> {
@@ -260,7 +265,8 @@ function* close(vm: Vm, [self]: readonly Value[]): Sys<Value> {
 
 /** At the end of the program. */
 export function* closeFiles(vm: Vm): Sys<void> {
-  for (const [self] of filesOf(vm)) yield* close(vm, [self]);
+  // Standard output has its text still to write.
+  for (const [self, file] of filesOf(vm)) yield* file.fd > 2 ? close(vm, [self]) : flush(vm, file);
 }
 
 const METHODS = {

@@ -11,7 +11,7 @@ import { getItem, namesDict } from '../keys';
 import { environmentOf, makeEnviron } from './environ';
 import { osError } from '../os-error';
 import { pathText } from '../paths';
-import { STREAM } from './files';
+import { STREAM, fileOn } from './files';
 import { OBJECT, TUPLE, plain, typeError, typeOf, valueError } from '../classes';
 import { repr, asIndex } from '../text';
 import {
@@ -42,7 +42,7 @@ export function* about<T>(vm: Vm, path: Value, make: () => Sys<T>): Sys<T> {
 
 export const text = pathText;
 
-const stream = (name: 'stdin' | 'stdout' | 'stderr') => {
+const stream = (vm: Vm, name: 'stdin' | 'stdout' | 'stderr', fd: number) => {
   const made = new PyObject(STREAM);
   made.names.set('$stream', name);
   made.names.set('name', `<${name}>`);
@@ -50,6 +50,7 @@ const stream = (name: 'stdin' | 'stdout' | 'stderr') => {
   made.names.set('encoding', 'utf-8');
   made.names.set('errors', name === 'stderr' ? 'backslashreplace' : 'strict');
   made.names.set('closed', false);
+  made.names.set('buffer', fileOn(vm, fd, `<${name}>`, fd ? 'wb' : 'rb', { isUnbuffered: true }));
   return made;
 };
 
@@ -162,7 +163,7 @@ function sysModule(vm: Vm): Names {
   const info = new PyObject(VERSION_INFO);
   info.inner = new PyTuple([...numbers, 'final', 0]);
   ['major', 'minor', 'micro'].forEach((name, i) => info.names.set(name, numbers[i]!));
-  const streams = (['stdin', 'stdout', 'stderr'] as const).map(stream);
+  const streams = (['stdin', 'stdout', 'stderr'] as const).map((name, fd) => stream(vm, name, fd));
   const modules = namesDict(vm.modules);
   return new Map<string, Value>([
     ['argv', new PyList([...vm.argv])],
