@@ -20,7 +20,7 @@ export function tabulate(text: string, minWidth = 10, padding = 3, tabWidth = 0)
   const out: string[] = Array.from({ length: lines.length }, () => '');
 
   /** Formats lines [from, to), whose columns before `depth` have `widths`. */
-  function* block(from: number, to: number, widths: readonly number[]): Descent<void> {
+  function* block(from: number, to: number, widths: number[]): Descent<void> {
     const column = widths.length;
     let start = from;
     for (let at = from; at < to; at++) {
@@ -32,7 +32,9 @@ export function tabulate(text: string, minWidth = 10, padding = 3, tabWidth = 0)
         width = Math.max(width, widthOf(lines[end]![column]!) + padding);
         end++;
       }
-      yield* down(block(at, end, [...widths, width]));
+      widths.push(width);
+      yield* down(block(at, end, widths));
+      widths.pop();
       start = end;
       at = end - 1;
     }

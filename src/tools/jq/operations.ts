@@ -151,7 +151,7 @@ export function getPath(value: Json, path: readonly Json[]): Json {
 
 /** Elements of an array, and steps of a path, that there is room for. */
 const ELEMENTS_MAX = 1 << 23;
-const PATH_MAX = 1500;
+export const PATH_MAX = 1500;
 
 export function setPath(value: Json, path: readonly Json[], to: Json): Json {
   if (path.length > PATH_MAX) throw new MemoryExhausted(path.length);

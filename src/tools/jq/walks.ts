@@ -1,10 +1,15 @@
 /** Ways through values and through results that come of results. */
+import { MemoryExhausted } from '../../shell';
 import { isArray, isObject, type Json } from './json';
+import { PATH_MAX } from './operations';
 import type { Path, Result, Results, Scope } from './scope';
 import { Wait, type Stream, type Waiting } from './stream';
 
-export const extend = (path: Path | undefined, key: Json): Path | undefined =>
-  path && [...path, key];
+/** All paths into a deep value take room by the square of its depth. */
+export function extend(path: Path | undefined, key: Json): Path | undefined {
+  if (path && path.length >= PATH_MAX) throw new MemoryExhausted(path.length);
+  return path && [...path, key];
+}
 
 export function* descend(input: Result): Results {
   // eslint-disable-next-line require-yield -- nothing to wait for
