@@ -1,5 +1,6 @@
 /** What Node prints when a program ends by an exception (`lib/internal/process/execution.js`). */
 import type { Sys } from '../../kernel';
+import { absentFunction } from './absent-functions';
 import { UnhandledRejection } from './event-loop';
 import { newError, stackOf } from './errors';
 import { inspect, newContext } from './inspect/inspect';
@@ -21,6 +22,11 @@ export function* fatal(vm: Vm, error: unknown): Sys<number | undefined> {
   if (hooks) {
     const origin = isRejection ? 'unhandledRejection' : 'uncaughtException';
     if (yield* vm.call(get(vm, hooks, 'uncaught'), undefined, [value, origin])) return undefined;
+  }
+  const absent = value instanceof JsError ? absentFunction(get(vm, value, 'message')) : undefined;
+  if (absent !== undefined) {
+    yield* printTo(vm, 2, `node: not simulated: ${absent}\n`);
+    return 125;
   }
   const version = `\nNode.js v${String(vm.held.get('version') as string)}\n`;
   yield* printTo(vm, 2, `${yield* report(vm, value, arrow)}${version}`);

@@ -157,7 +157,9 @@ warnings: WarningMessage catch_warnings defaultaction filters formatwarning once
 `;
 
 /** Read from the table each time: only a program that ends with an error asks. */
-export function absentNames(module: string): ReadonlySet<string> {
-  const row = TABLE.split(`\n${module}: `)[1]?.split(/\n(?! )/)[0];
+export function namesIn(table: string, owner: string): ReadonlySet<string> {
+  const row = table.split(`\n${owner}: `)[1]?.split(/\n(?! )/)[0];
   return new Set(row?.split(/\s+/));
 }
+
+export const absentNames = (module: string) => namesIn(TABLE, module);

@@ -16,6 +16,7 @@ import {
   GENERATOR,
   LIST,
   SET,
+  RANGE,
   TUPLE,
   VIEWS,
   define,
@@ -32,6 +33,7 @@ import {
   PyObject,
   PySet,
   PyTuple,
+  type PyRange,
   PyView,
   Raised,
   lookup,
@@ -73,6 +75,21 @@ function* count(vm: Vm, [self, value]: readonly Value[]): Sys<Value> {
 }
 
 define(TUPLE, {}, { index, count });
+const placeIn = ({ start, stop, step }: PyRange, v: Value | undefined): number => {
+  const at = typeof v === 'number' ? (v - start) / step : -1;
+  return Number.isInteger(at) && at >= 0 && at < (stop - start) / step ? Math.abs(at) : -1;
+};
+define(
+  RANGE,
+  { count: (_vm, [self, v]) => (placeIn(self as PyRange, v) < 0 ? 0 : 1) },
+  {
+    *index(vm, [self, v]) {
+      const at = placeIn(self as PyRange, v);
+      if (at < 0) throw valueError(`${yield* repr(vm, v ?? null)} is not in range`);
+      return at;
+    },
+  },
+);
 define(
   LIST,
   {

@@ -6,6 +6,8 @@ import { nearestAttribute } from './suggestions';
 import { PACKAGES } from './packages/catalogue';
 import { type Vm } from './vm';
 import { NATIVE_MODULES, SOURCE_MODULES } from './importing';
+import { isAbsentMember } from './absent-members';
+import { typeOf } from './classes';
 import { absentNames } from './absent-names';
 import type { PyObject } from './values';
 import { argsOf } from './calling';
@@ -22,11 +24,26 @@ export function notModelled(vm: Vm, error: PyObject): string | undefined {
   if (unknown !== undefined && BUILT_IN_NAMES.has(unknown)) return unknown;
   const [, module, attribute] = /^module '([\w.]+)' has no attribute '(\w+)'$/.exec(message) ?? [];
   if (module !== undefined && isAbsent(module, attribute!)) return `${module}.${attribute}`;
+  const member = absentMember(vm, error, message);
+  if (member !== undefined) return member;
   const [, name, from] = /^cannot import name '(\w+)' from '([\w.]+)'/.exec(message) ?? [];
   if (from !== undefined && isAbsent(from, name!)) return `${from}.${name}`;
   const [, above, below] = /^No module named '([\w.]+)\.(\w+)'/.exec(message) ?? [];
   const [home, part] = [module ?? from ?? above, attribute ?? name ?? below];
   return home !== undefined && isLeftOut(vm, home, part!) ? `${home}.${part}` : undefined;
+}
+
+function absentMember(vm: Vm, error: PyObject, message: string): string | undefined {
+  const [, name] = /^'[\w.]+' object has no attribute '(\w+)'$/.exec(message) ?? [];
+  const owner = error.names.get('obj');
+  if (name === undefined || owner === undefined) return undefined;
+  // Also where a class of the program inherits from it.
+  const type = typeOf(owner).order.find(({ module, name: own }) => {
+    const isOurs =
+      !vm.modules.has(module) || NATIVE_MODULES.has(module) || SOURCE_MODULES.has(module);
+    return isOurs && isAbsentMember(own.replace(/.*\./, ''), name);
+  });
+  return type && `${type.name}.${name}`;
 }
 
 /** Of a package of our own: what is not there, and is no slip for something that is. */

@@ -124,6 +124,12 @@ const QUICK = natives({
     const at = Math.trunc(Number(index)) || 0;
     return clean(items[at < 0 ? items.length + at : at]);
   },
+  'copyWithin/2': (_vm, self, [target, from, to]) => {
+    const { items } = changeable(self);
+    const at = (index: Value, otherwise: number) => relative(index, items.length, otherwise);
+    items.copyWithin(at(target, 0), at(from, 0), at(to, items.length));
+    return self;
+  },
   'fill/1': (_vm, self, [value, from, to]) => {
     const { items } = changeable(self);
     const end = relative(to, items.length, items.length);

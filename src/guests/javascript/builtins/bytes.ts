@@ -115,6 +115,7 @@ const METHODS = natives(
       return undefined;
     },
     'indexOf/1': (_vm, v, [value]) => listOf(self(v)).indexOf(value),
+    'lastIndexOf/1': (_vm, v, [value]) => listOf(self(v)).lastIndexOf(value),
     'includes/1': (_vm, v, [value]) => listOf(self(v)).includes(value),
     'join/1': (_vm, v, [by]) => listOf(self(v)).join(by === undefined ? ',' : String(by as string)),
     'reverse/0': (_vm, v) => {

@@ -69,6 +69,11 @@ const FUNCTION = natives({
 const REFLECT = natives(
   {
     'ownKeys/1': (vm, _self, [v]) => arrayOf(vm, ownKeys(vm, object(v, 'Reflect.ownKeys'))),
+    'isExtensible/1': (_vm, _self, [v]) => object(v, 'Reflect.isExtensible').extensible,
+    'preventExtensions/1': (_vm, _self, [v]) => {
+      object(v, 'Reflect.preventExtensions').extensible = false;
+      return true;
+    },
     'getPrototypeOf/1': (_vm, _self, [v]) => object(v, 'Reflect.getPrototypeOf').proto,
     'setPrototypeOf/2': (_vm, _self, [v, proto]) => {
       if (proto !== null && !(proto instanceof JsObject))

@@ -123,6 +123,9 @@ const FUNCTIONS: Readonly<Record<string, (...n: number[]) => number>> = wordTabl
   sinh,
   cosh,
   tanh: (n) => (Math.abs(n) > 20 ? Math.sign(n) : sinh(n) / cosh(n)),
+  asinh: (n) => Math.sign(n) * logarithm(Math.abs(n) + squareRoot(n * n + 1)),
+  acosh: (n) => logarithm(n + squareRoot(n * n - 1)),
+  atanh: (n) => logarithm((1 + n) / (1 - n)) / 2,
   hypot: (...all) => squareRoot(all.reduce((sum, n) => sum + n * n, 0)),
 });
 

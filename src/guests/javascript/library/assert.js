@@ -176,6 +176,23 @@ Object.assign(assert, {
   doesNotThrow(fn) {
     fn();
   },
+  async doesNotReject(promise) {
+    await (typeof promise === 'function' ? promise() : promise);
+  },
+  notDeepEqual: function notDeepEqual(a, b, message) {
+    try {
+      assert.deepEqual(a, b);
+    } catch {
+      return;
+    }
+    const text = 'Expected "actual" not to be loosely deep-equal to:\n\n' + shown(b);
+    fail(message, text, a, b, 'notDeepEqual', notDeepEqual);
+  },
+  doesNotMatch: function doesNotMatch(text, pattern, message) {
+    if (!pattern.test(text)) return;
+    const told = `The input was expected to not match the regular expression ${pattern}. Input:\n\n${shown(text)}\n`;
+    fail(message, told, text, pattern, 'doesNotMatch', doesNotMatch);
+  },
   match: function match(text, pattern, message) {
     if (!pattern.test(text))
       fail(

@@ -175,6 +175,14 @@ class ChainMap:
         return self.maps[0].pop(key, *args)
     def update(self, *args, **kw):
         self.maps[0].update(*args, **kw)
+    def setdefault(self, key, default=None):
+        if key not in self:
+            self[key] = default
+        return self[key]
+    def clear(self):
+        self.maps[0].clear()
+    def copy(self):
+        return ChainMap(self.maps[0].copy(), *self.maps[1:])
     def new_child(self, m=None, **kw):
         return ChainMap(kw if m is None else {**m, **kw}, *self.maps)
     @property

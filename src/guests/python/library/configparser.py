@@ -61,6 +61,16 @@ class ConfigParser:
             except OSError:
                 pass
         return found
+    def read_file(self, f, source=None):
+        self.read_string(''.join(f))
+    def defaults(self):
+        return self._all['DEFAULT']
+    def keys(self):
+        return list(self._all)
+    def remove_section(self, section):
+        return self.has_section(section) and self._all.pop(section) is not None
+    def remove_option(self, section, option):
+        return self._section(section).pop(option.lower(), _NONE) is not _NONE
     def read_dict(self, values):
         for name, section in values.items():
             self[name] = section

@@ -18,6 +18,7 @@ import {
 import { PyObject, PyTuple, Raised, tuple, type Names, type Native, type Value } from '../values';
 import type { Vm } from '../vm';
 import { MAKERS } from '../calling';
+import { fileOn } from './files';
 
 const SOCKET = builtInType('socket');
 const GAIERROR = builtInType('gaierror', exceptionType('OSError'));
@@ -129,6 +130,13 @@ const METHODS: Record<string, Native> = wordTable({
     return null;
   },
 });
+METHODS['connect_ex'] = function* (vm, args, named) {
+  const failed = yield* sys.attemptExcept(METHODS['connect']!(vm, args, named), 'EINTR');
+  return failed instanceof SysError ? osError(failed.errno).names.get('errno')! : 0;
+};
+METHODS['makefile'] = function* (vm, [self, mode = 'r']) {
+  return fileOn(vm, yield* sys.dup(fdOf(self)), fdOf(self), mode as string);
+};
 METHODS['__exit__'] = METHODS['close']!;
 
 function bytesOf(v: Value | undefined): Uint8Array {
@@ -148,6 +156,7 @@ define(
       else names.set('$timeout', seconds!);
       return null;
     },
+    gettimeout: (_vm, [self]) => (self as PyObject).names.get('$timeout') ?? null,
     fileno: (_vm, [self]) => number(self, '$fd') ?? -1,
     getpeername: (_vm, [self]) => (self as PyObject).names.get('$peer') ?? tuple('', 0),
     getsockname: (_vm, [self]) =>

@@ -183,6 +183,10 @@ class uname_result(tuple):
         raise AttributeError(name)
     def __repr__(self):
         return 'posix.uname_result(%s)' % ', '.join(['%s=%r' % pair for pair in zip(uname_result._names, self)])
+import os as _os
+_uname = _os.uname
+def uname():
+    return uname_result(_uname())
 def wait():
     return waitpid(-1, 0)
 def WIFEXITED(status):

@@ -80,6 +80,8 @@ class BaseHTTPRequestHandler:
             self.send_error(501, 'Unsupported method (%r)' % self.command)
             return
         method()
+    def address_string(self):
+        return self.client_address[0]
     def version_string(self):
         return self.server_version + ' Python/' + sys.version.split()[0]
     def date_time_string(self):
