@@ -163,7 +163,7 @@ function* install(place: Place, args: readonly string[]): Sys<number> {
 export function* pythonModules(start: ProcessStart): Sys<number> {
   const names = start.argv.slice(1);
   const { short, folder } = yield* siteOf({ ...start, argv: ['python3'] }, '3.10.5');
-  const place = { short, folder, programs: '/usr/local/bin', env: start.env };
+  const place = { isVirtual: false, short, folder, programs: '/usr/local/bin', env: start.env };
   const queue = names.map((name) => parseWish(name, ' (from apt)')!);
   const done = new Set<string>();
   for (let wish = queue.shift(); wish; wish = queue.shift()) {

@@ -97,11 +97,11 @@ builds: additional build context ...; solving a definition of the client; words 
 node: --inspect: no debugger can attach; --watch; array methods on others; cluster; dgram; domain;
 http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; v8; wasi
 
-npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
-find-dupes; get; help; hook; installed by name only; link; login; logout; org; outdated; owner;
-pack; ping; pkg; publish; query; repo; search; shrinkwrap; star; stars; team; the nearest version
-is installed; the questions of npm init; the script ... was not run; token; unpublish; unstar; up;
-update; upgrade; version; view; whoami
+npm: ... init, but for yarn init -y; access; adduser; bugs; deprecate; diff; dist-tag; docs;
+doctor; edit; explain; explore; find-dupes; get; help; hook; installed by name only; link; login;
+logout; org; outdated; owner; pack; ping; pkg; publish; query; repo; search; shrinkwrap; star;
+stars; team; the nearest version is installed; the questions of npm init; the script ... was not
+run; token; unpublish; unstar; up; update; upgrade; version; view; whoami
 
 php: the interactive shell (-r runs a line)
 

@@ -77,6 +77,18 @@ function* readable(vm: Vm, self: Value): Sys<void> {
   if (ready.length === 0) throw raised('TimeoutError', TIMED_OUT);
 }
 
+function* connect(vm: Vm, [self, to]: readonly Value[]): Sys<Value> {
+  const [host, port] = addressOf(to);
+  const address = yield* lookUp(vm, host);
+  const timeout = toFloat((self as PyObject).names.get('$timeout') ?? null);
+  const fd = yield* vm.wait(() =>
+    sys.connect(address, port, timeout === undefined ? undefined : Math.round(timeout * 1e6)),
+  );
+  (self as PyObject).names.set('$fd', fd);
+  (self as PyObject).names.set('$peer', tuple(address, port));
+  return null;
+}
+
 const METHODS: Record<string, Native> = wordTable({
   *bind(_vm, [self, address]) {
     (self as PyObject).names.set('$bound', address!);
@@ -94,17 +106,7 @@ const METHODS: Record<string, Native> = wordTable({
     const from = tuple(peer.address, peer.port);
     return tuple(made(fd, tuple(local.address, local.port), from), from);
   },
-  *connect(vm, [self, to]) {
-    const [host, port] = addressOf(to);
-    const address = yield* lookUp(vm, host);
-    const timeout = toFloat((self as PyObject).names.get('$timeout') ?? null);
-    const fd = yield* vm.wait(() =>
-      sys.connect(address, port, timeout === undefined ? undefined : Math.round(timeout * 1e6)),
-    );
-    (self as PyObject).names.set('$fd', fd);
-    (self as PyObject).names.set('$peer', tuple(address, port));
-    return null;
-  },
+  connect,
   *recv(vm, [self, count]) {
     yield* readable(vm, self!);
     return yield* vm.wait(() => sys.read(fdOf(self), asIndex(count!)!));
@@ -130,8 +132,8 @@ const METHODS: Record<string, Native> = wordTable({
     return null;
   },
 });
-METHODS['connect_ex'] = function* (vm, args, named) {
-  const failed = yield* sys.attemptExcept(METHODS['connect']!(vm, args, named), 'EINTR');
+METHODS['connect_ex'] = function* (vm, [self, to]) {
+  const failed = yield* sys.attemptExcept(connect(vm, [self!, to!]), 'EINTR');
   return failed instanceof SysError ? osError(failed.errno).names.get('errno')! : 0;
 };
 METHODS['makefile'] = function* (vm, [self, mode = 'r']) {
