@@ -57,10 +57,20 @@ export const UNREAD: Readonly<Record<Dialect, ReadonlySet<string>>> = {
     against always binary collate columns convert cube current dumpfile escaped fields force
     for fulltext generated ignore infile into lateral lines lock match outfile over
     partition procedure range recursive rollup rows separator sounds spatial straight_join
-    subpartition system_time temporary use virtual window with`),
+    subpartition system_time temporary use virtual window with after algorithm day_hour
+    day_minute day_second distinctrow first group_replication hour_minute hour_second
+    minute_second replica slave year_month`),
   sqlite: words(`
     collate current exclude filter following generated groups indexed materialized over
     partition preceding range recursive regexp match rows unbounded virtual window with without`),
+};
+
+/** The same for two words beside each other, of which one alone may well be a mistake. */
+export const UNREAD_PAIRS: Readonly<Record<Dialect, RegExp>> = {
+  postgres: /^((year|day|hour|minute) to|placing .*|\) \.|nulls not|not valid)$/,
+  mysql:
+    /^(sounds like|member of|persist(_only)? .*|default role|rename user|and (chain|no)|add \(|\) as|.* using)$/,
+  sqlite: /^indexed by$/,
 };
 
 /** First words of statements: those that nobody reads are not simulated, and no mistakes. */

@@ -239,6 +239,9 @@ function readPosition(reader: TokenReader, call: Call): Expression {
 }
 
 function readCall(reader: TokenReader, name: string, at: number): Expression {
+  // These have a grammar of their own.
+  if (reader.dialect === 'postgres' && /^xml(element|forest|parse|pi|root|serialize)$/.test(name))
+    throw notSimulated(`the function ${name}`);
   reader.expectMark('(');
   const call: Call = { op: 'call', name, args: [], isStar: false, isDistinct: false, at };
   if (reader.skipMark(')')) return readOver(reader, call);

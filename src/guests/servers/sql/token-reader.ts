@@ -1,7 +1,7 @@
 /** Goes along the words of a statement. */
 import { Nesting } from '../../../base';
 import { SqlError, notSimulated, type SqlErrorKind } from './errors';
-import { RESERVED, UNREAD } from './keywords';
+import { RESERVED, UNREAD, UNREAD_PAIRS } from './keywords';
 import type { Dialect, Token } from './lexeme';
 import { tokensOf } from './lexer';
 import type { Expression, Named, Of, Order, Query, TableName, Window } from './statements';
@@ -194,6 +194,12 @@ export class TokenReader {
   fail(token = this.peek()): never {
     if (token.kind === 'word' && UNREAD[this.dialect].has(token.text))
       throw notSimulated(`${token.raw.toUpperCase()} here`);
+    const at = this.tokens.indexOf(token);
+    for (const from of at < 0 ? [] : [at - 1, at]) {
+      const pair = this.tokens.slice(Math.max(0, from), from + 2);
+      const words = pair.map(({ kind, text }) => (kind === 'string' ? "''" : text)).join(' ');
+      if (UNREAD_PAIRS[this.dialect].test(words)) throw notSimulated(`${words.toUpperCase()} here`);
+    }
     throw new SqlError('syntax', token.raw, { at: token.at });
   }
 }
