@@ -7,6 +7,7 @@ import { join, relative } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { parseLab } from '../src/labs/format/read-lab';
 import type { Lab } from '../src/labs/lab';
+import { SEQUELS } from '../src/labs/sequels';
 import { Learner, type Hands } from './learner';
 
 const CONTENT = join(import.meta.dirname, '../src/labs/content');
@@ -49,6 +50,14 @@ for (const [lab, hands] of plays) {
     await learner.open(lab);
     for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
     await expect(page.getByRole('heading', { name: 'That was the lab' })).toBeVisible();
+    // A sequel is played by itself too, on machines that its setup has prepared.
+    const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
+    if (sequel) {
+      await page.locator('.guide-on').click();
+      for (const step of labIn(sequel.id).steps)
+        await test.step(step.title, () => learner.doStep(step));
+      await expect(page).toHaveURL(new RegExp(`lab=${sequel.id}$`));
+    }
     expect(errors).toEqual([]);
   });
 }

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './place';
-import { play } from './play';
+import { goOn, play } from './play';
 
 test('the Swarm lab on real engines', async ({ page }) => {
   await openPage(page, joinLink());
@@ -10,12 +10,16 @@ test('the Swarm lab on real engines', async ({ page }) => {
     'aria-pressed',
     'true',
   );
-  expect(await play(page, '01-swarm')).toBe(11);
+  expect(await play(page, '01-swarm')).toBe(5);
+  await goOn(page);
+  expect(await play(page, '01-swarm-at-work')).toBe(6);
 });
 
 test('the image lab on a real engine', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=1&lab=02-images`);
-  expect(await play(page, '02-images')).toBe(10);
+  expect(await play(page, '02-images')).toBe(4);
+  await goOn(page);
+  expect(await play(page, '02-images-in-layers')).toBe(6);
 });
 
 test('the quorum lab on real engines', async ({ page }) => {
@@ -25,7 +29,9 @@ test('the quorum lab on real engines', async ({ page }) => {
 
 test('the stack lab on real engines', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=2&lab=04-stack`);
-  expect(await play(page, '04-stack')).toBe(6);
+  expect(await play(page, '04-stack')).toBe(4);
+  await goOn(page);
+  expect(await play(page, '04-stack-rolled-back')).toBe(2);
 });
 
 test('a member comes back to the same cluster', async ({ page }) => {

@@ -55,6 +55,12 @@ async function wait(page: Page, check: Check): Promise<void> {
   await cluster.stop();
 }
 
+/** From a lab's last step into its sequel. */
+export async function goOn(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.locator('.guide-on').click();
+}
+
 /** Answers how many steps there were. */
 export async function play(page: Page, id: string): Promise<number> {
   const beside = new Map([['solution.txt', textOf(id, 'solution.txt')]]);

@@ -18,7 +18,8 @@ const PUPILS_A_PROCESSOR = 2;
 
 const { values } = parseArgs({ options: { pupils: { type: 'string' } }, allowPositionals: true });
 const pupils = Number(values.pupils);
-const lab = ownLab('01-swarm');
+const first = ownLab('01-swarm');
+const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
 if (values.pupils === undefined) await import('../backend/proofs/load');
 else if (Number.isInteger(pupils) && pupils > 0 && pupils <= 1000) await withGround(teach);

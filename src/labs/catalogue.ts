@@ -7,6 +7,7 @@ export interface LabEntry {
   readonly title: string;
   readonly minutes: number;
   readonly nodes: number;
+  readonly seed: number;
   readonly engine?: string;
   readonly path?: string;
 }

@@ -3,6 +3,7 @@ export * from './catalogue';
 export * from './lab';
 export * from './progress';
 export * from './script';
+export * from './sequels';
 export * from './view';
 export { nearest } from './format/near';
 export { explain, type Operation } from './linearizable';

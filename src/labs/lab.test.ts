@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAB_CATALOGUE } from './catalogue';
 import { allLabs } from './every-lab';
+import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
 test('every lab is well formed, and each step has something to do: to type or to answer', () => {
@@ -13,9 +14,38 @@ test('every lab is well formed, and each step has something to do: to type or to
   }
 });
 
+/** Somebody who reads with care, and looks at what each command or file did. */
+const WORDS_A_MINUTE = 130;
+const DEEDS_A_MINUTE = 2;
+
+test('every lab takes 5 to 15 minutes: by what it says, and by what there is to read and do', () => {
+  for (const { id, minutes, intro, steps } of allLabs()) {
+    const parts = steps.flatMap((step) => step.parts);
+    const prose = [intro, ...parts.map((part) => (part.kind === 'prose' ? part.markdown : ''))];
+    const words = prose.join(' ').trim().split(/\s+/).length;
+    const deeds = parts.filter(({ kind }) => kind !== 'prose').length;
+    expect(minutes, id).toBeGreaterThanOrEqual(5);
+    expect(minutes, id).toBeLessThanOrEqual(15);
+    expect(words / WORDS_A_MINUTE + deeds / DEEDS_A_MINUTE, id).toBeLessThanOrEqual(minutes);
+  }
+});
+
+test('a sequel has the machines of its lab, and the steps that were kept under that name', () => {
+  const labs = new Map(allLabs().map((lab) => [lab.id, lab]));
+  for (const [id, sequel] of SEQUELS) {
+    const { nodes, seed, engine, steps } = labs.get(id)!;
+    expect(steps).toHaveLength(sequel.after);
+    expect({ engine: undefined, ...labs.get(sequel.id) }).toMatchObject({ nodes, seed, engine });
+  }
+  expect(inSequel('01-swarm', 4, false)).toBeUndefined();
+  expect(inSequel('01-swarm', 5, true)).toBeUndefined();
+  expect(inSequel('01-swarm', 5, false)).toEqual({ id: '01-swarm-at-work', step: 0 });
+  expect(inSequel('01-swarm', 11, true)).toEqual({ id: '01-swarm-at-work', step: 6 });
+});
+
 test('the page knows a lab by its settings before it has its text', () => {
-  const known = allLabs().map(({ id, title, minutes, nodes, engine, path }) => ({
-    ...{ id, title, minutes, nodes, engine, path },
+  const known = allLabs().map(({ id, title, minutes, nodes, seed, engine, path }) => ({
+    ...{ id, title, minutes, nodes, seed, engine, path },
   }));
   expect(LAB_CATALOGUE.map((entry) => ({ engine: undefined, path: undefined, ...entry }))).toEqual(
     known,

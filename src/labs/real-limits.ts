@@ -25,6 +25,7 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
     },
     '03-small-images': { step: 'The shipyard comes along', ...lacks('golang:1.21') },
     '05-compose': { step: 'Write it down', why: 'it needs Docker 28 with Compose' },
+    '05-compose-to-swarm': { step: 'More than one', why: 'it needs Docker 28 with Compose' },
     '06-upgrade': {
       step: 'Give it the newer engine',
       why: "all machines run their host's Docker, and install nothing",

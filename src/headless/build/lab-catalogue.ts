@@ -23,6 +23,7 @@ function entryOf(id: string, text: string): LabEntry {
   return {
     ...{ id, title: value('title') ?? id },
     ...{ minutes: Number(value('minutes')), nodes: Number(value('machines') ?? value('nodes')) },
+    seed: Number(value('seed') ?? 1),
     ...(engine === undefined ? {} : { engine }),
     ...(path === undefined ? {} : { path }),
   };

@@ -10,6 +10,7 @@ import about from '../../../package.json' with { type: 'json' };
 import { readOptions } from '../../backend/options';
 import { ENGINE_ROUTES } from '../../engine';
 import { allLabs } from '../../labs/every-lab';
+import { SEQUELS } from '../../labs/sequels';
 import { parseLab } from '../../labs/texts';
 import { DEFAULT_SCENARIO, DEMONSTRATIONS, LocalCluster } from '../../sim';
 import { createToyMachine } from '../../sim/testdata/toy-machine';
@@ -107,8 +108,22 @@ it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {
   expect(allLabs().map((each) => each.id)).toContain(id);
 });
 
+it.each(Object.keys(offered.labs))('every step of %s is where progress finds it', (id) => {
+  const titles = (name: string | undefined) =>
+    allLabs().flatMap((lab) => (lab.id === name ? lab.steps.map(({ title }) => title) : []));
+  const { steps } = parseLab(id, fileOf(`${id}.md`));
+  expect([...titles(id), ...titles(SEQUELS.get(id)?.id)]).toEqual(steps.map(({ title }) => title));
+});
+
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));
 afterAll(() => vi.unstubAllGlobals());
+
+it("a lab's address opens the machines that it is proved on; the first labs' are those of seed 1", () => {
+  for (const { id, nodes, seed } of allLabs()) {
+    expect(optionsFromAddress(`?lab=${id}`), id).toMatchObject({ nodes, seed });
+    if (id in offered.labs) expect(seed, id).toBe(1);
+  }
+});
 
 it.each(Object.entries(offered.addresses))('the address %j', (search, { kind, ...options }) => {
   const today = optionsFromAddress(search);

@@ -1,21 +1,25 @@
 /** The end of a lab: what was learnt, and where it goes on. */
 import { ArrowRight } from 'lucide-react';
+import { LAB_CATALOGUE, SEQUELS } from '../../labs';
 import { formatMinutes, nextLab } from '../map/next-lab';
 import { setMap, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
-import { beginLab, useLab } from './lab-store';
+import { beginLab, goOnWithLab, useLab } from './lab-store';
 
 export function Finished({ ending }: { readonly ending: string }) {
   const { id } = useLab((s) => s.lab);
-  const next = nextLab(readRecords());
+  const isForeign = useLab((s) => s.isForeign);
+  const sequel = LAB_CATALOGUE.find((entry) => !isForeign && entry.id === SEQUELS.get(id)?.id);
+  const next = sequel ?? nextLab(readRecords());
+  const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
       <h1>That was the lab</h1>
       <p>{ending}</p>
       {next && (
         <>
-          <h2>Go on, with new machines</h2>
-          <button type="button" className="guide-on" onClick={() => beginLab(next.id)}>
+          <h2>Go on, with {sequel ? 'these' : 'new'} machines</h2>
+          <button type="button" className="guide-on" onClick={() => goOn(next.id)}>
             <strong>{next.title}</strong> <span>{formatMinutes(next.minutes)}</span>
             <ArrowRight size={16} aria-hidden />
           </button>

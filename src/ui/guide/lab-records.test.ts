@@ -22,9 +22,31 @@ test('steps of earlier releases are read, and what is done stays done', () => {
   });
   expect(Object.keys(readRecords())).toEqual(['02-images']);
   expect(readRecords()['02-images']).toMatchObject({ step: 3, steps: 0, isDone: false });
-  noteLab('02-images', { step: 6, steps: 6, isDone: true });
+  noteLab('02-images', { step: 4, steps: 4, isDone: true });
   noteLab('02-images', { step: 0 });
-  expect(readRecords()['02-images']).toMatchObject({ step: 0, steps: 6, isDone: true });
+  expect(readRecords()['02-images']).toMatchObject({ step: 0, steps: 4, isDone: true });
+});
+
+test('progress of a lab that has a sequel now is found in the two', () => {
+  const records = {
+    '01-swarm': { step: 8, steps: 11, title: 'Roll out a new version', run: { id: 'a', nodes: 3 } },
+    '04-stack': { step: 1, steps: 6, isDone: true },
+    '05-compose': { step: 2, steps: 7 },
+  };
+  storage({ 'drydock.labs': JSON.stringify(records), 'drydock.lab.02-images': '6' });
+  const today = readRecords();
+  expect(today).toMatchObject({
+    '01-swarm': { step: 5, steps: 5, isDone: true },
+    '01-swarm-at-work': { ...records['01-swarm'], step: 3, steps: 6, isDone: false },
+    '02-images': { isDone: true },
+    '02-images-in-layers': { step: 2, isDone: false },
+    '04-stack': { step: 1, steps: 4, isDone: true },
+    '04-stack-rolled-back': { isDone: true },
+    '05-compose': { step: 2, steps: 4, isDone: false },
+  });
+  expect(today['05-compose-to-swarm']).toBeUndefined();
+  noteLab('03-quorum', { step: 1 });
+  expect(readRecords()).toMatchObject(today);
 });
 
 test('it can be forgotten, and nothing else with it', () => {

@@ -2,6 +2,7 @@
  * How far somebody has come in each lab that Drydock carries. The browser keeps it by the labs' names, which stay
  * from release to release; their steps may change.
  */
+import { SEQUELS } from '../../labs';
 import type { TabRun } from '../runs/tab-run';
 
 export interface LabRecord {
@@ -40,11 +41,29 @@ export function readRecords(): LabRecords {
     for (const [id, record] of Object.entries(kept)) {
       if (typeof record === 'object') found[id] = { ...NOTHING, ...record };
     }
-    return found;
+    return withSequels(found);
   } catch {
     // Forbidden, or written by somebody else.
     return {};
   }
+}
+
+/** A record that counts more steps than its lab has is of the lab and its sequel as one. */
+function withSequels(records: Record<string, LabRecord>): LabRecords {
+  for (const [id, { id: sequel, after }] of SEQUELS) {
+    const both = records[id];
+    if (!both || !(both.steps > after || (both.steps === 0 && both.step >= after))) continue;
+    const { step, steps, isDone, touched } = both;
+    const rest = Math.max(0, steps - after);
+    if (step < after) {
+      records[id] = { ...both, steps: after };
+      if (isDone) records[sequel] ??= { ...NOTHING, steps: rest, isDone, touched };
+    } else {
+      records[id] = { ...NOTHING, step: after, steps: after, isDone: true, touched: touched - 1 };
+      records[sequel] ??= { ...both, step: step - after, steps: rest };
+    }
+  }
+  return records;
 }
 
 export function noteLab(id: string, change: Partial<LabRecord>): void {

@@ -7,6 +7,7 @@ import {
   answerPart,
   evaluateStep,
   goToStep,
+  inSequel,
   nextStep,
   LAB_CATALOGUE,
   notePrinted,
@@ -51,7 +52,7 @@ interface LabState {
 export const useLab = create<LabState>(() => {
   const foreign = foreignId();
   if (foreign === undefined) return beginning(withoutText(firstLab()), false);
-  const entry = { id: foreign, title: 'A lab from elsewhere', minutes: 0, nodes: 0 };
+  const entry = { id: foreign, title: 'A lab from elsewhere', minutes: 0, nodes: 0, seed: 1 };
   return beginning(withoutText(entry), true);
 });
 
@@ -71,7 +72,7 @@ function foreignId(): string | undefined {
 }
 
 function withoutText(entry: LabEntry): Lab {
-  return { ...{ seed: 1, ending: '', intro: '', setup: [], steps: [] }, ...entry };
+  return { ...{ ending: '', intro: '', setup: [], steps: [] }, ...entry };
 }
 
 /** Fetches the text of the lab that is chosen; one that fails can be asked for again. */
@@ -144,7 +145,7 @@ function entryOf(id: unknown): LabEntry | undefined {
 
 /** The lab of a run that was kept, at the step where it stood. */
 export function restoreLab(kept: unknown): void {
-  const { id, progress, prepared, due } = (kept ?? {}) as Partial<KeptLab>;
+  const { id, progress, prepared, due } = keptLab(kept);
   const { isForeign, lab: present } = useLab.getState();
   const entry = isForeign && id === present.id ? present : entryOf(id);
   if (!entry || !Array.isArray(progress?.results)) return;
@@ -155,6 +156,15 @@ export function restoreLab(kept: unknown): void {
     ...{ prepared: prepared ?? [-1, progress.step ?? 0], due: due ?? [] },
   });
   if (!isForeign) void loadText();
+}
+
+/** What a run kept of its lab, as the labs are today. */
+export function keptLab(kept: unknown): Partial<KeptLab> {
+  const old = (kept ?? {}) as Partial<KeptLab>;
+  const { id = '', progress } = old;
+  const moved = inSequel(id, progress?.step ?? 0, progress?.finished ?? false);
+  if (!moved) return old;
+  return { ...old, id: moved.id, progress: { ...progress, step: moved.step }, prepared: [-1] };
 }
 
 interface KeptLab {
@@ -190,6 +200,16 @@ export function chooseLab(id: string): void {
   useLab.setState(beginning(withoutText(entry), false));
   store(LAST_LAB, id);
   void loadText();
+}
+
+/** The machines are as that lab begins, so they are not prepared for it. */
+export function goOnWithLab(id: string): void {
+  chooseLab(id);
+  useLab.setState({ prepared: [-1], earlier: 0 });
+  const address = new URL(location.href);
+  if (!address.searchParams.has('lab')) return;
+  address.searchParams.set('lab', id);
+  history.replaceState(history.state, '', address);
 }
 
 /** From its first step. */

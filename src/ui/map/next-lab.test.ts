@@ -14,7 +14,9 @@ test('who was never here begins with a container, and goes on along the paths', 
   expect(nextLab({})?.id).toBe('01-first-container');
   expect(nextLab({ '01-first-container': done(1) })?.id).toBe('01-process');
   // The path of the lab that was done last, whatever else is open.
-  expect(nextLab({ '01-first-container': done(1), '01-swarm': done(2) })?.id).toBe('02-wish');
+  expect(nextLab({ '01-first-container': done(1), '01-swarm': done(2) })?.id).toBe(
+    '01-swarm-at-work',
+  );
   const [, containers] = labPaths()[0]!;
   const path = Object.fromEntries(containers.map(({ id }, i) => [id, done(i)]));
   expect(nextLab(path)?.id).toBe('01-swarm');

@@ -1,5 +1,5 @@
 /** From the map into a lab: with the machines that it was left with, where the browser keeps them. */
-import { openLabAnew, useLab } from '../guide/lab-store';
+import { keptLab, openLabAnew, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
 import { openShelf } from '../runs/go-on';
 import { openTabRun } from '../runs/tab-run';
@@ -27,5 +27,5 @@ async function keptRun(id: string): Promise<KeptRun | undefined> {
 
 /** Another lab may have been chosen since, with the same machines. */
 function labIn({ view }: KeptRun): string | undefined {
-  return (view as { readonly lab?: { readonly id?: string } } | undefined)?.lab?.id;
+  return keptLab((view as { readonly lab?: unknown } | undefined)?.lab).id;
 }

@@ -48,7 +48,7 @@ export function optionsFromAddress(search: string): SessionOptions {
   return {
     nodes,
     ...(engineVersion === undefined ? {} : { engineVersion }),
-    seed: whole('seed', 1, 0, 2 ** 31),
+    seed: whole('seed', lab?.seed ?? 1, 0, 2 ** 31),
     kind: kind ?? (nodes > 12 || processors() <= FEW_PROCESSORS ? 'pool' : 'worker'),
   };
 }
