@@ -24,6 +24,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
     small('Invalid filter '),
     // The same words, told as the client's mistake.
     [/(^|: )invalid filter$/, '$&', 400],
+    [/(\/v2\/": )(x509: )/, '$1tls: failed to verify certificate: $2'],
     small('Invalid signal: '),
     small('Range of CPUs '),
     small('Multiple IDs found with provided prefix: '),

@@ -74,9 +74,7 @@ export abstract class Conversation implements HttpListener {
     if (answer.status === 401) {
       const realm = answer.headers['www-authenticate'] ?? '';
       const message = /^basic/i.test(realm)
-        ? this.basicAuth === ''
-          ? 'no basic auth credentials'
-          : 'unauthorized: authentication required'
+        ? this.unauthorized(this.basicAuth !== '')
         : `not simulated: a registry that asks for ${realm.split(' ')[0] ?? 'a token'}`;
       return this.failed({ status: 500, message });
     }
@@ -93,6 +91,10 @@ export abstract class Conversation implements HttpListener {
     else this.failed({ status: 500, message });
   }
 
+  protected unauthorized(hasCredentials: boolean): string {
+    return hasCredentials ? 'unauthorized: authentication required' : 'no basic auth credentials';
+  }
+
   protected pingFailed(message: string, goesOn: boolean): void {
     if (!goesOn || this.at + 1 >= this.endpoints.length)
       return this.failed({ status: 500, message });
@@ -100,7 +102,7 @@ export abstract class Conversation implements HttpListener {
     this.begin();
   }
 
-  private url(path: string): string {
+  protected url(path: string): string {
     return `${this.target.secure ? 'https' : 'http'}://${this.domain}${path}`;
   }
 }

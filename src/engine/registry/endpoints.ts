@@ -22,7 +22,11 @@ export function registryEndpoints(
   more: readonly string[],
 ): readonly HttpTarget[] {
   const https = { host: domain, secure: true };
-  return isInsecure(kernel, domain, more) ? [https, { host: domain, secure: false }] : [https];
+  if (!isInsecure(kernel, domain, more)) return [https];
+  return [
+    { ...https, skipsVerify: true },
+    { host: domain, secure: false },
+  ];
 }
 
 function isInsecure(kernel: Kernel, domain: string, more: readonly string[]): boolean {

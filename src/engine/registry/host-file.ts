@@ -1,8 +1,17 @@
-/** Files of the machine's own root that the daemon reads: hosts, resolv.conf, daemon.json. */
+/** Files of the machine's own root that the daemon reads: hosts, resolv.conf, daemon.json, certificates. */
 import { decodeUtf8 } from '../../base';
 import { attempt, SysError, type Kernel } from '../../kernel';
 
 const BYTES_MAX = 65536;
+
+/** Names in a folder; none where there is none. */
+export function listHostFolder(kernel: Kernel, path: string): readonly string[] {
+  const names = attempt(() => {
+    const { inode } = kernel.find(path);
+    return inode.type === 'dir' ? inode.fs.entries(inode).map(({ name }) => name) : [];
+  });
+  return names instanceof SysError ? [] : names;
+}
 
 /** Its text; '' where there is none. */
 export function readHostFile(kernel: Kernel, path: string): string {

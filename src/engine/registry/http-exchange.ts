@@ -1,7 +1,7 @@
 /**
  * One HTTP/1.1 request of the daemon over the simulated network, in the host's network namespace: name
  * look-up, connection, request, answer (Go's net/http, one connection a request). A server that answers
- * a TLS greeting in plain HTTP is noticed as there; TLS itself is not modelled.
+ * a TLS greeting in plain HTTP is noticed as there. Certificates of clients are not shown.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, type Wakeable } from '../../base';
 import {
@@ -15,12 +15,15 @@ import {
   type Waiter,
   isUnresolved,
 } from '../../kernel';
-import { readHostFile } from './host-file';
+import { goFaultText, readCertificates, TlsClient } from '../../pki';
+import { listHostFolder, readHostFile } from './host-file';
 
 export interface HttpTarget {
   /** As in the URL: a name or an address, with its port where one is given. */
   readonly host: string;
   readonly secure: boolean;
+  /** Any certificate will do. */
+  readonly skipsVerify?: boolean;
 }
 
 export interface HttpAsk {
@@ -71,7 +74,9 @@ export interface Dialler {
 const DIAL_TIMEOUT_US = 30_000_000;
 const OWNER = { pid: 0, program: 'dockerd' } as const;
 /** The head of a TLS record with a ClientHello, as much as a server that speaks HTTP reads of it. */
-const CLIENT_HELLO = encodeUtf8('\u0016\u0003\u0001\u0002\u0000\u0001\r\n\r\n');
+const CLIENT_HELLO = encodeUtf8('\u0016\u0003\u0001\u0000\u0005\u0001\r\n\r\n');
+/** The first byte of a server that speaks HTTP. */
+const LETTER_H = 72;
 
 const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {
   ECONNREFUSED: 'connect: connection refused',
@@ -96,6 +101,9 @@ export class HttpExchange implements Waiter, Wakeable {
   /** Bytes that the answer has at least. */
   private needed = 0;
   private over = false;
+  /** From the first record of a server that speaks TLS on. */
+  private tls: TlsClient | undefined;
+  private isOpen: boolean;
 
   constructor(
     private readonly kernel: Kernel,
@@ -105,6 +113,7 @@ export class HttpExchange implements Waiter, Wakeable {
     private readonly listener: HttpListener,
     private readonly tag: string,
   ) {
+    this.isOpen = !target.secure;
     this.outgoing = target.secure ? [CLIENT_HELLO] : requestBytes(target, ask);
     this.wakeUp();
   }
@@ -140,9 +149,27 @@ export class HttpExchange implements Waiter, Wakeable {
       const bytes = socket.read(1 << 20);
       if (bytes === undefined) break;
       if (bytes.length === 0) return this.finish(true);
+      if (!this.isOpen && (this.received[0] ?? bytes)[0] !== LETTER_H)
+        return this.shakeHands(bytes);
       this.received.push(bytes);
     }
     if (!this.finishedBody()) socket.waitQueue.add(this);
+  }
+
+  private shakeHands(bytes: Uint8Array): void {
+    const { kernel, target } = this;
+    const { name: host } = splitHost(target);
+    this.tls ??= new TlsClient({
+      ...{ host, certificate: '', skipVerify: target.skipsVerify === true },
+      roots: readCertificates(trustedFor(kernel, target.host)),
+    });
+    const nowMs = Math.floor(kernel.wallClock.now() / 1000);
+    const { send, fault, open } = this.tls.receive(bytes, nowMs);
+    if (fault) return this.fail(goFaultText(fault, host, nowMs));
+    if (send.length > 0) this.outgoing.push(send);
+    if (open) this.outgoing.push(...requestBytes(target, this.ask));
+    this.isOpen = open !== undefined;
+    this.wakeUp();
   }
 
   /** Undefined while the name is looked up or the connection is made. */
@@ -207,7 +234,7 @@ export class HttpExchange implements Waiter, Wakeable {
   }
 
   private end(answer: HttpAnswer): void {
-    if (this.target.secure) return this.fail('http: server gave HTTP response to HTTPS client');
+    if (!this.isOpen) return this.fail('http: server gave HTTP response to HTTPS client');
     this.close();
     this.listener.httpAnswered(this.tag, answer);
   }
@@ -226,6 +253,15 @@ export class HttpExchange implements Waiter, Wakeable {
     this.lookUp?.waitQueue.remove(this);
     this.dial?.waitQueue.remove(this);
   }
+}
+
+/** PEM of the machine's authorities, and of those that the daemon is given for that registry. */
+function trustedFor(kernel: Kernel, host: string): string {
+  const folder = `/etc/docker/certs.d/${host}`;
+  const own = listHostFolder(kernel, folder).filter((name) => name.endsWith('.crt'));
+  return [...own.map((name) => `${folder}/${name}`), '/etc/ssl/certs/ca-certificates.crt']
+    .map((path) => readHostFile(kernel, path))
+    .join('\n');
 }
 
 function requestBytes(target: HttpTarget, ask: HttpAsk): Uint8Array[] {

@@ -67,6 +67,13 @@ export class RegistryReader extends Conversation {
     this.askManifest(digest ?? tag);
   }
 
+  protected override unauthorized(hasCredentials: boolean): string {
+    const words = super.unauthorized(hasCredentials);
+    const { path, digest, tag = 'latest' } = this.reference;
+    const url = this.url(`/v2/${path}/manifests/${digest ?? tag}`);
+    return hasCredentials ? words : `${digest === undefined ? 'Head' : 'Get'} "${url}": ${words}`;
+  }
+
   private askManifest(reference: string): void {
     const path = `/v2/${this.reference.path}/manifests/${reference}`;
     this.ask(`manifest ${reference}`, { method: 'GET', path, headers: { Accept: ACCEPT } });

@@ -227,8 +227,11 @@ class Login extends Conversation {
     this.call.json(200, { IdentityToken: '', Status: 'Login Succeeded' });
   }
   protected answered(): void {}
+  protected override unauthorized(): string {
+    return `login attempt to ${this.url('/v2/')} failed with status: 401 Unauthorized`;
+  }
   protected failed(error: ApiError): void {
-    const unauthorized = /unauthorized|basic auth/.test(error.message);
+    const unauthorized = error.message.endsWith('Unauthorized');
     this.call.fail({ ...error, status: unauthorized ? 401 : 500 });
   }
 }

@@ -1,6 +1,7 @@
 /** Passwords as `htpasswd` and `openssl passwd` write them into a file for a web server. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { concatBytes, encodeUtf8, toBase64 } from '../../base';
+import { bcrypt } from './bcrypt';
 
 const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';
 /** The order in which the hash's bytes are written, three at a time. */
@@ -43,6 +44,10 @@ function md5Password(password: string, salt: string, mark: '$apr1$' | '$1$'): st
 export function passwordFits(password: string, hash: string): boolean | undefined {
   if (hash.startsWith('{PLAIN}')) return hash.slice(7) === password;
   if (hash.startsWith('{SHA}')) return hash.slice(5) === toBase64(sha1(encodeUtf8(password)));
+  if (hash.startsWith('$2')) {
+    const own = bcrypt(password, hash);
+    return own === undefined ? undefined : own === hash;
+  }
   const [, mark, salt = ''] = /^(\$apr1\$|\$1\$)([^$]*)\$/.exec(hash) ?? [];
   if (mark === undefined) return undefined;
   return md5Password(password, salt, mark as '$1$') === hash;

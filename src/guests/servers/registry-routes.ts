@@ -1,6 +1,6 @@
 /**
  * The registry HTTP API v2 as distribution 2.8 answers it: base, catalogue, tags, manifests, blobs and
- * uploads, with its error codes. Not modelled: authentication, redirects, ranges.
+ * uploads, with its error codes. Not modelled: redirects, ranges.
  */
 import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';

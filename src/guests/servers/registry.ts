@@ -1,9 +1,10 @@
 /**
  * `registry`, the program of the image registry:2 (distribution 2.8): its HTTP API over the simulated
- * network, its data in its volume, its log. Not modelled: authentication, TLS, other storage than files,
+ * network, its data in its volume, its log. Not modelled: tokens, certificates of clients, other storage than files,
  * notifications, being a mirror of the Hub; those answer that they are not simulated.
  */
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8, encodeUtf8 } from '../../base';
+import { PLAIN_HTTP_ANSWER } from '../../pki';
 import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
 import {
   catchSignals,
@@ -13,8 +14,10 @@ import {
   serve,
   type HttpRequest,
   type HttpResponse,
+  type Memory,
   type ServerState,
 } from './http-server';
+import { challenge, isAllowed, readKeyPair, type Users } from './registry-access';
 import { registryRoute, uuidOf, type RegistryAnswer, type RegistryConfig } from './registry-routes';
 
 const VERSION = '2.8.3';
@@ -42,8 +45,13 @@ const NO_SECRET =
   'multiple registries are behind a load-balancer. To provide a shared secret, fill in ' +
   'http.secret in the configuration file or set the REGISTRY_HTTP_SECRET environment variable.';
 
+interface Settings extends RegistryConfig {
+  readonly users: Users | undefined;
+  readonly hasTls: boolean;
+}
+
 interface State extends ServerState {
-  readonly config: RegistryConfig;
+  readonly config: Settings;
 }
 
 export function* registry(start: ProcessStart): Sys<number> {
@@ -85,7 +93,13 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
   }
   const value = (name: string, pattern: RegExp) => env[name] ?? pattern.exec(text)?.[1];
   const address = value('REGISTRY_HTTP_ADDR', /\baddr: *"?([^"}\s]+)/) ?? ':5000';
-  const config: RegistryConfig = {
+  const certificate = value('REGISTRY_HTTP_TLS_CERTIFICATE', /^ {4}certificate: *"?([^"\s]+)/m);
+  const key = value('REGISTRY_HTTP_TLS_KEY', /^ {4}key: *"?([^"\s]+)/m) ?? '';
+  const passwords = value('REGISTRY_AUTH_HTPASSWD_PATH', /htpasswd:[^]*?path: *"?([^"\s]+)/);
+  const realm = value('REGISTRY_AUTH_HTPASSWD_REALM', /realm: *"?([^"\n]+)/) ?? '';
+  const config: Settings = {
+    users: passwords === undefined ? undefined : { realm, path: passwords },
+    hasTls: certificate !== undefined,
     root:
       value('REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY', /rootdirectory: *"?([^"}\s]+)/) ??
       '/var/lib/registry',
@@ -108,9 +122,14 @@ function* begin(start: ProcessStart, path: string): Sys<State | number> {
     yield* log(config, 'fatal', reason);
     return 1;
   }
+  const tls = certificate === undefined ? undefined : yield* readKeyPair(certificate, key);
+  if (typeof tls === 'string') {
+    yield* log(config, 'fatal', tls);
+    return 1;
+  }
   const shown = bound === '0.0.0.0' ? '[::]' : bound;
-  yield* log(config, 'info', `listening on ${shown}:${port}`);
-  return { listener, connections: [], accepted: 0, config };
+  yield* log(config, 'info', `listening on ${shown}:${port}${tls ? ', tls' : ''}`);
+  return { listener, connections: [], accepted: 0, config, ...(tls && { tls: { [port]: tls } }) };
 }
 
 const SERVE_USAGE =
@@ -123,8 +142,11 @@ const noSuch = (path: string) => `open ${path}: no such file or directory`;
 function unsupported(env: Readonly<Record<string, string>>, text: string): string | undefined {
   const set = (prefix: string, section: RegExp) =>
     Object.keys(env).some((name) => name.startsWith(prefix)) || section.test(text);
-  if (set('REGISTRY_AUTH', /^auth:/m)) return 'authentication of a registry';
-  if (set('REGISTRY_HTTP_TLS_CERTIFICATE', /^ {2}tls:/m)) return 'TLS of a registry';
+  if (set('REGISTRY_AUTH', /^auth:/m) && !set('REGISTRY_AUTH_HTPASSWD_PATH', /htpasswd:[^]*path:/))
+    return 'authentication of a registry, other than by a file of htpasswd';
+  if (set('REGISTRY_HTTP_TLS_CLIENTCAS', /clientcas:/))
+    return "certificates of a registry's clients";
+  if (set('REGISTRY_HTTP_TLS_LETSENCRYPT', /letsencrypt:/)) return "Let's Encrypt for a registry";
   if (set('REGISTRY_PROXY_REMOTEURL', /^proxy:/m)) return 'a registry that is a mirror';
   if (set('REGISTRY_STORAGE_S3', /^ {2}(s3|azure|gcs|swift|oss):/m)) return 'storage in a cloud';
   return undefined;
@@ -154,9 +176,23 @@ function quoted(text: string): string {
   return /^[\w./@^+-]+$/.test(text) ? text : JSON.stringify(text);
 }
 
-function* respond(request: HttpRequest, config: RegistryConfig): Sys<HttpResponse> {
-  const before = yield* sys.clock();
+function* admitted(request: HttpRequest, config: Settings, memory: Memory): Sys<RegistryAnswer> {
+  const { users, hasTls } = config;
+  if (users && request.target.startsWith('/v2/') && !(yield* isAllowed(request, users, memory)))
+    return challenge(request, users);
   const answer = yield* registryRoute(request, config);
+  const place = answer.headers['Location'];
+  if (!hasTls || place === undefined) return answer;
+  return { ...answer, headers: { ...answer.headers, Location: place.replace(/^http:/, 'https:') } };
+}
+
+function* respond(request: HttpRequest, config: Settings, memory: Memory): Sys<HttpResponse> {
+  if (request.lacksTls) {
+    const [head = '', words = ''] = PLAIN_HTTP_ANSWER.split('\r\n\r\n');
+    return { head, body: encodeUtf8(words), close: true };
+  }
+  const before = yield* sys.clock();
+  const answer = yield* admitted(request, config, memory);
   const { unixUs } = yield* sys.clock();
   yield* writeLog(request, answer, config, unixUs, unixUs - before.unixUs);
   const body = request.method === 'HEAD' ? new Uint8Array(0) : answer.body;
@@ -186,6 +222,7 @@ const REASONS: Readonly<Record<number, string>> = {
   204: 'No Content',
   301: 'Moved Permanently',
   400: 'Bad Request',
+  401: 'Unauthorized',
   404: 'Not Found',
   405: 'Method Not Allowed',
 };

@@ -276,6 +276,8 @@ const registry: Family = {
       recipe: `
 RUN apk add --no-cache ca-certificates
   349184 285696 /etc/ssl/certs/:0
+until 2.6: RUN apk add --no-cache apache2-utils
+  460000 190000 /usr/bin/htpasswd
 RUN set -eux; \tversion='%V%'; \twget -O registry.tar.gz \
 "https://github.com/distribution/distribution/releases/download/v$version/registry_$version_linux_amd64.tar.gz"; \tregistry --version
   rest /bin/registry

@@ -2,6 +2,7 @@
 import { decodeUtf8 } from '../../../base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { askSecret } from '../ask-secret';
+import { bcrypt, bcryptDigits } from '../bcrypt';
 import { hashedPassword, passwordFits } from '../password-hashes';
 
 const USAGE = `Usage:
@@ -30,7 +31,7 @@ export function* htpasswd(start: ProcessStart): Sys<number> {
   const words = start.argv.slice(1);
   let flags = '';
   while (/^-./.test(words[0] ?? '')) flags += words.shift()!.slice(1);
-  const absent = /[BdC25r]/.exec(flags)?.[0];
+  const absent = /[dC25r]/.exec(flags)?.[0];
   if (absent !== undefined) return yield* say(`not simulated: htpasswd -${absent}`, 125);
   const file = flags.includes('n') ? undefined : words.shift();
   const [user, given, ...rest] = words;
@@ -39,7 +40,7 @@ export function* htpasswd(start: ProcessStart): Sys<number> {
     !user ||
     rest.length > 0 ||
     (given !== undefined) !== needsPassword ||
-    /[^cimpsDvnb]/.test(flags)
+    /[^cimpsBDvnb]/.test(flags)
   ) {
     yield* sys.write(2, USAGE);
     return 2;
@@ -54,6 +55,8 @@ export function* htpasswd(start: ProcessStart): Sys<number> {
 }
 
 function* hashed(password: string, flags: string): Sys<string> {
+  if (flags.includes('B'))
+    return bcrypt(password, `$2y$05$${bcryptDigits(yield* sys.random(16))}`)!;
   const kind = flags.includes('s') ? 'sha1' : flags.includes('p') ? 'plain' : 'apr1';
   return hashedPassword(password, kind, yield* sys.random(8));
 }
