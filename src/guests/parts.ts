@@ -25,7 +25,7 @@ const PARTS = {
   utilities: 'socat ssh-keygen stress supervisord//20480',
   lessons:
     'coins-rng coins-hasher coins-webui coins-worker voting-vote voting-result voting-wait voting-worker ' +
-    'swarm-visualizer',
+    'swarm-visualizer flow-proxy flow-listener',
 };
 
 export type PartName = keyof typeof PARTS;

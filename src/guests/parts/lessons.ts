@@ -2,6 +2,7 @@
 import type { Program, ProgramTable } from '../../kernel';
 import { coinsHasher, coinsRng, coinsWebui } from '../servers/coins/servers';
 import { coinsWorker } from '../servers/coins/worker';
+import { flowListener, flowProxy } from '../servers/flow-proxy';
 import { swarmVisualizer } from '../servers/visualizer';
 import { votingResult, votingWait } from '../servers/voting/result';
 import { votingVote } from '../servers/voting/vote';
@@ -16,5 +17,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['voting-result', votingResult],
   ['voting-wait', votingWait],
   ['voting-worker', votingWorker],
+  ['flow-proxy', flowProxy],
+  ['flow-listener', flowListener],
   ['swarm-visualizer', swarmVisualizer],
 ]);

@@ -51,6 +51,19 @@ CMD ["apache2-foreground"]`,
 4.9.8 4.9 4 php7.2-apache; 2018-12-06; on:7.2 438/157
 4.7.5 4.7 php7.1-apache; 2017-06-01; on:7.1 430/154`,
   ),
+  ...['vfarcic', 'dockerflow'].flatMap((owner) =>
+    [
+      ['docker-flow-proxy', 'flow-proxy', '80 443 8080'],
+      ['docker-flow-swarm-listener', 'flow-listener', '8080'],
+    ].map(([name, program, ports]) =>
+      plain(
+        `${owner}/${name}`,
+        'alpine:%',
+        `COPY ${name} /usr/local/bin/\n  rest /usr/local/bin/${name}=${program}\nEXPOSE ${ports}\nCMD ["${name}"]`,
+        'latest; 2018-04-06; on:3.7 24/9',
+      ),
+    ),
+  ),
   plain('elasticsearch', 'debian:%', SEARCH, `2.4.6 2.4 2; 2018-09-05; on:jessie 486/206`),
   plain(
     'nginxinc/nginx-unprivileged',

@@ -124,6 +124,8 @@ apache: htpasswd: that kind of hash; httpd: CustomLog expr=; httpd: logs through
 ProxyPass to ...; httpd: RewriteCond expr; httpd: sections in so many sections; httpd: the
 directive "..."; httpd: the flag ... of RewriteRule; httpd: the handler "..."
 
+flow: ... of Docker Flow Proxy
+
 redis: bf....; bitfield; bitfield_ro; cf....; CLIENT KILL; CLIENT PAUSE; CLIENT TRACKING; cms....;
 DUMP; fcall; fcall_ro; ft....; functions; graph....; json....; MEMORY STATS; migrate; modules;
 notifications of the key space; pfdebug; pfselftest; psync; replconf; replication; restore;

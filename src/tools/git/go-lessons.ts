@@ -1,7 +1,42 @@
-/** Two lessons on builds in stages, rebuilt in small as the others of lessons.ts are, with Go's own library alone. */
+/** Lessons on Go and on builds in stages, rebuilt in small as the others of lessons.ts are, with Go's own library alone. */
 
-export const note = (title: string) =>
-  `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n`;
+/** The guide tells what is missing before a lab begins: it looks for these lines (labs/needs.ts). */
+export const note = (title: string, ...missing: readonly string[]) =>
+  `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n` +
+  missing.map((what) => `\nNot in this copy: ${what}\n`).join('');
+
+const HELLO = `package main
+
+import (
+	"fmt"
+
+	"github.com/golang/example/stringutil"
+)
+
+func main() {
+	fmt.Println(stringutil.Reverse("!selpmaxe oG ,olleH"))
+}
+`;
+
+const REVERSE = `package stringutil
+
+func Reverse(text string) (backwards string) {
+	for _, letter := range text {
+		backwards = string(letter) + backwards
+	}
+	return
+}
+`;
+
+/** As it was before modules. */
+export const goExample = {
+  branch: 'master',
+  files: {
+    'README.md': note('example'),
+    'hello/hello.go': HELLO,
+    'stringutil/reverse.go': REVERSE,
+  },
+};
 
 const COUNTER = `package main
 

@@ -3,7 +3,8 @@
  * programs and texts are our own; names of files, ports and images are those that the lessons use.
  */
 
-import { buildme, hrefCounter, note } from './go-lessons';
+import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
+import { buildme, goExample, hrefCounter, note } from './go-lessons';
 import { linkExtractor } from './link-extractor';
 
 export interface LessonFiles {
@@ -105,6 +106,23 @@ const votingApp: LessonFiles = {
     'docker-stack.yml': votingServices(
       (service) => `    deploy:\n      replicas: ${service === 'result' ? 1 : 2}\n`,
     ),
+  },
+};
+
+/** Reached by paths of Docker Flow Proxy, whose stack is called proxy, and by no port of their own. */
+const votingBehindProxy: LessonFiles = {
+  branch: 'master',
+  files: {
+    ...votingApp.files,
+    'docker-compose-flow-proxy.yml': votingServices((service) => {
+      if (service === 'worker') return '';
+      const path = `/${service}/`;
+      const labels = `notify=true servicePath=${path} reqPathSearch=${path} reqPathReplace=/ port=80`;
+      const lines = labels.split(' ').map((label) => `        - com.df.${label}\n`);
+      return `    deploy:\n      labels:\n${lines.join('')}`;
+    })
+      .replace(/ {4}ports:\n.*\n/g, '')
+      .replace('  front-tier:\n', '  front-tier:\n    name: proxy_public\n    external: true\n'),
   },
 };
 
@@ -230,7 +248,7 @@ const nodeImage = (port: number) =>
 const bulletinBoard: LessonFiles = {
   branch: 'master',
   files: {
-    'README.md': note('node-bulletin-board'),
+    'README.md': BOARD_README,
     'bulletin-board-app/Dockerfile': nodeImage(8080),
     'bulletin-board-app/package.json': packageFile('vue-event-bulletin', 'server.js'),
     'bulletin-board-app/server.js': served('index.html', 8080),
@@ -318,14 +336,15 @@ const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['dockersamples/example-voting-app', votingApp],
   // It has moved there.
   ['docker/example-voting-app', votingApp],
+  ['allamand/example-voting-app', votingBehindProxy],
+  ['golang/example', goExample],
   ['docker/labs', labs()],
   ['dockersamples/buildme', buildme],
   ['alexellis/href-counter', hrefCounter],
   ['dockersamples/todo-list-app', todoProject],
-  // Its later branches need SQL Server.
   [
     'dockersamples/node-bulletin-board',
-    { ...bulletinBoard, branches: { v1: bulletinBoard.files } },
+    { ...bulletinBoard, branches: { v1: bulletinBoard.files, ...BOARD_BRANCHES } },
   ],
   ['docker/getting-started-app', todoApp],
   ['docker/getting-started', todoInFolder],

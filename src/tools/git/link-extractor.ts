@@ -2,12 +2,13 @@
  * The lesson on microservices of Play with Docker: one script that becomes an API, gets a page and a cache,
  * a branch for each step. The programs are our own; names, ports and the way they are asked are the lesson's.
  */
+import { note } from './go-lessons';
 import type { LessonFiles } from './lessons';
 
 type Files = LessonFiles['files'];
 
 const README = (what: string) =>
-  `# linkextractor\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n\n${what}\n`;
+  `${note('linkextractor', 'branch step6, which is in Ruby')}\n${what}\n`;
 
 const SCRIPT = `#!/usr/bin/env python
 

@@ -17,7 +17,7 @@ import {
   type Module,
   packageName,
 } from './project';
-import { isTooNew, releaseOf, noModule } from './release';
+import { isTooNew, releaseOf, noModule, sourcesOf } from './release';
 import { standIn } from './stand-in';
 
 /** Flags that take a word. */
@@ -65,8 +65,14 @@ export function* targetsOf(
     }
     if (module && (yield* isTooNew(module, env))) return { code: 1 };
     const isOwn = module && (given === module.path || given.startsWith(`${module.path}/`));
-    const folder = isOwn ? module.root + given.slice(module.path.length) : given;
-    if (!isOwn && !/^\.{0,2}(?:\/|$)/.test(given) && !given.startsWith('.'))
+    const inGopath = `${sourcesOf(env)}/${given}`;
+    const isFetched = !module && !/^[./]/.test(given) && (yield* sys.exists(inGopath));
+    const folder = isOwn
+      ? module.root + given.slice(module.path.length)
+      : isFetched
+        ? inGopath
+        : given;
+    if (!isOwn && !isFetched && !/^\.{0,2}(?:\/|$)/.test(given) && !given.startsWith('.'))
       return yield* failed(`package ${given} is not in std (/usr/local/go/src/${given})`);
     const version = module ? versionNumber(module.version, 16) : minor;
     for (const each of isAll ? yield* foldersBelow(folder) : [folder]) {
@@ -150,7 +156,12 @@ export function* compiled(
   tool = 'build',
   extra: readonly PackageText[] = [],
 ): Sys<Build | Failure> {
-  const { packages, missing } = yield* packagesFor(target.text, target.module, tags, extra);
+  const { packages, missing } = yield* packagesFor(
+    target.text,
+    target.module ?? sourcesOf(start.env),
+    tags,
+    extra,
+  );
   const unknown = missing.filter(({ kind }) => kind === 'unknown');
   if (unknown.length > 0) {
     for (const { path, place } of unknown)
@@ -235,7 +246,9 @@ export function* build(command: string, args: readonly string[], start: ProcessS
   const flags = values.get('-ldflags') ?? '';
   const targets = yield* targetsOf(words, start, tags);
   if ('code' in targets) return targets.code;
-  const folder = env['GOBIN'] ?? `${env['GOPATH'] ?? `${env['HOME'] ?? '/root'}/go`}/bin`;
+  // Programs for other machines have a folder of their own.
+  const platform = `/${env['GOOS'] ?? 'linux'}_${processor}`.replace('/linux_amd64', '');
+  const folder = env['GOBIN'] ?? sourcesOf(env).replace(/src$/, `bin${platform}`);
   let code = 0;
   for (const target of targets) {
     const made = yield* attempt(compiled(target, start, tags, flags));

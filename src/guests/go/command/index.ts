@@ -3,10 +3,11 @@ import type { ProcessStart, Sys } from '../../../kernel';
 import { err, out, refuse } from '../../builders/stand-in';
 import { build, run } from './build';
 import { EmbedError } from './embedding';
+import { getIntoGopath } from './gopath';
 import { environment, modules } from './modules';
 import { test } from './test';
-import { moduleFlaw } from './project';
-import { releaseOf } from './release';
+import { moduleFlaw, moduleOf } from './project';
+import { needsModule, releaseOf } from './release';
 import { get } from './requirements';
 
 const USAGE = 'Go is a tool for managing Go source code.\n\nUsage:\n\n\tgo <command> [arguments]\n';
@@ -51,7 +52,8 @@ function* command(start: ProcessStart): Sys<number> {
     case 'mod':
       return yield* modules(args, start.env);
     case 'get':
-      return yield* get(args);
+      if (needsModule(start.env) || (yield* moduleOf('.'))) return yield* get(args);
+      return yield* getIntoGopath(args, start);
     case 'fmt':
       yield* err('gofmt: not simulated: formatting. All files stay as they are');
       return 0;

@@ -175,11 +175,13 @@ export const versionNumber = (version: string | undefined, fallback: number): nu
 /** All packages that some files need, besides the library's. */
 export function* packagesFor(
   first: PackageText,
-  module: Module | undefined,
+  /** Without a module, the folder in which packages lie by their paths. */
+  home: Module | string,
   tags: readonly string[],
   /** Known already: packages with their tests. */
   extra: readonly PackageText[] = [],
 ): Sys<Found> {
+  const module = typeof home === 'string' ? undefined : home;
   const given = [first, ...extra];
   const packages = new Map(given.map((each) => [each.path, each]));
   const missing: Missing[] = [];
@@ -189,8 +191,7 @@ export function* packagesFor(
       for (const { path, at } of importsOf(text)) {
         const isKnown = libraryPackage(path) && (!isOfModule(path) || isRequired(path, module));
         if (packages.has(path) || isKnown || missing.some((each) => each.path === path)) continue;
-        const folder = folderOf(path, module);
-        const found = folder === undefined ? undefined : yield* readFolder(folder, tags);
+        const found = yield* readFolder(folderOf(path, home), tags);
         if (found && found.files.length > 0) {
           const { files } = found;
           const made = { path, isLibrary: false, version: next.version, files };
@@ -208,8 +209,8 @@ export function* packagesFor(
 export const isRequired = (path: string, module: Module | undefined): boolean =>
   module?.requires.some((each) => path === each || path.startsWith(`${each}/`)) === true;
 
-function folderOf(path: string, module: Module | undefined): string | undefined {
-  if (!module) return undefined;
+function folderOf(path: string, module: Module | string): string {
+  if (typeof module === 'string') return join(module, path);
   if (path === module.path) return module.root;
   if (path.startsWith(`${module.path}/`))
     return join(module.root, path.slice(module.path.length + 1));

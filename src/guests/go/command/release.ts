@@ -5,6 +5,16 @@ import type { Module } from './project';
 
 export const releaseOf = (env: ProcessStart['env']): string => env['GOLANG_VERSION'] ?? '1.21.4';
 
+/** Until 1.15 code could also lie outside of a module. */
+export function needsModule(env: ProcessStart['env']): boolean {
+  const minor = Number(releaseOf(env).split('.')[1]);
+  return minor >= 16 && env['GO111MODULE'] !== 'off' && env['GO111MODULE'] !== 'auto';
+}
+
+/** Where packages lie that are of no module. */
+export const sourcesOf = (env: ProcessStart['env']): string =>
+  `${env['GOPATH'] ?? `${env['HOME'] ?? '/root'}/go`}/src`;
+
 export function* noModule(): Sys<number> {
   yield* err(
     "go: go.mod file not found in current directory or any parent directory; see 'go help modules'",

@@ -16,7 +16,7 @@ import {
   writeProgram,
   type Built,
 } from '../../builders/stand-in';
-import { noModule } from './release';
+import { needsModule, noModule } from './release';
 
 /** Flags of `go build` that take a word. */
 const VALUED =
@@ -97,12 +97,6 @@ function* outputPath(output: string | undefined, name: string, count: number): S
   if (isFolder || (!(found instanceof SysError) && found.type === 'dir'))
     return `${output.replace(/\/$/, '')}/${name}`;
   return output;
-}
-
-/** Until 1.15 code could also lie outside of a module. */
-function needsModule(env: ProcessStart['env']): boolean {
-  const minor = Number((env['GOLANG_VERSION'] ?? '1.21').split('.')[1]);
-  return minor >= 16 && env['GO111MODULE'] !== 'off' && env['GO111MODULE'] !== 'auto';
 }
 
 /** What a package is built to: nothing if it is no program, a status if it is not there. */
