@@ -12,7 +12,7 @@ import type { LabProblem } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
 import type { Lab } from '../../labs/lab';
-import { needsScript } from '../../labs/needs';
+import { NEEDS_US, needsScript } from '../../labs/needs';
 import { proveLab, type ProofFailure } from '../../labs/proof';
 import { scriptCommand } from '../../labs/script';
 import { RELEASES, versionNamed } from '../../releases';
@@ -143,7 +143,7 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
   const cluster = run ? InlineCluster.replay(run, options) : new InlineCluster(options);
   const lacks = cluster
     .clone()
-    .exec('node1', scriptCommand(needsScript(lab)))
+    .exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US })
     .stdout.trim();
   if (lacks !== '') console.log(`    not here: ${lacks.replaceAll('\n', ', ')}`);
   if (onlyTypes) return typeAll(lab, cluster);

@@ -6,6 +6,7 @@
 /** Anybody's name does, and any password: the simulated Hub takes them. */
 const READER = 'sailor';
 const ENTERS = /^\s*docker .*\s(-it|-ti|--interactive)\s.*[ /](a?sh|bash)\s*$/;
+const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
 const IDS: readonly (readonly [RegExp, string])[] = [
   [/<?CONTAINER_ID>?/g, '$(docker ps -lq)'],
@@ -21,10 +22,20 @@ export class Hands {
   /** Machines whose terminal is in a container. */
   private readonly inside = new Set<string>();
 
+  /** Folder of the Dockerfile that was written last, until the lesson or the reader goes somewhere. */
+  private project: string | undefined;
+  private hasMoved = false;
+  /** Name and password that the lesson has given a registry. */
+  private account: readonly string[] = [READER, 'harbour'];
+
+  wrote(path: string): void {
+    this.project = /^(\/(?!root\/Dockerfile).+)\/Dockerfile$/.exec(path)?.[1];
+  }
+
   /** For prose, with the blocks that are only shown. */
   read(text: string): string[] {
     const { node } = this;
-    const lines = answersTo(this.last, text).map((answer) => `${node}> ${answer}`);
+    const lines = answersTo(this.last, text, this.account).map((answer) => `${node}> ${answer}`);
     this.last = '';
     if (DETACHES.test(text)) {
       this.inside.delete(node);
@@ -38,6 +49,14 @@ export class Hands {
       const command = IDS.reduce((own, [word, id]) => own.replace(word, () => id), line);
       lines.push(...this.meet(node, command), `${node}$ ${command}`);
     }
+    // A machine's name does for its id.
+    for (const found of text.matchAll(/^docker node .*\byournodeid\b.*/gm)) {
+      const meant = text
+        .slice(0, found.index)
+        .match(/\bnode\d\b/g)
+        ?.at(-1);
+      if (meant !== undefined) lines.push(`${node}$ ${found[0].replace('yournodeid', meant)}`);
+    }
     return lines;
   }
 
@@ -50,20 +69,35 @@ export class Hands {
       else if (line.trim() === 'exit') this.inside.delete(node);
     }
     // The container may not have started, and then it is the machine's own shell.
-    return leaves ? [`${node}> test ! -e /.dockerenv || exit`] : [];
+    const lines = leaves ? [`${node}> test ! -e /.dockerenv || exit`] : [];
+    const account = /\bhtpasswd\b.* -\w*b\w* (\w+) (\S+)/.exec(command)?.slice(1);
+    if (account) this.account = account;
+    return [...lines, ...this.goToProject(node, command)];
+  }
+
+  /** "Change /root/app/Dockerfile, and build `.`" means: there. */
+  private goToProject(node: string, command: string): string[] {
+    this.hasMoved ||= /(^|[\s;])cd /.test(command);
+    if (this.hasMoved || this.project === undefined || !BUILDS_HERE.test(command)) return [];
+    this.hasMoved = true;
+    return [`${node}$ cd ${this.project}`];
   }
 }
 
 /** As the lesson shows them given, where it does. */
-function answersTo(command: string, shown: string): string[] {
-  if (/^\s*docker login( [^\s-]\S*)?\s*$/.test(command)) return [READER, 'harbour'];
+function answersTo(command: string, shown: string, account: readonly string[]): readonly string[] {
+  if (/^\s*docker login( [^\s-]\S*)?\s*$/.test(command)) return account;
   if (!/\bopenssl req\b/.test(command)) return [];
   return [...shown.matchAll(/^[A-Z].*\[[^\]\n]*\]:(.*)$/gm)].map(([, answer]) => answer!.trim());
 }
 
-/** Authors name containers by ids of their own machines; the list that they showed tells which was meant. */
+/** Authors name containers and tasks by ids of their own machines; the list that they showed tells which was meant. */
 export function withOwnIds(command: string, shownBefore: string): string {
-  return command.replace(
+  const named = command.replace(
+    /(?<=\s)(([\w-]+)\.\d+)\.[a-z0-9]{25}\b/g,
+    `$(docker service ps $2 -f name=$1 --no-trunc --format '{{.Name}}.{{.ID}}' | head -1)`,
+  );
+  return named.replace(
     /(?<=\bdocker (?:container )?(?:exec|logs|inspect|stop|rm)(?: -\w+)* )[0-9a-f]{3,12}\b(?![\w.-])/g,
     (id) => {
       const row = new RegExp(

@@ -3,8 +3,11 @@
  * container.training, whose exercises stand in `.lab[ ]`.
  */
 import { withOwnIds } from './by-hand';
-import { LabText, withoutTags, type Imported } from './lab-text';
+import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
+import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
+
+const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 
 export function importPlayWithDocker(source: string): Imported | undefined {
   const [, head = '', body = source] = /^---\n([^]*?)\n---\n([^]*)$/.exec(source) ?? [];
@@ -22,8 +25,11 @@ export function importPlayWithDocker(source: string): Imported | undefined {
       return port === undefined ? words : `${words} (http://node${node}:${port})`;
     });
   const level = /^## /m.test(text) ? '## ' : '### ';
-  const machines = Math.max(1, ...[...text.matchAll(/\.term(\d)/g)].map(([, n]) => Number(n)));
-  const whole = withJoins(text, machines);
+  const terms = [...text.matchAll(/\.term(\d)/g), ...head.matchAll(/^terms: *(\d)/gm)];
+  const machines = Math.max(1, ...terms.map(([, n]) => Number(n)));
+  const time = new ItsTime(/^date:\s*(\d{4}-\d\d-\d\d)/m.exec(head)?.[1], text);
+  const whole = withJoins(text, machines).replace(COMMANDS, (block) => time.command(block));
+  for (const change of time.changes) lab.changes.add(change);
   if (/^(?!#).*\bpython (?!3)/m.test(whole)) lab.block('setup node1', PYTHON);
   if (/^ *apk (add|update)\b/m.test(whole)) lab.block('setup node1', APK);
   const [before = '', ...parts] = `\n${whole}`.split(new RegExp(`^(?=${level})`, 'm'));
@@ -38,9 +44,6 @@ export function importPlayWithDocker(source: string): Imported | undefined {
   return { text: lab.whole({ title, machines }), left: [...lab.left] };
 }
 
-/** Lessons of its time say python where machines have python3. */
-const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
-
 /** Its machines were Alpine's. Packages of the same name come from Debian. */
 const APK = String.raw`cat > /usr/local/bin/apk <<'END'
 #!/bin/sh
@@ -54,10 +57,11 @@ chmod +x /usr/local/bin/apk`;
 /** "Copy the join command" is a command of the other machines. */
 function withJoins(text: string, machines: number): string {
   if (machines === 1 || /^\s*```\.term\d\n\s*docker swarm join /m.test(text)) return text;
+  const role = /^\s*docker swarm join-token manager\b/m.test(text) ? 'manager' : 'worker';
   const joins = Array.from(
     { length: machines - 1 },
     (_, i) =>
-      `\n\n\`\`\`.term${i + 2}\ndocker swarm join --token {worker-token} 192.168.0.11:2377\n\`\`\``,
+      `\n\n\`\`\`.term${i + 2}\ndocker swarm join --token {${role}-token} 192.168.0.11:2377\n\`\`\``,
   );
   return text.replace(
     /^.*\b(copy\b.*\bjoin|join\b.*\bpaste)\b.*$/im,

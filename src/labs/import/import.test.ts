@@ -307,3 +307,90 @@ test("a scenario's keys are pressed, one of two ways is gone, and its machine ha
     ['write /root/app/Dockerfile', 'node1$ top', 'node1^ ^C', 'node1$ ls'],
   ]);
 });
+
+const dated = (date: string, ...commands: string[]) => {
+  const blocks = commands.map((text) => `${F}.term1\n${text}\n${F}\n`).join('\n');
+  return importLab(new Map([['a.md', `---\ndate: ${date}\nterms: 1\n---\n## One\n${blocks}\n`]]))!
+    .text;
+};
+
+test('a post gets the images and the Docker of its day, and says so', () => {
+  const commands = [
+    'docker run --name golang -v $(pwd):/go/bin \\\n  golang go get example.org/a/b',
+    'docker run golang:1.5 go version',
+    'docker service create --name a alpine cat /a',
+    'docker service create --name b nginx',
+  ];
+  const old = dated('2017-02-23 10:51', ...commands);
+  expect(partsOf(old)[0]!.parts).toEqual(
+    [
+      'docker run --name golang -v $(pwd):/go/bin \\\n  golang:1.15 go get example.org/a/b',
+      commands[1],
+      'docker service create --detach --name a alpine cat /a',
+      commands[3],
+    ].map((text) => `node1$ ${text}`),
+  );
+  expect(parseLab('x', old).intro).toContain('`golang` is `golang:1.15`');
+  const today = dated('2024-01-01', ...commands);
+  expect(partsOf(today)[0]!.parts).toEqual(commands.map((text) => `node1$ ${text}`));
+  expect(parseLab('x', today).intro).toBe('');
+});
+
+test('one logs in as the user that the post has made', () => {
+  const text = dated(
+    '2024-01-01',
+    'htpasswd -Bbn moby gordon > users',
+    'docker login 127.0.0.1:5000',
+  );
+  expect(solutionsOf(text)[0]!.slice(-2)).toEqual(['node1> moby', 'node1> gordon']);
+});
+
+function scenario(details: object, files: Record<string, string>): string {
+  const all = { 'index.json': JSON.stringify({ details }), ...files };
+  return importLab(new Map(Object.entries(all)))!.text;
+}
+
+test("a scenario's files are built where they lie, and go on being the same files", () => {
+  const text = scenario(
+    { steps: [{ text: 'a.md' }, { text: 'b.md' }] },
+    {
+      'a.md': `Modify \`/root/app/Dockerfile\` (remove comments first):\n${F}\nFROM bash # cached\n${F}\n\`docker build .\`{{exec}}`,
+      'b.md':
+        `Add to \`/root/Dockerfile\`:\n${F}\nARG V\n# uses it\nFROM bash:$V\n${F}\n` +
+        '<pre class="file" data-filename="a.js">one</pre><pre class="file" data-filename="a.js" data-target="append">two</pre>',
+    },
+  );
+  expect(solutionsOf(text)).toEqual([
+    ['write /root/app/Dockerfile', 'node1$ cd /root/app', 'node1$ docker build .'],
+  ]);
+  expect(
+    partsOf(text).flatMap(({ parts }) => parts.filter((part) => part.startsWith('/'))),
+  ).toEqual([
+    '/root/app/Dockerfile: FROM bash\n',
+    '/root/app/Dockerfile: ARG V\n# uses it\nFROM bash:$V\n',
+    '/root/a.js: one\n',
+    '/root/a.js: one\ntwo\n',
+  ]);
+});
+
+test('a scenario may have no steps, or begin at the prompt of an interpreter', () => {
+  expect(partsOf(scenario({ intro: { text: 'a.md' } }, { 'a.md': 'Words.' }))).toHaveLength(1);
+  const files = { 'a.md': '`print(1)`{{exec}}', 'a.sh': 'python --version\npython\n' };
+  const text = scenario({ steps: [{ text: 'a.md', foreground: 'a.sh' }] }, files);
+  expect(solutionsOf(text)).toEqual([['node1$ python', 'node1$ print(1)']]);
+});
+
+test('a second terminal that only the settings name joins, and a machine is named for its id', () => {
+  const text = [
+    '---\nterms: 2\n---\n## One',
+    `${F}.term1\ndocker swarm init\ndocker swarm join-token manager\n${F}`,
+    'Copy the join command and paste it in the other terminal.',
+    `${F}.term1\ndocker node ls\n${F}`,
+    `Take the id of node2.\n\n${F}\ndocker node update --availability drain yournodeid\n${F}`,
+  ].join('\n\n');
+  expect(solutionsOf(importLab(new Map([['a.md', text]]))!.text)[0]!.slice(2)).toEqual([
+    'node2$ docker swarm join --token {manager-token} 192.168.0.11:2377',
+    'node1$ docker node ls',
+    'node1$ docker node update --availability drain node2',
+  ]);
+});

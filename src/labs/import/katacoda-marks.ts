@@ -29,8 +29,9 @@ export function takeMarkdown(lab: LabText, source: string): void {
   for (const found of text.matchAll(FILE)) {
     takeLines(lab, text.slice(at, found.index));
     const name = /data-filename="([^"]+)"/.exec(found[1]!)?.[1] ?? 'file';
-    if (/data-target="append"/.test(found[1]!)) lab.left.add(`texts appended to ${name}`);
-    lab.block(`file node1 ${name}`, unescaped(found[2]!));
+    const before = /data-target="append"/.test(found[1]!) ? lab.files.get(name) : '';
+    if (before === undefined) lab.left.add(`what ${name} holds before texts are appended to it`);
+    lab.block(`file node1 ${name}`, `${before ?? ''}\n${unescaped(found[2]!).replace(/^\n/, '')}`);
     at = found.index + found[0].length;
   }
   takeLines(lab, text.slice(at));
@@ -71,11 +72,12 @@ function takeLines(lab: LabText, text: string): void {
       const inside = lines.slice(i + 1, end.line);
       if (end.before !== '') inside.push(end.before);
       const [, word = '', rest = ''] = MARK.exec(end.after) ?? [];
-      const file = runs(word) ? undefined : fileAskedFor(prose.join('\n'), unindented(inside));
+      const asked = prose.join('\n');
+      const file = runs(word) ? undefined : fileAskedFor(asked, unindented(inside));
       if (runs(word) || file !== undefined) {
         flush();
         if (file === undefined) takeCommand(lab, unindented(inside), rest);
-        else lab.block(`file node1 ${file}`, unindented(inside));
+        else takeFile(lab, file, unindented(inside), asked);
       } else prose.push(line, ...inside, fence);
       i = end.line;
     } else if (/^\s*>>.*<</.test(line)) {
@@ -84,6 +86,19 @@ function takeLines(lab: LabText, text: string): void {
     } else i = takeLine(lab, lines, i, prose, flush);
   }
   flush();
+}
+
+/** `asked`: the prose above it. */
+function takeFile(lab: LabText, named: string, text: string, asked: string): void {
+  const sentence = asked.slice(asked.lastIndexOf(named)).split('\n')[0]!;
+  const start = asked.slice(0, asked.lastIndexOf(named)).split('\n').at(-1)!;
+  // One can only change a file that is there: a text that goes on with one may slip in its folder.
+  const isChanged = /\b(add|modify|change|edit)\b/i.test(start) && !lab.files.has(named);
+  const name = named.slice(named.lastIndexOf('/'));
+  const same = [...lab.files.keys()].filter((path) => name.startsWith('/') && path.endsWith(name));
+  const path = isChanged && same.length === 1 ? same[0]! : named;
+  const isAnnotated = /\bremove\b.*\bcomments\b/i.test(sentence);
+  lab.block(`file node1 ${path}`, isAnnotated ? text.replace(/(?<=\S) +# .*/g, '') : text);
 }
 
 /** `rest`: what the mark says besides. Keys cannot be clicked here, so the reader is asked for them. */
@@ -99,7 +114,10 @@ function takeCommand(lab: LabText, text: string, rest: string): void {
   if (/no-newline/i.test(rest) && !text.includes('\n'))
     return press(`Type \`${text}\`, without Enter.`, JSON.stringify(text));
   if (/interrupt/i.test(rest)) press('First press Ctrl C.', '^C');
-  lab.block(`run ${node}`, text);
+  // Images have had no such field since Docker 26, and BuildKit left it empty before.
+  const today = text.replace(/(?<=\bdocker .*inspect .*\.)ContainerConfig(?=\.)/g, 'Config');
+  if (today !== text) lab.changes.add('`.ContainerConfig` of an image is `.Config`');
+  lab.block(`run ${node}`, today);
 }
 
 /** The line of a closing fence, with what stands on it around the fence. */

@@ -1,6 +1,6 @@
 /** Scenarios of Katacoda and Killercoda: a folder with an `index.json` and a Markdown file for each step. */
 import { takeMarkdown } from './katacoda-marks';
-import { LabText, type Imported } from './lab-text';
+import { LabText, PYTHON, type Imported } from './lab-text';
 
 interface Page {
   readonly title?: string;
@@ -39,17 +39,18 @@ const HOME = '/home/scrapbook/tutorial';
 export function importKatacoda(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = readIndex(files.get('index.json'));
   const { details } = scenario ?? {};
-  if (!scenario || !details?.steps) return undefined;
+  if (!scenario || !(details?.steps ?? details?.intro)) return undefined;
   const lab = new LabText();
   const textOf = (name: string | undefined) =>
     name === undefined ? undefined : files.get(name)?.replace(/\r\n?/g, '\n');
-  const { intro, finish, steps, assets = {} } = details;
+  const { intro, finish, steps = [], assets = {} } = details!;
   const image = scenario.backend?.imageid ?? 'docker';
   if (!DOCKERS.test(image)) lab.left.add(`machines of the kind ${image}: these have only Docker`);
   takeMarkdown(lab, textOf(intro?.text) ?? '');
   const all = [...files.values()].join('\n');
   if (all.includes(HOME)) lab.block('setup node1', `mkdir -p ${HOME}`);
   if (/\bhost01\b/.test(all)) lab.block('setup node1', 'echo 127.0.0.1 host01 >> /etc/hosts');
+  if (/^python\b(?!3)/m.test(all)) lab.block('setup node1', PYTHON);
   takeKillercodasMachine(lab, all, image);
   for (const [host, list] of Object.entries(assets)) takeAssets(lab, host, list, files);
   takeScripts(lab, intro, files);
@@ -62,6 +63,7 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
     const answer = textOf(page.answer ?? page.solution);
     if (answer !== undefined) lab.block('hint', answer);
   }
+  if (lab.steps === 0) lab.step('Try it');
   const ending = (textOf(finish?.text) ?? '').replace(/[#`*]/g, '').replace(/\s+/g, ' ').trim();
   const minutes = /\d+/.exec(scenario.time ?? '')?.[0];
   return {
@@ -86,11 +88,21 @@ const KILLERCODAS_FILES = [
   ['/etc/killercoda/host', 'http://node1:PORT'],
 ] as const;
 
+/** It has a network of its own, so its containers take no address that a text expects of Docker's. */
+const PODMAN = String.raw`docker network create --subnet 10.88.0.0/16 podman
+cat > /usr/local/bin/podman <<'END'
+#!/bin/sh
+test "$1" = run || exec docker "$@"
+shift
+case "$*" in *--net*) exec docker run "$@" ;; esac
+exec docker run --network podman "$@"
+END
+chmod +x /usr/local/bin/podman`;
+
 function takeKillercodasMachine(lab: LabText, all: string, image: string): void {
   for (const [path, text] of KILLERCODAS_FILES)
     if (all.includes(path)) lab.block(`setup node1 ${path}`, text);
-  if (/^podman /m.test(all))
-    lab.block('setup node1', 'ln -s /usr/bin/docker /usr/local/bin/podman');
+  if (/^podman /m.test(all)) lab.block('setup node1', PODMAN);
   for (const node of PAIRS.test(image) ? ['node1', 'node2'] : [])
     lab.block(
       `setup ${node}`,
@@ -116,7 +128,14 @@ function takeScripts(
   const names = [page?.courseData, page?.background, page?.code, page?.foreground];
   for (const name of new Set(names)) {
     const text = name === undefined ? undefined : files.get(name);
-    if (text !== undefined && text.trim() !== '') lab.block('setup node1', text);
+    if (text === undefined) continue;
+    // It ran in the learner's terminal, and may have left that in an interpreter.
+    const [last = '', program] = /(?:^|\n)(python3?|node)\s*$/.exec(text) ?? [];
+    const rest = text.slice(0, text.length - last.length);
+    if (rest.trim() !== '') lab.block('setup node1', rest);
+    if (program === undefined) continue;
+    lab.prose(`First type \`${program}\`: what follows is for its prompt.`);
+    lab.byHand([`node1$ ${program}`]);
   }
 }
 

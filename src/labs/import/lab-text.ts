@@ -8,6 +8,9 @@ export interface Imported {
   readonly left: readonly string[];
 }
 
+/** Lessons of their time say python where machines have python3. */
+export const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
+
 /** What the machines are prepared with. */
 const BEFORE_STEPS = /^(setup|file|chaos)\b/;
 
@@ -15,6 +18,10 @@ export class LabText {
   private readonly lines: string[] = [];
   /** What cannot be taken over, in plain words. */
   readonly left = new Set<string>();
+  /** What reads otherwise here than where it comes from. */
+  readonly changes = new Set<string>();
+  /** Files that the steps have offered so far, with their last texts. */
+  readonly files = new Map<string, string>();
   steps = 0;
   private readonly hands = new Hands();
   /** The prose ended with "or": the next command is another way, which the solution does not go as well. */
@@ -31,7 +38,8 @@ export class LabText {
 
   /** Headings in it are below those of steps. */
   prose(text: string): void {
-    if (text.trim() === '') return;
+    // A command may be waiting for its answers, whether words follow it or not.
+    if (text.trim() === '') return this.byHand(this.hands.read(''));
     this.lines.push(text.replace(/^##? /gm, '### ').trim(), '');
     this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
     this.byHand(this.hands.read(text));
@@ -43,7 +51,11 @@ export class LabText {
     const inside = text.replace(/^\n+|\s+$/g, '');
     this.lines.push(fence + head, inside, fence, '');
     const [kind, node = '', path] = head.split(' ');
-    if (kind === 'file' && this.steps > 0) this.solution.push(`write ${path}`);
+    if (kind === 'file') this.files.set(path!, inside);
+    if (kind === 'file' && this.steps > 0) {
+      this.solution.push(`write ${path}`);
+      this.hands.wrote(path!);
+    }
     if (kind !== 'run') return;
     if (this.isOtherWay) {
       [this.isOtherWay, this.isByHand] = [false, true];
@@ -70,6 +82,9 @@ export class LabText {
     const head = Object.entries(settings).map(([name, value]) => `${name}: ${value}`);
     const left = [...this.left].join('; ');
     if (left !== '') this.lines.unshift(`**Not taken over:** ${left}.`, '');
+    const changes = [...this.changes].join('; ');
+    if (changes !== '')
+      this.lines.unshift(`**Changed, as Docker has since it was written:** ${changes}.`, '');
     const body = this.lines.join('\n').replace(/\n{3,}/g, '\n\n');
     return `---\n${head.join('\n')}\n---\n\n${body.trim()}\n`;
   }

@@ -8,7 +8,7 @@ const NAMES =
 /** What a terminal showed is no file. */
 const SHOWN =
   /^\s*(\$ |# |> |CONTAINER ID|REPOSITORY|NETWORK ID|NAME |ID {2,}|Status: |Unable to find|PING |total \d)/;
-const DOCKERFILE = /^\s*(#.*\n\s*)*(ARG .*\n\s*)*FROM \S+/i;
+const DOCKERFILE = /^\s*((#|ARG ).*\n\s*)*FROM \S+/i;
 
 /** `before` is the prose above the block. Undefined where the block is only to be read. */
 export function fileAskedFor(before: string, text: string): string | undefined {

@@ -16,9 +16,16 @@ export interface ScriptAnswer {
 const PATIENCE_MS = 20_000;
 
 /** Runs a check's script; what it changes is gone again, but on real machines. */
-export async function tryScript({ node, text }: LabScript): Promise<ScriptAnswer> {
+export async function tryScript(
+  { node, text }: LabScript,
+  timeoutUs?: number,
+): Promise<ScriptAnswer> {
   if (currentMode() === 'real') return askRealShell(node, text);
-  return simulated().attempt({ node, command: scriptCommand(text) });
+  return simulated().attempt({
+    node,
+    command: scriptCommand(text),
+    ...(timeoutUs && { timeoutUs }),
+  });
 }
 
 interface Shell {

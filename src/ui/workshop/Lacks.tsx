@@ -1,10 +1,12 @@
 /** Before a lab from elsewhere begins: what its commands need and these machines do not have. */
 import { useEffect, useState } from 'react';
 import type { Lab } from '../../labs';
-import { needsScript } from '../../labs/texts';
+import { NEEDS_US, needsScript } from '../../labs/texts';
 import { tryScript } from '../guide/hidden-shell';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+
+const UNFINISHED = 'perhaps more: there was no time to look into all of its images and packages';
 
 export function Lacks({ lab }: { readonly lab: Lab }) {
   const [lacks, setLacks] = useState<readonly string[]>([]);
@@ -12,9 +14,12 @@ export function Lacks({ lab }: { readonly lab: Lab }) {
   useEffect(() => {
     if (!ready || currentMode() === 'real') return;
     let wanted = true;
-    void tryScript({ node: 'node1', text: needsScript(lab) }).then(({ stdout }) => {
-      if (wanted) setLacks(stdout.trim() === '' ? [] : stdout.trim().split(/\r?\n/));
-    });
+    void tryScript({ node: 'node1', text: needsScript(lab) }, NEEDS_US).then(
+      ({ stdout, exitCode }) => {
+        const found = stdout.split(/\r?\n/).filter((line) => line !== '');
+        if (wanted) setLacks(exitCode === undefined ? [...found, UNFINISHED] : found);
+      },
+    );
     return () => {
       wanted = false;
     };

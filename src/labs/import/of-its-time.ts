@@ -1,0 +1,40 @@
+/** A post is written for the images and the Docker of its day. Where today's would break it, it gets those. */
+import { withStartedImages } from '../started-image';
+
+/** An image whose `latest` could do something until that day, and a tag that still can. */
+const IMAGES: readonly (readonly [name: string, until: string, uses: RegExp, tag: string])[] = [
+  ['golang', '2021-02-16', /\bgo get\b/, '1.15'],
+  ['registry', '2020-06-17', /--entrypoint[ =]htpasswd\b/, '2.6'],
+  ['mysql', '2022-07-05', /\bdocker exec\b.*\bapt(-get)? /, '5.7-debian'],
+];
+/** Since 17.10 the command waits until the tasks run, which those that only print something never do. */
+const WAITS_SINCE = '2017-10-17';
+const NEVER_RUNS = /\bdocker service create(?!.* (?:-d|--detach)\b)(?=.* (?:cat|echo) )/g;
+
+export class ItsTime {
+  /** What was changed, in plain words. */
+  readonly changes = new Set<string>();
+
+  /** `day`: `2017-02-23`; undefined where the post does not tell. */
+  constructor(
+    private readonly day: string | undefined,
+    private readonly post: string,
+  ) {}
+
+  command(text: string): string {
+    const { day, post, changes } = this;
+    if (day === undefined) return text;
+    const dated = withStartedImages(text, (image) => {
+      const name = image.replace(/:latest$/, '');
+      const tag = IMAGES.find(
+        ([own, until, uses]) => own === name && day < until && uses.test(post),
+      )?.[3];
+      if (tag === undefined) return image;
+      changes.add(`\`${name}\` is \`${name}:${tag}\``);
+      return `${name}:${tag}`;
+    });
+    const detached = day < WAITS_SINCE ? dated.replace(NEVER_RUNS, '$& --detach') : dated;
+    if (detached !== dated) changes.add('`docker service create` does not wait (`--detach`)');
+    return detached;
+  }
+}

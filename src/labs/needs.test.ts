@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { InlineCluster } from '../host/inline';
+import { parseLab } from './format/read-lab';
+import { NEEDS_US, needsScript } from './needs';
+import { scriptCommand } from './script';
+
+const COMMANDS = [
+  'kubectl get nodes; own-tool',
+  'docker run -it --rm -v $(pwd):/here alpine sh',
+  'only-in-there',
+  'docker commit $(docker ps -lq) mine',
+  'docker run mine true',
+  'docker run -d nobody/nothing',
+  'docker run -d prom/pushgateway',
+  'git clone https://github.com/nobody/nothing',
+  'git clone https://github.com/ibnesayeed/linkextractor',
+  'curl http://example.com localhost https://news.example.org/',
+  'apt-get install -y strace tree; strace ls; tree',
+];
+
+test('what a lab needs and the machines lack is listed, and nothing else', () => {
+  const setup = '```setup\nln -s /bin/true /usr/local/bin/own-tool\n```\n';
+  const blocks = COMMANDS.map((text) => `\`\`\`run\n${text}\n\`\`\`\n`).join('');
+  const lab = parseLab('x', `---\nmachines: 1\n---\n${setup}## One\n${blocks}`);
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  const told = cluster.exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US });
+  expect(told.stdout.trim().split('\n')).toEqual([
+    'the program kubectl',
+    'the image nobody/nothing',
+    'the repository https://github.com/nobody/nothing',
+    'in https://github.com/ibnesayeed/linkextractor: branch step6, which is in Ruby',
+    'the site https://news.example.org',
+    'the program strace',
+    'what is in the image prom/pushgateway',
+  ]);
+});

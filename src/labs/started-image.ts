@@ -1,0 +1,29 @@
+/** Which word of a command line is the image that it starts. */
+
+/** Flags of `docker run` and `docker service create` that take no value. */
+const BARE =
+  /^(-[dPiqt]+|--(detach|rm|init|privileged|interactive|tty|read-only|publish-all|quiet|no-healthcheck|with-registry-auth))$/;
+/** To the end of the line, and of those that a backslash joins to it. */
+const STARTS =
+  /(\bdocker\s+(?:(?:container\s+)?(?:run|create)|service\s+create)\b)((?:\\[ \t]*\n|.)*)/g;
+const WORD = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s\\])+/g;
+
+/** The text with each such image as `change` has it. */
+export function withStartedImages(text: string, change: (image: string) => string): string {
+  return text.replace(STARTS, (whole, verb: string, rest: string) => {
+    const words = [...rest.matchAll(WORD)];
+    for (let i = 0; i < words.length; i++) {
+      const { 0: word, index } = words[i]!;
+      if (!word.startsWith('-'))
+        return verb + rest.slice(0, index) + change(word) + rest.slice(index + word.length);
+      if (!BARE.test(word) && !word.includes('=')) i++;
+    }
+    return whole;
+  });
+}
+
+export function startedImages(text: string): string[] {
+  const images: string[] = [];
+  withStartedImages(text, (image) => images[images.push(image) - 1]!);
+  return images;
+}
