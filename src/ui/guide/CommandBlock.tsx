@@ -11,7 +11,7 @@ import { useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
 
 /** Longer commands get their whole width. */
-const LONG = 24;
+const LONG = 13;
 /** Longer words may be broken anywhere. */
 const LONG_WORD = 30;
 
