@@ -10,7 +10,7 @@ const address = `http://127.0.0.1:${port}`;
 const LONG = [
   ['big-image', 'gossip', 'hash', 'image-lab', 'written-site'],
   ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
-  ['beyond', 'compose', 'every-lab', 'lab', 'own-labs'],
+  ['beyond', 'compose', 'every-lab', 'lab', 'own-labs', 'real-guide'],
 ];
 const now = inTurn(LONG);
 const later = LONG.filter((share) => !now.includes(share)).flat();

@@ -9,6 +9,7 @@ import { parseLab } from '../src/labs/format/read-lab';
 import type { Lab } from '../src/labs/lab';
 import { SEQUELS } from '../src/labs/sequels';
 import { Learner, type Hands } from './learner';
+import { openPage, type } from './terminal';
 
 const CONTENT = join(import.meta.dirname, '../src/labs/content');
 const FIRST = '01-first-container';
@@ -61,3 +62,28 @@ for (const [lab, hands] of plays) {
     expect(errors).toEqual([]);
   });
 }
+
+test('a run that was kept in the second half of a long lab goes on in its sequel', async ({
+  page,
+}) => {
+  test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'unit tests hold the steps to their places');
+  await openPage(page, './?lab=02-images');
+  await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
+  await page.waitForFunction(
+    () => (history.state as { drydock?: { id?: string } } | null)?.drydock?.id,
+  );
+  // As a release left it in which the lab had ten steps.
+  await page.addInitScript(() => {
+    const left = sessionStorage.getItem('drydock.left') ?? '';
+    const old = '"progress":{"step":6,"results":[{"done":false}]';
+    sessionStorage.setItem(
+      'drydock.left',
+      left.replace(/"progress":\{"step":0,"results":\[.*?\]/, old),
+    );
+  });
+  await page.reload();
+  await expect(page.getByRole('heading', { name: 'What an image remembers' })).toBeVisible();
+  await expect(page.locator('.guide-lab')).toHaveText('Each layer only once');
+  // Its machines are the kept ones, and are not prepared again.
+  await type(page, 'node1', 'ls', /# ls\nkept\n/);
+});

@@ -30,7 +30,7 @@ export function Preparation() {
       <p>This lab wants to prepare your machines, which are real. It would do this:</p>
       {acts.map((act, i) => (
         <code key={i}>
-          {act.kind === 'file' && `${act.file.node}: write ${act.file.path}`}
+          {act.kind === 'file' && `${act.file.node}: write ${act.file.path}\n${act.file.text}`}
           {act.kind === 'script' && `${act.node}: ${act.text}`}
           {act.kind === 'chaos' && `chaos ${act.line}`}
         </code>

@@ -2,7 +2,7 @@
 import type { LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
-import { useLab } from './lab-store';
+import { lookAnew, useLab } from './lab-store';
 
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();
@@ -13,6 +13,10 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
   ];
   if (currentMode() !== 'real' || scripts.length === 0) return null;
   const asked = scripts.filter((script) => !mayRun(script, isForeign));
+  const letRun = () => {
+    allow(asked);
+    lookAnew();
+  };
   return (
     <div className="guide-earlier" role="note">
       <p>
@@ -24,7 +28,7 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
         </code>
       ))}
       {asked.length > 0 && (
-        <button type="button" onClick={() => allow(asked)}>
+        <button type="button" onClick={letRun}>
           Let them run
         </button>
       )}

@@ -259,6 +259,12 @@ useCluster.subscribe((state, before) => {
 });
 void loadText();
 
+/** As if a terminal had printed something: what scripts may do has changed. */
+export function lookAnew(): void {
+  printed.set('node1', printed.get('node1') ?? '');
+  lookSoon();
+}
+
 function lookSoon(afterMs = LOOK_MS): void {
   looking ??= setTimeout(() => {
     looking = undefined;

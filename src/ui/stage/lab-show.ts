@@ -1,6 +1,6 @@
 /** A lab on the stage: the remote types its solution, and a press back loads the run as it was before. */
 import { SECOND_US } from '../../base';
-import { useLab } from '../guide/lab-store';
+import { prepareStep, useLab } from '../guide/lab-store';
 import { HURRY, perform, type Until } from '../guide/perform';
 import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
@@ -60,6 +60,13 @@ async function mark() {
   return { run, at: now, view, later, guide: { progress, prepared, due } };
 }
 
+/** On real machines the guide would ask first, but it is not on the stage; only Drydock's own labs get here. */
+function prepared(until: Until): Promise<void> {
+  const { preparation, isForeign } = useLab.getState();
+  if (preparation === 'asks' && !isForeign) prepareStep(true);
+  return until(() => useLab.getState().preparation !== 'runs', 'its machines');
+}
+
 async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
   for (const line of lines) if (line.kind === 'markdown') openNamedView(line.text);
   const { pacing } = host().can;
@@ -82,9 +89,11 @@ async function play({ does, lines }: LabMoment, cue: Cue): Promise<void> {
   };
   try {
     if (pacing && does.length > 0) host().resume();
-    // The lab itself may still be preparing its machines.
-    await until(() => useLab.getState().preparation !== 'runs', 'its machines');
-    for (const line of does) await perform(line, until);
+    await prepared(until);
+    for (const line of does) {
+      await perform(line, until);
+      await prepared(until);
+    }
   } catch (error) {
     if (!(error instanceof Dropped)) throw error;
   } finally {

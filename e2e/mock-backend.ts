@@ -1,0 +1,56 @@
+/** The page in real mode, with a backend that runs nothing: its shells only note what they are told, and say 0. */
+import type { Page } from '@playwright/test';
+import { fromJson, toJson } from '../src/base';
+import type { FromCluster, RawUpdate, ToCluster } from '../src/host/messages';
+import type { FromBackend, ToBackend } from '../src/host/socket-connection';
+
+function updateOf(count: number): RawUpdate {
+  const nodes = Array.from({ length: count }, (_, i) => ({
+    ...{ name: `node${i + 1}`, address: `192.168.0.${11 + i}` },
+    ...({ power: 'on', frozen: false, faults: [] } as const),
+  }));
+  return {
+    ...{ clock: { now: 0, speed: 1, paused: false }, nodes, links: [], patches: [] },
+    ...{ flights: [], xray: [], inputs: [], knownUntil: undefined },
+    traffic: {} as RawUpdate['traffic'],
+  };
+}
+
+/** Answers the list of all that reaches the machines: `node1$ LINE`, and calls by their names. */
+export async function mockBackend(page: Page, machines: number): Promise<string[]> {
+  const heard: string[] = [];
+  await page.route(
+    ({ pathname }) => pathname === '/',
+    async (route) => {
+      const response = await route.fetch();
+      const body = (await response.text()).replace('<html', '<html data-backend="rooms"');
+      await route.fulfill({ response, body });
+    },
+  );
+  await page.routeWebSocket(/\/cluster/, (socket) => {
+    const send = (message: FromBackend) => socket.send(toJson(message));
+    socket.onMessage((text) => {
+      const message = fromJson(String(text)) as ToBackend;
+      if ('batch' in message)
+        return send({ batch: message.batch.flatMap((one) => shell(one, heard)) });
+      const { call, name } = message;
+      send({ answer: call });
+      if (name === 'start') send({ batch: [{ kind: 'update', update: updateOf(machines) }] });
+      else if (name === 'writeFile' || name === 'chaos') heard.push(name);
+    });
+  });
+  return heard;
+}
+
+function shell(message: ToCluster, heard: string[]): FromCluster[] {
+  if (message.kind !== 'terminal-open' && message.kind !== 'terminal-data') return [];
+  const { node, terminal } = message;
+  const prompt = `[${node}] ~ # `;
+  if (message.kind === 'terminal-open') return [{ kind: 'terminal', terminal, data: prompt }];
+  const line = message.data.trim();
+  if (line !== 'stty -echo') heard.push(`${node}$ ${line}`);
+  // The guide's own shell marks where a script begins and ends.
+  const mark = /^echo (drydock-\d+)/.exec(line)?.[1];
+  const shown = mark === undefined ? line : `${mark}-begins\r\n${mark}-ended 0`;
+  return [{ kind: 'terminal', terminal, data: `${shown}\r\n${prompt}` }];
+}

@@ -1,0 +1,79 @@
+/** What the guide and the stage do to real machines, and what they do not before somebody has said so. */
+import { expect, test } from '@playwright/test';
+import { mockBackend } from './mock-backend';
+import { enter, openPage, prompt } from './terminal';
+
+const F = '```';
+const LAB = `---
+title: A stranger's
+machines: 1
+---
+${F}setup node1 .bashrc\necho from-a-file\n${F}
+${F}setup\necho from-the-setup\n${F}
+## One
+${F}check node1 It is so\necho from-a-check\n${F}
+## Two
+${F}check node1 It is so again\necho from-another-check\n${F}
+`;
+
+test("a stranger's lab runs nothing on real machines before it was shown and allowed", async ({
+  page,
+}) => {
+  const heard = await mockBackend(page, 1);
+  await page.route(
+    ({ pathname }) => pathname === '/lab.md',
+    (route) => route.fulfill({ body: LAB }),
+  );
+  await openPage(page, '/?nodes=1&lab=./lab.md');
+  const guide = page.getByRole('region', { name: 'Step' });
+  await expect(guide.getByRole('alert')).toContainText(
+    /which are real.*from-a-file.*from-the-setup/s,
+  );
+  await expect(guide.getByRole('note')).toContainText(/your real machines.*from-a-check/s);
+  // Its remote would type what nobody has read.
+  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'The cluster as it is' })).toBeVisible();
+  await expect(page.locator('.stage-lab')).toHaveCount(0);
+  await page.getByRole('button', { name: 'The cluster as it is' }).click();
+  await page.keyboard.press('Escape');
+  // What is printed makes the guide look at its checks.
+  await prompt(page);
+  await page.locator('.xterm-helper-textarea').focus();
+  await enter(page, 'date');
+  await expect.poll(() => heard.join()).toContain('date');
+  expect(heard.join()).not.toMatch(/from-|writeFile/);
+
+  await page.getByRole('button', { name: 'Do it', exact: true }).click();
+  await expect.poll(() => heard.join()).toMatch(/writeFile.*from-the-setup/);
+  await expect(guide.getByText('prepares its machines')).toBeHidden();
+  expect(heard.join()).not.toContain('from-a-check');
+  await page.getByRole('button', { name: 'Let them run' }).click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  expect(heard.join()).toContain('from-a-check');
+  // Leave is given for a script, not for a lab.
+  await expect(guide.getByRole('note')).toContainText('from-another-check');
+  expect(heard.join()).not.toContain('from-another-check');
+});
+
+test('the stage prepares real machines and types into them, and cannot go back', async ({
+  page,
+}) => {
+  const heard = await mockBackend(page, 1);
+  await openPage(page, '/?nodes=1&lab=02-images-in-layers');
+  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  const programme = page.getByRole('navigation', { name: 'What to show' });
+  await expect(programme.getByRole('button', { name: /Each layer only once/ })).toBeFocused();
+  await expect(programme.getByRole('heading')).toHaveText(['Step by step']);
+  await page.keyboard.press('PageDown');
+  await expect(page.getByText('Press → to begin')).toBeVisible();
+  expect(heard).toEqual([]);
+  for (let i = 0; i < 3; i++) await page.keyboard.press('PageDown');
+  await expect
+    .poll(() => heard.join())
+    .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
+  await page.keyboard.press('PageUp');
+  await expect(page.getByRole('alert')).toHaveText('Real machines cannot be taken back in time.');
+  await page.keyboard.press('?');
+  await expect(page.getByText('the leader loses its power')).toBeVisible();
+  await expect(page.getByText(/stop time|this moment again/)).toHaveCount(0);
+});
