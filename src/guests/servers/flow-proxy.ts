@@ -1,9 +1,9 @@
 /**
- * Docker Flow Proxy in small: a listener tells the proxy of services with labels `com.df.*`, and the proxy routes by
- * path to their names.
+ * Docker Flow Proxy in small: a listener tells the proxy of services with labels `com.df.*`, and the
+ * proxy routes by path to their names.
  *
- * Knowingly different: no HAProxy runs, and of its configuration only the routes are shown; labels other than those of
- * `ROUTE` have no effect; the listener tells every proxy of all services each round.
+ * Knowingly different: no HAProxy runs, and of its configuration only the routes are shown; labels other
+ * than those of `ROUTE` have no effect; the listener tells every proxy of all services each round.
  */
 import type { Service } from '../../api';
 import { concatBytes, decodeGoJson, encodeUtf8 } from '../../base';

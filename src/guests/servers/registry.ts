@@ -1,7 +1,7 @@
 /**
  * `registry`, the program of the image registry:2 (distribution 2.8): its HTTP API over the simulated
- * network, its data in its volume, its log. Not modelled: tokens, certificates of clients, other storage than files,
- * notifications, being a mirror of the Hub; those answer that they are not simulated.
+ * network, its data in its volume, its log. Not modelled: tokens, certificates of clients, other storage
+ * than files, notifications, being a mirror of the Hub; those answer that they are not simulated.
  */
 import { decodeUtf8, encodeUtf8 } from '../../base';
 import { PLAIN_HTTP_ANSWER } from '../../pki';

@@ -1,6 +1,7 @@
 /**
- * The later branches of the lesson on a bulletin board: a database, a health check, a proxy, metrics. The programs are
- * our own, and PostgreSQL stands where the lesson has SQL Server; names and ports are the lesson's.
+ * The later branches of the lesson on a bulletin board: a database, a health check, a proxy, metrics. The
+ * programs are our own, and PostgreSQL stands where the lesson has SQL Server; names and ports are the
+ * lesson's.
  */
 import { note } from './go-lessons';
 
@@ -17,17 +18,14 @@ let requests = 0;
 const app = express();
 app.use(express.urlencoded({ extended: false }));
 app.get('/metrics', (req, res) => res.type('text').send('http_requests_total ' + requests + '\\n'));
-app.get('/', async (req, res, next) => {
+app.get('/', (req, res, next) => {
   requests++;
-  try {
-    const { rows } = await db.query('SELECT id, title FROM events ORDER BY id');
+  db.query('SELECT id, title FROM events ORDER BY id').then(({ rows }) => {
     const items = rows.map(({ id, title }) =>
       '<li><form method="post">' + safe(title) + ' <button name="drop" value="' + id + '">Delete</button></form></li>');
     res.send('<h1>Welcome to the Bulletin Board</h1><ul>' + items.join('') +
       '</ul><form method="post"><input name="title"> <button>Add</button></form>\\n');
-  } catch (error) {
-    next(error);
-  }
+  }, next);
 });
 app.post('/', ({ body }, res, next) => {
   const change = body.drop
