@@ -1,71 +1,9 @@
 /** What the simulated package index has: packages of June 2022, with the files that we give them. */
+import { filesOf, folderOf, marker, musl, named, shared, type Package } from './entry';
 import PACKED from './packed.json';
-import TEXTS from './texts.json';
+import { TESTING_AND_CLIENTS } from './testing-and-clients';
 
-export interface Package {
-  /** As its metadata spell it. */
-  readonly name: string;
-  readonly version: string;
-  readonly wheel: string;
-  readonly bytes: number;
-  /** As `pip` prints them: "Collecting Werkzeug>=2.0". */
-  readonly requires: readonly string[];
-  /** What it needs besides before Python 3.11. */
-  readonly older?: readonly string[] | undefined;
-  readonly summary: string;
-  readonly files: Readonly<Record<string, string | Uint8Array>>;
-  /** File that has its wheel, where that is the one that its makers published. */
-  readonly pack?: string;
-  /** Folder of its metadata, where it has some among its files. */
-  readonly info?: string;
-  /** Scripts in /usr/local/bin: module and function. */
-  readonly scripts?: Readonly<Record<string, string>>;
-  /** What `name[extra]` brings besides. */
-  readonly extras?: Readonly<Record<string, readonly string[]>>;
-}
-
-const anywhere = 'py3-none-any';
-const musl = 'cp310-cp310-musllinux_1_1_x86_64';
-
-function named(
-  name: string,
-  version: string,
-  bytes: number,
-  requires: readonly string[],
-  summary: string,
-  files: Readonly<Record<string, string>>,
-  more: { readonly tag?: string } & Pick<Package, 'scripts' | 'extras'> = {},
-): Package {
-  const wheel = `${name.replace(/-/g, '_')}-${version}-${more.tag ?? anywhere}.whl`;
-  const { scripts, extras } = more;
-  return {
-    ...{ name, version, wheel, bytes, requires, summary, files },
-    ...(scripts && { scripts }),
-    ...(extras && { extras }),
-  };
-}
-
-const TEXT_OF: Readonly<Record<string, string>> = TEXTS;
-/** Files of this folder that a package brings, as its RECORD lists them. */
-const filesOf = (module: string, names: string): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    names
-      .split(' ')
-      .map((name) => `${module}/${name}.py`)
-      .map((path) => [path, TEXT_OF[`packages/${path}`]!]),
-  );
-/** All files of a folder here, where a package is large. */
-const folderOf = (...modules: readonly string[]): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    Object.entries(TEXT_OF).flatMap(([path, text]) =>
-      modules.some((module) => path.startsWith(`packages/${module}/`))
-        ? [[path.slice('packages/'.length), text] as const]
-        : [],
-    ),
-  );
-/** A file that one package has of another. */
-const shared = (from: string, to: string) => ({ [to]: TEXT_OF[`packages/${from}`]! });
-const marker = (module: string) => ({ [`${module}/__init__.py`]: '' });
+export type { Package };
 
 const ALL: readonly Package[] = [
   named(
@@ -375,6 +313,7 @@ const ALL: readonly Package[] = [
     scripts: { celery: 'celery.__main__:main' },
     extras: { redis: ['redis>=4.3.4'] },
   }),
+  ...TESTING_AND_CLIENTS,
   named('asgiref', '3.7.2', 24_100, [], 'ASGI specs, helper code, and adapters', marker('asgiref')),
   named('sqlparse', '0.4.4', 41_200, [], 'A non-validating SQL parser.', marker('sqlparse')),
 ];

@@ -1,4 +1,4 @@
-# Our own anyio, on asyncio: what httpx asks of it.
+# Our own anyio, on asyncio: sleeping, locks, time limits and TCP.
 #@ -
 import asyncio
 import socket

@@ -1,0 +1,67 @@
+/** What the simulated package index knows of a package, and how an entry is made of our files. */
+import TEXTS from './texts.json';
+
+export interface Package {
+  /** As its metadata spell it. */
+  readonly name: string;
+  readonly version: string;
+  readonly wheel: string;
+  readonly bytes: number;
+  /** As `pip` prints them: "Collecting Werkzeug>=2.0". */
+  readonly requires: readonly string[];
+  /** What it needs besides before Python 3.11. */
+  readonly older?: readonly string[] | undefined;
+  readonly summary: string;
+  readonly files: Readonly<Record<string, string | Uint8Array>>;
+  /** File that has its wheel, where that is the one that its makers published. */
+  readonly pack?: string;
+  /** Folder of its metadata, where it has some among its files. */
+  readonly info?: string;
+  /** Scripts in /usr/local/bin: module and function. */
+  readonly scripts?: Readonly<Record<string, string>>;
+  /** What `name[extra]` brings besides. */
+  readonly extras?: Readonly<Record<string, readonly string[]>>;
+}
+
+const anywhere = 'py3-none-any';
+export const musl = 'cp310-cp310-musllinux_1_1_x86_64';
+
+export function named(
+  name: string,
+  version: string,
+  bytes: number,
+  requires: readonly string[],
+  summary: string,
+  files: Readonly<Record<string, string>>,
+  more: { readonly tag?: string } & Pick<Package, 'scripts' | 'extras'> = {},
+): Package {
+  const wheel = `${name.replace(/-/g, '_')}-${version}-${more.tag ?? anywhere}.whl`;
+  const { scripts, extras } = more;
+  return {
+    ...{ name, version, wheel, bytes, requires, summary, files },
+    ...(scripts && { scripts }),
+    ...(extras && { extras }),
+  };
+}
+
+const TEXT_OF: Readonly<Record<string, string>> = TEXTS;
+/** Files of this folder that a package brings, as its RECORD lists them. */
+export const filesOf = (module: string, names: string): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    names
+      .split(' ')
+      .map((name) => `${module}/${name}.py`)
+      .map((path) => [path, TEXT_OF[`packages/${path}`]!]),
+  );
+/** All files of a folder here, where a package is large. */
+export const folderOf = (...modules: readonly string[]): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    Object.entries(TEXT_OF).flatMap(([path, text]) =>
+      modules.some((module) => path.startsWith(`packages/${module}/`))
+        ? [[path.slice('packages/'.length), text] as const]
+        : [],
+    ),
+  );
+/** A file that one package has of another. */
+export const shared = (from: string, to: string) => ({ [to]: TEXT_OF[`packages/${from}`]! });
+export const marker = (module: string) => ({ [`${module}/__init__.py`]: '' });

@@ -1,0 +1,2 @@
+# Our own packaging: versions, their ranges and requirements.
+__version__ = '26.3'

@@ -1,0 +1,4 @@
+# python -m pytest
+#@ -
+import pytest
+raise SystemExit(pytest.console_main())
