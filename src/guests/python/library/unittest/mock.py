@@ -454,7 +454,7 @@ def create_autospec(spec, spec_set=False, instance=False, _parent=None, _name=No
         for name in dir(NonCallableMock):
             if name.startswith('assert_') or name == 'reset_mock':
                 setattr(checked, name, getattr(mock, name))
-        return mock if kwargs.get('_plain') else _Checked(mock, signature, spec)
+        return mock if kwargs.get('_plain') else _CheckedFunction(mock, signature, spec)
     mock = MagicMock(spec=None if spec_set else spec, spec_set=spec if spec_set else None, name=_name, **kwargs)
     if isinstance(spec, type) and not instance:
         mock.return_value = create_autospec(spec, spec_set, instance=True, _name='()')
@@ -482,6 +482,17 @@ class _Checked:
         setattr(self.mock, name, value)
     def __repr__(self):
         return '<function %s at 0x%x>' % (self.__name__, id(self))
+class _CheckedFunction(_Checked):
+    # Put into a class it is a method, as the function was.
+    def __get__(self, instance, owner=None):
+        return self if instance is None else _Bound(self, instance)
+class _Bound:
+    def __init__(self, function, instance):
+        self.__func__, self.__self__ = function, instance
+    def __call__(self, *args, **kwargs):
+        return self.__func__(self.__self__, *args, **kwargs)
+    def __getattr__(self, name):
+        return getattr(self.__func__, name)
 
 def _place(target):
     try:
