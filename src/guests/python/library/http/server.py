@@ -8,6 +8,12 @@ from urllib.parse import unquote, quote
 _REASONS = {200: 'OK', 201: 'Created', 204: 'No Content', 301: 'Moved Permanently', 302: 'Found', 304: 'Not Modified', 400: 'Bad Request', 403: 'Forbidden', 404: 'File not found', 405: 'Method Not Allowed', 500: 'Internal Server Error', 501: 'Unsupported method'}
 _TYPES = {'.html': 'text/html', '.htm': 'text/html', '.txt': 'text/plain', '.py': 'text/x-python', '.css': 'text/css', '.js': 'application/javascript', '.json': 'application/json', '.png': 'image/png', '.jpg': 'image/jpeg', '.svg': 'image/svg+xml'}
 
+def _reason(code):
+    if code in _REASONS:
+        return _REASONS[code]
+    from http import HTTPStatus
+    return next((each.phrase for each in HTTPStatus if each == code), '')
+
 class _Headers(dict):
     def get(self, key, default=None):
         for name, value in self.items():
@@ -61,6 +67,11 @@ class BaseHTTPRequestHandler:
         self._headers_buffer = []
         self.handle()
     def handle(self):
+        self.close_connection = False
+        while not self.close_connection:
+            self.close_connection = True
+            self.handle_one_request()
+    def handle_one_request(self):
         line = self.rfile.readline().decode().rstrip('\r\n')
         if not line:
             return
@@ -75,6 +86,7 @@ class BaseHTTPRequestHandler:
                 break
             name, _, value = header.partition(':')
             self.headers[name] = value.strip()
+        self.close_connection = not self.protocol_version == self.request_version == 'HTTP/1.1' or self.headers.get('Connection', '').lower() == 'close'
         method = getattr(self, 'do_' + self.command, None)
         if method is None:
             self.send_error(501, 'Unsupported method (%r)' % self.command)
@@ -90,17 +102,19 @@ class BaseHTTPRequestHandler:
         return time.strftime('%d/%b/%Y %H:%M:%S')
     def send_response(self, code, message=None):
         self.log_request(code)
-        self._headers_buffer.append('%s %d %s\r\n' % (self.protocol_version, code, message or _REASONS.get(code, '')))
+        self._headers_buffer.append('%s %d %s\r\n' % (self.protocol_version, code, message or _reason(code)))
         self.send_header('Server', self.version_string())
         self.send_header('Date', self.date_time_string())
     def send_header(self, name, value):
+        if (name.lower(), str(value).lower()) == ('connection', 'close'):
+            self.close_connection = True
         self._headers_buffer.append('%s: %s\r\n' % (name, value))
     def end_headers(self):
         self._headers_buffer.append('\r\n')
         self.wfile.write(''.join(self._headers_buffer).encode())
         self._headers_buffer = []
     def send_error(self, code, message=None, explain=None):
-        message = message or _REASONS.get(code, '')
+        message = message or _reason(code)
         self.log_error('code %d, message %s', code, message)
         explain = {404: 'Nothing matches the given URI', 501: 'Server does not support this operation'}.get(code, '')
         body = ('<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 4.01//EN"\n        "http://www.w3.org/TR/html4/strict.dtd">\n<html>\n    <head>\n        <meta http-equiv="Content-Type" content="text/html;charset=utf-8">\n        <title>Error response</title>\n    </head>\n    <body>\n        <h1>Error response</h1>\n        <p>Error code: %d</p>\n        <p>Message: %s.</p>\n        <p>Error code explanation: %d - %s.</p>\n    </body>\n</html>\n' % (code, message, code, explain)).encode()
