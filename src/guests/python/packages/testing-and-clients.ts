@@ -1,5 +1,5 @@
 /** pytest with two of its plugins, click, httpx and itsdangerous, and what pip brings with them. */
-import { folderOf, named, type Package } from './entry';
+import { folderOf, named, shared, type Package } from './entry';
 
 /** Ours do not need it, but pip lists it with them. Who imports it is told that it is not simulated. */
 const companion = (
@@ -8,10 +8,7 @@ const companion = (
   bytes: number,
   requires: readonly string[],
   summary: string,
-) =>
-  named(name, version, bytes, requires, summary, {
-    [`${name}/__init__.py`]: `raise NotImplementedError('not simulated: the package ${name}')\n`,
-  });
+) => named(name, version, bytes, requires, summary, shared('companion.py', `${name}/__init__.py`));
 
 export const TESTING_AND_CLIENTS: readonly Package[] = [
   {

@@ -1,4 +1,4 @@
-/** Two of the examples, for a package of our own and a published one; `npm run packages` plays all. */
+/** Two of the examples; `npm run packages` plays all. */
 import { expect, test } from 'vitest';
 import { allExamples } from './example';
 import { Player } from './play';
