@@ -14,6 +14,7 @@ import { abandonLine, mournProcess } from './jobs';
 import { expandParameter, isListParameter } from './parameter';
 import { matches, unescapePattern } from './pattern';
 import { passwdRows } from './read-files';
+import { oweFor } from './rounds';
 import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 import { statusOf, takeSignals, waitResult } from './waiting';
@@ -41,6 +42,7 @@ export function ifsOf(sh: Shell): string {
 /** The words of a command: all expansions, with globs. */
 export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<string[]> {
   const out: string[] = [];
+  oweFor(sh, words, 0.5);
   for (const word of words) {
     if (isAssign(word)) {
       // Arguments of declaration builtins that hold arrays are handled by those.
@@ -153,6 +155,7 @@ export function* expandParts(
   out: Fields,
   mode: Mode,
 ): Sys<void> {
+  oweFor(sh, parts, 0.5);
   for (let i = 0; i < parts.length; i++) {
     const part = parts[i]!;
     switch (part.t) {

@@ -11,6 +11,14 @@ const ROUNDS_KEPT = 32;
 /** What bash was seen to take for a round of a short loop, beside its system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
+/** Commands, words or parts of a word that such a round has at most. */
+const SHORT = 16;
+
+/** A long body takes its time too, or no `timeout` would ever end its loop. */
+export function oweFor(sh: Shell, steps: readonly unknown[], eachUs: number): void {
+  if (sh.loopDepth > 0 && steps.length > SHORT) sh.owedUs += Math.floor(steps.length * eachUs);
+}
+
 interface Held<T> {
   readonly shell: Snapshot;
   readonly rounds: number;

@@ -20,6 +20,7 @@ import {
   restoreSaved,
   type Plan,
 } from './redirect';
+import { oweFor } from './rounds';
 import type { Shell } from './shell';
 import { reportTime } from './time-report';
 import { runSimple } from './simple';
@@ -138,6 +139,7 @@ export function* settle(sh: Shell, status: number): Sys<number> {
 
 function* runList(sh: Shell, list: ListNode): Sys<number> {
   const tail = sh.tailProcess;
+  oweFor(sh, list.items, 2);
   let status = list.items.length === 0 ? 0 : sh.status;
   for (let i = 0; i < list.items.length; i++) {
     if (sh.has('noexec') && !sh.interactive) return sh.status;
@@ -154,6 +156,7 @@ function* runList(sh: Shell, list: ListNode): Sys<number> {
 function* runAndOr(sh: Shell, node: Extract<Node, { k: 'and-or' }>): Sys<number> {
   const tail = sh.tailProcess;
   const last = node.rest.at(-1);
+  oweFor(sh, node.rest, 2);
   sh.tailProcess = false;
   let status = yield* untested(sh, node.first);
   for (const next of node.rest) {
