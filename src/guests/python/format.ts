@@ -224,13 +224,14 @@ export function* percent(vm: Vm, text: string, values: Value): Sys<string> {
       continue;
     }
     const wide = width === '*' ? String(next() as number) : (width ?? '');
+    const digits = precision === '*' ? String(Math.max(0, next() as number)) : precision;
     let value: Value;
     if (name === undefined) value = next();
     else {
       if (!isMapping(values)) throw typeError('format requires a mapping');
       value = yield* mapped(vm, values, name);
     }
-    out += yield* conversion(vm, value, kind, flags, wide, precision);
+    out += yield* conversion(vm, value, kind, flags, wide, digits);
   }
   if (used < list.length && !isMapping(values))
     throw typeError('not all arguments converted during string formatting');
