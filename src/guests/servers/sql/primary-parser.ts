@@ -128,7 +128,7 @@ function readWord(reader: TokenReader, word: string, at: number): Expression {
     );
     return { op: 'row', items, at };
   }
-  const isName = dialect === 'mysql' && word === 'user';
+  const isName = dialect !== 'postgres' && word === 'user';
   if (BARE.has(word) && !isCall && !isName) {
     reader.take();
     return { op: 'call', name: word, args: [], isStar: false, isDistinct: false, at };
@@ -180,6 +180,11 @@ function readCast(reader: TokenReader, at: number): Expression {
 
 function readCastType(reader: TokenReader): string {
   const signed = reader.dialect === 'mysql' ? reader.choose('signed', 'unsigned') : undefined;
+  // In a cast of MySQL, CHAR without a length is as long as it takes.
+  if (reader.dialect === 'mysql' && reader.isWord('char') && reader.isMark(')', 1)) {
+    reader.take();
+    return 'text';
+  }
   if (signed === undefined) return readType(reader).type;
   reader.choose('integer', 'int');
   return 'bigint';
