@@ -1,4 +1,5 @@
 /** What the simulated package index has: packages of June 2022, with the files that we give them. */
+import { DATABASES } from './databases';
 import { filesOf, folderOf, marker, musl, named, shared, type Package } from './entry';
 import PACKED from './packed.json';
 import { TESTING_AND_CLIENTS } from './testing-and-clients';
@@ -6,6 +7,7 @@ import { TESTING_AND_CLIENTS } from './testing-and-clients';
 export type { Package };
 
 const ALL: readonly Package[] = [
+  ...DATABASES,
   named(
     'Flask',
     '2.1.2',

@@ -1,0 +1,3 @@
+# The language of statements.
+from .expression import *
+from . import expression

@@ -1,0 +1,2 @@
+# The types, under their other name.
+from ..types import *
