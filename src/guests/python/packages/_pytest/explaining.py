@@ -18,7 +18,10 @@ def _verbosity():
 
 def _shown(value):
     if isinstance(value, MethodType):
-        return value.__name__
+        # The interpreter has one type for the methods of classes and those that are built in.
+        owner = getattr(value, '__self__', None)
+        is_built_in = type(owner) in (str, bytes, list, tuple, dict, set, frozenset, int, float)
+        return '<built-in method %s of %s object at 0x%x>' % (value.__name__, type(owner).__name__, id(owner)) if is_built_in else value.__name__
     return safe_repr(value, None if _verbosity() > 1 else 2400 if _verbosity() == 1 else 240).replace('\n', '\\n')
 
 def _shortened(lines):

@@ -36,9 +36,9 @@ def spread(value, indent='', within=()):
     if id(value) in within:
         return '<Recursion on %s with id=%d>' % (kind.__name__, id(value))
     part = lambda each: spread(each, inner, within + (id(value),))
-    if kind.__repr__ is dict.__repr__:
+    if kind is dict:
         opening, parts, closing = '{', ['%r: %s' % (key, part(each)) for key, each in _sorted(value.items(), lambda pair: pair[0])], '}'
-    elif kind.__repr__ in (list.__repr__, tuple.__repr__) and isinstance(value, (list, tuple)):
+    elif kind in (list, tuple):
         (opening, closing), parts = '[]' if isinstance(value, list) else '()', [part(each) for each in value]
     elif kind in (set, frozenset) and value:
         (opening, closing), parts = '{}' if kind is set else ('frozenset({', '})'), [part(each) for each in _sorted(value)]
