@@ -161,6 +161,11 @@ class DocTestRunner:
         else:
             line = 'Line %s, in %s' % (example.lineno + 1, test.name)
         return self.DIVIDER + '\n' + line + '\nFailed example:\n' + ''.join(['    ' + each + '\n' if each else '\n' for each in example.source.rstrip('\n').split('\n')])
+    def report_failure(self, out, test, example, got):
+        out(self._head(test, example) + self._checker.output_difference(example, got, self.optionflags))
+    def report_unexpected_exception(self, out, test, example, exc_info):
+        told = ''.join(traceback.format_exception(*exc_info))
+        out(self._head(test, example) + 'Exception raised:\n' + ''.join(['    ' + each + '\n' if each else '\n' for each in told.rstrip('\n').split('\n')]))
     def run(self, test, compileflags=None, out=None, clear_globs=True):
         stdout = sys.stdout
         out = out or stdout.write
@@ -204,9 +209,11 @@ class DocTestRunner:
                 continue
             failures += 1
             if error is not None and example.exc_msg is None:
-                out(self._head(test, example) + 'Exception raised:\n' + ''.join(['    ' + each + '\n' if each else '\n' for each in told.rstrip('\n').split('\n')]))
+                self.report_unexpected_exception(out, test, example, (type(error), error, error.__traceback__))
             else:
-                out(self._head(test, example) + self._checker.output_difference(example, got, flags))
+                usual, self.optionflags = self.optionflags, flags
+                self.report_failure(out, test, example, got)
+                self.optionflags = usual
             if flags & FAIL_FAST:
                 break
         self.tries += tries

@@ -45,6 +45,8 @@ class Frame:
     @property
     def is_hidden(self):
         is_machinery = self.file.startswith((_OWN, '<frozen importlib')) or self.file.endswith(('/importlib/__init__.py', '/importlib.py', '/ast.py'))
+        # CPython's warn() is built in, and leaves no frames.
+        is_machinery = is_machinery or self.globals.get('__name__') == 'warnings'
         return is_machinery or self.locals.get('__tracebackhide__', self.globals.get('__tracebackhide__', False))
     @property
     def text(self):
