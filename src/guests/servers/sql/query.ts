@@ -163,6 +163,8 @@ function limited(plan: Plan, query: Query, scope: Scope): Plan {
     const given = value?.run({ row: [], outer }) ?? null;
     if (given === null) return otherwise;
     const number = numberOf(given);
+    // To SQLite a negative number is the same as none.
+    if (number < 0 && scope.work.around.dialect === 'sqlite') return otherwise;
     if (number < 0) throw said('2201W', `${word} must not be negative`);
     return Math.round(number);
   };
