@@ -128,7 +128,9 @@ function padded(self: string, args: readonly Value[], side: -1 | 0 | 1): string 
     throw typeError(`The fill character must be a unicode character, not ${typeOf(fill).name}`);
   if (lengthOf(fill) !== 1)
     throw typeError('The fill character must be exactly one character long');
-  const left = side < 0 ? lack : side > 0 ? 0 : Math.floor(lack / 2);
+  // CPython gives the odd one to the left side if the width is odd.
+  const half = Math.floor(lack / 2) + (lack & (lack + lengthOf(self)) & 1);
+  const left = side < 0 ? lack : side > 0 ? 0 : half;
   return fill.repeat(left) + self + fill.repeat(lack - left);
 }
 
