@@ -1,6 +1,7 @@
 /** What the simulated package index has: packages of June 2022, with the files that we give them. */
 import { DATABASES } from './databases';
 import { filesOf, folderOf, marker, musl, named, shared, type Package } from './entry';
+import { EVERYDAY } from './everyday';
 import PACKED from './packed.json';
 import { TESTING_AND_CLIENTS } from './testing-and-clients';
 
@@ -8,6 +9,7 @@ export type { Package };
 
 const ALL: readonly Package[] = [
   ...DATABASES,
+  ...EVERYDAY,
   named(
     'Flask',
     '2.1.2',
@@ -131,7 +133,6 @@ const ALL: readonly Package[] = [
     'simplified environment variable parsing',
     folderOf('environs'),
   ),
-  named('marshmallow', '3.20.1', 49_400, [], 'Converting datatypes', marker('marshmallow')),
   named(
     'django-environ',
     '0.11.2',

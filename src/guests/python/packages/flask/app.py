@@ -102,6 +102,9 @@ class Blueprint(_Scaffold):
         self._later = []
     def add_url_rule(self, rule, endpoint=None, view_func=None, **options):
         self.rules.append((rule, endpoint or view_func.__name__, view_func, options))
+    def record(self, f):
+        from types import SimpleNamespace
+        self._later.append(lambda app: f(SimpleNamespace(app=app, blueprint=self)))
     def _for_app(self, register, f):
         self._later.append(lambda app: register(app)(f))
         return f

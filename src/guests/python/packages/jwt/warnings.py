@@ -1,0 +1,3 @@
+# What PyJWT warns of.
+class InsecureKeyLengthWarning(UserWarning):
+    pass

@@ -1,0 +1,2 @@
+# Where programs look for the error of reading.
+from . import TomlDecodeError, load, loads
