@@ -248,7 +248,12 @@ export function construct(
 }
 
 /** A class that a metaclass makes: its `__new__`, and then its `__init__`. */
-function* classBy(vm: Vm, meta: PyClass, args: readonly Value[], named: Keywords): Sys<Value> {
+export function* classBy(
+  vm: Vm,
+  meta: PyClass,
+  args: readonly Value[],
+  named: Keywords,
+): Sys<Value> {
   const own = lookup(meta, '__new__');
   const made =
     own === undefined

@@ -5,7 +5,8 @@ import { superParts } from './builtins';
 import { fill } from './container-methods';
 import { latinText } from './bytes-text';
 import { decodeText, encodeText } from './encodings';
-import { MAKERS, typeNew } from './calling';
+import { MAKERS, classBy, typeNew } from './calling';
+import { metaOf } from './class-making';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
 import { toFloat, wholeOf } from './arithmetic';
@@ -170,7 +171,12 @@ function makeRange(args: readonly Value[]): Value {
 function makeType(vm: Vm, args: readonly Value[], named: Keywords): Value | Sys<Value> {
   if (args.length === 1) return typeOf(args[0]!);
   if (args.length !== 3) throw typeError('type() takes 1 or 3 arguments');
-  return typeNew(vm, undefined, args, named);
+  const bases = args[1] instanceof PyTuple ? args[1].items : [];
+  const meta = metaOf(
+    undefined,
+    bases.filter((base) => base instanceof PyClass),
+  );
+  return meta ? classBy(vm, meta, args, named) : typeNew(vm, undefined, args, named);
 }
 
 function* iterators(

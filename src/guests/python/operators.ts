@@ -81,7 +81,11 @@ function sequences(op: string, a: Value, b: Value): Value | undefined {
     const repetition = repetitionOf(a, b);
     if (repetition && roomOf(repetition) <= CLAIM_BYTES) return repeated(repetition);
   }
-  const [x, y] = [asSet(a), asSet(b)];
+  const x = asSet(a);
+  // A view takes lists and tuples too.
+  const listed =
+    a instanceof PyView && /^[-|&^]$/.test(op) && (b instanceof PyList || b instanceof PyTuple);
+  const y = listed ? setOf(b.items) : asSet(b);
   if (x && y && (x === a || y === b || a instanceof PyView)) return sets(op, x, y);
   if (op === '|' && a instanceof PyDict && b instanceof PyDict) {
     const made = new PyDict();

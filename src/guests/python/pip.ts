@@ -7,7 +7,6 @@ import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
 import { PACKAGES, canonical, type Package } from './packages/catalogue';
 import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';
 import { parseWish, readOrder, type Wish } from './requirements';
-import { published } from './published';
 import { NotInstallable } from './wheels';
 import { configure, indexOf, type SimpleIndex } from './simple-index';
 import { makeFolder, siteOf } from './sites';
@@ -280,18 +279,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
   const named = order.filter(isByName).map(({ name }) => name);
   if (named.length > 0)
     yield* err(`WARNING: not simulated: ${named.join(', ')}: installed by name only\n`);
-  for (const each of order) yield* warnOfMajor(each);
   if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
-}
-
-/** SQLAlchemy 1 is another thing than SQLAlchemy 2. */
-function* warnOfMajor({ name, version, pack }: Package): Sys<void> {
-  const here = PACKAGES.get(canonical(name))?.version ?? version;
-  if (pack !== undefined && Number.parseInt(here, 10) !== Number.parseInt(version, 10))
-    yield* err(
-      `WARNING: not simulated: another major of ${name}: ${here} is installed as ${version}\n`,
-    );
 }
 
 function* nothing(): Sys<void> {}
@@ -403,8 +392,7 @@ function* folders(path: string): Sys<void> {
   }
 }
 
-function* put(place: Place, listed: Package, say: (text: string) => Sys<unknown>): Sys<void> {
-  const each = yield* published(listed, place.short);
+function* put(place: Place, each: Package, say: (text: string) => Sys<unknown>): Sys<void> {
   const before = yield* find(place, each.name);
   if (before) {
     yield* say(

@@ -20,8 +20,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'fflate';
 import { writeTar, type TarEntry } from '../../go';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
-import { fromWheel } from '../../guests/python/wheels';
-import { LIST, PACKS, PINNED, WHEELS, WHEEL_LIST, heldFirst, titleOf, isNpmPacked } from './places';
+import { LIST, PACKS, PINNED, heldFirst, titleOf } from './places';
 
 /** What npm's lock file says of a package. */
 interface Locked {
@@ -167,31 +166,6 @@ function writePack(wanted: string, bytes: Uint8Array): string {
   return title;
 }
 
-/** Wheels lie here as they are; the list tells what pip has to know before it has one. */
-function packWheels(): void {
-  const list = readdirSync(WHEELS)
-    .toSorted()
-    .map((wheel) => {
-      const bytes = new Uint8Array(readFileSync(join(WHEELS, wheel)));
-      const { name, version, requires, summary } = fromWheel(bytes, wheel, '3.12');
-      const older = fromWheel(bytes, wheel, '3.10').requires.filter(
-        (each) => !requires.includes(each),
-      );
-      const pack = writePack(`py-${name}`, bytes);
-      return {
-        name,
-        version,
-        wheel,
-        bytes: bytes.length,
-        requires,
-        ...(older.length > 0 && { older }),
-        summary,
-        pack,
-      };
-    });
-  writeFileSync(WHEEL_LIST, `[\n${list.map((each) => JSON.stringify(each)).join(',\n')}\n]\n`);
-}
-
 function npm(folder: string, ...args: readonly string[]): string {
   return execFileSync('npm', args, {
     cwd: folder,
@@ -227,12 +201,9 @@ function make(): void {
     writeAddresses(folder);
     npm(folder, 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error');
     pack(folder);
-    packWheels();
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-// Wheels need no installation: where only they are missing, that is spared.
-if (process.argv.includes('--missing') && isNpmPacked()) packWheels();
-else make();
+make();

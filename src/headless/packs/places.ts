@@ -4,9 +4,6 @@ import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
 export const PINNED = join(ROOT, 'src/headless/packs/npm');
-/** Wheels of Python packages. */
-export const WHEELS = join(ROOT, 'src/headless/packs/python');
-export const WHEEL_LIST = join(ROOT, 'src/guests/python/packages/packed.json');
 /** Beside the page. */
 export const PACKS = join(ROOT, 'public/packs');
 export const LIST = join(ROOT, 'src/guests/javascript/packages/packed.json');
@@ -30,10 +27,6 @@ export const titleOf = (wanted: string): string => wanted.replace(/^@/, '').repl
 type List = Readonly<Record<string, Readonly<Record<string, { readonly pack: string }>>>>;
 
 const readList = () => JSON.parse(readFileSync(LIST, 'utf8')) as List;
-const wheelPacks = (): readonly string[] =>
-  (JSON.parse(readFileSync(WHEEL_LIST, 'utf8')) as { readonly pack: string }[]).map(
-    ({ pack }) => pack,
-  );
 const packsIn = (list: List): ReadonlySet<string> =>
   new Set(Object.values(list).flatMap((each) => Object.values(each).map(({ pack }) => pack)));
 
@@ -41,10 +34,9 @@ const packsIn = (list: List): ReadonlySet<string> =>
 export function heldPacks(): readonly string[] {
   const titles = new Set(HELD.map(titleOf));
   const isHeld = (pack: string) => titles.has(pack.replace(/-[0-9a-f]{16}$/, ''));
-  return [...[...packsIn(readList())].filter(isHeld), ...wheelPacks()];
+  return [...packsIn(readList())].filter(isHeld);
 }
 
 const isThere = (name: string) => existsSync(join(PACKS, `${name}.pack`));
-export const isNpmPacked = (): boolean => [...packsIn(readList())].every(isThere);
-/** Whether all files are there that the lists name. */
-export const isPacked = (): boolean => isNpmPacked() && wheelPacks().every(isThere);
+/** Whether all files are there that the list names. */
+export const isPacked = (): boolean => [...packsIn(readList())].every(isThere);

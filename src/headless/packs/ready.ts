@@ -7,5 +7,5 @@ export function packMissing(): void {
   if (isPacked()) return;
   console.log('Packing the packages that simulated npm installs ...');
   const make = join(import.meta.dirname, 'make.ts');
-  execFileSync(process.execPath, ['--import', 'tsx', make, '--missing'], { stdio: 'inherit' });
+  execFileSync(process.execPath, ['--import', 'tsx', make], { stdio: 'inherit' });
 }

@@ -2,7 +2,6 @@
 import { DATABASES } from './databases';
 import { filesOf, folderOf, marker, musl, named, shared, type Package } from './entry';
 import { EVERYDAY } from './everyday';
-import PACKED from './packed.json';
 import { TESTING_AND_CLIENTS } from './testing-and-clients';
 
 export type { Package };
@@ -322,8 +321,6 @@ const ALL: readonly Package[] = [
 ];
 
 export const canonical = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, '-');
-/** As their makers published them. */
-const PUBLISHED: readonly Package[] = PACKED.map((each) => ({ ...each, files: {} }));
 export const PACKAGES: ReadonlyMap<string, Package> = new Map(
-  [...ALL, ...PUBLISHED].map((each) => [canonical(each.name), each]),
+  ALL.map((each) => [canonical(each.name), each]),
 );

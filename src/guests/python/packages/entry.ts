@@ -13,8 +13,6 @@ export interface Package {
   readonly older?: readonly string[] | undefined;
   readonly summary: string;
   readonly files: Readonly<Record<string, string | Uint8Array>>;
-  /** File that has its wheel, where that is the one that its makers published. */
-  readonly pack?: string;
   /** Folder of its metadata, where it has some among its files. */
   readonly info?: string;
   /** Scripts in /usr/local/bin: module and function. */
