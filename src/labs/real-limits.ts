@@ -15,6 +15,7 @@ const lacks = (image: string) => ({
   why: `it needs the image ${image}`,
   where: 'with the usual images',
 });
+const NO_PROXY = 'the nginx here is a stand-in, which passes nothing on';
 const NO_SYSTEMCTL = 'these machines have no systemctl';
 
 export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
@@ -35,6 +36,8 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
       why: 'the limit stands in another file there',
       where: 'if the host has control groups of version 2, as most do',
     },
+    '09-a-and-b': { step: 'Everybody sees A', why: NO_PROXY },
+    '10-one-port': { step: 'A doorman', why: NO_PROXY },
     '12-restarts-for-ever': { step: 'Make it so', ...lacks('postgres:16-alpine') },
     '12-rumours': {
       step: 'Who asks whom?',
@@ -47,10 +50,7 @@ export const REAL_LIMITS: ReadonlyMap<string, RealLimit> = new Map(
       why: 'it needs pstree',
       where: 'unless the host has the package psmisc',
     },
-    '15-front-door': {
-      step: 'Make it so',
-      why: 'the nginx here is a stand-in, which passes nothing on',
-    },
+    '15-front-door': { step: 'Make it so', why: NO_PROXY },
     '17-linuxkit': { step: 'The least that boots', why: 'it needs linuxkit and its images' },
   }),
 );

@@ -32,7 +32,8 @@ export interface Site {
 }
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-const BOOT_MS = 20_000;
+/** A whole class may start at once. */
+const BOOT_MS = 300_000;
 const TRY_MS = 25;
 const STOP_TRIES = 600;
 /** As mkfs.ext4 makes file systems of some size; disk.sh asks for it. */

@@ -48,3 +48,14 @@ first nat OUTPUT -m addrtype --dst-type LOCAL -j DOCKER-INGRESS
 first nat POSTROUTING -o docker_gwbridge -m addrtype --src-type LOCAL -j MASQUERADE
 first filter FORWARD -j DOCKER-INGRESS
 if [ -n "$at" ]; then echo 1 >/proc/sys/net/ipv4/conf/docker_gwbridge/route_localnet; fi
+
+# The engine keeps a published port by a socket that never answers. By IPv6, which `curl localhost` tries first, that is
+# all there is: so it is refused.
+{
+  printf '%s\n' 'table ip6 drydock' 'delete table ip6 drydock' 'table ip6 drydock { chain refuse {'
+  echo 'type filter hook input priority 0;'
+  for port in $ports; do
+    if [ "${port%:*}" = tcp ]; then echo "tcp dport ${port#*:} reject with tcp reset"; fi
+  done
+  printf '}\n}\n'
+} | nft -f - || true

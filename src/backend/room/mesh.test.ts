@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Service } from '../../api';
-import { meshOrder, type MeshNetwork } from './mesh';
+import { leavingOf, meshOrder, without, type MeshNetwork } from './mesh';
 
-const task = (EndpointIP: string) => ({ EndpointIP });
+const task = (EndpointIP: string) => ({ Name: `web.1.at${EndpointIP}`, EndpointIP });
 const web = { VIP: '10.0.0.4', Ports: ['Target: 80, Publish: 8080'] };
 const ingress = (Tasks: MeshNetwork['Services']): MeshNetwork => ({
   ...{ Id: 'ab12cd34ef56', Ingress: true, Services: Tasks! },
@@ -33,6 +33,25 @@ it('only marks packets where IPVS spreads them', () => {
   expect(rules).toContain('th dport 8080 meta mark set 167772164\n');
   expect(rules).not.toContain('dnat');
   expect(spread).toBe('167772164=10.0.0.5,10.0.0.6');
+});
+
+it('leaves out a task that is being stopped, unless its machine cannot know that', () => {
+  const nodes = ['ready', 'down'].map((State) => ({ ID: State, Status: { State } }));
+  const tasks = [
+    ['at10.0.0.5', 'ready', 'shutdown'],
+    ['at10.0.0.6', 'down', 'shutdown'],
+    ['at10.0.0.7', 'ready', 'running'],
+  ].map(([ID, NodeID, DesiredState]) => ({
+    ID,
+    NodeID,
+    DesiredState,
+    Status: { State: 'running' },
+  }));
+  const leaving = leavingOf({ nodes, tasks } as unknown as Parameters<typeof leavingOf>[0]);
+  const network = ingress({
+    web: { ...web, Tasks: ['10.0.0.5', '10.0.0.6', '10.0.0.7'].map(task) },
+  });
+  expect(leads(without(leaving, network))[0]).toContain('{ 0 : 10.0.0.6, 1 : 10.0.0.7 }');
 });
 
 it('leads nowhere without a task, nor to what is no service', () => {

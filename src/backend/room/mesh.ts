@@ -10,6 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { jsonRequest, type PortProtocol, type Service } from '../../api';
 import { ask } from '../engine/exchange';
+import type { Cluster } from '../engine/screen';
 import type { Machine } from './machine';
 
 /** A network as `docker network inspect --verbose` has it. */
@@ -25,7 +26,7 @@ interface MeshService {
   readonly VIP: string;
   /** "Target: 80, Publish: 8080" */
   readonly Ports: readonly string[] | null;
-  readonly Tasks: readonly { readonly EndpointIP: string }[];
+  readonly Tasks: readonly { readonly Name: string; readonly EndpointIP: string }[];
 }
 
 /** What a machine's engine is known to have. */
@@ -34,6 +35,8 @@ export interface MeshKnowledge {
   readonly networks: readonly string[];
   /** As managers tell them; networks do not say whether a port is one of TCP or of UDP. */
   readonly services: readonly Service[];
+  /** Ids of tasks that are being stopped. */
+  readonly leaving: readonly string[];
 }
 
 const LOOK_MS = 1000;
@@ -47,7 +50,7 @@ const INGRESS = 'ingress_sbox';
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
-else perl -e "$1" 167772162=10.0.0.3 && echo ipvs; fi`;
+else perl -e "$1" 167772162 && echo ipvs; fi`;
 /** Marks are set after the engine's own, and before IPVS reads them. */
 const HOOKS = { ipvs: 'filter hook input priority 0', filter: 'nat hook prerouting priority -100' };
 const ALL_PROTOCOLS: readonly PortProtocol[] = ['tcp', 'udp', 'sctp'];
@@ -127,6 +130,26 @@ export function meshOrder(
   };
 }
 
+/**
+ * An engine gives no more connections to a task two seconds before it stops it, but lists it to the end. Only a
+ * manager tells which these are. A machine that is cut off has not heard of it.
+ */
+export function leavingOf({ tasks, nodes }: Pick<Cluster, 'tasks' | 'nodes'>): string[] {
+  const ready = nodes.flatMap(({ ID, Status }) => (Status.State === 'ready' ? [ID] : []));
+  return tasks.flatMap(({ ID, NodeID = '', DesiredState, Status }) => {
+    const isEnding = DesiredState === 'shutdown' || DesiredState === 'remove';
+    return isEnding && Status.State === 'running' && ready.includes(NodeID) ? [ID] : [];
+  });
+}
+
+export function without(leaving: readonly string[], network: MeshNetwork): MeshNetwork {
+  const services = Object.entries(network.Services ?? {}).map(([name, service]) => {
+    const Tasks = service.Tasks.filter(({ Name }) => !leaving.some((id) => Name.endsWith(id)));
+    return [name, { ...service, Tasks }] as const;
+  });
+  return { ...network, Services: Object.fromEntries(services) };
+}
+
 function publishedOf(ports: readonly string[]): string[] {
   return [...new Set(ports.flatMap((text) => /Publish: ([1-9]\d*)/.exec(text)?.[1] ?? []))];
 }
@@ -144,6 +167,7 @@ export class Mesh {
   private readonly applied = new Map<string, MeshOrder>();
   private timer: NodeJS.Timeout | undefined;
   private runs = 0;
+  private isHurried = false;
   private way: MeshWay = 'filter';
 
   constructor(
@@ -173,16 +197,29 @@ export class Mesh {
   stop(): void {
     this.runs++;
     clearTimeout(this.timer);
+    this.timer = undefined;
+  }
+
+  /** Looks now, or right after the look that it is in. */
+  hurry(): void {
+    this.isHurried = true;
+    if (!this.timer) return;
+    clearTimeout(this.timer);
+    void this.follow(this.runs);
   }
 
   private async follow(run: number): Promise<void> {
+    if (run !== this.runs) return;
+    this.timer = undefined;
+    this.isHurried = false;
     // What fails, as in a machine that is going down, is tried again.
-    if (run === this.runs && !this.machine.frozen) await this.look().catch(() => undefined);
-    if (run === this.runs) this.timer = setTimeout(() => void this.follow(run), LOOK_MS);
+    if (!this.machine.frozen) await this.look().catch(() => undefined);
+    if (run === this.runs)
+      this.timer = setTimeout(() => void this.follow(run), this.isHurried ? 0 : LOOK_MS);
   }
 
   private async look(): Promise<void> {
-    const { networks, services } = this.know();
+    const { networks, services, leaving } = this.know();
     for (const [id, { sandbox }] of this.applied) {
       if (networks.includes(id)) continue;
       this.applied.delete(id);
@@ -193,7 +230,7 @@ export class Mesh {
       const { status, body } = await ask(this.machine.socket, call, ANSWER_MS);
       if (status !== 200) continue;
       const network = JSON.parse(Buffer.from(body).toString()) as MeshNetwork;
-      const order = meshOrder(network, services, this.way);
+      const order = meshOrder(without(leaving, network), services, this.way);
       if (isDeepStrictEqual(this.applied.get(id), order)) continue;
       if (await this.carryOut(order)) this.applied.set(id, order);
     }

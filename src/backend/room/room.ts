@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { jsonRequest, type NodeScreen, type Service } from '../../api';
+import { jsonRequest, type NodeScreen } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import {
   Chaos,
@@ -27,7 +27,7 @@ import { allotments } from './disk-share';
 import { BRIDGE_ADDRESS, type Lan } from './lan';
 import { NETEM_VERBS, filterRules, shapingLines } from './links';
 import { Machine, type MachineLimits, type MachineRecord } from './machine';
-import { Mesh } from './mesh';
+import { Mesh, leavingOf, type MeshKnowledge } from './mesh';
 import { PacketCounter } from './packets';
 import { PAGE_PORT, PageDoor } from './page-door';
 
@@ -85,15 +85,15 @@ nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/n
 class Place implements ChaosNode {
   readonly config: { readonly name: string };
   readonly watch: EngineWatch;
-  private readonly mesh: Mesh;
+  readonly mesh: Mesh;
   constructor(
     readonly machine: Machine,
     changed: () => void,
-    services: () => readonly Service[],
+    told: () => Omit<MeshKnowledge, 'networks'>,
   ) {
     this.config = { name: machine.plan.name };
     this.watch = new EngineWatch(machine, changed);
-    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, services: services() }));
+    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...told() }));
   }
   get power(): 'on' | 'off' {
     return this.machine.power;
@@ -122,6 +122,7 @@ export class Room {
   readonly pageDoor = new PageDoor();
   private readonly counter: PacketCounter;
   private names: { close(): void } | undefined;
+  private leaving: readonly string[] = [];
   private hubState: HubState = 'up';
   private lastNumber = 0;
   /** Machines being changed at this moment. */
@@ -224,7 +225,18 @@ export class Room {
 
   private placeOf(machine: Machine): Place {
     const services = () => this.places.flatMap(({ watch }) => watch.cluster?.services ?? []);
-    return new Place(machine, () => this.version++, services);
+    const told = () => ({ services: services(), leaving: this.leaving });
+    return new Place(machine, () => this.noteNews(), told);
+  }
+
+  private noteNews(): void {
+    this.version++;
+    const before = this.leaving;
+    this.leaving = this.places.flatMap(({ watch: { cluster } }) =>
+      cluster ? leavingOf(cluster) : [],
+    );
+    if (this.leaving.some((id) => !before.includes(id)))
+      for (const { mesh } of this.places) mesh.hurry();
   }
 
   get nodes(): readonly NodeState[] {
