@@ -4,6 +4,7 @@
  * guide says that a step cannot be done has to hold up to that step, and to fail there.
  */
 import { readdirSync } from 'node:fs';
+import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../labs/real-limits';
 import { proveLab } from '../labs/writing';
 import { Checks } from '../backend/proofs/checks';
@@ -12,8 +13,8 @@ import { realMachines } from '../backend/proofs/real-machines';
 import type { Prepared } from '../backend/room/prepare';
 import { LABS, ownLab } from './own-labs';
 
-/** Most of a lab's time is waiting. */
-const AT_ONCE = 3;
+/** Most of a lab's time is waiting; but on a host that others keep busy, its health checks would come late. */
+const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 1 : 3;
 
 const checks = new Checks();
 const named = process.argv.slice(2);
