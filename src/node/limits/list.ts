@@ -105,20 +105,20 @@ run; token; unpublish; unstar; up; update; upgrade; version; view; whoami
 
 php: the interactive shell (-r runs a line)
 
-python: a __hash__ or __eq__ of a key that waits or takes long; a method of a key before the
-program runs; a product so large; a range so large; aifc; antigravity; asynchat; asynchronous
-generators; asyncore; audioop; binhex; building ...: no module lies in it; cgi; cgitb; chunk;
-codeop; compileall; cProfile; crypt; ctypes; curses; dis; distutils; encodings; ensurepip; fcntl;
-ftplib; genericpath; idlelib; imaplib; imghdr; imp; its help; lib2to3; mailbox; mailcap; mmap;
-modulefinder; msilib; msvcrt; native code: ... has ...; netrc; nis; nntplib; nt; ntpath;
-nturl2path; opcode; os.fork() within a call from built-in code; ossaudiodev; pickletools; pipes;
-plistlib; poplib; profile; pstats; pty; py_compile; pyclbr; pydoc; pydoc_data; pyexpat; quopri;
-rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants; sre_parse; stringprep; sunau;
-symtable; syslog; tabnanny; telnetlib; this; tkinter; token; trace; tracemalloc; turtledemo; UDP
-in Python; uu; venv; wave; webbrowser; winreg; winsound; xdrlib; xmlrpc; zipapp
+python: .../__init__.py; a __hash__ or __eq__ of a key that waits or takes long; a method of a key
+before the program runs; a product so large; a range so large; aifc; antigravity; asynchat;
+asynchronous generators; asyncore; audioop; binhex; building ...: no module lies in it; cgi;
+cgitb; chunk; codeop; companion.py; compileall; cProfile; crypt; ctypes; curses; dis; distutils;
+encodings; ensurepip; fcntl; ftplib; genericpath; idlelib; imaplib; imghdr; imp; its help;
+lib2to3; mailbox; mailcap; mmap; modulefinder; msilib; msvcrt; native code: ... has ...; netrc;
+nis; nntplib; nt; ntpath; nturl2path; opcode; os.fork() within a call from built-in code;
+ossaudiodev; pickletools; pipes; plistlib; poplib; profile; pstats; pty; py_compile; pyclbr;
+pydoc; pydoc_data; pyexpat; quopri; rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants;
+sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib; this; tkinter; token; trace;
+tracemalloc; turtledemo; UDP in Python; uu; venv; wave; webbrowser; winreg; winsound; xdrlib;
+xmlrpc; zipapp
 
-pip: another major of ...: ... is installed as ...; installed by name only; the question of pip
-uninstall
+pip: installed by name only; the question of pip uninstall
 
 apache: htpasswd: that kind of hash; httpd: CustomLog expr=; httpd: logs through a program; httpd:
 ProxyPass to ...; httpd: RewriteCond expr; httpd: sections in so many sections; httpd: the

@@ -97,6 +97,24 @@ const CONDITION = new RegExp(
 /** `a*+`, `a{1,2}+`, `(?>a)` */
 const POSSESSIVE = /(\\.|\[(?:\\.|[^\]])*\])|([*+?]|\{\d*,?\d*\})\+|\(\?>/g;
 
+/** `(?s:a.b)`, `(?m:^a)`, `(?x:a b)`: JavaScript has flags only for a whole pattern. */
+function withScopedFlags(source: string): string {
+  const open = [''];
+  return source.replace(
+    /\\[^]|\[(?:\\.|[^\]])*\]|\(\?([aiLmsux]+):|[().^$\s]/g,
+    (whole, own?: string) => {
+      const flags = open.at(-1) ?? '';
+      if (whole.startsWith('(')) open.push([...new Set(flags + (own ?? ''))].join(''));
+      if (whole === ')') open.pop();
+      if (own !== undefined) return '(?:';
+      if (whole === '.' && flags.includes('s')) return '[\\s\\S]';
+      if (whole === '^' && flags.includes('m')) return '(?<![^\\n])';
+      if (whole === '$' && flags.includes('m')) return '(?![^\\n])';
+      return /^\s$/.test(whole) && flags.includes('x') ? '' : whole;
+    },
+  );
+}
+
 function translate(source: string, flags: number, wide = false): RegExp {
   const plain = source
     .replace(CONDITION, '(?:$1(?:$2)$4|(?:$3)$4)')
@@ -112,7 +130,7 @@ function translate(source: string, flags: number, wide = false): RegExp {
     for (const c of inline[1]!) bits |= FLAGS[c.toUpperCase()] ?? 0;
   }
   if (/\(\?[aLmsux]*i[aLmsux]*:/.test(text)) bits |= 2;
-  text = text.replace(/\(\?[aiLmsux]+:/g, '(?:');
+  text = withScopedFlags(text);
   if (bits & 2) letters += 'i';
   if (bits & 8) letters += 'm';
   if (bits & 16) letters += 's';
