@@ -71,7 +71,8 @@ test('the stage prepares real machines and types into them, and cannot go back',
   await expect
     .poll(() => heard.join())
     .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
-  await page.keyboard.press('PageUp');
+  // Presses whose moments have not begun can be taken back.
+  for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
   await expect(page.getByRole('alert')).toHaveText('Real machines cannot be taken back in time.');
   await page.keyboard.press('?');
   await expect(page.getByText('the leader loses its power')).toBeVisible();
