@@ -14,7 +14,7 @@ import type { Prepared } from '../backend/room/prepare';
 import { LABS, ownLab } from './own-labs';
 
 /** Most of a lab's time is waiting; but on a host that others keep busy, its health checks would come late. */
-const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 1 : 3;
+const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 
 const checks = new Checks();
 const named = process.argv.slice(2);

@@ -20,9 +20,12 @@ class RealTerminal implements ProofTerminal {
 /** A lab's patience is measured in a time that passes so much slower than the clock: hosts are busy. */
 export function realMachines(room: Room, slowness = 2): ProofMachines {
   const now = () => (performance.now() * 1000) / slowness;
+  // The guide runs its scripts in terminals too: they may say `chaos`.
+  const { variable } = room.pageDoor.admit({ chaos: (line) => room.break(line), edit: () => {} });
   const run = async (node: string, command: string, timeoutUs = 60_000_000) => {
     const timeoutMs = (timeoutUs / 1000) * slowness;
-    const answer = await room.machine(node)!.execute(['sh', '-c', command], { timeoutMs });
+    const line = ['env', variable, 'sh', '-c', command];
+    const answer = await room.machine(node)!.execute(line, { timeoutMs });
     const { code, stdout, stderr } = answer;
     return { stdout: stdout.toString(), stderr, exitCode: code < 0 ? undefined : code };
   };
@@ -43,13 +46,8 @@ export function realMachines(room: Room, slowness = 2): ProofMachines {
     },
     runFor: (us) => setTimeout(us / 1000),
     runUntil,
-    openTerminal: (node, cols, rows) => {
-      const { variable } = room.pageDoor.admit({
-        chaos: (line) => room.break(line),
-        edit: () => {},
-      });
-      return new RealTerminal(room.machine(node)!.openTerminal(cols, rows, variable));
-    },
+    openTerminal: (node, cols, rows) =>
+      new RealTerminal(room.machine(node)!.openTerminal(cols, rows, variable)),
     type: (terminal, data) => (terminal as RealTerminal).shell.write(data),
     exec: run,
     attempt: run,
