@@ -35,7 +35,9 @@ export function packageCommands(packages: readonly string[]): string[][] {
 /** Throws an Error whose message is for the person who typed it. */
 export async function install(unit: string, clusters: number): Promise<void> {
   if (!['/usr/bin/apt-get', '/run/systemd/system'].every((path) => existsSync(path)))
-    throw new Error('--install needs apt and a running systemd. Elsewhere, --check names what is missing.');
+    throw new Error(
+      '--install needs apt and a running systemd. Elsewhere, --check names what is missing.',
+    );
   if (process.getuid?.() !== 0) throw new Error('--install needs root: start this with sudo.');
   const more = FOR_LABS.filter((name) => !existsSync(`/var/lib/dpkg/info/${name}.list`));
   packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
