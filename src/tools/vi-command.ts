@@ -67,13 +67,18 @@ const MOVES: Readonly<Record<string, (buffer: Buffer, count: number) => void>> =
   $: (b) => (b.col = b.line.length),
   G: (b, n) => (b.row = n > 0 ? n - 1 : b.lines.length - 1),
   g: (b, n) => (b.row = n > 0 ? n - 1 : 0),
-  w: (b, n) => repeat(n, () => wordForward(b)),
-  b: (b, n) => repeat(n, () => wordBack(b)),
-  e: (b, n) => repeat(n, () => wordEnd(b)),
+  w: (b, n) => repeat(b, n, () => wordForward(b)),
+  b: (b, n) => repeat(b, n, () => wordBack(b)),
+  e: (b, n) => repeat(b, n, () => wordEnd(b)),
 });
 
-function repeat(count: number, work: () => void): void {
-  for (let i = 0; i < Math.max(1, count); i++) work();
+/** A count may be of any size: it ends where the work changes nothing any more. */
+function repeat(buffer: Buffer, count: number, work: () => void): void {
+  for (let i = 0; i < Math.max(1, count); i++) {
+    const { row, col, line } = buffer;
+    work();
+    if (buffer.row === row && buffer.col === col && buffer.line.length === line.length) return;
+  }
 }
 
 function cutChar(buffer: Buffer): void {
@@ -95,8 +100,8 @@ function put(buffer: Buffer, below: boolean): void {
 
 /** Keys that change text. */
 const CHANGES: Readonly<Record<string, (buffer: Buffer, count: number) => void>> = wordTable({
-  x: (b, n) => repeat(n, () => cutChar(b)),
-  X: (b, n) => repeat(n, () => b.col > 0 && b.backspace()),
+  x: (b, n) => repeat(b, n, () => cutChar(b)),
+  X: (b, n) => repeat(b, n, () => b.col > 0 && b.backspace()),
   D: (b) => (b.line = b.line.slice(0, b.col)),
   J: joinLines,
   p: (b) => put(b, true),
