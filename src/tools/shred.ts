@@ -11,6 +11,9 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
   M: 2 ** 20,
 });
 
+/** Each pass waits for the disk. */
+const SYNC_US = 500;
+
 interface Settings {
   readonly passes: number;
   readonly size: number | undefined;
@@ -80,6 +83,7 @@ function* shredFile(tool: Context, path: string, settings: Settings): Sys<void> 
       );
     yield* sys.lseek(fd, 0, 'set');
     yield* sys.write(fd, isZeros ? new Uint8Array(size) : yield* sys.random(size));
+    yield* sys.sleep(SYNC_US);
   }
   yield* sys.close(fd);
   if (settings.removal !== undefined) yield* remove(tool, path, settings);
