@@ -87,3 +87,15 @@ test('a run that was kept in the second half of a long lab goes on in its sequel
   // Its machines are the kept ones, and are not prepared again.
   await type(page, 'node1', 'ls', /# ls\nkept\n/);
 });
+
+test('who goes on to a sequel finds the machines as they were left', async ({ page }) => {
+  test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'it belongs to the labs that are typed');
+  await openPage(page, './?lab=02-images');
+  await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
+  for (let step = 0; step < 4; step++) await page.locator('.guide-next').click();
+  await page.locator('.guide-on').click();
+  await expect(page.getByRole('heading', { name: 'Put it on the Hub' })).toBeVisible();
+  await expect(page.locator('.guide-earlier')).toHaveCount(0);
+  await type(page, 'node1', 'ls', /# ls\nkept\n/);
+  await expect(page).toHaveURL(/lab=02-images-in-layers$/);
+});

@@ -93,14 +93,16 @@ export async function loadText(): Promise<void> {
 
 /** Progress that was kept stays if it fits; a lab that has changed since begins anew. */
 function takeText(lab: Lab): void {
-  const { progress } = useLab.getState();
+  const { progress, prepared } = useLab.getState();
+  // Machines that come from the lab before are prepared for the lab, and for none of its steps yet.
+  const inherited = prepared.length === 1 && prepared[0] === -1 ? { prepared } : {};
   const { step, results, printed: shown } = progress;
   const finished = step === lab.steps.length;
   const fits = lab.steps[step]?.checks.length === results.length && results.length > 0;
   const begun = beginning(lab, useLab.getState().isForeign);
   if (finished || fits) useLab.setState({ lab, progress: { ...progress, finished } });
   else {
-    useLab.setState({ ...begun, progress: { ...begun.progress, printed: shown } });
+    useLab.setState({ ...begun, ...inherited, progress: { ...begun.progress, printed: shown } });
     if (lab.view !== undefined) openView(lab.view);
   }
   lookSoon();
