@@ -135,6 +135,10 @@ function* runTimeout(tool: Context): Sys<number> {
     if (tool.busybox) yield* tool.fail(`unknown signal '${values.get('s')!}'`);
     else yield* tool.usage(`'${values.get('s')!}': invalid signal`, 125);
   if (tool.busybox) return yield* becomeWatched(tool, values, operands, us!);
+  // In a group of its own, so that what the command has started ends with it.
+  const isGroup = !flags.has('foreground');
+  const self = yield* sys.getpid();
+  if (isGroup) yield* sys.attempt(sys.setpgid(self, self));
   const pid = yield* spawnProgram(tool, operands.slice(1));
   const end = (yield* sys.clock()).monotonicUs + us!;
   yield* sys.sigaction('CHLD', 'catch');
@@ -147,6 +151,7 @@ function* runTimeout(tool: Context): Sys<number> {
     if (sent === undefined && us! > 0 && now >= end) {
       sent = signal as Signal;
       yield* sys.kill(pid, sent);
+      if (isGroup) yield* tellGroup(self, sent);
       if (values.has('k')) killAt = now + (durationUs(values.get('k')!) ?? 0);
       continue;
     }
@@ -154,10 +159,16 @@ function* runTimeout(tool: Context): Sys<number> {
       killAt = Infinity;
       sent = 'KILL';
       yield* sys.kill(pid, 'KILL');
+      if (isGroup) yield* tellGroup(self, sent);
     }
     const next = sent === undefined ? (us! > 0 ? end : Infinity) : killAt;
     yield* sleepOrSignal(Math.min(next - now, 3600e6));
   }
+}
+
+function* tellGroup(group: number, signal: Signal): Sys<void> {
+  yield* sys.attempt(sys.sigaction(signal, 'ignore'));
+  yield* sys.attempt(sys.kill(-group, signal));
 }
 
 /** coreutils' sends to its group, of which it is one: KILL reaches it too. */
