@@ -1,7 +1,7 @@
 /**
- * Keeps a node's screen up to date: asks its engine again when an event says that something happened, and
- * now and then besides; a manager for its tasks every second, for these change without events. What may hang while a
- * swarm has no leader is asked apart from what never does.
+ * Keeps a node's screen up to date: asks its engine again when an event says that something happened, and now
+ * and then besides; a manager for its tasks every second, for these change without events. What may hang while
+ * a swarm has no leader is asked apart from what never does.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';

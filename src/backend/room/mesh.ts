@@ -1,7 +1,7 @@
 /**
- * The routing mesh. Engines spread the connections to a service over its tasks by IPVS, which they set up by netlink:
- * in a user namespace no kernel lets them. So it is done for them, in the same place, the sandbox that an engine has
- * for each overlay network: by IPVS too where that works there, and else by the packet filter.
+ * The routing mesh. Engines spread the connections to a service over its tasks by IPVS, which they set up by
+ * netlink: in a user namespace no kernel lets them. So it is done for them, in the same place, the sandbox that
+ * an engine has for each overlay network: by IPVS too where that works there, and else by the packet filter.
  * Each machine goes by what its own engine heard of tasks by gossip, also while it is cut off.
  */
 import { readFileSync } from 'node:fs';
@@ -45,8 +45,8 @@ const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 
 const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
 /**
- * Tries IPVS in a network of its own. Answers find their way back only with this setting, which older kernels leave
- * to the host. A machine that is a container has the host's users, and its engine needs no help.
+ * Tries IPVS in a network of its own. Answers find their way back only with this setting, which older kernels
+ * leave to the host. A machine that is a container has the host's users, and its engine needs no help.
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine

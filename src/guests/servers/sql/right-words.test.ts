@@ -39,7 +39,8 @@ alter table t change a b int after id
 alter table t change column a b int first
 alter table t modify a int not null after id
 alter table t add column c int after a, algorithm=inplace, lock=none
-alter table t add unique key k (a), add index (a), drop index k, drop primary key, drop foreign key f
+alter table t add unique key k (a), add index (a)
+alter table t drop index k, drop primary key, drop foreign key f
 alter table t auto_increment = 5
 alter table t engine=InnoDB
 alter table t convert to character set utf8mb4
@@ -122,9 +123,11 @@ insert into t overriding system value values (1,1) on conflict on constraint k d
 insert into t default values
 update only t set (a,id) = (1,2) from u where current of c
 delete from t using u where t.a=u.a
-create unlogged table x (like t including all, exclude using gist (a with =)) inherits (u) with (fillfactor=70) tablespace pg_default
+create unlogged table x (like t including all, exclude using gist (a with =))
+create table x (a int) inherits (u) with (fillfactor=70) tablespace pg_default
 create temp table y (a int) on commit drop
-create table z (a int references t deferrable initially deferred, b int generated always as (a*2) stored, unique nulls not distinct (a))
+create table z (a int references t deferrable initially deferred)
+create table z (b int generated always as (a*2) stored, unique nulls not distinct (a))
 create index concurrently if not exists i on t using gin (a jsonb_path_ops) include (id) where a > 1
 create sequence s as int increment by 2 no cycle owned by t.a
 create database d with owner postgres template template0 encoding 'UTF8' connection limit 5

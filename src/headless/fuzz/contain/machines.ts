@@ -27,16 +27,19 @@ const CONTAINERS = [
 ] as const;
 
 /** In a container, for each of its files: a client that is killed leaves its program there. */
-const inside = (name: string, reader: string) =>
-  `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; done'`;
+const inside = (name: string, reader: string, after = '') =>
+  `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; ${after} done'`;
 const outside = (reader: string) => `for f in ${FOLDER}/*; do ${reader}; done`;
+
+/** BusyBox's timeout ends a script alone; what that has started might run for ever. */
+const END_THE_REST = 'kill -9 -1;';
 
 /** What reads all texts, of which `$f` is the file. */
 const READERS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   sql: [inside('postgres', 'psql -U postgres -f $f'), inside('mysql', 'mysql -uroot -px < $f')],
   javascript: [inside('javascript', 'node $f')],
   python: [inside('python', 'python $f')],
-  shell: [inside('ash', 'sh $f'), inside('bash', 'bash $f')],
+  shell: [inside('ash', 'sh $f', END_THE_REST), inside('bash', 'bash $f')],
   tools: [outside('timeout 5 sh $f')],
   nginx: [
     inside('nginx', 'cp $f /etc/nginx/conf.d/default.conf; nginx -s reload; curl -s localhost/a/b'),
