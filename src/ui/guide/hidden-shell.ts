@@ -20,7 +20,8 @@ export async function tryScript(
   { node, text }: LabScript,
   timeoutUs?: number,
 ): Promise<ScriptAnswer> {
-  if (currentMode() === 'real') return askRealShell(node, text);
+  if (currentMode() === 'real')
+    return askRealShell(node, text, timeoutUs ? timeoutUs / 1000 : PATIENCE_MS);
   return simulated().attempt({
     node,
     command: scriptCommand(text),
@@ -37,9 +38,9 @@ interface Shell {
 const shells = new Map<string, Shell>();
 let asked = 0;
 
-function askRealShell(node: string, text: string): Promise<ScriptAnswer> {
+function askRealShell(node: string, text: string, patienceMs: number): Promise<ScriptAnswer> {
   const shell = shells.get(node) ?? openShell(node);
-  const answer = shell.busy.then(() => ask(shell, text));
+  const answer = shell.busy.then(() => ask(shell, text, patienceMs));
   shell.busy = answer;
   return answer;
 }
@@ -55,12 +56,12 @@ function openShell(node: string): Shell {
   return shell;
 }
 
-async function ask(shell: Shell, text: string): Promise<ScriptAnswer> {
+async function ask(shell: Shell, text: string, patienceMs: number): Promise<ScriptAnswer> {
   const mark = `drydock-${++asked}`;
   shell.printed = '';
   // In parts, so that a shell that still echoes what is typed does not answer by that.
   shell.line.write(`echo ${mark}'-begins'; (${scriptCommand(text)}); echo ${mark}'-ended' $?\r`);
-  const end = performance.now() + PATIENCE_MS;
+  const end = performance.now() + patienceMs;
   while (performance.now() < end) {
     const [, stdout = '', code] =
       new RegExp(`${mark}-begins\\s*([^]*)${mark}-ended (\\d+)`).exec(shell.printed) ?? [];

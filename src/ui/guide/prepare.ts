@@ -12,6 +12,9 @@ import type { DueFault } from './due-faults';
 import { tryScript } from './hidden-shell';
 import { writeLabFile } from './run-command';
 
+/** A start state may wait for elections and pulls, which real machines do in real time. */
+const SETUP_US = 300_000_000;
+
 async function machinesReady(): Promise<void> {
   await hostStarted();
   while (!useCluster.getState().ready) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -57,7 +60,7 @@ async function runSetup(
   const command = scriptCommand(filled);
   const { exitCode, stdout } = isSimulated
     ? await simulated().exec({ node, command })
-    : await tryScript({ node, text: filled });
+    : await tryScript({ node, text: filled }, SETUP_US);
   if (exitCode !== 0)
     throw new Error(
       `on ${node} it ended with ${exitCode ?? 'no end'} ${stdout.slice(-200)}`.trim(),
