@@ -1,4 +1,5 @@
 /** What the simulated package index has: packages of June 2022, with the files that we give them. */
+import { canonical } from './ahead';
 import { DATABASES } from './databases';
 import { filesOf, folderOf, marker, musl, named, shared, type Package } from './entry';
 import { EVERYDAY } from './everyday';
@@ -320,7 +321,7 @@ const ALL: readonly Package[] = [
   named('sqlparse', '0.4.4', 41_200, [], 'A non-validating SQL parser.', marker('sqlparse')),
 ];
 
-export const canonical = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, '-');
+export { canonical };
 export const PACKAGES: ReadonlyMap<string, Package> = new Map(
   ALL.map((each) => [canonical(each.name), each]),
 );

@@ -6,6 +6,7 @@
  * only a project's own files name, it is taken for granted that it exists.
  */
 import { wordTable } from '../../../base';
+import { programsByName } from './ahead';
 import { canonical, PACKAGES, type Package } from './catalogue';
 import NEWEST from './newest.json';
 
@@ -38,22 +39,6 @@ const MODULES: Readonly<Record<string, string>> = wordTable({
   djangorestframework: 'rest_framework',
   mysqlclient: 'MySQLdb',
 });
-
-/** Programs of packages. */
-const PROGRAMS: Readonly<Record<string, string>> = wordTable({
-  ansible: 'ansible ansible-playbook',
-  awscli: 'aws',
-  django: 'django-admin',
-  jupyter: 'jupyter',
-  notebook: 'jupyter',
-  httpie: 'http',
-});
-const SAME = new Set(
-  (
-    'alembic black coverage daphne flake8 hypercorn ipython isort jupyterlab mkdocs mypy pip-tools pipenv ' +
-    'poetry pre-commit pylint ruff scrapy streamlit tox twine uv uvicorn virtualenv waitress yamllint'
-  ).split(' '),
-);
 
 /** Programs that are simulated without their package. */
 const OURS = /^(uv|poetry|pipenv|virtualenv)$/;
@@ -104,7 +89,7 @@ export function packageAt(name: string, version: string): Package {
       ? own
       : { ...own, version, wheel: own.wheel.replace(`-${own.version}-`, `-${version}-`) };
   const module = MODULES[key] ?? key.replaceAll('-', '_');
-  const programs = (PROGRAMS[key] ?? (SAME.has(key) ? key : '')).split(' ').filter(Boolean);
+  const programs = programsByName(key);
   return {
     name,
     version,
@@ -121,9 +106,3 @@ export function packageAt(name: string, version: string): Package {
 
 export const isByName = ({ files }: Package): boolean =>
   Object.values(files).some((text) => text === BY_NAME);
-
-/** Whether pip would install it by its name only, and the programs that it brings. */
-export function pythonPackageAhead(name: string) {
-  const found = packageAt(name, newestOf(name) ?? '1.0.0');
-  return { isByName: isByName(found), programs: Object.keys(found.scripts ?? {}) };
-}
