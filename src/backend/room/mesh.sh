@@ -4,7 +4,7 @@
 #
 # SANDBOX is the file of a network's namespace, which may be gone by now; ADDRESSES stand for services and are the
 # sandbox's; RULES lead on from there (mesh.ts). PORTS ("tcp:80 udp:53") are the machine's, and lead to the sandbox of
-# the ingress network; without that one, nowhere. PROGRAM (ipvs.pl) sets up SERVICES, where RULES only mark packets.
+# the ingress network. PROGRAM (ipvs.pl) sets up SERVICES, where RULES only mark packets.
 sandbox=/run/docker/netns/$1 addresses=$2 ports=$3
 at=
 if [ -e "$sandbox" ]; then
@@ -17,20 +17,24 @@ if [ -e "$sandbox" ]; then
     if [ -n "$2" ]; then echo 1 >/proc/sys/net/ipv4/vs/conntrack && perl -e "$2" $3 || exit; fi
     exec nft -f -' sh "$addresses" "$4" "$5" || exit 1
   at=$(nsenter --net="$sandbox" ip -4 -o addr show eth1 2>/dev/null | sed 's|.*inet \([0-9.]*\)/.*|\1|')
+elif [ -n "$addresses" ]; then
+  # A node that joins hears of services before its engine has made the sandbox. What fails is tried again.
+  exit 1
 fi
 if [ "$1" != ingress_sbox ]; then exit 0; fi
+if [ -n "$ports" ] && [ -z "$at" ]; then exit 1; fi
 
 {
   echo '*nat'
   echo ':DOCKER-INGRESS - [0:0]'
-  for port in ${at:+$ports}; do
+  for port in $ports; do
     echo "-A DOCKER-INGRESS -p ${port%:*} --dport ${port#*:} -j DNAT --to-destination $at:${port#*:}"
   done
   echo '-A DOCKER-INGRESS -j RETURN'
   echo COMMIT
   echo '*filter'
   echo ':DOCKER-INGRESS - [0:0]'
-  for port in ${at:+$ports}; do
+  for port in $ports; do
     echo "-A DOCKER-INGRESS -p ${port%:*} --sport ${port#*:} -m state --state RELATED,ESTABLISHED -j ACCEPT"
     echo "-A DOCKER-INGRESS -p ${port%:*} --dport ${port#*:} -j ACCEPT"
   done

@@ -1,3 +1,5 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Service } from '../../api';
 import { leavingOf, meshOrder, without, type MeshNetwork } from './mesh';
@@ -72,4 +74,10 @@ it('tells a sandbox that was made anew from the one before', () => {
   const network = ingress({});
   const anew = { ...network, Containers: { 'ingress-sbox': { EndpointID: 'e2' } } };
   expect(meshOrder(anew, [])).not.toEqual(meshOrder(network, []));
+});
+
+it('has not done its work while the sandbox that it is for is not there', () => {
+  const script = join(import.meta.dirname, 'mesh.sh');
+  const statusWith = (addresses: string) => spawnSync('sh', [script, 'lb_none', addresses]).status;
+  expect([statusWith('10.0.0.4'), statusWith('')]).toEqual([1, 0]);
 });
