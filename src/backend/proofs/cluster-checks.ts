@@ -1,4 +1,5 @@
 /** What holds for a cluster of three machines wherever these stand: a swarm, its faults, a terminal. */
+import { BRIDGE_ADDRESS } from '../room/lan';
 import type { Room } from '../room/room';
 import { happens, type Checks } from './checks';
 import { shell } from './proof-room';
@@ -15,6 +16,7 @@ export async function breakThings({ check }: Checks, room: Room): Promise<void> 
   const nodes = () => shell(room, 'node1', 'docker node ls');
   const state = (node: string, word: string) =>
     happens(async () => new RegExp(`${node} +${word}`).test(await nodes()));
+  const before = await hardwareAddresses(room);
   for (const [line, node, word] of [
     ['crash node3', 'node3', 'Down'],
     ['start node3', 'node3', 'Ready'],
@@ -30,8 +32,20 @@ export async function breakThings({ check }: Checks, room: Room): Promise<void> 
       text + (await nodes()),
     );
   }
+  const after = await hardwareAddresses(room);
+  check(
+    'Hub and node3 have the hardware addresses that node1 remembers',
+    before.length === 2 && `${before}` === `${after}`,
+    `${before} ${after}`,
+  );
   await breakLinks({ check }, room);
   await fillDisk({ check }, room);
+}
+
+async function hardwareAddresses(room: Room): Promise<string[]> {
+  const ask = 'ip neigh flush to $to; ping -c1 $to; ip neigh show to $to';
+  const line = `for to in ${BRIDGE_ADDRESS} 192.168.0.13; do ${ask}; done`;
+  return (await shell(room, 'node1', line)).match(/(?<=lladdr )\S+/g) ?? [];
 }
 
 /** The machine's own: the host it stands on has room as before. */

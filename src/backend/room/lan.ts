@@ -38,6 +38,15 @@ export interface Reach {
   receive?(pid: number, port: number): Promise<Socket>;
 }
 
+/**
+ * Left alone, a bridge takes the lowest address of its ports, and a new cable a random one. Then who remembers the
+ * old one calls in vain for half a minute, whenever a machine is added or started.
+ */
+function hardwareAddress(address: string): string {
+  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
+  return ['02', 'dd', ...bytes].join(':');
+}
+
 export class Lan {
   private dialled = 0;
   /** To machines beside the bridge: a pair of virtual interfaces. */
@@ -59,7 +68,7 @@ export class Lan {
   async build(): Promise<void> {
     await this.ip(
       'link set lo up',
-      'link add lan type bridge',
+      `link add lan address ${hardwareAddress(BRIDGE_ADDRESS)} type bridge`,
       `addr add ${BRIDGE_ADDRESS}/24 dev lan`,
       'link set lan up',
     );
@@ -76,7 +85,7 @@ export class Lan {
     await this.ip(`link set ${port} master lan`, `link set ${port} up`);
     const lines = [
       `addr add ${address}/24 dev eth0`,
-      'link set eth0 up',
+      `link set eth0 address ${hardwareAddress(address)} up`,
       'route add default dev eth0',
     ];
     const enter = ['nsenter', '-t', String(pid), '-n', 'ip', '-batch', '-'];
