@@ -77,8 +77,10 @@ export async function outliveBackend(
   await stop('SIGKILL');
   rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
   backend = await start('10m');
-  const names = (await Promise.all(hosts.map(namesOn))).join('\n');
-  check('what no record tells of is removed', !/-node\d/.test(names), names);
+  const names = async () => (await Promise.all(hosts.map(namesOn))).join('\n');
+  // A Swarm clears away the tasks of a removed service in its own time.
+  const isGone = await happens(async () => !/-node\d/.test(await names()));
+  check('what no record tells of is removed', isGone, await names());
   cluster = await comeTo(backend.link, 2, cookie);
   checks.broken(
     'without its record',
