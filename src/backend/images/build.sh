@@ -11,6 +11,14 @@ copy_with_libraries() {
   cp -L --parents "$@" "$to"
   ldd "$@" 2>/dev/null | grep -o '/lib[^ ]*' | grep -v ':$' | sort -u | xargs -r cp -L --parents -t "$to"
 }
+# A class can do without one of the larger images: make_NAME may fail.
+try() {
+  set +e
+  (set -e; "make_$1") 2>why
+  failed=$?
+  set -e
+  if [ $failed != 0 ]; then tell "$1 could not be made: $(tail -n 1 why)"; fi
+}
 
 root=$(mktemp -d)
 mkdir -p "$root/bin" "$root/dev" "$root/etc" "$root/home" "$root/proc" "$root/root" "$root/sbin" "$root/sys" \
@@ -46,7 +54,7 @@ echo "The clusters' Docker Hub has images made from this host's own programs:" >
 tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
 
 site=/usr/lib/python3/dist-packages
-if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then
+make_python() {
   python=$(readlink -f /usr/bin/python3)
   library=/usr/lib/${python##*/}
   mkdir -p "python/root$site" python/root/usr/bin python/root/usr/share/wheels
@@ -63,27 +71,33 @@ if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then
   docker build -q -t python:3.10.5-alpine python
   docker tag python:3.10.5-alpine python:latest
   tell "python:3.10.5-alpine is $("$python" --version); its pip has $wheels, and no network"
+}
+if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then try python
 else
   tell 'python is missing, which the image lab needs: apt-get install python3-flask python3-pip-whl'
 fi
 
-if [ -x /usr/bin/redis-server ]; then
+make_redis() {
   mkdir redis/root
   copy_with_libraries redis/root /usr/bin/redis-server /usr/bin/redis-cli
   docker build -q -t redis:7 redis
   docker tag redis:7 redis:latest
   docker tag redis:7 redis:7-alpine
   tell "redis is $(redis-server --version | cut -d ' ' -f 1-3)"
+}
+if [ -x /usr/bin/redis-server ]; then try redis
 else
   tell 'redis is missing, which the stack lab needs: apt-get install redis-server'
 fi
 
-if [ -x /usr/bin/docker-registry ]; then
+make_registry() {
   mkdir registry/root
   copy_with_libraries registry/root /usr/bin/docker-registry
   docker build -q -t registry:2 registry
   docker tag registry:2 registry:latest
   tell "registry:2 is $(docker-registry --version | sed 's/^[^ ]* //')"
+}
+if [ -x /usr/bin/docker-registry ]; then try registry
 else
   tell 'registry:2 is missing: apt-get install docker-registry'
 fi

@@ -11,12 +11,14 @@ esac
 command -v mmdebstrap >/dev/null || { echo 'mmdebstrap is missing: apt-get install mmdebstrap' >&2; exit 1; }
 tree=/var/lib/drydock-kernel/$1/tree
 
-if ! [ -e "$tree" ]; then
-  packages=linux-image-amd64,kmod,iproute2,procps,e2fsprogs,libstdc++6,libatomic1
-  packages=$packages,docker.io,nftables,busybox-static,curl,openssl$more
-  rm -rf "$tree.new"
+packages=linux-image-amd64,kmod,iproute2,procps,e2fsprogs,libstdc++6,libatomic1
+packages=$packages,docker.io,nftables,busybox-static,curl,openssl$more
+packages=$packages,psmisc,python3-flask,python3-pip-whl,redis-server,docker-registry
+if [ "$(cat "$tree/packages" 2>/dev/null)" != "$packages" ]; then
+  rm -rf "$tree" "$tree.new"
   mkdir -p "${tree%/*}"
   mmdebstrap --quiet --variant=minbase --include="$packages" --dpkgopt=force-unsafe-io $suite "$tree.new" >&2
+  echo "$packages" >"$tree.new/packages"
   mv "$tree.new" "$tree"
 fi
 

@@ -23,6 +23,12 @@ const WORK = [
   'docker service create -d --name web -p 80:80 --constraint node.role==manager --no-resolve-image mine',
 ].join('; ');
 const CALL = 'curl -sm3 --retry 60 --retry-delay 2 --retry-all-errors localhost:80';
+const LAB_IMAGES = [
+  "docker run --rm python sh -c 'pip install -q flask && flask --version'",
+  'docker run -d --name db redis; docker run -d -p 5000:5000 registry:2',
+  'for i in $(seq 30); do docker exec db redis-cli ping && break; sleep 1; done',
+  'curl -s --retry 30 --retry-all-errors localhost:5000/v2/_catalog',
+].join('; ');
 
 const checks = new Checks();
 const { check } = checks;
@@ -90,6 +96,12 @@ async function movePrograms(cookie: string): Promise<void> {
   const fresh = await comeTo(backend!.link, 1);
   const page = await typeAt(fresh, 'node1', `docker run -d --init -p 80:80 nginx; ${CALL}`);
   check('a new pupil gets a cluster there', page.includes('Welcome to nginx'), page);
+  const served = await typeAt(fresh, 'node1', LAB_IMAGES);
+  check(
+    "and the labs' images, made of that Debian's programs",
+    /Flask 3[^]*PONG[^]*"repositories"/.test(served),
+    served,
+  );
   await fresh.stop();
 
   await switchOff();

@@ -13,6 +13,9 @@ NEEDS = {
     "click": [],
     "markupsafe": [],
 }
+if tuple(map(int, metadata.version("flask").split(".")[:2])) >= (2, 3):
+    NEEDS["flask"].append("blinker")
+    NEEDS["blinker"] = []
 SITE = pathlib.Path("/usr/lib/python3/dist-packages")
 
 
@@ -27,10 +30,8 @@ def pack(name, folder):
     title = f"{name.replace('-', '_')}-{package.version}"
     info = f"{title}.dist-info"
     with zipfile.ZipFile(folder / f"{title}-py3-none-any.whl", "w", zipfile.ZIP_DEFLATED) as wheel:
-        for module in package.read_text("top_level.txt").split():
-            if not module.startswith("_"):
-                for path in files_of(module):
-                    wheel.write(path, path.relative_to(SITE))
+        for path in files_of(name):
+            wheel.write(path, path.relative_to(SITE))
         needs = "".join(f"Requires-Dist: {each}\n" for each in NEEDS[name])
         about = f"Metadata-Version: 2.1\nName: {package.metadata['Name']}\nVersion: {package.version}\n"
         wheel.writestr(f"{info}/METADATA", about + needs)
