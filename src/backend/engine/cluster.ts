@@ -17,6 +17,8 @@ export interface RealMachine {
   openTerminal(cols: number, rows: number, variable?: string): IPty;
   /** Runs a program in it, as its root; nobody enters a machine that is only looked at. */
   execute?(command: readonly string[], options?: CommandOptions): Promise<CommandAnswer>;
+  /** The command that does so. */
+  inside?(command: readonly string[]): readonly string[];
 }
 
 /** All packets so far from one machine to another. */

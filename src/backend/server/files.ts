@@ -1,20 +1,48 @@
 /** "Save my files": the home folders of all machines of a cluster in one archive, before its time is up. */
-import { gzipSync } from 'node:zlib';
+import { spawn } from 'node:child_process';
+import { pipeline, type Readable } from 'node:stream';
+import { createGzip } from 'node:zlib';
 import type { RealCluster } from '../engine/cluster';
+import { HOST_ENVIRONMENT, endProgram } from '../room/command';
 
 /** What ends a tar archive: two blocks of zeros. */
-const END_BYTES = 1024;
+const END = Buffer.alloc(1024);
+/** tar goes on past files that change or cannot be read, and ends with 1 or 2. */
+const WHOLE_CODES = [0, 1, 2];
 
-/** A .tar.gz with a folder for each machine that is on. */
-export async function filesOf(cluster: RealCluster): Promise<Buffer> {
-  const parts = await Promise.all(
-    cluster.nodes.map(async ({ name }) => {
+/** A .tar.gz with a folder for each machine that is on. It breaks off with an error rather than end well without a part. */
+export function filesOf(cluster: Pick<RealCluster, 'nodes' | 'machine'>): Readable {
+  async function* parts() {
+    for (const { name, frozen } of cluster.nodes) {
       const machine = cluster.machine(name);
-      if (machine?.power !== 'on' || !machine.execute) return Buffer.alloc(0);
-      const folder = ['-C', '/', `--transform=s,^root,${name},`, '--exclude=.cache', 'root'];
-      const { stdout } = await machine.execute(['tar', '--blocking-factor=1', '-c', ...folder]);
-      return stdout.subarray(0, Math.max(0, stdout.length - END_BYTES));
-    }),
-  );
-  return gzipSync(Buffer.concat([...parts, Buffer.alloc(END_BYTES)]));
+      if (machine?.power !== 'on' || frozen || !machine.inside) continue;
+      const folder = ['-C', '/', `--transform=s,^root,${name},S`, '--exclude=.cache', 'root'];
+      yield* entriesOf(machine.inside(['tar', '--blocking-factor=1', '-Sc', ...folder]));
+    }
+    yield END;
+  }
+  // Who reads it hears of the error.
+  return pipeline(parts, createGzip({ level: 1 }), () => undefined);
+}
+
+/** What tar writes, but for its end. */
+async function* entriesOf([program, ...words]: readonly string[]): AsyncGenerator<Buffer> {
+  const tar = spawn(program!, words, {
+    stdio: ['ignore', 'pipe', 'ignore'],
+    env: HOST_ENVIRONMENT,
+  });
+  const ended = new Promise((resolve) => tar.once('exit', resolve).once('error', resolve));
+  let last = Buffer.alloc(0);
+  try {
+    for await (const piece of tar.stdout as AsyncIterable<Buffer>) {
+      const all = Buffer.concat([last, piece]);
+      last = all.subarray(-END.length);
+      yield all.subarray(0, -END.length);
+    }
+    if (!WHOLE_CODES.includes((await ended) as number) || !last.equals(END))
+      throw new Error('a machine has not given all of its files');
+  } finally {
+    if (tar.pid !== undefined && tar.exitCode === null && tar.signalCode === null)
+      endProgram(tar.pid);
+  }
 }
