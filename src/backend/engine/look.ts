@@ -10,6 +10,7 @@ import {
   type LookAnswer,
 } from '../../api';
 import { decodeUtf8, encodeUtf8 } from '../../base';
+import { askAnyEngine } from './api-version';
 import { READ_FACTS, containerFacts } from './container-facts';
 import type { RealMachine } from './cluster';
 import { ask, plain } from './exchange';
@@ -40,7 +41,7 @@ export async function lookAt(
   const container = /^\/xray\/containers\/([\w.-]+)$/.exec(call.path)?.[1];
   if (container !== undefined) return lookAtContainer(machine, container);
   if (call.path.startsWith('/xray/')) return json(404, { message: 'a real engine does not tell' });
-  return ask(machine.socket, request, ANSWER_MS);
+  return askAnyEngine(machine.socket, request, ANSWER_MS);
 }
 
 async function lookAtContainer(machine: RealMachine, name: string): Promise<LookAnswer> {

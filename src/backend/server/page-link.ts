@@ -14,8 +14,9 @@ import {
   type ToCluster,
   type XrayEvent,
 } from '../../host';
+import { openAtAnyEngine } from '../engine/api-version';
 import type { RealCluster } from '../engine/cluster';
-import { badRequest, open } from '../engine/exchange';
+import { badRequest } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
 import { RequestFinder } from '../engine/requests';
 import { logFault, logged, sentenceOf } from '../faults';
@@ -283,7 +284,7 @@ export class PageLink {
       this.tell({ kind: 'api-end', call });
     };
     if (machine?.power !== 'on' || this.exchanges.size >= EXCHANGES_MAX) return end();
-    const exchange = open(machine.socket, request, {
+    const exchange = openAtAnyEngine(machine.socket, request, {
       head: (head) => this.tell({ kind: 'api-head', call, head }),
       data: (data) => this.tell({ kind: 'api-data', call, data }),
       end,

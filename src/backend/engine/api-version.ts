@@ -1,0 +1,73 @@
+/**
+ * The page speaks the API of Docker 20.10. An engine that has given that up (29.0 to 29.2, or by a setting) names the
+ * oldest version that it speaks, and is asked again in that one.
+ */
+import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
+import type { ApiExchange, ApiHandlers } from '../../host';
+import { ask, open } from './exchange';
+
+const TOO_OLD = /is too old\. Minimum supported API version is (\d+\.\d+)/;
+const VERSION = /^\/v\d+\.\d+(?=\/)/;
+const REFUSED = 400;
+
+function inOldest(call: ApiRequest, refusal: readonly Uint8Array[]): ApiRequest | undefined {
+  const oldest = TOO_OLD.exec(Buffer.concat(refusal).toString())?.[1];
+  if (oldest === undefined || !VERSION.test(call.path)) return undefined;
+  return { ...call, path: call.path.replace(VERSION, `/v${oldest}`) };
+}
+
+export async function askAnyEngine(
+  socket: string,
+  call: ApiRequest,
+  timeoutMs: number,
+): Promise<LookAnswer> {
+  const answer = await ask(socket, call, timeoutMs);
+  if (answer.status !== REFUSED) return answer;
+  // The answer to a HEAD has no room for the reason.
+  const told = call.method === 'HEAD' ? ask(socket, { ...call, method: 'GET' }, timeoutMs) : answer;
+  const again = inOldest(call, [(await told).body]);
+  return again ? ask(socket, again, timeoutMs) : answer;
+}
+
+export function openAtAnyEngine(
+  socket: string,
+  call: ApiRequest,
+  handlers: ApiHandlers,
+): ApiExchange {
+  /** What the page did before the engine answered. */
+  let early: ((exchange: ApiExchange) => void)[] | undefined = [];
+  let refusal: { readonly head: ApiHead; readonly parts: Uint8Array[] } | undefined;
+  const end = () => {
+    if (!refusal) return handlers.end();
+    const again = inOldest(call, refusal.parts);
+    if (again) {
+      current = open(socket, again, handlers);
+      for (const act of early ?? []) act(current);
+      early = undefined;
+      return;
+    }
+    handlers.head(refusal.head);
+    for (const part of refusal.parts) handlers.data(part);
+    handlers.end();
+  };
+  let current = open(socket, call, {
+    head: (head) => {
+      if (head.status === REFUSED) refusal = { head, parts: [] };
+      else {
+        early = undefined;
+        handlers.head(head);
+      }
+    },
+    data: (bytes) => void (refusal ? refusal.parts.push(bytes) : handlers.data(bytes)),
+    end,
+  });
+  const pass = (act: (exchange: ApiExchange) => void) => {
+    early?.push(act);
+    act(current);
+  };
+  return {
+    send: (bytes) => pass((exchange) => exchange.send(bytes)),
+    closeInput: () => pass((exchange) => exchange.closeInput()),
+    hangUp: () => current.hangUp(),
+  };
+}
