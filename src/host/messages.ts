@@ -206,3 +206,6 @@ export type FromNodes =
   | { readonly kind: 'look'; readonly answer: LookAnswer }
   | { readonly kind: 'digests'; readonly digests: readonly (readonly [number, string])[] }
   | { readonly kind: 'failure'; readonly message: string };
+
+/** Of one message to a backend, in which bytes are base64. */
+export const MESSAGE_MAX_BYTES = 64 << 20;

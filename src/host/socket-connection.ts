@@ -3,7 +3,12 @@
  * the backend (`npm run real`). Calls of the control carry a number, which their answers repeat.
  */
 import { fromJson, toJson } from '../base';
-import type { ClusterControl, FromCluster, ToCluster } from './messages';
+import {
+  MESSAGE_MAX_BYTES,
+  type ClusterControl,
+  type FromCluster,
+  type ToCluster,
+} from './messages';
 import type { Connect } from './message-host';
 
 /** From the page to the backend. */
@@ -23,6 +28,7 @@ interface Waiting {
 
 /** Nobody has said why. */
 export const LOST = 'The connection to the backend is lost';
+const TOO_LARGE = 'a real machine takes files of up to 47 MB from the page';
 
 /** A program that is no page makes its own socket, with the cookie of its member. */
 export type OpenSocket = (address: string) => WebSocket;
@@ -37,11 +43,16 @@ export function connectSocket(
       const waiting = new Map<number, Waiting>();
       let calls = 0;
       let closing = false;
-      const send = (message: ToBackend) => socket.send(toJson(message));
+      const send = (message: ToBackend) => {
+        const text = toJson(message);
+        // The backend would hang up.
+        if (text.length > MESSAGE_MAX_BYTES) throw new Error(TOO_LARGE);
+        socket.send(text);
+      };
       const call = (name: string, args: readonly unknown[]) =>
         new Promise((done, failed) => {
-          waiting.set(++calls, { resolve: done, reject: failed });
-          send({ call: calls, name, args });
+          send({ call: ++calls, name, args });
+          waiting.set(calls, { resolve: done, reject: failed });
         });
       // Comlink does the same for workers: a method is whatever is called.
       const control = new Proxy({} as ClusterControl, {

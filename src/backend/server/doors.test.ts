@@ -144,6 +144,7 @@ it('knows who comes again by the link on another site, which can do nothing itse
   const changes = [
     ['POST', '/class/announcement'],
     ['POST', '/class/pupils'],
+    ['POST', '/images/node1'],
     ['DELETE', '/class/clusters/ab12'],
   ] as const;
   const methods = server.printRoutes().match(/POST|PUT|PATCH|DELETE/g);

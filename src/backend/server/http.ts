@@ -7,8 +7,10 @@ import { join } from 'node:path';
 import websocket from '@fastify/websocket';
 import files from '@fastify/static';
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
+import { MESSAGE_MAX_BYTES } from '../../host';
 import type { Options } from '../options';
 import { isOwnOrigin, ownerFor, type Access } from './access';
+import { serveArchives } from './archives';
 import type { Audit } from './audit';
 import { serveClass } from './classroom';
 import type { Clusters, Listener } from './clusters';
@@ -28,7 +30,6 @@ export interface Doors {
   readonly audit: Audit;
 }
 
-const MESSAGE_MAX_BYTES = 64 << 20;
 /** Failed joins of one address in a minute. */
 const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
@@ -66,6 +67,7 @@ export async function openDoors(doors: Doors): Promise<FastifyInstance> {
     doors.clusters,
   ).serve(server);
   serveFiles(server, doors);
+  serveArchives(server, doors);
   serveClass(server, doors);
   serveState(server, doors);
   await server.listen({ port, host: listen });
@@ -157,7 +159,7 @@ function serveFiles(server: FastifyInstance, { access, clusters }: Doors): void 
     const type = 'application/gzip';
     return reply
       .headers({ 'Content-Disposition': name, 'Content-Type': type })
-      .send(await filesOf(cluster));
+      .send(filesOf(cluster));
   });
 }
 

@@ -5,7 +5,8 @@
 import { create } from 'zustand';
 import { decodeUtf8 } from '../../base';
 import { expectBytes } from '../share/way-back';
-import { host } from '../state/cluster';
+import { currentMode, host } from '../state/cluster';
+import { aboutCluster } from '../state/mode';
 import { setView, usePage } from '../state/page-store';
 import { useCluster } from '../state/cluster-store';
 
@@ -23,6 +24,9 @@ export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
 
 /** A browser tab has no room for more. */
 const MAX_BYTES = 1 << 30;
+/** What one message to the backend holds. */
+const ATTACHED_MAX_BYTES = 47 << 20;
+const TAR = { 'content-type': 'application/x-tar' };
 
 export function frontNode(): string {
   const { nodes } = useCluster.getState();
@@ -40,18 +44,48 @@ export async function loadFile(file: File): Promise<void> {
   return openRun(await file.text());
 }
 
+interface Answer {
+  readonly status: number;
+  readonly text: string;
+}
+
+async function request(node: string, file: File): Promise<Answer> {
+  expectBytes(file.size);
+  const body = new Uint8Array(await file.arrayBuffer());
+  const call = { method: 'POST', path: '/v1.41/images/load?quiet=1', headers: TAR, body };
+  const answer = await host().requestApi(node, call);
+  return { status: answer.status, text: decodeUtf8(answer.body) };
+}
+
+/** Beside the page's socket, whose messages are too small for most images. */
+async function upload(node: string, body: File): Promise<Answer> {
+  try {
+    const call = { method: 'POST', headers: TAR, body };
+    const answer = await fetch(aboutCluster(`/images/${node}`), call);
+    // A proxy that takes no more says so in a page of its own.
+    const isOurs = answer.headers.get('content-type')?.includes('json');
+    const message = `the server answers ${answer.status} ${answer.statusText}`;
+    return {
+      status: answer.status,
+      text: isOurs ? await answer.text() : JSON.stringify({ message }),
+    };
+  } catch {
+    return { status: 0, text: '' };
+  }
+}
+
 async function loadArchive(file: File): Promise<void> {
   const node = frontNode();
   const { name } = file;
   const refuse = (text: string) => setDrop({ kind: 'refused', name, text });
   if (file.size > MAX_BYTES) return refuse('it is larger than 1 GB');
+  const isReal = currentMode() === 'real';
+  const isAttached = isReal && !host().can.own;
+  if (isAttached && file.size > ATTACHED_MAX_BYTES)
+    return refuse('an attached engine takes 47 MB from the page');
   setDrop({ kind: 'loading', name });
-  expectBytes(file.size);
-  const body = new Uint8Array(await file.arrayBuffer());
-  const headers = { 'content-type': 'application/x-tar' };
-  const request = { method: 'POST', path: '/v1.41/images/load?quiet=1', headers, body };
-  const answer = await host().requestApi(node, request);
-  const lines = decodeUtf8(answer.body)
+  const answer = await (isReal && !isAttached ? upload(node, file) : request(node, file));
+  const lines = answer.text
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => JSON.parse(line) as { stream?: string; error?: string; message?: string });

@@ -1,0 +1,42 @@
+/** A pupil's work on real engines: out of the cluster and into it, and the page that is left and found again. */
+import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import { openPage, type } from '../terminal';
+import { joinLink } from './place';
+
+test('an image of 70 MB is saved with the files, and dropped onto the page', async ({ page }) => {
+  await openPage(page, `${joinLink()}&nodes=2`);
+  await type(page, 'node2', 'echo of a pupil >work');
+  const fill = 'docker run --name big busybox dd if=/dev/urandom of=/big bs=1M count=70';
+  const save = 'docker commit big big; docker save -o big.tar big; docker rm big; docker rmi big';
+  await type(page, 'node1', `${fill}; ${save}`, /Deleted: /);
+  const input = await (await page.request.get('/files')).body();
+  const fileOf = (name: string) =>
+    execFileSync('tar', ['-xzO', name], { input, maxBuffer: 2 ** 27 });
+  expect(fileOf('node2/work').toString()).toBe('of a pupil\n');
+
+  const archive = test.info().outputPath('big.tar');
+  writeFileSync(archive, fileOf('node1/big.tar'));
+  // Files of the disk come into a page only by such a field.
+  await page.evaluate(() => {
+    const field = Object.assign(document.createElement('input'), { type: 'file', id: 'given' });
+    field.onchange = () => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(field.files![0]!);
+      document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+    };
+    document.body.append(field);
+  });
+  await page.locator('#given').setInputFiles(archive);
+  await expect(page.getByText('node1: Loaded image: big:latest')).toBeVisible();
+  await type(page, 'node1', 'docker run --rm big wc -c /big', '73400320 /big');
+});
+
+test('Back leads to the same cluster', async ({ page }) => {
+  await openPage(page, `${joinLink()}&nodes=1`);
+  await type(page, 'node1', 'echo here >mark; echo $((6 * 7))th', '42th');
+  await page.goto('/healthz');
+  await page.goBack();
+  await type(page, 'node1', 'cat mark', /\nhere\n/);
+});

@@ -1,0 +1,39 @@
+/** An archive of images that was dropped onto the page goes to its engine as it comes: it may be larger than a message. */
+import { request as ask, type IncomingMessage } from 'node:http';
+import type { FastifyInstance } from 'fastify';
+import type { Options } from '../options';
+import { isOwnOrigin, ownerFor, type Access } from './access';
+import type { Clusters } from './clusters';
+
+interface Tools {
+  readonly access: Access;
+  readonly clusters: Clusters;
+  readonly options: Options;
+}
+
+const TAR = 'application/x-tar';
+
+export function serveArchives(server: FastifyInstance, { access, clusters, options }: Tools): void {
+  server.addContentTypeParser(TAR, (_request, _body, done) => done(null));
+  server.post<{ Params: { node: string } }>('/images/:node', async (request, reply) => {
+    const { headers, params, query } = request;
+    const member = access.member(headers);
+    if (!member || !isOwnOrigin(headers, options.public))
+      return reply.code(403).send({ message: 'this is for members' });
+    if (headers['content-type'] !== TAR) return reply.code(415).send({ message: `send ${TAR}` });
+    const machine = (await clusters.visit(ownerFor(member, query)))?.machine(params.node);
+    const answer = machine?.power === 'on' && (await load(machine.socket, request.raw));
+    if (!answer) return reply.code(502).send({ message: 'the machine does not answer' });
+    return reply.code(answer.statusCode!).type('application/json').send(answer);
+  });
+}
+
+function load(socketPath: string, archive: IncomingMessage): Promise<IncomingMessage | undefined> {
+  return new Promise((resolve) => {
+    const call = { method: 'POST', path: '/images/load?quiet=1', headers: { 'content-type': TAR } };
+    const sent = ask({ socketPath, ...call }, resolve);
+    // An engine may refuse before all has come; the page has to get rid of the rest to hear it.
+    sent.on('error', () => resolve(undefined)).on('close', () => archive.resume());
+    archive.on('error', () => sent.destroy()).pipe(sent);
+  });
+}
