@@ -128,6 +128,9 @@ export async function checkHost(clusters = 1): Promise<HostCheck> {
   if (!(await hasNetem())) {
     notes.push('This kernel has no netem: links can be cut and lose packets, but not delay them.');
   }
+  if (!existsSync('/proc/net/nf_conntrack')) {
+    notes.push('This kernel has no /proc/net/nf_conntrack: the ways of requests are not drawn.');
+  }
   notes.push(...adviceOn(hostLimits(), { clusters, machines: LAB_MACHINES }));
   return { missing, notes };
 }

@@ -157,4 +157,11 @@ test("a container's facts by what its engine answers", () => {
   ]);
   expect(facts.host).toMatchObject({ net: 13, pid: 0, user: 16 });
   expect(facts.cgroup).toMatchObject({ cpuQuotaUs: 50_000, memoryLimit: 0, pidsLimit: 0 });
+  const ofBusybox = ['535', '514', 'root', 'S', '12m', '1:02', 'sleep 9'];
+  const cached = { ...stats, memory_stats: { usage: 900, stats: { inactive_file: 600 } } };
+  const few = factsOf(container, { Processes: [ofBusybox] }, cached, 7);
+  expect(few.processes).toMatchObject([
+    { pid: 535, uid: 0, command: 'sleep 9', memoryBytes: 12 * 2 ** 20, cpuUs: 62_000_000 },
+  ]);
+  expect(few.cgroup?.memoryBytes).toBe(300);
 });

@@ -5,7 +5,10 @@
 import type { Duplex } from 'node:stream';
 import { attempt, bothEnds, run, type CommandOptions } from '../room/command';
 
-const KNOWN = ['DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_TLS_VERIFY', 'DOCKER_CONTEXT', 'HOME'];
+const KNOWN = [
+  ...['DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_TLS_VERIFY', 'DOCKER_CONTEXT'],
+  ...['HOME', 'SSH_AUTH_SOCK'],
+];
 
 /** The label that names a container's cluster. */
 export const SESSION = 'drydock.session';

@@ -28,7 +28,11 @@ export interface Inspected {
 }
 
 interface Stats {
-  readonly memory_stats: { readonly usage?: number; readonly limit?: number };
+  readonly memory_stats: {
+    readonly usage?: number;
+    readonly limit?: number;
+    readonly stats?: Readonly<Record<string, number>>;
+  };
   readonly cpu_stats: {
     readonly cpu_usage: { readonly total_usage: number };
     online_cpus?: number;
@@ -43,8 +47,11 @@ interface Top {
 const ANSWER_MS = 8000;
 /** Columns of `ps`; the last may hold spaces. */
 const COLUMNS = 'pid,ppid,uid,stat,rss,time,pidns,mntns,netns,utsns,ipcns,userns,args';
+/** Those that busybox's has too, as on Alpine. */
+const FEW_COLUMNS = 'pid,ppid,user,stat,rss,time,args';
 /** The engine's settings by which a container lives in its machine's namespace. */
 const SHARING = { pid: 'PidMode', net: 'NetworkMode', uts: 'UTSMode', ipc: 'IpcMode' } as const;
+const NOBODY = 65_534;
 const PERIOD_US = 100_000;
 const NOTHING: NamespaceIds = { mnt: 0, pid: 0, net: 0, uts: 0, ipc: 0, user: 0, cgroup: 0 };
 
@@ -52,9 +59,10 @@ export async function factsByApi(socket: string, container: Inspected): Promise<
   const at = Math.round(performance.now() * 1000);
   const { Id, State } = container;
   if (State.Pid === 0) return factsOf(container, undefined, undefined, at);
-  const ps = encodeURIComponent(`-o ${COLUMNS}`);
+  const topWith = (flags: string) =>
+    get<Top>(socket, `/containers/${Id}/top?ps_args=${encodeURIComponent(flags)}`);
   const [top, stats] = await Promise.all([
-    get<Top>(socket, `/containers/${Id}/top?ps_args=${ps}`),
+    topWith(`-o ${COLUMNS}`).then((all) => all ?? topWith(`-o ${FEW_COLUMNS}`)),
     get<Stats>(socket, `/containers/${Id}/stats?stream=0&one-shot=1`),
   ]);
   return factsOf(container, top, stats, at);
@@ -92,7 +100,7 @@ export function factsOf(
     ...{ host, processes, at },
     cgroup: stats && {
       path: `/docker/${Id}`,
-      memoryBytes: stats.memory_stats.usage ?? 0,
+      memoryBytes: memoryIn(stats),
       memoryLimit: number('Memory'),
       cpuUs: stats.cpu_stats.cpu_usage.total_usage / 1000,
       ...{ cpuQuotaUs: quota, cpuPeriodUs: period },
@@ -108,15 +116,30 @@ export function factsOf(
   };
 }
 
-function processOf(row: readonly string[]): XrayProcess {
-  const [pid = 0, ppid = 0, uid = 0] = row.slice(0, 3).map(Number);
+/** As `docker stats` counts it: without the files that the kernel can forget. */
+function memoryIn({ memory_stats: { usage = 0, stats = {} } }: Stats): number {
+  const cache = stats['total_inactive_file'] ?? stats['inactive_file'] ?? 0;
+  return cache < usage ? usage - cache : usage;
+}
+
+/** busybox writes 12m for 12288. */
+function kilobytesIn(size: string): number {
+  return parseFloat(size) * (size.endsWith('g') ? 2 ** 20 : size.endsWith('m') ? 2 ** 10 : 1);
+}
+
+function processOf(given: readonly string[]): XrayProcess {
+  const isFew = given.length === FEW_COLUMNS.split(',').length;
+  const row = isFew ? given.toSpliced(6, 0, ...Array<string>(6).fill('0')) : given;
+  const [pid = 0, ppid = 0] = row.slice(0, 2).map(Number);
+  // Of users by name, only root's number is known.
+  const uid = row[2] === 'root' ? 0 : /^\d+$/.test(row[2] ?? '') ? Number(row[2]) : NOBODY;
   const [state = '?', memory = '0', time = '0'] = row.slice(3, 6);
   const [pidns = 0, mnt = 0, net = 0, uts = 0, ipc = 0, user = 0] = row
     .slice(6, 12)
     .map((id) => Number(id) || 0);
   return {
     ...{ pid, ppid, uid, innerPid: 0, state: state[0] ?? '?', command: row.slice(12).join(' ') },
-    memoryBytes: Number(memory) * 1024,
+    memoryBytes: kilobytesIn(memory) * 1024,
     cpuUs: secondsIn(time) * 1_000_000,
     namespaces: { pid: pidns, mnt, net, uts, ipc, user, cgroup: 0 },
   };

@@ -217,14 +217,16 @@ export class Answers {
   }
 }
 
-/** The blobs that a manifest, of either kind, cannot do without. */
+/** The blobs that a manifest cannot do without, or the manifests of a list. */
 function digestsIn(bytes: Buffer): string[] {
+  type Part = { readonly digest: string };
   try {
-    const { config, layers } = JSON.parse(bytes.toString()) as {
-      readonly config: { readonly digest: string };
-      readonly layers: readonly { readonly digest: string }[];
+    const { config, layers, manifests } = JSON.parse(bytes.toString()) as {
+      readonly config: Part;
+      readonly layers: readonly Part[];
+      readonly manifests?: readonly Part[];
     };
-    const digests = [config, ...layers].map(({ digest }) => digest);
+    const digests = (manifests ?? [config, ...layers]).map(({ digest }) => digest);
     if (digests.every((digest) => DIGEST.test(digest))) return digests;
   } catch {
     // Said below.

@@ -64,6 +64,12 @@ it('gives an image by its tag, once all of it is there', async () => {
   await push('alice', 'alice/app', 'settings');
   expect((await ask('alice', 'PUT', place, manifest)).status).toBe(201);
   expect(await (await ask('', 'GET', place)).text()).toBe(manifest);
+  const mediaType = 'application/vnd.docker.distribution.manifest.list.v2+json';
+  const listOf = (text: string) =>
+    JSON.stringify({ mediaType, manifests: [{ digest: digestOf(text) }] });
+  expect((await ask('alice', 'PUT', `${place}-all`, listOf('another'))).status).toBe(400);
+  expect((await ask('alice', 'PUT', `${place}-all`, listOf(manifest))).status).toBe(201);
+  expect((await ask('', 'GET', `${place}-all`)).headers.get('content-type')).toBe(mediaType);
 });
 
 it('refuses what is wrong, of somebody else, too large or no name', async () => {
