@@ -25,7 +25,7 @@ export function tell(screens: Screens, crash: Crash | undefined, now: number): T
   const others = Object.keys(screens).filter((name) => name !== crash?.node);
   if (!crash) {
     return {
-      text: `Three machines run one web site, in six copies. ${leader ?? 'One'} leads them, and the green dots are its visitors.`,
+      text: `Three machines run one web site, in six copies. ${leader ?? 'One'} leads them. Green dots on the lines are visits; the others are the machines talking.`,
       isCalm: leader !== undefined,
     };
   }

@@ -145,7 +145,9 @@ function drawDots(
   const told = new Set<string>();
   drawn.length = 0;
   context.font = "12px 'Inter Variable', sans-serif";
-  for (const flight of state.flights) {
+  // Messages that leave together lie on each other: requests, which texts point at, come last and are seen.
+  const rank = ({ channel }: Flight) => Number(channel === 'request');
+  for (const flight of state.flights.toSorted((a, b) => rank(a) - rank(b))) {
     const progress = progressOf(flight, now, wall, scene.seen);
     const from = places.get(flight.from);
     const to = places.get(flight.to);
