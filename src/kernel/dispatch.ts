@@ -15,6 +15,7 @@ import * as sockets from './socket-calls';
 import { SysError, type Errno, type Syscall } from './syscalls';
 import * as terminals from './terminal-calls';
 import * as time from './time-calls';
+import { ptrace, traced } from './tracing';
 
 type Handler<K extends Syscall['call']> = (
   kernel: Kernel,
@@ -62,6 +63,9 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   tcgetattr: terminals.tcgetattr,
   tcsetattr: terminals.tcsetattr,
   winsize: terminals.winsize,
+  openpty: terminals.openpty,
+  resizepty: terminals.resizepty,
+  setctty: terminals.setctty,
   tcgetpgrp: terminals.tcgetpgrp,
   tcsetpgrp: terminals.tcsetpgrp,
   memory: processes.memory,
@@ -85,6 +89,8 @@ const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
   unshare,
   sethostname: processes.sethostname,
   uname: processes.uname,
+  ptrace,
+  traced,
   clock: time.clock,
   sleep: time.sleep,
   awaitchange: time.awaitchange,

@@ -18,6 +18,7 @@ export type { Attributes, FileSystem, Inode, MagicTarget, NewInode } from './fil
 export { MemoryFileSystem, MemoryInode, type MemoryFileSystemOptions } from './files/memory';
 export { Mount, MountNamespace, type MountOptions, type Place, samePlace } from './files/mounts';
 export { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
+export { askRemote } from './files/remote-calls';
 export { removeTree } from './files/trees';
 export { Watches } from './files/watches';
 export { find, pathOf, walk, type Walked, type Walker } from './files/walk';
@@ -48,6 +49,7 @@ export {
   type TerminalOptions,
   TerminalRegistry,
 } from './terminal/terminal';
+export type { TraceEvent } from './tracing';
 export { UnixListener, UnixSocket } from './unix-socket';
 export { UNAME } from './uname';
 export { unknownProgram } from './unknown-program';

@@ -97,6 +97,7 @@ export class Lifecycle {
     if (copies > COPIES_MAX) throw new SysError('EAGAIN');
     const child = this.create(birth, made.childPidNamespace);
     child.copies = copies;
+    if (parent.tracedBy?.follows) parent.tracedBy.seize(child);
     for (const signal of [...parent.inheritedIgnores, ...(options.ignore ?? [])]) {
       child.actions.set(signal, 'ignore');
       child.inheritedIgnores.add(signal);
@@ -304,6 +305,8 @@ export class Lifecycle {
     this.kernel.scheduler.retire(process);
     this.kernel.dropPending(process);
     process.phase = 'zombie';
+    process.tracedBy?.ended(process, status);
+    process.tracing?.detach();
     process.exitStatus = status;
     process.report = undefined;
     process.cgroup.members.delete(process);

@@ -13,6 +13,7 @@ import type { Kernel } from './kernel';
 import type { Namespaces, PidNamespace, PidNumbers } from './namespaces';
 import type { Signal, Syscall, WaitStatus } from './syscalls';
 import type { Terminal } from './terminal/terminal';
+import type { Tracing } from './tracing';
 import type { Waiter, WaitQueue } from './wait-queue';
 
 /** Thrown where whoever was told of a process failed, and not the process: its machine is broken. */
@@ -68,6 +69,8 @@ export interface Progress {
   written?: number;
   /** Something of the call's own: a lookup under way, a connection being made, a token. */
   pending?: unknown;
+  /** What it has asked of a remote filesystem; no caught signal ends that waiting. */
+  asked?: Map<string, unknown>;
 }
 
 export interface Credentials {
@@ -145,6 +148,11 @@ export class Process implements Waiter {
   /** For waitpid: stopped or continued and not yet told. */
   report: WaitStatus | undefined;
   exitStatus: ExitStatus | undefined;
+  /** Of those whom it has seized. */
+  tracing: Tracing | undefined;
+  tracedBy: Tracing | undefined;
+  /** Its tracer has not yet let it go on. */
+  isTraceStopped = false;
 
   /** Its nodes in the procfs mounts that were looked into. */
   readonly procNodes = new Map<string, unknown>();
@@ -191,7 +199,7 @@ export class Process implements Waiter {
   }
 
   get isHeld(): boolean {
-    return this.stopped || this.cgroup.isFrozen;
+    return this.stopped || this.isTraceStopped || this.cgroup.isFrozen;
   }
 
   /** R, S, T, Z as in /proc/PID/stat. */

@@ -14,6 +14,7 @@ import { callCost } from './costs';
 import type { Step } from './continuation';
 import { dispatch } from './dispatch';
 import { errnoText } from './errno-text';
+import { Unanswered } from './files/remote-calls';
 import type { Kernel } from './kernel';
 import { LoadAverage } from './load-average';
 import { ListenerFault, type Process } from './process';
@@ -235,18 +236,24 @@ export class Scheduler implements Wakeable {
         this.writer = WRITES.has(request.call) ? process : undefined;
         value = dispatch(this.kernel, process, request);
       } catch (thrown) {
-        if (!(thrown instanceof SysError)) throw thrown;
-        error = thrown;
+        if (thrown instanceof Unanswered) value = BLOCKED;
+        else if (thrown instanceof SysError) error = thrown;
+        else throw thrown;
       } finally {
         this.writer = undefined;
       }
       // It may have killed or replaced itself.
-      if (!process.isAlive || process.request !== request) return false;
+      if (!process.isAlive || process.request !== request) {
+        if (request.call === 'exec') process.tracedBy?.done(process, request, 0);
+        return false;
+      }
       if (value === BLOCKED) {
+        process.tracedBy?.waits(process, request);
         if (!this.block(process)) return false;
         error = new SysError('EINTR', process.interrupt);
         process.interrupt = undefined;
       }
+      process.tracedBy?.done(process, request, value, error?.errno);
       this.kernel.dropPending(process);
       process.progress = {};
       this.proceed(process, value, error);
@@ -256,7 +263,7 @@ export class Scheduler implements Wakeable {
 
   /** Leaves it waiting; true if a caught signal interrupts it at once. */
   private block(process: Process): boolean {
-    if (process.interrupt) {
+    if (process.interrupt && !process.progress.asked) {
       process.leaveQueues();
       this.kernel.runtime.cancelTimer(process.timer);
       process.timer = undefined;
@@ -293,7 +300,7 @@ export class Scheduler implements Wakeable {
     const work = this.kernel.disk.takeWork();
     const reader = request.call === 'write' ? slowReader(process, request.fd) : undefined;
     const cost = work + callCost(request, reader);
-    if (process.graceCalls > 0 && !NOT_TYPED.has(request.call)) {
+    if (process.graceCalls > 0 && !process.tracedBy && !NOT_TYPED.has(request.call)) {
       process.graceCalls--;
       process.cpuUs += cost;
       process.timer = undefined;

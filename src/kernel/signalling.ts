@@ -23,6 +23,7 @@ export class Signalling {
    */
   send(process: Process, signal: Signal, sender?: Process): void {
     if (!process.isAlive) return;
+    if (signal !== 'KILL') process.tracedBy?.signalled(process, signal);
     if (signal === 'CONT') this.resume(process);
     else if (defaultAction(signal) === 'stop') drop(process.heldSignals, 'CONT');
     const action = process.actions.get(signal) ?? 'default';

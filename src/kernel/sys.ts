@@ -7,6 +7,7 @@ import type { ApiRequest } from '../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 import { SysError } from './syscalls';
 import type * as T from './syscalls';
+import type { TraceEvent } from './tracing';
 
 function* call<R>(request: T.Syscall): T.Sys<R> {
   return (yield request) as R;
@@ -179,6 +180,13 @@ export const tcsetattr = (fd: number, settings: T.Termios) =>
   call<void>({ call: 'tcsetattr', fd, settings });
 export const winsize = (fd: number) =>
   call<{ cols: number; rows: number }>({ call: 'winsize', fd });
+/** [master, slave] of a new terminal. */
+export const openpty = (cols: number, rows: number) =>
+  call<readonly [number, number]>({ call: 'openpty', cols, rows });
+export const resizepty = (master: number, cols: number, rows: number) =>
+  call<void>({ call: 'resizepty', fd: master, cols, rows });
+/** Makes it the controlling terminal of the session. */
+export const setctty = (fd: number) => call<void>({ call: 'setctty', fd });
 export const tcgetpgrp = (fd: number) => call<number>({ call: 'tcgetpgrp', fd });
 export const tcsetpgrp = (fd: number, pgid: number) => call<void>({ call: 'tcsetpgrp', fd, pgid });
 
@@ -218,6 +226,11 @@ export const setns = (pid: number, kinds: readonly T.NamespaceKind[]) =>
 export const unshare = (kinds: readonly T.NamespaceKind[]) =>
   call<void>({ call: 'unshare', kinds });
 export const sethostname = (name: string) => call<void>({ call: 'sethostname', name });
+/** Seizes a process, and with `follows` the children that it will have. */
+export const ptrace = (pid: number, follows: boolean) =>
+  call<void>({ call: 'ptrace', pid, follows });
+/** Lets those who were seized go on until there is something to tell. ECHILD when none is left. */
+export const traced = () => call<readonly TraceEvent[]>({ call: 'traced' });
 export const uname = () =>
   call<{ sysname: string; nodename: string; release: string; version: string; machine: string }>({
     call: 'uname',

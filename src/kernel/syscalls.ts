@@ -307,6 +307,9 @@ export type Syscall =
   | { call: 'tcgetattr'; fd: number }
   | { call: 'tcsetattr'; fd: number; settings: Termios }
   | { call: 'winsize'; fd: number }
+  | { call: 'openpty'; cols: number; rows: number }
+  | { call: 'resizepty'; fd: number; cols: number; rows: number }
+  | { call: 'setctty'; fd: number }
   | { call: 'tcgetpgrp'; fd: number }
   | { call: 'tcsetpgrp'; fd: number; pgid: number }
   // processes
@@ -331,6 +334,8 @@ export type Syscall =
   | { call: 'unshare'; kinds: readonly NamespaceKind[] }
   | { call: 'sethostname'; name: string }
   | { call: 'uname' }
+  | { call: 'ptrace'; pid: number; follows: boolean }
+  | { call: 'traced' }
   // time and chance
   | { call: 'clock' }
   | { call: 'sleep'; us: number }

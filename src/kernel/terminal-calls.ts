@@ -1,7 +1,12 @@
 /** System calls on terminals: settings, size, the foreground group (`drivers/tty/tty_io.c`). */
+import { Description } from './descriptors';
+import { DevPts } from './files/devpts';
+import { find } from './files/walk';
 import type { Kernel } from './kernel';
+import { walkerOf } from './lifecycle';
 import type { Process } from './process';
 import { SysError, type Syscall, type Termios } from './syscalls';
+import { MasterFile } from './terminal/master-file';
 import type { Terminal } from './terminal/terminal';
 import { waitOn } from './waiting';
 
@@ -31,6 +36,26 @@ export function tcsetattr(_kernel: Kernel, process: Process, call: Call<'tcsetat
 export function winsize(_kernel: Kernel, process: Process, call: Call<'winsize'>): unknown {
   const { cols, rows } = terminalOf(process, call.fd);
   return { cols, rows };
+}
+
+/** In the devpts that the process sees. */
+export function openpty(kernel: Kernel, process: Process, call: Call<'openpty'>): unknown {
+  const { fs } = find(walkerOf(process), '/dev/pts').inode;
+  const registry = fs instanceof DevPts ? fs.registry : kernel.terminals;
+  const master = new MasterFile(kernel, registry, call.cols, call.rows);
+  return [master, master.slave.openSlave()].map((file) =>
+    process.descriptors.add(new Description(file, true, true)),
+  );
+}
+
+export function resizepty(_kernel: Kernel, process: Process, call: Call<'resizepty'>): void {
+  const { file } = process.descriptors.get(call.fd);
+  if (!(file instanceof MasterFile)) throw new SysError('ENOTTY');
+  file.slave.resize(call.cols, call.rows);
+}
+
+export function setctty(_kernel: Kernel, process: Process, call: Call<'setctty'>): void {
+  terminalOf(process, call.fd).adopt(process.session, process.group);
 }
 
 export function tcgetpgrp(_kernel: Kernel, process: Process, call: Call<'tcgetpgrp'>): number {

@@ -40,6 +40,7 @@ const CALLS = {
   setns: ['setns'],
   unshare: ['unshare'],
   kill: ['kill'],
+  ptrace: ['ptrace'],
   sethostname: ['sethostname'],
   connect: ['socket', 'connect'],
   listen: ['socket', 'bind', 'listen'],

@@ -18,6 +18,8 @@ export const PTS_MAJOR = 136;
 export interface TerminalListener {
   /** Bytes for the screen; a character of UTF-8 may be split over two of them. */
   onTerminalOutput(terminal: Terminal, data: Uint8Array): void;
+  /** No process has it open any more. */
+  onTerminalLeft?(): void;
 }
 
 export interface TerminalOptions {
@@ -85,6 +87,10 @@ export class Terminal implements LineDriver {
     if (this.hungUp) throw new SysError('EIO');
     this.openCount++;
     return new TerminalFile(this);
+  }
+
+  closeSlave(): void {
+    if (--this.openCount === 0) this.listener.onTerminalLeft?.();
   }
 
   /** Keys. The readers get their turn at once, without virtual time passing, until they block. */
@@ -219,7 +225,7 @@ export class TerminalFile implements OpenFile {
   }
 
   close(): void {
-    this.terminal.openCount--;
+    this.terminal.closeSlave();
   }
 }
 
