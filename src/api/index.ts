@@ -14,6 +14,7 @@ export * from './published-ports';
 export * from './reference';
 export * from './router';
 export * from './screen';
+export * from './sftp';
 export * from './shared-files';
 export * from './swarm-wire';
 export * from './versions';

@@ -42,7 +42,9 @@ export function needsScript(lab: Lab): string {
   const text = commands.join('\n');
   const all = `${setup}\n${text}`;
   const installed = new Set((all.match(/\b(install|apk add)\b.*/g) ?? []).join(' ').split(/\s+/));
-  const programs = programsOf(text).filter((name) => !setup.includes(`/bin/${name}`));
+  const comesAlong = (name: string) =>
+    setup.includes(`/bin/${name}`) || (name === 'ssh-keygen' && /\bopenssh\b/.test(text));
+  const programs = programsOf(text).filter((name) => !comesAlong(name));
   const images = imagesOf(text, all, files);
   const withFiles = [text, ...files.map((file) => file.text)].join('\n');
   const repositories = [...all.matchAll(CLONES)].map(([, url]) => url!);

@@ -29,10 +29,16 @@ import {
   type Waiter,
 } from '../kernel';
 import {
+  accountOf,
   frame,
   FrameReader,
+  isAdmitted,
+  methodsOf,
   requestOf,
   SSH_PORT,
+  SSHD_CONFIG,
+  TRIES_MAX,
+  type Account,
   type Frame,
   type Kind,
   type SshRequest,
@@ -119,6 +125,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
   private terminal: Terminal | undefined;
   private input: InputPipe | undefined;
   private pid = 0;
+  private refusals = 0;
   private exitCode: number | undefined;
   private isOver = false;
   private isScheduled = false;
@@ -157,7 +164,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
   }
 
   private take({ kind, body }: Frame): void {
-    if (kind === 'open' && this.pid === 0) this.open(requestOf(body));
+    if (kind === 'open' && this.pid === 0 && !this.isLast) this.open(requestOf(body));
     else if (kind === 'in') {
       if (this.terminal) this.terminal.input(body);
       else this.input?.feed(body);
@@ -170,17 +177,24 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
 
   private open(request: SshRequest | undefined): void {
     const { kernel } = this.server;
-    const isKnown =
-      request !== undefined &&
-      readHostFile(kernel, '/etc/passwd')
-        .split('\n')
-        .some((line) => line.startsWith(`${request.user}:`));
-    if (!isKnown || !request.isTrusted) {
-      this.put('refused');
-      this.finish();
+    const account = request && this.admitted(request);
+    if (!account) {
+      this.put('refused', methodsOf(this.config).join(','));
+      if (!request || ++this.refusals === TRIES_MAX) this.finish();
       return;
     }
     this.put('open');
+    if (request.subsystem !== undefined) {
+      const { uid, gid, groups, home } = account;
+      const cwd = attempt(() => kernel.find(home)) instanceof SysError ? '/' : home;
+      const server = { program: 'sftp-server', argv: ['sftp-server'], env: {}, uid, gid, groups };
+      const pid = attempt(() =>
+        kernel.startProcess({ ...server, cwd, stdio: this.onPipes(), listener: this }),
+      );
+      if (pid instanceof SysError) this.finish();
+      else this.pid = pid;
+      return;
+    }
     this.pid = kernel.startProcess({
       path: '/bin/bash',
       argv: loginOf(request),
@@ -189,6 +203,20 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
       stdio: request.tty ? this.onTerminal(request.tty) : this.onPipes(),
       listener: this,
     });
+  }
+
+  /** As on machines of a cloud, there are no passwords until somebody has set the server up. */
+  private get config(): string {
+    return readHostFile(this.server.kernel, SSHD_CONFIG) || 'PasswordAuthentication no';
+  }
+
+  private admitted(request: SshRequest): Account | undefined {
+    const read = (path: string) => readHostFile(this.server.kernel, path);
+    const account = accountOf(request.user, read('/etc/passwd'), read('/etc/group'));
+    if (!account || request.isTrusted) return account;
+    const authorizedKeys = read(`${account.home}/.ssh/authorized_keys`);
+    const papers = { config: this.config, shadow: read('/etc/shadow'), authorizedKeys };
+    return isAdmitted(request, account, papers) ? account : undefined;
   }
 
   private onTerminal(size: { cols: number; rows: number }): [OpenFile, OpenFile, OpenFile] {

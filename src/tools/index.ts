@@ -10,6 +10,14 @@ export {
   type Kind,
   type SshRequest,
 } from './ssh/frames';
+export {
+  accountOf,
+  isAdmitted,
+  methodsOf,
+  SSHD_CONFIG,
+  TRIES_MAX,
+  type Account,
+} from './ssh/admission';
 export { APT_OF_IMAGES } from './docker-packages';
 export { commandsOfScript, type ScriptCommand } from './script-commands';
 export { ABSENT as ABSENT_TOOLS } from './host-programs';

@@ -12,6 +12,9 @@ import { host } from './name-tools';
 import { PACKERS } from './packers';
 import { patch } from './patch';
 import { perl } from './perl';
+import { sshpass } from './ssh/log-in';
+import { sftpServer } from './ssh/sftp-server';
+import { sshd } from './ssh/sshd';
 import { envsubst } from './text-shapes';
 import type { Tool } from './tool';
 
@@ -20,6 +23,7 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...PACKERS,
   ...LINE_END_TOOLS,
   host,
+  ...[sftpServer, sshd, sshpass],
   ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, perl],
   // Debian's base has none.
   { ...patch, only: 'gnu' },

@@ -5,7 +5,7 @@
  */
 import { encodeUtf8, toBase64 } from '../../base';
 import { type ApiError } from '../../api';
-import { formatTime, goJson } from '../../go';
+import { cleanPath, formatTime, goJson } from '../../go';
 import {
   attempt,
   SysError,
@@ -32,7 +32,7 @@ import {
   safePath,
 } from '../../content';
 import { errnoWords } from '../errno-words';
-import type { Container } from './container';
+import type { Container, ContainerMount } from './container';
 import { ownNames, treeOf, type Cover } from './export';
 import { MountFailure } from './kernel-mounts';
 import { mergedFolder } from './mount-points';
@@ -77,10 +77,13 @@ function copyNamespace(core: EngineCore, container: Container): MountNamespace {
   if (container.hasBeenStarted)
     bindOwnFiles(kernel, namespace, container.id, hostConfig.ReadonlyRootfs);
   for (const mount of mountsByDepth(container))
-    if (mount.kind !== 'tmpfs')
+    if (mount.kind !== 'tmpfs' && !isRemote(core, mount))
       mountIfFits(kernel, container, namespace, { ...mount, copyUp: false });
   return namespace;
 }
+
+const isRemote = (core: EngineCore, { kind, source }: ContainerMount) =>
+  kind === 'volume' && (core.volumes.get(source)?.driver ?? 'local') !== 'local';
 
 /** A folder on a file keeps a container from starting, not from being read. */
 function mountIfFits(...args: Parameters<typeof mountOne>): void {
@@ -101,6 +104,10 @@ export function findPath(
   path: string,
   reference: string,
 ): FoundPath | ApiError {
+  const isBelow = ({ point }: ContainerMount) =>
+    `${cleanPath(`/${path}`)}/`.startsWith(`${point.Destination}/`);
+  if (container.mounts.some((mount) => isRemote(core, mount) && isBelow(mount)))
+    return { status: 501, message: 'not simulated: copying from and to a volume of a plugin' };
   const walker = walkerIn(core, container);
   const follow = /(^|\/)\.?$/.test(path);
   const found = attempt((): FoundPath => {

@@ -15,7 +15,7 @@ import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../.
 import type { ApiError } from '../../api';
 import type { Signal } from '../../kernel';
 import type { Completion, EngineCore } from '../core';
-import { unmountVolumes } from './volume-use';
+import { haveServersAnswered, unmountVolumes } from './volume-use';
 import { endBackground } from '../background';
 import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health';
 import type { Container, ExitWaiter } from './container';
@@ -118,6 +118,8 @@ export class Lifecycle implements Wakeable {
       runtime.setTimer(waitUs, this, 'attached', { container, completion });
       return;
     }
+    const waiter = new NetworkWaiter(this, container, completion);
+    if (!refusal && !haveServersAnswered(this.core, container, waiter)) return;
     const error = this.startNow(container, refusal);
     const answerUs = error ? FAILED_START_US : ANSWER_US;
     runtime.setTimer(answerUs, this, 'started', { container, completion, error });

@@ -20,6 +20,7 @@ import { findIn } from '../build/dockerfile/source';
 import { containerFolder } from '../core';
 import { shortLink } from '../files/short-link';
 import type { UnionFs } from '../files/union-fs';
+import { SSHFS } from '../plugins/sshfs-files';
 import { mountpointOf } from '../volumes/volumes';
 import { errnoWords } from '../errno-words';
 import type { Container, ContainerMount } from './container';
@@ -224,7 +225,9 @@ export function mountOne(
   const flags = mount.readOnly ? MS_BIND_REC | MS_RDONLY : MS_BIND_REC;
   const type = isDir ? 'dir' : 'file';
   const point = { id: container.layerId, path: target };
-  if (mount.copyUp) copyImageContent(container.fs, target, place.inode);
+  // The daemon cannot wait for another machine's files.
+  if (mount.copyUp && place.inode.fs.type !== SSHFS)
+    copyImageContent(container.fs, target, place.inode);
   makePointIn(kernel, namespace, point, { source: path, type, flags });
   kernel.bindMount(namespace, place, target, { readOnly: mount.readOnly, from: path });
 }

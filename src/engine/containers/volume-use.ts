@@ -1,46 +1,53 @@
-/** Mounts of the local volume driver while a container runs (moby `container.go: UnmountVolumes`). */
+/** Mounts of the volume drivers while a container runs (moby `container.go: UnmountVolumes`). */
 import type { ApiError } from '../../api';
 import type { EngineCore } from '../core';
-import { pluginMountpoint } from '../plugins/plugin';
+import type { MountWaiter } from '../plugins/sshfs-mounts';
 import { mountpointOf } from '../volumes/volumes';
 import type { Container } from './container';
 
-function pathsOf(container: Container): string[] {
-  return container.mounts
-    .filter(({ kind }) => kind === 'volume')
-    .map(({ source }) => mountpointOf(source));
+const volumesOf = (container: Container): string[] =>
+  container.mounts.filter(({ kind }) => kind === 'volume').map(({ source }) => source);
+
+/** The one driver that can be installed mounts folders over ssh. False: the waiter is told when to ask again. */
+export function haveServersAnswered(
+  core: EngineCore,
+  container: Container,
+  waiter: MountWaiter,
+): boolean {
+  return volumesOf(container).every((name) => {
+    const volume = core.volumes.get(name);
+    if (volume === undefined || volume.driver === 'local') return true;
+    const keyFolder = core.disk.plugins.get(volume.driver)?.mounts['sshkey'] ?? '';
+    return core.volumes.overSsh.isAnswered(name, volume.options ?? {}, keyFolder, waiter);
+  });
 }
 
 /** On an error nothing is left of it. */
 export function mountVolumes(core: EngineCore, container: Container): ApiError | undefined {
   const { volumes } = core;
   const done: string[] = [];
-  for (const { kind, source } of container.mounts) {
-    if (kind !== 'volume') continue;
-    const path = mountpointOf(source);
-    const volume = volumes.get(source);
-    const isLocal = volume === undefined || volume.driver === 'local';
-    const refused = isLocal
-      ? volumes.mounts.mount(path, volume?.options ?? null)
-      : nobodyServes(source);
+  for (const name of volumesOf(container)) {
+    const volume = volumes.get(name);
+    const refused =
+      volume === undefined || volume.driver === 'local'
+        ? volumes.mounts.mount(mountpointOf(name), volume?.options ?? null)
+        : volumes.overSsh.mount(name, mountpointOf(name));
     if (refused) {
-      for (const mounted of done) volumes.mounts.unmount(mounted);
+      for (const mounted of done) unmount(core, mounted);
       return refused;
     }
-    done.push(path);
+    done.push(name);
   }
   core.volumeEvents(container, 'mount');
   return undefined;
 }
 
-/** The one driver that can be installed mounts folders over ssh, and no machine here runs a server of that. */
-function nobodyServes(volume: string): ApiError {
-  const reason = 'sshfs command execute failed: exit status 1 (read: Connection reset by peer\n)';
-  const where = `error while mounting volume '${pluginMountpoint(volume)}'`;
-  return { status: 500, message: `${where}: VolumeDriver.Mount: ${reason}` };
+function unmount({ volumes }: EngineCore, name: string): void {
+  volumes.mounts.unmount(mountpointOf(name));
+  volumes.overSsh.unmount(name);
 }
 
 export function unmountVolumes(core: EngineCore, container: Container): void {
-  for (const path of pathsOf(container)) core.volumes.mounts.unmount(path);
+  for (const name of volumesOf(container)) unmount(core, name);
   core.volumeEvents(container, 'unmount');
 }

@@ -1,7 +1,6 @@
 /**
  * Engine plugins that are installed (moby `plugin/store.go`, `api/types/plugin.go`). The Hub of this world has
- * one, the volume driver of the tutorials; its program is not run: what it would mount are folders of machines
- * that run an ssh server, and there are none.
+ * one, the volume driver of the tutorials; what its program does is in sshfs-mounts.ts.
  */
 import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../api';
 import { sha256Hex } from '../../content';

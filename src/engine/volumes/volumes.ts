@@ -18,6 +18,7 @@ import { attempt, errnoText, removeTree, SysError, type Inode, type Kernel } fro
 import type { Events } from '../events';
 import { newId } from '../ids';
 import { pluginMountpoint, pluginName, type Plugin } from '../plugins/plugin';
+import { SshfsMounts } from '../plugins/sshfs-mounts';
 import { VolumeMounts } from './volume-mounts';
 
 export interface Volume {
@@ -76,6 +77,7 @@ function optionFlaw(options: Labels): string | undefined {
 
 export class Volumes {
   readonly mounts: VolumeMounts;
+  readonly overSsh: SshfsMounts;
 
   constructor(
     private readonly kernel: Kernel,
@@ -87,6 +89,7 @@ export class Volumes {
     private readonly createdAgain: boolean,
   ) {
     this.mounts = new VolumeMounts(kernel);
+    this.overSsh = new SshfsMounts(kernel);
   }
 
   private get store(): VolumeStore {
@@ -183,6 +186,7 @@ export class Volumes {
   }
 
   private erase(name: string): void {
+    this.overSsh.drop(name);
     this.removeFiles(name);
     this.store.volumes.delete(name);
   }

@@ -31,7 +31,7 @@ export function pathOfProgram(file: string, manager: Manager): string {
 }
 
 const noService = (name: string, image: string): Files => ({
-  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: servers of databases and ssh as packages; ${image}" >&2\nexit 125\n`,
+  [`/etc/init.d/${name}`]: `#!/bin/sh\necho "not simulated: servers of databases as packages; ${image}" >&2\nexit 125\n`,
 });
 
 const nginxConf = (user: string, includes: readonly string[], site = '') => `user ${user};
@@ -174,7 +174,9 @@ const FILES: readonly (readonly [names: RegExp, files: (manager: Manager) => Fil
       '/etc/ssh/sshd_config': SSHD_CONFIG,
       ...onDebian(manager, {
         '/etc/pam.d/sshd': 'session    required     pam_loginuid.so\n',
-        ...noService('ssh', 'use docker exec'),
+        '/etc/init.d/ssh': initScript('sshd', '{ mkdir -p /run/sshd && /usr/sbin/sshd; }'),
+        // Debian's package makes the server's keys, Alpine's does not.
+        '/etc/ssh/ssh_host_ecdsa_key': 'stands for a key: nothing is encrypted here\n',
       }),
     }),
   ],

@@ -31,7 +31,10 @@ export function importPlayWithDocker(source: string): Imported | undefined {
   const whole = withJoins(text, machines).replace(COMMANDS, (block) => time.command(block));
   for (const change of time.changes) lab.changes.add(change);
   if (/^(?!#).*\bpython (?!3)/m.test(whole)) lab.block('setup node1', PYTHON);
-  if (/^ *apk (add|update)\b/m.test(whole)) lab.block('setup node1', APK);
+  for (let i = 1; i <= machines; i++) {
+    if (/^ *apk (add|update)\b/m.test(whole)) lab.block(`setup node${i}`, APK);
+    if (/^ *adduser -D /m.test(whole)) lab.block(`setup node${i}`, ADDUSER);
+  }
   const [before = '', ...parts] = `\n${whole}`.split(new RegExp(`^(?=${level})`, 'm'));
   takeFences(lab, before, nodeOfTerm);
   for (const part of parts) {
@@ -53,6 +56,15 @@ apt-get update -qq
 exec apt-get install -y $(printf '%s\n' "$@" | sed '/^-/d; s/^bridge$/bridge-utils/; s/^openssh$/openssh-server/')
 END
 chmod +x /usr/local/bin/apk`;
+
+/** BusyBox's `adduser -D` asks nothing; Debian's does not know it. */
+const ADDUSER = `cat > /usr/local/bin/adduser <<'END'
+#!/bin/sh
+test "$1" = -D || exec /usr/sbin/adduser "$@"
+shift
+exec useradd -m "$@"
+END
+chmod +x /usr/local/bin/adduser`;
 
 /** "Copy the join command" is a command of the other machines. */
 function withJoins(text: string, machines: number): string {

@@ -128,11 +128,15 @@ function* takeAll(tool: Context, line: Line, place: string, way: Way): Sys<void>
 }
 
 /** Starts the other side's scp and joins it to us by two pipes. */
-function* callOther(tool: Context, host: string, words: readonly string[], port?: string) {
+function* callOther(
+  tool: Context,
+  host: string,
+  words: readonly string[],
+  options: readonly string[],
+) {
   const [itsInput, output] = yield* sys.pipe();
   const [input, itsOutput] = yield* sys.pipe();
   const path = (yield* findProgram(tool.env, 'ssh')) ?? '/usr/bin/ssh';
-  const options = port === undefined ? [] : ['-p', port];
   const pid = yield* sys.spawn({
     path,
     argv: ['ssh', '-T', ...options, host, ['scp', ...words].join(' ')],
@@ -154,7 +158,7 @@ const quoted = (path: string) => `'${path.replaceAll("'", "'\\''")}'`;
 const remoteOf = (text: string) => /^((?:[^@/:]+@)?[^/:]+):(.*)$/.exec(text) ?? undefined;
 
 function* runScp(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({
+  const { flags, all, operands } = yield* tool.options({
     short: '346ABCOpqRrsTvtfdc:D:F:i:J:l:o:P:S:X:',
   });
   const isDeep = flags.has('r') || flags.has('R');
@@ -184,6 +188,9 @@ function* runScp(tool: Context): Sys<number> {
   const target = operands.at(-1)!;
   const [, toHost, toPath] = remoteOf(target) ?? [];
   const options = isDeep ? ['-r'] : [];
+  const forSsh = all.flatMap(([flag, value]) =>
+    'Pio'.includes(flag) ? [`-${flag.toLowerCase()}`, value!] : [],
+  );
   for (const source of operands.slice(0, -1)) {
     const [, fromHost, fromPath] = remoteOf(source) ?? [];
     if (fromHost !== undefined && toHost !== undefined)
@@ -202,7 +209,7 @@ function* runScp(tool: Context): Sys<number> {
     }
     const isUp = toHost !== undefined;
     const words = [isUp ? '-t' : '-f', ...options, quoted((isUp ? toPath : fromPath) || '.')];
-    const { line, pid } = yield* callOther(tool, (toHost ?? fromHost)!, words, values.get('P'));
+    const { line, pid } = yield* callOther(tool, (toHost ?? fromHost)!, words, forSsh);
     if (isUp) yield* sendAll(tool, line, [source], { isDeep, tell });
     else yield* takeAll(tool, line, target, { isDeep, tell });
     yield* sys.close(line.output);

@@ -1,14 +1,12 @@
 /**
  * ssh, from one machine to another. Models OpenSSH 9.2 `ssh.c`, `clientloop.c`. Differs: the machines know each
- * other's keys from the start, so none asks whether to go on or for a password; nothing is forwarded.
+ * other's keys from the start, and of other servers it does not ask whether to go on; nothing is forwarded.
  */
 import { decodeUtf8 } from '../../base';
 import { errnoText, sys, SysError, type Sys, type Termios } from '../../kernel';
-import { ToolExit, type Context, type Tool } from '../tool';
-import { frame, HEAD_BYTES, headOf, SSH_PORT, type Frame } from './frames';
-
-/** A machine has one, a container does not. */
-export const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
+import { ToolExit, type Context, type Options, type Tool } from '../tool';
+import { frame, nextFrame, SSH_PORT } from './frames';
+import { logIn } from './log-in';
 
 const USAGE = `usage: ssh [-46AaCfGgKkMNnqsTtVvXxYy] [-B bind_interface] [-b bind_address]
            [-c cipher_spec] [-D [bind_address:]port] [-E log_file]
@@ -42,26 +40,6 @@ function* connect(tool: Context, host: string, port: number): Sys<number> {
   const fd = yield* sys.attemptExcept(sys.connect(found.addresses[0]!, port), 'EINTR');
   if (!(fd instanceof SysError)) return fd;
   return yield* fail(tool, `ssh: connect to host ${host} port ${port}: ${errnoText(fd.errno)}`);
-}
-
-/** Exactly so many bytes; fewer where the connection ends. */
-function* readWhole(fd: number, length: number): Sys<Uint8Array> {
-  const all = new Uint8Array(length);
-  let at = 0;
-  while (at < length) {
-    const part = yield* sys.read(fd, length - at);
-    if (part.length === 0) return all.subarray(0, at);
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
-}
-
-function* nextFrame(fd: number): Sys<Frame | undefined> {
-  const head = yield* readWhole(fd, HEAD_BYTES);
-  if (head.length < HEAD_BYTES) return undefined;
-  const { kind, length } = headOf(head);
-  return { kind, body: yield* readWhole(fd, length) };
 }
 
 const sizeText = (size: { cols: number; rows: number }) => JSON.stringify(size);
@@ -104,11 +82,24 @@ const RAW: Partial<Termios> = {
   opost: false,
 };
 
+/** They may stand on both sides of the destination. */
+function* optionsOf(tool: Context): Sys<Options> {
+  const short = '46AaCfGgKkMNnqsTtVvXxYyB:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:P:R:S:W:w:';
+  const before = yield* tool.options({ short, posix: true });
+  const [target, ...rest] = before.operands;
+  if (target === undefined) return before;
+  const behind = yield* tool.options({ short, posix: true }, rest);
+  return {
+    flags: new Set([...before.flags, ...behind.flags]),
+    values: new Map([...behind.values, ...before.values]),
+    all: [...before.all, ...behind.all],
+    operands: [target, ...behind.operands],
+  };
+}
+
 function* runSsh(tool: Context): Sys<number> {
-  const { flags, values, operands } = yield* tool.options({
-    short: '46AaCfGgKkMNnqsTtVvXxYyB:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:P:R:S:W:w:',
-    posix: true,
-  });
+  const options = yield* optionsOf(tool);
+  const { flags, values, operands } = options;
   if (flags.has('V')) {
     yield* tool.say('OpenSSH_9.2p1 Debian-2+deb12u6, OpenSSL 3.0.16 11 Feb 2025\n');
     return 0;
@@ -126,20 +117,20 @@ function* runSsh(tool: Context): Sys<number> {
   const command = words.join(' ');
   const hasKeys = (yield* sys.isatty(0)) && !flags.has('n');
   const hasTerminal = hasKeys && !flags.has('T') && (command === '' || flags.has('t'));
-  const isTrusted = yield* sys.exists(HOST_KEY);
+  if (flags.has('s') && command !== 'sftp')
+    return yield* tool.notSimulated('other subsystems than sftp');
   const request = {
     user,
     term: tool.env['TERM'] ?? 'dumb',
-    isTrusted,
+    ...(flags.has('s') ? { subsystem: 'sftp' as const } : {}),
     ...(command === '' ? {} : { command }),
     ...(hasTerminal ? { tty: yield* sys.winsize(0) } : {}),
   };
-  yield* sys.write(fd, frame('open', JSON.stringify(request)));
-  const answer = yield* nextFrame(fd);
+  const answer = yield* logIn(tool, options, fd, host, request);
   if (!answer)
     return yield* fail(tool, 'kex_exchange_identification: Connection closed by remote host');
   if (answer.kind !== 'open')
-    return yield* fail(tool, `${user}@${host}: Permission denied (publickey).`);
+    return yield* fail(tool, `${user}@${host}: Permission denied (${decodeUtf8(answer.body)}).`);
   if (flags.has('n')) yield* sys.write(fd, frame('end'));
   const before = hasTerminal ? yield* sys.tcgetattr(0) : undefined;
   let status: number | undefined;
