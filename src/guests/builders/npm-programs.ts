@@ -52,9 +52,11 @@ export function* npmProgram(start: ProcessStart): Sys<number> {
   return yield* refuse(name, 'this program of an npm package');
 }
 
-/** Those that start others, and TypeScript's compiler. */
+/** Those that start others, TypeScript's compiler, and pkg. */
 const STARTERS: Readonly<Record<string, (start: ProcessStart) => Sys<number>>> = wordTable({
   tsc: onDemand('javascript', 'tsc'),
+  pkg: onDemand('javascript', 'pkg'),
+  'pkg-fetch': onDemand('javascript', 'pkg-fetch'),
   'ts-node': typed,
   'ts-node-esm': typed,
   tsx: typed,

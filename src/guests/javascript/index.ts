@@ -1,6 +1,7 @@
 /** The programs of Node's images. */
 export { node } from './node';
 export { npm, npxProgram } from './npm';
+export { packedNode, pkg, pkgFetch } from './pkg';
 export { tsc } from './tsc';
 export { yarn } from './yarn';
 /** For shells of other programs. */

@@ -1,6 +1,6 @@
 /** The programs of Node's images. */
 import type { Program, ProgramTable } from '../../kernel';
-import { node, npm, npxProgram, tsc, yarn } from '../javascript';
+import { node, npm, npxProgram, packedNode, pkg, pkgFetch, tsc, yarn } from '../javascript';
 
 export const programs: ProgramTable = new Map<string, Program>([
   ['node', node],
@@ -10,4 +10,7 @@ export const programs: ProgramTable = new Map<string, Program>([
   ['yarnpkg', yarn],
   ['pnpm', yarn],
   ['tsc', tsc],
+  ['pkg', pkg],
+  ['pkg-fetch', pkgFetch],
+  ['packed-node', packedNode],
 ]);

@@ -4,6 +4,7 @@
  */
 
 import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
+import { dotnetConf, javaeeDemo } from './compiled-lessons';
 import { buildme, goExample, hrefCounter, note } from './go-lessons';
 import { linkExtractor } from './link-extractor';
 
@@ -340,6 +341,8 @@ const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['golang/example', goExample],
   ['docker/labs', labs()],
   ['dockersamples/buildme', buildme],
+  ['dockersamples/javaee-demo', javaeeDemo],
+  ['dockersamples/dotnetconf19', dotnetConf],
   ['alexellis/href-counter', hrefCounter],
   ['dockersamples/todo-list-app', todoProject],
   [

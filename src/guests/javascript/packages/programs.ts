@@ -24,7 +24,7 @@ const SAME = new Set(
   (
     'astro browserify c8 concurrently create-react-app cross-env cypress esbuild eslint forever gatsby grunt ' +
     'gulp http-server jest json-server knex lerna less lint-staged live-server local-web-server mkdirp mocha ' +
-    'next nodemon nuxt nyc parcel pm2 prettier prisma react-scripts rimraf rollup sass serve stylus supervisor ' +
+    'next nodemon nuxt nyc parcel pkg pkg-fetch pm2 prettier prisma react-scripts rimraf rollup sass serve stylus supervisor ' +
     'tailwindcss terser ts-node ts-node-dev tsup tsx turbo typeorm uglify-js vite vitest wait-port webpack'
   ).split(' '),
 );
@@ -36,7 +36,7 @@ export function programsOf(name: string): readonly string[] {
 
 /** Packages that are nothing but a program, which runs here. */
 const RUNS = new Set(
-  'cross-env http-server live-server local-web-server mkdirp nodemon rimraf serve supervisor'.split(
+  'cross-env http-server live-server local-web-server mkdirp nodemon pkg pkg-fetch rimraf serve supervisor'.split(
     ' ',
   ),
 );
