@@ -6,12 +6,14 @@ import type { Program, ProgramTable } from '../kernel';
 import { onDemand, provide } from './on-demand';
 
 const PARTS = {
-  javascript: 'node/40000/38912 npm npx yarn yarnpkg pnpm tsc',
+  javascript:
+    'node/40000/38912 npm npx yarn yarnpkg pnpm tsc pkg pkg-fetch packed-node/40000/38912',
   python:
     'python3/18000/9216 pip virtualenv uv uvx poetry pipenv python2 python-with-flask python2-with-flask ' +
     'python-modules',
   go: 'go gofmt go-program air',
   php: 'php//20480 php-fpm//12288 apache2-foreground//16384',
+  ruby: 'ruby/60000/20480 irb/60000/20480 gem bundle ruby-program/60000/20480',
   web:
     'nginx//2560 nginx-worker nginx-entrypoint nginx-entrypoint-part httpd//5120 apachectl apache2 apache2ctl htpasswd ' +
     'traefik wordpress httpbin',
@@ -22,7 +24,7 @@ const PARTS = {
     'mysql-entrypoint mysqld mariadbd mysql mysqladmin mysqldump postgres-entrypoint postgres psql pg_isready pg_dump ' +
     'pg_dumpall pg_restore createdb dropdb createuser dropuser',
   mongo: 'mongo-entrypoint mongod mongo mongosh mongoimport',
-  utilities: 'socat ssh-keygen stress supervisord//20480',
+  utilities: 'socat ssh-keygen strace stress supervisord//20480',
   lessons:
     'coins-rng coins-hasher coins-webui coins-worker voting-vote voting-result voting-wait voting-worker ' +
     'swarm-visualizer flow-proxy flow-listener',
@@ -35,6 +37,7 @@ const LOADERS = {
   python: () => import('./parts/python'),
   go: () => import('./parts/go'),
   php: () => import('./parts/php'),
+  ruby: () => import('./parts/ruby'),
   web: () => import('./parts/web'),
   stores: () => import('./parts/stores'),
   databases: () => import('./parts/databases'),

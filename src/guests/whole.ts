@@ -7,6 +7,7 @@ import { programs as lessons } from './parts/lessons';
 import { programs as mongo } from './parts/mongo';
 import { programs as php } from './parts/php';
 import { programs as python } from './parts/python';
+import { programs as ruby } from './parts/ruby';
 import { programs as stores } from './parts/stores';
 import { programs as utilities } from './parts/utilities';
 import { programs as web } from './parts/web';
@@ -20,6 +21,7 @@ const WHOLE = {
   mongo,
   php,
   python,
+  ruby,
   stores,
   utilities,
   web,

@@ -1,5 +1,5 @@
 /**
- * The Python, JavaScript, Go and PHP that guests run, their libraries and packages, are files that
+ * The Python, JavaScript, Go, PHP and Ruby that guests run, their libraries and packages, are files that
  * interpreters and linters can read. The page, workers and tests get them as one file a language,
  * which this writes:
  *   npm run pack
@@ -8,13 +8,19 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const GUESTS = new URL('../guests/', import.meta.url).pathname;
-export const LANGUAGES = { python: '.py', javascript: '.js', go: '.go', php: '.php' } as const;
+export const LANGUAGES = {
+  python: '.py',
+  javascript: '.js',
+  go: '.go',
+  php: '.php',
+  ruby: '.rb',
+} as const;
 export type Language = keyof typeof LANGUAGES;
 
 /** Paths below the language's folder, in order. */
 export function filesOf(language: Language): readonly string[] {
   const ending = LANGUAGES[language];
-  const folders = language === 'php' ? ['library'] : ['library', 'packages'];
+  const folders = language === 'php' || language === 'ruby' ? ['library'] : ['library', 'packages'];
   const paths = folders.flatMap((folder) =>
     readdirSync(join(GUESTS, language, folder), { recursive: true }).map((each) =>
       join(folder, String(each)),
@@ -27,7 +33,7 @@ export const pathOf = (language: Language, file: string): string => join(GUESTS,
 
 /** As programs see it: without what it says to us at its top. */
 function guestText(language: Language, text: string): string {
-  if (language === 'go' || language === 'php') return text;
+  if (language === 'go' || language === 'php' || language === 'ruby') return text;
   if (language === 'javascript') return text.replace(/^\/\*\*[^]*?\*\//, '');
   const lines: string[] = [];
   for (const line of text.replace(/^(?:# .*\n)+/, '').split('\n')) {

@@ -13,9 +13,9 @@ const COMMANDS = [
   'docker run -d nobody/nothing',
   'docker run -d prom/pushgateway',
   'git clone https://github.com/nobody/nothing',
-  'git clone https://github.com/ibnesayeed/linkextractor',
+  'git clone https://github.com/dockersamples/dotnetconf19',
   'curl http://example.com localhost https://news.example.org/',
-  'apt-get install -y strace tree; strace ls; tree',
+  'apt-get install -y ltrace tree; ltrace ls; tree',
 ];
 
 test('what a lab needs and the machines lack is listed, and nothing else', () => {
@@ -28,9 +28,9 @@ test('what a lab needs and the machines lack is listed, and nothing else', () =>
     'the program kubectl',
     'the image nobody/nothing',
     'the repository https://github.com/nobody/nothing',
-    'in https://github.com/ibnesayeed/linkextractor: branch step6, which is in Ruby',
+    'in https://github.com/dockersamples/dotnetconf19: a program that prints, since no .NET runs here',
     'the site https://news.example.org',
-    'the program strace',
+    'the program ltrace',
     'what is in the image prom/pushgateway',
   ]);
 });

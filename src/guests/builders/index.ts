@@ -24,6 +24,7 @@ export const BUILDERS: readonly (readonly [name: string, program: Program])[] = 
 
 const COMPILES = 'compiles nothing: what it makes is there, and says so when it runs';
 const BY_NAME = 'installs packages by name only: to load one fails';
+const FEW_GEMS = 'has Sinatra, Rack, WEBrick, redis and Nokogiri; other gems come by name only';
 
 /** Programs that do not do their work, by name, with what they do instead. */
 export const STAND_INS: Readonly<Record<string, string>> = wordTable({
@@ -32,7 +33,8 @@ export const STAND_INS: Readonly<Record<string, string>> = wordTable({
       .split(' ')
       .map((name) => [name, COMPILES]),
   ),
-  ...Object.fromEntries('composer gem bundle pecl'.split(' ').map((name) => [name, BY_NAME])),
+  ...Object.fromEntries(['composer', 'pecl'].map((name) => [name, BY_NAME])),
+  ...Object.fromEntries(['gem', 'bundle'].map((name) => [name, FEW_GEMS])),
   zsh: 'is bash under another name',
   java: 'runs no program: a server answers "501 Not Implemented", any other ends',
   'built-program': 'was compiled by name only, and ends at once',

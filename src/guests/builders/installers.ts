@@ -1,6 +1,6 @@
 /**
- * Installers of other languages' packages, which stand there by name: PHP's extensions and Composer, Ruby's
- * gems and Bundler, Rust's targets, Node's corepack.
+ * Installers of other languages' packages, which stand there by name: PHP's extensions and Composer,
+ * Rust's targets, Node's corepack.
  */
 import { sys, type Program, type ProcessStart, type Sys } from '../../kernel';
 import { err, makeFolder, out, readIfThere, refuse, writeText } from './stand-in';
@@ -44,35 +44,6 @@ function* composer(start: ProcessStart): Sys<number> {
   yield* err(
     'composer: not simulated: packages stand in vendor/ by name only\nGenerating autoload files',
   );
-  return 0;
-}
-
-function* gem(start: ProcessStart): Sys<number> {
-  const [command = '', ...names] = wordsOf(start);
-  if (/^(update|sources|cleanup)$/.test(command)) return 0;
-  if (command !== 'install') return yield* refuse('gem', `gem ${command}`);
-  const gems = names.filter((name) => !/^[\d.]+$/.test(name));
-  for (const name of gems) {
-    yield* sys.writeFile(`/usr/local/bin/${name}`, '#!drydock ruby-program\n', 0o755);
-    yield* out(`Successfully installed ${name}`);
-  }
-  yield* err('gem: not simulated: gems are installed by name only');
-  yield* out(`${gems.length} gem${gems.length === 1 ? '' : 's'} installed`);
-  return 0;
-}
-
-function* bundle(start: ProcessStart): Sys<number> {
-  const [command = 'install'] = wordsOf(start);
-  if (/^(config|clean|lock|package)$/.test(command)) return 0;
-  if (command !== 'install') return yield* refuse('bundle', `bundle ${command}`);
-  const file = yield* readIfThere('Gemfile');
-  if (file === undefined) {
-    yield* err('Could not locate Gemfile');
-    return 10;
-  }
-  const count = [...file.matchAll(/^\s*gem\s/gm)].length;
-  yield* err('bundle: not simulated: gems are installed by name only');
-  yield* out(`Bundle complete! ${count} Gemfile dependencies, ${count} gems now installed.`);
   return 0;
 }
 
@@ -121,8 +92,6 @@ export const INSTALLERS: readonly (readonly [string, Program])[] = [
   ['docker-php-source', phpExtension],
   ['pecl', phpExtension],
   ['composer', composer],
-  ['gem', gem],
-  ['bundle', bundle],
   ...['a2enmod', 'a2dismod', 'a2ensite', 'a2dissite', 'a2enconf', 'a2disconf'].map(
     (name) => [name, apacheSwitch] as const,
   ),

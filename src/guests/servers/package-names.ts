@@ -51,7 +51,8 @@ su-exec: su-exec=gosu
 gosu: gosu
 golang golang-go go: go
 rust cargo rustc: cargo rustc
-ruby ruby-full ruby-dev: ruby gem
+ruby ruby-full ruby-dev: ruby gem irb
+ruby-bundler bundler: bundle
 php php-cli php5 php7 php81 php82 php83: php
 maven: mvn
 gradle: gradle
@@ -153,6 +154,7 @@ export const bareName = (name: string): string =>
 /** What comes along with a package, as far as that shows. */
 const NEEDS: readonly (readonly [RegExp, string])[] = [
   [/^(python3-|py3-|py2?-pip$|python-pip$|python-is-python3$|supervisor$)/, 'python3'],
+  [/^(ruby-(?!dev|full)|bundler$)/, 'ruby'],
   [/^(npm|yarn)$/, 'nodejs'],
   [/^(curl|wget|git)$/, 'ca-certificates'],
 ];

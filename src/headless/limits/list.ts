@@ -22,7 +22,7 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^guests\/javascript\//, 'node'],
   [/^guests\/python\/(pip|requirements|uv)/, 'pip'],
   [/^guests\/(python\/|servers\/python2)/, 'python'],
-  [/^guests\/php\//, 'php'],
+  [/^guests\/(php|ruby)\//, '$1'],
   [/^guests\/servers\/sql\//, 'postgres and mysql'],
   [/^guests\/servers\/postgres\/psql/, 'psql'],
   [/^guests\/servers\/(redis|lua)\//, 'redis'],

@@ -252,7 +252,7 @@ export const LANGUAGES: readonly Family[] = [
 2.6.10 2.6; 2022-04-20; full:bullseye 843/326; slim:bullseye 152/59; alpine:3.15 51/20
 2.5.9 2.5; 2021-10-12; full:buster 843/325; slim:buster 150/57; alpine:3.13 49/19
 2.7.8 2.7 2; 2023-04-12; full:bullseye 861/333; slim:bullseye 169/66; alpine:3.16 57/23`,
-    '/usr/local/bin/ruby /usr/local/bin/gem /usr/local/bin/bundle /usr/local/bin/irb /usr/local/bin/rake',
+    '/usr/local/bin/ruby /usr/local/bin/gem /usr/local/bin/bundle /usr/local/bin/irb /usr/local/bin/rake /usr/local/bundle/:0:1777',
   ),
   php,
   {

@@ -35,14 +35,14 @@ public.ecr.aws/lambda/provided; pypiserver/pypiserver; quay.io/argoproj/argocd;
 quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base; redis/redis-stack;
 redis/redis-stack-server; rediscommander/redis-commander; redmine;
 registry.k8s.io/e2e-test-images/agnhost; registry.k8s.io/echoserver; registry.k8s.io/etcd;
-registry.k8s.io/pause; ruby; sebmoule/vote_result; sebmoule/vote_vote; sebmoule/vote_worker;
+registry.k8s.io/pause; sebmoule/vote_result; sebmoule/vote_vote; sebmoule/vote_worker;
 selaworkshops/python-app; selenium/hub; selenium/standalone-chrome; sheepkiller/kafka-manager;
 sidpalas/devops-directive-docker-course-api-golang;
 sidpalas/devops-directive-docker-course-api-node;
 sidpalas/devops-directive-docker-course-client-react-nginx; solr; sonarqube; splunk/splunk;
 stefanprodan/... (5); stephengrider/multi-client; stephengrider/multi-server;
 stephengrider/multi-worker; swarm; swarmpit/swarmpit; swift; teamcloudyuga/rsvpapp; telegraf;
-tiangolo/... (5); tomcat; training/whoami; tutum/nginx; vault; visibilityspots/cloudflared;
+tiangolo/... (5); tomcat; tomee; training/whoami; tutum/nginx; vault; visibilityspots/cloudflared;
 wagoodman/dive; weaveworksdemos/... (12); webdevops/php-nginx; wordpress; wurstmeister/kafka;
 wurstmeister/zookeeper; xcellenthub/identicon; xcellenthub/jenkins; xcellenthub/reverse-proxy;
 zabbix/zabbix-agent2; zabbix/zabbix-server-mysql; zabbix/zabbix-web-apache-mysql; zookeeper
@@ -53,17 +53,17 @@ diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; drill; ebtables;
 erl; etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb;
 getcap; getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg;
 hping3; htop; http; httping; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop;
-iperf; iperf3; ipset; irb; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login;
+iperf; iperf3; ipset; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login;
 ltrace; lynx; mc; mongodump; mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh;
 ncdu; neofetch; nft; ngrep; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc;
 parallel; parted; patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix;
 privoxy; proftpd; ptx; pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake;
-rclone; redis-benchmark; reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; ruby; runcon; runit;
+rclone; redis-benchmark; reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit;
 runuser; rustc; s3cmd; s6; screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq;
-sqlite3; squid; ssh-keyscan; sshd; sshfs; sshpass; start-stop-daemon; stow; strace; stress-ng;
-strip; supervisorctl; svn; swig; tabs; tcpdump; terraform; tmux; tor; tshark; ufw; unrar; upnpc;
-vacuumdb; valgrind; varnishd; vault; vsftpd; w3m; watchman; whois; wkhtmltopdf; xauth; xmlstarlet;
-xsltproc; yamllint; zstd
+sqlite3; squid; ssh-keyscan; sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn;
+swig; tabs; tcpdump; terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind;
+varnishd; vault; vsftpd; w3m; watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint;
+zstd
 
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
@@ -87,9 +87,10 @@ bridge; publishing Compose applications
 
 the engine: a log of any length; a registry that asks for ...; a sparse file of ... bytes; an
 archive of more than 512 MiB; archives compressed with zstd; archives of images without a
-manifest.json; BuildKit sessions; GET /debug/pprof/{name:.*}; IPv6 subnets of overlay networks;
-kernel settings of one interface; networks without IPv4; other verbs of apt-mark; POST
-/plugins/create; POST /plugins/{name:.*}/upgrade; pushing plugins; settings given to start
+manifest.json; BuildKit sessions; copying from and to a volume of a plugin; GET
+/debug/pprof/{name:.*}; IPv6 subnets of overlay networks; kernel settings of one interface;
+networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
+/plugins/{name:.*}/upgrade; pushing plugins; settings given to start
 
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
@@ -183,7 +184,7 @@ uwsgi_ssl_name; uwsgi_ssl_password_file; uwsgi_ssl_protocols; uwsgi_ssl_server_n
 uwsgi_ssl_session_reuse; uwsgi_ssl_trusted_certificate; uwsgi_ssl_verify; uwsgi_ssl_verify_depth;
 uwsgi_store; uwsgi_store_access; uwsgi_string; valid_referers; worker_rlimit_core
 
-package: servers of databases and ssh as packages; versions of packages
+package: servers of databases as packages; versions of packages
 
 postgres: acosd(); acosh(); ALTER DATABASE ... SET SCHEMA; any_value(); asinh(); atanh();
 bit_count(); box(); center(); circle(); CLOSE; convert(); convert_from(); convert_to(); cosh();
@@ -245,7 +246,8 @@ openssl: asn1parse; ca; ciphers; cms; crl; ec; enc: ciphers; extensions in reque
 openssl: the extension ...; pkcs12; pkcs8; pkey; req -text; req with a configuration of your own;
 rsa; RSA keys of ... bits; s_client; s_server; speed
 
-ssh: from one other machine to another
+ssh: anything but -p, -f or -e, and a command; from one other machine to another; other subsystems
+than sftp
 
 mysql: aes_decrypt(); aes_encrypt(); ANALYZE; asin(); atan(); atan2(); benchmark(); bin_to_uuid();
 BINLOG; bit_length(); CACHE; CALL; CHANGE; charset(); CHECK; CHECKSUM; CLONE; coercibility();

@@ -7,8 +7,7 @@ import type { LessonFiles } from './lessons';
 
 type Files = LessonFiles['files'];
 
-const README = (what: string) =>
-  `${note('linkextractor', 'branch step6, which is in Ruby')}\n${what}\n`;
+const README = (what: string) => `${note('linkextractor')}\n${what}\n`;
 
 const SCRIPT = `#!/usr/bin/env python
 
@@ -107,6 +106,58 @@ const CACHED = server(
   'app = Flask(__name__)\ncache = redis.from_url(os.getenv("REDIS_URL", "redis://localhost:6379"))\n',
 );
 
+const IN_RUBY = `#!/usr/bin/env ruby
+
+require "json"
+require "nokogiri"
+require "open-uri"
+require "redis"
+require "sinatra"
+
+# An address in the path keeps its two slashes.
+set :protection, except: :path_traversal
+
+cache = Redis.new(url: ENV.fetch("REDIS_URL", "redis://localhost:6379"))
+Dir.mkdir("logs") unless Dir.exist?("logs")
+
+def links_of(url)
+  Nokogiri::HTML(URI.open(url)).css("a[href]").map do |link|
+    words = link.text.split
+    { text: words.empty? ? "[IMG]" : words.join(" "), href: URI.join(url, link["href"]) }
+  end
+end
+
+get "/" do
+  "Usage: http://<hostname>[:<port>]/api/<url>"
+end
+
+get "/api/*" do |url|
+  url += "?#{request.query_string}" unless request.query_string.empty?
+  known = cache.get(url)
+  links = known || JSON.pretty_generate(links_of(url))
+  cache.set(url, links) unless known
+  File.open("logs/extraction.log", "a") do |log|
+    log.puts [Time.now.to_i, known ? "HIT" : "MISS", url].join("\\t")
+  end
+  content_type :json
+  links
+end
+`;
+
+const RUBY_IMAGE = `FROM ruby:2.6
+
+ENV REDIS_URL="redis://localhost:6379"
+
+WORKDIR /app
+COPY Gemfile /app/
+RUN bundle install
+
+COPY linkextractor.rb /app/
+RUN chmod a+x linkextractor.rb
+
+CMD ["./linkextractor.rb", "-o", "0.0.0.0"]
+`;
+
 const PAGE = `<!DOCTYPE html>
 <?php
 $endpoint = $_ENV["API_ENDPOINT"] ?? "http://localhost:5000/api/";
@@ -163,8 +214,14 @@ const cachedApi: Files = {
   'requirements.txt': requirements('redis\n'),
 };
 
+const pageImage: Files = {
+  'www/Dockerfile':
+    'FROM php:7-apache\n\nENV API_ENDPOINT="http://localhost:5000/api/"\n\nCOPY . /var/www/html/\n',
+  'www/index.php': PAGE,
+};
+
 const STEPS: Readonly<Record<string, Files>> = {
-  demo: { 'README.md': README('Each step of the lesson is a branch: step0 to step5.') },
+  demo: { 'README.md': README('Each step of the lesson is a branch: step0 to step6.') },
   step0: { 'README.md': README('    ./linkextractor.py URL'), 'linkextractor.py': SCRIPT },
   step1: {
     'README.md': README('    docker run --rm linkextractor:step1 URL'),
@@ -196,9 +253,21 @@ const STEPS: Readonly<Record<string, Files>> = {
       '    image: linkextractor-web:step5-php\n    build: ./www',
       '  redis:\n    image: redis\n',
     ),
-    'www/Dockerfile':
-      'FROM php:7-apache\n\nENV API_ENDPOINT="http://localhost:5000/api/"\n\nCOPY . /var/www/html/\n',
-    'www/index.php': PAGE,
+    ...pageImage,
+  },
+  step6: {
+    'README.md': README('    docker compose up -d --build'),
+    'api/Dockerfile': RUBY_IMAGE,
+    'api/Gemfile': 'source "https://rubygems.org"\n\ngem "nokogiri"\ngem "redis"\ngem "sinatra"\n',
+    'api/linkextractor.rb': IN_RUBY,
+    'docker-compose.yml': compose(
+      'step6-ruby',
+      '      - "4567:4567"\n    environment:\n      - REDIS_URL=redis://redis:6379\n    volumes:\n      - ./logs:/app/logs',
+      '    image: linkextractor-web:step6-php\n    build: ./www',
+      '  redis:\n    image: redis\n',
+    ).replace('api:5000', 'api:4567'),
+    'logs/.gitignore': '*.log\n',
+    ...pageImage,
   },
 };
 

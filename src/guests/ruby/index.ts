@@ -1,0 +1,2 @@
+/** The programs of Ruby's images. */
+export { ruby } from './program';

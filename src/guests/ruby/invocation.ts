@@ -1,0 +1,259 @@
+/** Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes. */
+import { deeper, sys, type Sys } from '../../kernel';
+import { refuseIfReal } from './absent';
+import { NotSimulated } from './errors';
+import type { Code, Node, Param } from './syntax/tree';
+import {
+  Hash,
+  isLibraryFile,
+  Jump,
+  Proc,
+  RubyObject,
+  Text,
+  type Frame,
+  type Method,
+  type Native,
+  type Value,
+} from './values';
+import { World } from './world';
+
+const CALLS_MAX = 10_000;
+/** Calls after which the process pays for its time, and what they cost. */
+const SLICE = 4000;
+const SLICE_US = 400;
+
+const isWork = (result: unknown): result is Sys<Value | undefined> =>
+  typeof result === 'object' && result !== null && 'next' in result;
+
+/** Notes where something is not simulated, before the frames are gone. */
+export function placed(thrown: unknown, { file, line }: Frame): unknown {
+  if (thrown instanceof NotSimulated && !isLibraryFile(file)) thrown.place ??= `${file}:${line}`;
+  return thrown;
+}
+
+/** What `instance_eval` and `define_method` change about a block. */
+export type Rebinding = Partial<Pick<Frame, 'self' | 'definee' | 'activation'>>;
+
+export abstract class Invocation extends World {
+  private steps = 0;
+
+  abstract eval(node: Node, frame: Frame): Sys<Value>;
+  protected abstract assign(target: Node, value: Value, frame: Frame): Sys<void>;
+
+  protected get isDue(): boolean {
+    return ++this.steps >= SLICE;
+  }
+
+  protected *pay(): Sys<void> {
+    this.steps = 0;
+    if (yield* sys.work(SLICE_US, 0)) yield* this.takeSignals();
+  }
+
+  *takeSignals(): Sys<void> {
+    for (const signal of yield* sys.sigpending())
+      yield* this.send(null, '__signalled', [this.text(signal)]);
+  }
+
+  /** Private methods too. `how` says what was written, for the complaint where there is none. */
+  send(self: Value, name: string, args: Value[] = [], block?: Proc, how = 'method'): Sys<Value> {
+    const method = this.methodOf(self, name);
+    return method
+      ? this.invoke(method, self, args, block)
+      : this.missing(self, name, args, block, how);
+  }
+
+  protected *missing(
+    self: Value,
+    name: string,
+    args: Value[],
+    block: Proc | undefined,
+    how: string,
+  ): Sys<Value> {
+    const own = this.methodOf(self, 'method_missing');
+    if (how !== 'private')
+      refuseIfReal(this, self, name, own !== undefined && own.owner.name !== 'BasicObject');
+    this.globals.set('$__missing', how);
+    if (!own) this.fail('NoMethodError', `undefined method ${name}`);
+    return yield* this.invoke(own, self, [name, ...args], block);
+  }
+
+  *invoke(method: Method, self: Value, args: Value[], block: Proc | undefined): Sys<Value> {
+    if (this.isDue) yield* this.pay();
+    const { body } = method;
+    if ('native' in body) {
+      const result = (body.native as Native<Value>)(self, args, this as never, block);
+      return (isWork(result) ? yield* result : result) ?? null;
+    }
+    if ('field' in body) {
+      this.count(args.length, Number(body.writes), Number(body.writes));
+      if (body.writes) yield* this.setField(self, body.field, args[0]!);
+      return self instanceof RubyObject ? self.get(body.field) : null;
+    }
+    const activation = { method, args, block, match: null };
+    if ('proc' in body) {
+      const outer = body.proc.frame.activation.block;
+      return yield* this.callBlock(
+        body.proc,
+        args,
+        block,
+        { self, activation: { ...activation, block: outer } },
+        true,
+      );
+    }
+    const { code, file, nesting } = body;
+    const frame: Frame = {
+      ...{ self, activation, nesting, file },
+      variables: { values: new Map(), outer: undefined },
+      home: activation,
+      proc: undefined,
+      definee: nesting[0] ?? this.object,
+      visibility: 'public',
+      label: method.name,
+      line: code.line,
+    };
+    return yield* deeper(this.run(code, frame, args, block, true));
+  }
+
+  *callBlock(
+    proc: Proc,
+    args: Value[],
+    block?: Proc,
+    changes?: Rebinding,
+    isStrict = proc.isLambda,
+  ): Sys<Value> {
+    if (this.isDue) yield* this.pay();
+    const outer = proc.frame;
+    const variables = { values: new Map<string, Value>(), outer: outer.variables };
+    const label = outer.proc ? outer.label : `block in ${outer.label}`;
+    const frame: Frame = {
+      ...outer,
+      variables,
+      proc,
+      label,
+      home: isStrict ? variables : outer.home,
+      line: proc.code.line,
+    };
+    if (changes) Object.assign(frame, changes, { visibility: 'public' });
+    return yield* deeper(this.run(proc.code, frame, args, block, isStrict));
+  }
+
+  private *run(
+    code: Code,
+    frame: Frame,
+    args: Value[],
+    block: Proc | undefined,
+    isStrict: boolean,
+  ): Sys<Value> {
+    const depth = this.enter(frame);
+    try {
+      yield* this.bind(code.params, frame, args, block, isStrict);
+      return yield* this.eval(code.body, frame);
+    } catch (thrown) {
+      if (!(thrown instanceof Jump)) throw placed(thrown, frame);
+      const isLeft =
+        isStrict && (thrown.target === frame.home || (frame.proc && thrown.target === frame.proc));
+      if (thrown.how === 'next' || (isLeft && thrown.how !== 'retry')) return thrown.value;
+      throw thrown;
+    } finally {
+      this.stack.length = depth;
+    }
+  }
+
+  /** Answers how deep the stack was. */
+  protected enter(frame: Frame): number {
+    if (this.stack.length > CALLS_MAX) this.fail('SystemStackError', 'stack level too deep');
+    return this.stack.push(frame) - 1;
+  }
+
+  private count(given: number, least: number, most: number): void {
+    if (given >= least && given <= most) return;
+    const expected = least === most ? least : most === Infinity ? `${least}+` : `${least}..${most}`;
+    this.fail('ArgumentError', `wrong number of arguments (given ${given}, expected ${expected})`);
+  }
+
+  private *bind(
+    params: readonly Param[],
+    frame: Frame,
+    given: Value[],
+    block: Proc | undefined,
+    isStrict: boolean,
+  ): Sys<void> {
+    const tally = { plain: 0, optional: 0, rest: 0, key: 0, keyrest: 0, block: 0 };
+    for (const { kind } of params) tally[kind]++;
+    let args = given;
+    const last = args.at(-1);
+    const keywords =
+      tally.key + tally.keyrest > 0 && last instanceof Hash && last.isKeywords ? last : undefined;
+    if (keywords) args = args.slice(0, -1);
+    const named = tally.plain + tally.optional;
+    if (isStrict) this.count(args.length, tally.plain, tally.rest ? Infinity : named);
+    else if (args.length === 1 && Array.isArray(args[0]) && named + tally.rest > 1) args = args[0];
+    const { values } = frame.variables;
+    let spare = Math.max(0, args.length - tally.plain);
+    let at = 0;
+    for (const { kind, name, preset, target } of params) {
+      if (kind === 'block') values.set(name, block ?? null);
+      else if (kind === 'rest') values.set(name, args.slice(at, (at += spare)));
+      else if (kind === 'optional' && spare === 0)
+        values.set(name, yield* this.eval(preset!, frame));
+      else if (kind === 'plain' || kind === 'optional') {
+        if (kind === 'optional') spare--;
+        const value = args[at++] ?? null;
+        if (value instanceof Hash) value.isKeywords = false;
+        if (target) yield* this.assign(target, value, frame);
+        else values.set(name, value);
+      }
+    }
+    if (tally.key + tally.keyrest > 0) yield* this.bindKeywords(params, frame, keywords);
+  }
+
+  private *bindKeywords(
+    params: readonly Param[],
+    frame: Frame,
+    keywords: Hash | undefined,
+  ): Sys<void> {
+    const left = this.hash(keywords?.entries.values());
+    const complain = (word: string, names: readonly string[]) =>
+      this.fail(
+        'ArgumentError',
+        `${word} keyword${names.length > 1 ? 's' : ''}: ${names.join(', ')}`,
+      );
+    const keys = params.filter(({ kind }) => kind === 'key');
+    const lacking = keys.filter(({ name, preset }) => !preset && !left.entries.has(`:${name}`));
+    if (lacking.length > 0)
+      complain(
+        'missing',
+        lacking.map(({ name }) => `:${name}`),
+      );
+    for (const { name, preset } of keys) {
+      const pair = left.entries.get(`:${name}`);
+      left.entries.delete(`:${name}`);
+      frame.variables.values.set(name, pair ? pair[1] : yield* this.eval(preset!, frame));
+    }
+    const rest = params.find(({ kind }) => kind === 'keyrest');
+    if (rest) frame.variables.values.set(rest.name, left);
+    else if (left.entries.size > 0) {
+      const names = [...left.entries.keys()].map(String);
+      if (isLibraryFile(frame.file))
+        throw new NotSimulated(`${frame.label} with ${names.join(', ')}`);
+      complain('unknown', names);
+    }
+  }
+
+  *setField(self: Value, name: string, value: Value): Sys<void> {
+    if (self instanceof RubyObject && !self.isFrozen) self.set(name, value);
+    else yield* this.send(self, '__frozen');
+  }
+
+  /** As within a text. */
+  *textOf(value: Value): Sys<Text> {
+    const made = value instanceof Text ? value : yield* this.send(value, 'to_s');
+    return made instanceof Text ? made : this.text(`#<${this.classOf(value).name}>`);
+  }
+
+  *procOf(value: Value): Sys<Proc | undefined> {
+    const made =
+      value === null || value instanceof Proc ? value : yield* this.send(value, 'to_proc');
+    return made instanceof Proc ? made : undefined;
+  }
+}

@@ -1,0 +1,88 @@
+# Net::HTTP: one connection a request.
+
+require "socket"
+require "uri"
+
+module Net
+  class HTTPResponse
+    attr_reader :code, :message, :body
+    def initialize(code, message, headers, body) = (@code, @message, @headers, @body = code, message, headers, body)
+    def [](name) = @headers[name.downcase]
+    def content_type = self["content-type"]&.split(";")&.first
+    def inspect = "#<#{self.class} #{code} #{message} readbody=true>"
+  end
+
+  class HTTPSuccess < HTTPResponse; end
+  class HTTPRedirection < HTTPResponse; end
+  class HTTPClientError < HTTPResponse; end
+  class HTTPServerError < HTTPResponse; end
+  class HTTPOK < HTTPSuccess; end
+  class HTTPNotFound < HTTPClientError; end
+
+  class HTTPRequest
+    attr_accessor :body
+    attr_reader :path, :headers
+
+    def initialize(place, headers = nil)
+      @path = place.is_a?(String) ? place : place.request_uri
+      @headers = { "Accept" => "*/*", "User-Agent" => "Ruby" }.merge(headers || {})
+    end
+
+    def []=(name, value)
+      @headers[name] = value
+    end
+  end
+
+  class HTTP
+    class Get < HTTPRequest; end
+    class Post < HTTPRequest; end
+    class Put < HTTPRequest; end
+    class Delete < HTTPRequest; end
+    KINDS = { "200" => HTTPOK, "404" => HTTPNotFound, "2" => HTTPSuccess, "3" => HTTPRedirection, "4" => HTTPClientError }
+    attr_accessor :use_ssl
+
+    def self.start(host, port = 80, use_ssl: false) = new(host, port).tap { |own| own.use_ssl = use_ssl }.then { |own| block_given? ? yield(own) : own }
+    def self.get(*place) = get_response(*place).body
+    def self.get_response(place, path = nil, port = 80) = path ? new(place, port).get(path) : __at(place).get(place.request_uri)
+    def self.post(place, body, headers = nil) = __at(place).post(place.request_uri, body, headers)
+    def self.post_form(place, fields) = post(place, URI.encode_www_form(fields))
+    def self.__at(place) = start(place.host, place.port, use_ssl: place.scheme == "https")
+
+    def initialize(host, port = 80) = (@host, @port = host, port)
+    def get(path, headers = nil) = request(Get.new(path, headers))
+    def post(path, body, headers = nil) = request(Post.new(path, headers).tap { |own| own.body = body })
+
+    def request(own)
+      socket = __open_socket
+      headers = own.headers.merge("Host" => @port == 80 ? @host : "#{@host}:#{@port}", "Connection" => "close")
+      headers = { "Content-Type" => "application/x-www-form-urlencoded", "Content-Length" => own.body.bytesize }.merge(headers) if own.body
+      lines = headers.map { |name, value| "#{name}: #{value}\r\n" }
+      socket.write("#{own.class.name.split("::").last.upcase} #{own.path} HTTP/1.1\r\n", *lines, "\r\n", own.body)
+      __response(socket)
+    ensure
+      socket&.close
+    end
+
+    def __open_socket
+      use_ssl ? (__resolve(@host); __not_simulated("HTTPS")) : TCPSocket.new(@host, @port)
+    rescue SocketError, SystemCallError => error
+      raise error.class, "Failed to open TCP connection to #{@host}:#{@port} (#{error.message})"
+    end
+
+    def __response(socket)
+      _, code, message = (socket.gets or raise EOFError, "end of file reached").chomp.split(" ", 3)
+      headers = {}
+      until (line = socket.gets.to_s.chomp).empty?
+        name, value = line.split(/: */, 2)
+        headers[name.downcase] = value
+      end
+      body = "".b
+      if headers["transfer-encoding"] == "chunked"
+        while (size = socket.gets.to_s.hex) > 0 do body << socket.read(size + 2).chomp end
+      else
+        body << socket.read(headers["content-length"]&.to_i).to_s
+      end
+      (KINDS[code] || KINDS[code[0]] || HTTPServerError).new(code, message, headers, body.force_encoding("UTF-8"))
+    end
+  end
+end
