@@ -139,6 +139,7 @@ function floatText(value: number): string {
 
 /** As printf rounds: what lies exactly between two goes to the even one. */
 function fixed(value: number, digits: number): string {
+  // oxlint-disable-next-line number-arg-out-of-range -- the limit has been 100 since ES2018
   const exact = value.toFixed(100);
   const cut = exact.indexOf('.') + 1 + digits;
   const kept = exact.slice(0, cut).replace(/\.$/, '');

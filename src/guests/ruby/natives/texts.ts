@@ -26,7 +26,7 @@ function trimEnd(text: string): string {
 }
 
 const ESCAPES = new Map(
-  [...'"\\\n\t\r\x1b\x07\b\f\v#'].map((sign, i) => [sign, '"\\ntreabfv#'[i]!]),
+  '"\\\n\t\r\x1b\x07\b\f\v#'.split('').map((sign, i) => [sign, '"\\ntreabfv#'[i]!]),
 );
 
 function inspect({ text, isBinary }: Text): string {

@@ -9,7 +9,7 @@ type Quoting = 'single' | 'double' | 'pattern';
 
 const CLOSING = new Map(['()', '[]', '{}', '<>'].map((pair) => [pair[0]!, pair[1]!]));
 const ESCAPES = new Map(
-  [...'ntrseabfv\n'].map((sign, i) => [sign, '\n\t\r \x1b\x07\b\f\v'[i] ?? '']),
+  'ntrseabfv\n'.split('').map((sign, i) => [sign, '\n\t\r \x1b\x07\b\f\v'[i] ?? '']),
 );
 export const METHOD_NAME =
   /[A-Za-z_]\w*(?:[?!](?!=[^~>=])|=(?![~>=]))?|\[\]=?|<=>|===?|=~|![=~]?|\*\*|[+-]@|<<|>>|[<>]=?|[-+*/%&|^~`]/y;

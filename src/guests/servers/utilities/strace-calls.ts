@@ -25,7 +25,7 @@ type Writer<K extends Name> = (
   quote: (data: string | Uint8Array) => string,
 ) => CallText | CallText[];
 
-const ESCAPES = new Map([...'\t\n\v\f\r"\\'].map((sign, i) => [sign, 'tnvfr"\\'[i]!]));
+const ESCAPES = new Map('\t\n\v\f\r"\\'.split('').map((sign, i) => [sign, 'tnvfr"\\'[i]!]));
 
 /** As C would write it; `...` behind what is cut. */
 function quoted(data: string | Uint8Array, most = Infinity): string {
