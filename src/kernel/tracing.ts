@@ -1,6 +1,6 @@
 /**
- * ptrace(2) as far as strace needs it: a tracer is told of each system call of the processes that it has seized, and
- * they stand still until it asks for more. Models `kernel/ptrace.c` with PTRACE_SEIZE and PTRACE_SYSCALL.
+ * ptrace(2) as far as strace needs it: a tracer is told of each system call of the processes that it has
+ * seized, and they stand still until it asks for more. Models `kernel/ptrace.c` with PTRACE_SEIZE.
  *
  * Knowingly different: a tracer only looks, and a call that need not wait is told once, when it is done.
  */

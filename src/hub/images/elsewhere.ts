@@ -31,6 +31,7 @@ jrcs/letsencrypt-nginx-proxy-companion; latest 2.1 v1.13; 2021-05-07; 130/45; al
 nginxproxy/nginx-proxy; latest alpine 1.4 1.5 1.6; 2024-09-20; 187/68; debian:bookworm-slim; /app/docker-entrypoint.sh forego start -r; 80
 nginxproxy/acme-companion; latest 2.2 2.4; 2024-09-20; 60/21; alpine:3.20; /app/entrypoint.sh
 jboss/wildfly; latest 10.1.0.Final 25.0.0.Final; 2021-10-05; 736/350; centos:7; /opt/jboss/wildfly/bin/standalone.sh -b 0.0.0.0; 8080
+pammacdotnet/g4lpwd; latest; 2020-02-23; 2000/900; ubuntu:18.04; /usr/local/bin/geant4
 tomee; latest 8-jre-7.0.2-plume 8 9 10 plume; 2024-10-01; 380/170; debian:bookworm-slim; /usr/local/tomee/bin/catalina.sh run; 8080
 jboss/keycloak; latest 10.0.2 11.0.3 12.0.4 15.0.2 16.1.1; 2021-12-20; 763/370; centos:8; /opt/jboss/tools/docker-entrypoint.sh -b 0.0.0.0; 8080 8443
 jekyll/jekyll; latest 3 3.8 4 4.2.2 pages; 2022-09-29; 830/290; ruby:3.1-alpine; /usr/jekyll/bin/jekyll --help; 35729 4000

@@ -1,7 +1,7 @@
 /**
- * Lets a filesystem wait for an answer from elsewhere, as FUSE does (`fs/fuse/dev.c`). Its methods cannot wait, so a
- * system call that needs an answer is broken off and made again when that has come; what it has asked before is then
- * answered from memory.
+ * Lets a filesystem wait for an answer from elsewhere, as FUSE does (`fs/fuse/dev.c`). Its methods cannot wait,
+ * so a system call that needs an answer is broken off and made again when that has come; what it has asked
+ * before is then answered from memory.
  */
 import type { Kernel } from '../kernel';
 import { SysError, type Syscall } from '../syscalls';

@@ -28,12 +28,12 @@ mcr.microsoft.com/azure-sql-edge; mcr.microsoft.com/mssql/server; mcr.microsoft.
 mendhak/http-https-echo; minio/minio; mmumshad/simple-webapp-color; mongo-express; nats; neo4j;
 netdata/netdata; nextcloud; nginxproxy/acme-companion; nginxproxy/nginx-proxy; ngrok/ngrok;
 nigelpoulton/ddd-book; nigelpoulton/gsd; odoo; ollama/ollama; openjdk; openzipkin/zipkin;
-packtworkshops/the-docker-workshop; percona/percona-xtradb-cluster; phpdockerio/php74-fpm;
-phpmyadmin; phpmyadmin/phpmyadmin; phusion/baseimage; pihole/pihole; portainer/agent;
-portainer/portainer; portainer/portainer-ce; prom/... (6); provectuslabs/kafka-ui;
-public.ecr.aws/lambda/provided; pypiserver/pypiserver; quay.io/argoproj/argocd;
-quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base; redis/redis-stack;
-redis/redis-stack-server; rediscommander/redis-commander; redmine;
+packtworkshops/the-docker-workshop; pammacdotnet/g4lpwd; percona/percona-xtradb-cluster;
+phpdockerio/php74-fpm; phpmyadmin; phpmyadmin/phpmyadmin; phusion/baseimage; pihole/pihole;
+portainer/agent; portainer/portainer; portainer/portainer-ce; prom/... (6);
+provectuslabs/kafka-ui; public.ecr.aws/lambda/provided; pypiserver/pypiserver;
+quay.io/argoproj/argocd; quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base;
+redis/redis-stack; redis/redis-stack-server; rediscommander/redis-commander; redmine;
 registry.k8s.io/e2e-test-images/agnhost; registry.k8s.io/echoserver; registry.k8s.io/etcd;
 registry.k8s.io/pause; sebmoule/vote_result; sebmoule/vote_vote; sebmoule/vote_worker;
 selaworkshops/python-app; selenium/hub; selenium/standalone-chrome; sheepkiller/kafka-manager;

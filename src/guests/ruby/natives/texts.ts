@@ -1,5 +1,7 @@
 /** What texts need of the host; the library makes the rest of it (`string.c`). */
-import { fromBase64, textOfBytes, toBase64 } from '../../../base';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { fromBase64, textOfBytes, toBase64, toHex } from '../../../base';
 import { appended, bytesOf, charactersOf, recode } from '../encodings';
 import type { Interpreter } from '../interpreter';
 import { Float, isTrue, Text, type Native, type Value } from '../values';
@@ -109,6 +111,12 @@ const STRING = natives<Text>('String', {
     new Float(Number(/^\s*[-+]?\d*\.?\d+(e[-+]?\d+)?/i.exec(text.replaceAll('_', ''))?.[0] ?? 0)),
   '__binary?': (self) => self.isBinary,
   __recode: (self, [isBinary]) => (recode(self, isTrue(isBinary)), self),
+  __digest(self, [given], ruby) {
+    const name = ruby.string(given);
+    return ruby.text(
+      toHex((name === 'MD5' ? md5 : name === 'SHA1' ? sha1 : sha256)(bytesOf(self))),
+    );
+  },
   __to_base64: (self, _, ruby) => ruby.text(toBase64(bytesOf(self))),
   __from_base64(self, _, ruby) {
     const bytes = fromBase64(self.text);

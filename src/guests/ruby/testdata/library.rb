@@ -1,5 +1,6 @@
 # Methods of the core, and the standard library.
 require "base64"
+require "digest"
 require "erb"
 require "json"
 require "set"
@@ -38,4 +39,5 @@ p %w[c ../d /e ?x #y //other/z https://o/ ./].map { |other| URI.join("http://h/a
 name = "<b>"
 puts ERB.new("<% 2.times do |i| -%>\n<%= i %> <%= ERB::Util.h name %>\n<% end -%>\n", trim_mode: "-").result(binding)
 p Base64.encode64("héllo"), Base64.decode64("aGk="), File.join("a/", "/b"), File.basename("/a/b.rb", ".*"), File.dirname("/a"), File.extname("a.tar.gz")
+p Digest::MD5.hexdigest("é"), Digest::SHA1.hexdigest(""), "#{Digest::SHA2.new.update("a") << "b"}"
 p File.expand_path("../c", "/a/b"), ENV.fetch("NOSUCH", "none"), ENV["NOSUCH"].to_i
