@@ -67,6 +67,9 @@ make_python() {
   printf '#!/usr/bin/python3\nfrom pip._internal.cli.main import main\nraise SystemExit(main())\n' \
     >python/root/usr/bin/pip
   chmod 755 python/root/usr/bin/pip
+  # pip 25 does not start without somebody to trust.
+  mkdir -p python/root/etc/ssl/certs
+  cat /usr/share/ca-certificates/mozilla/*.crt >python/root/etc/ssl/certs/ca-certificates.crt
   wheels=$("$python" python/wheels.py python/root/usr/share/wheels)
   docker build -q -t python:3.10.5-alpine python
   docker tag python:3.10.5-alpine python:latest
