@@ -67,6 +67,8 @@ await withGround(async (ground) => {
   );
   const room = await makeRoom(ground, 'kernel', 1);
   await room.add();
+  const watchers = new ControlGroups(`${ground.groups.name}-watcher`).processes('.');
+  checks.check('the watcher has a group of its own, which no service ends', watchers.length > 0);
   let token = '';
   for (const [what, node, line, seen] of TRIALS) {
     const isChaos = line.startsWith('chaos ');

@@ -144,7 +144,8 @@ export class ControlGroups {
   make(path: string): void {
     for (const hierarchy of this.hierarchies) {
       let folder = hierarchy.path;
-      for (const part of [this.name, ...path.split('/')]) {
+      // In version 2 a group that has passed its controllers on takes no process.
+      for (const part of join(this.name, path).split('/')) {
         spread(folder, hierarchy);
         folder = join(folder, part);
         mkdirSync(folder, { recursive: true });
