@@ -40,7 +40,7 @@ describe('tasks', () => {
     expect(events).toEqual([]);
     machine.run(20_000_000);
     expect(events).toMatchObject([{ kind: 'prepared', taskId: web.ID }]);
-    executor.start(web.ID);
+    executor.start(web);
     machine.run(1_000_000);
     expect(events[1]).toMatchObject({ kind: 'started', ports: [] });
     expect(executor.adopt()).toEqual([{ taskId: web.ID, state: 'running', exitCode: 0 }]);
@@ -58,7 +58,7 @@ describe('tasks', () => {
     const web = task({ Image: 'nginx:1.12' });
     executor.prepare(web, FILES);
     machine.run(20_000_000);
-    executor.start(web.ID);
+    executor.start(web);
     executor.shutdown(web);
     // Longer than the grace period: a process that has just begun does not hear SIGTERM yet.
     machine.run(12_000_000);
@@ -89,7 +89,7 @@ describe('tasks', () => {
     const hello = task({ Image: 'hello-world' });
     executor.prepare(hello, FILES);
     machine.run(10_000_000);
-    executor.start(hello.ID);
+    executor.start(hello);
     const all = { stdout: true, stderr: true, follow: true, tail: -1, since: '' };
     executor.followLogs(hello.ID, 's1', all);
     machine.run(2_000_000);
@@ -110,7 +110,7 @@ describe('tasks', () => {
     });
     executor.prepare(slow, FILES);
     machine.run(20_000_000);
-    executor.start(slow.ID);
+    executor.start(slow);
     machine.run(1_000_000);
     const { value } = machine.json('GET', '/containers/json');
     const [{ Id: id }] = value as [{ Id: string }];

@@ -155,9 +155,11 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
 
   // --- start
 
-  start(taskId: string): void {
-    const run = this.runs.get(taskId);
-    if (run?.task.Spec.NetworkAttachmentSpec) return this.startAttachment(run.task);
+  start(task: StoredTask): void {
+    const taskId = task.ID;
+    // It may have been prepared before the daemon was restarted.
+    const run = this.runs.get(taskId) ?? this.adoptRun(task, false);
+    if (run.task.Spec.NetworkAttachmentSpec) return this.startAttachment(run.task);
     const container = this.containerOf(taskId);
     if (!container) return this.fail(taskId, 'No such container', false);
     container.exitWaiters.add(this);
@@ -234,7 +236,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   }
 
   shutdown(task: StoredTask): void {
-    const run = this.runs.get(task.ID) ?? this.adoptRun(task);
+    const run = this.runs.get(task.ID) ?? this.adoptRun(task, true);
     if (run.stopping) return;
     run.stopping = true;
     const container = this.containerOf(task.ID);
@@ -294,10 +296,10 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     return found;
   }
 
-  private adoptRun(task: StoredTask): TaskRun {
+  private adoptRun(task: StoredTask, started: boolean): TaskRun {
     const files = { secrets: [], configs: [] };
     const containerId = this.containerOf(task.ID)?.id ?? '';
-    const run = { task, files, containerId, stopping: false, started: true, cause: '' };
+    const run = { task, files, containerId, stopping: false, started, cause: '' };
     this.runs.set(task.ID, run);
     return run;
   }

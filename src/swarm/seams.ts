@@ -32,7 +32,7 @@ export interface Executor {
   /** Pulls the image if it must, creates networks and the container: ends in `prepared`. */
   prepare(task: Task, secrets: ExecutorFiles): void;
   /** Starts the container; `started`, then at its end `exited`. Healthy first where it has a check. */
-  start(taskId: string): void;
+  start(task: Task): void;
   /** Withdraws its DNS and mesh records, waits, SIGTERM, grace period, SIGKILL: `stopped`. */
   shutdown(task: Task): void;
   /** SIGKILL at once. */

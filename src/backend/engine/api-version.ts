@@ -1,6 +1,6 @@
 /**
- * The page speaks the API of Docker 20.10. An engine that has given that up (29.0 to 29.2, or by a setting) names the
- * oldest version that it speaks, and is asked again in that one.
+ * The page speaks the API of Docker 20.10. An engine that has given that up (29.0 to 29.2, or by a setting) names
+ * the oldest version that it speaks, and is asked again in that one.
  */
 import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
 import type { ApiExchange, ApiHandlers } from '../../host';

@@ -35,7 +35,7 @@ class TestEngine implements Executor, Wakeable {
     this.running.set(task.ID, task);
     this.later(50_000, { kind: 'prepared', taskId: task.ID, containerId: `c${task.ID}` });
   }
-  start(taskId: string): void {
+  start({ ID: taskId }: { readonly ID: string }): void {
     const containerId = `c${taskId}`;
     this.later(200_000, { kind: 'started', taskId, containerId, pid: 7, ports: [] });
   }

@@ -194,7 +194,7 @@ export class TaskManager implements Wakeable {
     if (wanted === 'prepare') {
       this.hasContainer = true;
       executor.prepare(this.task, this.owner.filesFor(this.task));
-    } else if (wanted === 'start') executor.start(this.task.ID);
+    } else if (wanted === 'start') executor.start(this.task);
     return false;
   }
 

@@ -44,7 +44,7 @@ export class FakeEngine implements Executor, Wakeable {
     this.later(PREPARE_US, { kind: 'prepared', taskId: task.ID, containerId: `c-${task.ID}` });
   }
 
-  start(taskId: string): void {
+  start({ ID: taskId }: { readonly ID: string }): void {
     this.note('start', taskId);
     const container = this.containers.get(taskId);
     if (!container) {
