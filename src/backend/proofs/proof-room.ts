@@ -33,13 +33,18 @@ export async function withGround(work: (ground: Prepared) => Promise<void>): Pro
   }
 }
 
+/** One for all rooms, as a backend has it: it gives each cluster a user of its own. */
+const drivers = new WeakMap<Prepared, HostDriver>();
+
 export function makeRoom(
   ground: Prepared,
   id: string,
   nodes: number,
   limits = LIMITS,
 ): Promise<Room> {
-  return openRoom(new HostDriver(ground, ground.seed), ground.seed, id, nodes, limits);
+  const driver = drivers.get(ground) ?? new HostDriver(ground, ground.seed);
+  drivers.set(ground, driver);
+  return openRoom(driver, ground.seed, id, nodes, limits);
 }
 
 /** A room whose machines stand where that driver puts them. */
