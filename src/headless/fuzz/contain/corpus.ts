@@ -19,6 +19,7 @@ export const KINDS = [
   'yaml',
   'json',
   'keys',
+  'ruby',
 ] as const;
 export type Kind = (typeof KINDS)[number];
 
@@ -89,6 +90,13 @@ const SOURCES: Readonly<Record<Kind, () => string[]>> = {
   yaml: () => YAML,
   json: requests,
   keys: () => recorded('shell', /^terminal/, 'send'),
+  // Line by line: each stands alone, or nearly.
+  ruby: () =>
+    ['language', 'library'].flatMap((name) =>
+      readFileSync(join(ROOT, `src/guests/ruby/testdata/${name}.rb`), 'utf8')
+        .split('\n')
+        .filter(Boolean),
+    ),
 };
 const known = new Map<Kind, readonly string[]>();
 

@@ -88,6 +88,16 @@ const TEXTS: Readonly<Record<Kind, readonly string[]>> = {
     "docker info -f '«{{if 1}}»a«{{end}}»'",
     "docker ps -a --format 'table {{.ID}}«\\t»x'",
   ],
+  ruby: [
+    ...['«[»1«]»', '«(»1«)»', '«!»1', '«not »1', '«- »1', '1«.abs»', '«p »1', '«p(»1«)»', '«1+»1'],
+    ...['«1**»1', '«1&&»1', '«nil ? 1 : »1', '«a=»1', '«->{»1«}»', '«{a: »1«}»', '«"#{»1«}"»'],
+    ...['«begin;»1«;end»', 'if nil;«elsif nil;»end', '1« if 1»', '1« rescue 1»', '«def f;»«end;»'],
+    ...['«class A;»«end;»', '«1.times{»«}»', '«(»a«,b)»=1', 'A«::A»', '"a"=~/«(»a«)»/'],
+    ...['==b', '.inspect', '.hash', '.flatten', '.join', '.to_json', '<=>b'].map(
+      (what) => `require "json"; a=b=[]; №.times { a=[a]; b=[b] }; a${what}`,
+    ),
+    'require "json"; JSON.parse("«[»«]»")',
+  ],
   python: [
     ...[
       '«[»1«]»',

@@ -18,6 +18,7 @@ const LIMIT_US = 600 * SECOND_US;
 const CONTAINERS = [
   ['python', 'python:alpine sleep 1000000'],
   ['javascript', 'node:alpine sleep 1000000'],
+  ['ruby', 'ruby:alpine sleep 1000000'],
   ['postgres', '-e POSTGRES_PASSWORD=x postgres'],
   ['mysql', '-e MYSQL_ROOT_PASSWORD=x mysql'],
   ['nginx', 'nginx'],
@@ -39,6 +40,7 @@ const READERS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   sql: [inside('postgres', 'psql -U postgres -f $f'), inside('mysql', 'mysql -uroot -px < $f')],
   javascript: [inside('javascript', 'node $f')],
   python: [inside('python', 'python $f')],
+  ruby: [inside('ruby', 'ruby $f')],
   shell: [inside('ash', 'sh $f', END_THE_REST), inside('bash', 'bash $f')],
   tools: [outside('timeout 5 sh $f')],
   nginx: [
