@@ -8,6 +8,8 @@ export default defineConfig({
   ...base,
   testDir: '.',
   testIgnore: [],
+  // All share one backend, whose teacher sees every cluster and ends the first.
+  workers: 1,
   timeout: 1_800_000,
   expect: { timeout: 60_000 },
   use: { ...base.use, baseURL: ADDRESS },
