@@ -2,6 +2,8 @@
  * A node that becomes a manager or stops being one while it runs (swarmkit `node/node.go`
  * superviseManager, `ca/renewer.go`): it renews its certificate when its role changed, then joins the
  * raft cluster, or leaves it.
+ *
+ * Knowingly different: it asks any manager. A real one asks the one that it joined by, until its daemon restarts.
  */
 import type { NodeRole } from '../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../base';
