@@ -14,7 +14,8 @@ export default defineConfig({
   expect: { timeout: 60_000 },
   use: { ...base.use, baseURL: ADDRESS },
   webServer: {
-    command: `node --import tsx src/backend/main.ts --port ${PORT} --state ${STATE} ${FLAGS}`,
+    // Each test leaves its clusters running.
+    command: `node --import tsx src/backend/main.ts --port ${PORT} --state ${STATE} --sessions 30 ${FLAGS}`,
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     url: `${ADDRESS}/healthz`,
     timeout: 900_000,
