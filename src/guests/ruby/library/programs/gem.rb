@@ -1,0 +1,40 @@
+# gem install and gem list. Nothing is fetched: a gem is a folder, which tells `require` that it is there.
+
+module Gem
+  PROGRAMS = { "rack" => %w[rackup], "sinatra" => %w[rackup], "bundler" => [] }
+
+  def self.__install(name)
+    require "fileutils"
+    FileUtils.mkdir_p("#{dir}/gems/#{name}-#{KNOWN[name] || 0}")
+    PROGRAMS.fetch(name, [name]).each do |program|
+      next if KNOWN.key?(name) && !%w[rackup puma thin].include?(program)
+      # Whether a gem that is there by name has a program is not known: it must not hide one of the system's.
+      next if File.exist?("/usr/bin/#{program}") || File.exist?("/bin/#{program}")
+      folder = Process.uid == 0 ? "/usr/local/bin" : "#{dir}/bin"
+      FileUtils.mkdir_p(folder)
+      __executable("#{folder}/#{program}", "#!drydock ruby-program\n") unless File.exist?("#{folder}/#{program}")
+    end
+  end
+
+  def self.__tell_of(tool, names)
+    others = names - KNOWN.keys
+    warn "#{tool}: not simulated: installed by name only: #{others.join(", ")}" if others.any?
+  end
+end
+
+if $0 == "gem"
+  command, *names = ARGV.grep(/\A[a-z]/i)
+  case command
+  when "update", "sources", "cleanup" then nil
+  when "list" then Gem.__installed.sort.each { |name| puts "#{name} (#{Gem::KNOWN[name] || "by name only"})" }
+  when "install"
+    names.map! { |name| name.split(":")[0] }
+    names.each do |name|
+      Gem.__install(name)
+      puts "Successfully installed #{[name, *Gem::KNOWN[name]].join("-")}"
+    end
+    Gem.__tell_of("gem", names)
+    puts "#{names.size} gem#{"s" if names.size != 1} installed"
+  else __not_simulated("gem #{command || ARGV[0]}")
+  end
+end
