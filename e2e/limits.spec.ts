@@ -6,7 +6,7 @@ import { enter, openPage, prompt } from './terminal';
 
 const DOCKERFILE = `FROM ruby:3.2
 COPY . .
-RUN ruby shop.rb
+RUN rake shop
 CMD ["ls"]
 `;
 
@@ -15,9 +15,9 @@ test('a Dockerfile is looked at before anybody builds it', async ({ page }) => {
   await prompt(page);
   await dropFolder(page, 'site', { Dockerfile: DOCKERFILE });
   const told = page.getByRole('status').filter({ hasText: 'in /root/site' });
-  await expect(told).toContainText('Line 3: ruby is not simulated; a build fails here.');
+  await expect(told).toContainText('Line 3: rake is not simulated; a build fails here.');
   await enter(page, 'edit site/Dockerfile');
   const limits = page.getByRole('region', { name: 'Not simulated' });
-  await expect(limits).toContainText('Line 3: ruby is not simulated');
+  await expect(limits).toContainText('Line 3: rake is not simulated');
   await accessible(page);
 });
