@@ -315,7 +315,8 @@ export class Sessions implements Clusters {
     clearInterval(this.timer);
     this.roster.save();
     this.line.length = 0;
-    await Promise.all([...this.places.keys()].map((member) => this.end(member, why)));
+    const members = new Set([...this.places.keys(), ...this.closing.keys()]);
+    await Promise.all([...members].map((member) => this.end(member, why)));
     await Promise.all([...this.resting.keys()].map((member) => this.forget(member)));
   }
 
