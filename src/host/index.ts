@@ -1,7 +1,7 @@
 export type { ClassCluster, ClassList, ClassRoster, ListedPupil, PupilTerms } from './class-list';
 export * from './cluster-host';
 export type { ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
-export { MESSAGE_MAX_BYTES } from './messages';
+export { MESSAGE_FILE_MB, MESSAGE_MAX_BYTES } from './messages';
 export type { ClusterControl, FromCluster, RawUpdate, ToCluster } from './messages';
 export { machinesOf, onTodaysMachines } from './machines';
 export { Undrawn } from './undrawn';

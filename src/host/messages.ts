@@ -209,3 +209,5 @@ export type FromNodes =
 
 /** Of one message to a backend, in which bytes are base64. */
 export const MESSAGE_MAX_BYTES = 64 << 20;
+/** Of a file in one: base64 takes four letters for three bytes, and the rest of the message needs room. */
+export const MESSAGE_FILE_MB = (MESSAGE_MAX_BYTES >> 20) * 0.75 - 1;

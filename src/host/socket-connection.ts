@@ -4,6 +4,7 @@
  */
 import { fromJson, toJson } from '../base';
 import {
+  MESSAGE_FILE_MB,
   MESSAGE_MAX_BYTES,
   type ClusterControl,
   type FromCluster,
@@ -28,7 +29,7 @@ interface Waiting {
 
 /** Nobody has said why. */
 export const LOST = 'The connection to the backend is lost';
-const TOO_LARGE = 'a real machine takes files of up to 47 MB from the page';
+const TOO_LARGE = `a real machine takes files of up to ${MESSAGE_FILE_MB} MB from the page`;
 
 /** A program that is no page makes its own socket, with the cookie of its member. */
 export type OpenSocket = (address: string) => WebSocket;

@@ -5,6 +5,7 @@
 import { create } from 'zustand';
 import { decodeUtf8 } from '../../base';
 import { expectBytes } from '../share/way-back';
+import { MESSAGE_FILE_MB } from '../../host';
 import { currentMode, host } from '../state/cluster';
 import { aboutCluster } from '../state/mode';
 import { setView, usePage } from '../state/page-store';
@@ -24,8 +25,7 @@ export const setDrop = (drop: Drop): void => useDrop.setState({ drop });
 
 /** A browser tab has no room for more. */
 const MAX_BYTES = 1 << 30;
-/** What one message to the backend holds. */
-const ATTACHED_MAX_BYTES = 47 << 20;
+const ATTACHED_MAX_BYTES = MESSAGE_FILE_MB << 20;
 const TAR = { 'content-type': 'application/x-tar' };
 
 export function frontNode(): string {
@@ -82,7 +82,7 @@ async function loadArchive(file: File): Promise<void> {
   const isReal = currentMode() === 'real';
   const isAttached = isReal && !host().can.own;
   if (isAttached && file.size > ATTACHED_MAX_BYTES)
-    return refuse('an attached engine takes 47 MB from the page');
+    return refuse(`an attached engine takes ${MESSAGE_FILE_MB} MB from the page`);
   setDrop({ kind: 'loading', name });
   const answer = await (isReal && !isAttached ? upload(node, file) : request(node, file));
   const lines = answer.text
