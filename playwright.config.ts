@@ -33,7 +33,7 @@ const BY_PLAYWRIGHT = [
 export default defineConfig({
   testDir: 'e2e',
   // Those of `real` need root and a Linux host: npm run real:test.
-  testIgnore: ['real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
+  testIgnore: ['**/e2e/real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
   grepInvert: laterTags.map((tag) => new RegExp(tag)),
   timeout: 240_000,
   // Three machines start in workers of their own; two busy cores take their time over it.
