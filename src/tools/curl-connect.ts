@@ -49,6 +49,8 @@ export interface Transfer {
   readonly cookies: CookieJar;
   /** `-C`: how much of the file is there already. */
   resumesAt: number;
+  /** The file of `-o`, once it is open. */
+  file?: number;
 }
 
 export const now = function* (): Sys<number> {

@@ -116,18 +116,25 @@ function outputPath({ options, url }: Transfer): string | undefined {
   return folder === undefined ? path : `${folder}/${path}`;
 }
 
-function* openOutput(t: Transfer): Sys<number> {
+function* prepareOutput(t: Transfer): Sys<void> {
   const path = outputPath(t);
-  if (path === undefined) return 1;
+  if (path === undefined) return;
   if (t.options.flags.has('create-dirs'))
     for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
       yield* sys.attempt(sys.mkdir(path.slice(0, end), 0o750), 'EEXIST');
   const resume = t.options.values.get('C');
   const size = resume === '-' ? ((yield* statOrNone(path))?.size ?? 0) : Number(resume ?? 0);
   t.resumesAt = size;
-  const how = size > 0 ? { append: true } : { truncate: true };
+}
+
+/** The file is opened at the first byte for it: a transfer that fails before leaves it as it was. */
+function* output(t: Transfer): Sys<number> {
+  const path = outputPath(t);
+  if (path === undefined) return 1;
+  if (t.file !== undefined) return t.file;
+  const how = t.resumesAt > 0 ? { append: true } : { truncate: true };
   const result = yield* sys.attempt(sys.open(path, { write: true, create: true, ...how }));
-  if (!(result instanceof SysError)) return result;
+  if (!(result instanceof SysError)) return (t.file = result);
   throw new CurlFault(23, 'Failure writing output to destination');
 }
 
@@ -139,20 +146,20 @@ function* rename(t: Transfer): Sys<void> {
   yield* sys.rename(path, path.replace(/[^/]*$/, name.replace(/^.*\//, '')));
 }
 
-function* showHead(t: Transfer, head: HttpHead, out: number): Sys<void> {
+function* showHead(t: Transfer, head: HttpHead): Sys<void> {
   const lines = head.text.split('\r\n').filter((l) => l !== '');
   for (const line of lines) yield* note(t, `< ${line}\r\n`);
   yield* note(t, '< \r\n');
   const { flags } = t.options;
   const text = `${lines.join('\r\n')}\r\n\r\n`;
-  if (flags.has('i') || flags.has('I')) yield* sys.write(out, text);
+  if (flags.has('i') || flags.has('I')) yield* sys.write(yield* output(t), text);
   const dump = t.options.values.get('D');
   if (dump === '-') yield* sys.write(1, text);
   else if (dump !== undefined) yield* sys.writeFile(dump, text);
   yield* t.cookies.take(text, t.url);
 }
 
-function* exchange(t: Transfer, out: number): Sys<void> {
+function* exchange(t: Transfer): Sys<void> {
   const request = buildRequest(t);
   const lines = [
     `${request.method} ${request.path} HTTP/${t.options.flags.has('0') ? '1.0' : '1.1'}`,
@@ -167,7 +174,7 @@ function* exchange(t: Transfer, out: number): Sys<void> {
         yield* note(t, '> \r\n');
         const head = encodeUtf8(`${lines.join('\r\n')}\r\n\r\n`);
         yield* sys.write(fd, concatBytes([head, request.body]));
-        yield* receive(t, fd, request.method === 'HEAD', out);
+        yield* receive(t, fd, request.method === 'HEAD');
       },
       'ECONNRESET',
       'EPIPE',
@@ -184,7 +191,7 @@ const START = encodeUtf8('HTTP/');
 const isHttp = (begun: Uint8Array): boolean =>
   START.every((byte, at) => at >= begun.length || begun[at] === byte);
 
-function* receive(t: Transfer, fd: number, noBody: boolean, out: number): Sys<void> {
+function* receive(t: Transfer, fd: number, noBody: boolean): Sys<void> {
   const reader = new HttpReader(noBody ? 'no body' : 'answer');
   let shown = false;
   for (;;) {
@@ -197,9 +204,9 @@ function* receive(t: Transfer, fd: number, noBody: boolean, out: number): Sys<vo
     if (reader.head && !shown) {
       shown = true;
       t.head = reader.head;
-      yield* showHead(t, reader.head, out);
+      yield* showHead(t, reader.head);
     }
-    if (body.length > 0) yield* takeBody(t, body, out);
+    if (body.length > 0) yield* takeBody(t, body);
     if (reader.done || bytes.length === 0) break;
   }
   if (!reader.head) {
@@ -213,13 +220,13 @@ function* receive(t: Transfer, fd: number, noBody: boolean, out: number): Sys<vo
   yield* note(t, `* Connection #0 to host ${t.url.host} left intact\n`);
 }
 
-function* takeBody(t: Transfer, body: Uint8Array, out: number): Sys<void> {
+function* takeBody(t: Transfer, body: Uint8Array): Sys<void> {
   t.bytes += body.length;
   const failing = t.options.flags.has('f') && (t.head?.status ?? 0) >= 400;
   const following = t.options.flags.has('L') && t.head?.location !== undefined;
   if (failing || following) return;
   if (t.apart) yield* note(t, `{ [${body.length} bytes data]\n`);
-  const done = yield* sys.attempt(sys.write(out, body));
+  const done = yield* sys.attempt(sys.write(yield* output(t), body));
   if (done instanceof SysError) {
     throw new CurlFault(23, 'Failure writing output to destination');
   }
@@ -293,8 +300,8 @@ const wholeAddress = (url: Url, place: string): string =>
     '$1/',
   );
 
-function* follow(t: Transfer, out: number): Sys<void> {
-  yield* exchange(t, out);
+function* follow(t: Transfer): Sys<void> {
+  yield* exchange(t);
   while (
     t.options.flags.has('L') &&
     t.head?.location !== undefined &&
@@ -310,7 +317,7 @@ function* follow(t: Transfer, out: number): Sys<void> {
     t.url = parseUrl(redirected(t.url, place));
     t.head = undefined;
     t.bytes = 0;
-    yield* exchange(t, out);
+    yield* exchange(t);
   }
 }
 
@@ -352,14 +359,16 @@ function* transfer(tool: Context, { options, body }: Wanted, text: string): Sys<
     t.url = parseUrl(text);
     if (meter) yield* sys.write(2, METER_HEAD + meterLine(0, 0));
     yield* t.cookies.load();
-    const out = yield* openOutput(t);
-    yield* follow(t, out);
-    if (out !== 1) yield* sys.close(out);
-    yield* rename(t);
+    yield* prepareOutput(t);
+    yield* follow(t);
     yield* t.cookies.save();
     if (options.flags.has('f') && (t.head?.status ?? 0) >= 400) {
       throw new CurlFault(22, `The requested URL returned error: ${t.head!.status}`);
     }
+    // An answer without a body makes an empty file.
+    const out = yield* output(t);
+    if (out !== 1) yield* sys.close(out);
+    yield* rename(t);
     if (meter) yield* sys.write(2, `${meterLine(t.bytes, (yield* now()) - startUs)}\n`);
   } catch (error) {
     if (!(error instanceof CurlFault)) throw error;
