@@ -41,3 +41,6 @@ puts ERB.new("<% 2.times do |i| -%>\n<%= i %> <%= ERB::Util.h name %>\n<% end -%
 p Base64.encode64("héllo"), Base64.decode64("aGk="), File.join("a/", "/b"), File.basename("/a/b.rb", ".*"), File.dirname("/a"), File.extname("a.tar.gz")
 p Digest::MD5.hexdigest("é"), Digest::SHA1.hexdigest(""), "#{Digest::SHA2.new.update("a") << "b"}"
 p File.expand_path("../c", "/a/b"), ENV.fetch("NOSUCH", "none"), ENV["NOSUCH"].to_i
+require "stringio"
+io = StringIO.new("a--b,c\r\nd\ne")
+p io.gets("--"), io.gets(",", chomp: true), io.gets(chomp: true), io.gets(nil), io.gets

@@ -55,11 +55,12 @@ class IO
     @unread.empty? && count > 0 ? nil : __take(count)
   end
 
-  def gets(chomp: false)
-    nil until @unread.include?("\n") || !__fill
+  def gets(ending = "\n", chomp: false)
+    nil until (at = ending && @unread.index(ending.b)) || !__fill
     return if @unread.empty?
-    line = __take((@unread.index("\n") || @unread.size) + 1).force_encoding("UTF-8")
-    chomp ? line.chomp : line
+    line = __take(at ? at + ending.bytesize : @unread.size).force_encoding("UTF-8")
+    return line unless chomp && ending
+    ending == "\n" ? line.chomp : line.chomp(ending)
   end
 
   def each_line
@@ -162,7 +163,7 @@ module Kernel
   def printf(*args) = $stdout.printf(*args)
   def p(*values) = (values.each { |value| puts value.inspect }; values.size > 1 ? values : values[0])
   def warn(*lines) = $stderr.puts(*lines)
-  def gets(**options) = $stdin.gets(**options)
+  def gets(*args, **options) = $stdin.gets(*args, **options)
   def open(*args, &block) = File.open(*args, &block)
   alias pp p
 
