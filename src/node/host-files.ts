@@ -15,6 +15,7 @@ export interface ToolFile {
 const DIRECTORIES: readonly (readonly [string, number])[] = [
   ['/boot', 0o755],
   ['/etc', 0o755],
+  ['/etc/apt/sources.list.d', 0o755],
   ['/etc/default', 0o755],
   ['/etc/docker', 0o755],
   ['/etc/profile.d', 0o755],

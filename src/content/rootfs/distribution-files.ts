@@ -38,6 +38,14 @@ function ubuntuList(code: string): string {
   return archive.join('') + line('security.ubuntu.com', `${code}-security`);
 }
 
+const UBUNTU_BASHRC = `# ~/.bashrc: executed by bash(1) for non-login shells.
+
+[ -z "$PS1" ] && return
+alias ll='ls -alF'
+alias la='ls -A'
+alias l='ls -CF'
+`;
+
 /** Since Debian 12 and Ubuntu 24.04 the sources stand in another form and place. */
 export function debianFiles(layer: LayerBuilder, osRelease: string, version: string): void {
   const isUbuntu = valueOf(osRelease, 'ID') === 'ubuntu';
@@ -47,6 +55,7 @@ export function debianFiles(layer: LayerBuilder, osRelease: string, version: str
     ? valueOf(osRelease, 'PRETTY_NAME')
     : `Debian GNU/Linux ${release || version}`;
   layer.file('/etc/issue', `${name} \\n \\l\n\n`).file('/etc/issue.net', `${name}\n`);
+  if (isUbuntu) layer.file('/root/.bashrc', UBUNTU_BASHRC);
   layer.dir('/etc/apt/sources.list.d').dir('/etc/apt/apt.conf.d').dir('/etc/apt/preferences.d');
   const isNew = release === '' || Number(release) >= (isUbuntu ? 24 : 12);
   const place = isNew ? `sources.list.d/${isUbuntu ? 'ubuntu' : 'debian'}.sources` : 'sources.list';

@@ -52,18 +52,17 @@ chsh; clusterdb; cmatrix; conntrack; consul; containerd; convert; csplit; ctop; 
 diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; drill; ebtables; ed; emacs; entr;
 erl; etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb;
 getcap; getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg;
-hping3; htop; http; httping; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop;
-iperf; iperf3; ipset; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login;
-ltrace; lynx; mc; mongodump; mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh;
-ncdu; neofetch; nft; ngrep; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc;
-parallel; parted; patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix;
-privoxy; proftpd; ptx; pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake;
-rclone; redis-benchmark; reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit;
-runuser; rustc; s3cmd; s6; screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq;
-sqlite3; squid; ssh-keyscan; sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn;
-swig; tabs; tcpdump; terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind;
-varnishd; vault; vsftpd; w3m; watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint;
-zstd
+hping3; htop; http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3;
+ipset; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login; ltrace; lynx; mc;
+mongodump; mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch;
+nft; ngrep; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc; parallel; parted;
+patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx;
+pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
+reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6;
+screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan;
+sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs; tcpdump;
+terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
+watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
@@ -229,10 +228,10 @@ swarm: a swarm with more than 10000 tasks; services that run plugins
 tools: ab: https; apt: for ...: of the machine's packages only ...; apt: for an engine that goes
 back to an older version; brctl: use 'ip link' or 'docker network'; cal: -j; chroot: --userspec
 with names; chroot: of a process that runs; cowsay: other animals; cowsay: without a terminal;
-cpio: -p; curl: --help; dpkg: the packages of the base; iptables: rules of one's own: ...;
-linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: linuxkit pulling
-... while Docker has another image of that name; linuxkit: linuxkit without a running Docker
-engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
+cpio: -p; curl: --help; dpkg: the packages of the base; httping: https; iptables: rules of one's
+own: ...; linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: linuxkit
+pulling ... while Docker has another image of that name; linuxkit: linuxkit without a running
+Docker engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
 namespace; machine-tools: -i; netcat: -u; nslookup: without a name; packers: --list; perl: whole
 programs of Perl; programs: the syntax of zsh; readlink: -x; readlink: b: block devices; sed: e;
 sysctl: -p; systemctl: --help; systemctl: -f; systemctl: lists of units; systemctl: matches

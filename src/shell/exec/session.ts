@@ -137,7 +137,12 @@ function* startUp(sh: Shell, start: ProcessStart): Sys<number> {
   sh.login = args.login;
   if (args.command !== undefined) {
     sh.commandString = true;
+    // `-ic` is how one gets at the aliases of a .bashrc.
+    const hasRc = args.interactive && sh.isBash;
+    if (hasRc) sh.shopt.add('expand_aliases');
+    if (hasRc && sh.vars.get('PS1') === undefined) sh.vars.set('PS1', '\\s-\\v\\$ ');
     if (args.login) yield* profile(sh, args);
+    if (hasRc && !args.noRc) yield* rcFiles(sh, args);
     return yield* runScript(sh, args.command);
   }
   if (args.script !== undefined) return yield* runScriptFile(sh, args.script);
