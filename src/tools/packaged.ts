@@ -6,6 +6,7 @@ import { cpio } from './cpio';
 import { cron } from './cron';
 import { figlet } from './figlet';
 import { LINE_END_TOOLS } from './file-texts';
+import { httping } from './httping';
 import { ab } from './load-test';
 import { file } from './machine-tools';
 import { host } from './name-tools';
@@ -24,7 +25,7 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...LINE_END_TOOLS,
   host,
   ...[sftpServer, sshd, sshpass],
-  ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, perl],
+  ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
   // Debian's base has none.
   { ...patch, only: 'gnu' },
 ];

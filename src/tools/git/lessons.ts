@@ -5,6 +5,7 @@
 
 import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
 import { dotnetConf, javaeeDemo } from './compiled-lessons';
+import { containerTraining } from './container-training';
 import { buildme, goExample, hrefCounter, note } from './go-lessons';
 import { linkExtractor } from './link-extractor';
 
@@ -124,40 +125,6 @@ const votingBehindProxy: LessonFiles = {
     })
       .replace(/ {4}ports:\n.*\n/g, '')
       .replace('  front-tier:\n', '  front-tier:\n    name: proxy_public\n    external: true\n'),
-  },
-};
-
-const coins = (head: string) => `${head}services:
-  rng:
-    image: dockercoins/rng:v0.1
-    ports:
-      - "8001:80"
-
-  hasher:
-    image: dockercoins/hasher:v0.1
-    ports:
-      - "8002:80"
-
-  webui:
-    image: dockercoins/webui:v0.1
-    ports:
-      - "8000:80"
-
-  redis:
-    image: redis
-
-  worker:
-    image: dockercoins/worker:v0.1
-`;
-
-const training: LessonFiles = {
-  branch: 'main',
-  files: {
-    'README.md': note('container.training'),
-    'dockercoins/docker-compose.yml': coins(''),
-    'stacks/dockercoins.yml': coins('version: "3"\n\n'),
-    'stacks/registry.yml':
-      'version: "3"\n\nservices:\n  registry:\n    image: registry:2\n    ports:\n      - "5000:5000"\n',
   },
 };
 
@@ -353,7 +320,7 @@ const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['docker/getting-started', todoInFolder],
   ['docker/welcome-to-docker', welcome],
   ['ibnesayeed/linkextractor', linkExtractor],
-  ['jpetazzo/container.training', training],
+  ['jpetazzo/container.training', containerTraining],
   ['prakhar1989/docker-curriculum', curriculum],
 ]);
 
