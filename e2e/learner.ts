@@ -54,7 +54,7 @@ export class Learner {
   private async follow(step: LabStep, line: SolutionLine): Promise<void> {
     if (line.kind === 'command') await this.command(line.command, line.typed !== 'moment');
     else if (line.kind === 'chaos') await this.chaos(line.line);
-    else if (line.kind === 'write') await this.write(fileOf(step, line.path)!);
+    else if (line.kind === 'write') await this.write(fileOf(step, line)!);
     else if (line.kind === 'pause') await this.letPass(line.seconds);
     else if (line.kind === 'wait') await this.waitFor(step, line.check.sentence);
     else if (line.kind === 'keys') {

@@ -130,6 +130,34 @@ test('a lab that is dropped stands in the address', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Now you' })).toBeVisible();
 });
 
+test("a scenario's second terminal is a second shell, and its solution is folded", async ({
+  page,
+}) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  await drop(page, 'scenario', {
+    'index.json': JSON.stringify({
+      details: {
+        steps: [{ title: 'Serve', text: 'a.md' }],
+        assets: { host01: [{ file: 'site/**', target: '~/' }] },
+      },
+    }),
+    'assets/site/index.html': 'Ahoy',
+    'a.md':
+      '`docker run -p 80:80 -v ~/site:/usr/share/nginx/html nginx:alpine`{{execute}}\n\n' +
+      '<details><summary>Solution</summary>\n\n`curl localhost`{{execute T2}}\n</details>',
+  });
+  await expect(page.getByRole('heading', { name: 'Serve' })).toBeVisible();
+  await expect(guide(page)).not.toContainText('curl');
+  await page.getByRole('button', { name: 'Run on node1' }).click();
+  const rows = (name: string) => page.getByRole('tabpanel', { name, exact: true });
+  await expect(rows('node1, terminal')).toContainText('start worker process');
+  await guide(page).getByRole('button', { name: /^Hint/ }).click();
+  await guide(page).getByRole('button', { name: 'Solution' }).click();
+  await page.getByRole('button', { name: 'Run on node1 2' }).click();
+  await expect(rows('node1, terminal 2')).toContainText('Ahoy');
+});
+
 test('a lab is written, recorded and proved in the page', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);

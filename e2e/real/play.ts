@@ -86,7 +86,7 @@ export async function play(page: Page, id: string): Promise<number> {
       console.log(line.title);
       await expect(page.getByRole('heading', { name: line.title })).toBeVisible();
     } else if (line.kind === 'write') {
-      const file = fileOf(lab.steps[steps - 1], line.path)!;
+      const file = fileOf(lab.steps[steps - 1], line)!;
       await edit(page, file.node, file.path.replace('/root/', ''), file.text);
     } else if (line.kind === 'wait') await wait(page, line.check);
     else if (line.kind !== 'command') throw new Error(`no real lab has a line ${line.kind}`);

@@ -41,7 +41,7 @@ const MAY = {
     'tools',
   ],
   host: ['base', 'api', 'sim', 'node'],
-  labs: ['base', 'releases', 'api', 'host'],
+  labs: ['base', 'go', 'releases', 'api', 'host'],
   ui: ['base', 'go', 'releases', 'api', 'experiments', 'labs', 'host'],
 };
 

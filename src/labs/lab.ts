@@ -18,9 +18,19 @@ export interface LabScript {
   readonly text: string;
 }
 
-/** One command that the guide offers to run. */
-export interface LabCommand {
+/** Where something is typed: `node1`, or `node1:2` for a second shell there. */
+export interface LabShell {
   readonly node: string;
+  /** 1 is the second shell. Without it, the machine's own is meant. */
+  readonly slot?: number;
+}
+
+/** As a lab's text has it. */
+export const shellName = ({ node, slot = 0 }: LabShell): string =>
+  slot === 0 ? node : `${node}:${slot + 1}`;
+
+/** One command that the guide offers to run. */
+export interface LabCommand extends LabShell {
   /** May hold `{worker-token}` and `{manager-token}`. */
   readonly text: string;
   /** One types it oneself: there is no button. */
@@ -79,12 +89,20 @@ export type SolutionLine =
   | { readonly kind: 'step'; readonly title: string }
   | { readonly kind: 'command'; readonly command: LabCommand; readonly typed?: Typed }
   /** Keys as the bytes that a terminal sends. */
-  | { readonly kind: 'keys'; readonly node: string; readonly keys: readonly string[] }
+  | ({ readonly kind: 'keys'; readonly keys: readonly string[] } & LabShell)
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'wait'; readonly check: Check }
   | { readonly kind: 'pause'; readonly seconds: number }
-  /** The step's own file of that path is written. */
-  | { readonly kind: 'write'; readonly path: string; readonly step: string };
+  | LabWrite;
+
+/** The step's own file of that path is written. */
+export interface LabWrite {
+  readonly kind: 'write';
+  readonly path: string;
+  readonly step: string;
+  /** How many of that path the step has written before: it may offer one file in several states. */
+  readonly earlier?: number;
+}
 
 export interface LabStep {
   readonly title: string;
@@ -127,12 +145,15 @@ export interface Lab extends LabSettings {
   readonly steps: readonly LabStep[];
 }
 
-/** The file that a step offers under this path. */
-export function fileOf(step: LabStep | undefined, path: string): LabFile | undefined {
-  for (const part of step?.parts ?? []) {
-    if (part.kind === 'file' && part.file.path === path) return part.file;
-  }
-  return undefined;
+/** The file that a line writes. Who writes more often than the step offers it, writes the last again. */
+export function fileOf(
+  step: LabStep | undefined,
+  { path, earlier = 0 }: LabWrite,
+): LabFile | undefined {
+  const files = (step?.parts ?? []).flatMap((part) =>
+    part.kind === 'file' && part.file.path === path ? [part.file] : [],
+  );
+  return files[earlier] ?? files.at(-1);
 }
 
 /** All of a lab's solution, with the headings of its steps. */

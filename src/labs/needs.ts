@@ -1,5 +1,6 @@
 /** What a lab's commands need, as a script for one of its machines that prints what is not there, a line each. */
-import type { Lab, LabFile } from './lab';
+import { shellName, type Lab, type LabFile } from './lab';
+import { leavesPrompt, promptAfter } from './prompts';
 import { startedImages } from './started-image';
 
 /** Words of the shell, and what labs themselves bring along. */
@@ -10,9 +11,6 @@ const SHELL = new Set(
     'test then time trap true type ulimit umask unset until wait while [ [[ { } ! .'
   ).split(' '),
 );
-/** From there on a terminal is a container's or an interpreter's, until `LEAVES`. */
-const ENTERS = /^\s*(docker .*\s(-it|-ti|--interactive)\s.*[ /](a?sh|bash)|python3?|node)\s*$/;
-const LEAVES = /^\s*(exit\b|docker )/;
 const CLONES = /\bgit clone\s+(?:-\S+\s+)*((?:https?|git):\/\/[\w./-]+)/g;
 const SITES = /\bhttps?:\/\/(?:[a-z][\w-]*\.)+(?!local\b|internal\b|test\b)[a-z]{2,}\b/g;
 /** Packages that a Dockerfile's line names are tried in such an image. */
@@ -20,33 +18,59 @@ const INSTALLERS = [
   ['npm', /^RUN .*?\bnpm (?:i|install) ([^&|;\n]*)/gm, 'node:alpine'],
   ['pip', /^RUN .*?\bpip3? install (?!.*-r )([^&|;\n]*)/gm, 'python:alpine'],
 ] as const;
+/** Programs, and packages of another name that bring them. */
+const BROUGHT = [
+  ['ssh-keygen', 'openssh'],
+  ['pip', 'python3-pip'],
+  ['pip3', 'python3-pip'],
+  ['node', 'nodejs'],
+  ['npx', 'npm'],
+  ['ab', 'apache2-utils'],
+] as const;
 /** Virtual time in which the script can pull the images that it looks into. */
 export const NEEDS_US = 300_000_000;
+
+/** Longer lines are data or packed programs, and patterns would be slow on them. */
+const LINE_MAX = 1000;
+const readable = (texts: readonly string[]): string =>
+  texts
+    .flatMap((text) => text.split('\n'))
+    .filter((line) => line.length <= LINE_MAX)
+    .join('\n');
 
 const each = (words: readonly string[], body: string) =>
   `for x in ${[...new Set(words)].join(' ')}; do ${body}; done`;
 
 /** To be run in a copy of the machines. What is found quickly comes first. */
 export function needsScript(lab: Lab): string {
-  const commands: string[] = [];
+  /** By their shells. */
+  const commands = new Map<string, string[]>();
   const files: LabFile[] = [];
   const acts = [...lab.setup, ...lab.steps.flatMap(({ setup }) => setup)];
-  const setup = acts
-    .map((act) => (act.kind === 'script' ? act.text : act.kind === 'file' ? act.file.text : ''))
-    .join('\n');
+  const scripts = acts.flatMap((act) => (act.kind === 'script' ? act.text : []));
+  for (const act of acts) if (act.kind === 'file') files.push(act.file);
+  const setup = readable([...scripts, ...files.map((file) => file.text)]);
   for (const { parts, solution } of lab.steps) {
-    for (const line of solution)
-      if (line.kind === 'command' && line.typed !== 'program') commands.push(line.command.text);
+    for (const line of solution) {
+      if (line.kind !== 'command' || line.typed === 'program') continue;
+      const shell = shellName(line.command);
+      if (!commands.has(shell)) commands.set(shell, []);
+      commands.get(shell)!.push(line.command.text);
+    }
     for (const part of parts) if (part.kind === 'file') files.push(part.file);
   }
-  const text = commands.join('\n');
+  const text = readable([...commands.values()].flat());
   const all = `${setup}\n${text}`;
   const installed = new Set((all.match(/\b(install|apk add)\b.*/g) ?? []).join(' ').split(/\s+/));
   const comesAlong = (name: string) =>
-    setup.includes(`/bin/${name}`) || (name === 'ssh-keygen' && /\bopenssh\b/.test(text));
-  const programs = programsOf(text).filter((name) => !comesAlong(name));
-  const images = imagesOf(text, all, files);
-  const withFiles = [text, ...files.map((file) => file.text)].join('\n');
+    setup.includes(`/bin/${name}`) ||
+    all.includes(`alias ${name}=`) ||
+    BROUGHT.some(([program, pack]) => program === name && installed.has(pack));
+  const programs = [...commands.values()]
+    .flatMap((lines) => programsOf(readable(lines)))
+    .filter((name) => !comesAlong(name));
+  const images = imagesOf(readable([...scripts, text]), files);
+  const withFiles = readable([text, ...files.map((file) => file.text)]);
   const repositories = [...all.matchAll(CLONES)].map(([, url]) => url!);
   const fetching = all.replace(CLONES, '').match(/^.*\b(curl|wget|ADD|docker .*run)\b.*$/gm) ?? [];
   return [
@@ -98,12 +122,12 @@ function programsOf(text: string): string[] {
     .replace(/"[^"]*"|'[^']*'|\\\n/g, ' ')
     .split('\n')
     .filter((line) => {
-      const wasInside = isInside && !LEAVES.test(line);
-      isInside = wasInside || ENTERS.test(line);
+      const wasInside = isInside && !/^\s*docker(-compose)? /.test(line);
+      isInside = wasInside ? !leavesPrompt(line) : promptAfter(line) !== undefined;
       return !wasInside;
     });
   return own
-    .flatMap((line) => line.split(/\|\|?|&&|;/))
+    .flatMap((line) => line.split(/\|\|?|&&|;|\$\(/))
     .flatMap((part) => {
       const words = part
         .trim()
@@ -114,19 +138,20 @@ function programsOf(text: string): string[] {
     });
 }
 
-/** Those that come from a registry. `all` has the setup too, which may make some. */
-function imagesOf(text: string, all: string, files: readonly LabFile[]): string[] {
+/** Those that come from a registry. */
+function imagesOf(text: string, files: readonly LabFile[]): string[] {
   const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
   const made = new Set([
-    ...(all.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
-    ...(all.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
+    ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
+    ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
   ]);
   // Commands write files too.
-  const written = text.match(/(?<=^(?:FROM|\s+image:) +)[^\s"']+/gm) ?? [];
+  const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
   const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
   return [...named, ...files.flatMap(imagesOfFile)].filter(
     (image) =>
       !made.has(image) &&
+      !made.has(`${image}:latest`) &&
       /^\w[\w./:@-]*$/.test(image) &&
       !/^localhost|^127\.|^scratch$/.test(image),
   );
@@ -135,8 +160,12 @@ function imagesOf(text: string, all: string, files: readonly LabFile[]): string[
 function imagesOfFile({ path, text }: LabFile): string[] {
   const isYaml = /\.ya?ml$/.test(path);
   if (!isYaml && !/Dockerfile|Containerfile/i.test(path)) return [];
-  const pattern = isYaml ? /^\s*image:\s*["']?([^\s"'$]+)/gm : /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
+  const pattern = isYaml ? /^ *image: *["']?([^\s"'$]+)/gm : /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
   const stages = new Set(text.match(/(?<=\sas\s+)\S+/gi));
-  const found = [...text.matchAll(pattern)].map(([, image]) => image!);
+  // A service that is built names the image that it makes.
+  const pulled = isYaml
+    ? text.split(/^ {2}(?=\S)/m).filter((own) => !/^ +build:/m.test(own))
+    : [text];
+  const found = [...pulled.join('\n').matchAll(pattern)].map(([, image]) => image!);
   return found.filter((image) => !stages.has(image));
 }

@@ -83,5 +83,8 @@ export function goToStep(lab: Lab, step: number): LabProgress {
 
 /** Text without the terminal's control sequences. */
 export function stripControls(text: string): string {
-  return text.replace(/\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007|\u001b[()=>].?/g, '');
+  return text.replace(
+    /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007|\u001b[78]|\u001b[()=>].?/g,
+    '',
+  );
 }

@@ -3,7 +3,8 @@
  * would, and looks that each check fails before its step and holds after it. The machines are the caller's.
  */
 import type { NodeScreen } from '../api';
-import { fileOf, type Lab, type LabAct, type LabStep, type SolutionLine } from './lab';
+import { fileOf, shellName } from './lab';
+import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
 
@@ -76,13 +77,14 @@ export async function* proveLab(lab: Lab, machines: ProofMachines): AsyncGenerat
 
 /** A person at the terminals of a cluster, with the guide open. */
 class Player {
-  private readonly terminals = new Map<string, ProofTerminal>();
+  /** By the names of their shells. */
+  private readonly terminals = new Map<string, { node: string; terminal: ProofTerminal }>();
   private readonly seen = new Map<string, number>();
   private progress: way.LabProgress;
   /** Faults that come by themselves. */
   private faults: { readonly at: number; readonly line: string }[] = [];
   private failures: ProofFailure[] = [];
-  private lastNode: string | undefined;
+  private lastShell: LabShell | undefined;
 
   constructor(
     private readonly lab: Lab,
@@ -93,7 +95,7 @@ class Player {
 
   async begin(): Promise<void> {
     await this.machines.runFor(SECOND);
-    for (const node of this.machines.nodes) this.terminalOf(node);
+    for (const node of this.machines.nodes) this.terminalOf({ node });
     await this.pass(() => false, SECOND);
     await this.prepare(this.lab.setup, 1);
   }
@@ -116,7 +118,7 @@ class Player {
 
   next(): void {
     this.progress = way.nextStep(this.lab, this.progress);
-    this.lastNode = undefined;
+    this.lastShell = undefined;
   }
 
   /** What the lab does by itself. */
@@ -145,7 +147,7 @@ class Player {
   private async play(step: LabStep, line: SolutionLine): Promise<void> {
     const { machines } = this;
     if (line.kind === 'write') {
-      const file = fileOf(step, line.path)!;
+      const file = fileOf(step, line)!;
       await machines.writeFile(file.node, file.path, file.text);
     } else if (line.kind === 'chaos') {
       const { exitCode, text } = await machines.chaos(line.line);
@@ -163,10 +165,13 @@ class Player {
     line: SolutionLine & { kind: 'keys' | 'command' },
   ): Promise<void> {
     const { machines } = this;
-    const node = line.kind === 'keys' ? line.node : line.command.node;
+    const shell = line.kind === 'keys' ? line : line.command;
+    const { node } = shell;
     if (!machines.nodes.includes(node)) return this.fail(step.line, `there is no machine ${node}`);
-    const terminal = this.terminalOf(node);
-    this.lastNode = node;
+    const terminal = this.terminalOf(shell);
+    // The first prompt of a further shell is not the end of its first command.
+    if (shell.slot !== undefined && terminal.text === '') await this.waitForPrompt(terminal, 0);
+    this.lastShell = shell;
     if (line.kind === 'keys') {
       for (const key of line.keys) {
         machines.type(terminal, key);
@@ -179,7 +184,7 @@ class Player {
     machines.type(terminal, `${text.replaceAll('\n', '\r')}\r`);
     if (line.typed === 'moment') return void (await this.pass(() => false, SECOND));
     if (!(await this.waitForPrompt(terminal, from)))
-      this.fail(step.line, `no prompt came after ${node}$ ${text}`);
+      this.fail(step.line, `no prompt came after ${shellName(shell)}$ ${text}`);
   }
 
   /** The shell's, or that of a program that asks for something. */
@@ -224,11 +229,11 @@ class Player {
 
   /** The guide looks at the cluster and at what was printed. */
   private async look(withScripts: boolean): Promise<void> {
-    for (const [node, terminal] of this.terminals) {
-      const from = this.seen.get(node) ?? 0;
+    for (const [name, { node, terminal }] of this.terminals) {
+      const from = this.seen.get(name) ?? 0;
       if (terminal.text.length === from) continue;
       this.progress = way.notePrinted(this.progress, node, terminal.text.slice(from));
-      this.seen.set(node, terminal.text.length);
+      this.seen.set(name, terminal.text.length);
     }
     const { screens } = this.view();
     const scripts = withScripts ? await this.runScripts() : {};
@@ -273,12 +278,13 @@ class Player {
     return isSo();
   }
 
-  private terminalOf(node: string): ProofTerminal {
-    let terminal = this.terminals.get(node);
+  private terminalOf(shell: LabShell): ProofTerminal {
+    const name = shellName(shell);
+    let { terminal } = this.terminals.get(name) ?? {};
     if (!terminal || terminal.closed) {
-      terminal = this.machines.openTerminal(node, COLUMNS, ROWS);
-      this.terminals.set(node, terminal);
-      this.seen.delete(node);
+      terminal = this.machines.openTerminal(shell.node, COLUMNS, ROWS);
+      this.terminals.set(name, { node: shell.node, terminal });
+      this.seen.delete(name);
     }
     return terminal;
   }
@@ -299,7 +305,7 @@ class Player {
   }
 
   private fail(line: number, text: string, shown?: string): void {
-    const all = this.lastNode === undefined ? '' : this.terminalOf(this.lastNode).text;
+    const all = this.lastShell === undefined ? '' : this.terminalOf(this.lastShell).text;
     const lines = way
       .stripControls(all)
       .split(/[\r\n]+/)

@@ -13,8 +13,8 @@ export interface FoundLab {
   readonly text: string;
   /** What lies in its folder. */
   readonly beside: LabFiles;
-  /** Its text was made of another format. */
-  readonly isImported?: boolean;
+  /** Where its text was made of another format: what could not be taken over. */
+  readonly left?: readonly string[];
 }
 
 /** Larger files belong to no lab. */
@@ -26,7 +26,7 @@ const NO_LABS = /^(readme|catalogue|license|contributing)\.md$/i;
 /** Labs of other formats, as texts of ours. */
 function foundLab(path: string, id: string, files: LabFiles): FoundLab {
   const imported = importLab(files);
-  if (imported) return { path, id, text: imported.text, beside: new Map(), isImported: true };
+  if (imported) return { path, id, text: imported.text, beside: new Map(), left: imported.left };
   const main = [...files.keys()].find((name) => name.toLowerCase() === LAB_FILE);
   const text = files.get(main ?? [...files.keys()][0] ?? '') ?? '';
   return { path, id, text, beside: main === undefined ? new Map() : files };

@@ -11,7 +11,7 @@ import { InlineCluster } from '../../host/inline';
 import type { LabProblem } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
-import type { Lab } from '../../labs/lab';
+import { shellName, type Lab } from '../../labs/lab';
 import { NEEDS_US, needsScript } from '../../labs/needs';
 import { proveLab, type ProofFailure } from '../../labs/proof';
 import { scriptCommand } from '../../labs/script';
@@ -112,11 +112,12 @@ function writeLabs(folder: string, labs: readonly FoundLab[]): void {
 }
 
 async function judge(
-  { path, id, text, beside, isImported = false }: FoundLab,
+  { path, id, text, beside, left }: FoundLab,
   { engine, read, type }: Options,
 ): Promise<boolean> {
   const { lab, problems } = readLab(id, text, beside);
-  console.log(`\n${path}${lab ? `: ${lab.title}` : ''}${isImported ? ' (imported)' : ''}`);
+  console.log(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
+  if (left?.length) console.log(`  not taken over: ${left.join('; ')}`);
   for (const problem of problems) console.log(problemLine(problem));
   if (!lab || problems.some(({ isError }) => isError)) return false;
   if (read) return true;
@@ -159,11 +160,11 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
 const LINES_SHOWN = 6;
 
 function typeAll(lab: Lab, cluster: InlineCluster): boolean {
-  const ends = { well: 0, open: 0, failed: 0 };
+  const ends = { well: 0, open: 0, failed: 0, setup: 0 };
   for (const { command, end, printed } of typeBlocks(lab, cluster)) {
     ends[end]++;
-    const word = { well: 'ok    ', open: 'no end', failed: 'FAILED' }[end];
-    console.log(`    ${word} ${command.node}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
+    const word = { well: 'ok    ', open: 'no end', failed: 'FAILED', setup: 'SETUP ' }[end];
+    console.log(`    ${word} ${shellName(command)}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
     const last = end === 'well' ? [] : printed.split('\n').slice(-LINES_SHOWN);
     for (const line of last) console.log(`             | ${line}`);
   }

@@ -6,6 +6,7 @@ import { absolute } from './paths';
 import type { Block } from './pieces';
 import { adviseOnLetters } from './plain-text';
 import type { Problems } from './problems';
+import { shellOf } from './shell';
 
 export interface Reading {
   readonly problems: Problems;
@@ -31,11 +32,16 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
     return undefined;
   }
   if (text === '') problems.error(block.line, 'this block holds no command');
-  if (place.words !== '')
-    problems.advise(block.line, `"${place.words}" does nothing here: the command stands below`);
+  const [, number, words = ''] = /^(?::([1-9])\b)?\s*(.*)$/.exec(place.words)!;
+  if (words.startsWith(':')) problems.advise(block.line, 'further shells are node1:2 to node1:9');
+  else if (words !== '')
+    problems.advise(block.line, `"${words}" does nothing here: the command stands below`);
   adviseOnLetters(block.lines, block.line + 1, problems);
-  const { node } = place;
-  return { node, text, ...(block.block === 'type' ? { byHand: true } : {}) };
+  return {
+    ...shellOf(place.node, number),
+    text,
+    ...(block.block === 'type' ? { byHand: true } : {}),
+  };
 }
 
 export function readFile(block: Block, reading: Reading): LabFile | undefined {

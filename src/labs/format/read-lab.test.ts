@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { fileOf } from '../lab';
 import { isRightAnswer, areRightChoices } from '../answers';
 import { parseLab, readLab } from './read-lab';
 
@@ -121,4 +122,13 @@ test('a solution in a file of its own', () => {
     '1: a line "# Step" has to say first which step this solves',
     '2: the lab has no step "Three"',
   ]);
+});
+
+test('further shells are named behind a colon, and a file of several states is written in each', () => {
+  const [file, fence] = ['```file a', '```'];
+  const text = `## A\n${file}\n1\n${fence}\n\`\`\`run node1:2\nls\n${fence}\n${file}\n2\n${fence}\n`;
+  const [step] = parseLab('x', `---\nmachines: 1\n---\n${text}`).steps;
+  expect(
+    step!.solution.map((line) => (line.kind === 'write' ? fileOf(step, line)?.text : line)),
+  ).toEqual(['1\n', { kind: 'command', command: { node: 'node1', slot: 1, text: 'ls' } }, '2\n']);
 });

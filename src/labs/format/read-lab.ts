@@ -153,7 +153,18 @@ function stepOf(draft: Draft, problems: Problems): LabStep {
     if (value.kind === 'write' && !files.has(value.path))
       problems.error(line, `the step offers no file ${value.path}`);
   }
-  return { ...step, solution: solution?.map(({ value }) => value) ?? shownSolution(step) };
+  const lines = solution?.map(({ value }) => value) ?? shownSolution(step);
+  return { ...step, solution: withWritesCounted(lines) };
+}
+
+function withWritesCounted(lines: readonly SolutionLine[]): SolutionLine[] {
+  const counts = new Map<string, number>();
+  return lines.map((line) => {
+    if (line.kind !== 'write') return line;
+    const earlier = counts.get(line.path) ?? 0;
+    counts.set(line.path, earlier + 1);
+    return earlier === 0 ? line : { ...line, earlier };
+  });
 }
 
 /** Where nothing else is said, one solves a step by doing all that it shows. */

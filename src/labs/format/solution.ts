@@ -4,7 +4,9 @@ import type { SolutionLine, Typed } from '../lab';
 import { keysOf, KEY_NAMES } from './keys';
 import { absolute } from './paths';
 import type { Problems } from './problems';
+import { shellOf } from './shell';
 
+const TYPED = /^(\w+)(?::([1-9]))?([$>&^])(?: (.*))?$/;
 const SIGNS: Readonly<Record<string, Typed>> = { '>': 'program', '&': 'moment' };
 
 export interface Placed {
@@ -47,14 +49,14 @@ export function readSolution(
 function readLine(text: string, step: string): SolutionLine | string | undefined {
   if (text === '') return undefined;
   if (/^#+ /.test(text)) return { kind: 'step', title: text.replace(/^#+ /, '').trim() };
-  const [, node = '', sign = '', typed = ''] = /^(\w+)([$>&^])(?: (.*))?$/.exec(text) ?? [];
+  const [, node = '', number, sign = '', typed = ''] = TYPED.exec(text) ?? [];
   if (sign === '^') {
     const keys = keysOf(typed);
     if (keys === undefined) return `keys are ${KEY_NAMES.join(', ')}, ^C, x, "text"`;
-    return { kind: 'keys', node: node.toLowerCase(), keys };
+    return { kind: 'keys', ...shellOf(node, number), keys };
   }
   if (sign !== '') {
-    const command = { node: node.toLowerCase(), text: typed };
+    const command = { ...shellOf(node, number), text: typed };
     return { kind: 'command', command, ...(sign === '$' ? {} : { typed: SIGNS[sign]! }) };
   }
   const [word = '', ...words] = text.split(' ');

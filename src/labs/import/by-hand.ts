@@ -3,11 +3,18 @@
  * the place of a word. It becomes part of the solution, so that the blocks after it meet what their author met.
  */
 
+import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
+
 /** Anybody's name does, and any password: the simulated Hub takes them. */
 const READER = 'sailor';
-const ENTERS = /^\s*docker .*\s(-it|-ti|--interactive)\s.*[ /](a?sh|bash)\s*$/;
 const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
+const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
+/** The container may not have started, and then it is the machine's own shell. */
+const LEAVE: Readonly<Record<Prompt, string>> = {
+  shell: '> test ! -e /.dockerenv || exit',
+  interpreter: '^ ^D',
+};
 const IDS: readonly (readonly [RegExp, string])[] = [
   [/<?CONTAINER_ID>?/g, '$(docker ps -lq)'],
   [/yourcontainerid\b/g, '$(docker ps -q | head -1)'],
@@ -19,14 +26,20 @@ export class Hands {
   private node = 'node1';
   /** The command that may be asking for something. */
   private last = '';
-  /** Machines whose terminal is in a container. */
-  private readonly inside = new Set<string>();
+  /** Shells whose terminal is in a container. */
+  private readonly inside = new Map<string, Prompt>();
+  /** What the lesson has given a database's administrator. */
+  private password: string | undefined;
 
   /** Folder of the Dockerfile that was written last, until the lesson or the reader goes somewhere. */
   private project: string | undefined;
   private hasMoved = false;
   /** Name and password that the lesson has given a registry. */
   private account: readonly string[] = [READER, 'harbour'];
+
+  isInside(node: string): boolean {
+    return this.inside.has(node);
+  }
 
   wrote(path: string): void {
     this.project = /^(\/(?!root\/Dockerfile).+)\/Dockerfile$/.exec(path)?.[1];
@@ -36,6 +49,8 @@ export class Hands {
   read(text: string): string[] {
     const { node } = this;
     const lines = answersTo(this.last, text, this.account).map((answer) => `${node}> ${answer}`);
+    if (this.password !== undefined && ASKS_PASSWORD.test(this.last))
+      lines.push(`${node}> ${this.password}`);
     this.last = '';
     if (DETACHES.test(text)) {
       this.inside.delete(node);
@@ -63,13 +78,15 @@ export class Hands {
   /** What has to be done before a command: `docker` is not typed in a container. */
   meet(node: string, command: string): string[] {
     [this.node, this.last] = [node, command];
-    const leaves = /^\s*docker /.test(command) && this.inside.delete(node);
+    const left = /^\s*(sudo )?docker(-compose)? /.test(command) ? this.inside.get(node) : undefined;
+    if (left !== undefined) this.inside.delete(node);
     for (const line of command.replaceAll('\\\n', ' ').split('\n')) {
-      if (ENTERS.test(line)) this.inside.add(node);
-      else if (line.trim() === 'exit') this.inside.delete(node);
+      const prompt = this.inside.has(node) ? undefined : promptAfter(line);
+      if (prompt !== undefined) this.inside.set(node, prompt);
+      else if (leavesPrompt(line)) this.inside.delete(node);
     }
-    // The container may not have started, and then it is the machine's own shell.
-    const lines = leaves ? [`${node}> test ! -e /.dockerenv || exit`] : [];
+    this.password = /_ROOT_PASSWORD=["']?([^\s"']+)/.exec(command)?.[1] ?? this.password;
+    const lines = left === undefined ? [] : [node + LEAVE[left]];
     const account = /\bhtpasswd\b.* -\w*b\w* (\w+) (\S+)/.exec(command)?.slice(1);
     if (account) this.account = account;
     return [...lines, ...this.goToProject(node, command)];

@@ -377,7 +377,7 @@ test('a scenario may have no steps, or begin at the prompt of an interpreter', (
   expect(partsOf(scenario({ intro: { text: 'a.md' } }, { 'a.md': 'Words.' }))).toHaveLength(1);
   const files = { 'a.md': '`print(1)`{{exec}}', 'a.sh': 'python --version\npython\n' };
   const text = scenario({ steps: [{ text: 'a.md', foreground: 'a.sh' }] }, files);
-  expect(solutionsOf(text)).toEqual([['node1$ python', 'node1$ print(1)']]);
+  expect(partsOf(text)[0]!.parts.slice(1)).toEqual(['node1$ python', 'node1$ print(1)']);
 });
 
 test('a second terminal that only the settings name joins, and a machine is named for its id', () => {

@@ -2,18 +2,22 @@
  * Labs of other formats, rewritten as texts of ours: so they can be read, mended, linked and proved like any
  * other.
  */
-import { importPlayWithDocker, importSlides } from './courses';
 import { importKatacoda } from './katacoda';
 import type { Imported } from './lab-text';
+import { plainPages } from './limits';
+import { importPlayWithDocker, isPost } from './posts';
+import { importSlides, isChapter } from './slides';
 
 export type { Imported };
 
-/** `files`: texts by their places in the folder. Undefined for what is of none of these formats. */
+/** `files`: texts by their places in the folder. Undefined for what is of none of these formats; throws at what is too long. */
 export function importLab(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = importKatacoda(files);
   if (scenario) return scenario;
   const pages = [...files].filter(([name]) => /\.(md|markdown)$/i.test(name));
   if (pages.length !== 1) return undefined;
-  const text = pages[0]![1].replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
-  return importPlayWithDocker(text) ?? importSlides(text);
+  const source = pages[0]![1];
+  if (!isPost(source) && !isChapter(source)) return undefined;
+  const [text = ''] = plainPages([source]);
+  return isPost(text) ? importPlayWithDocker(text) : importSlides(text);
 }

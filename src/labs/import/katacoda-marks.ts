@@ -3,38 +3,79 @@
  * of ports. People misspell them, close fences behind the last word, and give a text line by line.
  */
 import { nearest } from '../format/near';
-import { LabText, withoutTags } from './lab-text';
-import { fileAskedFor } from './shown-file';
+import { enclosed, splitEnclosed } from './enclosed';
+import { pathIn } from './folders';
+import { fileOfBlock, takeForEditor } from './katacoda-files';
+import { withoutTags, type LabText } from './lab-text';
+
+/** What the scenario says of its page and of the step. */
+export interface Layout {
+  readonly editorFolder: string;
+  /** Its second terminal is that of the second machine. */
+  readonly isSecondHost: boolean;
+  readonly hasCheck: boolean;
+}
 
 const MARKS = ['execute', 'exec', 'copy', 'open'];
 const MARK = /\{\{\s*([a-z]+)\b([^{}]*)\}\}/i;
-const INLINE = /`([^`\n]+)`\s*\{\{\s*([a-z]+)\b([^{}]*)\}\}/gi;
-const FILE = /<pre\b([^>]*class="file"[^>]*)>([^]*?)<\/pre>/gi;
+const INLINE = /`{1,3}([^`\n]+)`{1,3}\s*\{\{\s*([a-z]+)\b([^{}]*)\}\}/gi;
+/** Lines above a block that may ask for it as a file. */
+const IN_MIND = 20;
+const PLAIN = /^[\w./~-]+$/;
+const FILE = /<pre\b([^<>]*class="file"[^<>]*)>/gi;
+const PRE_END = /<\/pre>/gi;
 
 /** Undefined for what is no mark: a Go template has the same braces. */
 const markOf = (word: string): string | undefined => {
   const name = word.toLowerCase();
   return MARKS.includes(name) ? name : name.length > 4 ? nearest(name, MARKS) : undefined;
 };
-const runs = (word: string): boolean => markOf(word)?.startsWith('exec') ?? false;
-const nodeOf = (rest: string): string => `node${/HOST(\d)/i.exec(rest)?.[1] ?? 1}`;
+/** What is given to be copied is a command too, unless the reader has to fill something in. */
+const COMMAND = /^\s*(sudo )?(docker(-compose)?|cd|mkdir|touch|ls|cat|curl|git|tar|echo) /;
+const BLANK = /<[^<>\n]+>|\[[A-Z_ -]+\]|YOUR_/;
+const runs = (word: string, text: string): boolean =>
+  markOf(word) === 'copy'
+    ? COMMAND.test(text) && !BLANK.test(text)
+    : (markOf(word)?.startsWith('exec') ?? false);
 
-export function takeMarkdown(lab: LabText, source: string): void {
+function shellOf(rest: string, { isSecondHost }: Layout): string {
+  const host = /HOST(\d)/i.exec(rest)?.[1];
+  const tab = /\bT([2-9])\b/i.exec(rest)?.[1];
+  if (host !== undefined || tab === undefined) return `node${host ?? 1}`;
+  return isSecondHost && tab === '2' ? 'node2' : `node1:${tab}`;
+}
+
+const SUMMARY = /^\s*<summary\b[^<>]*>(.*?)<\/summary>/i;
+const HELPS = /\b(solu[tcç]|tips?\b|hint|answer|lösung|respuesta|resposta)|解答|ヒント|정답/i;
+
+export function takeMarkdown(lab: LabText, source: string, layout: Layout): void {
   // Marks in a plain `<pre>` are shown, and do nothing.
-  const text = withPlaces(source.replace(/\r\n?/g, '\n')).replace(
-    /^<pre>\n?([^]*?)\n?<\/pre>$/gm,
-    (_, shown: string) => `~~~~\n${unescaped(shown)}\n~~~~`,
-  );
+  const text = splitEnclosed(withPlaces(source), /^<pre>\n?/gm, /\n?<\/pre>$/gm)
+    .map((piece, i) => (i % 2 === 1 ? shownOnly(unescaped(piece)) : piece))
+    .join('');
   let at = 0;
-  for (const found of text.matchAll(FILE)) {
-    takeLines(lab, text.slice(at, found.index));
-    const name = /data-filename="([^"]+)"/.exec(found[1]!)?.[1] ?? 'file';
-    const before = /data-target="append"/.test(found[1]!) ? lab.files.get(name) : '';
-    if (before === undefined) lab.left.add(`what ${name} holds before texts are appended to it`);
-    lab.block(`file node1 ${name}`, `${before ?? ''}\n${unescaped(found[2]!).replace(/^\n/, '')}`);
-    at = found.index + found[0].length;
+  for (const { inside, start, end } of enclosed(text, /<details\b[^<>]*>/gi, /<\/details>/gi)) {
+    const [head = '', summary = ''] = SUMMARY.exec(inside) ?? [];
+    if (lab.steps === 0 || !(layout.hasCheck || HELPS.test(summary))) continue;
+    takeUnfolded(lab, text.slice(at, start), layout);
+    lab.hint(() => takeUnfolded(lab, inside.slice(head.length), layout));
+    at = end;
   }
-  takeLines(lab, text.slice(at));
+  takeUnfolded(lab, text.slice(at), layout);
+}
+
+const shownOnly = (text: string): string => `~~~~\n${text}\n~~~~`;
+
+function takeUnfolded(lab: LabText, text: string, layout: Layout): void {
+  let at = 0;
+  for (const { opening, inside, start, end } of enclosed(text, FILE, PRE_END)) {
+    takeLines(lab, text.slice(at, start), layout);
+    const own = unescaped(inside).replace(/^\n/, '');
+    if (!takeForEditor(lab, opening[1]!, own, layout.editorFolder))
+      lab.prose(shownOnly(own.trimEnd()));
+    at = end;
+  }
+  takeLines(lab, text.slice(at), layout);
 }
 
 const unescaped = (html: string): string =>
@@ -57,7 +98,7 @@ function withPlaces(text: string): string {
     .replace(/\[\[KATACODA_DOMAIN\]\]/g, '');
 }
 
-function takeLines(lab: LabText, text: string): void {
+function takeLines(lab: LabText, text: string, layout: Layout): void {
   const lines = text.split('\n');
   let prose: string[] = [];
   const flush = () => {
@@ -66,44 +107,34 @@ function takeLines(lab: LabText, text: string): void {
   };
   for (let i = 0; i < lines.length; i++) {
     const line = lines[i]!;
-    const fence = /^\s*(```+|~~~+)/.exec(line)?.[1];
+    const fence = /^\s*(```+(?!.*`)|~~~+)/.exec(line)?.[1];
     if (fence !== undefined) {
       const end = endOf(lines, i, fence);
       const inside = lines.slice(i + 1, end.line);
       if (end.before !== '') inside.push(end.before);
       const [, word = '', rest = ''] = MARK.exec(end.after) ?? [];
-      const asked = prose.join('\n');
-      const file = runs(word) ? undefined : fileAskedFor(asked, unindented(inside));
-      if (runs(word) || file !== undefined) {
+      const block = unindented(inside);
+      const isToCopy = markOf(word) === 'copy';
+      const file = runs(word, block)
+        ? undefined
+        : fileOfBlock(lab, prose.slice(-IN_MIND).join('\n'), block, isToCopy);
+      if (runs(word, block) || file !== undefined) {
         flush();
-        if (file === undefined) takeCommand(lab, unindented(inside), rest);
-        else takeFile(lab, file, unindented(inside), asked);
+        if (file === undefined) takeCommand(lab, block, rest, layout);
+        else lab.block(`file node1 ${file.path}`, file.text);
       } else prose.push(line, ...inside, fence);
       i = end.line;
     } else if (/^\s*>>.*<</.test(line)) {
       flush();
       i = takeQuiz(lab, lines, i);
-    } else i = takeLine(lab, lines, i, prose, flush);
+    } else i = takeLine(lab, lines, i, { prose, flush, layout });
   }
   flush();
 }
 
-/** `asked`: the prose above it. */
-function takeFile(lab: LabText, named: string, text: string, asked: string): void {
-  const sentence = asked.slice(asked.lastIndexOf(named)).split('\n')[0]!;
-  const start = asked.slice(0, asked.lastIndexOf(named)).split('\n').at(-1)!;
-  // One can only change a file that is there: a text that goes on with one may slip in its folder.
-  const isChanged = /\b(add|modify|change|edit)\b/i.test(start) && !lab.files.has(named);
-  const name = named.slice(named.lastIndexOf('/'));
-  const same = [...lab.files.keys()].filter((path) => name.startsWith('/') && path.endsWith(name));
-  const path = isChanged && same.length === 1 ? same[0]! : named;
-  const isAnnotated = /\bremove\b.*\bcomments\b/i.test(sentence);
-  lab.block(`file node1 ${path}`, isAnnotated ? text.replace(/(?<=\S) +# .*/g, '') : text);
-}
-
 /** `rest`: what the mark says besides. Keys cannot be clicked here, so the reader is asked for them. */
-function takeCommand(lab: LabText, text: string, rest: string): void {
-  const node = nodeOf(rest);
+function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): void {
+  const node = shellOf(rest, layout);
   const press = (words: string, keys: string) => {
     lab.prose(words);
     lab.byHand([`${node}^ ${keys}`]);
@@ -136,24 +167,26 @@ function unindented(lines: readonly string[]): string {
   return lines.map((line) => line.slice(least)).join('\n');
 }
 
-/** Commands within a sentence follow it; a text up to EOF that has a mark on each line is one command. */
+/** Commands within a sentence follow it; one of several lines may have a mark on each. */
 function takeLine(
   lab: LabText,
   lines: readonly string[],
   i: number,
-  prose: string[],
-  flush: () => void,
+  { prose, flush, layout }: { prose: string[]; flush: () => void; layout: Layout },
 ): number {
   const line = lines[i]!;
-  const commands = [...line.matchAll(INLINE)].filter(([, , word]) => runs(word!));
+  const marked = [...line.matchAll(INLINE)];
+  const commands = marked.filter(([, text, word]) => runs(word!, text!));
+  const opened = marked.filter(([, name, word]) => markOf(word!) === 'open' && PLAIN.test(name!));
   prose.push(
     line.replace(INLINE, (whole, text: string, word: string) =>
       markOf(word) ? `\`${text}\`` : whole,
     ),
   );
-  if (commands.length === 0) return i;
+  if (commands.length + opened.length === 0) return i;
   if (/^\W*$/.test(line.replace(INLINE, ''))) prose.pop();
   flush();
+  for (const [, name] of opened) lab.offer(`edit ${pathIn(layout.editorFolder, name!)}`);
   let last = i;
   for (const [, text = '', , rest = ''] of commands) {
     const whole = [text];
@@ -162,7 +195,13 @@ function takeLine(
       const next = lines[++last]!;
       if (next.trim() !== '') whole.push([...next.matchAll(INLINE)][0]?.[1] ?? next);
     }
-    takeCommand(lab, whole.join('\n'), rest);
+    while (whole.at(-1)!.endsWith('\\') && /^\s*`/.test(lines[last + 1] ?? '')) {
+      const next = [...lines[last + 1]!.matchAll(INLINE)][0]?.[1];
+      if (next === undefined) break;
+      whole.push(next);
+      last++;
+    }
+    takeCommand(lab, whole.join('\n'), rest, layout);
   }
   return last;
 }
@@ -179,8 +218,6 @@ function takeQuiz(lab: LabText, lines: readonly string[], from: number): number 
     else if (typed !== undefined) answers.push(`= ${typed}`);
     else if (lines[at]!.trim() !== '' || answers.length > 0) break;
   }
-  if (answers.some((answer) => /^(- \[x\]|=)/.test(answer)))
-    lab.block('question', [asked, ...answers].join('\n'));
-  else lab.prose([asked, ...answers].join('\n'));
+  lab.question([asked, ...answers].join('\n'));
   return at - 1;
 }

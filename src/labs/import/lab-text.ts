@@ -1,6 +1,12 @@
 /** Writes a lab's text, piece by piece. */
 
+import { absolute } from '../format/paths';
+import { Problems } from '../format/problems';
+import { readQuestion } from '../format/question';
 import { Hands } from './by-hand';
+import { folderAfter, pathIn } from './folders';
+import { LAB_MAX, tooLong } from './limits';
+import { asProse } from './markdown';
 
 export interface Imported {
   readonly text: string;
@@ -14,21 +20,83 @@ export const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bi
 /** What the machines are prepared with. */
 const BEFORE_STEPS = /^(setup|file|chaos)\b/;
 
+const BEGINS_FILE = /(?:^|&&|;|\n)\s*(?:sudo )?(?:touch|vim?|nano) +([\w./~-]+)$/;
+
+/** Its fence is longer than any in it. */
+function fenced(head: string, text: string): string[] {
+  const longest = (text.match(/^ {0,3}`{3,}/gm) ?? []).reduce(
+    (most, own) => Math.max(most, own.trim().length),
+    2,
+  );
+  const fence = '`'.repeat(longest + 1);
+  return [fence + head, text, fence, ''];
+}
+
+const typed = (shell: string, command: string): string =>
+  `${shell}$ ${command.replaceAll('\n', '\n> ')}`;
+
+/** Typed, a tab would ask for a completion. */
+const heredoc = (path: string, text: string): string =>
+  `mkdir -p ${path.replace(/[^/]*$/, '')} && cat > ${path} <<'END_OF_FILE'\n` +
+  `${text.replaceAll('\t', '    ')}\nEND_OF_FILE`;
+
 export class LabText {
   private readonly lines: string[] = [];
   /** What cannot be taken over, in plain words. */
   readonly left = new Set<string>();
   /** What reads otherwise here than where it comes from. */
   readonly changes = new Set<string>();
-  /** Files that the steps have offered so far, with their last texts. */
+  /** Files that are there or were offered so far, by their whole paths, with their last texts. */
   readonly files = new Map<string, string>();
   steps = 0;
+  private letters = 0;
   private readonly hands = new Hands();
   /** The prose ended with "or": the next command is another way, which the solution does not go as well. */
   private isOtherWay = false;
   /** Of the present step. It is written down only where it is more than doing what the step shows. */
   private solution: string[] = [];
   private isByHand = false;
+  /** Pieces of a hint that is being written. */
+  private folded: string[] | undefined;
+  /** Where the first shell of the first machine stands. */
+  private folder = '/root';
+  /** The file that the last command has made empty or opened in an editor. */
+  begun: string | undefined;
+
+  /** Of a file that the text names now. */
+  pathOf(name: string): string {
+    return pathIn(this.folder, name);
+  }
+
+  /** What `write` brings is told only to those who ask; its commands are the solution's. */
+  hint(write: () => void): void {
+    const pieces: string[] = (this.folded = []);
+    write();
+    this.folded = undefined;
+    if (pieces.join('').trim() !== '') this.block('hint', pieces.join('\n'));
+  }
+
+  /** Lines that bring the terminal to where the text takes it to be. */
+  typeFirst(lines: readonly string[]): void {
+    if (lines.length > 0) this.prose('First this, to get to where the text begins:');
+    for (const line of lines) this.block('run node1', line);
+  }
+
+  /** One that lacks its words or its answer is only shown. */
+  question(text: string): void {
+    const problems = new Problems('');
+    const lines = text.split('\n');
+    readQuestion({ kind: 'block', block: 'question', line: 1, rest: '', lines }, problems);
+    if (problems.all.length === 0) this.block('question', text);
+    else this.prose(text);
+  }
+
+  /** A command that helps the reader, and that no solution needs. */
+  offer(command: string): void {
+    if (this.folded !== undefined || this.steps === 0) return;
+    this.lines.push(...fenced('run node1', command));
+    this.isByHand = true;
+  }
 
   step(title: string): void {
     this.endStep();
@@ -40,21 +108,30 @@ export class LabText {
   prose(text: string): void {
     // A command may be waiting for its answers, whether words follow it or not.
     if (text.trim() === '') return this.byHand(this.hands.read(''));
-    this.lines.push(text.replace(/^##? /gm, '### ').trim(), '');
+    (this.folded ?? this.lines).push(asProse(text), '');
     this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
     this.byHand(this.hands.read(text));
   }
 
   block(head: string, text: string): void {
+    if (text.trim() === '' && /^(run|check)\b/.test(head)) return;
+    if (/^file \S+ .*\s/.test(head)) return void this.left.add('a file whose name has a blank');
     if (this.steps === 0 && !BEFORE_STEPS.test(head)) this.step('To begin with');
-    const fence = /^ {0,3}```/m.test(text) ? '````' : '```';
-    const inside = text.replace(/^\n+|\s+$/g, '');
-    this.lines.push(fence + head, inside, fence, '');
+    const inside = text.replace(/^\n+/, '').trimEnd();
+    this.letters += inside.length;
+    if (this.letters > LAB_MAX) throw tooLong('with its files it has', LAB_MAX);
     const [kind, node = '', path] = head.split(' ');
-    if (kind === 'file') this.files.set(path!, inside);
+    if (path !== undefined && (kind === 'file' || kind === 'setup'))
+      this.files.set(absolute(path), inside);
+    const { folded } = this;
+    if (folded !== undefined && (kind === 'run' || kind === 'file')) {
+      folded.push(...fenced('', inside));
+      this.isByHand = true;
+    } else this.lines.push(...fenced(head, inside));
     if (kind === 'file' && this.steps > 0) {
-      this.solution.push(`write ${path}`);
+      this.solution.push(folded ? typed(node, heredoc(absolute(path!), inside)) : `write ${path}`);
       this.hands.wrote(path!);
+      this.begun = undefined;
     }
     if (kind !== 'run') return;
     if (this.isOtherWay) {
@@ -62,7 +139,11 @@ export class LabText {
       return;
     }
     this.byHand(this.hands.meet(node, inside));
-    this.solution.push(`${node}$ ${inside.trim().replaceAll('\n', '\n> ')}`);
+    this.solution.push(typed(node, inside.trim()));
+    const isHere = node === 'node1' && !this.hands.isInside(node);
+    if (isHere) this.folder = folderAfter(this.folder, inside);
+    const begun = isHere ? BEGINS_FILE.exec(inside)?.[1] : undefined;
+    this.begun = begun === undefined ? undefined : this.pathOf(begun);
   }
 
   /** Lines of the solution that no block shows. */
@@ -73,7 +154,7 @@ export class LabText {
   }
 
   private endStep(): void {
-    if (this.isByHand) this.block('solution', this.solution.join('\n'));
+    if (this.isByHand && this.solution.length > 0) this.block('solution', this.solution.join('\n'));
     [this.solution, this.isByHand] = [[], false];
   }
 
@@ -94,9 +175,9 @@ export class LabText {
 export function withoutTags(text: string): string {
   return text
     .replace(/<br\s*\/?>/gi, '\n')
-    .replace(/<img\b[^>]*>/gi, '')
+    .replace(/<img\b[^<>]*>/gi, '')
     .replace(
-      /<\/?(p|div|span|center|h\d|b|i|u|a|font|sup|sub|small|summary|details)\b[^>]*>/gi,
+      /<\/?(p|div|span|center|h\d|b|i|u|a|font|sup|sub|small|summary|details)\b[^<>]*>/gi,
       '',
     );
 }

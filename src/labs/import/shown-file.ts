@@ -2,7 +2,7 @@
 import { withoutTags } from './lab-text';
 
 const ASKS =
-  /\b(creat|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;
+  /\b(creat|defin|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;
 const NAMES =
   /(?<![\w/.:-])\/?(?:[\w-]+\/)*(?:[\w.-]*Dockerfile(?:[.-]\w[\w.-]*)?|Makefile|Caddyfile|\.dockerignore|\.env|[\w-]+(?:\.[\w-]+)*\.(?:ya?ml|json|js|ts|py|go|rb|php|html|css|sh|txt|conf|cfg|ini|toml|sql|xml|env))(?![\w/])/g;
 /** What a terminal showed is no file. */
@@ -10,16 +10,30 @@ const SHOWN =
   /^\s*(\$ |# |> |CONTAINER ID|REPOSITORY|NETWORK ID|NAME |ID {2,}|Status: |Unable to find|PING |total \d)/;
 const DOCKERFILE = /^\s*((#|ARG ).*\n\s*)*FROM \S+/i;
 
-/** `before` is the prose above the block. Undefined where the block is only to be read. */
-export function fileAskedFor(before: string, text: string): string | undefined {
-  if ((SHOWN.test(text) && !DOCKERFILE.test(text)) || text.trim() === '') return undefined;
+const ASKED_MAX = 2000;
+const COMPOSE = /^services:/m;
+
+/**
+ * `before` is the prose above the block. Undefined where the block is only to be read. `isToCopy`: a mark asks for
+ * it, in whatever language the words are.
+ */
+export function fileAskedFor(before: string, text: string, isToCopy = false): string | undefined {
+  if (isOnlyShown(text)) return undefined;
   const asked =
-    withoutTags(before)
+    withoutTags(before.slice(-ASKED_MAX))
       .trimEnd()
       .split(/\n\s*\n/)
       .at(-1) ?? '';
-  if (!ASKS.test(asked)) return undefined;
-  const names = asked.match(NAMES) ?? [];
-  const fits = (name: string) => /Dockerfile/i.test(name) === DOCKERFILE.test(text);
-  return names.findLast(fits);
+  if (!isToCopy && !ASKS.test(asked)) return undefined;
+  return (asked.match(NAMES) ?? []).findLast((name) => suits(name, text));
 }
+
+const isOnlyShown = (text: string): boolean =>
+  (SHOWN.test(text) && !DOCKERFILE.test(text)) || text.trim() === '';
+
+export const suits = (name: string, text: string): boolean =>
+  /Dockerfile/i.test(name) === DOCKERFILE.test(text);
+
+/** The name that a text has by its kind alone. It is a whole file then, and no piece of one. */
+export const usualName = (text: string): string | undefined =>
+  DOCKERFILE.test(text) ? 'Dockerfile' : COMPOSE.test(text) ? 'docker-compose.yml' : undefined;

@@ -6,6 +6,7 @@ import { copyText } from '../share/clipboard';
 import { useCluster } from '../state/cluster-store';
 import { complain } from '../state/page-store';
 import { fillTokens, lacksToken, leaderName, showTokens } from '../state/session';
+import { nameOf } from '../state/shells';
 import './command.css';
 import { useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
@@ -18,12 +19,13 @@ const LONG_WORD = 30;
 export function CommandBlock({ command }: { readonly command: LabCommand }) {
   const isEarly = useLab(({ preparation }) => preparation === 'runs');
   const text = useTokens(command);
+  const where = nameOf(command);
   return (
     <div className="command" data-long={text.length > LONG}>
       <code>
         <Words text={text} />
       </code>
-      <span className="command-where">{command.node}</span>
+      <span className="command-where">{where}</span>
       {!command.byHand && (
         <>
           <CopyButton command={command} />
@@ -34,7 +36,7 @@ export function CommandBlock({ command }: { readonly command: LabCommand }) {
             onClick={() => void runCommand(command)}
           >
             Run <CornerDownLeft size={13} aria-hidden />
-            <span className="visually-hidden"> on {command.node}</span>
+            <span className="visually-hidden"> on {where}</span>
           </button>
         </>
       )}

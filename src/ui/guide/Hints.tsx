@@ -1,6 +1,7 @@
 /** Help for those who ask: one hint after the other, and at last what solves the step. */
 import { useState } from 'react';
 import { fileOf, type LabStep, type SolutionLine } from '../../labs';
+import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
 import { FileBlock } from './FileBlock';
 import { Prose } from './Prose';
@@ -44,8 +45,8 @@ function Line({ line, step }: { readonly line: SolutionLine; readonly step: LabS
   if (line.kind === 'chaos')
     return <CommandBlock command={{ node: 'node1', text: `chaos ${line.line}` }} />;
   if (line.kind === 'keys' && line.keys.includes('\x03'))
-    return <p>Press Ctrl C on {line.node}.</p>;
-  const file = line.kind === 'write' ? fileOf(step, line.path) : undefined;
+    return <p>Press Ctrl C on {nameOf(line)}.</p>;
+  const file = line.kind === 'write' ? fileOf(step, line) : undefined;
   if (file) return <FileBlock file={file} />;
   return line.kind === 'wait' ? <p>Wait until {line.check.sentence}.</p> : null;
 }

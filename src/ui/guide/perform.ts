@@ -2,12 +2,12 @@
 import { SECOND_US } from '../../base';
 import { fileOf, type SolutionLine } from '../../labs';
 import { useCluster } from '../state/cluster-store';
-import { showTerminal, usePage } from '../state/page-store';
+import { usePage } from '../state/page-store';
 import { chaos, fillTokens, leaderName } from '../state/session';
 import { shortLine } from '../state/words';
 import { onPrinted, terminalOf } from '../terminal/terminal-session';
 import { currentLab, moveStep, useLab } from './lab-store';
-import { writeLabFile } from './run-command';
+import { bringShell, writeLabFile } from './run-command';
 
 /**
  * For lines that nobody watches. At full speed time leaps from event to event: it stands while
@@ -41,7 +41,7 @@ export async function perform(line: SolutionLine, until: Until): Promise<void> {
   }
   if (line.kind === 'write') {
     const step = currentLab().steps.find(({ title }) => title === line.step);
-    const file = fileOf(step, line.path);
+    const file = fileOf(step, line);
     if (file) await writeLabFile(file);
     return;
   }
@@ -51,7 +51,8 @@ export async function perform(line: SolutionLine, until: Until): Promise<void> {
     return until(() => useCluster.getState().clock.now >= end, wordsOf(line));
   }
   if (line.kind === 'keys') {
-    for (const key of line.keys) terminalOf(line.node, usePage.getState().theme).type(key);
+    for (const key of line.keys)
+      terminalOf(line.node, usePage.getState().theme, line.slot).type(key);
     return;
   }
   await typeLine(line, until);
@@ -60,8 +61,7 @@ export async function perform(line: SolutionLine, until: Until): Promise<void> {
 async function typeLine(line: SolutionLine & { kind: 'command' }, until: Until): Promise<void> {
   const { node, text } = line.command;
   if (text.includes('{')) await until(() => leaderName() !== undefined, 'until there is a leader');
-  showTerminal(node);
-  const session = terminalOf(node, usePage.getState().theme);
+  const session = bringShell(line.command);
   session.start();
   if (line.typed !== 'program') await until(() => session.atPrompt(), `the prompt of ${node}`);
   let printed = '';

@@ -1,11 +1,12 @@
 /** Types a command of the lab into its node's terminal, as if by hand. */
 import { encodeUtf8 } from '../../base';
-import type { LabCommand, LabFile } from '../../labs';
+import type { LabCommand, LabFile, LabShell } from '../../labs';
 import { host } from '../state/cluster';
 import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken } from '../state/session';
-import { complain, showCard, showTerminal, usePage } from '../state/page-store';
-import { terminalOf, type TerminalSession } from '../terminal/terminal-session';
+import { complain, setShells, showCard, showTerminal, usePage } from '../state/page-store';
+import { openShell } from '../state/shells';
+import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
 
 /** What runs until it is interrupted: who goes on to the next command has seen enough of it. */
 const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |container )?logs .*-f))\b/;
@@ -18,12 +19,23 @@ export const NO_TOKEN =
 export async function runCommand(command: LabCommand): Promise<void> {
   const text = await fillTokens(command.text, command.of);
   if (lacksToken(text)) return complain(NO_TOKEN);
-  showTerminal(command.node);
   showCard('terminal');
-  const session = terminalOf(command.node, usePage.getState().theme);
-  await endEndless(command.node, session);
+  const session = bringShell(command);
+  const isNew = command.slot !== undefined && !session.isUsed;
+  await (isNew ? promptOf(session) : endEndless(command.node, session));
   session.type(`${text.replaceAll('\n', '\r')}\r`);
   session.terminal.focus();
+}
+
+/** In sight, in front, and running. */
+export function bringShell({ node, slot = 0 }: LabShell): TerminalSession {
+  setShells((shells) => openShell(shells, { node, slot }));
+  const session = terminalOf(node, usePage.getState().theme, slot);
+  if (slot > 0) {
+    startBefore({ node, slot });
+    session.start();
+  }
+  return session;
 }
 
 /** Ctrl-C. */
@@ -41,6 +53,10 @@ async function endEndless(node: string, session: TerminalSession): Promise<void>
   const running = commands.findLast((command) => command.node === node)?.text ?? '';
   if (session.atPrompt() || !ENDLESS.test(running)) return;
   session.type('\x03');
+  await promptOf(session);
+}
+
+async function promptOf(session: TerminalSession): Promise<void> {
   for (let waited = 0; waited < PATIENCE_MS && !session.atPrompt(); waited += LOOK_MS) {
     await new Promise((resolve) => setTimeout(resolve, LOOK_MS));
   }

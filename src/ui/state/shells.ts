@@ -19,6 +19,8 @@ export interface Shells {
 
 const own = (node: string): Shell => ({ node, slot: 0 });
 export const isSame = (a: Shell, b: Shell): boolean => a.node === b.node && a.slot === b.slot;
+export const nameOf = ({ node, slot = 0 }: { node: string; slot?: number }): string =>
+  slot === 0 ? node : `${node} ${slot + 1}`;
 export const frontShell = ({ panes, front }: Shells): Shell => panes[front]!;
 export const firstShells = (node: string): Shells => ({ more: [], panes: [own(node)], front: 0 });
 
@@ -56,6 +58,13 @@ export function addShell(shells: Shells, isBeside: boolean): Shells {
   const added = { ...shells, more: [...more, shell] };
   if (!isBeside) return showShell(added, shell);
   return { ...added, panes: panes.toSpliced(front + 1, 0, shell), front: front + 1 };
+}
+
+/** Brings a shell that a lab names to the front; it gets its tab if it has none yet. */
+export function openShell(shells: Shells, shell: Shell): Shells {
+  const { more } = shells;
+  const isThere = shell.slot === 0 || more.some((own) => isSame(own, shell));
+  return showShell(isThere ? shells : { ...shells, more: [...more, shell] }, shell);
 }
 
 /** Takes a shell out of sight; only a machine's own lives on. */

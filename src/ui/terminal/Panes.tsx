@@ -5,9 +5,9 @@ import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels
 import { RoomSeparator } from '../panes/RoomSeparator';
 import { useIsPhone } from '../phone/use-is-phone';
 import { setShells } from '../state/page-store';
-import { frontShell, isSame, showShell, type Shell, type Shells } from '../state/shells';
+import { frontShell, isSame, nameOf, showShell, type Shell, type Shells } from '../state/shells';
 import { TerminalScreen } from './TerminalScreen';
-import { close, nameOf } from './TerminalTabs';
+import { close } from './TerminalTabs';
 
 const idOf = ({ node, slot }: Shell) => `${node}/${slot}`;
 

@@ -4,7 +4,7 @@ import type { KeyboardEvent, MouseEvent } from 'react';
 import { hasCrashed } from '../faults/Crash';
 import { useCluster } from '../state/cluster-store';
 import { setShells, usePage } from '../state/page-store';
-import { closeShell, frontShell, isSame, showShell, type Shell } from '../state/shells';
+import { closeShell, frontShell, isSame, nameOf, showShell, type Shell } from '../state/shells';
 import { terminalOf } from './terminal-session';
 
 export function TerminalTabs({ front }: { readonly front: Shell }) {
@@ -32,8 +32,6 @@ export function TerminalTabs({ front }: { readonly front: Shell }) {
   );
 }
 
-export const nameOf = ({ node, slot }: Shell): string =>
-  slot === 0 ? node : `${node} ${slot + 1}`;
 export const close = (shell: Shell): void => setShells((shells) => closeShell(shells, shell));
 
 function bring(shell: Shell): void {

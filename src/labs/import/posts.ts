@@ -1,17 +1,20 @@
-/**
- * Chapters of courses in one Markdown file: posts of Play with Docker, whose fences name a terminal, and slides of
- * container.training, whose exercises stand in `.lab[ ]`.
- */
+/** Posts of Play with Docker: one Markdown file, whose fences name a terminal. */
 import { withOwnIds } from './by-hand';
 import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
+import { byHeadings } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
+/** How far back a command's ids are looked for. */
+const IN_MIND = 20_000;
 const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 
-export function importPlayWithDocker(source: string): Imported | undefined {
+export const isPost = (source: string): boolean =>
+  /^terms:/m.test(/^\ufeff?---\r?\n([^]*?)\n---/.exec(source)?.[1] ?? '') ||
+  /^[ \t]*(```+|~~~+)[ \t]*\{?\.term\d/m.test(source);
+
+export function importPlayWithDocker(source: string): Imported {
   const [, head = '', body = source] = /^---\n([^]*?)\n---\n([^]*)$/.exec(source) ?? [];
-  if (!/^terms:/m.test(head) && !/^\s*(```+|~~~+)\s*\{?\.term\d/m.test(body)) return undefined;
   const lab = new LabText();
   const text = body
     .replace(/\{%-?\s*(end)?raw\s*-?%\}/g, '')
@@ -19,12 +22,12 @@ export function importPlayWithDocker(source: string): Imported | undefined {
     .replace(/\{%[^%]*%\}/g, '')
     // Where its machines had their own network.
     .replace(/\beth1\b/g, 'eth0')
-    .replace(/\[([^\]]*)\]\([^)]*\)((?:\{:[^}]*\})+)/g, (_, words: string, marks: string) => {
+    .replace(/\[([^[\]]*)\]\([^()]*\)((?:\{:[^{}]*\})+)/g, (_, words: string, marks: string) => {
       const port = /data-port="?(\d+)/.exec(marks)?.[1];
       const node = /term(\d)/.exec(marks)?.[1] ?? '1';
       return port === undefined ? words : `${words} (http://node${node}:${port})`;
     });
-  const level = /^## /m.test(text) ? '## ' : '### ';
+  const level = byHeadings(text, '## ').length > 1 ? '## ' : '### ';
   const terms = [...text.matchAll(/\.term(\d)/g), ...head.matchAll(/^terms: *(\d)/gm)];
   const machines = Math.max(1, ...terms.map(([, n]) => Number(n)));
   const time = new ItsTime(/^date:\s*(\d{4}-\d\d-\d\d)/m.exec(head)?.[1], text);
@@ -35,7 +38,7 @@ export function importPlayWithDocker(source: string): Imported | undefined {
     if (/^ *apk (add|update)\b/m.test(whole)) lab.block(`setup node${i}`, APK);
     if (/^ *adduser -D /m.test(whole)) lab.block(`setup node${i}`, ADDUSER);
   }
-  const [before = '', ...parts] = `\n${whole}`.split(new RegExp(`^(?=${level})`, 'm'));
+  const [before = '', ...parts] = byHeadings(whole, level);
   takeFences(lab, before, nodeOfTerm);
   for (const part of parts) {
     lab.step(plain(/^#+ (.*)/.exec(part)![1]!));
@@ -87,7 +90,7 @@ const nodeOfTerm = (info: string): string | undefined => {
 };
 
 /** `nodeOf` says for which machine a fence is a command; undefined where it is only shown. */
-function takeFences(
+export function takeFences(
   lab: LabText,
   text: string,
   nodeOf: (info: string) => string | undefined,
@@ -103,7 +106,13 @@ function takeFences(
     if (node === undefined && file === undefined) continue;
     takeProse(lab, before);
     if (file === undefined)
-      lab.block(`run ${node}`, withOwnIds(bare.replace(/^\$ /gm, ''), text.slice(0, found.index)));
+      lab.block(
+        `run ${node}`,
+        withOwnIds(
+          bare.replace(/^\$ /gm, ''),
+          text.slice(Math.max(0, found.index - IN_MIND), found.index),
+        ),
+      );
     else lab.block(`file node1 ${file}`, bare);
     at = found.index + whole.length;
   }
@@ -117,48 +126,10 @@ function takeProse(lab: LabText, text: string): void {
   for (const found of text.matchAll(quiz)) {
     if (!/[[(][xX][\])]/.test(found[1]!)) continue;
     lab.prose(plain(text.slice(at, found.index)));
-    lab.block('question', found[1]!);
+    lab.question(found[1]!);
     at = found.index + found[0].length;
   }
   lab.prose(plain(text.slice(at)));
 }
 
-const plain = (text: string): string => withoutTags(text.replace(/\{:[^}]*\}/g, ''));
-
-/** What a presenter's machine did by itself. */
-const STAGE =
-  /^ *```(?:key|keys|wait|longwait|open|hide|tmux|copypaste|copy|meta|check)\n[^]*?^ *```\s*$/gm;
-
-export function importSlides(source: string): Imported | undefined {
-  if (!/^\.(lab|exercise)\[/m.test(source)) return undefined;
-  const lab = new LabText();
-  let title = '';
-  let waiting = '';
-  for (const slide of source.split(/^---?\s*$/m)) {
-    const text = slide
-      .replace(/^\?\?\?[^]*$/m, '')
-      .replace(/^(class|name|template|layout|count|background-image):.*$/gm, '')
-      .replace(STAGE, '');
-    const heading = /^#{1,2} (.*)$/m.exec(text)?.[1];
-    title ||= heading ?? '';
-    const exercises = /^\.(?:lab|exercise)\[\s*\n([^]*?)^\]\s*$/gm;
-    const shown = text.replace(/^\.[\w.-]+\[|^\]\s*$/gm, '').replace(/\.[\w-]+\[([^\]]*)\]/g, '$1');
-    if (!exercises.test(text)) {
-      waiting += `\n\n${shown}`;
-      continue;
-    }
-    lab.step(heading ?? `Exercise ${lab.steps + 1}`);
-    lab.prose(plain(waiting));
-    waiting = '';
-    const body = heading === undefined ? shown : shown.replace(/^#{1,2} .*$/m, '');
-    // Backticks in their commands only highlight.
-    const fences = /^( *```(?:bash|sh)?\n)([^]*?)(^ *``` *$)/gm;
-    const bare = body.replace(
-      fences,
-      (_, begin: string, inside: string, end: string) => begin + inside.replaceAll('`', '') + end,
-    );
-    takeFences(lab, bare, (info) => (/^(bash|sh)?\s*$/.test(info) ? 'node1' : undefined));
-  }
-  if (waiting.trim() !== '' && lab.steps > 0) lab.prose(plain(waiting));
-  return { text: lab.whole({ title: title || 'A chapter', machines: 3 }), left: [...lab.left] };
-}
+export const plain = (text: string): string => withoutTags(text.replace(/\{:[^{}]*\}/g, ''));

@@ -1,0 +1,42 @@
+/** A chapter of container.training goes on from those before it. Its commands tell what those have left. */
+import type { LabText } from './lab-text';
+
+const COURSE = '~/container.training';
+const IN_SWARM = /\bdocker (service|stack|node|secret|config|swarm)\b|--driver overlay/;
+const REGISTRY = 'docker service create -q --name registry --publish 5000:5000 registry';
+/** Chapters count on an image of that tag to go back or on to. */
+const COINS = `cd ${COURSE}/stacks
+for tag in v0.1 latest; do
+  TAG=$tag docker compose -f dockercoins.yml build -q
+  TAG=$tag docker compose -f dockercoins.yml push -q
+done
+docker stack deploy -c dockercoins.yml dockercoins`;
+
+/** Answers the lines that bring the terminal to where the chapter before has left it. */
+export function takeEarlierChapters(lab: LabText, commands: string): string[] {
+  const uses = (pattern: RegExp) => pattern.test(commands);
+  const first = (script: string) => lab.block('setup node1', script);
+  const deploys = commands.search(/\bstack deploy .*dockercoins/);
+  const named = commands.search(/\bdockercoins_\w/);
+  const hasCoins = named >= 0 && (deploys < 0 || named < deploys);
+  const hasRegistry =
+    (hasCoins || uses(/127\.0\.0\.1:5000|\bdocker[ -]compose .*push\b/)) &&
+    !uses(/--name registry\b|registry\.yml/);
+  const isInStacks = uses(/ (-f|-c|--compose-file) [\w+]+\.yml| dockercoins\//);
+  const isInCoins = !isInStacks && uses(/\bdocker[ -]compose (up|down|ps|logs)\b/);
+  if ((hasCoins || isInStacks || isInCoins || commands.includes(COURSE)) && !uses(/\bgit clone\b/))
+    first('git clone -q https://github.com/jpetazzo/container.training');
+  if ((hasRegistry || uses(IN_SWARM)) && !uses(/\bswarm init\b/)) {
+    first('docker swarm init --advertise-addr eth0');
+    // The second machine came as a worker, the third as a manager, and then the second was promoted.
+    const isThirdToCome = uses(/\bnode3 docker swarm join\b/);
+    const token = isThirdToCome ? '{worker-token}' : '{manager-token}';
+    for (const node of isThirdToCome ? ['node2'] : ['node2', 'node3'])
+      lab.block(`setup ${node}`, `docker swarm join --token ${token} 192.168.0.11:2377`);
+  }
+  if (uses(/^\s*httping /m)) first('apt-get install -y httping');
+  if (hasRegistry) first(REGISTRY);
+  if (hasCoins) first(COINS);
+  if (uses(/^\s*cd ~/m) || !(isInStacks || isInCoins)) return [];
+  return [`cd ${COURSE}/${isInStacks ? 'stacks' : 'dockercoins'}`];
+}

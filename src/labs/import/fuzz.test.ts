@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest';
+import { RandomStream } from '../../base';
+import { readLab } from '../format/read-lab';
+import { needsScript } from '../needs';
+import { importLab } from '.';
+
+const F = '```';
+const PIECES = [
+  ...[
+    '\n',
+    '\n',
+    '\n\n',
+    '\r\n',
+    ' ',
+    '`',
+    F,
+    `${F}\n`,
+    `\n${F}bash\n`,
+    `\n${F}.term2\n`,
+    '\n~~~\n',
+  ],
+  ...['{{exec}}', '{{execute T2}}', '{{execute HOST2 interrupt}}', '{{copy}}', '{{open}}', '\\'],
+  ...[
+    '`ls`{{exec}}',
+    '`cd a`{{exec}}',
+    '`touch b`{{exec}}',
+    '`cat <<E`{{exec}}',
+    '`^C`{{execute ctrl-seq}}',
+  ],
+  ...['<details><summary>Solution</summary>', '</details>', '<pre>', '</pre>', '<!--', '-->'],
+  ...[
+    '<pre class="file" data-filename="a b" data-target="insert">',
+    '<pre class="file" data-filename="b">',
+  ],
+  ...['\n## Two\n', '\n---\n', '\n.lab[\n', '\n]\n', '>>Which?<<\n', '(*) this\n', '{:.quiz}\n'],
+  ...['Create `a.js`:\n', 'FROM alpine', 'docker run -it ubuntu', 'exit', `${F}key ^C${F}`],
+  ...[`\n${F}setup\n`, `\n${F}check\n`, '# note', '> '],
+  ...['\n>><<\n(*) a\n', '\n>>Why?<<\n= a\n', '\n{:.quiz}\n- (x) a\n', '\n{:.quiz}\nOr (x)?\n'],
+];
+const INDEX = JSON.stringify({ details: { intro: { text: 'b.md' }, steps: [{ text: 'a.md' }] } });
+
+test('whatever a lesson holds, it becomes a lab without errors and sets nothing up by its prose', () => {
+  for (let seed = 1; seed <= 1000; seed++) {
+    const random = new RandomStream(seed, 'lesson');
+    const some = () =>
+      Array.from({ length: random.below(25) }, () => PIECES[random.below(PIECES.length)]).join('');
+    for (const files of [
+      { 'index.json': INDEX, 'a.md': some(), 'b.md': some() },
+      { 'post.md': `---\nterms: 2\n---\n${some()}` },
+      { 'chapter.md': `# One\n.lab[\n${some()}\n]\n${some()}` },
+    ]) {
+      const { lab, problems } = readLab('x', importLab(new Map(Object.entries(files)))!.text);
+      const told = JSON.stringify(files);
+      expect(
+        problems.filter(({ isError }) => isError).map(({ text }) => `${text} ${told}`),
+      ).toEqual([]);
+      expect(
+        lab!.steps.flatMap(({ setup }) => setup),
+        told,
+      ).toEqual([]);
+      needsScript(lab!);
+    }
+  }
+});

@@ -1,0 +1,75 @@
+/** The files that a scenario's `index.json` has put on its machines: single ones, folders, patterns. */
+import { absolute } from '../format/paths';
+import type { LabText } from './lab-text';
+
+export interface Asset {
+  readonly file: string;
+  readonly target?: string;
+  readonly chmod?: string;
+}
+
+const FOLDER = 'assets/';
+
+export function takeAssets(
+  lab: LabText,
+  host: string,
+  list: readonly Asset[],
+  files: ReadonlyMap<string, string>,
+): void {
+  const node = host.endsWith('2') ? 'node2' : 'node1';
+  for (const { file: written, target = '~/', chmod } of list) {
+    const file = written.replace(/^\.\/|\/$/g, '');
+    // Whoever fetches files one by one learns of it so.
+    if (!file.includes('*')) files.get(FOLDER + file);
+    const found = [...files].flatMap(([name, text]) => {
+      const place = name.startsWith(FOLDER) ? placeOf(file, name.slice(FOLDER.length)) : undefined;
+      return place === undefined ? [] : [{ place, text }];
+    });
+    if (found.length === 0) lab.left.add(`the file ${file}, which does not lie beside it`);
+    const paths: string[] = [];
+    for (const { place, text } of found) {
+      if (/[\0\ufffd]/.test(text)) lab.left.add(`the file ${place}, which is no text`);
+      else if (/\s/.test(place)) lab.left.add(`the file ${place}, whose name has a blank`);
+      else {
+        const path = absolute(`${target.replace(/\/?$/, '/')}${place}`);
+        lab.block(`setup ${node} ${path}`, text);
+        paths.push(path);
+      }
+    }
+    if (chmod !== undefined && paths.length > 0)
+      lab.block(`setup ${node}`, `chmod ${chmod} ${paths.join(' ')}`);
+  }
+}
+
+/** Below the target. A pattern keeps the whole path of what it finds; a file or folder only its own name. */
+function placeOf(file: string, name: string): string | undefined {
+  if (file.includes('*')) return matches(file.split('/'), name.split('/')) ? name : undefined;
+  const isMeant = name === file || name.startsWith(`${file}/`);
+  return isMeant ? name.slice(file.lastIndexOf('/') + 1) : undefined;
+}
+
+/** A folder that matches brings all that is in it. */
+function matches(pattern: readonly string[], name: readonly string[]): boolean {
+  // How many parts of the name the pattern may have used up so far.
+  let used = new Set([0]);
+  for (const part of pattern) {
+    const least = Math.min(...used);
+    const all = Array.from({ length: name.length + 1 }, (_, i) => i);
+    const isNext = (i: number) =>
+      part === '**' ? i >= least : used.has(i - 1) && fits(part, name[i - 1]!);
+    used = new Set(all.filter(isNext));
+  }
+  return used.size > 0;
+}
+
+function fits(part: string, name: string): boolean {
+  const [first = '', ...rest] = part.split('*');
+  const last = rest.pop();
+  if (last === undefined) return part === name;
+  let at = name.startsWith(first) ? first.length : -1;
+  for (const piece of rest) {
+    const found = at < 0 ? -1 : name.indexOf(piece, at);
+    at = found < 0 ? -1 : found + piece.length;
+  }
+  return at >= 0 && name.length - last.length >= at && name.endsWith(last);
+}

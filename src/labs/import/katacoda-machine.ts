@@ -1,0 +1,66 @@
+/** What the machines of Katacoda and Killercoda have and scenarios count on: each only where the text uses it. */
+import { PYTHON, type LabText } from './lab-text';
+
+const HOME = '/home/scrapbook/tutorial';
+export const PAIRS = /2nodes/;
+
+/** Scripts edit the first one line by line, so its lines matter. */
+const FILES = [
+  [
+    '/etc/docker/daemon.json',
+    '{\n  "log-driver": "json-file",\n  "registry-mirrors": [],\n  "mtu": 1500\n}',
+  ],
+  ['/etc/killercoda/host', 'http://node1:PORT'],
+] as const;
+
+/** It has a network of its own, so its containers take no address that a text expects of Docker's. */
+const PODMAN = String.raw`docker network create --subnet 10.88.0.0/16 podman
+cat > /usr/local/bin/podman <<'END'
+#!/bin/sh
+test "$1" = run || exec docker "$@"
+shift
+case "$*" in *--net*) exec docker run "$@" ;; esac
+exec docker run --network podman "$@"
+END
+chmod +x /usr/local/bin/podman`;
+
+/** Katacoda's first engine listened there, and second machines asked it for the token. */
+const OPEN_ENGINE = `mkdir -p /etc/docker
+echo '{"hosts": ["unix:///var/run/docker.sock", "tcp://0.0.0.0:2345"]}' > /etc/docker/daemon.json
+systemctl restart docker`;
+
+const begins = (programs: string) => new RegExp(`(^|\`|&& )(sudo )?(${programs}) `, 'm');
+
+/** `pages`: the texts of its steps; `all`: those and every other file. */
+export function takeMachine(
+  lab: LabText,
+  pages: string,
+  all: string,
+  nodes: number,
+  image: string,
+) {
+  const first = (script: string) => lab.block('setup node1', script);
+  const each = (script: string) => {
+    for (let i = 1; i <= nodes; i++) lab.block(`setup node${i}`, script);
+  };
+  // Terminals began there, as they do in /root here.
+  if (all.includes(HOME)) first(`mkdir -p /home/scrapbook && ln -s /root ${HOME}`);
+  if (/\bhost0[12]\b/.test(all))
+    each("printf '192.168.0.11 host01\\n192.168.0.12 host02\\n' >> /etc/hosts");
+  if (/\b(curl|wget)\b[^\n`]{0,200}[ /]docker(?![\w.-])/.test(all))
+    first('echo 192.168.0.11 docker >> /etc/hosts');
+  if (PAIRS.test(image))
+    each("printf '192.168.0.11 controlplane\\n192.168.0.12 node01\\n' >> /etc/hosts");
+  if (/(^|`)python\b(?!3)/m.test(all)) first(PYTHON);
+  const missing = [
+    ...(begins('pip3?').test(pages) ? ['python3-pip'] : []),
+    ...(begins('node|npm|npx').test(pages) ? ['nodejs', 'npm'] : []),
+  ].filter(
+    (name) =>
+      !new RegExp(`^(?!RUN ).{0,80}apt(-get)? .{0,20}install .*\\b${name}\\b`, 'm').test(pages),
+  );
+  if (missing.length > 0) first(`apt-get install -y ${missing.join(' ')}`);
+  for (const [path, text] of FILES) if (all.includes(path)) lab.block(`setup node1 ${path}`, text);
+  if (/\bdocker +-H +\S+:2345\b/.test(all)) first(OPEN_ENGINE);
+  if (/^podman /m.test(all)) first(PODMAN);
+}

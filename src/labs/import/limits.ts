@@ -1,0 +1,26 @@
+/** How much is imported. The longest public chapter has 50,000 letters, and a line of 1,500. */
+const TEXT_MAX = 200_000;
+const LINE_MAX = 4_000;
+/** With its files, each in every state that it is offered in. */
+export const LAB_MAX = 4_000_000;
+
+const count = (letters: number): string => letters.toLocaleString('en');
+
+export const tooLong = (what: string, most: number): Error =>
+  new Error(`${what} more than ${count(most)} letters, which is the most that is imported`);
+
+/** The pages of one lesson, with plain line ends and without pictures written into them. Throws a sentence. */
+export function plainPages(pages: readonly string[]): string[] {
+  let letters = 0;
+  return pages.map((page) => {
+    const text = page
+      .replace(/^\ufeff/, '')
+      .replace(/\r\n?/g, '\n')
+      .replace(/(?<=;base64,)[\w+/=]{200,}/g, '');
+    letters += text.length;
+    if (letters > TEXT_MAX) throw tooLong('its text has', TEXT_MAX);
+    if (text.split('\n').some((line) => line.length > LINE_MAX))
+      throw tooLong('a line of its text has', LINE_MAX);
+    return text.replace(/\n{20,}/g, '\n\n');
+  });
+}

@@ -1,0 +1,92 @@
+/**
+ * Chapters of container.training: slides whose exercises stand in `.lab[ ]`. Comments there tell a presenter's
+ * machine what to press and type; that becomes the solution.
+ */
+import { takeEarlierChapters } from './earlier-chapters';
+import { splitEnclosed } from './enclosed';
+import { LabText, type Imported } from './lab-text';
+import { plain, takeFences } from './posts';
+
+const DIRECTIONS = 'keys?|wait|longwait|open|hide|tmux|copypaste|copy|meta|check';
+/** Older chapters have them outside of comments. */
+const BARE_DIRECTION = new RegExp(`^ *\`\`\`(?:${DIRECTIONS})\\n[^]*?^ *\`\`\`[ \\t]*$`, 'gm');
+const DIRECTION = /```(\w+)\s([^]*?)```/g;
+const COMMAND = /^( *```(?:bash|sh)\n)([^]*?)(^ *``` *$)/gm;
+
+const byExercises = (text: string) =>
+  splitEnclosed(text, /^\.(?:lab|exercise)\[[ \t]*\n/gm, /^\][ \t]*$/gm);
+const byComments = (text: string) => splitEnclosed(text, /<!--/g, /-->/g);
+const isInside = (_: unknown, i: number) => i % 2 === 1;
+
+export const isChapter = (source: string): boolean => /^\.(lab|exercise)\[/m.test(source);
+
+export function importSlides(source: string): Imported {
+  const slides = source
+    .replaceAll('@@GITREPO@@', 'github.com/jpetazzo/container.training')
+    .replace(BARE_DIRECTION, '<!-- $& -->')
+    .split(/^---?\s*$/m)
+    .map((slide) =>
+      slide
+        .replace(/^\?\?\?[^]*$/m, '')
+        .replace(/^(class|name|template|layout|count|background-image):.*$/gm, ''),
+    );
+  const lab = new LabText();
+  const exercises = slides.flatMap((slide) => byExercises(slide).filter(isInside));
+  const commands = [...exercises.join('\n').matchAll(COMMAND)].map(([, , text]) => text);
+  const first = takeEarlierChapters(lab, commands.join('\n'));
+  let title = '';
+  let waiting = '';
+  for (const slide of slides) {
+    const heading = /^#{1,2} (.*)$/m.exec(slide)?.[1];
+    title ||= heading ?? '';
+    if (byExercises(slide).length === 1) {
+      waiting += `\n\n${slide}`;
+      continue;
+    }
+    lab.step(heading ?? `Exercise ${lab.steps + 1}`);
+    lab.prose(proseOf(waiting));
+    waiting = '';
+    lab.typeFirst(first.splice(0));
+    for (const [i, piece] of byExercises(slide.replace(/^#{1,2} .*$/m, '')).entries()) {
+      if (i % 2 === 1) takeExercise(lab, piece);
+      else lab.prose(proseOf(piece));
+    }
+  }
+  if (lab.steps === 0) lab.step('Read on');
+  lab.prose(proseOf(waiting));
+  return { text: lab.whole({ title: title || 'A chapter', machines: 3 }), left: [...lab.left] };
+}
+
+const withoutClasses = (text: string): string =>
+  text.replace(/\.[\w-]+\[([^[\]\n]*)\]/g, '$1').replace(/^\.[\w.-]+\[|^\]\s*$/gm, '');
+
+const proseOf = (text: string): string =>
+  plain(
+    withoutClasses(
+      byComments(text)
+        .filter((piece, i) => !isInside(piece, i))
+        .join(''),
+    ),
+  );
+
+function takeExercise(lab: LabText, text: string): void {
+  for (const [i, piece] of byComments(text).entries()) {
+    if (i % 2 === 1) {
+      for (const [, kind, words] of piece.matchAll(DIRECTION)) follow(lab, kind!, words!.trim());
+      continue;
+    }
+    // Backticks in their commands only highlight.
+    const bare = piece.replace(
+      COMMAND,
+      (_, begin: string, inside: string, end: string) => begin + inside.replaceAll('`', '') + end,
+    );
+    takeFences(lab, bare, (info) => (/^(bash|sh)\s*$/.test(info) ? 'node1' : undefined));
+  }
+}
+
+function follow(lab: LabText, kind: string, words: string): void {
+  if (/^keys?$/.test(kind) && /^\^[A-Z]$/.test(words)) lab.byHand([`node1^ ${words}`]);
+  else if (/^(bash|hide)$/.test(kind) && !words.includes('\n')) lab.byHand([`node1& ${words}`]);
+  else if (kind === 'copypaste' && words.startsWith('docker swarm join '))
+    lab.block('run node1', 'docker swarm join --token {worker-token} 192.168.0.11:2377');
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { promptAfter } from './prompts';
+
+test.each([
+  ['docker run -it ubuntu', 'shell'],
+  ['docker run --interactive --tty alpine:3 /bin/sh', 'shell'],
+  ['docker run -t -i --entrypoint=/bin/bash some/image', 'shell'],
+  ['docker compose exec web sh', 'shell'],
+  ['docker run -it -e A=1 python:3', 'interpreter'],
+  ['docker exec -it mysql mysql -u root -p', 'interpreter'],
+  ['docker exec -it cache redis-cli -p 7000', 'interpreter'],
+  ['python3', 'interpreter'],
+  ['docker run -dit ubuntu', undefined],
+  ['docker run -it --detach ubuntu bash', undefined],
+  ['docker run ubuntu', undefined],
+  ['docker run -it ubuntu ls', undefined],
+  ['docker run -it --name mysql mysql', undefined],
+  ['docker exec -it mysql ls', undefined],
+  ['docker exec -it db mysql -e "select 1"', undefined],
+  ['docker exec -i db psql < dump.sql', undefined],
+  ['docker exec -it cache redis-cli get a', undefined],
+])('%s', (line, prompt) => expect(promptAfter(line)).toBe(prompt));
