@@ -20,12 +20,21 @@ interface Told {
 
 const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
 
-export function tell(screens: Screens, crash: Crash | undefined, now: number): Told {
+/** `isStill`: the visitor wants no motion, so no messages are drawn. */
+export function tell(
+  screens: Screens,
+  crash: Crash | undefined,
+  now: number,
+  isStill: boolean,
+): Told {
   const leader = leaderOf(screens)?.name;
   const others = Object.keys(screens).filter((name) => name !== crash?.node);
   if (!crash) {
+    const picture = isStill
+      ? 'Each small box named web is a copy; the machines talk along the lines.'
+      : 'Green dots on the lines are visits; the others are the machines talking.';
     return {
-      text: `Three machines run one web site, in six copies. ${leader ?? 'One'} leads them. Green dots on the lines are visits; the others are the machines talking.`,
+      text: `Three machines run one web site, in six copies. ${leader ?? 'One'} leads them. ${picture}`,
       isCalm: leader !== undefined,
     };
   }

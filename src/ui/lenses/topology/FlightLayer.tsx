@@ -7,6 +7,7 @@ import { TRAIL_MS } from '../../state/causes';
 import { lastChange } from '../../state/command-store';
 import { virtualNow } from '../../state/virtual-time';
 import { usePage } from '../../state/page-store';
+import { useIsStill } from '../../theme/use-is-still';
 import { zoomOf } from '../zoom';
 import type { MachineNode } from './MachineCard';
 import { strandsOf, type Strand } from './flow';
@@ -57,6 +58,7 @@ export function FlightLayer({ nodes }: { readonly nodes: readonly MachineNode[] 
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
   const theme = usePage((s) => s.theme);
+  const still = useIsStill();
   const seen = useRef(new Map<number, number>());
 
   useEffect(() => {
@@ -65,7 +67,6 @@ export function FlightLayer({ nodes }: { readonly nodes: readonly MachineNode[] 
     const ratio = (window.devicePixelRatio || 1) * zoomOf(element);
     element.width = width * ratio;
     element.height = height * ratio;
-    const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
     const scene: Scene = {
       nodes,
       transform,
@@ -97,7 +98,7 @@ export function FlightLayer({ nodes }: { readonly nodes: readonly MachineNode[] 
       unsubscribe();
       cancelAnimationFrame(frame);
     };
-  }, [nodes, transform, width, height, theme]);
+  }, [nodes, transform, width, height, theme, still]);
 
   return <canvas ref={canvas} className="flight-layer" aria-hidden style={{ width, height }} />;
 }
