@@ -1,7 +1,7 @@
 /** What leads newcomers: a first picture, the map of the labs, remarks on what goes wrong. */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
-import { enter, openPage, prompt } from './terminal';
+import { enter, openPage, prompt, shows } from './terminal';
 import { inThird } from './thirds';
 
 test(
@@ -9,6 +9,11 @@ test(
   inThird(1),
   async ({ page }) => {
     await page.goto('/');
+    // Dots are drawn only for who wants motion.
+    await expect(page.getByRole('status')).toContainText('Each small box');
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await expect(page.getByRole('status')).toContainText('Green dots');
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.getByRole('button', { name: 'Crash the leader' }).click();
     await expect(page.locator('.machine[data-power="off"]')).toHaveCount(1);
     await expect(page.getByRole('status')).toContainText('was elected');
@@ -54,4 +59,36 @@ test('tokens are true, and a mistake comes with a line that helps', async ({ pag
   );
   await page.getByText('workers', { exact: true }).first().focus();
   await accessible(page);
+});
+
+test('somebody who is unsure in a terminal gets through', inThird(0), async ({ page }) => {
+  await openPage(page, '/?lab=01-first-container');
+  await prompt(page);
+  await page.getByRole('button', { name: 'Read on' }).click();
+  const remark = page.getByRole('note', { name: 'Remark' });
+  const run = page.locator('.guide-body').getByRole('button', { name: 'Run on node1' });
+  // No click into the terminal.
+  await page.keyboard.type('echo "open\n');
+  await expect(remark).toContainText('A quote or a bracket is still open');
+  await run.first().click();
+  await shows(page, 'nginx: command not found');
+  await prompt(page);
+  await page.keyboard.type('docker ru');
+  await shows(page, /docker ru$/);
+  await run.last().click();
+  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.keyboard.type('docker ps\n');
+  await shows(page, 'CONTAINER ID');
+  await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
+  await prompt(page);
+  await enter(page, 'docker exec -it web sh');
+  await shows(page, /\n#$/);
+  await enter(page, 'docker ps');
+  await remark.getByRole('button', { name: 'Run on node1' }).click();
+  await prompt(page);
+  await expect(remark).toHaveCount(0);
+  await page.getByRole('button', { name: 'Skip this step' }).click();
+  const marks = page.locator('.guide-progress button');
+  await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
+  await expect(marks.nth(1)).toHaveAttribute('data-state', 'skipped');
 });

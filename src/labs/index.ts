@@ -5,6 +5,6 @@ export * from './progress';
 export * from './script';
 export * from './sequels';
 export * from './view';
-export { nearest } from './format/near';
+export { distance, nearest } from './format/near';
 export { explain, type Operation } from './linearizable';
 export * from './raft-safety';

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAB_CATALOGUE } from './catalogue';
 import { allLabs } from './every-lab';
+import { evaluateStep, startLab } from './progress';
 import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
@@ -71,6 +72,30 @@ test('checks look at the cluster and at what was printed', () => {
   expect(check.evaluate(view)).toEqual({ done: false, progress: '1 of 2 so far', begun: true });
   const both = { ...view, printed: { node1: 'node1\r\nnode2\r\n' } };
   expect(check.evaluate(both).done).toBe(true);
+});
+
+test('a check says what is in its way', () => {
+  const containers = [
+    { Names: ['/calm'], State: 'exited', Status: 'Exited (0)' },
+    { Names: ['/Web'], State: 'running', Status: 'Up' },
+  ];
+  const view = { screens: { node1: { containers } as never }, printed: {} };
+  const told = (sentence: string) => parseCheck(sentence)!.evaluate(view).progress;
+  expect(told('node1 has no containers')).toBe('still calm, Web');
+  expect(told('container calm is running on node1')).toBe('it has ended');
+  expect(told('container calm is exited on node1')).toBe('');
+});
+
+test('a container that ran for an instant earns no tick; one that was seen twice keeps it', () => {
+  const lab = allLabs().find(({ id }) => id === '01-first-container')!;
+  const isDoneAfter = (...states: string[]) =>
+    states.reduce((progress, State) => {
+      const containers = [{ Names: ['/web'], State, Status: '' }];
+      return evaluateStep(lab, progress, { node1: { containers } as never });
+    }, startLab(lab)).results[0]!.done;
+  expect(isDoneAfter('running')).toBe(true);
+  expect(isDoneAfter('running', 'exited')).toBe(false);
+  expect(isDoneAfter('running', 'running', 'exited')).toBe(true);
 });
 
 test('the manual tells every kind of sentence', () => {

@@ -6,6 +6,9 @@ import type { NodeScreen } from '../api';
 import { NOT_YET, type LabView, type CheckResult } from './view';
 import type { Lab, LabPart, LabStep } from './lab';
 
+/** Places of the choices, or what was typed. */
+export type GivenAnswer = readonly number[] | string;
+
 export interface LabProgress {
   readonly step: number;
   /** Once a check held it counts, though the cluster moves on. */
@@ -16,6 +19,8 @@ export interface LabProgress {
    * made.
    */
   readonly answered: readonly number[];
+  /** Of those, by their places, so that they can be shown again. */
+  readonly given?: Readonly<Record<number, GivenAnswer>>;
   readonly finished: boolean;
 }
 
@@ -51,8 +56,12 @@ export function evaluateStep(
   let changed = false;
   const results = step.checks.map((check, i) => {
     const before = progress.results[i];
-    if (before?.done) return before;
+    if (before?.done && !before.isUnsure) return before;
     const now = check.evaluate(view);
+    if (before?.done && now.done) {
+      changed = true;
+      return { ...now, isUnsure: false };
+    }
     if (before && before.done === now.done && before.progress === now.progress) return before;
     changed = true;
     return now;
@@ -67,9 +76,10 @@ export function stepDone({ parts }: LabStep, { results, answered }: LabProgress)
 }
 
 /** The question at that place of the step was answered. */
-export function answerPart(progress: LabProgress, part: number): LabProgress {
+export function answerPart(progress: LabProgress, part: number, answer?: GivenAnswer): LabProgress {
   if (progress.answered.includes(part)) return progress;
-  return { ...progress, answered: [...progress.answered, part] };
+  const given = { ...progress.given, ...(answer === undefined ? {} : { [part]: answer }) };
+  return { ...progress, answered: [...progress.answered, part], given };
 }
 
 export function nextStep(lab: Lab, progress: LabProgress): LabProgress {

@@ -14,6 +14,9 @@ const count = (have: number, want: number): CheckResult => ({
   begun: have > 0 && want > 0,
 });
 
+/** So many that are left over are told by their names. */
+const NAMED = 4;
+
 /** Machines that are on and lead, as they see it themselves. */
 function leaders(view: LabView): readonly string[] {
   const on = Object.entries(view.screens).filter(([, screen]) => screen.power === 'on');
@@ -204,7 +207,10 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
           (image === undefined || c.Image === image) &&
           (state === undefined || (c.State === 'running') === (state === 'running ')),
       );
-      return count(wanted.length, n === 'no' ? 0 : Number(n));
+      const result = count(wanted.length, n === 'no' ? 0 : Number(n));
+      if (n !== 'no' || result.done || wanted.length > NAMED) return result;
+      const names = wanted.map(({ Names }) => Names[0]!.slice(1));
+      return { ...result, progress: `still ${names.join(', ')}` };
     },
   ],
   // A project of Docker Compose, by the labels of its containers; those of `compose run` are not its services'.
@@ -259,7 +265,12 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const all = view.screens[node!]?.containers;
       const own = all?.find(({ Names }) => Names.includes(`/${name}`));
       if (how === 'gone') return yes(all !== undefined && !own);
-      return yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
+      const result = yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
+      // Also a container that has nothing to do runs for some milliseconds.
+      if (how === 'running' && result.done) return { ...result, isUnsure: true };
+      return own?.State === 'exited' && !result.done
+        ? { ...result, progress: 'it has ended' }
+        : result;
     },
   ],
   [

@@ -16,6 +16,8 @@ export interface CheckResult {
   readonly progress: string;
   /** Whether some of it is there. */
   readonly begun: boolean;
+  /** It may hold for an instant by accident, and counts for good only if the next look finds it too. */
+  readonly isUnsure?: boolean;
 }
 
 export const NOT_YET: CheckResult = { done: false, progress: '', begun: false };

@@ -13,7 +13,7 @@ export function nearest(typed: string, words: Iterable<string>): string | undefi
 }
 
 /** Letters that are to be changed, added, taken away or swapped with their neighbour. */
-function distance(a: string, b: string): number {
+export function distance(a: string, b: string): number {
   let older: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

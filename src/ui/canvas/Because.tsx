@@ -29,9 +29,15 @@ export function Because({ first }: { readonly first: ReactNode }) {
   // What a run that is being repeated did is not known yet.
   if (!last) return underway ? null : first;
   if (now - last.at > TELL_US) return null;
+  return <Sentence last={last} now={now} />;
+}
+
+function Sentence({ last, now }: { readonly last: CommandRecord; readonly now: number }) {
+  const effects = useEffects(last);
   return (
     <p className="because">
-      Because you {VERBS[last.did]} {/* A button would not break into lines with the sentence. */}
+      {effects === '' ? 'You' : 'Because you'} {VERBS[last.did]}{' '}
+      {/* A button would not break into lines with the sentence. */}
       <a
         href="#cause"
         title={`${last.text}: all that it led to`}
@@ -47,12 +53,12 @@ export function Because({ first }: { readonly first: ReactNode }) {
         {/* No line begins with the unit. */}
         {formatAgo(now - last.at).replace(' ', '\u00a0')} ago
       </span>
-      <Effects last={last} />
+      {effects === '' ? '.' : `: ${effects}.`}
     </p>
   );
 }
 
-function Effects({ last }: { readonly last: CommandRecord }) {
+function useEffects(last: CommandRecord): string {
   const screens = useCluster((s) => s.screens);
   const xray = useCluster((s) => s.xray);
   const hops = useCluster((s) => s.hops);
@@ -61,11 +67,10 @@ function Effects({ last }: { readonly last: CommandRecord }) {
   const builds = useCluster((s) => s.builds);
   const nodes = useCluster((s) => s.nodes);
   const links = useCluster((s) => s.links);
-  const text = useMemo(
+  return useMemo(
     () => effectsOf({ screens, xray, hops, story, copyUps, builds, nodes, links }, last),
     [screens, xray, hops, story, copyUps, builds, nodes, links, last],
   );
-  return text === '' ? '.' : `: ${text}.`;
 }
 
 const VERBS = { type: 'typed', chaos: 'did', room: 'chose to' } as const;

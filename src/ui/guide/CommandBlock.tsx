@@ -11,21 +11,26 @@ import './command.css';
 import { useLab } from './lab-store';
 import { NO_TOKEN, runCommand } from './run-command';
 
-/** Longer commands get their whole width. */
-const LONG = 13;
+/** Longer commands get their whole width; later where no machine is named beside them. */
+const LONG = 11;
+const LONG_ALONE = 18;
 /** Longer words may be broken anywhere. */
 const LONG_WORD = 30;
 
 export function CommandBlock({ command }: { readonly command: LabCommand }) {
+  // Beginners type the machine's name along; where there is one, it says nothing.
+  const isOnly = useCluster((s) => s.nodes.length === 1) && !command.slot;
   const isEarly = useLab(({ preparation }) => preparation === 'runs');
   const text = useTokens(command);
   const where = nameOf(command);
   return (
-    <div className="command" data-long={text.length > LONG}>
-      <code>
+    <div className="command" data-long={text.length > (isOnly ? LONG_ALONE : LONG)}>
+      <code data-one-line={!text.includes('\n')}>
         <Words text={text} />
       </code>
-      <span className="command-where">{where}</span>
+      <span className="command-where" data-only={isOnly}>
+        on {where}
+      </span>
       {!command.byHand && (
         <>
           <CopyButton command={command} />

@@ -2,8 +2,8 @@
  * What leads through the page, beside the canvas: ready-made failures, or a lab, one step at a time, with
  * each command one click to run and checks that look at the cluster.
  */
-import { ChevronLeft, ChevronRight, Waypoints } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { ChevronDown, ChevronLeft, ChevronRight, Waypoints } from 'lucide-react';
+import { useEffect, useRef, type RefObject } from 'react';
 import { RemarkNote } from '../remarks/place';
 import { lazyPart } from '../faults/lazy-part';
 import { useIsPhone } from '../phone/use-is-phone';
@@ -11,6 +11,7 @@ import { currentMode, host } from '../state/cluster';
 import { setGuide, setMap, usePage } from '../state/page-store';
 import './guide.css';
 import { DRAFT, FIRST, beginLab, loadText, moveStep, nextLabStep, useLab } from './lab-store';
+import { useMoreBelow } from './use-more-below';
 import { stepDone, type Lab } from '../../labs';
 
 const Failures = lazyPart(() => import('../failures/Failures').then((m) => m.Failures));
@@ -67,6 +68,7 @@ function LabGuide() {
     if (body.current) body.current.scrollTop = 0;
   }, [lab, progress.step]);
   const step = lab.steps[progress.step];
+  const [end, hasMore] = useMoreBelow(body);
   return (
     <>
       <p className="guide-kind">
@@ -98,34 +100,61 @@ function LabGuide() {
         {isForeign && lab.id !== DRAFT && progress.step === 0 && step && <Lacks lab={lab} />}
         {step && <StepText lab={lab} progress={progress} />}
         {!step && (lab.steps.length > 0 ? <Finished ending={lab.ending} /> : <NoText />)}
+        <div ref={end} />
       </div>
-      <nav className="guide-moves" aria-label="Steps">
-        <button
-          type="button"
-          onClick={() => moveStep(progress.step - 1)}
-          disabled={progress.step === 0}
-        >
-          <ChevronLeft size={14} aria-hidden /> Back
-        </button>
-        {step && !stepDone(step, progress) && progress.results.every(({ done }) => done) && (
-          <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
-            To the question
-          </button>
-        )}
-        {step && (
-          <button
-            type="button"
-            className="guide-next"
-            data-ready={stepDone(step, progress)}
-            onClick={nextLabStep}
-          >
-            {stepDone(step, progress) ? 'Next step' : 'Skip this step'}{' '}
-            <ChevronRight size={14} aria-hidden />
-          </button>
-        )}
-      </nav>
+      <Moves body={body} hasMore={hasMore} />
     </>
   );
+}
+
+interface MovesProps {
+  readonly body: RefObject<HTMLElement | null>;
+  readonly hasMore: boolean;
+}
+
+function Moves({ body, hasMore }: MovesProps) {
+  const progress = useLab((s) => s.progress);
+  const step = useLab((s) => s.lab.steps[s.progress.step]);
+  const isAsked = step && !stepDone(step, progress) && progress.results.every(({ done }) => done);
+  return (
+    <nav className="guide-moves" aria-label="Steps">
+      <button
+        type="button"
+        onClick={() => moveStep(progress.step - 1)}
+        disabled={progress.step === 0}
+      >
+        <ChevronLeft size={14} aria-hidden /> Back
+      </button>
+      {hasMore && !isAsked && (
+        <button type="button" className="guide-open" onClick={() => readOn(body.current)}>
+          Read on <ChevronDown size={14} aria-hidden />
+        </button>
+      )}
+      {isAsked && (
+        <button type="button" className="guide-open" onClick={() => showQuestion(body.current)}>
+          To the question
+        </button>
+      )}
+      {step && (
+        <button
+          type="button"
+          className="guide-next"
+          data-ready={stepDone(step, progress)}
+          onClick={nextLabStep}
+        >
+          {stepDone(step, progress) ? 'Next step' : 'Skip this step'}{' '}
+          <ChevronRight size={14} aria-hidden />
+        </button>
+      )}
+    </nav>
+  );
+}
+
+/** Not a whole page: the last lines stay in sight. */
+function readOn(body: HTMLElement | null): void {
+  body?.scrollBy({ top: 0.75 * body.clientHeight });
+  // The button goes at the end, and would take the focus along.
+  body?.focus();
 }
 
 /** It may have been scrolled out of sight, while all else is done. */
@@ -137,16 +166,23 @@ function showQuestion(body: HTMLElement | null): void {
 
 /** One mark a step; each leads to its step. */
 function Steps({ lab, current }: { readonly lab: Lab; readonly current: number }) {
+  const done = useLab((s) => s.done);
+  const { length } = lab.steps;
+  const stateOf = (i: number) =>
+    i === current ? 'now' : done.includes(i) ? 'done' : i < current ? 'skipped' : 'later';
   return (
-    <ol className="guide-progress" aria-label={`Step ${current + 1} of ${lab.steps.length}`}>
+    <ol
+      className="guide-progress"
+      aria-label={current < length ? `Step ${current + 1} of ${length}` : 'All steps'}
+    >
       {lab.steps.map((s, i) => (
         <li key={s.title}>
           <button
             type="button"
-            title={s.title}
+            title={stateOf(i) === 'skipped' ? `${s.title} (skipped)` : s.title}
             aria-label={`Step ${i + 1}: ${s.title}`}
             aria-current={i === current ? 'step' : undefined}
-            data-state={i < current ? 'done' : i === current ? 'now' : 'later'}
+            data-state={stateOf(i)}
             onClick={() => moveStep(i)}
           />
         </li>

@@ -1,5 +1,5 @@
 /** Help for those who ask: one hint after the other, and at last what solves the step. */
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { fileOf, type LabStep, type SolutionLine } from '../../labs';
 import { nameOf } from '../state/shells';
 import { CommandBlock } from './CommandBlock';
@@ -8,13 +8,18 @@ import { Prose } from './Prose';
 
 export function Hints({ step }: { readonly step: LabStep }) {
   const [shown, setShown] = useState(0);
+  const place = useRef<HTMLDivElement>(null);
+  // They stand last, where what is added is out of sight.
+  useEffect(() => {
+    if (shown > 0) place.current?.scrollIntoView({ block: 'nearest' });
+  }, [shown]);
   const { hints } = step;
   const hidden = hiddenSolution(step);
   const total = hints.length + (hidden.length > 0 ? 1 : 0);
   if (total === 0) return null;
   const next = shown < hints.length ? (shown === 0 ? 'Hint' : 'Another hint') : 'Solution';
   return (
-    <div className="guide-hints">
+    <div className="guide-hints" ref={place}>
       {hints.slice(0, shown).map((hint) => (
         <Prose key={hint} markdown={hint} />
       ))}

@@ -3,7 +3,13 @@
  * once the command below it has been typed.
  */
 import { useState, type FormEvent } from 'react';
-import { areRightChoices, isRightAnswer, type LabCommand, type LabQuestion } from '../../labs';
+import {
+  areRightChoices,
+  isRightAnswer,
+  type GivenAnswer,
+  type LabCommand,
+  type LabQuestion,
+} from '../../labs';
 import { useCommands } from '../state/command-store';
 import { mayRun } from './allowed-scripts';
 import { tryScript } from './hidden-shell';
@@ -22,13 +28,17 @@ interface Props {
 type Verdict = 'open' | 'right' | 'wrong' | 'asking' | 'predicted';
 
 export function Question({ question, part, before }: Props) {
-  const [verdict, setVerdict] = useState<Verdict>('open');
-  const [wasRight, setWasRight] = useState(false);
+  const [tried, setVerdict] = useState<Verdict>('open');
+  const given = useLab((s) => s.progress.given?.[part]);
+  const verdict = given === undefined ? tried : before ? 'predicted' : 'right';
+  const [wasRight, setWasRight] = useState(
+    typeof given === 'object' && areRightChoices(question, new Set(given)),
+  );
   const typed = useCommands((s) => s.commands.some(({ text }) => text === before?.text));
-  const judge = (isRight: boolean) => {
+  const judge = (isRight: boolean, answer: GivenAnswer) => {
     if (before) setWasRight(isRight);
     setVerdict(before ? 'predicted' : isRight ? 'right' : 'wrong');
-    if (isRight || before) answerQuestion(part);
+    if (isRight || before) answerQuestion(part, answer);
   };
   const told = verdict === 'predicted' && typed ? (wasRight ? 'right' : 'wrong') : verdict;
   const isOver = told === 'right' || verdict === 'predicted';
@@ -36,9 +46,15 @@ export function Question({ question, part, before }: Props) {
     <section className="question" data-verdict={told} aria-label="Question">
       <Prose markdown={question.ask} />
       {question.choices.length > 0 ? (
-        <Choices question={question} isOver={isOver} judge={judge} />
+        <Choices question={question} given={given} isOver={isOver} judge={judge} />
       ) : (
-        <Answer question={question} isOver={isOver} judge={judge} asking={setVerdict} />
+        <Answer
+          question={question}
+          given={given}
+          isOver={isOver}
+          judge={judge}
+          asking={setVerdict}
+        />
       )}
       <p role="status">{wordsOf(told, before !== undefined)}</p>
       {(told === 'right' || (isOver && told === 'wrong')) && question.after !== '' && (
@@ -52,18 +68,23 @@ function wordsOf(verdict: Verdict, isPrediction: boolean): string {
   if (verdict === 'predicted') return 'Now run the command below, and see.';
   if (verdict === 'asking') return 'The machine is asked.';
   if (verdict === 'right') return isPrediction ? 'As you said.' : 'Right.';
-  if (verdict === 'wrong') return isPrediction ? 'It came otherwise.' : 'Not so. Look again.';
+  if (verdict === 'wrong')
+    return isPrediction ? 'It turned out differently.' : 'Not so. Look again.';
   return '';
 }
 
 interface PartProps {
   readonly question: LabQuestion;
   readonly isOver: boolean;
-  readonly judge: (isRight: boolean) => void;
+  /** Before the page was loaded again. */
+  readonly given: GivenAnswer | undefined;
+  readonly judge: (isRight: boolean, answer: GivenAnswer) => void;
 }
 
-function Choices({ question, isOver, judge }: PartProps) {
-  const [picked, setPicked] = useState<ReadonlySet<number>>(new Set());
+function Choices({ question, given, isOver, judge }: PartProps) {
+  const [picked, setPicked] = useState<ReadonlySet<number>>(
+    new Set(typeof given === 'object' ? given : []),
+  );
   const { choices } = question;
   const isSingle = choices.filter(({ isRight }) => isRight).length === 1;
   const pick = (i: number) => {
@@ -71,7 +92,7 @@ function Choices({ question, isOver, judge }: PartProps) {
     if (!isSingle && picked.has(i)) next.delete(i);
     else next.add(i);
     setPicked(next);
-    if (isSingle) judge(areRightChoices(question, next));
+    if (isSingle) judge(areRightChoices(question, next), [...next]);
   };
   return (
     <fieldset disabled={isOver}>
@@ -86,7 +107,7 @@ function Choices({ question, isOver, judge }: PartProps) {
         </label>
       ))}
       {!isSingle && (
-        <button type="button" onClick={() => judge(areRightChoices(question, picked))}>
+        <button type="button" onClick={() => judge(areRightChoices(question, picked), [...picked])}>
           These
         </button>
       )}
@@ -96,19 +117,20 @@ function Choices({ question, isOver, judge }: PartProps) {
 
 function Answer({
   question,
+  given,
   isOver,
   judge,
   asking,
 }: PartProps & { readonly asking: (verdict: Verdict) => void }) {
-  const [text, setText] = useState('');
+  const [text, setText] = useState(typeof given === 'string' ? given : '');
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     const { asks } = question;
     if (!asks || !mayRun(asks, useLab.getState().isForeign) || isRightAnswer(question, text))
-      return judge(isRightAnswer(question, text));
+      return judge(isRightAnswer(question, text), text);
     asking('asking');
     const { stdout } = await tryScript(asks);
-    judge(isRightAnswer(question, text, stdout));
+    judge(isRightAnswer(question, text, stdout), text);
   };
   return (
     <form onSubmit={(event) => void submit(event)}>

@@ -14,12 +14,14 @@ import {
   startLab,
   stepDone,
   type Check,
+  type GivenAnswer,
   type Lab,
   type LabEntry,
   type LabProgress,
 } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
+import { useCommands } from '../state/command-store';
 import { lensList } from '../lenses/table';
 import { setView } from '../state/page-store';
 import { onPrinted } from '../terminal/terminal-session';
@@ -45,6 +47,10 @@ interface LabState {
   /** What becomes of the preparation: 'asks' on real machines, 'runs', or why it failed. */
   readonly preparation: 'asks' | 'runs' | Error | undefined;
   readonly progress: LabProgress;
+  /** Steps that were left with all done, not skipped. */
+  readonly done: readonly number[];
+  /** Id of the last command that was typed before this step began; 0 if there was none. */
+  readonly lastBefore: number;
   /** Step that an earlier visit had reached; 0 if there was none. */
   readonly earlier: number;
 }
@@ -59,7 +65,7 @@ export const useLab = create<LabState>(() => {
 function beginning(lab: Lab, isForeign: boolean): LabState {
   return {
     ...{ lab, isForeign, trouble: '', prepared: [], due: [], preparation: undefined },
-    progress: startLab(lab),
+    ...{ progress: startLab(lab), done: [], lastBefore: 0 },
     earlier: isForeign ? 0 : remembered(lab),
   };
 }
@@ -147,7 +153,7 @@ function entryOf(id: unknown): LabEntry | undefined {
 
 /** The lab of a run that was kept, at the step where it stood. */
 export function restoreLab(kept: unknown): void {
-  const { id, progress, prepared, due } = keptLab(kept);
+  const { id, progress, prepared, due, done } = keptLab(kept);
   const { isForeign, lab: present } = useLab.getState();
   const entry = isForeign && id === present.id ? present : entryOf(id);
   if (!entry || !Array.isArray(progress?.results)) return;
@@ -156,6 +162,7 @@ export function restoreLab(kept: unknown): void {
     ...{ lab, progress: { ...startLab(lab), ...progress }, earlier: 0 },
     // A release that did not prepare machines kept none of it.
     ...{ prepared: prepared ?? [-1, progress.step ?? 0], due: due ?? [] },
+    done: Array.isArray(done) ? done : stepsBefore(progress.step ?? 0),
   });
   if (!isForeign) void loadText();
 }
@@ -174,12 +181,15 @@ interface KeptLab {
   readonly progress: Partial<LabProgress>;
   readonly prepared: readonly number[];
   readonly due: readonly DueFault[];
+  readonly done: readonly number[];
 }
+
+export const stepsBefore = (step: number): number[] => Array.from({ length: step }, (_, i) => i);
 
 /** What a run keeps of it. */
 export function labToKeep(): KeptLab {
-  const { lab, progress, prepared, due } = useLab.getState();
-  return { id: lab.id, progress, prepared, due };
+  const { lab, progress, prepared, due, done } = useLab.getState();
+  return { id: lab.id, progress, prepared, due, done };
 }
 
 /** A lab that is being written: the guide shows it as it stands, at the same step. */
@@ -302,8 +312,8 @@ async function askScripts(checks: readonly Check[], isNews: boolean): Promise<vo
   useLab.setState({ progress: evaluateStep(lab, progress, screens, answers) });
 }
 
-export function answerQuestion(part: number): void {
-  useLab.setState(({ progress }) => ({ progress: answerPart(progress, part) }));
+export function answerQuestion(part: number, given: GivenAnswer): void {
+  useLab.setState(({ progress }) => ({ progress: answerPart(progress, part, given) }));
 }
 
 export function moveStep(step: number): void {
@@ -320,7 +330,11 @@ export function forgetEarlier(): void {
 
 function begin(progress: LabProgress): void {
   printed.clear();
-  useLab.setState({ progress, earlier: 0 });
+  const { lab, progress: left, done } = useLab.getState();
+  const step = lab.steps[left.step];
+  const isDone = step !== undefined && stepDone(step, left) && !done.includes(left.step);
+  const lastBefore = useCommands.getState().commands.at(-1)?.id ?? 0;
+  useLab.setState({ progress, earlier: 0, lastBefore, done: isDone ? [...done, left.step] : done });
   if (!useLab.getState().isForeign) noteProgress(progress);
   lookSoon();
   prepareStep();

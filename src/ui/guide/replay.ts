@@ -6,7 +6,7 @@ import { create } from 'zustand';
 import { solutionOf } from '../../labs';
 import { useCluster } from '../state/cluster-store';
 import { host } from '../state/cluster';
-import { currentLab, moveStep } from './lab-store';
+import { currentLab, moveStep, stepsBefore, useLab } from './lab-store';
 import { linesBefore } from './lines-before';
 import { HURRY, perform, wordsOf } from './perform';
 
@@ -49,6 +49,7 @@ export async function replayTo(step: number): Promise<void> {
     }
     stopReplay();
     moveStep(step);
+    useLab.setState({ done: stepsBefore(step) });
   } catch (error) {
     const trouble = error instanceof Error ? error.message : String(error);
     useReplay.setState({ step: 0, trouble });

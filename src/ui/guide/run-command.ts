@@ -7,6 +7,7 @@ import { fillTokens, lacksToken } from '../state/session';
 import { complain, setShells, showCard, showTerminal, usePage } from '../state/page-store';
 import { openShell } from '../state/shells';
 import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
+import { hasOpenQuote } from '../terminal/typed-line';
 
 /** What runs until it is interrupted: who goes on to the next command has seen enough of it. */
 const ENDLESS = /^(watch|top|tail -f|ping|docker (events|stats|(service |container )?logs .*-f))\b/;
@@ -22,7 +23,7 @@ export async function runCommand(command: LabCommand): Promise<void> {
   showCard('terminal');
   const session = bringShell(command);
   const isNew = command.slot !== undefined && !session.isUsed;
-  await (isNew ? promptOf(session) : endEndless(command.node, session));
+  await (isNew ? promptOf(session) : clearTheWay(command.node, session));
   session.type(`${text.replaceAll('\n', '\r')}\r`);
   session.terminal.focus();
 }
@@ -47,11 +48,12 @@ export function interrupt(node: string): void {
   session.terminal.focus();
 }
 
-/** Typed into `watch`, a command would be lost. */
-async function endEndless(node: string, session: TerminalSession): Promise<void> {
+/** Typed into `watch`, behind half a line or into an open quote, a command would be lost. */
+async function clearTheWay(node: string, session: TerminalSession): Promise<void> {
   const { commands } = useCommands.getState();
   const running = commands.findLast((command) => command.node === node)?.text ?? '';
-  if (session.atPrompt() || !ENDLESS.test(running)) return;
+  const isHeld = ENDLESS.test(running) || (hasOpenQuote(running) && session.wantsMore());
+  if (session.atPrompt() || !(isHeld || session.hasBegunLine())) return;
   session.type('\x03');
   await promptOf(session);
 }

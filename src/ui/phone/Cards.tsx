@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
 import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
+import { lazyPart } from '../faults/lazy-part';
 import { Guide } from '../guide/Guide';
 import { InspectorPlace } from '../inspector/InspectorPlace';
 import { RemarkNote } from '../remarks/place';
@@ -12,6 +13,8 @@ import { TerminalPanel } from '../terminal/TerminalPanel';
 import { Timeline } from '../timeline/Timeline';
 import { KeyRow } from './KeyRow';
 import './phone.css';
+
+const StepLine = lazyPart(() => import('./StepLine').then((m) => m.StepLine));
 
 const CARDS = [
   ['guide', 'Guide', BookOpen],
@@ -63,6 +66,7 @@ export function Cards() {
           </Boundary>
           <Boundary name="The remark" isHidden>
             <RemarkNote />
+            <StepLine />
           </Boundary>
           <KeyRow />
         </div>

@@ -1,6 +1,6 @@
 /** Remarks on flags: with the wrong dashes, behind the image, with their ports the wrong way round. */
 import { containerName } from '../state/words';
-import { withWord, type Judge, type Line } from './line';
+import { madeBy, withWord, type Judge, type Line } from './line';
 import { WELL_KNOWN } from './names';
 
 /** Long flags that lessons begin with. */
@@ -12,24 +12,25 @@ const isImage = (word: string) => WELL_KNOWN.includes(word.split(':')[0]!);
 const isRun = ({ group, verb }: Line) => verb === 'run' && /^(container)?$/.test(group);
 
 export const onDashes: Judge = (line) => {
-  const { rest, verb } = line;
+  const { node, rest, verb } = line;
   if (verb === '' || verb === 'exec') return undefined;
   // Behind the image they are another program's: `find -name`.
   const end = rest.findIndex(isImage);
+  let { text } = line;
+  let told: string | undefined;
   for (const word of end < 0 ? rest : rest.slice(0, end)) {
     const [, dash, name = ''] = /^([-–—])(\w.*)$/.exec(word) ?? [];
     const isLong = LONG.test(name);
     if (dash === undefined || (dash === '-' && (!isLong || (end < 0 && isRun(line))))) continue;
     const meant = `${isLong || name.length > 3 ? '--' : '-'}${name}`;
-    return {
-      text:
-        dash === '-'
-          ? `A flag that is a whole word has two dashes, \`${meant}\`:`
-          : `The dash of ${word} is that of printed text; \`${meant}\` has the keyboard's own:`,
-      command: withWord(line, word, meant),
-    };
+    // The first is explained, all are mended.
+    told ??=
+      dash === '-'
+        ? `A flag that is a whole word has two dashes, \`${meant}\`:`
+        : `The dash of ${word} is that of printed text; \`${meant}\` has the keyboard's own:`;
+    text = withWord({ ...line, text }, word, meant).text;
   }
-  return undefined;
+  return told === undefined ? undefined : { text: told, command: { node, text } };
 };
 
 export const onFlagBehind: Judge = (line) => {
@@ -44,14 +45,13 @@ export const onFlagBehind: Judge = (line) => {
   return { text: `${told}:`, command: { node, text: [...words, rest[at]].join(' ') } };
 };
 
-export const onPortsTurned: Judge = (line, { screens, before }) => {
+export const onPortsTurned: Judge = (line, known) => {
   const { node, rest } = line;
   const ports = rest.find((word, i) => rest[i - 1] === '-p' && /^80:8\d\d\d$/.test(word));
   // With a configuration of one's own, they may listen anywhere.
   if (!isRun(line) || !ports || !/^(nginx|httpd)(:|$)/.test(rest.at(-1)!)) return undefined;
   if (rest.some((word) => /^(-v|--volume|--mount|-e)/.test(word))) return undefined;
-  const old = new Set(before[node]?.containers.map(({ Id }) => Id));
-  const made = screens[node]?.containers.find(({ Id }) => !old.has(Id));
+  const made = madeBy(line, known);
   if (!made) return undefined;
   const { text } = withWord(line, ports, ports.split(':').toReversed().join(':'));
   return {

@@ -1,14 +1,16 @@
-/** Remarks on a terminal that belongs to a program which does not end by itself. */
+/** Remarks on a terminal that belongs to a program which does not end by itself, or to another shell. */
 import { containerName } from '../state/words';
-import type { Judge } from './line';
+import { hasOpenQuote } from '../terminal/typed-line';
+import { isAtPrompt, madeBy, type Judge } from './line';
 
 const ENDLESS =
   /^(watch|top|ping|tail\b.* -[a-zA-Z]*f|docker (events|stats|attach|(service |container |compose )?logs\b.* (-[a-z]*f|--follow)))\b/;
 /** In the background, or with a shell of its own. */
 const APART = /^(-[a-z]*[dit][a-z]*|--detach|--interactive|--tty)$/;
 
-export const onHeldTerminal: Judge = (line, { screens, before, unread }) => {
-  const { node, text, verb, group, rest } = line;
+export const onHeldTerminal: Judge = (line, known) => {
+  const { node, text, rest } = line;
+  const { unread, printed = '' } = known;
   if (unread === node && ENDLESS.test(text)) {
     const program = /^(docker \w+|\w+)/.exec(text)![0];
     return {
@@ -16,15 +18,37 @@ export const onHeldTerminal: Judge = (line, { screens, before, unread }) => {
       interrupts: node,
     };
   }
-  if (verb !== 'run' || !/^(container)?$/.test(group) || rest.some((word) => APART.test(word)))
-    return undefined;
-  const old = new Set(before[node]?.containers.map(({ Id }) => Id));
-  const made = screens[node]?.containers.find(
-    ({ Id, State }) => !old.has(Id) && State === 'running',
-  );
-  if (!made) return undefined;
+  if (rest.some((word) => APART.test(word)) || isAtPrompt(printed)) return undefined;
+  const made = madeBy(line, known);
+  if (made?.State !== 'running') return undefined;
+  const name = containerName(made.Names[0]);
+  if (printed.endsWith('^C'))
+    return {
+      text: `The first process of a container need not heed Ctrl-C, and that of ${name} does not. A second terminal can end it:`,
+      command: { node, slot: 1, text: `docker kill ${name}` },
+    };
   return {
-    text: `This terminal belongs to ${containerName(made.Names[0])} until Ctrl-C ends it. With -d, a container runs in the background.`,
+    text: `This terminal belongs to ${name} until Ctrl-C ends it. With -d, a container runs in the background.`,
     interrupts: node,
+  };
+};
+
+export const onOpenQuote: Judge = ({ node, text }, { printed = '' }) => {
+  if (!hasOpenQuote(text) || !/[\r\n]> [^\n]*$/.test(printed)) return undefined;
+  return {
+    text: 'A quote or a bracket is still open, and `>` asks for the rest of the line. Ctrl-C drops it, for a new try.',
+    interrupts: node,
+  };
+};
+
+/** Docker's own command, and what people try in order to get out: words, or Ctrl-C at an empty prompt. */
+const WANTS_OUT = /\b(docker|exit|quit|q|leave|close|end|stop|bye): (command )?not found|[#$] \^C/i;
+
+export const onContainerShell: Judge = ({ node, verb, rest }, { printed = '' }) => {
+  const isInside = /^(run|exec)$/.test(verb) && rest.some((word) => /^-(it|ti)$/.test(word));
+  if (!isInside || isAtPrompt(printed) || !WANTS_OUT.test(printed)) return undefined;
+  return {
+    text: `This is a shell inside the container, and Docker is outside. \`exit\` leads back to ${node}:`,
+    command: { node, text: 'exit' },
   };
 };

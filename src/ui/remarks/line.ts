@@ -11,6 +11,20 @@ export interface Remark {
   readonly interrupts?: string;
 }
 
+/** The lines that the lab has for one machine. */
+export interface Lesson {
+  /** In the steps before this one. */
+  readonly earlier: readonly string[];
+  /** In this step's text. */
+  readonly shown: readonly string[];
+  /** Never told by a remark. */
+  readonly solution: readonly string[];
+  /** By the learner, so far. */
+  readonly typed: readonly string[];
+  /** The step's checks hold. */
+  readonly isDone: boolean;
+}
+
 export type Screens = Readonly<Record<string, NodeScreen>>;
 
 export interface Known {
@@ -23,6 +37,11 @@ export interface Known {
   readonly isChallenge?: boolean;
   /** Machine whose last Return went to a program that does not read. */
   readonly unread?: string | undefined;
+  /** By the machine's terminals since the last Return. */
+  readonly printed?: string | undefined;
+  readonly lesson?: Lesson | undefined;
+  /** Another line or another step has come since. */
+  readonly isPast?: boolean;
 }
 
 export interface Line {
@@ -75,6 +94,25 @@ function partsOf(line: string): readonly (readonly string[])[] {
 export function withWord({ node, text }: Line, old: string, better: string): LabCommand {
   const parts = text.split(/([\s;|&]+)/);
   return { node, text: parts.map((part) => (part === old ? better : part)).join('') };
+}
+
+export const plainLine = (text: string): string => text.trim().replace(/\s+/g, ' ');
+
+export const nameIn = (text: string): string | undefined =>
+  /--name[= ]+['"]?([^\s'"]+)/.exec(text)?.[1];
+
+/** The step itself has this line. */
+export const isShown = ({ text }: Line, { lesson }: Known): boolean =>
+  lesson?.shown.includes(plainLine(text)) ?? false;
+
+/** The machine's own shell has the terminal again. */
+export const isAtPrompt = (printed: string): boolean => /\[[^[\]]*\] \S+ [#$] /.test(printed);
+
+/** The container that a `docker run` has left. */
+export function madeBy({ node, group, verb }: Line, { screens, before }: Known) {
+  if (verb !== 'run' || !/^(container)?$/.test(group)) return undefined;
+  const old = new Set(before[node]?.containers.map(({ Id }) => Id));
+  return screens[node]?.containers.find(({ Id }) => !old.has(Id));
 }
 
 export const isMember = (screen: NodeScreen | undefined): boolean =>

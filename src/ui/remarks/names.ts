@@ -2,7 +2,7 @@
 import type { NodeScreen } from '../../api';
 import { nearest } from '../../labs';
 import { containerName } from '../state/words';
-import { recordsOf, withWord, type Judge, type Line } from './line';
+import { isShown, recordsOf, withWord, type Judge, type Line } from './line';
 
 /** Verbs that ask for something which is there. */
 const ASKS = new Set(
@@ -52,6 +52,43 @@ export const onName: Judge = (line, { before }) => {
       };
   }
   return undefined;
+};
+
+/** The engine has said what it lacks; this says what there is instead. */
+export const onMissing: Judge = (line, known) => {
+  const { node, verb, rest } = line;
+  const { printed = '', screens } = known;
+  if (verb === '') return undefined;
+  const all = screens[node]?.containers ?? [];
+  const stopped = all.find(
+    ({ Names, State }) => State === 'exited' && rest.includes(containerName(Names[0])),
+  );
+  if (verb === 'exec' && stopped && printed.includes('is not running')) {
+    const name = containerName(stopped.Names[0]);
+    return {
+      text: `${name} has ended, and \`exec\` needs a container that runs. This starts it again:`,
+      command: { node, text: `docker start ${name}` },
+    };
+  }
+  // A lab may show such an error on purpose.
+  if (isShown(line, known)) return undefined;
+  if (printed.includes('exec: "bash": executable file not found') && verb === 'exec')
+    return {
+      text: 'This image has no bash. Small ones mostly have the shell `sh`:',
+      command: withWord(line, 'bash', 'sh'),
+    };
+  const word = /No such container: (\S+)/.exec(printed)?.[1];
+  if (word === undefined || !rest.includes(word)) return undefined;
+  const name = containerName(all.find(({ Image }) => stem(Image) === stem(word))?.Names[0]);
+  if (name !== '')
+    return {
+      text: `${word} is the image. A container goes by a name of its own, ${name} for example:`,
+      command: withWord(line, word, name),
+    };
+  return {
+    text: `No container is called ${word}. The names of those that there are stand in the last column of:`,
+    command: { node, text: 'docker ps -a' },
+  };
 };
 
 function corrected(line: Line, word: string, meant: string) {

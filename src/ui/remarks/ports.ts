@@ -1,7 +1,7 @@
 /** Remarks on what only one can have at a time: a port of a machine, the name of a container. */
 import { publishedPorts } from '../../api';
 import { containerName } from '../state/words';
-import { isMember, recordsOf, type Judge, type Known, type Line } from './line';
+import { isMember, isShown, nameIn, recordsOf, type Judge, type Known, type Line } from './line';
 
 /** The machine's port in `-p 8080:80`, `-p 127.0.0.1:8080:80/tcp` and `--publish published=8080,target=80`. */
 function portsOf(words: readonly string[]): readonly number[] {
@@ -56,23 +56,28 @@ function holderOf(port: number, line: Line, { screens, before }: Known): string 
   return container && `the container ${containerName(container.Names[0])}`;
 }
 
-const nameIn = ({ words }: Line) => /--name[= ](\S+)/.exec(words.join(' '))?.[1];
-
 /** A container that was made and could not start keeps its name. */
 function leftBehind(line: Line, { screens }: Known): string {
-  const name = nameIn(line);
+  const name = nameIn(line.words.join(' '));
   const isThere = screens[line.node]?.containers.some(
     ({ Names, State }) => containerName(Names[0]) === name && State === 'created',
   );
   return isThere && line.verb === 'run' ? `docker rm ${name} && ` : '';
 }
 
-export const onNameTaken: Judge = (line, { before, screens }) => {
+export const onNameTaken: Judge = (line, known) => {
+  const { before, screens } = known;
   const { node, verb, group, text } = line;
-  const name = nameIn(line);
+  const name = nameIn(line.words.join(' '));
   if (!/^(run|create)$/.test(verb) || group === 'service' || name === undefined) return undefined;
   const named = before[node]?.containers.find(({ Names }) => containerName(Names[0]) === name);
   if (!named || !screens[node]?.containers.some(({ Id }) => Id === named.Id)) return undefined;
+  // The lab's checks and later lines know no other name.
+  if (named.State === 'running' && isShown(line, known))
+    return {
+      text: `A container ${name} runs already, from an earlier line. If that was right, go on. If not, this makes it anew:`,
+      command: { node, text: `docker rm -f ${name} && ${text}` },
+    };
   if (named.State === 'running') {
     let other = 2;
     const names = screens[node].containers.map(({ Names }) => containerName(Names[0]));

@@ -4,9 +4,10 @@
  */
 import type { CommandRecord } from '../state/command-store';
 import { onDashes, onFlagBehind, onPortsTurned } from './flags';
-import { onHeldTerminal } from './held';
+import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
+import { onLineLeftOut, onStepLine } from './lesson';
 import { GOES_AWAY, readLine, type Judge, type Known, type Remark } from './line';
-import { onImage, onName } from './names';
+import { onImage, onMissing, onName } from './names';
 import { onNameTaken, onPort } from './ports';
 import { onService } from './services';
 import {
@@ -17,24 +18,25 @@ import {
   onManagers,
   onNoMajority,
 } from './swarm';
-import { onCapital, onPlaceholder, onUnknownWord, withoutDocker } from './typed';
+import { onCapital, onPlaceholder, onPrompt, onUnknownWord, withoutDocker } from './typed';
 
-/** What slipped from the fingers. */
-const SLIPS: readonly Judge[] = [
-  onPlaceholder,
-  onCapital,
-  withoutDocker,
-  onUnknownWord,
-  onDashes,
-  onName,
-  onHeldTerminal,
+/** Where no line gets through, that comes before all else. */
+const TRAPS: readonly Judge[] = [onOpenQuote, onContainerShell];
+const WORDS: readonly Judge[] = [
+  ...[onPrompt, onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes],
 ];
+const SWARM: readonly Judge[] = [
+  ...[onInit, onJoiningTwice, onAskingWorker, onNoMajority, onManagers, onLeaving],
+];
+/** What slipped from the fingers. */
+const SLIPS: readonly Judge[] = [...TRAPS, ...WORDS, onName, onHeldTerminal];
 /** The first that has something to say is heard. */
 const JUDGES: readonly Judge[] = [
-  ...[onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes, onFlagBehind],
-  ...[onInit, onJoiningTwice, onAskingWorker, onNoMajority, onManagers, onLeaving],
-  ...[onName, onImage, onNameTaken, onPort, onPortsTurned, onService, onHeldTerminal],
+  ...[...TRAPS, ...WORDS, onFlagBehind, ...SWARM, onName, onImage, onNameTaken, onPort],
+  ...[onPortsTurned, onService, onHeldTerminal, onLineLeftOut, onMissing, onStepLine],
 ];
+/** Of how things stand. The others are of one line, and would seem to be of the next. */
+const LASTING = new Set([...TRAPS, ...SWARM, onPortsTurned, onService, onHeldTerminal]);
 /** What is asked of an engine elsewhere, by this line. */
 const ELSEWHERE = /\bssh\b|\bdocker +(-H|--host|-c|--context)\b/;
 
@@ -47,7 +49,7 @@ export function remarkOn(
   if (known.isAway || GOES_AWAY.test(text) || ELSEWHERE.test(text)) return undefined;
   for (const line of readLine(command)) {
     for (const judge of known.isChallenge ? SLIPS : JUDGES) {
-      const remark = judge(line, known);
+      const remark = known.isPast && !LASTING.has(judge) ? undefined : judge(line, known);
       if (remark) return remark;
     }
   }

@@ -72,7 +72,19 @@ export const onCapital: Judge = (line) => {
   };
 };
 
-export const onUnknownWord: Judge = (line) => {
+/** `[node1] ~ # `, and the `$ ` or `# ` of manuals; behind a `#` the shell reads nothing, and says nothing. */
+const PROMPT = /^(?:\[\w+\] *~ *[#$] *|[#$] *(?=docker ))(\S.*)$/;
+
+export const onPrompt: Judge = ({ node, text }) => {
+  const command = PROMPT.exec(text)?.[1];
+  if (command === undefined) return undefined;
+  return {
+    text: 'The sign at the beginning is the prompt: the terminal writes it, and you type what follows:',
+    command: { node, text: command },
+  };
+};
+
+export const onUnknownWord: Judge = (line, { lesson }) => {
   const { group, verb, words } = line;
   const known = DOCKER_WORDS[group]?.split(' ');
   if (!words.includes('docker') || verb === '' || !known || known.includes(verb)) return undefined;
@@ -82,7 +94,10 @@ export const onUnknownWord: Judge = (line) => {
       text: `A blank is missing between ${head} and ${flag}:`,
       command: withWord(line, verb, `${head} ${flag}`),
     };
-  const meant = nearest(verb, known);
+  // Of two that are as near, the step's own.
+  const asked = lesson?.shown.flatMap((text) => text.split(' ')) ?? [];
+  const likely = [...asked.filter((word) => known.includes(word)), ...known];
+  const meant = nearest(verb.toLowerCase(), likely);
   if (meant === undefined) return undefined;
   const whole = `docker${group === '' ? '' : ` ${group}`}`;
   return {

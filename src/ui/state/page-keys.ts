@@ -37,11 +37,30 @@ export function usePageKeys(): void {
       } else if (event.key === 'F6') {
         event.preventDefault();
         goOn(event.shiftKey ? -1 : 1);
+      } else if (beginsCommand(event)) {
+        document.querySelector<HTMLElement>(FRONT_TERMINAL)?.focus();
       }
     };
     addEventListener('keydown', listen, true);
     return () => removeEventListener('keydown', listen, true);
   }, []);
+}
+
+const FRONT_TERMINAL =
+  '.app-terminals .terminal-pane-inside:not(:has([data-front="false"])) textarea';
+
+/**
+ * A letter after a click in the guide or on a view's name is meant for the terminal. Left there it would be lost, and
+ * the command's first blank would press that button again.
+ */
+function beginsCommand({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  if (!/^[a-z./]$/i.test(key) || ctrlKey || metaKey || altKey) return false;
+  if (!(target instanceof Element) || document.querySelector('dialog[open], [role="dialog"]'))
+    return false;
+  const takesText =
+    'input:not([type="radio"], [type="checkbox"]), textarea, select, [contenteditable]';
+  const isIdle = target === document.body || target.closest('.guide, .canvas-views, .bar') !== null;
+  return isIdle && !target.closest(takesText);
 }
 
 function goOn(step: 1 | -1): void {

@@ -228,6 +228,16 @@ export class TerminalSession {
     return this.lineAtPrompt() === '';
   }
 
+  /** Somebody has typed a part of a line at the shell's prompt, and no Return. */
+  hasBegunLine(): boolean {
+    return this.keys !== '' && !!this.lineAtPrompt();
+  }
+
+  /** Whether a shell asks for the rest of a line. */
+  wantsMore(): boolean {
+    return /^>( |$)/.test(this.lineAtCursor());
+  }
+
   /** Types a whole command, as if by hand. */
   type(text: string): void {
     this.start();

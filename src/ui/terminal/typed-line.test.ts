@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { TypedLine } from './typed-line';
+import { hasOpenQuote, TypedLine } from './typed-line';
 
 /** Types keys while the screen shows `before` behind the prompt, then Return while it shows `after`. */
 function check(keys: readonly string[], before: string | undefined, after: string | undefined) {
@@ -30,6 +30,16 @@ test('a line counts that is typed before the last one has drawn', () => {
 test('the screen is asked after history and completion', () => {
   expect(check(['\x1b[A'], '', 'docker node ls')).toBe('docker node ls');
   expect(check(['d', 'o', '\t'], '', 'docker ')).toBe('docker ');
+});
+
+test('Ctrl-C drops what was typed', () => {
+  expect(check(['dock', '\x03', 'ls'], '', '')).toBe('ls');
+});
+
+test('quotes and brackets that are open', () => {
+  const open = ['echo "a', "echo it's", "kill $(cat 'a b'", 'echo `date'];
+  const closed = ['echo "it\'s"', "echo it\\'s", "echo '(' $(date)", 'echo "a\\"b"'];
+  expect([...open, ...closed].filter(hasOpenQuote)).toEqual(open);
 });
 
 test('what goes to a program is no command', () => {

@@ -19,7 +19,9 @@ export class TypedLine {
       this.certain = shown === '' || (shown !== undefined && !!this.last?.startsWith(shown));
     }
     this.last = undefined;
-    if (keys === '\x7f') this.text = this.text.slice(0, -1);
+    // Ctrl-C drops the line.
+    if (keys === '\x03') [this.text, this.certain] = ['', false];
+    else if (keys === '\x7f') this.text = this.text.slice(0, -1);
     else if (keys.startsWith('\x1b[200~')) this.text += keys.slice(6).replace('\x1b[201~', '');
     // eslint-disable-next-line no-control-regex
     else if (/[\x00-\x1f]/.test(keys)) this.certain = false;
@@ -34,4 +36,10 @@ export class TypedLine {
     this.last = line;
     return line;
   }
+}
+
+/** A shell would ask for the rest of it. */
+export function hasOpenQuote(line: string): boolean {
+  const bare = line.replace(/\\.|'[^']*'|"(?:[^"\\]|\\.)*"|`[^`]*`/g, '');
+  return /['"`]/.test(bare) || bare.split('(').length > bare.split(')').length;
 }

@@ -1,0 +1,37 @@
+/** On a phone the guide is out of sight while one types: this has the step's next line, and says when it is done. */
+import { ChevronLeft } from 'lucide-react';
+import { stepDone } from '../../labs';
+import { useLab } from '../guide/lab-store';
+import { useCommands } from '../state/command-store';
+import { showCard, usePage } from '../state/page-store';
+
+export function StepLine() {
+  const { lab, progress, lastBefore } = useLab();
+  const commands = useCommands((s) => s.commands);
+  const node = usePage((s) => s.terminal);
+  const isGuided = usePage((s) => s.guide === 'lab');
+  const step = lab.steps[progress.step];
+  if (!isGuided || !step || step.checks.length === 0) return null;
+  const lines = step.parts.flatMap((part) => (part.kind === 'command' ? part.command : []));
+  let next = 0;
+  for (const { id, text } of commands) {
+    const at = lines.findIndex((line, i) => i >= next && line.text === text);
+    if (id > lastBefore && at >= 0) next = at + 1;
+  }
+  const line = lines[next];
+  const isTypable = line?.node === node && !/\n|-token\}/.test(line.text);
+  return (
+    <button type="button" className="step-line" onClick={() => showCard('guide')}>
+      <ChevronLeft size={14} aria-hidden />
+      {stepDone(step, progress) ? (
+        <strong>This step is done</strong>
+      ) : isTypable ? (
+        <span>
+          Next in the step: <code>{line.text}</code>
+        </span>
+      ) : (
+        <span>Back to the step</span>
+      )}
+    </button>
+  );
+}
