@@ -165,6 +165,8 @@ function mergeScreens(state: ClusterState, update: ClusterUpdate) {
   const screens = Object.fromEntries(Object.entries(merged).filter(([name]) => names.has(name)));
   const now = contained('The look at Raft', state.broken, () => judge(screens, update.clock.now));
   const broken = JSON.stringify(now) === JSON.stringify(state.broken) ? state.broken : now;
+  // What is undone by a return to the past, nobody did: the leader to come has not stepped down.
+  if (update.clock.now < state.clock.now) return { screens, rafts, broken };
   const told = contained('The story of the cluster', [], () =>
     storyOf(before, screens, update.clock.now),
   );
