@@ -68,7 +68,7 @@ function Line({ line }: { readonly line: CaptionLine }) {
   }
   return (
     <p data-kind={line.kind}>
-      {line.kind === 'typed' && line.node !== '' && <b>{line.node} </b>}
+      {line.kind === 'typed' && line.node !== '' && <b>{line.node}$ </b>}
       {line.kind === 'until' && 'until '}
       {line.text}
     </p>
