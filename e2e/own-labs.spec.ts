@@ -182,6 +182,9 @@ test('a lab is written, recorded and proved in the page', async ({ page }) => {
   await type(page, 'node1', 'docker rm -f web', /\nweb\n/);
   await workshop.getByRole('button', { name: 'Stop recording' }).click();
   await expect(text).toContainText('container web is gone from node1');
+  // The guide follows the cursor.
+  await expect(page.getByRole('heading', { name: 'Step 2' })).toBeVisible();
+  await text.press('Control+Home');
   await expect(page.getByRole('heading', { name: 'Step 1' })).toBeVisible();
   await workshop.getByRole('button', { name: 'Prove it' }).click();
   await expect(workshop).toContainText('Proved: the lab can be solved', { timeout: 120_000 });

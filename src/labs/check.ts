@@ -32,8 +32,10 @@ export function plainSentence(written: string): string {
 
 /** An example of the sentence that has most words in common with it. */
 export function similarSentence(sentence: string): string | undefined {
-  const own = new Set(sentence.toLowerCase().split(' '));
-  let best: string | undefined;
+  const all = sentence.toLowerCase().split(' ');
+  const own = new Set(all);
+  // Where little else is in common, one about the same kind of thing.
+  let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
   for (const [example] of SENTENCES) {
     const words = example.split(' ');

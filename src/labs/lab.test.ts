@@ -98,6 +98,12 @@ test('a container that ran for an instant earns no tick; one that was seen twice
   expect(isDoneAfter('running', 'running', 'exited')).toBe(true);
 });
 
+test('a check that is not understood comes with one about the same thing', () => {
+  expect(() =>
+    parseLab('x', '---\nmachines: 1\n---\n## One\n```check\ncontainer db runs\n```\n'),
+  ).toThrow('One that is: container web is running on node1');
+});
+
 test('the manual tells every kind of sentence', () => {
   const manual = readFileSync('docs/labs.md', 'utf8');
   const examples = SENTENCES.map(([example]) => example);

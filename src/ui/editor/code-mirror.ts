@@ -27,11 +27,15 @@ import { tags } from '@lezer/highlight';
 export interface EditorHandlers {
   /** The text is another one than before. */
   changed(text: string): void;
+  /** The cursor is elsewhere, and the text the same. */
+  moved?(): void;
   save(): void;
 }
 
 export interface CodeEditor {
   readonly text: string;
+  /** Of the cursor, counted from 1. */
+  readonly line: number;
   setText(text: string): void;
   append(text: string): void;
   /** Puts the cursor onto a line, counted from 1. */
@@ -80,6 +84,9 @@ export function makeEditor(
     get text() {
       return view.state.doc.toString();
     },
+    get line() {
+      return view.state.doc.lineAt(view.state.selection.main.head).number;
+    },
     setText: (next) => {
       view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } });
     },
@@ -116,6 +123,7 @@ function extensionsFor(path: string, handlers: EditorHandlers): Extension[] {
     EditorView.contentAttributes.of({ 'aria-label': `Text of ${path}` }),
     EditorView.updateListener.of((update) => {
       if (update.docChanged) handlers.changed(update.state.doc.toString());
+      else if (update.selectionSet) handlers.moved?.();
     }),
     THEME,
     syntaxHighlighting(COLOURS),

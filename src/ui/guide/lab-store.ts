@@ -192,10 +192,10 @@ export function labToKeep(): KeptLab {
   return { id: lab.id, progress, prepared, due, done };
 }
 
-/** A lab that is being written: the guide shows it as it stands, at the same step. */
-export function showDraft(lab: Lab): void {
+/** A lab that is being written: the guide shows it as it stands, at the same step unless another is named. */
+export function showDraft(lab: Lab, at = useLab.getState().progress.step): void {
   const { lab: shown, progress } = useLab.getState();
-  const step = shown.id === lab.id ? Math.min(progress.step, lab.steps.length - 1) : 0;
+  const step = shown.id === lab.id ? Math.min(at, lab.steps.length - 1) : 0;
   const begun = { ...beginning(lab, true), progress: goToStep(lab, step) };
   useLab.setState({ ...begun, progress: { ...begun.progress, printed: progress.printed } });
   lookSoon();

@@ -10,7 +10,7 @@ import { copyText } from '../share/clipboard';
 import { currentMode } from '../state/cluster';
 import { setGuide, setWorkshop } from '../state/page-store';
 import { LAB_FILE } from '../../labs/texts';
-import { openDraft, proveDraft, setDraft, stopProof, useDraft } from './draft';
+import { openDraft, proveDraft, setDraft, showStepAt, stopProof, useDraft } from './draft';
 import { openWithHash } from './drop-lab';
 import { linkOf } from './lab-files';
 import { Findings } from './Findings';
@@ -29,11 +29,15 @@ export function Workshop() {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const changed = (text: string) => {
       clearTimeout(timer);
-      timer = setTimeout(() => setDraft(text), PARSE_MS);
+      timer = setTimeout(() => {
+        setDraft(text);
+        showStepAt(made.line);
+      }, PARSE_MS);
     };
     setGuide('lab');
     const made = makeEditor(place.current!, LAB_FILE, openDraft(), {
       changed,
+      moved: () => showStepAt(made.line),
       save: () => setDraft(made.text),
     });
     editor.current = made;

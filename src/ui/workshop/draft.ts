@@ -3,7 +3,7 @@ import { create } from 'zustand';
 import type { Lab } from '../../labs';
 import { readLab, type LabProblem } from '../../labs/texts';
 import { proveLab, type StepProof } from '../../labs/writing';
-import { DRAFT, showDraft } from '../guide/lab-store';
+import { DRAFT, showDraft, useLab } from '../guide/lab-store';
 import { readRun } from '../share/read-run';
 import { PageMachines } from './page-machines';
 
@@ -69,6 +69,17 @@ export function setDraft(text: string): void {
   } catch {
     // As above.
   }
+}
+
+/** The guide shows the step that is being written. */
+export function showStepAt(line: number): void {
+  const { lab } = useDraft.getState();
+  if (!lab) return;
+  const step = Math.max(
+    0,
+    lab.steps.findLastIndex((each) => each.line <= line),
+  );
+  if (step !== useLab.getState().progress.step) showDraft(lab, step);
 }
 
 let machines: PageMachines | undefined;
