@@ -91,4 +91,7 @@ test('somebody who is unsure in a terminal gets through', inThird(0), async ({ p
   const marks = page.locator('.guide-progress button');
   await expect(marks.nth(0)).toHaveAttribute('data-state', 'done');
   await expect(marks.nth(1)).toHaveAttribute('data-state', 'skipped');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+  await expect(page.locator('.step-line')).toContainText('curl localhost:80');
 });

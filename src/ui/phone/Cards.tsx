@@ -4,7 +4,6 @@ import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
 import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
-import { lazyPart } from '../faults/lazy-part';
 import { Guide } from '../guide/Guide';
 import { InspectorPlace } from '../inspector/InspectorPlace';
 import { RemarkNote } from '../remarks/place';
@@ -13,8 +12,7 @@ import { TerminalPanel } from '../terminal/TerminalPanel';
 import { Timeline } from '../timeline/Timeline';
 import { KeyRow } from './KeyRow';
 import './phone.css';
-
-const StepLine = lazyPart(() => import('./StepLine').then((m) => m.StepLine));
+import { StepLine } from './StepLine';
 
 const CARDS = [
   ['guide', 'Guide', BookOpen],

@@ -5,6 +5,9 @@ import { useLab } from '../guide/lab-store';
 import { useCommands } from '../state/command-store';
 import { showCard, usePage } from '../state/page-store';
 
+/** What two rows hold: the terminal above keeps its size while it prints. */
+const FITS = 64;
+
 export function StepLine() {
   const { lab, progress, lastBefore } = useLab();
   const commands = useCommands((s) => s.commands);
@@ -19,16 +22,17 @@ export function StepLine() {
     if (id > lastBefore && at >= 0) next = at + 1;
   }
   const line = lines[next];
-  const isTypable = line?.node === node && !/\n|-token\}/.test(line.text);
+  const isTypable =
+    line?.node === node && line.text.length <= FITS && !/\n|-token\}/.test(line.text);
   return (
     <button type="button" className="step-line" onClick={() => showCard('guide')}>
       <ChevronLeft size={14} aria-hidden />
       {stepDone(step, progress) ? (
         <strong>This step is done</strong>
       ) : isTypable ? (
-        <span>
-          Next in the step: <code>{line.text}</code>
-        </span>
+        <>
+          Next: <code>{line.text}</code>
+        </>
       ) : (
         <span>Back to the step</span>
       )}
