@@ -15,6 +15,19 @@ async function keptRun(page: Page): Promise<string> {
   return id();
 }
 
+/** Lines are written a moment after they were typed. */
+async function keptLines(page: Page, count: number): Promise<void> {
+  const runs = page.getByRole('dialog', { name: 'My runs' });
+  await expect(async () => {
+    await page.getByRole('button', { name: 'My runs' }).click();
+    try {
+      await expect(runs).toContainText(`${count} lines`, { timeout: 1000 });
+    } finally {
+      await runs.getByRole('button', { name: 'Close' }).click();
+    }
+  }).toPass();
+}
+
 test(
   'a reload, a second tab and a new one each go on with the right run',
   inThird(1),
@@ -24,6 +37,7 @@ test(
     await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
     await page.getByRole('tab', { name: 'Raft' }).click();
     const first = await keptRun(page);
+    await keptLines(page, 4);
     await page.reload();
     await shows(page, '\nprecious\n');
     await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');

@@ -50,7 +50,10 @@ export async function type(
 ): Promise<string> {
   await front(page, node);
   await prompt(page);
-  await enter(page, 'clear');
+  await page.keyboard.insertText('clear');
+  // A screen that was empty before would pass for cleared, and the line come between two prompts.
+  await until(page, /clear$/, 30_000);
+  await page.keyboard.press('Enter');
   await until(page, EMPTY, 30_000);
   await enter(page, line);
   if (expected !== undefined) await shows(page, expected);
