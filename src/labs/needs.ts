@@ -7,7 +7,7 @@ import { startedImages } from './started-image';
 const SHELL = new Set(
   (
     'alias bg break case cd chaos continue declare do docker done echo elif else esac eval exec exit export ' +
-    'false fg fi for function history if in jobs kill let local printf pwd read return set shift source sudo ' +
+    'false fg fi for function history if in jobs kill let ll local printf pwd read return set shift source sudo ' +
     'test then time trap true type ulimit umask unset until wait while [ [[ { } ! .'
   ).split(' '),
 );
@@ -142,19 +142,23 @@ function programsOf(text: string): string[] {
 function imagesOf(text: string, files: readonly LabFile[]): string[] {
   const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
   const made = new Set([
+    ...[...text.matchAll(/^FROM +\S+ +as +(\S+)/gim)].map(([, stage]) => stage!),
     ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
     ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
   ]);
   // Commands write files too.
   const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
   const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
-  return [...named, ...files.flatMap(imagesOfFile)].filter(
-    (image) =>
-      !made.has(image) &&
-      !made.has(`${image}:latest`) &&
-      /^\w[\w./:@-]*$/.test(image) &&
-      !/^localhost|^127\.|^scratch$/.test(image),
-  );
+  const images = [...named, ...files.flatMap(imagesOfFile)];
+  return images
+    .map((image) => image.replace(/:latest$/, ''))
+    .filter(
+      (image) =>
+        !made.has(image) &&
+        !made.has(`${image}:latest`) &&
+        /^\w[\w./:@-]*$/.test(image) &&
+        !/^localhost|^127\.|^scratch$/.test(image),
+    );
 }
 
 function imagesOfFile({ path, text }: LabFile): string[] {

@@ -5,6 +5,7 @@ test.each([
   ['docker run -it ubuntu', 'shell'],
   ['docker run --interactive --tty alpine:3 /bin/sh', 'shell'],
   ['docker run -t -i --entrypoint=/bin/bash some/image', 'shell'],
+  ['docker exec -it $(docker ps -q | head -1) bash', 'shell'],
   ['docker compose exec web sh', 'shell'],
   ['docker run -it -e A=1 python:3', 'interpreter'],
   ['docker exec -it mysql mysql -u root -p', 'interpreter'],

@@ -11,7 +11,8 @@ const SYSTEMS = /^(ubuntu|debian|alpine|busybox|centos|fedora|rockylinux|almalin
 export type Prompt = 'shell' | 'interpreter';
 
 /** Undefined for a line that comes back to the prompt at which it was typed. */
-export function promptAfter(line: string): Prompt | undefined {
+export function promptAfter(typed: string): Prompt | undefined {
+  const line = typed.replace(/\$\([^()]*\)/g, 'word');
   const words = line.trim().split(/\s+/);
   if (words.length === 1) return INTERPRETERS.test(words[0]!) ? 'interpreter' : undefined;
   const flags = words.filter((word) => /^-[dit]+$|^--(interactive|detach)$/.test(word));

@@ -4,6 +4,7 @@
  */
 
 import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
+import { enclosed } from './enclosed';
 
 /** Anybody's name does, and any password: the simulated Hub takes them. */
 const READER = 'sailor';
@@ -34,6 +35,8 @@ export class Hands {
   /** Folder of the Dockerfile that was written last, until the lesson or the reader goes somewhere. */
   private project: string | undefined;
   private hasMoved = false;
+  /** The Dockerfile that the prose has shown last, without asking for it in words that are understood. */
+  private shown: string | undefined;
   /** Name and password that the lesson has given a registry. */
   private account: readonly string[] = [READER, 'harbour'];
 
@@ -42,6 +45,7 @@ export class Hands {
   }
 
   wrote(path: string): void {
+    if (path.endsWith('Dockerfile')) this.shown = undefined;
     this.project = /^(\/(?!root\/Dockerfile).+)\/Dockerfile$/.exec(path)?.[1];
   }
 
@@ -52,6 +56,8 @@ export class Hands {
     if (this.password !== undefined && ASKS_PASSWORD.test(this.last))
       lines.push(`${node}> ${this.password}`);
     this.last = '';
+    for (const { inside } of enclosed(text, /^ *```.*\n/gm, /^ *```/gm))
+      if (/^\s*FROM .*\n\s*\S/.test(inside)) this.shown = inside.trim();
     if (DETACHES.test(text)) {
       this.inside.delete(node);
       lines.push(`${node}^ ^P ^Q`);
@@ -89,7 +95,15 @@ export class Hands {
     const lines = left === undefined ? [] : [node + LEAVE[left]];
     const account = /\bhtpasswd\b.* -\w*b\w* (\w+) (\S+)/.exec(command)?.slice(1);
     if (account) this.account = account;
-    return [...lines, ...this.goToProject(node, command)];
+    return [...lines, ...this.goToProject(node, command), ...this.writeShown(node, command)];
+  }
+
+  private writeShown(node: string, command: string): string[] {
+    const { shown } = this;
+    if (shown === undefined || !BUILDS_HERE.test(command) || /\bcd |Dockerfile/.test(command))
+      return [];
+    this.shown = undefined;
+    return [typed(node, `test -s Dockerfile || ${heredoc('Dockerfile', shown)}`)];
   }
 
   /** "Change /root/app/Dockerfile, and build `.`" means: there. */
@@ -126,3 +140,11 @@ export function withOwnIds(command: string, shownBefore: string): string {
     },
   );
 }
+
+/** A command of a solution. */
+export const typed = (shell: string, command: string): string =>
+  `${shell}$ ${command.replaceAll('\n', '\n> ')}`;
+
+/** Typed, a tab would ask for a completion. */
+export const heredoc = (path: string, text: string): string =>
+  `cat > ${path} <<'END_OF_FILE'\n${text.replaceAll('\t', '    ')}\nEND_OF_FILE`;

@@ -107,3 +107,11 @@ test('texts past the limits are refused by a sentence', () => {
   expect(() => scenario(more.repeat(1000))).toThrow('with its files it has more than 4,000,000');
   expect(scenario(`![](data:image/png;base64,${'A'.repeat(500_000)})`).offered).toEqual([]);
 });
+
+test('a Dockerfile that is only shown is the one that is built, where there is none', () => {
+  const { solution } = scenario(`เฉลย\n${F}\nFROM bash\nCMD ls\n${F}\n\`docker build .\`{{exec}}`);
+  expect(solution.map((line) => 'command' in line && line.command.text)).toEqual([
+    "test -s Dockerfile || cat > Dockerfile <<'END_OF_FILE'\nFROM bash\nCMD ls\nEND_OF_FILE",
+    'docker build .',
+  ]);
+});

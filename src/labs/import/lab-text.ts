@@ -3,7 +3,7 @@
 import { absolute } from '../format/paths';
 import { Problems } from '../format/problems';
 import { readQuestion } from '../format/question';
-import { Hands } from './by-hand';
+import { Hands, heredoc, typed } from './by-hand';
 import { folderAfter, pathIn } from './folders';
 import { LAB_MAX, tooLong } from './limits';
 import { asProse } from './markdown';
@@ -31,14 +31,6 @@ function fenced(head: string, text: string): string[] {
   const fence = '`'.repeat(longest + 1);
   return [fence + head, text, fence, ''];
 }
-
-const typed = (shell: string, command: string): string =>
-  `${shell}$ ${command.replaceAll('\n', '\n> ')}`;
-
-/** Typed, a tab would ask for a completion. */
-const heredoc = (path: string, text: string): string =>
-  `mkdir -p ${path.replace(/[^/]*$/, '')} && cat > ${path} <<'END_OF_FILE'\n` +
-  `${text.replaceAll('\t', '    ')}\nEND_OF_FILE`;
 
 export class LabText {
   private readonly lines: string[] = [];
@@ -129,7 +121,9 @@ export class LabText {
       this.isByHand = true;
     } else this.lines.push(...fenced(head, inside));
     if (kind === 'file' && this.steps > 0) {
-      this.solution.push(folded ? typed(node, heredoc(absolute(path!), inside)) : `write ${path}`);
+      const whole = absolute(path!);
+      const byHand = `mkdir -p ${pathIn(whole, '..')} && ${heredoc(whole, inside)}`;
+      this.solution.push(folded ? typed(node, byHand) : `write ${path}`);
       this.hands.wrote(path!);
       this.begun = undefined;
     }
