@@ -24,7 +24,7 @@ export const onHeldTerminal: Judge = (line, known) => {
   const name = containerName(made.Names[0]);
   if (printed.endsWith('^C'))
     return {
-      text: `The first process of a container need not heed Ctrl-C, and that of ${name} does not. A second terminal can end it:`,
+      text: `The first process of a container need not heed Ctrl-C, and that of ${name} does not. The third Ctrl-C frees this terminal and leaves it running; a second terminal can end it:`,
       command: { node, slot: 1, text: `docker kill ${name}` },
     };
   return {

@@ -28,6 +28,8 @@ export class Session {
   private frames: FrameReader;
   private keys: DetachKeys;
   private inputOpen: boolean;
+  /** SIGINT and SIGTERM so far. */
+  private stops = 0;
 
   constructor(
     private readonly fd: number,
@@ -80,11 +82,12 @@ export class Session {
 
   private *loop(): Sys<'closed' | 'detached'> {
     for (;;) {
-      const { frames, keys, inputOpen } = this;
-      const state = yield* sys.turn('session', { frames, keys, inputOpen });
+      const { frames, keys, inputOpen, stops } = this;
+      const state = yield* sys.turn('session', { frames, keys, inputOpen, stops });
       this.frames = state.frames;
       this.keys = state.keys;
       this.inputOpen = state.inputOpen;
+      this.stops = state.stops;
       const entries = [{ fd: this.fd, read: true }];
       if (this.inputOpen) entries.push({ fd: 0, read: true });
       const ready = yield* sys.attempt(sys.poll(entries), 'EINTR');
@@ -136,6 +139,9 @@ export class Session {
           if (!(error instanceof CliError)) throw error;
         }
       }
+      // A first process need not heed them; the client gives up, and the container runs on.
+      if ((signal === 'INT' || signal === 'TERM') && ++this.stops === 3)
+        throw new CliError('\ngot 3 SIGTERM/SIGINTs, forcefully exiting');
     }
   }
 
