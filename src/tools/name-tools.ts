@@ -1,4 +1,4 @@
-/** nslookup and dig, and how tools ask for names. Models BusyBox `nslookup.c` and BIND's tools. */
+/** nslookup, dig and drill, and how tools ask for names. Models BusyBox `nslookup.c`, BIND's tools and ldns 1.8. */
 import { sys, SysError, type Sys } from '../kernel';
 import { formatTime, append } from '../shell';
 import type { Context, Tool } from './tool';
@@ -162,6 +162,33 @@ function* runHost(tool: Context): Sys<number> {
   yield* tool.print(`Host ${isNumeric(name) ? `${arpa}.` : name} not found: 3(NXDOMAIN)\n`);
   return 1;
 }
+
+function* runDrill(tool: Context): Sys<number> {
+  const words = tool.args.filter((word) => !/^(-Q|A|IN)$/i.test(word));
+  const [name = '-'] = words;
+  if (words.length !== 1 || /^[-@]/.test(name))
+    return yield* tool.notSimulated('other questions than that for the addresses of a name');
+  const found = (yield* askServer(name))?.addresses;
+  if (tool.args.includes('-Q')) {
+    for (const address of found ?? []) yield* tool.print(`${address}\n`);
+    return 0;
+  }
+  const id = (yield* sys.random(2)).reduce((n, b) => n * 256 + b, 0);
+  const full = name.endsWith('.') ? name : `${name}.`;
+  const answers = (found ?? []).map((address) => `${full}\t600\tIN\tA\t${address}\n`);
+  const now = formatTime('%a %b %e %H:%M:%S %Y', (yield* sys.clock()).unixUs);
+  yield* tool.print(
+    `;; ->>HEADER<<- opcode: QUERY, rcode: ${found ? 'NOERROR' : 'NXDOMAIN'}, id: ${id}\n` +
+      `;; flags: qr rd ra ; QUERY: 1, ANSWER: ${answers.length}, AUTHORITY: 0, ADDITIONAL: 0 \n` +
+      `;; QUESTION SECTION:\n;; ${full}\tIN\tA\n\n;; ANSWER SECTION:\n${answers.join('')}\n` +
+      ';; AUTHORITY SECTION:\n\n;; ADDITIONAL SECTION:\n\n;; Query time: 0 msec\n' +
+      `;; SERVER: ${yield* nameServer()}\n;; WHEN: ${now}\n` +
+      `;; MSG SIZE  rcvd: ${(full.length + 15) * (answers.length + 1) + 2}\n`,
+  );
+  return 0;
+}
+
+export const drill: Tool = { name: 'drill', run: runDrill };
 
 /** BIND's, which comes with dig. */
 export const host: Tool = { name: 'host', fixedName: true, run: runHost };

@@ -9,7 +9,7 @@ import { LINE_END_TOOLS } from './file-texts';
 import { httping } from './httping';
 import { ab } from './load-test';
 import { file } from './machine-tools';
-import { host } from './name-tools';
+import { drill, host } from './name-tools';
 import { PACKERS } from './packers';
 import { patch } from './patch';
 import { perl } from './perl';
@@ -23,7 +23,7 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...AMUSEMENTS,
   ...PACKERS,
   ...LINE_END_TOOLS,
-  host,
+  ...[drill, host],
   ...[sftpServer, sshd, sshpass],
   ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
   // Debian's base has none.

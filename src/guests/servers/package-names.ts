@@ -10,6 +10,7 @@ wget: wget
 bash: bash
 iputils iputils-ping inetutils-ping: ping
 bind-tools dnsutils bind-utils bind9-dnsutils bind9-host host: dig nslookup host
+drill ldnsutils: drill
 iproute2 iproute: ip ss
 net-tools: ifconfig netstat route arp
 procps procps-ng: ps top free pgrep pkill

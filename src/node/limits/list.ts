@@ -49,15 +49,15 @@ zabbix/zabbix-agent2; zabbix/zabbix-server-mysql; zabbix/zabbix-web-apache-mysql
 
 programs: 7z; ansible; apt-config; aria2c; at; autoconf; automake; aws; az; bats; chage; chromium;
 chsh; clusterdb; cmatrix; conntrack; consul; containerd; convert; csplit; ctop; ctr; dialog;
-diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; drill; ebtables; ed; emacs; entr;
-erl; etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb;
-getcap; getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg;
-hping3; htop; http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3;
-ipset; jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login; ltrace; lynx; mc;
-mongodump; mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch;
-nft; ngrep; nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc; parallel; parted;
-patchelf; pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx;
-pv; pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
+diff3; dircolors; dockerfile-frontend; dpkg-divert; dpkg-query; ebtables; ed; emacs; entr; erl;
+etcd; ethtool; expect; fakeroot; fc-list; ffmpeg; ffprobe; findmnt; fio; fish; fping; gdb; getcap;
+getfacl; gfortran; git-lfs; gm; gpasswd; gpg; gpg-agent; groff; gs; gzexe; haproxy; hg; hping3;
+htop; http; hugo; iconv; identify; idle; iftop; initdb; inotifywait; iotop; iperf; iperf3; ipset;
+jlink; jo; jshell; keepalived; keytool; kmod; ld; ldd; locate; login; ltrace; lynx; mc; mongodump;
+mongoexport; mongorestore; mongos; mongostat; mtr; mtr-tiny; mysqlsh; ncdu; neofetch; nft; ngrep;
+nmap; ntp; ntpdate; numactl; objdump; openresty; openvpn; pandoc; parallel; parted; patchelf;
+pg_basebackup; pg_ctl; picocom; pigz; pinky; pkg-config; postfix; privoxy; proftpd; ptx; pv;
+pwgen; pydoc; python-config; qemu-img; qemu-system-x86_64; rake; rclone; redis-benchmark;
 reindexdb; rename; rethinkdb; rpm; rsync; rsyslog; runcon; runit; runuser; rustc; s3cmd; s6;
 screen; script; sdiff; setfacl; setpriv; slabtop; smartctl; sq; sqlite3; squid; ssh-keyscan;
 sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs; tcpdump;
@@ -232,9 +232,10 @@ cpio: -p; curl: --help; dpkg: the packages of the base; httping: https; iptables
 own: ...; linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: linuxkit
 pulling ... while Docker has another image of that name; linuxkit: linuxkit without a running
 Docker engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
-namespace; machine-tools: -i; netcat: -u; nslookup: without a name; packers: --list; perl: whole
-programs of Perl; programs: the syntax of zsh; readlink: -x; readlink: b: block devices; sed: e;
-sysctl: -p; systemctl: --help; systemctl: -f; systemctl: lists of units; systemctl: matches
+namespace; machine-tools: -i; netcat: -u; nslookup: other questions than that for the addresses of
+a name; nslookup: without a name; packers: --list; perl: whole programs of Perl; programs: the
+syntax of zsh; readlink: -x; readlink: b: block devices; sed: e; sysctl: -p; systemctl: --help;
+systemctl: -f; systemctl: lists of units; systemctl: matches
 
 git: am; apply; archive; bisect; blame; bundle; cat-file; clean; format-patch; fsck; gc; grep;
 gui; hash-object; lfs; ls-remote; ls-tree; notes; of the Internet's repositories there are only
