@@ -112,7 +112,11 @@ function TaskChip({ task }: { readonly task: Task }) {
       s.xray.findLast((e) => e.record.kind === 'task' && e.record.task === task.ID)?.cause ===
       (freshCause() ?? -1),
   );
-  const name = services?.find((s) => s.ID === task.ServiceID)?.Spec.Name ?? 'task';
+  const spec = services?.find((s) => s.ID === task.ServiceID)?.Spec;
+  const name = spec?.Name ?? 'task';
+  const [label = '', ...rest] = taskLabel(task, name);
+  const prefix = `${spec?.Labels?.['com.docker.stack.namespace']}_`;
+  const stack = label.startsWith(prefix) ? prefix : '';
   const hue = hueOf(services?.map((s) => s.ID) ?? [], task.ServiceID ?? '');
   const disc = task.DesiredState === 'shutdown' ? 'stopped' : discOf(task);
   return (
@@ -128,9 +132,9 @@ function TaskChip({ task }: { readonly task: Task }) {
       >
         <i aria-hidden />
         <b>
-          {taskLabel(task, name).map((part) => (
-            <span key={part}>{part}</span>
-          ))}
+          {stack !== '' && <span data-part="stack">{stack}</span>}
+          <span data-part="name">{label.slice(stack.length)}</span>
+          <span>{rest}</span>
         </b>
         <span className="visually-hidden">, {task.Status.State}</span>
       </button>
