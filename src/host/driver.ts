@@ -8,7 +8,7 @@
  */
 import { Conductor, parseRun, serialiseRun } from '../sim';
 import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim';
-import type { ApiRequest, LookAnswer } from '../api';
+import { jsonRequest, type ApiRequest, type LookAnswer } from '../api';
 import { NO_BYTES } from '../base';
 import { attempt } from './attempt';
 import type { ClockState, RunPart, Speed } from './cluster-host';
@@ -162,11 +162,18 @@ export class ClusterDriver implements ClusterControl {
     });
   }
 
-  writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void> {
-    return this.perform(() => {
+  async writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void> {
+    await this.perform(() => {
       this.leaveKnownRun();
       this.conductor.give(node, { kind: 'write-file', path, data, mode });
     });
+    // An input has no answer, so one looks at what has become of it. A frozen machine takes it later.
+    if (this.conductor.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
+    const query = `path=${encodeURIComponent(path)}&offset=${data.length}`;
+    const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
+    if (status === 200 && headers['Content-Type'] === 'application/json')
+      throw new Error(`${path} is a folder.`);
+    if (status >= 400) throw new Error(`${path} cannot be written: something else is in its way.`);
   }
 
   async look(node: string, request: ApiRequest): Promise<LookAnswer> {

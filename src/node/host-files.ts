@@ -4,7 +4,7 @@
  */
 import type { MachineConfig } from '../api';
 import { encodeUtf8, NO_BYTES } from '../base';
-import { attempt, removeTree, SysError, type Kernel } from '../kernel';
+import { attempt, removeTree, SysError, type Inode, type Kernel } from '../kernel';
 
 /** Where an executable stands and which simulated program it is. */
 export interface ToolFile {
@@ -184,10 +184,24 @@ export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mo
   const { fs } = dir;
   let file = fs.lookup(dir, name);
   file ??= fs.create(dir, name, { type: 'file', mode, uid: 0, gid: 0 });
-  const open = fs.openInode(file, true);
+  if (file.type === 'file') fill(file, data, mode);
+}
+
+function fill(file: Inode, data: Uint8Array, mode: number): void {
+  const open = file.fs.openInode(file, true);
   open.fs.truncate(open, 0);
   open.fs.write(open, 0, data);
-  fs.setAttributes(file, { mode });
+  file.fs.setAttributes(file, { mode });
+}
+
+/** A file from outside, through links. Where a folder or the like is in the way, nothing is written. */
+export function takeHostFile(kernel: Kernel, path: string, data: Uint8Array, mode: number): void {
+  attempt(() => {
+    const found = attempt(() => kernel.find(path).inode);
+    if (found instanceof SysError) {
+      if (found.errno === 'ENOENT') writeHostFile(kernel, path, data, mode);
+    } else if (found.type === 'file') fill(found, data, mode);
+  });
 }
 
 /** A file's content; none where it is not. */

@@ -11,7 +11,7 @@ import type { Daemon } from './daemon';
 import type { Disk } from './disk';
 import { DockerService } from './docker-service';
 import { Execs } from './execs';
-import { installHostFiles, writeHostFile } from './host-files';
+import { installHostFiles, takeHostFile } from './host-files';
 import { Lan } from './lan';
 import type { Outbox } from './outbox';
 import { hostTools, programs } from './programs';
@@ -121,7 +121,7 @@ export class System implements KernelOutside, CallTaker {
         return this.kernel.answer(chaos, { text, exitCode, more });
       }
       case 'write-file':
-        return writeHostFile(this.kernel, input.path, input.data, input.mode);
+        return takeHostFile(this.kernel, input.path, input.data, input.mode);
       case 'fault':
         return this.fault(input.fault);
       default:

@@ -55,8 +55,8 @@ const isShown = ({ parts, hints }: LabStep, { text }: LabCommand) =>
   parts.some((part) => part.kind === 'command' && bare(part.command.text) === bare(text)) ||
   hints.some((hint) => bare(hint).includes(`\`\`\`${bare(text)}\`\`\``));
 
-/** What ends a server, a pager and an editor. */
-const WAYS_OUT = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n']];
+/** What ends a server, a pager and an editor; the last clears a line that took these keys. */
+const WAYS_OUT = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
 class Typist {
   /** By the names of their shells. */
@@ -138,7 +138,9 @@ class Typist {
       terminal = this.cluster.openTerminal(shell.node, COLUMNS, ROWS);
       this.terminals.set(shellName(shell), terminal);
       this.cluster.runFor(SECOND_US);
-      this.press(shell, [`${TELL_STATUS}\r`]);
+      // Not by `press`: on a machine without power it is closed at once.
+      this.cluster.type(terminal, `${TELL_STATUS}\r`);
+      this.cluster.runFor(SECOND_US);
     }
     return terminal;
   }

@@ -3,7 +3,7 @@ import { FilePen } from 'lucide-react';
 import { useState } from 'react';
 import type { LabFile } from '../../labs';
 import { openFile } from '../editor/editor-store';
-import { showCard, showTerminal } from '../state/page-store';
+import { complain, showCard, showTerminal } from '../state/page-store';
 import { writeLabFile } from './run-command';
 
 export function FileBlock({ file }: { readonly file: LabFile }) {
@@ -14,6 +14,11 @@ export function FileBlock({ file }: { readonly file: LabFile }) {
     showCard('terminal');
     openFile(file.node, file.path);
   };
+  const write = () =>
+    void writeLabFile(file).then(
+      () => setWritten(true),
+      (error: Error) => complain(error.message),
+    );
   return (
     <figure className="lab-file">
       <figcaption>
@@ -25,7 +30,7 @@ export function FileBlock({ file }: { readonly file: LabFile }) {
           Edit <FilePen size={13} aria-hidden />
           <span className="visually-hidden"> {name}</span>
         </button>
-        <button type="button" onClick={() => void writeLabFile(file).then(() => setWritten(true))}>
+        <button type="button" onClick={write}>
           {written ? 'Written' : 'Write it for me'}
           <span className="visually-hidden">: {name}</span>
         </button>
