@@ -1,3 +1,4 @@
+/** Further shells of a machine, as commands and solutions name them. */
 import type { LabShell } from '../lab';
 
 /** `number`: what stands behind the colon of `node1:2`, if anything does. */

@@ -1,3 +1,5 @@
+/** Pieces of a text between two marks, found in one pass. */
+
 export interface Enclosed {
   /** The groups of the opening. */
   readonly opening: RegExpExecArray;

@@ -29,7 +29,7 @@ rescue SystemCallError
 end
 `;
 
-const WEBUI = `const fs = require('fs');
+const WEBUI = String.raw`const fs = require('fs');
 const express = require('express');
 const redis = require('redis');
 
