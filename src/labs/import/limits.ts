@@ -1,4 +1,4 @@
-/** How much is imported. The longest public chapter has 50,000 letters, and a line of 1,500. */
+/** How much is imported. Play with Docker's longest post has 42,000 letters, its longest line 1,400. */
 const TEXT_MAX = 200_000;
 const LINE_MAX = 4_000;
 /** With its files, each in every state that it is offered in. */
