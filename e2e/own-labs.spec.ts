@@ -145,17 +145,24 @@ test("a scenario's second terminal is a second shell, and its solution is folded
     'assets/site/index.html': 'Ahoy',
     'a.md':
       '`docker run -p 80:80 -v ~/site:/usr/share/nginx/html nginx:alpine`{{execute}}\n\n' +
+      '`watch date`{{execute T3}} `echo $((6 * 7))`{{execute T3}}\n\n' +
       '<details><summary>Solution</summary>\n\n`curl localhost`{{execute T2}}\n</details>',
   });
   await expect(page.getByRole('heading', { name: 'Serve' })).toBeVisible();
   await expect(guide(page)).not.toContainText('curl');
-  await page.getByRole('button', { name: 'Run on node1' }).click();
+  await page.getByRole('button', { name: 'Run on node1', exact: true }).click();
   const rows = (name: string) => page.getByRole('tabpanel', { name, exact: true });
   await expect(rows('node1, terminal')).toContainText('start worker process');
+  const third = page.getByRole('button', { name: 'Run on node1 3' });
+  await third.first().click();
+  await expect(rows('node1, terminal 3')).toContainText('Every 2.0s');
   await guide(page).getByRole('button', { name: /^Hint/ }).click();
   await guide(page).getByRole('button', { name: 'Solution' }).click();
   await page.getByRole('button', { name: 'Run on node1 2' }).click();
   await expect(rows('node1, terminal 2')).toContainText('Ahoy');
+  // What holds a shell is ended, though the machine's last line was typed in another.
+  await third.nth(1).click();
+  await expect(rows('node1, terminal 3')).toContainText('42');
 });
 
 test('a lab is written, recorded and proved in the page', async ({ page }) => {

@@ -1,4 +1,5 @@
 /** The files that a scenario's `index.json` has put on its machines: single ones, folders, patterns. */
+import { matchPath } from '../../go';
 import { absolute } from '../format/paths';
 import type { LabText } from './lab-text';
 
@@ -56,20 +57,8 @@ function matches(pattern: readonly string[], name: readonly string[]): boolean {
     const least = Math.min(...used);
     const all = Array.from({ length: name.length + 1 }, (_, i) => i);
     const isNext = (i: number) =>
-      part === '**' ? i >= least : used.has(i - 1) && fits(part, name[i - 1]!);
+      part === '**' ? i >= least : used.has(i - 1) && matchPath(part, name[i - 1]!) === true;
     used = new Set(all.filter(isNext));
   }
   return used.size > 0;
-}
-
-function fits(part: string, name: string): boolean {
-  const [first = '', ...rest] = part.split('*');
-  const last = rest.pop();
-  if (last === undefined) return part === name;
-  let at = name.startsWith(first) ? first.length : -1;
-  for (const piece of rest) {
-    const found = at < 0 ? -1 : name.indexOf(piece, at);
-    at = found < 0 ? -1 : found + piece.length;
-  }
-  return at >= 0 && name.length - last.length >= at && name.endsWith(last);
 }

@@ -4,8 +4,8 @@ import type { LabCommand, LabFile, LabShell } from '../../labs';
 import { host } from '../state/cluster';
 import { useCommands } from '../state/command-store';
 import { fillTokens, lacksToken } from '../state/session';
-import { complain, setShells, showCard, showTerminal, usePage } from '../state/page-store';
-import { openShell } from '../state/shells';
+import { complain, setShells, showCard, usePage } from '../state/page-store';
+import { frontShell, openShell } from '../state/shells';
 import { startBefore, terminalOf, type TerminalSession } from '../terminal/terminal-session';
 import { hasOpenQuote } from '../terminal/typed-line';
 
@@ -39,11 +39,11 @@ export function bringShell({ node, slot = 0 }: LabShell): TerminalSession {
   return session;
 }
 
-/** Ctrl-C. */
+/** Ctrl-C, in that shell of the machine at which one is. */
 export function interrupt(node: string): void {
-  showTerminal(node);
+  const front = frontShell(usePage.getState().shells);
   showCard('terminal');
-  const session = terminalOf(node, usePage.getState().theme);
+  const session = bringShell(front.node === node ? front : { node });
   session.type('\x03');
   session.terminal.focus();
 }
@@ -51,7 +51,8 @@ export function interrupt(node: string): void {
 /** Typed into `watch`, behind half a line or into an open quote, a command would be lost. */
 async function clearTheWay(node: string, session: TerminalSession): Promise<void> {
   const { commands } = useCommands.getState();
-  const running = commands.findLast((command) => command.node === node)?.text ?? '';
+  const running =
+    session.lastLine ?? commands.findLast((command) => command.node === node)?.text ?? '';
   const isHeld = ENDLESS.test(running) || (hasOpenQuote(running) && session.wantsMore());
   if (session.atPrompt() || !(isHeld || session.hasBegunLine())) return;
   session.type('\x03');

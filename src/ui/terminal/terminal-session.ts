@@ -46,6 +46,8 @@ export class TerminalSession {
   private isDrawingAgain = false;
   /** Somebody has typed here. */
   isUsed = false;
+  /** What this shell was last given at its prompt, since the page was opened. */
+  lastLine: string | undefined;
   private search: SearchAddon | undefined;
   private readonly typed = new TypedLine();
   /** Keys since the last Return, and what stood on the cursor's line and was typed when it came. */
@@ -252,7 +254,9 @@ export class TerminalSession {
       this.typed.add(data.slice(0, end), atPrompt);
       this.lastAsked = `${this.lineAtCursor()}\n${this.keys}${data.slice(0, end)}`;
       this.keys = '';
-      noteLine(this.node, this.typed.take(atPrompt));
+      const line = this.typed.take(atPrompt);
+      this.lastLine = line ?? this.lastLine;
+      noteLine(this.node, line);
     } else {
       this.keys += data;
       this.typed.add(data, atPrompt);

@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react';
 import type { Rumour as Run } from '../../../experiments';
 import { useExperiment } from '../../experiments/use-experiment';
+import { useIsStill } from '../../theme/use-is-still';
 import { SpreadChart } from './SpreadChart';
 
 const BEAT_MS = 420;
@@ -56,13 +57,13 @@ export function Rumour() {
 function useBeat(run: Run | undefined, beats: number): number {
   const [shown, setShown] = useState<{ run: Run | undefined; beat: number }>({ run, beat: 0 });
   const beat = shown.run === run ? shown.beat : 0;
+  const still = useIsStill();
   useEffect(() => {
     if (!run || beat >= beats) return undefined;
-    const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
     const next = still ? beats : beat + 1;
     const timer = setTimeout(() => setShown({ run, beat: next }), still ? 0 : BEAT_MS);
     return () => clearTimeout(timer);
-  }, [run, beat, beats]);
+  }, [run, beat, beats, still]);
   return beat;
 }
 

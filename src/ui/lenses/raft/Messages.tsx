@@ -4,6 +4,7 @@ import type { Flight } from '../../../host';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { formatClock } from '../../state/virtual-time';
+import { useIsStill } from '../../theme/use-is-still';
 import { electionsOf, ladderOf, type Ladder, type Rung } from './ladder';
 
 const ROW = 34;
@@ -122,7 +123,7 @@ function Message({ rung: { flight, from, to, told }, y, arrived }: MessageProps)
 /** How many instants are to be seen: one more after the other in a replay, else all. */
 function useReplay(slow: boolean, ranks: number): number {
   const [shown, show] = useState(1);
-  const still = !slow || matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const still = useIsStill() || !slow;
   useEffect(() => {
     if (still) return;
     const timer = setInterval(() => show((count) => Math.min(count + 1, ranks + 1)), SLOW_MS);
