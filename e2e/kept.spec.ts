@@ -1,7 +1,7 @@
 /** Nothing is lost: the page goes on with its run after whatever ends a tab. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
-import { front, openPage, prompt, shows, type } from './terminal';
+import { front, keptLines, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 
 interface TabState {
@@ -13,19 +13,6 @@ async function keptRun(page: Page): Promise<string> {
   const id = () => page.evaluate(() => (history.state as TabState | null)?.drydock?.id ?? '');
   await expect.poll(id).not.toBe('');
   return id();
-}
-
-/** Lines are written a moment after they were typed. */
-async function keptLines(page: Page, count: number): Promise<void> {
-  const runs = page.getByRole('dialog', { name: 'My runs' });
-  await expect(async () => {
-    await page.getByRole('button', { name: 'My runs' }).click();
-    try {
-      await expect(runs).toContainText(`${count} lines`, { timeout: 1000 });
-    } finally {
-      await runs.getByRole('button', { name: 'Close' }).click();
-    }
-  }).toPass();
 }
 
 test(

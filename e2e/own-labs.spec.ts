@@ -4,7 +4,7 @@
  */
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from './folder-drop';
-import { openPage, prompt, type } from './terminal';
+import { keptLines, openPage, prompt, type } from './terminal';
 
 const LAB = `---
 title: Data that stays
@@ -128,6 +128,27 @@ test('a lab that is dropped stands in the address', async ({ page }) => {
   await solve(page);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Now you' })).toBeVisible();
+});
+
+test('a lab without checks goes on after a reload, and is not prepared again', async ({ page }) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  const setup = (word: string) => `\`\`\`setup\necho ${word} >> done\n\`\`\`\n`;
+  const text = `---\nmachines: 1\n---\n${setup('lab')}## One\nRead.\n## Two\n${setup('two')}Read.\n`;
+  await drop(page, 'labs', { 'a.md': text }, 'a.md');
+  for (const [title, done] of [
+    ['One', '\nlab\n'],
+    ['Two', '\nlab two\n'],
+  ] as const) {
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await expect(page.getByText('The lab prepares its machines.')).toHaveCount(0);
+    await type(page, 'node1', 'xargs < done', done);
+    await keptLines(page, title === 'One' ? 2 : 6);
+    await page.reload();
+    await expect(page.getByRole('heading', { name: title })).toBeVisible();
+    await type(page, 'node1', 'sleep 1; xargs < done', done);
+    await page.getByRole('button', { name: 'Next step' }).click();
+  }
 });
 
 test("a scenario's second terminal is a second shell, and its solution is folded", async ({

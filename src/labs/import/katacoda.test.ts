@@ -115,3 +115,10 @@ test('a Dockerfile that is only shown is the one that is built, where there is n
     'docker build .',
   ]);
 });
+
+test('a script saved on Windows leaves its variables to the terminal, but not its prompt', () => {
+  const files = { 'a.sh': '\ufeffexport A=1\r\nexport PS1="$ "\r\n' };
+  expect(scenario('', { intro: { foreground: 'a.sh' } }, files).offered).toEqual([
+    'node1$ export A=1',
+  ]);
+});

@@ -40,13 +40,11 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
   const { details } = scenario ?? {};
   if (!scenario || !(details?.steps ?? details?.intro)) return undefined;
   const lab = new LabText();
-  const textOf = (name: string | undefined) =>
-    name === undefined ? undefined : files.get(name)?.replace(/\r\n?/g, '\n');
   const { intro, finish, steps = [], assets = {} } = details!;
   const image = scenario.backend?.imageid ?? 'docker';
   if (!DOCKERS.test(image)) lab.left.add(`machines of the kind ${image}: these have only Docker`);
   const all = [...files].flatMap(([name, text]) => (name === 'index.json' ? [] : text)).join('\n');
-  const pages = plainPages([intro, ...steps].map((page) => textOf(page?.text) ?? ''));
+  const pages = plainPages([intro, ...steps].map((page) => textOf(files, page?.text) ?? ''));
   const machines =
     SWARMS.test(image) ||
     PAIRS.test(image) ||
@@ -67,16 +65,19 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
   for (const [i, page] of steps.entries()) {
     lab.step(page.title ?? `Step ${i + 1}`);
     lab.typeFirst([...begin.splice(0), ...takeScripts(lab, page, files)]);
-    const verify = textOf(page.verify);
+    const verify = textOf(files, page.verify);
     const text = pages[i + 1]!.replace(/^\s*# .*\n/, '');
     takeMarkdown(lab, text, { ...layout, hasCheck: verify !== undefined });
     if (verify !== undefined) lab.block('check node1 What this step asks for is there', verify);
-    const answer = textOf(page.answer ?? page.solution);
+    const answer = textOf(files, page.answer ?? page.solution);
     if (answer !== undefined) lab.block('hint', answer);
   }
   if (lab.steps === 0) lab.step('Try it');
   lab.typeFirst(begin);
-  const ending = (textOf(finish?.text) ?? '').replace(/[#`*]/g, '').replace(/\s+/g, ' ').trim();
+  const ending = (textOf(files, finish?.text) ?? '')
+    .replace(/[#`*]/g, '')
+    .replace(/\s+/g, ' ')
+    .trim();
   const minutes = /\d+/.exec(scenario.time ?? '')?.[0];
   return {
     text: lab
@@ -90,6 +91,14 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
     left: [...lab.left],
   };
 }
+
+const textOf = (files: ReadonlyMap<string, string>, name: string | undefined) =>
+  name === undefined
+    ? undefined
+    : files
+        .get(name)
+        ?.replace(/^\ufeff/, '')
+        .replace(/\r\n?/g, '\n');
 
 function readIndex(text: string | undefined): Scenario | undefined {
   try {
@@ -112,7 +121,7 @@ function takeScripts(
   const seen = [page?.code, page?.foreground];
   // What runs in the foreground often waits for what the other has made.
   for (const name of new Set([page?.courseData, page?.background, ...seen])) {
-    const text = name === undefined ? undefined : files.get(name)?.replace(/\r\n?/g, '\n');
+    const text = textOf(files, name);
     if (text === undefined) continue;
     const [last = '', program] = /(?:^|\n)(python3?|node)\s*$/.exec(text) ?? [];
     const rest = text.slice(0, text.length - last.length);
@@ -121,7 +130,8 @@ function takeScripts(
     if (!seen.includes(name)) continue;
     const folder = folderAfter(lab.pathOf('.'), rest);
     if (folder !== lab.pathOf('.')) lines.push(`cd ${folder}`);
-    lines.push(...(rest.match(/^(export \w+|alias [\w-]+)=.*[^\\\n]$/gm) ?? []));
+    // Not the prompt: the page knows by it when a command has ended.
+    lines.push(...(rest.match(/^(export (?!PS1=)\w+|alias [\w-]+)=.*[^\\\n]$/gm) ?? []));
     if (program !== undefined) lines.push(program);
   }
   return lines;

@@ -104,7 +104,9 @@ function takeText(lab: Lab): void {
   const inherited = prepared.length === 1 && prepared[0] === -1 ? { prepared } : {};
   const { step, results, printed: shown } = progress;
   const finished = step === lab.steps.length;
-  const fits = lab.steps[step]?.checks.length === results.length && results.length > 0;
+  // Steps without checks have no results to tell that one has been there.
+  const isBegun = results.length > 0 || step > 0 || prepared.includes(step);
+  const fits = isBegun && lab.steps[step]?.checks.length === results.length;
   const begun = beginning(lab, useLab.getState().isForeign);
   if (finished || fits) useLab.setState({ lab, progress: { ...progress, finished } });
   else {
