@@ -4,6 +4,9 @@
  */
 import { afterEach, expect } from 'vitest';
 import { takeFaults } from '../base';
+import { rehearseReplays } from '../kernel';
+
+rehearseReplays();
 
 afterEach(() => {
   expect(takeFaults().faults.map(({ where, stack }) => `${where}: ${stack}`)).toEqual([]);

@@ -23,6 +23,19 @@ interface JournalEntry {
   readonly signal?: Signal | undefined;
   /** Of a `turn`: the name of its loop; `value` is our copy of the state. */
   readonly loop?: string | undefined;
+  /** While replays are rehearsed: the call's plain arguments. */
+  readonly asked?: string | undefined;
+}
+
+let rehearses = false;
+
+/**
+ * For tests: a program that has kept a state is replayed, as for a copy, whenever its journal is
+ * cut, and at its end. What it holds outside that state then shows at once, and not only in a copy
+ * that is made at an unlucky instant.
+ */
+export function rehearseReplays(): void {
+  rehearses = true;
 }
 
 export interface Image {
@@ -42,9 +55,10 @@ export class Continuation {
   private pending: Syscall['call'] | undefined;
   /** The loop of a pending `turn`. */
   private loop: string | undefined;
+  private asked: string | undefined;
 
   constructor(
-    private readonly program: Program,
+    private program: Program,
     private readonly image: Image,
   ) {}
 
@@ -58,7 +72,9 @@ export class Continuation {
   }
 
   /** Forgets the past; the next result is that of the `checkpoint` call. */
-  checkpoint(state: unknown): void {
+  checkpoint(state: unknown, program = this.program): void {
+    this.rehearse();
+    this.program = program;
     this.journal = [];
     this.resumeState = { state: deepClone(state) };
   }
@@ -66,15 +82,19 @@ export class Continuation {
   /** Forgets what was noted since this loop's first turn; the next result is that of the call. */
   turn(loop: string): void {
     const first = this.journal.findIndex((entry) => entry.loop === loop);
-    if (first >= 0) this.journal = this.journal.slice(0, first);
+    if (first >= 0) {
+      this.rehearse();
+      this.journal = this.journal.slice(0, first);
+    }
     this.loop = loop;
   }
 
   resume(value: unknown): Step {
     const call = this.pending!;
     if (call === 'checkpoint') return this.note(this.resumeCheckpoint());
-    const { loop } = this;
-    const entry: JournalEntry = loop === undefined ? { call, value } : turnEntry(loop, value);
+    const { loop, asked } = this;
+    const entry: JournalEntry =
+      loop === undefined ? { call, value, asked } : turnEntry(loop, value);
     this.loop = undefined;
     const generator = this.generator;
     this.journal.push(entry);
@@ -87,6 +107,7 @@ export class Continuation {
       value: undefined,
       errno: error.errno,
       signal: error.signal,
+      asked: this.asked,
     };
     const generator = this.generator;
     this.journal.push(entry);
@@ -95,15 +116,31 @@ export class Continuation {
 
   private note(step: Step): Step {
     this.pending = step.done === true ? undefined : step.value.call;
+    if (!rehearses) return step;
+    this.asked = askedBy(step);
+    if (step.done === true) this.rehearse();
     return step;
+  }
+
+  private rehearse(): void {
+    if (!rehearses) return;
+    if (this.resumeState === undefined && this.journal.every(({ loop }) => loop === undefined))
+      return;
+    this.follow(this.replay().step, { call: this.pending, asked: this.asked });
   }
 
   private resumeCheckpoint(): Step {
     return this.generator ? this.generator.next(undefined) : this.revive();
   }
 
-  /** A new generator, fed with all of the journal. */
   private revive(): Step {
+    const { generator, step } = this.replay();
+    this.generator = generator;
+    return step;
+  }
+
+  /** A new generator, fed with all of the journal. */
+  private replay(): { readonly generator: Sys<number>; readonly step: Step } {
     const held = this.resumeState as { readonly state: unknown } | undefined;
     const generator = this.program({
       argv: this.image.argv,
@@ -113,17 +150,26 @@ export class Continuation {
     });
     let step = generator.next();
     for (const entry of this.journal) {
-      assert(
-        step.done !== true && step.value.call === entry.call,
-        `replay of ${this.image.argv[0] ?? 'a program'} strayed from its journal`,
-      );
+      this.follow(step, entry);
       step =
         entry.errno === undefined
           ? generator.next(entry.loop === undefined ? entry.value : deepClone(entry.value))
           : generator.throw(new SysError(entry.errno, entry.signal));
     }
-    this.generator = generator;
-    return step;
+    return { generator, step };
+  }
+
+  private follow(
+    step: Step,
+    { call, asked }: { call: string | undefined; asked?: string | undefined },
+  ): void {
+    const isSame = (step.done === true ? undefined : step.value.call) === call;
+    if (isSame && (asked === undefined || asked === askedBy(step))) return;
+    const name = this.image.argv[0] ?? 'a program';
+    assert(
+      false,
+      `replay of ${name} strayed from its journal: ${askedBy(step)}, not ${asked ?? call}`,
+    );
   }
 
   [CLONE](copy: CopyValue, remember: (made: unknown) => void): Continuation {
@@ -133,10 +179,23 @@ export class Continuation {
     made.resumeState = copy(this.resumeState);
     made.pending = this.pending;
     made.loop = this.loop;
+    made.asked = this.asked;
     return made;
   }
 }
 
 function turnEntry(loop: string, state: unknown): JournalEntry {
   return { call: 'turn', value: deepClone(state), loop };
+}
+
+function askedBy(step: Step): string {
+  if (step.done === true) return `exit ${step.value}`;
+  if (step.value.call === 'checkpoint' || step.value.call === 'turn') return step.value.call;
+  const told = (value: unknown) =>
+    value instanceof Uint8Array
+      ? `${value.length} bytes`
+      : typeof value === 'object'
+        ? '...'
+        : String(value);
+  return Object.values(step.value).map(told).join(' ');
 }

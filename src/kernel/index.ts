@@ -7,6 +7,7 @@ export { CAPABILITIES, type Capability } from './capabilities';
 export { computeOutside, type Computed } from './computation';
 export { Cgroup, type CgroupLimits, CPU_PERIOD_US } from './cgroup';
 export type { Confinement, Refusals, ResourceLimit, ResourceName } from './confinement';
+export { rehearseReplays } from './continuation';
 export { ELF_HEADER_BYTES, elfHeader, elfKind, programNames } from './elf';
 export { errnoText } from './errno-text';
 export { FileContent } from './files/content';

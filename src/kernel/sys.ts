@@ -319,8 +319,12 @@ export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
 export const edit = (path: string) => call<boolean>({ call: 'edit', path });
 export const service = (request: T.ServiceRequest) =>
   call<T.ServiceState>({ call: 'service', request });
-/** Forgets the journal: a clone starts the program with `start.resume = state`. Plain data. */
-export const checkpoint = (state: unknown) => call<void>({ call: 'checkpoint', state });
+/**
+ * Forgets the journal: a clone starts the program with `start.resume = state`. Plain data. A server that other
+ * programs lead to names `program`, a function of module level, which clones start from then on.
+ */
+export const checkpoint = (state: unknown, program?: T.Program) =>
+  call<void>({ call: 'checkpoint', state, program });
 /**
  * One more turn of a long loop: forgets the journal since its first turn and answers the state to
  * go on with. `state` holds all that changes in the loop; `key` names the loop, differently each

@@ -371,7 +371,7 @@ export type Syscall =
   | { call: 'compute'; job: unknown }
   | { call: 'edit'; path: string }
   | { call: 'service'; request: ServiceRequest }
-  | { call: 'checkpoint'; state: unknown }
+  | { call: 'checkpoint'; state: unknown; program: Program | undefined }
   | { call: 'turn'; key: string; state: unknown; us: number };
 
 /**

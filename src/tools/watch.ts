@@ -2,7 +2,7 @@
 import { decodeUtf8 } from '../base';
 import { sys, SysError, type Sys } from '../kernel';
 import { formatTime } from '../shell';
-import type { Context, Tool } from './tool';
+import { ToolExit, type Context, type Tool } from './tool';
 
 interface Plan {
   readonly command: string;
@@ -37,6 +37,7 @@ function* parse(tool: Context): Sys<Plan> {
       2,
       '\nUsage:\n watch [options] command\n\nOptions:\n  -b, --beep             beep if command has a non-zero exit\n  -c, --color            interpret ANSI color and style sequences\n  -C, --no-color         do not interpret ANSI color and style sequences\n  -d, --differences[=<permanent>]\n                         highlight changes between updates\n  -e, --errexit          exit if command has a non-zero exit\n  -g, --chgexit          exit when output from command changes\n  -q, --equexit <cycles>\n                         exit when output from command does not change\n  -n, --interval <secs>  seconds to wait between updates\n  -p, --precise          attempt run command in precise intervals\n  -r, --no-rerun         do not rerun program on window resize\n  -t, --no-title         turn off header\n  -w, --no-wrap          turn off line wrapping\n  -x, --exec             pass command to exec instead of "sh -c"\n\n -h, --help     display this help and exit\n -v, --version  output version information and exit\n\nFor more details see watch(1).\n',
     );
+    throw new ToolExit(1);
   }
   const text = values.get('n') ?? '2';
   const seconds = Number(text.replace(',', '.'));

@@ -214,6 +214,7 @@ interface Following {
   text: string;
   sessionOpen: boolean;
   stepsTold: number;
+  failure?: string;
 }
 
 function* follow(
@@ -236,7 +237,6 @@ function* follow(
     progress: display ?? new BuildProgress(terminal),
     ...{ pending: NO_BYTES, imageId: '', text: '', sessionOpen: true, stepsTold: 0 },
   };
-  let failure: CliError | undefined;
   for (let left = 0; ; left--) {
     if (left === 0) {
       state = yield* sys.turn('buildkit', state);
@@ -253,31 +253,30 @@ function* follow(
     if (ready.some((entry) => entry.fd === fd)) {
       const bytes = yield* sys.read(fd);
       over = bytes.length === 0;
-      failure = (yield* takeLines(state, bytes)) ?? failure;
+      yield* takeLines(state, bytes);
     }
     if (!quiet) yield* state.progress.show(over);
     if (over) break;
   }
   yield* sys.close(fd);
-  if (failure) {
+  if (state.failure !== undefined) {
     if (quiet) yield* state.progress.show(true);
-    throw failure;
+    throw new CliError(state.failure, 1);
   }
   if (quiet && !stdoutUsed) yield* out(state.text);
   return quiet ? state.text.trim() : state.imageId;
 }
 
 /** All whole lines; an error among them is the end. */
-function* takeLines(state: Following, bytes: Uint8Array): Sys<CliError | undefined> {
+function* takeLines(state: Following, bytes: Uint8Array): Sys<void> {
   let rest = state.pending.length === 0 ? bytes : concatBytes([state.pending, bytes]);
-  let failure: CliError | undefined;
   const { unixUs } = yield* sys.clock();
   for (let end = rest.indexOf(10); end >= 0; end = rest.indexOf(10)) {
     const line = decodeUtf8(rest.subarray(0, end)).trim();
     rest = rest.subarray(end + 1);
     if (line === '') continue;
     const message = readJson<WireMessage>(line);
-    if (message.errorDetail) failure = new CliError(message.errorDetail.message ?? '', 1);
+    if (message.errorDetail) state.failure = message.errorDetail.message ?? '';
     else if (message.id === 'moby.image.id')
       state.imageId = (message.aux as { ID?: string }).ID ?? '';
     else if (message.id === 'moby.buildkit.trace') {
@@ -287,7 +286,6 @@ function* takeLines(state: Following, bytes: Uint8Array): Sys<CliError | undefin
     } else state.text += message.stream ?? '';
   }
   state.pending = rest.slice();
-  return failure;
 }
 
 function traceOf(aux: unknown): BuildStatus | undefined {

@@ -51,6 +51,7 @@ export class Vm {
   timers: Timer[] = [];
   watches: Watch[] = [];
   private order = 0;
+  private turns = 0;
   /** The state of `math/rand` and of the order of maps. */
   seed = 1;
   signalled = false;
@@ -274,9 +275,10 @@ export class Vm {
 
   /** Runs until `main` is over. */
   *run(steps: (vm: Vm) => Outcome, main: Goroutine): Sys<void> {
-    let turns = 0;
     for (;;) {
-      if (this.pace.isDue()) yield* this.pace.keep(this, () => heapBytes(this));
+      // A copy would go on with the program, not with the telling of its panic.
+      if (main === this.main && this.pace.isDue())
+        yield* this.pace.keep(this, () => heapBytes(this));
       const goroutine = this.next();
       if (!goroutine) {
         yield* this.look(true);
@@ -288,7 +290,7 @@ export class Vm {
         if (goroutine === main) return;
         this.all = this.all.filter((each) => each !== goroutine);
       } else if (outcome !== PARKED) this.yieldNow(goroutine);
-      if (++turns % 16 === 0 && (this.watches.length > 0 || this.timers.length > 0))
+      if (++this.turns % 16 === 0 && (this.watches.length > 0 || this.timers.length > 0))
         yield* this.look(false);
     }
   }
@@ -307,10 +309,8 @@ export class Vm {
         if (outcome === undefined) {
           if (yield* this.pace.pay(() => heapBytes(this))) this.signalled = true;
           if (this.signalled) yield* this.takeSignals();
-          if (this.first || this.queue.length > 0 || this.timers.length > 0) {
-            yield* this.runTimers();
-            return undefined;
-          }
+          yield* this.runTimers();
+          return undefined;
         } else if ((yield* outcome) === PARKED) return PARKED;
       } catch (error) {
         this.panic(this.asPanic(error));

@@ -55,6 +55,8 @@ export class Pace {
     // A copy takes its time, so a program with a big heap goes further before the next.
     this.patience = PASSES + Math.trunc(heapBytes() / BYTES_PER_PASS);
     yield* sys.checkpoint(state);
+    // A copy begins at the top of its loop, and counts this pass there.
+    this.passes++;
   }
 
   /** After a slice. True when caught signals have arrived. */

@@ -28,8 +28,10 @@ export function* evaluate(
     throw vm.asThrown(syntaxFault(vm, error));
   }
   const fn = new JsFunction(protos['Function']!, compiled.code, undefined);
-  yield* vm.start(fn, global, [], { below: vm.lines.evaluated });
-  if (!prints) return;
+  const work = vm.start(fn, global, [], { below: vm.lines.evaluated });
+  if (!prints) return yield* work;
+  // No checkpoint in there: a clone would not come back here.
+  yield* vm.within(work);
   const shown =
     typeof vm.result === 'string' ? vm.result : yield* inspect(vm, newContext(DEFAULTS), vm.result);
   yield* printTo(vm, 1, `${shown}\n`);

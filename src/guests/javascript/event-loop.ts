@@ -29,7 +29,34 @@ interface Watch {
   readonly context: Value;
 }
 
+/** What is still to do in a turn of the loop. Each chore calls the program once at most. */
+type Chore =
+  | {
+      readonly kind:
+        | 'signals'
+        | 'signal'
+        | 'timers'
+        | 'files'
+        | 'last'
+        | 'end'
+        | 'wait'
+        | 'immediates';
+    }
+  | { readonly kind: 'child'; readonly pid: number }
+  | { readonly kind: 'timer'; readonly now: number; readonly last: number }
+  | { readonly kind: 'file' | 'immediate'; readonly left: number }
+  | { readonly kind: 'ready'; readonly fd: number; readonly write: boolean };
+
+/** From its end, as the agenda has it. */
+const TURN: readonly Chore[] = (
+  ['immediates', 'wait', 'last', 'files', 'timers', 'signals'] as const
+).map((kind) => ({ kind }));
+
 export class Loop {
+  /** The next chore is the last. A clone that is made within a callback goes on here. */
+  agenda: Chore[] = [];
+  /** The queue that is being served. */
+  draining: 'ticks' | 'jobs' | undefined;
   timers: Timer[] = [];
   immediates: JsObject[] = [];
   readonly ticks: {
@@ -70,13 +97,18 @@ function* milliseconds(): Sys<number> {
 /** What has to run before the loop goes on: `process.nextTick`, promises, and errors of theirs. */
 function* drain(vm: Vm): Sys<void> {
   const { loop, jobs } = vm;
-  loop.inTicks = loop.ticks.length > 0 || vm.rejected.length > 0;
+  if (!loop.draining) loop.inTicks = loop.ticks.length > 0 || vm.rejected.length > 0;
   for (;;) {
-    for (let tick = loop.ticks.shift(); tick; tick = loop.ticks.shift()) {
-      vm.context = tick.context;
-      yield* vm.start(tick.fn, undefined, tick.args, { below: vm.lines.tick });
+    if (loop.draining !== 'jobs') {
+      loop.draining = 'ticks';
+      for (let tick = loop.ticks.shift(); tick; tick = loop.ticks.shift()) {
+        vm.context = tick.context;
+        yield* vm.start(tick.fn, undefined, tick.args, { below: vm.lines.tick });
+      }
     }
+    loop.draining = 'jobs';
     for (let job = jobs.shift(); job; job = jobs.shift()) yield* runJob(vm, job);
+    loop.draining = undefined;
     if (loop.ticks.length > 0) {
       loop.inTicks = true;
       continue;
@@ -97,35 +129,75 @@ export class UnhandledRejection extends Thrown {}
 
 /** Runs until there is nothing left to wait for. */
 export function* runLoop(vm: Vm): Sys<void> {
+  const { loop } = vm;
+  if (vm.frames.length > 1) yield* vm.run(1);
+  vm.frame.stack.length = 0;
   for (;;) {
-    if (vm.frames.length > 1) yield* vm.run(1);
-    vm.frame.stack.length = 0;
     yield* drain(vm);
-    yield* signals(vm);
-    yield* runTimers(vm);
-    const { loop } = vm;
-    loop.isFirst = false;
-    for (let count = loop.done.length; count > 0; count--) {
-      const { fn, context } = loop.done.shift()!;
-      vm.context = context;
-      yield* vm.start(fn, undefined, [], { below: [] });
-      yield* drain(vm);
-    }
-    if (!isAlive(loop)) {
-      yield* vm.call(hook(vm, 'beforeExit'), undefined, []);
-      yield* drain(vm);
-      if (!isAlive(loop)) return;
-    }
-    yield* wait(vm);
-    for (let count = loop.immediates.length; count > 0 && loop.immediates.length > 0; count--) {
-      const owner = loop.immediates.shift()!;
-      vm.context = owner.props.get(CONTEXT) as Value;
-      yield* vm.start(get(vm, owner, '_onImmediate'), owner, argsOf(vm, owner), {
-        below: vm.lines.immediate,
-      });
-      yield* drain(vm);
-    }
+    if (loop.agenda.length === 0) loop.agenda.push(...TURN);
+    const chore = loop.agenda.pop()!;
+    if (chore.kind !== 'end') yield* doChore(vm, chore);
+    else if (!isAlive(loop)) break;
   }
+  loop.agenda = [];
+}
+
+function* doChore(vm: Vm, chore: Chore): Sys<void> {
+  const { loop } = vm;
+  const { agenda } = loop;
+  switch (chore.kind) {
+    case 'signals':
+      vm.context = undefined;
+      if (loop.signalled) loop.arrived.push(...(yield* sys.sigpending()));
+      loop.signalled = false;
+      return yield* takeSignal(vm);
+    case 'signal':
+      return yield* takeSignal(vm);
+    case 'child':
+      return yield* reap(vm, chore.pid);
+    case 'timers':
+      if (loop.timers.length === 0) return;
+      return yield* runTimer(vm, (yield* milliseconds()) + (loop.isFirst ? 1 : 0), loop.order);
+    case 'timer':
+      return yield* runTimer(vm, chore.now, chore.last);
+    case 'files':
+      loop.isFirst = false;
+      return yield* tellOfFile(vm, loop.done.length);
+    case 'file':
+      return yield* tellOfFile(vm, chore.left);
+    case 'last':
+      if (isAlive(loop)) return;
+      agenda.push({ kind: 'end' });
+      yield* vm.call(hook(vm, 'beforeExit'), undefined, []);
+      return;
+    case 'wait':
+      return yield* wait(vm);
+    case 'ready':
+      return yield* tellOfReady(vm, chore.fd, chore.write);
+    case 'immediates':
+      return yield* runImmediate(vm, loop.immediates.length);
+    case 'immediate':
+      return yield* runImmediate(vm, chore.left);
+    case 'end':
+  }
+}
+
+function* tellOfFile(vm: Vm, left: number): Sys<void> {
+  if (left === 0) return;
+  vm.loop.agenda.push({ kind: 'file', left: left - 1 });
+  const { fn, context } = vm.loop.done.shift()!;
+  vm.context = context;
+  yield* vm.start(fn, undefined, [], { below: [] });
+}
+
+function* runImmediate(vm: Vm, left: number): Sys<void> {
+  const owner = left > 0 ? vm.loop.immediates.shift() : undefined;
+  if (!owner) return;
+  vm.loop.agenda.push({ kind: 'immediate', left: left - 1 });
+  vm.context = owner.props.get(CONTEXT) as Value;
+  yield* vm.start(get(vm, owner, '_onImmediate'), owner, argsOf(vm, owner), {
+    below: vm.lines.immediate,
+  });
 }
 
 const argsOf = (vm: Vm, owner: JsObject): readonly Value[] =>
@@ -158,27 +230,23 @@ export function removeTimer(vm: Vm, owner: JsObject): void {
   loop.timers = loop.timers.filter((timer) => timer.owner !== owner);
 }
 
-function* runTimers(vm: Vm): Sys<void> {
+/** The first timer that was due at `now`, and set before the `last`. */
+function* runTimer(vm: Vm, now: number, last: number): Sys<void> {
   const { loop } = vm;
-  if (loop.timers.length === 0) return;
-  const now = (yield* milliseconds()) + (loop.isFirst ? 1 : 0);
-  const last = loop.order;
-  for (;;) {
-    const first = loop.timers.find(({ at, order }) => at <= now && order < last);
-    if (!first) return;
-    const { owner } = first;
-    loop.timers.splice(loop.timers.indexOf(first), 1);
-    vm.context = owner.props.get(CONTEXT) as Value;
-    const repeat = get(vm, owner, '_repeat');
-    if (typeof repeat === 'number') {
-      loop.timers.push({ at: now + repeat, order: loop.order++, owner });
-      loop.timers.sort(byTime);
-    }
-    yield* vm.start(get(vm, owner, '_onTimeout'), owner, argsOf(vm, owner), {
-      below: vm.lines.timeout,
-    });
-    yield* drain(vm);
+  const first = loop.timers.find(({ at, order }) => at <= now && order < last);
+  if (!first) return;
+  loop.agenda.push({ kind: 'timer', now, last });
+  const { owner } = first;
+  loop.timers.splice(loop.timers.indexOf(first), 1);
+  vm.context = owner.props.get(CONTEXT) as Value;
+  const repeat = get(vm, owner, '_repeat');
+  if (typeof repeat === 'number') {
+    loop.timers.push({ at: now + repeat, order: loop.order++, owner });
+    loop.timers.sort(byTime);
   }
+  yield* vm.start(get(vm, owner, '_onTimeout'), owner, argsOf(vm, owner), {
+    below: vm.lines.timeout,
+  });
 }
 
 export const watchKey = (fd: number, write: boolean): string => `${write ? 'w' : 'r'}${fd}`;
@@ -202,35 +270,33 @@ function* wait(vm: Vm): Sys<void> {
     loop.signalled = true;
     return;
   }
-  for (const { fd, write } of ready) {
-    const watch = loop.watches.get(watchKey(fd, write === true));
-    if (!watch) continue;
-    vm.context = watch.context;
-    yield* vm.start(watch.callback, undefined, [fd], { below: [] });
-    yield* drain(vm);
-  }
+  for (const { fd, write = false } of ready.toReversed())
+    loop.agenda.push({ kind: 'ready', fd, write });
 }
 
-function* signals(vm: Vm): Sys<void> {
-  const { loop } = vm;
-  vm.context = undefined;
-  if (loop.signalled) loop.arrived.push(...(yield* sys.sigpending()));
-  loop.signalled = false;
-  for (let signal = loop.arrived.shift(); signal; signal = loop.arrived.shift()) {
-    if (signal === 'CHLD') yield* reap(vm);
-    else yield* vm.start(hook(vm, 'signal'), undefined, [`SIG${signal}`], { below: [] });
-    yield* drain(vm);
-  }
+function* tellOfReady(vm: Vm, fd: number, write: boolean): Sys<void> {
+  const watch = vm.loop.watches.get(watchKey(fd, write));
+  if (!watch) return;
+  vm.context = watch.context;
+  yield* vm.start(watch.callback, undefined, [fd], { below: [] });
 }
 
-function* reap(vm: Vm): Sys<void> {
-  for (const [pid, callback] of vm.loop.children) {
-    const status = yield* sys.waitpidNow(pid);
-    if (!status) continue;
-    vm.loop.children.delete(pid);
-    const { exitCode, termSignal } = status;
-    const signal = termSignal === undefined ? null : `SIG${termSignal}`;
-    yield* vm.start(callback, undefined, [exitCode ?? null, signal], { below: [] });
-    yield* drain(vm);
-  }
+function* takeSignal(vm: Vm): Sys<void> {
+  const { agenda, arrived, children } = vm.loop;
+  const signal = arrived.shift();
+  if (!signal) return;
+  agenda.push({ kind: 'signal' });
+  if (signal !== 'CHLD')
+    yield* vm.start(hook(vm, 'signal'), undefined, [`SIG${signal}`], { below: [] });
+  else for (const pid of [...children.keys()].reverse()) agenda.push({ kind: 'child', pid });
+}
+
+function* reap(vm: Vm, pid: number): Sys<void> {
+  const callback = vm.loop.children.get(pid);
+  const status = callback === undefined ? undefined : yield* sys.waitpidNow(pid);
+  if (!status) return;
+  vm.loop.children.delete(pid);
+  const { exitCode, termSignal } = status;
+  const signal = termSignal === undefined ? null : `SIG${termSignal}`;
+  yield* vm.start(callback, undefined, [exitCode ?? null, signal], { below: [] });
 }

@@ -110,7 +110,7 @@ function* runEntry(vm: Vm, text: string): Sys<boolean> {
     vm.result = undefined;
     const fn = new JsFunction(vm.realm.protos['Function']!, compiled.code, undefined);
     const made = yield* vm.call(fn, vm.realm.global, []);
-    yield* runLoop(vm);
+    yield* vm.within(runLoop(vm));
     if (made instanceof JsPromise && made.state === 'rejected') throw new Thrown(made.value);
     defineHidden(vm.realm.global, '_', vm.result);
     const context = newContext({ ...DEFAULTS, colors: true });

@@ -88,7 +88,7 @@ export class Shell {
       vm.result = undefined;
       const fn = new JsFunction(vm.realm.protos['Function']!, compiled.code, undefined);
       const made = yield* vm.call(fn, vm.realm.global, []);
-      yield* runLoop(vm);
+      yield* vm.within(runLoop(vm));
       if (made instanceof JsPromise && made.state === 'rejected') throw new Thrown(made.value);
       return { kind: 'shown', text: yield* this.text('shown', vm.result) };
     } catch (error) {

@@ -280,6 +280,7 @@ export class Vm {
     this.frame.stack.length = 0;
     this.nested = 0;
     this.base = 1;
+    this.loop.draining = undefined;
   }
 
   /** Remembers the place of a `throw`. */

@@ -228,27 +228,26 @@ function timeText(unixUs: number): string {
   return `${day} ${month} ${date} ${time} ${year}`;
 }
 
-function* listen(start: ProcessStart, site: Site, address: string, port: number): Sys<number> {
-  let state = start.resume as
-    | { readonly web: ServerState; readonly site: Site }
-    | ServerState
-    | undefined;
-  let own = site;
-  if (state === undefined) {
-    yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
-    const listener = yield* sys.attempt(sys.listen(address, port));
-    if (listener instanceof SysError) {
-      yield* sys.write(
-        2,
-        site.kind === 'own'
-          ? `Failed to listen on ${address}:${port} (reason: Address already in use)\n`
-          : `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\n`,
-      );
-      return 1;
-    }
-    state = { listener, connections: [], accepted: 0, memory: site };
-  } else own = (state as ServerState).memory as Site;
-  yield* serve(state as ServerState, own, answer, start.resume !== undefined);
+function* listen(site: Site, address: string, port: number): Sys<number> {
+  yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
+  const listener = yield* sys.attempt(sys.listen(address, port));
+  if (listener instanceof SysError) {
+    yield* sys.write(
+      2,
+      site.kind === 'own'
+        ? `Failed to listen on ${address}:${port} (reason: Address already in use)\n`
+        : `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}\n`,
+    );
+    return 1;
+  }
+  const state: ServerState = { listener, connections: [], accepted: 0, memory: site };
+  yield* sys.checkpoint(state, serveSite);
+  return yield* serveSite({ resume: state });
+}
+
+function* serveSite({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
+  const state = resume as ServerState;
+  yield* serve(state, state.memory as Site, answer, true);
   return 0;
 }
 
@@ -270,14 +269,12 @@ export function* ownServer(
     env: start.env,
     address: place,
   };
-  if (start.resume === undefined) {
-    const { unixUs } = yield* sys.clock();
-    yield* sys.write(
-      2,
-      `[${timeText(unixUs)}] PHP ${start.env['PHP_VERSION'] ?? '8.2.12'} Development Server (http://${place}) started\n`,
-    );
-  }
-  return yield* listen(start, site, host === 'localhost' ? '127.0.0.1' : host, Number(port));
+  const { unixUs } = yield* sys.clock();
+  yield* sys.write(
+    2,
+    `[${timeText(unixUs)}] PHP ${start.env['PHP_VERSION'] ?? '8.2.12'} Development Server (http://${place}) started\n`,
+  );
+  return yield* listen(site, host === 'localhost' ? '127.0.0.1' : host, Number(port));
 }
 
 /** `apache2-foreground` of the images with Apache. */
@@ -293,19 +290,16 @@ export function* apacheForeground(start: ProcessStart): Sys<number> {
   const port = Number(
     (ports instanceof SysError ? undefined : /^\s*Listen\s+(?:\S+:)?(\d+)/m.exec(ports)?.[1]) ?? 80,
   );
-  if (start.resume === undefined) {
-    const { unixUs } = yield* sys.clock();
-    const { sockets: _sockets, ...net } = yield* sys.netinfo();
-    const own = /\b(?:10|172|192)(?:\.\d+){3}\b/.exec(JSON.stringify(net))?.[0] ?? '127.0.1.1';
-    const warning = `AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${own}. Set the 'ServerName' directive globally to suppress this message\n`;
-    const at = `[${timeText(unixUs).replace(/(:\d\d) /, `$1.${String(unixUs % 1e6).padStart(6, '0')} `)}]`;
-    yield* sys.write(
-      2,
-      `${warning}${warning}${at} [mpm_prefork:notice] [pid 1] AH00163: Apache/2.4.57 (Debian) PHP/${start.env['PHP_VERSION'] ?? '8.2.12'} configured -- resuming normal operations\n${at} [core:notice] [pid 1] AH00094: Command line: 'apache2 -D FOREGROUND'\n`,
-    );
-  }
+  const { unixUs } = yield* sys.clock();
+  const { sockets: _sockets, ...net } = yield* sys.netinfo();
+  const own = /\b(?:10|172|192)(?:\.\d+){3}\b/.exec(JSON.stringify(net))?.[0] ?? '127.0.1.1';
+  const warning = `AH00558: apache2: Could not reliably determine the server's fully qualified domain name, using ${own}. Set the 'ServerName' directive globally to suppress this message\n`;
+  const at = `[${timeText(unixUs).replace(/(:\d\d) /, `$1.${String(unixUs % 1e6).padStart(6, '0')} `)}]`;
+  yield* sys.write(
+    2,
+    `${warning}${warning}${at} [mpm_prefork:notice] [pid 1] AH00163: Apache/2.4.57 (Debian) PHP/${start.env['PHP_VERSION'] ?? '8.2.12'} configured -- resuming normal operations\n${at} [core:notice] [pid 1] AH00094: Command line: 'apache2 -D FOREGROUND'\n`,
+  );
   return yield* listen(
-    start,
     { kind: 'apache', root, router: undefined, env: start.env, address: '' },
     '0.0.0.0',
     port,
@@ -329,8 +323,9 @@ export function* phpFpm(start: ProcessStart): Sys<number> {
       `[${day}-${month}-${year} ${time}] NOTICE: fpm is running, pid 1\n[${day}-${month}-${year} ${time}] NOTICE: ready to handle connections\n`,
     );
     server = { listener, clients: [], world: start.env };
+    yield* sys.checkpoint(server, phpFpm);
   }
-  yield* converse(server, page, start.resume !== undefined);
+  yield* converse(server, page, true);
   return 0;
 }
 

@@ -39,7 +39,7 @@ export function* nginxProxy(start: ProcessStart): Sys<number> {
   const state = resumed ?? (yield* begin(start));
   if (typeof state === 'number') return state;
   for (let first = resumed !== undefined; ; first = false) {
-    if (!first) yield* sys.checkpoint(state);
+    if (!first) yield* sys.checkpoint(state, nginxProxy);
     const news = yield* sys.attempt(sys.read(state.events), 'EINTR');
     if (news instanceof SysError) {
       for (const signal of yield* sys.sigpending()) yield* sys.kill(state.nginx, signal);

@@ -53,7 +53,7 @@ export function* unsimulatedServer(start: ProcessStart, given?: Outside): Sys<nu
   const { name, ports, isEntry } = given ?? (yield* outsideOfFile());
   const [, command = '', ...args] = start.argv;
   // As the entry scripts of images do: `docker run IMAGE bash` is a shell.
-  if (isEntry && start.resume === undefined && COMMANDS.test(command)) {
+  if (isEntry && COMMANDS.test(command)) {
     const path = yield* which(command, start.env['PATH'] ?? '');
     if (path !== undefined && (yield* sys.exists(path)))
       return yield* sys.exec(path, [command, ...args], start.env);
@@ -66,20 +66,24 @@ export function* unsimulatedServer(start: ProcessStart, given?: Outside): Sys<nu
   const program = (start.argv[0] ?? '').replace(/.*\/|[\d.]+$/g, '');
   const own = /^PHP$|\/php\d*-fpm$/.test(name) ? PHP_SERVERS.get(program) : undefined;
   if (own) return yield* own(start);
-  let state = start.resume as ServerState | undefined;
-  if (!state) {
-    yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
-    const listeners: number[] = [];
-    for (const port of ports) listeners.push(yield* sys.listen('0.0.0.0', Number(port)));
-    yield* sys.write(2, `${explain(name)}: requests to ${ports.join(', ')} get "${STATUS}".\n`);
-    state = {
-      listener: listeners[0]!,
-      listeners: listeners.slice(1),
-      connections: [],
-      accepted: 0,
-    };
-  }
-  yield* serve(state, name, refuse, start.resume !== undefined);
+  yield* catchSignals(['TERM', 'INT', 'QUIT', 'WINCH']);
+  const listeners: number[] = [];
+  for (const port of ports) listeners.push(yield* sys.listen('0.0.0.0', Number(port)));
+  yield* sys.write(2, `${explain(name)}: requests to ${ports.join(', ')} get "${STATUS}".\n`);
+  const state: ServerState = {
+    listener: listeners[0]!,
+    listeners: listeners.slice(1),
+    connections: [],
+    accepted: 0,
+    memory: name,
+  };
+  yield* sys.checkpoint(state, refuseAll);
+  return yield* refuseAll({ resume: state });
+}
+
+function* refuseAll({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
+  const state = resume as ServerState;
+  yield* serve(state, state.memory as string, refuse, true);
   return 0;
 }
 

@@ -29,3 +29,37 @@ test('a server in Ruby, a traced process and a call that waits for a file of ano
     expect(copy.exec('node1', asked).stdout).toBe('2far\n1\n');
   }
 });
+
+const SLEEPER = `package main
+import ("fmt"; "time")
+func main() { for { fmt.Println("afloat"); time.Sleep(10 * time.Second) } }`;
+
+test('a Go program goes on in copies that are made hours after its start', () => {
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  cluster.writeFile('node1', '/root/main.go', SLEEPER);
+  cluster.exec('node1', 'docker run -d --name boat -v /root:/src golang:1.21 go run /src/main.go');
+  const asked = 'sleep 30; docker logs boat | uniq -c; docker inspect -f {{.State.Status}} boat';
+  for (let round = 0; round < 24; round++) {
+    cluster.exec('node1', 'sleep 470');
+    const copy = cluster.clone();
+    const { stdout } = cluster.exec('node1', asked);
+    expect(stdout).toMatch(/^ *\d+ afloat\nrunning\n$/);
+    expect(copy.exec('node1', asked).stdout).toBe(stdout);
+  }
+});
+
+test('servers that another program has led to answer in a copy', () => {
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  cluster.exec(
+    'node1',
+    `echo '<?php echo 6 * 7;' > index.php
+    docker run -d -p 81:80 -v /root:/var/www/html php:8.2-apache
+    docker run -d -p 82:80 -v /root:/app php:8.2 php -S 0.0.0.0:80 -t /app
+    docker run -d -p 83:3000 grafana/grafana
+    apt-get update; apt-get install -y apache2; apache2ctl start; sleep 5`,
+  );
+  const asked =
+    "for port in 80 81 82 83; do curl -so /dev/null -w '%{http_code} ' localhost:$port; done";
+  for (const copy of [cluster.clone(), cluster])
+    expect(copy.exec('node1', asked).stdout).toBe('200 200 200 501 ');
+});

@@ -20,8 +20,8 @@ function* keys(): Sys<number> {
   const settings = yield* sys.tcgetattr(0);
   yield* sys.tcsetattr(0, { ...settings, icanon: false, echo: false, isig: false, icrnl: false });
   for (;;) {
+    yield* sys.turn('keys', undefined);
     const key = decodeUtf8(yield* sys.read(0));
-    yield* sys.checkpoint(undefined);
     if (key === 'q') return 0;
     yield* sys.write(1, `[${key}]`);
   }

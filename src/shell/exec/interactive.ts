@@ -45,11 +45,10 @@ export function* runInteractive(sh: Shell, resumed = false): Sys<number> {
 function* beforePrompt(sh: Shell): Sys<void> {
   if (sh.isBash || sh.dialect === 'ash') yield* notifyJobs(sh);
   else yield* reap(sh);
+  const { terminal, ownPgid, ownPid, warnedJobs, promptsAgain, leavesNext, killedJobs } = sh;
   yield* sys.checkpoint({
     snapshot: sh.snapshot(),
-    terminal: sh.terminal,
-    ownPgid: sh.ownPgid,
-    ownPid: sh.ownPid,
+    own: { terminal, ownPgid, ownPid, warnedJobs, promptsAgain, leavesNext, killedJobs },
   });
 }
 

@@ -28,9 +28,8 @@ import { ReadonlyFault } from './variables';
 /** What an interactive shell keeps at each prompt. */
 export interface Resume {
   readonly snapshot: Snapshot;
-  readonly terminal: number;
-  readonly ownPgid: number;
-  readonly ownPid: number;
+  /** What no subshell inherits. */
+  readonly own: Partial<Shell>;
 }
 
 /** A shell of that dialect as a program. */
@@ -104,9 +103,7 @@ function* runSubshellImage(sh: Shell, image: SubshellImage): Sys<number> {
 
 function* resume(sh: Shell, from: Resume): Sys<number> {
   sh.restore(from.snapshot);
-  sh.terminal = from.terminal;
-  sh.ownPgid = from.ownPgid;
-  sh.ownPid = from.ownPid;
+  Object.assign(sh, from.own);
   return yield* finish(sh, runInteractive(sh, true));
 }
 

@@ -88,7 +88,7 @@ export function* httpd(start: ProcessStart): Sys<number> {
   }
   if (/[tM]/.test(flags)) return yield* test(options);
   if (order !== undefined && order !== 'start') return yield* signalServer(options, order);
-  if (!defines.includes('FOREGROUND') && start.image !== DAEMON && !start.resume) {
+  if (!defines.includes('FOREGROUND') && start.image !== DAEMON) {
     if (typeof (yield* load(options)) === 'number') return 1;
     const { argv, env } = start;
     yield* sys.spawn({
@@ -104,7 +104,7 @@ export function* httpd(start: ProcessStart): Sys<number> {
     });
     return 0;
   }
-  return yield* run(start, options);
+  return yield* run(options);
 }
 const DAEMON = 'daemon';
 
@@ -183,15 +183,23 @@ interface State extends ServerState {
   readonly running: Running;
 }
 
-function* run(start: ProcessStart, options: Options): Sys<number> {
-  let state = start.resume as State | undefined;
-  if (!state) {
-    const begun = yield* begin(options, undefined);
-    if (typeof begun === 'number') return begun;
-    yield* catchSignals(['TERM', 'WINCH', 'INT', 'USR1', 'HUP']);
-    state = begun;
-  }
-  for (let resumed = start.resume !== undefined; ; resumed = false) {
+interface Kept extends State {
+  readonly options: Options;
+}
+
+function* run(options: Options): Sys<number> {
+  const begun = yield* begin(options, undefined);
+  if (typeof begun === 'number') return begun;
+  yield* catchSignals(['TERM', 'WINCH', 'INT', 'USR1', 'HUP']);
+  const kept: Kept = { ...begun, options };
+  yield* sys.checkpoint(kept, keepServing);
+  return yield* keepServing({ resume: kept });
+}
+
+function* keepServing({ resume }: Pick<ProcessStart, 'resume'>): Sys<number> {
+  let state = resume as Kept;
+  const { options } = state;
+  for (let resumed = true; ; resumed = false) {
     const ended: { signal: Signal; state: State } = yield* serveOn<State, Running>(
       state,
       state.running,
@@ -199,7 +207,7 @@ function* run(start: ProcessStart, options: Options): Sys<number> {
       resumed,
     );
     const { signal } = ended;
-    const say = (text: string) => remark(state!.running, 'mpm_event', text);
+    const say = (text: string) => remark(state.running, 'mpm_event', text);
     if (signal !== 'HUP' && signal !== 'USR1') {
       const isGraceful = signal === 'WINCH';
       yield* say(
@@ -217,7 +225,7 @@ function* run(start: ProcessStart, options: Options): Sys<number> {
     );
     const again: State | number = yield* begin(options, ended.state);
     if (typeof again === 'number') return again;
-    state = again;
+    state = { ...again, options };
   }
 }
 

@@ -43,7 +43,7 @@ function* runAs(start: ProcessStart, args: readonly string[], isControl: boolean
   const name = isDebian ? 'apache2' : 'httpd';
   const env = {
     ...start.env,
-    ...(isControl || start.resume ? kind.env : {}),
+    ...(isControl ? kind.env : {}),
     HTTPD_SYSTEM: kind.system,
     HTTPD_PID_FILE: kind.pidFile,
   };
@@ -59,7 +59,7 @@ const NEEDS = /^DefaultRuntimeDir \$\{APACHE_RUN_DIR\}/;
 export function* packagedHttpd(start: ProcessStart): Sys<number> {
   const config = yield* sys.attempt(sys.readText('/etc/apache2/apache2.conf'));
   const line = config instanceof SysError ? -1 : config.split('\n').findIndex((l) => NEEDS.test(l));
-  if (line >= 0 && start.env['APACHE_RUN_DIR'] === undefined && !start.resume) {
+  if (line >= 0 && start.env['APACHE_RUN_DIR'] === undefined) {
     const text = 'AH00111: Config variable ${APACHE_RUN_DIR} is not defined';
     yield* writeRemark(2, { module: 'core', level: 'warn', text });
     const why = 'DefaultRuntimeDir must be a valid directory, absolute or relative to ServerRoot';

@@ -106,8 +106,6 @@ function* settled(begun: World, { world, session }: Progress, reply: string): Sy
   const open = transaction ? [...others, { session: id, database, transaction }] : others;
   const isSame = !transaction && others.length === world.open.length;
   const next = isSame ? world : { ...world, open };
-  // What is never changed in place is shared by copies of the machine.
-  Object.freeze(next.cluster);
   return notified({ world: next, session, reply });
 }
 

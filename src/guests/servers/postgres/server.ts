@@ -97,7 +97,19 @@ possible system security compromise.  See the documentation for
 more information on how to properly start the server.
 `;
 
-function* answer(begun: World, client: Client): Sys<Turn<World>> {
+/**
+ * Copies of the machine share what is frozen. Transactions tell what has changed by its being another object, so
+ * they have to be shared with the cluster.
+ */
+function* answer(world: World, client: Client): Sys<Turn<World>> {
+  const turn = yield* answerMessages(world, client);
+  Object.freeze(turn.world.cluster);
+  for (const { transaction } of turn.world.open) Object.freeze(transaction);
+  Object.freeze((turn.session as Session | undefined)?.transaction);
+  return turn;
+}
+
+function* answerMessages(begun: World, client: Client): Sys<Turn<World>> {
   let world = begun;
   let session = client.session as Session | undefined;
   let { held } = client;

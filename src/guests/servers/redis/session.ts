@@ -234,7 +234,8 @@ export class Talk {
     if (this.session.queue) return this.say(failure('ERR WATCH inside MULTI is not allowed'));
     const work = this.work();
     const { index } = work;
-    const more = keys.map((key) => ({ index, key, entry: work.entry(key) }));
+    // Frozen like the keys, so that in a copy of the machine an entry is still the same one.
+    const more = keys.map((key) => Object.freeze({ index, key, entry: work.entry(key) }));
     this.session = { ...this.session, watched: [...(this.session.watched ?? []), ...more] };
     return this.say(OK);
   }

@@ -38,7 +38,7 @@ export function* votingResult(start: ProcessStart): Sys<number> {
 /** Tries the database each second until it is there, beside the server. */
 export function* votingWait(): Sys<number> {
   for (;;) {
-    yield* sys.checkpoint(true);
+    yield* sys.turn('database', undefined);
     const fd = yield* connectTo(DATABASE);
     if (typeof fd === 'number') break;
     yield* sys.write(2, 'Waiting for db\n');
