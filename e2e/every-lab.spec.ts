@@ -69,9 +69,6 @@ test('a run that was kept in the second half of a long lab goes on in its sequel
   test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'unit tests hold the steps to their places');
   await openPage(page, './?lab=02-images');
   await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
-  await page.waitForFunction(
-    () => (history.state as { drydock?: { id?: string } } | null)?.drydock?.id,
-  );
   // As a release left it in which the lab had ten steps.
   await page.addInitScript(() => {
     const left = sessionStorage.getItem('drydock.left') ?? '';

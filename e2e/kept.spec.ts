@@ -1,7 +1,7 @@
 /** Nothing is lost: the page goes on with its run after whatever ends a tab. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
-import { front, keptLines, openPage, prompt, shows, type } from './terminal';
+import { front, openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 
 interface TabState {
@@ -24,7 +24,6 @@ test(
     await type(page, 'node2', 'echo precious > work; cat work', '\nprecious\n');
     await page.getByRole('tab', { name: 'Raft' }).click();
     const first = await keptRun(page);
-    await keptLines(page, 4);
     await page.reload();
     await shows(page, '\nprecious\n');
     await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
@@ -171,4 +170,26 @@ test('time stands still once nobody has been there for an hour', async ({ page }
   await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
   await page.clock.fastForward('02:00:00');
   await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
+});
+
+test('a reload in the instant of an answer keeps its line, the first one too', async ({ page }) => {
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  for (const [line, answer] of [
+    ['echo one >> work; wc -w work', '1 work'],
+    ['echo two >> work; wc -w work', '2 work'],
+  ] as const) {
+    // A database that is too slow for this page, however long the test's own steps take.
+    await page.evaluate(async () => {
+      const opening = indexedDB.open('drydock');
+      await new Promise((resolve) => opening.addEventListener('success', resolve));
+      const runs = opening.result.transaction('runs', 'readwrite').objectStore('runs');
+      const hold = () => runs.count().addEventListener('success', hold);
+      hold();
+    });
+    await type(page, 'node1', line, answer);
+    await page.reload();
+    await shows(page, answer);
+  }
+  await type(page, 'node1', 'xargs < work', '\none two\n');
 });

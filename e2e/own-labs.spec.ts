@@ -4,7 +4,7 @@
  */
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from './folder-drop';
-import { keptLines, openPage, prompt, type } from './terminal';
+import { openPage, prompt, type } from './terminal';
 
 const LAB = `---
 title: Data that stays
@@ -143,7 +143,6 @@ test('a lab without checks goes on after a reload, and is not prepared again', a
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
     await expect(page.getByText('The lab prepares its machines.')).toHaveCount(0);
     await type(page, 'node1', 'xargs < done', done);
-    await keptLines(page, title === 'One' ? 2 : 6);
     await page.reload();
     await expect(page.getByRole('heading', { name: title })).toBeVisible();
     await type(page, 'node1', 'sleep 1; xargs < done', done);

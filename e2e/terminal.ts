@@ -98,16 +98,3 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
 export async function speed(page: Page, label: '1×' | '10×' | 'max'): Promise<void> {
   await page.getByRole('button', { name: label, exact: true }).click();
 }
-
-/** Lines are written a moment after they were typed. */
-export async function keptLines(page: Page, count: number): Promise<void> {
-  const runs = page.getByRole('dialog', { name: 'My runs' });
-  await expect(async () => {
-    await page.getByRole('button', { name: 'My runs' }).click();
-    try {
-      await expect(runs).toContainText(`${count} lines`, { timeout: 1000 });
-    } finally {
-      await runs.getByRole('button', { name: 'Close' }).click();
-    }
-  }).toPass();
-}

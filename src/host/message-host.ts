@@ -242,6 +242,8 @@ export class MessageHost implements SimulatedHost {
   }
 
   saveRest(known: number, lastId: number): Promise<RunPart> {
+    // What was typed a moment ago belongs to it.
+    this.send();
     return this.control.saveRest(known, lastId);
   }
 

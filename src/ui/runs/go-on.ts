@@ -10,6 +10,7 @@ import { beforeLastLine } from './last-line';
 import { useRuns } from './runs-store';
 import { Shelf, type WholeRun } from './shelf';
 import type { TabRun } from './tab-run';
+import { shelveUnwritten } from './unwritten';
 import { showEditor, showView } from './view';
 
 let keeper: Keeper | undefined;
@@ -17,7 +18,10 @@ let shelf: Promise<Shelf> | undefined;
 
 /** One connection for the whole page. */
 export function openShelf(): Promise<Shelf> {
-  return (shelf ??= Shelf.open());
+  return (shelf ??= Shelf.open().then(async (opened) => {
+    await shelveUnwritten(opened);
+    return opened;
+  }));
 }
 
 /** The run that this page writes, once there is something to keep. */

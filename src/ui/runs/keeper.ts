@@ -2,11 +2,14 @@
  * Keeps the run of this page as it grows: new inputs a moment after they came, and now and then the instant that
  * the cluster has reached. Nothing is kept of machines that nobody has used.
  */
+import type { RunPart } from '../../host';
 import { noteViewFault } from '../faults/fault-store';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
+  followLines,
   linesTyped,
+  linesUnderWay,
   newestInput,
   typedLines,
   useCommands,
@@ -17,8 +20,9 @@ import { useIdle } from './idle';
 import type { KeptRun, RunPiece, TypedLine } from './kept-run';
 import { pictureOf } from './picture';
 import { useRuns } from './runs-store';
-import { NotOurs, ThrownAway, type Shelf } from './shelf';
+import { NotOurs, ThrownAway, type Shelf, type WholeRun } from './shelf';
 import { holdRun, leaveView, setTabRun } from './tab-run';
+import { dropUnwritten, leaveUnwritten } from './unwritten';
 import { currentView, followView } from './view';
 
 type Input = RunPiece['inputs'][number];
@@ -37,6 +41,8 @@ export class Keeper {
   private lastLine = 0;
   private seenInput = 0;
   private seenAt = -1;
+  /** What the cluster has told last of inputs that are not on the shelf yet. */
+  private unwritten: RunPart | undefined;
   private writing: Promise<void> = Promise.resolve();
   private gathering = false;
   private linesKept = 0;
@@ -69,8 +75,10 @@ export class Keeper {
   /** Writes from now on whatever happens. */
   follow(): void {
     useCluster.subscribe(() => {
-      if (newestInput() !== this.seenInput) this.gather();
+      if (newestInput() !== this.seenInput) this.noteInputs();
     });
+    // A line's answer can be read before the cluster tells of the line.
+    followLines(() => this.noteInputs());
     setInterval(() => this.noteTime(), TIME_MS);
     let looking: ReturnType<typeof setTimeout> | undefined;
     followView(() => {
@@ -82,12 +90,17 @@ export class Keeper {
       rewound: () => this.gather(),
       wayLeft: (_run, at) => {
         this.kept = this.kept.filter((input) => input.at <= at);
+        this.unwritten = undefined;
       },
     });
     addEventListener('visibilitychange', () => this.noteTime());
     addEventListener('pagehide', () => {
       this.noteTime();
       if (this.run) leaveView(this.run.id, currentView());
+      this.leaveRest();
+    });
+    addEventListener('pageshow', (event) => {
+      if ((event as PageTransitionEvent).persisted) dropUnwritten();
     });
   }
 
@@ -103,6 +116,46 @@ export class Keeper {
 
   get id(): string | undefined {
     return this.run?.id;
+  }
+
+  private noteInputs(): void {
+    if (this.stopped) return;
+    // At once, since a page that is left cannot ask any more. What fails here fails again in the writing, which tells.
+    this.askRest().catch(() => undefined);
+    this.gather();
+  }
+
+  /** The inputs that are not kept yet, if the run is worth keeping; from then on it has a name. */
+  private async askRest(): Promise<RunPart | undefined> {
+    this.seenInput = newestInput();
+    const rest = await host().saveRest(this.kept.length, this.kept.at(-1)?.id ?? 0);
+    const { inputs, ...head } = rest.run;
+    const isWorth =
+      rest.from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
+    if (!this.run && !isWorth) return undefined;
+    this.tellTab((this.run ??= this.standing(this.begin(head))));
+    return (this.unwritten = rest);
+  }
+
+  private leaveRest(): void {
+    if (!this.run || !this.unwritten || this.stopped) return;
+    const { kept, piece } = this.withRest(this.run, this.unwritten);
+    const lines = [...piece.lines, ...untoldLines(piece.inputs)];
+    const isPast = useCluster.getState().knownUntil !== undefined;
+    const at = isPast ? kept.at : Math.max(kept.at, kept.head.until);
+    leaveUnwritten({ kept: { ...kept, at }, piece: { ...piece, lines } });
+  }
+
+  private withRest(before: KeptRun, { from, run: { inputs, ...head } }: RunPart): WholeRun {
+    const piece: RunPiece = { from, inputs, lines: this.newLines() };
+    const standing = this.standing(before);
+    const kept = {
+      ...standing,
+      head: { ...head, until: Math.max(head.until, standing.head.until) },
+      inputs: from + inputs.length,
+      size: (from === 0 ? 0 : before.size) + sizeOf(piece),
+    };
+    return { kept, piece };
   }
 
   private gather(): void {
@@ -121,32 +174,26 @@ export class Keeper {
   }
 
   private async write(): Promise<void> {
-    this.seenInput = newestInput();
     const lines = linesTyped();
-    const { from, run } = await host().saveRest(this.kept.length, this.kept.at(-1)?.id ?? 0);
-    const { inputs, ...head } = run;
-    const isWorth = from === 0 && inputs.some((input) => input.id > this.before && isWork(input));
-    if (!this.run && !isWorth) return;
-    const piece: RunPiece = { from, inputs, lines: this.newLines() };
-    this.run ??= await this.begin(head);
-    this.run = {
-      ...this.standing(this.run),
-      head: { ...head, until: Math.max(head.until, useCluster.getState().knownUntil ?? 0) },
-      inputs: from + inputs.length,
-      size: (from === 0 ? 0 : this.run.size) + sizeOf(piece),
-    };
+    const rest = await this.askRest();
+    if (!rest || !this.run) return;
+    const { kept, piece } = this.withRest(this.run, rest);
+    const { from, inputs } = piece;
+    this.run = kept;
     // The page also tells of inputs that were kept already.
     const isEmpty = from === this.kept.length && inputs.length + piece.lines.length === 0;
     if (!(await this.put(this.run, isEmpty ? undefined : piece))) return;
     this.kept = [...this.kept.slice(0, from), ...inputs.map(({ id, at }) => ({ id, at }))];
     this.lastLine = piece.lines.at(-1)?.[0] ?? this.lastLine;
     this.linesKept = lines;
+    if (this.unwritten === rest) this.unwritten = undefined;
     if (from > 0 && inputs.some(isWork)) useRuns.setState({ wentOn: undefined });
   }
 
-  private async begin(head: KeptRun['head']): Promise<KeptRun> {
+  private begin(head: KeptRun['head']): KeptRun {
     const id = newId();
-    await holdRun(id);
+    // Nobody else can have a new one.
+    void holdRun(id);
     const now = Date.now();
     return {
       ...{ id, head, owner: OWNER, name: '', made: now, touched: now },
@@ -237,6 +284,7 @@ export class Keeper {
   private forget(): void {
     this.run = undefined;
     this.kept = [];
+    this.unwritten = undefined;
     this.lastLine = 0;
   }
 }
@@ -245,6 +293,18 @@ export function newId(): string {
   return Array.from(crypto.getRandomValues(new Uint8Array(9)), (byte) =>
     byte.toString(16).padStart(2, '0'),
   ).join('');
+}
+
+/** The lines of those inputs whose Return the cluster has not told of yet. */
+function untoldLines(inputs: readonly Input[]): TypedLine[] {
+  const taken = new Map<string, number>();
+  return inputs.flatMap(({ id, by, action }): TypedLine[] => {
+    if (id <= newestInput() || by !== undefined || action.kind !== 'input') return [];
+    if (action.input.kind !== 'terminal-data' || !action.input.data.includes('\r')) return [];
+    const place = taken.get(action.node) ?? 0;
+    taken.set(action.node, place + 1);
+    return [[id, (linesUnderWay(action.node)[place] ?? '').trim()]];
+  });
 }
 
 /** The first command that changed something; until there is one, the first of all. */

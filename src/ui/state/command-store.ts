@@ -62,6 +62,15 @@ export function rewindCommands(at: number): void {
 }
 
 let typed = 0;
+const lineListeners = new Set<() => void>();
+
+/** Tells of each line as soon as it is on its way to its machine. */
+export function followLines(listener: () => void): void {
+  lineListeners.add(listener);
+}
+
+/** Of that machine, in their order: those that the cluster has not told of yet. */
+export const linesUnderWay = (node: string): readonly string[] => pending.get(node) ?? [];
 
 /** How many lines have been typed on this page. */
 export const linesTyped = () => typed;
@@ -72,6 +81,7 @@ export function noteLine(node: string, line: string | undefined): void {
   const lines = pending.get(node) ?? [];
   lines.push(line ?? '');
   pending.set(node, lines);
+  for (const listener of lineListeners) queueMicrotask(listener);
   const unread = line === undefined ? node : undefined;
   if (unread !== useCommands.getState().unread) useCommands.setState({ unread });
 }
