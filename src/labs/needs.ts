@@ -114,11 +114,25 @@ const packagesOf = (text: string, line: RegExp): string[] =>
     .flatMap(([, words]) => words!.split(/\s+/))
     .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word));
 
+/** One that is never closed goes to the end, as in a shell. */
+function withoutHeredocs(text: string): string {
+  let end: string | undefined;
+  const lines = text.split('\n').flatMap((line) => {
+    if (end === undefined) {
+      const begun = /(?<!<)<<-?\s*['"]?([a-z_]\w*)/i.exec(line);
+      end = begun?.[1];
+      return line.slice(0, begun?.index);
+    }
+    if (line.trim() === end) end = undefined;
+    return [];
+  });
+  return lines.join('\n');
+}
+
 /** First words of the machine's own commands; texts of heredocs are none. */
 function programsOf(text: string): string[] {
   let isInside = false;
-  const own = text
-    .replace(/<<-?\s*['"]?(\w+)['"]?[^\n]*\n[^]*?\n\s*\1(?=\n|$)/g, '')
+  const own = withoutHeredocs(text)
     .replace(/"[^"]*"|'[^']*'|\\\n/g, ' ')
     .split('\n')
     .filter((line) => {

@@ -34,3 +34,18 @@ export function splitEnclosed(text: string, open: RegExp, close: RegExp): string
   }
   return [...pieces, text.slice(at)];
 }
+
+/** The text with each such piece, and its two marks, as `change` has it. */
+export function replaceEnclosed(
+  text: string,
+  open: RegExp,
+  close: RegExp,
+  change: (whole: string, piece: Enclosed) => string,
+): string {
+  let [changed, at] = ['', 0];
+  for (const piece of enclosed(text, open, close)) {
+    changed += text.slice(at, piece.start) + change(text.slice(piece.start, piece.end), piece);
+    at = piece.end;
+  }
+  return changed + text.slice(at);
+}

@@ -62,3 +62,18 @@ test('whatever a lesson holds, it becomes a lab without errors and sets nothing 
     }
   }
 });
+
+test('openings that are never closed may fill a lesson up to its limit', () => {
+  const openings = [`${F}bash`, `${F}key`, `${F}.term1`, '`cat <<E`{{exec}}', '{% raw %}', ' '];
+  for (const line of openings.map((opening) => `${opening}\n`)) {
+    const all = line.repeat(190_000 / line.length);
+    for (const files of [
+      { 'index.json': INDEX, 'a.md': all, 'b.md': '' },
+      { 'post.md': `---\nterms: 2\n---\n${all}` },
+      { 'chapter.md': `# One\n.lab[\n${all}]\n` },
+    ]) {
+      const { lab } = readLab('x', importLab(new Map(Object.entries(files)))!.text);
+      expect(needsScript(lab!)).not.toContain('bash');
+    }
+  }
+});

@@ -21,6 +21,6 @@ export function plainPages(pages: readonly string[]): string[] {
     if (letters > TEXT_MAX) throw tooLong('its text has', TEXT_MAX);
     if (text.split('\n').some((line) => line.length > LINE_MAX))
       throw tooLong('a line of its text has', LINE_MAX);
-    return text.replace(/\n{20,}/g, '\n\n');
+    return text.replace(/\n(?:[ \t]*\n){19,}/g, '\n\n');
   });
 }

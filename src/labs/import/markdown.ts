@@ -36,3 +36,33 @@ export function byHeadings(text: string, start: string): string[] {
   }
   return parts.map((lines) => lines.join('\n'));
 }
+
+interface Fenced {
+  readonly start: number;
+  readonly end: number;
+  readonly indent: number;
+  readonly info: string;
+  readonly inside: string;
+}
+
+/** Blocks as people write them: indented at will, and closed at the end of any line. */
+export function* fencesOf(text: string): Generator<Fenced> {
+  const openings = /^( *)(`{3,}|~{3,})([^\n`]*)\n/gm;
+  // To look for their ends again would read the rest of the text once for each.
+  const unclosed = new Set<string>();
+  for (let found = openings.exec(text); found; found = openings.exec(text)) {
+    const [, indent = '', mark = '', info = ''] = found;
+    const closings = new RegExp(`${mark}\`* *$`, 'gm');
+    closings.lastIndex = openings.lastIndex;
+    const closing = unclosed.has(mark) ? null : closings.exec(text);
+    if (!closing) {
+      unclosed.add(mark);
+      continue;
+    }
+    let last = closing.index;
+    while (text[last - 1] === ' ') last--;
+    const inside = text.slice(openings.lastIndex, last).replace(/\n$/, '');
+    openings.lastIndex = closings.lastIndex;
+    yield { start: found.index, end: closings.lastIndex, indent: indent.length, info, inside };
+  }
+}

@@ -1,7 +1,7 @@
 /** Posts of Play with Docker: one Markdown file, whose fences name a terminal. */
 import { withOwnIds } from './by-hand';
 import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
-import { byHeadings } from './markdown';
+import { byHeadings, fencesOf } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
@@ -71,8 +71,8 @@ chmod +x /usr/local/bin/adduser`;
 
 /** "Copy the join command" is a command of the other machines. */
 function withJoins(text: string, machines: number): string {
-  if (machines === 1 || /^\s*```\.term\d\n\s*docker swarm join /m.test(text)) return text;
-  const role = /^\s*docker swarm join-token manager\b/m.test(text) ? 'manager' : 'worker';
+  if (machines === 1 || /^ *```\.term\d\n\s*docker swarm join /m.test(text)) return text;
+  const role = /^[ \t]*docker swarm join-token manager\b/m.test(text) ? 'manager' : 'worker';
   const joins = Array.from(
     { length: machines - 1 },
     (_, i) =>
@@ -95,26 +95,21 @@ export function takeFences(
   text: string,
   nodeOf: (info: string) => string | undefined,
 ): void {
-  const fences = /^( *)(```+|~~~+)([^\n`]*)\n([^]*?)\n? *\2`* *$/gm;
   let at = 0;
-  for (const found of text.matchAll(fences)) {
-    const [whole, indent = '', , info = '', inside = ''] = found;
+  for (const { start, end, indent, info, inside } of fencesOf(text)) {
     const node = nodeOf(info);
-    const bare = inside.replace(new RegExp(`^ {0,${indent.length}}`, 'gm'), '');
-    const before = text.slice(at, found.index);
+    const bare = inside.replace(new RegExp(`^ {0,${indent}}`, 'gm'), '');
+    const before = text.slice(at, start);
     const file = node === undefined ? fileAskedFor(before, bare) : undefined;
     if (node === undefined && file === undefined) continue;
     takeProse(lab, before);
     if (file === undefined)
       lab.block(
         `run ${node}`,
-        withOwnIds(
-          bare.replace(/^\$ /gm, ''),
-          text.slice(Math.max(0, found.index - IN_MIND), found.index),
-        ),
+        withOwnIds(bare.replace(/^\$ /gm, ''), text.slice(Math.max(0, start - IN_MIND), start)),
       );
     else lab.block(`file node1 ${file}`, bare);
-    at = found.index + whole.length;
+    at = end;
   }
   takeProse(lab, text.slice(at));
 }

@@ -3,15 +3,16 @@
  * machine what to press and type; that becomes the solution.
  */
 import { takeEarlierChapters } from './earlier-chapters';
-import { splitEnclosed } from './enclosed';
+import { enclosed, replaceEnclosed, splitEnclosed } from './enclosed';
 import { LabText, type Imported } from './lab-text';
 import { plain, takeFences } from './posts';
 
 const DIRECTIONS = 'keys?|wait|longwait|open|hide|tmux|copypaste|copy|meta|check';
 /** Older chapters have them outside of comments. */
-const BARE_DIRECTION = new RegExp(`^ *\`\`\`(?:${DIRECTIONS})\\n[^]*?^ *\`\`\`[ \\t]*$`, 'gm');
-const DIRECTION = /```(\w+)\s([^]*?)```/g;
-const COMMAND = /^( *```(?:bash|sh)\n)([^]*?)(^ *``` *$)/gm;
+const BARE_DIRECTION = new RegExp(`^ *\`\`\`(?:${DIRECTIONS})\\n`, 'gm');
+const DIRECTION = /```(\w+)\s/g;
+const COMMAND = /^ *```(?:bash|sh)\n/gm;
+const FENCE_END = /^ *```[ \t]*$/gm;
 
 const byExercises = (text: string) =>
   splitEnclosed(text, /^\.(?:lab|exercise)\[[ \t]*\n/gm, /^\][ \t]*$/gm);
@@ -21,9 +22,8 @@ const isInside = (_: unknown, i: number) => i % 2 === 1;
 export const isChapter = (source: string): boolean => /^\.(lab|exercise)\[/m.test(source);
 
 export function importSlides(source: string): Imported {
-  const slides = source
-    .replaceAll('@@GITREPO@@', 'github.com/jpetazzo/container.training')
-    .replace(BARE_DIRECTION, '<!-- $& -->')
+  const filled = source.replaceAll('@@GITREPO@@', 'github.com/jpetazzo/container.training');
+  const slides = replaceEnclosed(filled, BARE_DIRECTION, FENCE_END, (whole) => `<!-- ${whole} -->`)
     .split(/^---?\s*$/m)
     .map((slide) =>
       slide
@@ -32,7 +32,9 @@ export function importSlides(source: string): Imported {
     );
   const lab = new LabText();
   const exercises = slides.flatMap((slide) => byExercises(slide).filter(isInside));
-  const commands = [...exercises.join('\n').matchAll(COMMAND)].map(([, , text]) => text);
+  const commands = [...enclosed(exercises.join('\n'), COMMAND, FENCE_END)].map(
+    ({ inside }) => inside,
+  );
   const first = takeEarlierChapters(lab, commands.join('\n'));
   let title = '';
   let waiting = '';
@@ -72,13 +74,17 @@ const proseOf = (text: string): string =>
 function takeExercise(lab: LabText, text: string): void {
   for (const [i, piece] of byComments(text).entries()) {
     if (i % 2 === 1) {
-      for (const [, kind, words] of piece.matchAll(DIRECTION)) follow(lab, kind!, words!.trim());
+      for (const { opening, inside } of enclosed(piece, DIRECTION, /```/g))
+        follow(lab, opening[1]!, inside.trim());
       continue;
     }
     // Backticks in their commands only highlight.
-    const bare = piece.replace(
+    const bare = replaceEnclosed(
+      piece,
       COMMAND,
-      (_, begin: string, inside: string, end: string) => begin + inside.replaceAll('`', '') + end,
+      FENCE_END,
+      (whole, { opening: [begin], inside }) =>
+        begin + inside.replaceAll('`', '') + whole.slice(begin.length + inside.length),
     );
     takeFences(lab, bare, (info) => (/^(bash|sh)\s*$/.test(info) ? 'node1' : undefined));
   }
