@@ -46,6 +46,27 @@ test('the map knows where one was', inThird(2), async ({ page }) => {
   await expect(map).toHaveCount(0);
 });
 
+test(
+  'an answer waits for the guess, and a lab that was skipped stays open',
+  inThird(0),
+  async ({ page }) => {
+    await page.goto('/?lab=01-first-container');
+    const skip = page.getByRole('button', { name: 'Skip this step' });
+    await skip.click();
+    await skip.click();
+    const held = page.getByText('Answer the question above');
+    await expect(held).toBeVisible();
+    await page.getByRole('radio').first().check();
+    await expect(held).toHaveCount(0);
+    for (let step = 0; step < 3; step++) await skip.click();
+    await expect(page.getByText('it stays open on the map')).toBeVisible();
+    await page.getByRole('button', { name: 'Map of the labs' }).click();
+    await expect(page.getByRole('dialog', { name: 'Map of the labs' })).toContainText(
+      'each with machines of its own',
+    );
+  },
+);
+
 test('tokens are true, and a mistake comes with a line that helps', async ({ page }) => {
   await openPage(page, '/?nodes=2');
   await prompt(page);

@@ -4,7 +4,7 @@
  */
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from './folder-drop';
-import { openPage, prompt, type } from './terminal';
+import { enter, openPage, prompt, shows, type } from './terminal';
 
 const LAB = `---
 title: Data that stays
@@ -206,7 +206,13 @@ test('a lab is written, recorded and proved in the page', async ({ page }) => {
   await workshop.getByRole('button', { name: 'Step done' }).click();
   await expect(text).toContainText('container web is running on node1');
   await expect(text).toContainText('container web publishes port 8080 on node1');
-  await type(page, 'node1', 'docker rm -f web', /\nweb\n/);
+  await page.getByRole('button', { name: 'Another terminal of node1' }).click();
+  await prompt(page);
+  await enter(page, 'docker rm -f web');
+  await shows(page, /\nweb\n/);
+  await expect(text).toContainText('run node1:2');
+  // Checks are proposed by what the page shows.
+  await expect(page.locator('.machine')).toContainText('0 containers');
   await workshop.getByRole('button', { name: 'Stop recording' }).click();
   await expect(text).toContainText('container web is gone from node1');
   // The guide follows the cursor.

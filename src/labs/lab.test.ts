@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { LAB_CATALOGUE } from './catalogue';
 import { allLabs } from './every-lab';
-import { evaluateStep, startLab } from './progress';
+import { answerPart, evaluateStep, isThrough, spoilers, startLab } from './progress';
 import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
@@ -109,4 +109,25 @@ test('the manual tells every kind of sentence', () => {
   const examples = SENTENCES.map(([example]) => example);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
   for (const [example, pattern] of SENTENCES) expect(example).toMatch(pattern);
+});
+
+test('the words behind a prediction and its command wait until it is made', () => {
+  const F = '```';
+  const run = `${F}run node1\nls\n${F}\n`;
+  const asked = `${F}predict\nWell?\n- [x] yes\n- [ ] no\n${F}\n`;
+  const lab = parseLab(
+    'x',
+    `## One\n${run}First.\n${asked}Try.\n${run}It is so.\n${run}Other news.`,
+  );
+  const [step] = lab.steps;
+  expect(spoilers(step!, startLab(lab)).map((i) => step!.parts[i])).toEqual([
+    { kind: 'prose', markdown: 'It is so.' },
+  ]);
+  expect(spoilers(step!, answerPart(startLab(lab), 2))).toEqual([]);
+});
+
+test('a lab is done by its last checks or by half of its steps, not by skipping', () => {
+  const lab = allLabs().find(({ id }) => id === '01-first-container')!;
+  const ways = [[], [0, 1], [0, 1, 2], [4]];
+  expect(ways.map((done) => isThrough(lab, done))).toEqual([false, false, true, true]);
 });

@@ -75,6 +75,26 @@ export function stepDone({ parts }: LabStep, { results, answered }: LabProgress)
   return results.every(({ done }) => done) && !parts.some(isOpen);
 }
 
+/**
+ * Whether somebody at a lab's end has done it and not only skipped there: the checks of its last step held, or half of
+ * its steps are `done`.
+ */
+export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
+  const hasEnded = done.includes(steps.length - 1) && steps.at(-1)!.checks.length > 0;
+  return hasEnded || 2 * done.length >= steps.length;
+}
+
+/** Place of the words behind the command of a prediction that is still to be made: they give it away. */
+export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[] {
+  let isAsked = false;
+  return parts.flatMap(({ kind }, i) => {
+    if (kind === 'prediction') isAsked = !answered.includes(i);
+    if (kind !== 'prose' || !isAsked || parts[i - 1]!.kind !== 'command') return [];
+    isAsked = false;
+    return i;
+  });
+}
+
 /** The question at that place of the step was answered. */
 export function answerPart(progress: LabProgress, part: number, answer?: GivenAnswer): LabProgress {
   if (progress.answered.includes(part)) return progress;

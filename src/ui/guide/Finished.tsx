@@ -1,6 +1,6 @@
 /** The end of a lab: what was learnt, and where it goes on. */
 import { ArrowRight } from 'lucide-react';
-import { LAB_CATALOGUE, SEQUELS } from '../../labs';
+import { isThrough, LAB_CATALOGUE, SEQUELS } from '../../labs';
 import { formatMinutes, nextLab } from '../map/next-lab';
 import { setMap, writeLab } from '../state/page-store';
 import { readRecords } from './lab-records';
@@ -10,12 +10,17 @@ export function Finished({ ending }: { readonly ending: string }) {
   const { id } = useLab((s) => s.lab);
   const isForeign = useLab((s) => s.isForeign);
   const sequel = LAB_CATALOGUE.find((entry) => !isForeign && entry.id === SEQUELS.get(id)?.id);
-  const next = sequel ?? nextLab(readRecords());
+  const isSkipped = useLab((s) => !s.isForeign && !isThrough(s.lab, s.done));
+  const records = readRecords();
+  const next = sequel ?? nextLab(records, isSkipped ? id : undefined);
   const goOn = sequel ? goOnWithLab : beginLab;
   return (
     <>
       <h1>That was the lab</h1>
       <p>{ending}</p>
+      {isSkipped && !records[id]?.isDone && (
+        <p>You skipped most of it, so it stays open on the map.</p>
+      )}
       {next && (
         <>
           <h2>Go on, with {sequel ? 'these' : 'new'} machines</h2>

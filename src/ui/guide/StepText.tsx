@@ -1,6 +1,13 @@
 /** The text of a lab's step, with what can be typed, written and answered, and what the cluster must then show. */
 import { useMemo } from 'react';
-import { NOT_YET, type Lab, type LabCommand, type LabProgress, type LabStep } from '../../labs';
+import {
+  NOT_YET,
+  spoilers,
+  type Lab,
+  type LabCommand,
+  type LabProgress,
+  type LabStep,
+} from '../../labs';
 import { lazyPart } from '../faults/lazy-part';
 import { CheckLine } from './CheckLine';
 import { CommandBlock } from './CommandBlock';
@@ -10,7 +17,7 @@ import { FileBlock } from './FileBlock';
 import { Hints } from './Hints';
 import { htmlOf, ProseHtml } from './Prose';
 import { RealScripts } from './RealScripts';
-import { useLab } from './lab-store';
+import { DRAFT, useLab } from './lab-store';
 
 const Question = lazyPart(() => import('./Question').then((m) => m.Question));
 const Picture = lazyPart(() => import('../challenge/Picture').then((m) => m.Picture));
@@ -24,13 +31,19 @@ interface Props {
 export function StepText({ lab, progress }: Props) {
   const step = lab.steps[progress.step]!;
   const [intro, ...texts] = useTexts(progress.step === 0 ? lab.intro : '', step);
+  // Its author wants to read all of it.
+  const hidden = lab.id === DRAFT ? [] : spoilers(step, progress);
   return (
     <>
       <Earlier />
       {intro !== '' && <ProseHtml html={intro!} />}
       <h1>{step.title}</h1>
       {step.parts.map((part, i) =>
-        part.kind === 'prose' ? (
+        hidden.includes(i) ? (
+          <p key={i} className="guide-held">
+            Answer the question above, and the text goes on here.
+          </p>
+        ) : part.kind === 'prose' ? (
           <ProseHtml key={i} html={texts[i]!} />
         ) : part.kind === 'file' ? (
           <FileBlock key={`${step.title} ${i}`} file={part.file} />

@@ -8,6 +8,7 @@ import {
   evaluateStep,
   goToStep,
   inSequel,
+  isThrough,
   nextStep,
   LAB_CATALOGUE,
   notePrinted,
@@ -259,10 +260,14 @@ onPrinted((node, text) => {
   printed.set(node, (printed.get(node) ?? '') + text);
   lookSoon();
 });
-useLab.subscribe(({ lab, progress, isForeign }, before) => {
+useLab.subscribe(({ lab, progress, isForeign, done }, before) => {
   // Many close the page then, and never press "Next step".
   const isLast = progress.step === lab.steps.length - 1;
-  if (!isForeign && isLast && progress !== before.progress && stepDone(lab.steps.at(-1)!, progress))
+  if (isForeign || !isLast || progress === before.progress) return;
+  if (
+    stepDone(lab.steps.at(-1)!, progress) &&
+    isThrough(lab, [...new Set([...done, progress.step])])
+  )
     noteLab(lab.id, { isDone: true, steps: lab.steps.length });
 });
 useCluster.subscribe((state, before) => {
@@ -343,8 +348,12 @@ function begin(progress: LabProgress): void {
 }
 
 function noteProgress({ step, finished }: LabProgress): void {
-  const { id, steps } = currentLab();
-  const isDone = finished ? { isDone: true } : {};
+  const { lab, done } = useLab.getState();
+  const { id, steps } = lab;
+  const isDone = finished && isThrough(lab, done) ? { isDone: true } : {};
+  // Who only skipped to the end has no place to come back to.
+  if (finished && !isDone.isDone)
+    return noteLab(id, { step: 0, title: '', steps: steps.length, run: undefined });
   const title = steps[step]?.title ?? '';
   noteLab(id, { step, title, steps: steps.length, run: tabRun(), ...isDone });
 }

@@ -15,10 +15,10 @@ export function leftLab(records: LabRecords): LabEntry | undefined {
   return newest(records, 'begun');
 }
 
-/** The next one on the path of the lab that was done last; then those of the next path. */
-export function nextLab(records: LabRecords): LabEntry | undefined {
+/** The next one on the path of the lab that was done last, or of one that was `passed`; then those of the next path. */
+export function nextLab(records: LabRecords, passed?: string): LabEntry | undefined {
   const order = labPaths().flatMap(([, labs]) => labs);
-  const last = newest(records, 'done');
+  const last = order.find(({ id }) => id === passed) ?? newest(records, 'done');
   const at = last === undefined ? 0 : order.indexOf(last) + 1;
   const rest = [...order.slice(at), ...order.slice(0, at)];
   return rest.find(({ id }) => standingOf(id, records) === 'open');

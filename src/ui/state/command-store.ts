@@ -65,8 +65,9 @@ let typed = 0;
 const lineListeners = new Set<() => void>();
 
 /** Tells of each line as soon as it is on its way to its machine. */
-export function followLines(listener: () => void): void {
+export function followLines(listener: () => void): () => void {
   lineListeners.add(listener);
+  return () => lineListeners.delete(listener);
 }
 
 /** Of that machine, in their order: those that the cluster has not told of yet. */

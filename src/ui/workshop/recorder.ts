@@ -3,12 +3,14 @@
  * shows.
  */
 import { create } from 'zustand';
-import type { LabView } from '../../labs';
+import { shellName, type LabView } from '../../labs';
 import { proposeChecks } from '../../labs/writing';
 import { onFileWritten } from '../editor/machine-files';
 import { useCluster } from '../state/cluster-store';
 import { fillTokens } from '../state/session';
-import { newestInput, useCommands, type CommandRecord } from '../state/command-store';
+import { usePage } from '../state/page-store';
+import { frontShell } from '../state/shells';
+import { followLines, newestInput, useCommands, type CommandRecord } from '../state/command-store';
 
 interface Recorder {
   readonly isOn: boolean;
@@ -39,21 +41,32 @@ export function record(write: (text: string) => void, countSteps: () => number):
     write(deeds === 0 ? `\n## Step ${countSteps() + 1}\n\n${block}` : `\n${block}`);
     useRecorder.setState({ deeds: deeds + 1 });
   };
+  /** Of each machine, the shell that was last typed in. */
+  const slots = new Map<string, number>();
+  const lines = followLines(() => {
+    const { node, slot } = frontShell(usePage.getState().shells);
+    slots.set(node, slot);
+  });
   const commands = useCommands.subscribe(({ commands: all }) => {
     const fresh = all.filter(({ id, by }) => id > lastId && by === undefined);
     lastId = Math.max(lastId, ...fresh.map(({ id }) => id));
     for (const command of fresh) {
       const text = textOf(command);
       if (text === undefined) continue;
+      const shell = shellName({
+        node: command.node || 'node1',
+        slot: slots.get(command.node) ?? 0,
+      });
       writing = writing
         .then(() => withoutTokens(text))
-        .then((own) => add(blockOf(`run ${command.node || 'node1'}`, own)));
+        .then((own) => add(blockOf(`run ${shell}`, own)));
     }
   });
   const files = onFileWritten((node, path, text) =>
     add(blockOf(`file ${node} ${path.replace(/^\/root\//, '')}`, text.replace(/\n$/, ''))),
   );
   stop = () => {
+    lines();
     commands();
     files();
   };
