@@ -20,6 +20,8 @@ const COMMANDS = [
   'git clone https://github.com/dockersamples/dotnetconf19',
   'curl http://example.com localhost https://news.example.org/',
   'apt-get install -y ltrace tree; ltrace ls; tree',
+  'docker run --rm openjdk jshell; docker run debian ls; docker run -d redis --replicaof db 6379',
+  'cat > Dockerfile <<END\nFROM mcr.microsoft.com/dotnet/sdk:8.0\nRUN dotnet publish\nEND',
 ];
 
 test('what a lab needs and the machines lack is listed, and nothing else', () => {
@@ -36,5 +38,8 @@ test('what a lab needs and the machines lack is listed, and nothing else', () =>
     'the site https://news.example.org',
     'the program ltrace',
     'what is in the image prom/pushgateway',
+    'a .NET that compiles and runs',
+    "Redis' replication",
+    'the program jshell in the image openjdk',
   ]);
 });

@@ -1,5 +1,6 @@
 /** What a lab's commands need, as a script for one of its machines that prints what is not there, a line each. */
 import { shellName, type Lab, type LabFile } from './lab';
+import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from './prompts';
 import { startedImages } from './started-image';
 
@@ -98,8 +99,9 @@ export function needsScript(lab: Lab): string {
         '$x --version 2>&1 </dev/null | grep -qE "not found|does not know" && echo "the program $x"',
     ),
     'for x in $have; do case $x in */*) (id=$(docker run -d $x 2>/dev/null); sleep 0.2',
-    '  docker logs $id 2>&1 | grep -q "nothing is in it" && echo "what is in the image $x") & esac; done',
+    '  docker logs $id 2>&1 | grep -qE "nothing is in it|does not know" && echo "what is in the image $x") & esac; done',
     'wait',
+    ...insideScript(withFiles),
     ...INSTALLERS.map(([tool, line, image]) =>
       each(
         packagesOf(withFiles, line),

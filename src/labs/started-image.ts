@@ -9,21 +9,36 @@ const STARTS =
 const WORD = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s\\])+/g;
 
 /** The text with each such image as `change` has it. */
-export function withStartedImages(text: string, change: (image: string) => string): string {
+export function withStartedImages(
+  text: string,
+  change: (image: string, program: string) => string,
+): string {
   return text.replace(STARTS, (whole, verb: string, rest: string) => {
     const words = [...rest.matchAll(WORD)];
     for (let i = 0; i < words.length; i++) {
       const { 0: word, index } = words[i]!;
       if (!word.startsWith('-'))
-        return verb + rest.slice(0, index) + change(word) + rest.slice(index + word.length);
+        return (
+          verb +
+          rest.slice(0, index) +
+          change(word, words[i + 1]?.[0] ?? '') +
+          rest.slice(index + word.length)
+        );
       if (!BARE.test(word) && !word.includes('=')) i++;
     }
     return whole;
   });
 }
 
-export function startedImages(text: string): string[] {
-  const images: string[] = [];
-  withStartedImages(text, (image) => images[images.push(image) - 1]!);
-  return images;
+/** Each image with the word behind it. */
+export function startedPrograms(text: string): (readonly [image: string, program: string])[] {
+  const found: (readonly [string, string])[] = [];
+  withStartedImages(text, (image, program) => {
+    found.push([image, program.replace(/[;&|)].*/, '')]);
+    return image;
+  });
+  return found;
 }
+
+export const startedImages = (text: string): string[] =>
+  startedPrograms(text).map(([image]) => image);
