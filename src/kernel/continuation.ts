@@ -191,11 +191,12 @@ function turnEntry(loop: string, state: unknown): JournalEntry {
 function askedBy(step: Step): string {
   if (step.done === true) return `exit ${step.value}`;
   if (step.value.call === 'checkpoint' || step.value.call === 'turn') return step.value.call;
-  const told = (value: unknown) =>
-    value instanceof Uint8Array
-      ? `${value.length} bytes`
-      : typeof value === 'object'
-        ? '...'
-        : String(value);
-  return Object.values(step.value).map(told).join(' ');
+  return Object.values(step.value).map(plainly).join(' ');
+}
+
+function plainly(value: unknown): string {
+  if (value instanceof Uint8Array) return `${value.length} bytes`;
+  const isPlain =
+    typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+  return isPlain ? String(value) : '...';
 }
