@@ -341,6 +341,7 @@ function* runCksum(tool: Context): Sys<number> {
 export const BLOCK_TOOLS: readonly Tool[] = [
   {
     name: 'dd',
+    readsOwnWords: true,
     usage: `dd [if=FILE] [of=FILE] [ibs=N obs=N/bs=N] [count=N] [skip=N] [seek=N]
 	[conv=notrunc|noerror|sync|fsync]
 	[iflag=skip_bytes|count_bytes|fullblock|direct] [oflag=seek_bytes|append|direct]

@@ -47,6 +47,8 @@ const LONG: Readonly<Record<string, string>> = wordTable({
   'no-progress-meter': 'no-progress-meter',
   url: '=url',
   version: 'version',
+  help: 'h',
+  manual: 'h',
   'max-redirs': '=max-redirs',
   'fail-with-body': 'fail-with-body',
   compressed: 'compressed',

@@ -77,6 +77,7 @@ function* runFind(tool: Context): Sys<number> {
 
 export const find: Tool = {
   name: 'find',
+  readsOwnWords: true,
   usage: `find [-HL] [PATH]... [OPTIONS] [ACTIONS]
 
 Search for files and perform actions on them.

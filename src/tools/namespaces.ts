@@ -371,5 +371,5 @@ Show who is logged on
 Print the users currently logged on`,
     run: runUsers,
   },
-  { name: 'getent', run: runGetent },
+  { name: 'getent', readsOwnWords: true, run: runGetent },
 ];

@@ -293,6 +293,7 @@ export const NETWORK_TOOLS: readonly Tool[] = [
   ...NET_TOOLS,
   {
     name: 'ip',
+    readsOwnWords: true,
     folder: 'sbin',
     fixedName: true,
     usage: `ip [OPTIONS] address|route|link|tunnel|neigh|rule [ARGS]

@@ -220,6 +220,7 @@ Repeatedly print a line with STRING, or 'y'`,
   },
   {
     name: 'sleep',
+    readsOwnWords: true,
     authors: 'Jim Meyering and Paul Eggert',
     usage: `sleep [N]...
 

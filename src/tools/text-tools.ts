@@ -320,6 +320,7 @@ Copy stdin to each FILE, and also to stdout
   },
   {
     name: 'seq',
+    readsOwnWords: true,
     authors: 'Ulrich Drepper',
     usage: `seq [-w] [-s SEP] [FIRST [INC]] LAST
 

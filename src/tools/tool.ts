@@ -60,6 +60,8 @@ export interface Tool {
   readonly onlyLetters?: true;
   /** To it `--help` is a word like any other. */
   readonly plainHelp?: true;
+  /** It reads its words by itself, and would call `--help` unknown, which the real one does not. */
+  readonly readsOwnWords?: true;
   /** It opens files by fopen(3), which leads to other words than open(2). */
   readonly byFopen?: true;
   /** What it says when it is to read a directory, `%` for the name; '': nothing. */
@@ -383,8 +385,9 @@ function* runTool(
   const name = busybox || tool.fixedName ? called : (argv[0] ?? tool.name);
   const context = new Context(tool, name, argv, start.env, busybox, start, debianBuild);
   try {
-    if (busybox && argv.length === 2 && argv[1] === '--help' && !tool.plainHelp)
-      return yield* context.help();
+    const asksHelp = argv.length === 2 && argv[1] === '--help';
+    if (asksHelp && busybox && !tool.plainHelp) return yield* context.help();
+    if (asksHelp && tool.readsOwnWords) return yield* context.notSimulated(argv[1]!);
     const status = yield* onDeepStack(tool.run(context));
     yield* context.flush();
     return status;

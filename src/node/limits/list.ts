@@ -221,7 +221,7 @@ checks; to_char of what is no number; triggers of views; triggers that fire late
 
 traefik: The dashboard
 
-the shell: fc without -l
+the shell: bash --help; fc without -l
 
 swarm: a swarm with more than 10000 tasks; services that run plugins
 

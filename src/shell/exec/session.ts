@@ -276,6 +276,10 @@ Shell options:
 `;
 
 function* badOption(sh: Shell, option: string): Sys<number> {
+  if (sh.isBash && option === '--help') {
+    yield* sh.stderr('not simulated: bash --help\n');
+    return 125;
+  }
   if (sh.isBash) yield* sh.stderr(`${sh.name}: ${option}: invalid option\n${USAGE_BASH}`);
   else if (sh.dialect === 'dash') yield* sh.stderr(`${sh.name}: 0: Illegal option ${option}\n`);
   else yield* sh.stderr(`${sh.name}: illegal option ${option}\n`);

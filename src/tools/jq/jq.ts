@@ -356,4 +356,10 @@ function* jsonInputs(
   if (flags.has('s')) yield* runner.on(gathered, `${texts.at(-1)?.name ?? '<stdin>'}:1`);
 }
 
-export const jq: Tool = { name: 'jq', fixedName: true, run: runJq, only: 'gnu' };
+export const jq: Tool = {
+  name: 'jq',
+  readsOwnWords: true,
+  fixedName: true,
+  run: runJq,
+  only: 'gnu',
+};

@@ -36,4 +36,4 @@ function* run(tool: Context): Sys<number> {
   return 1;
 }
 
-export const openssl: Tool = { name: 'openssl', run };
+export const openssl: Tool = { name: 'openssl', readsOwnWords: true, run };
