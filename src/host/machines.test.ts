@@ -1,5 +1,5 @@
 /** Saved runs name their machines, and say what these showed. */
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../sim';
 import { createToyMachine } from '../sim/testdata/toy-machine';
 import { connectLocal } from './local-connection';
@@ -32,6 +32,7 @@ async function open(machines: string): Promise<MessageHost> {
 }
 
 afterEach(async () => {
+  vi.restoreAllMocks();
   strayed.length = reached.length = 0;
   for (const host of started.splice(0)) await host.stop();
 });
@@ -63,6 +64,31 @@ it('compares what is shown with what was shown, every few lines', async () => {
   const changed = JSON.stringify(saved).replace('"5\\r"', '"five\\r"');
   await other.loadRun(changed);
   expect(strayed).toEqual([800_000]);
+});
+
+it('never resumes a run from a snapshot of other inputs with the same ids and times', async () => {
+  const nothing = () => undefined;
+  const handlers = { data: nothing, closed: nothing };
+  const author = await open('a');
+  author.openTerminal('node1', 80, 24, handlers);
+  author.openTerminal('node2', 80, 24, handlers).write('hello\r');
+  await author.saveRest(0, 0);
+  await author.runTo(100_000);
+
+  // A page starts its own cluster before it loads a link. On a slow computer, that earns a snapshot.
+  const page = await open('a');
+  let wallMs = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (wallMs += 700));
+  const terminal = page.openTerminal('node1', 80, 24, handlers);
+  terminal.resize(120, 24);
+  terminal.resize(120, 30);
+  await page.saveRest(0, 0);
+  await new Promise((resolve) => setTimeout(resolve));
+  vi.restoreAllMocks();
+
+  await page.loadRun(await author.saveRun());
+  expect(strayed).toEqual([]);
+  expect(await page.traceHash()).toBe(await author.traceHash());
 });
 
 it('takes a new way with new marks', async () => {

@@ -4,7 +4,7 @@
  * that begins like the one it was made in, so it also serves the ways that were left.
  */
 import { deepClone } from '../base';
-import type { Conductor, OutsideInput, SavedRun } from '../sim';
+import type { Conductor, SavedRun } from '../sim';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
@@ -83,17 +83,22 @@ function belongs({ at, conductor }: Mark, { scenario, inputs }: SavedRun): boole
   const taken = conductor.given();
   const next = inputs[taken.length];
   return (
-    sameScenario(conductor.scenario, scenario) &&
-    sameInput(taken.at(-1), inputs[taken.length - 1]) &&
-    (!next || next.at >= at)
+    sameData(conductor.scenario, scenario) &&
+    (!next || next.at >= at) &&
+    // Ids and times are not enough: every page opens its first terminal as input 1, at time 0.
+    taken.every((input, i) => sameData(input, inputs[i]))
   );
 }
 
-/** Numbers are given once in a page, but a run may come from another. */
-function sameInput(a: OutsideInput | undefined, b: OutsideInput | undefined): boolean {
-  return a?.id === b?.id && a?.at === b?.at;
+/** Deep equality of JSON data and bytes. An absent key equals an undefined one, as it does once saved. */
+function sameData(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (a instanceof Uint8Array && b instanceof Uint8Array)
+    return a.length === b.length && a.every((byte, i) => byte === b[i]);
+  if (!isRecord(a) || !isRecord(b)) return false;
+  return Object.keys({ ...a, ...b }).every((key) => sameData(a[key], b[key]));
 }
 
-function sameScenario(a: Conductor['scenario'], b: Conductor['scenario']): boolean {
-  return (Object.keys(a) as (keyof typeof a)[]).every((key) => a[key] === b[key]);
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !(value instanceof Uint8Array);
 }
