@@ -32,6 +32,7 @@ const BY_PLAYWRIGHT = [
 
 export default defineConfig({
   testDir: 'e2e',
+  testMatch: '*.spec.ts',
   // Those of `real` need root and a Linux host: npm run real:test.
   testIgnore: ['**/e2e/real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
   grepInvert: laterTags.map((tag) => new RegExp(tag)),

@@ -7,8 +7,9 @@ import { embedScript } from './src/headless/build/embed-script.ts';
 import { labCatalogue } from './src/headless/build/lab-catalogue.ts';
 import { notices } from './src/headless/build/notices.ts';
 import { offlinePlan } from './src/headless/build/offline-plan.ts';
+import { makeMissingPacks } from './src/headless/generate/packs.ts';
+import { generateSources } from './src/headless/generate/sources.ts';
 import { nameOfFiles } from './src/headless/machines/name.ts';
-import { packMissing } from './src/headless/packs/ready.ts';
 
 /** Loaded by itself on every visit, though not from the first script, which has to start the cluster. */
 const SOON = ['src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
@@ -78,10 +79,13 @@ const keepAssets: Plugin = {
   },
 };
 
-/** The packages that simulated npm installs lie beside the page. */
-const packPackages: Plugin = {
-  name: 'drydock-pack-packages',
-  config: packMissing,
+/** Files that are not committed: guest libraries, released simulator builds and npm packs. */
+const generate: Plugin = {
+  name: 'drydock-generate',
+  config() {
+    generateSources();
+    makeMissingPacks();
+  },
 };
 
 /** Built machines have a name, which stands in saved runs; while somebody works on them they have none. */
@@ -110,7 +114,7 @@ export default defineConfig({
     offlinePlan(),
     keepAssets,
     nameMachines,
-    packPackages,
+    generate,
   ],
   base: './',
   define,

@@ -7,7 +7,7 @@ import { readRun } from '../src/ui/share/read-run';
 import { addressOf, type SharedRun } from '../src/ui/share/run-link';
 import { front, openPage, prompt, rows, shows, type } from './terminal';
 
-const FOLDER = 'e2e/recordings/saved-runs';
+const FOLDER = 'e2e/golden/752ef0b';
 const RUNS = readdirSync(FOLDER).filter((name) => !name.includes('.'));
 const PAST = `${FOLDER}/07-back-in-time`;
 

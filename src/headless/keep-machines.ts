@@ -1,31 +1,27 @@
 /**
- * `npm run keep-machines -- COMMIT`: builds the machines of a release and puts them into `public/machines/`, so
- * that runs which were saved with it open whole on every later page. Instead of a commit there may stand the name
- * of machines, as a saved run gives it: then the history is searched for them. docs/saved-runs.md says more.
+ * `npm run keep-machines -- COMMIT`: builds the simulator of a release and archives it, so that runs saved with it
+ * open exactly in every later release. COMMIT may also be the name of a simulator build, as a saved run gives it;
+ * the history is then searched for it. See docs/saved-runs.md.
  */
-import { execFileSync } from 'node:child_process';
-import {
-  copyFileSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
+import { build, type Rolldown } from 'vite';
 import { FIRST } from '../host/machines';
+import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
 import { nameOfCommit } from './machines/name';
 
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
+const USAGE = 'usage: npm run keep-machines -- COMMIT';
+
+type File = readonly [path: string, bytes: Uint8Array];
 
 const git = (...args: string[]) =>
-  execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
+  execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 }).trim();
 
-/** The commit that was meant; of a name, the newest whose machines are called so. */
+/** For the name of a simulator build, the newest commit that builds it. */
 function findCommit(wanted: string): string | undefined {
   try {
     return git('rev-parse', '--verify', '--quiet', '--end-of-options', `${wanted}^{commit}`);
@@ -35,35 +31,21 @@ function findCommit(wanted: string): string | undefined {
   }
 }
 
-/** The number of the messages' form; runs of commits without one do not name their machines. */
-function formOf(commit: string): number | undefined {
+/** The version of the messages between page and cluster. Runs of commits without one name no simulator build. */
+function messageVersion(commit: string): number | undefined {
   if (commit.startsWith(FIRST)) return 1;
   const text = git('show', `${commit}:src/host/messages.ts`);
   const found = /^export const MESSAGES = (\d+);/m.exec(text);
   return found ? Number(found[1]) : undefined;
 }
 
-/** Builds the page of a commit in a folder of its own; answers where its scripts are. */
-function build(commit: string, folder: string): string {
-  git('worktree', 'add', '--quiet', '--detach', folder, commit);
-  const run = (file: string, ...args: string[]) =>
-    execFileSync(process.execPath, [file, ...args], { cwd: folder, stdio: 'inherit' });
-  execFileSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: folder,
-    stdio: 'inherit',
-    shell: process.platform === 'win32',
-  });
-  run('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn');
-  return join(folder, 'dist/assets');
-}
-
-/** The workers' file, and all that it loads. */
-function filesOf(assets: string): readonly [entry: string, ...others: string[]] {
+/** The workers' entry file first, then everything that it loads. */
+function workerFiles(assets: string): readonly [entry: string, ...others: string[]] {
   const all = readdirSync(assets);
   const entries = all.filter((file) => /^cluster-[\w-]+\.js$/.test(file));
   const [entry] = entries;
   if (entry === undefined || entries.length > 1)
-    throw new Error(`one file was to be the workers', not ${entries.join(', ') || 'none'}`);
+    throw new Error(`expected one worker entry file, found ${entries.join(', ') || 'none'}`);
   const found = new Set([entry]);
   for (const file of found) {
     const text = readFileSync(join(assets, file), 'latin1');
@@ -73,55 +55,80 @@ function filesOf(assets: string): readonly [entry: string, ...others: string[]] 
   return [entry, ...found];
 }
 
-/** Packages that its npm installs. Releases share them, since a name tells the content. */
-function keepPacks(scripts: string, folder: string): void {
-  const from = join(folder, 'dist/packs');
-  if (!existsSync(from)) return;
-  const place = join(root, 'public/machines/packs');
-  mkdirSync(place, { recursive: true });
-  for (const file of readdirSync(from))
-    if (scripts.includes(file.replace('.pack', '')))
-      copyFileSync(join(from, file), join(place, file));
+/** The packing script as one file that needs only Node and npm. */
+async function bundle(checkout: string, script: string): Promise<Uint8Array> {
+  const result = await build({
+    ...{ root: checkout, configFile: false, publicDir: false, logLevel: 'warn' },
+    ssr: { noExternal: true },
+    build: { ssr: script, target: 'node20', write: false, minify: true },
+  });
+  const [{ output }] = [result].flat() as [Rolldown.RolldownOutput];
+  return Buffer.from(output[0].code);
 }
 
-function keep(commit: string, messages: number): void {
-  const machines = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
-  const place = join(root, 'public/machines', machines);
-  const folder = mkdtempSync(join(tmpdir(), 'drydock-machines-'));
+/** What `npm run packs` of that commit needs, at the paths where the script looks for it. */
+async function packingFiles(commit: string, checkout: string): Promise<File[]> {
+  const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
+    readonly scripts: { readonly packs?: string };
+  };
+  const script = scripts.packs?.split(' ').at(-1);
+  if (script === undefined) return [];
+  const folder = posix.dirname(script);
+  const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
+    .split('\n')
+    .filter(
+      (path) =>
+        path.startsWith(`${folder}/npm/`) || path.endsWith(`/javascript/packages/${PACK_LIST}`),
+    );
+  return [
+    [`packing/${folder}/${PACKER}`, await bundle(checkout, script)],
+    ...inputs.map((path): File => [`packing/${path}`, readFileSync(join(checkout, path))]),
+  ];
+}
+
+async function keep(commit: string, messages: number): Promise<string> {
+  const name = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
+  const checkout = mkdtempSync(join(tmpdir(), 'drydock-machines-'));
+  git('worktree', 'add', '--quiet', '--detach', checkout, commit);
   try {
-    const assets = build(commit, folder);
-    const files = filesOf(assets);
-    rmSync(place, { recursive: true, force: true });
-    mkdirSync(place, { recursive: true });
-    for (const file of files) copyFileSync(join(assets, file), join(place, file));
-    keepPacks(files.map((file) => readFileSync(join(assets, file), 'latin1')).join('\n'), folder);
+    const there = { cwd: checkout, stdio: 'inherit' } as const;
+    execSync('npm ci --no-audit --no-fund --loglevel=error', there);
+    execSync('npm exec -- vite build --logLevel warn', there);
+    const assets = join(checkout, 'dist/assets');
+    const scripts = workerFiles(assets);
+    const files = scripts.map((file): File => [
+      `machines/${file}`,
+      readFileSync(join(assets, file)),
+    ]);
+    writeArchive(name, new Map([...files, ...(await packingFiles(commit, checkout))]));
     const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, unknown>;
-    list[machines] = { commit, entry: files[0], messages };
+    list[name] = { commit, entry: scripts[0], messages };
     writeFileSync(LIST, `${JSON.stringify(list, undefined, 2)}\n`);
+    return name;
   } finally {
-    git('worktree', 'remove', '--force', folder);
+    git('worktree', 'remove', '--force', checkout);
   }
 }
 
-function main(): number {
+async function main(): Promise<number> {
   const [wanted, ...more] = process.argv.slice(2);
-  if (wanted === undefined || more.length > 0) {
-    console.error('usage: npm run keep-machines -- COMMIT');
+  if (wanted === undefined || wanted.startsWith('-') || more.length > 0) {
+    console.error(USAGE);
     return 2;
   }
   const commit = findCommit(wanted);
-  const messages = commit === undefined ? undefined : formOf(commit);
+  const messages = commit === undefined ? undefined : messageVersion(commit);
   if (commit === undefined || messages === undefined) {
     console.error(
       commit === undefined
-        ? `This repository has no commit ${wanted}, and none whose machines are called so.`
-        : `Runs of ${wanted} name no machines, so they open with those of ${FIRST}.`,
+        ? `This repository has no commit ${wanted}, and no commit whose simulator build has that name.`
+        : `Runs of ${wanted} name no simulator build, so they open with that of ${FIRST}.`,
     );
     return 1;
   }
-  keep(commit, messages);
-  console.log('public/machines and src/host/older/kept.json are to be committed.');
+  const name = await keep(commit, messages);
+  console.log(`Commit src/headless/machines/released/${name}.zip and src/host/older/kept.json.`);
   return 0;
 }
 
-process.exitCode = main();
+process.exitCode = await main();

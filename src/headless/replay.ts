@@ -12,6 +12,7 @@ import { installWorkers } from '../host/node/worker-threads';
 import type { SimulatedHost } from '../host/sim-host';
 import { parseRun } from '../sim';
 import { readRun } from '../ui/share/read-run';
+import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
 
 const USAGE = 'usage: npm run replay -- FILE-OR-LINK [--today] [--screens]';
@@ -77,6 +78,8 @@ async function main(): Promise<number> {
   const isOurs =
     values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {
+    // Without them, a run that used `npm install` would end with another hash.
+    makeMissingPacks();
     await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
     return 0;
   } catch (error) {

@@ -10,7 +10,7 @@ import { runFrom } from '../ui/share/run-link';
 import { shareOf } from './share';
 import { inTurn } from './turn';
 
-const FOLDER = join(import.meta.dirname, '../../e2e/recordings/saved-runs');
+const FOLDER = join(import.meta.dirname, '../../e2e/golden/752ef0b');
 const RUNS = readdirSync(FOLDER).filter((name) => !name.includes('.'));
 
 type Lists = Readonly<Record<string, readonly string[]>>;

@@ -137,10 +137,8 @@ async function filesToLint() {
 }
 
 installPackages();
-// It waits for the network, so it begins beside the checks.
-const packing = ['packages for simulated npm', 'tsx', 'src/headless/packs/make.ts'];
+await check('generated files', 'tsx', 'src/headless/generate/all.ts');
 await checkAll([
-  ...(existsSync(join(root, 'public/packs')) ? [] : [packing]),
   ['lint', 'oxlint', '--type-aware', '--quiet', ...(await filesToLint())],
   types('types, node', 'node'),
   types('types, browser', 'browser'),

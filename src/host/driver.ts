@@ -551,7 +551,7 @@ export class ClusterDriver implements ClusterControl {
 
   /** Sleeps until the next event, update or message. */
   private rest(): Promise<void> {
-    if (this.operations.length > 0) return Promise.resolve();
+    if (this.stopped || this.operations.length > 0) return Promise.resolve();
     const eventMs = this.undrawn.isFull
       ? Infinity
       : this.pacer.waitMs(this.conductor.nextEventAt(), performance.now());

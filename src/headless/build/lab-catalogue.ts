@@ -9,7 +9,9 @@ import type { LabEntry } from '../../labs/catalogue.ts';
 
 export function labCatalogue(root: string): LabEntry[] {
   const folder = join(root, 'src/labs/content');
-  return readdirSync(folder)
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
     .sort()
     .map((id) => entryOf(id, readFileSync(join(folder, id, 'lab.md'), 'utf8')));
 }

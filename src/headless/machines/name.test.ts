@@ -24,5 +24,6 @@ test('what does not get into them leaves their name', () => {
   const all = execFileSync('git', ['ls-files', 'src'], { cwd: root, encoding: 'utf8' }).split('\n');
   const others = all.filter((file) => /^src\/(ui|labs|backend|headless)\/|\.test\.ts$/.test(file));
   expect(others.length).toBeGreaterThan(100);
-  expect(others.filter(isPart)).toEqual([]);
+  expect(others.filter(isPart)).toEqual(['src/headless/generate/guest-texts.ts']);
+  expect(isPart('src/base/.DS_Store')).toBe(false);
 });

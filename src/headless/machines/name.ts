@@ -12,10 +12,16 @@ const OTHERS = ['backend', 'experiments', 'headless', 'labs', 'tidy', 'ui'];
 /** Those of the cluster; others serve the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const LETTERS = 12;
+/** Files outside those folders that still decide what the build contains. */
+const BUILD_INPUTS = ['package-lock.json', 'src/headless/generate/guest-texts.ts'];
+/** Made of other parts. Early commits contain them, and their names count them. */
+const GENERATED = /^src\/guests\/.*\/texts\.json$/;
 
 /** Whether a file, named from the project's root on, is a part of the machines. */
 export function isPart(path: string): boolean {
-  if (path === 'package-lock.json') return true;
+  if (BUILD_INPUTS.includes(path)) return true;
+  // Such as the Finder's .DS_Store.
+  if (path.includes('/.')) return false;
   if (/\.test\.tsx?$|\/testdata\/|^src\/host\/(node|inline|kept)\//.test(path)) return false;
   const [top, folder, file] = path.split('/');
   if (top === 'workers') return WORKERS.includes(folder!);
@@ -32,7 +38,7 @@ export function nameOfFiles(root: string): string {
     )
     .map((path) => path.replaceAll('\\', '/'))
     .concat('package-lock.json')
-    .filter(isPart);
+    .filter((path) => isPart(path) && !GENERATED.test(path));
   return digest(parts.map((path) => [path, blobHash(readFileSync(join(root, path)))]));
 }
 

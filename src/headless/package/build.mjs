@@ -20,6 +20,9 @@ function build([program, ...args]) {
   });
 }
 
+// Both lanes read the generated files, so those have to be complete first.
+await build(['tsx/dist/cli.mjs', 'src/headless/generate/all.ts']);
+
 /** Two at a time: each leaves a processor idle now and then. The page in one file lies in the programs' folder. */
 const built = await Promise.allSettled([
   build(vite()),

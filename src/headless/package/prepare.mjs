@@ -1,10 +1,11 @@
 /**
- * npm runs this after it has installed a checkout's packages, and before it makes a package of a folder or of a git
- * address. Only a package has to be built: `npm start` and `npm test` build by themselves.
+ * npm runs this after it has installed a checkout's dependencies, and before it makes a package of a folder or a git
+ * URL. A package needs a full build; a checkout needs only the generated sources.
  */
 import { execSync } from 'node:child_process';
 
-const makesPackage = process.env.npm_package_resolved !== undefined;
-// npm 10.9 runs this also where it was told not to.
-const isWanted = process.env.npm_config_ignore_scripts !== 'true';
-if (makesPackage && isWanted) execSync('npm run package', { stdio: 'inherit' });
+const { npm_package_resolved: source, npm_config_ignore_scripts: isOff } = process.env;
+const makesPackage = source !== undefined;
+// npm 10.9 runs this even with --ignore-scripts.
+if (isOff !== 'true')
+  execSync(`npm run --silent ${makesPackage ? 'package' : 'pack'}`, { stdio: 'inherit' });

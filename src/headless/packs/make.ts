@@ -20,6 +20,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'fflate';
 import { writeTar, type TarEntry } from '../../go';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
+import { writeAtomically } from '../generate/write';
 import { LIST, PACKS, PINNED, heldFirst, titleOf } from './places';
 
 /** What npm's lock file says of a package. */
@@ -130,7 +131,6 @@ function pack(folder: string): void {
   const { dependencies } = JSON.parse(readFileSync(join(PINNED, 'package.json'), 'utf8')) as {
     dependencies: Record<string, string>;
   };
-  rmSync(PACKS, { recursive: true, force: true });
   mkdirSync(PACKS, { recursive: true });
   const list = new Map<string, Map<string, ReturnType<typeof about>>>();
   for (const wanted of heldFirst(Object.keys(dependencies))) {
@@ -162,7 +162,7 @@ function pack(folder: string): void {
 function writePack(wanted: string, bytes: Uint8Array): string {
   const digest = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
   const title = `${titleOf(wanted)}-${digest}`;
-  writeFileSync(join(PACKS, `${title}.pack`), bytes);
+  writeAtomically(join(PACKS, `${title}.pack`), bytes);
   return title;
 }
 

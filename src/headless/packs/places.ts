@@ -1,5 +1,5 @@
 /** Where packages are pinned, packed and listed. */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -26,17 +26,16 @@ export const titleOf = (wanted: string): string => wanted.replace(/^@/, '').repl
 
 type List = Readonly<Record<string, Readonly<Record<string, { readonly pack: string }>>>>;
 
-const readList = () => JSON.parse(readFileSync(LIST, 'utf8')) as List;
-const packsIn = (list: List): ReadonlySet<string> =>
-  new Set(Object.values(list).flatMap((each) => Object.values(each).map(({ pack }) => pack)));
+/** Names of the packs that a `packed.json` refers to. */
+export function packsIn(text: string): readonly string[] {
+  const versions = Object.values(JSON.parse(text) as List).flatMap((each) => Object.values(each));
+  return [...new Set(versions.map(({ pack }) => pack))].sort();
+}
+
+export const currentPacks = (): readonly string[] => packsIn(readFileSync(LIST, 'utf8'));
 
 /** Names of the files for the page in one file. */
 export function heldPacks(): readonly string[] {
   const titles = new Set(HELD.map(titleOf));
-  const isHeld = (pack: string) => titles.has(pack.replace(/-[0-9a-f]{16}$/, ''));
-  return [...packsIn(readList())].filter(isHeld);
+  return currentPacks().filter((pack) => titles.has(pack.replace(/-[0-9a-f]{16}$/, '')));
 }
-
-const isThere = (name: string) => existsSync(join(PACKS, `${name}.pack`));
-/** Whether all files are there that the list names. */
-export const isPacked = (): boolean => [...packsIn(readList())].every(isThere);

@@ -18,8 +18,8 @@ const KEPT: ReadonlyMap<string, Kept> = new Map(Object.entries(kept));
 export function connectOlder(machines: string): Connect {
   const found = KEPT.get(machines);
   if (!found) return () => Promise.reject(new NoMachines(machines));
-  // A browser reads this address from the page's own on.
-  const file = `machines/${machines}/${found.entry}`;
+  // Relative to the page. All releases share one folder, so that `../packs/` is the page's own.
+  const file = `machines/${found.entry}`;
   const connect = connectWorker(() => new Worker(file, { type: 'module' }));
   return inTodaysWords(connect, found.messages);
 }

@@ -4,7 +4,7 @@ import { parseRun } from '../../sim';
 import { readRun } from './read-run';
 import { addressOf, type SharedRun } from './run-link';
 
-const saved = new URL('../../../e2e/recordings/saved-runs/', import.meta.url);
+const saved = new URL('../../../e2e/golden/752ef0b/', import.meta.url);
 const link = readFileSync(new URL('07-back-in-time/link.txt', saved), 'utf8').trim();
 
 test('a run is found in its link, in a message with the link, and as it is', () => {

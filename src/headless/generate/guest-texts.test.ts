@@ -1,18 +1,9 @@
-/** What guests run is what lies in their folders, and real interpreters can read it. */
+/** Real interpreters can read the library sources of the guest languages. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'acorn';
 import { expect, test } from 'vitest';
-import { LANGUAGES, filesOf, packsOf, pathOf, type Language } from './pack-guests';
-
-test.each(Object.keys(LANGUAGES) as Language[])(
-  '%s is packed as it is: npm run pack',
-  (language) => {
-    expect(filesOf(language).length).toBeGreaterThan(2);
-    for (const [path, text] of packsOf(language))
-      expect(readFileSync(path, 'utf8') === text, path).toBe(true);
-  },
-);
+import { filesOf, pathOf } from './guest-texts';
 
 test('every .js is JavaScript', () => {
   for (const file of filesOf('javascript')) {

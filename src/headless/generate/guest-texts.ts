@@ -1,13 +1,12 @@
 /**
- * The Python, JavaScript, Go, PHP and Ruby that guests run, their libraries and packages, are files that
- * interpreters and linters can read. The page, workers and tests get them as one file a language,
- * which this writes:
- *   npm run pack
+ * Library sources of the guest languages, bundled into `texts.json` files. They are kept as ordinary files so that
+ * real interpreters and linters can read them, but the simulator has no file system to load them from.
  */
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeAtomically } from './write.ts';
 
-const GUESTS = new URL('../guests/', import.meta.url).pathname;
+const GUESTS = join(import.meta.dirname, '../../guests');
 export const LANGUAGES = {
   python: '.py',
   javascript: '.js',
@@ -22,30 +21,31 @@ export function filesOf(language: Language): readonly string[] {
   const ending = LANGUAGES[language];
   const folders = language === 'php' || language === 'ruby' ? ['library'] : ['library', 'packages'];
   const paths = folders.flatMap((folder) =>
-    readdirSync(join(GUESTS, language, folder), { recursive: true }).map((each) =>
-      join(folder, String(each)),
+    readdirSync(join(GUESTS, language, folder), { recursive: true, encoding: 'utf8' }).map(
+      (each) => `${folder}/${each.replaceAll('\\', '/')}`,
     ),
   );
-  return paths.filter((path) => path.endsWith(ending)).sort();
+  // macOS writes `._NAME` beside a file on some disks, and editors write `.#NAME`.
+  return paths.filter((path) => path.endsWith(ending) && !path.includes('/.')).sort();
 }
 
 export const pathOf = (language: Language, file: string): string => join(GUESTS, language, file);
 
-/** As programs see it: without what it says to us at its top. */
+/** The text as programs see it, without the header comment that is meant for us. */
 function guestText(language: Language, text: string): string {
   if (language === 'go' || language === 'php' || language === 'ruby') return text;
   if (language === 'javascript') return text.replace(/^\/\*\*[^]*?\*\//, '');
   const lines: string[] = [];
   for (const line of text.replace(/^(?:# .*\n)+/, '').split('\n')) {
-    const [, stands] = /^#@ line (\d+)$/.exec(line) ?? [];
-    if (stands === undefined) lines.push(line);
-    else while (lines.length < Number(stands) - 1) lines.push('');
+    const [, number] = /^#@ line (\d+)$/.exec(line) ?? [];
+    if (number === undefined) lines.push(line);
+    else while (lines.length < Number(number) - 1) lines.push('');
   }
   return lines.join('\n');
 }
 
-/** Files that hold the texts of a language, with what they have to hold. Packages are told of before any program runs. */
-export function packsOf(language: Language): readonly (readonly [path: string, text: string])[] {
+/** Packages get a file of their own, because pip lists them before any interpreter is loaded. */
+function bundlesOf(language: Language): readonly (readonly [path: string, text: string])[] {
   return (['texts.json', 'packages/texts.json'] as const).flatMap((pack, i) => {
     const files = filesOf(language).filter((file) => file.startsWith('packages') === (i === 1));
     const texts = files.map((file) => [
@@ -58,6 +58,9 @@ export function packsOf(language: Language): readonly (readonly [path: string, t
   });
 }
 
-if (process.argv[1] === new URL(import.meta.url).pathname)
+/** Rewrites only the files that are out of date, so that watchers and caches stay quiet. */
+export function writeGuestTexts(): void {
   for (const language of Object.keys(LANGUAGES) as Language[])
-    for (const [path, text] of packsOf(language)) writeFileSync(path, text);
+    for (const [path, text] of bundlesOf(language))
+      if (!existsSync(path) || readFileSync(path, 'utf8') !== text) writeAtomically(path, text);
+}

@@ -1,1 +1,0 @@
-async function e(e){return new Uint8Array(await crypto.subtle.digest(`SHA-256`,e))}function t(e){e.onmessage=({data:t})=>void n(t).then(t=>e.postMessage(t,[t.bytes]))}async function n({bytes:t,sizes:n}){let r=[],i=0;for(let a of n)r.push(await e(new Uint8Array(t,(i+=a)-a,a)));return{hashes:r,bytes:t}}t(globalThis);

@@ -1,0 +1,13 @@
+/** Generated files that the simulator needs and that take no network to make. Quick when they are current. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { RELEASES, extract } from '../machines/archive.ts';
+import { writeGuestTexts } from './guest-texts.ts';
+
+const PUBLIC = join(import.meta.dirname, '../../../public');
+
+export function generateSources(): void {
+  writeGuestTexts();
+  for (const [name, { entry }] of RELEASES)
+    if (!existsSync(join(PUBLIC, 'machines', entry))) extract(name, 'machines/', PUBLIC);
+}

@@ -1,0 +1,64 @@
+/**
+ * Archives of released simulator builds, one zip file per release. `machines/` in it holds the worker scripts.
+ * `packing/` holds what regenerates the release's npm packs byte for byte: its pack list, its lock file, and its own
+ * packing script bundled with that release's tar and gzip code.
+ */
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { strFromU8, unzipSync, zipSync } from 'fflate';
+import kept from '../../host/older/kept.json' with { type: 'json' };
+import { writeAtomically } from '../generate/write.ts';
+import { packsIn } from '../packs/places.ts';
+
+export const RELEASES = Object.entries(kept);
+/** File names within `packing/`, which keeps the folders of the release's own source tree. */
+export const PACKER = 'packer.mjs';
+export const PACK_LIST = 'packed.json';
+
+const archiveOf = (name: string) => join(import.meta.dirname, 'released', `${name}.zip`);
+
+function read(name: string, isWanted: (path: string) => boolean): [string, Uint8Array][] {
+  const bytes = readFileSync(archiveOf(name));
+  return Object.entries(unzipSync(bytes, { filter: (file) => isWanted(file.name) }));
+}
+
+/** The same files always give the same archive. */
+export function writeArchive(name: string, files: ReadonlyMap<string, Uint8Array>): void {
+  const sorted = Object.fromEntries([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
+  writeAtomically(archiveOf(name), zipSync(sorted, { level: 9, mtime: new Date(2000, 0, 1) }));
+}
+
+/** Writes the files below `prefix` into a folder, and returns their paths. */
+export function extract(name: string, prefix: string, folder: string): string[] {
+  // The worker's entry file goes last: it marks the release as completely unpacked.
+  const isEntry = (path: string) => Number(basename(path).startsWith('cluster-'));
+  return read(name, (path) => path.startsWith(prefix))
+    .sort(([a], [b]) => isEntry(a) - isEntry(b))
+    .map(([path, bytes]) => {
+      writeAtomically(join(folder, path), bytes);
+      return join(folder, path);
+    });
+}
+
+/** Names of the packs that a release's npm installs from; none if it had no npm. */
+export function packsOfRelease(name: string): readonly string[] {
+  const lists = read(name, (path) => basename(path) === PACK_LIST);
+  return lists.flatMap(([, bytes]) => packsIn(strFromU8(bytes)));
+}
+
+/** Runs the release's own packing script in a temporary folder. Needs the npm registry. */
+export function repack(name: string): Map<string, Uint8Array> {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
+  try {
+    const packer = extract(name, 'packing/', folder).find((path) => basename(path) === PACKER)!;
+    execFileSync(process.execPath, [packer], { stdio: ['ignore', 'ignore', 'inherit'] });
+    const packs = join(folder, 'packing/public/packs');
+    return new Map(
+      readdirSync(packs).map((file) => [basename(file, '.pack'), readFileSync(join(packs, file))]),
+    );
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
