@@ -1,6 +1,7 @@
 /**
  * `npm run bench [-- NAME...]`: measures speed, each as a ratio within one run, and prints a table.
  */
+import { measureBuildContext } from './bench/build-context';
 import { measureBusy } from './bench/busy';
 import { measureCluster } from './bench/cluster';
 import { measureCompose } from './bench/compose';
@@ -28,6 +29,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   busy: measureBusy,
   scale: measureScale,
   images: measureImages,
+  'build-context': measureBuildContext,
   compose: measureCompose,
   interpreters: measureInterpreters,
   page: measurePage,

@@ -55,6 +55,11 @@ export class GrpcConnection {
     return this.http.takeOutput();
   }
 
+  /** How many messages are held back by flow control. */
+  get backlog(): number {
+    return this.http.backlog;
+  }
+
   // --- the caller
 
   call(method: string, metadata: readonly Header[]): number {

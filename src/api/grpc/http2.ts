@@ -60,6 +60,11 @@ export class Http2Connection {
   private output: Uint8Array[] = [];
   private readonly reader = new HpackReader();
   private readonly streams = new Map<number, Outgoing>();
+  /**
+   * Bytes to acknowledge by stream; 0 is the connection. They go out in one update each: an update for
+   * every frame makes the sender cut ever smaller frames (silly window syndrome).
+   */
+  private readonly received = new Map<number, number>();
   private window = WINDOW_BYTES;
   private streamWindow = WINDOW_BYTES;
   private frameBytes = FRAME_BYTES;
@@ -77,9 +82,22 @@ export class Http2Connection {
 
   /** Bytes to send. */
   takeOutput(): Uint8Array {
+    for (const [stream, count] of this.received) {
+      const payload = new Uint8Array(4);
+      writeUint32(payload, 0, count);
+      this.frame(WINDOW_UPDATE, 0, stream, payload);
+    }
+    this.received.clear();
     const bytes = concatBytes(this.output);
     this.output = [];
     return bytes;
+  }
+
+  /** How many writes wait for the other side to open its window. */
+  get backlog(): number {
+    let count = 0;
+    for (const { waiting } of this.streams.values()) count += waiting.length;
+    return count;
   }
 
   private frame(type: number, flags: number, stream: number, payload: Uint8Array): void {
@@ -227,10 +245,8 @@ export class Http2Connection {
     const end = (flags & END_STREAM) !== 0;
     events.push({ kind: 'data', stream, data: unpadded(flags, payload).slice(), end });
     if (payload.length === 0) return;
-    const given = new Uint8Array(4);
-    writeUint32(given, 0, payload.length);
-    this.frame(WINDOW_UPDATE, 0, 0, given);
-    if (!end) this.frame(WINDOW_UPDATE, 0, stream, given);
+    for (const id of end ? [0] : [0, stream])
+      this.received.set(id, (this.received.get(id) ?? 0) + payload.length);
   }
 
   private endBlock(flags: number, events: Http2Event[]): void {

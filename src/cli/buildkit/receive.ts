@@ -21,6 +21,13 @@ export class FileReceiver {
 
   constructor(private readonly folder: string) {}
 
+  /** How many files and chunks it tracks. */
+  get entries(): number {
+    let count = this.stats.length;
+    for (const chunks of this.data.values()) count += chunks.length;
+    return count;
+  }
+
   /** What to answer. */
   *take(packet: Packet): Sys<Packet[]> {
     const answers: Packet[] = [];
@@ -55,7 +62,8 @@ export class FileReceiver {
 
   private *takeData(id: number, data: Uint8Array): Sys<void> {
     if (data.length > 0) {
-      this.data.set(id, [...(this.data.get(id) ?? []), data]);
+      if (this.data.has(id)) this.data.get(id)!.push(data);
+      else this.data.set(id, [data]);
       return;
     }
     const stat = this.stats[id];

@@ -1,5 +1,5 @@
 /**
- * Rounds of following a build between two `turn`s. A turn copies all that the client has heard, so the more steps
- * it was told of, the rarer it has to be.
+ * Rounds of following a build between two `turn`s. A turn copies every step and file that the client
+ * tracks, so the more of these `entries` there are, the rarer it has to be.
  */
-export const roundsOfTurn = (stepsTold: number): number => 1 + (stepsTold >> 6);
+export const roundsOfTurn = (entries: number): number => 1 + (entries >> 6);

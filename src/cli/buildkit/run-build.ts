@@ -240,7 +240,7 @@ function* follow(
   for (let left = 0; ; left--) {
     if (left === 0) {
       state = yield* sys.turn('buildkit', state);
-      left = roundsOfTurn(state.stepsTold);
+      left = roundsOfTurn(state.stepsTold + state.server.entries);
     }
     const entries = [{ fd, read: true }];
     if (state.sessionOpen) entries.push({ fd: session.fd, read: true });

@@ -26,6 +26,7 @@ import {
 import { NO_BYTES } from '../../base';
 import { SysError, sys, type Sys } from '../../kernel';
 import { errnoText } from '../files';
+import { sizeRefusal } from '../size-limit';
 import { FileReceiver } from './receive';
 import { SendFailure, walkFolder } from './walk';
 
@@ -41,11 +42,18 @@ export interface SessionOffer {
 }
 
 const PIECE = 32 * 1024;
+/** Messages that may wait for flow control before the client stops reading files. */
+const BACKLOG_MAX = 8;
 
 /** A transfer of files to the daemon. */
 interface Sending {
   readonly folder: string;
   readonly paths: readonly string[];
+  /** The files that the daemon asked for, as indexes into `paths`, and how many of them are sent. */
+  readonly requested: number[];
+  done: number;
+  /** The file that is being sent. */
+  fd: number | undefined;
 }
 
 export class SessionServer {
@@ -59,6 +67,14 @@ export class SessionServer {
     private readonly offer: SessionOffer,
   ) {}
 
+  /** How many files and messages it tracks: a measure of what a copy of it costs. */
+  get entries(): number {
+    let count = this.grpc.backlog;
+    for (const { paths } of this.sendings.values()) count += paths.length;
+    for (const receiver of this.receivers.values()) count += receiver.entries;
+    return count;
+  }
+
   /** Bytes of the daemon have come; false when the connection is of no use any more. */
   *receive(bytes: Uint8Array): Sys<boolean> {
     let alive = true;
@@ -66,6 +82,7 @@ export class SessionServer {
       if (event.kind === 'lost') alive = false;
       else yield* this.take(event);
     }
+    for (const [stream, sending] of this.sendings) yield* this.sendFiles(stream, sending);
     yield* this.flush();
     return alive;
   }
@@ -80,18 +97,20 @@ export class SessionServer {
     if (event.kind === 'call') yield* this.called(event.stream, event.method, event.metadata);
     else if (event.kind === 'message') yield* this.message(event.stream, event.data);
     else if (event.kind === 'half-closed') yield* this.callerDone(event.stream);
-    else if (event.kind === 'canceled') this.forget(event.stream);
+    else if (event.kind === 'canceled') yield* this.forget(event.stream);
   }
 
-  private forget(stream: number): void {
+  private *forget(stream: number): Sys<void> {
+    const fd = this.sendings.get(stream)?.fd;
+    if (fd !== undefined) yield* sys.close(fd);
     this.methods.delete(stream);
     this.sendings.delete(stream);
     this.receivers.delete(stream);
   }
 
-  private finish(stream: number, code = GRPC_OK, message = ''): void {
+  private *finish(stream: number, code = GRPC_OK, message = ''): Sys<void> {
     this.grpc.status(stream, { code, message });
-    this.forget(stream);
+    yield* this.forget(stream);
   }
 
   private *called(stream: number, method: string, metadata: readonly Header[]): Sys<void> {
@@ -99,62 +118,75 @@ export class SessionServer {
     if (method === DIFF_COPY) yield* this.beginSending(stream, metadata);
     else if (method === SEND_FILES && this.offer.target && 'folder' in this.offer.target)
       this.receivers.set(stream, new FileReceiver(this.offer.target.folder));
-    else if (method === UPLOAD) this.sendUpload(stream);
+    else if (method === UPLOAD) yield* this.sendUpload(stream);
     else if (!ANSWERED.includes(method))
-      this.finish(stream, GRPC_UNIMPLEMENTED, `unknown method ${method}`);
+      yield* this.finish(stream, GRPC_UNIMPLEMENTED, `unknown method ${method}`);
   }
 
   // --- files for the daemon
 
-  private sendUpload(stream: number): void {
+  private *sendUpload(stream: number): Sys<void> {
     const { upload } = this.offer;
-    if (!upload) return this.finish(stream, GRPC_NOT_FOUND, 'no http response from session');
+    if (!upload) return yield* this.finish(stream, GRPC_NOT_FOUND, 'no http response from session');
     for (let at = 0; at < upload.length; at += PIECE) {
       const part = new ProtoWriter().bytes(1, upload.subarray(at, at + PIECE)).finish();
       this.grpc.message(stream, part);
     }
-    this.finish(stream);
+    yield* this.finish(stream);
   }
 
   private *beginSending(stream: number, metadata: readonly Header[]): Sys<void> {
     const all = (name: string) => metadata.filter(([key]) => key === name).map(([, v]) => v);
     const name = all('dir-name')[0] ?? '';
     const folder = this.offer.folders.get(name);
-    if (!folder) return this.finish(stream, GRPC_NOT_FOUND, `no access allowed to dir "${name}"`);
+    if (!folder)
+      return yield* this.finish(stream, GRPC_NOT_FOUND, `no access allowed to dir "${name}"`);
     try {
       const stats = yield* walkFolder(folder.path, {
         followPaths: all('followpaths'),
         excludes: all('exclude-patterns'),
         resetOwner: folder.resetOwner,
       });
+      const bytes = stats.reduce((sum, { size }) => sum + size, 0);
+      const refusal = sizeRefusal(bytes);
+      if (refusal !== undefined) throw new SendFailure(refusal);
       for (const stat of stats) this.grpc.message(stream, writePacket({ kind: 'stat', stat }));
       this.grpc.message(stream, writePacket({ kind: 'stat', stat: undefined }));
-      this.sendings.set(stream, { folder: folder.path, paths: stats.map(({ path }) => path) });
+      const paths = Object.freeze(stats.map(({ path }) => path));
+      this.sendings.set(stream, {
+        folder: folder.path,
+        paths,
+        requested: [],
+        done: 0,
+        fd: undefined,
+      });
     } catch (error) {
-      this.sendError(stream, error);
+      yield* this.sendError(stream, error);
     }
   }
 
-  private sendError(stream: number, error: unknown): void {
+  private *sendError(stream: number, error: unknown): Sys<void> {
     if (!(error instanceof SendFailure) && !(error instanceof SysError)) throw error;
     const message = error instanceof SysError ? errnoText(error) : error.message;
     this.grpc.message(stream, writePacket({ kind: 'error', message }));
-    this.finish(stream, GRPC_UNKNOWN, message);
+    yield* this.finish(stream, GRPC_UNKNOWN, message);
   }
 
-  private *sendFile(stream: number, id: number): Sys<void> {
-    const sending = this.sendings.get(stream);
-    const path = sending?.paths[id];
-    if (!sending || path === undefined) return;
+  /** Reads only as fast as the daemon takes the data, so that a large file is never held in memory. */
+  private *sendFiles(stream: number, sending: Sending): Sys<void> {
     try {
-      const data = yield* sys.readFile(`${sending.folder}/${path}`);
-      for (let at = 0; at < data.length; at += PIECE) {
-        const piece = data.subarray(at, at + PIECE);
-        this.grpc.message(stream, writePacket({ kind: 'data', id, data: piece }));
+      while (sending.done < sending.requested.length && this.grpc.backlog < BACKLOG_MAX) {
+        const id = sending.requested[sending.done]!;
+        sending.fd ??= yield* sys.open(`${sending.folder}/${sending.paths[id]!}`, { read: true });
+        const data = yield* sys.read(sending.fd, PIECE);
+        this.grpc.message(stream, writePacket({ kind: 'data', id, data }));
+        if (data.length > 0) continue;
+        yield* sys.close(sending.fd);
+        sending.fd = undefined;
+        sending.done++;
       }
-      this.grpc.message(stream, writePacket({ kind: 'data', id, data: NO_BYTES }));
     } catch (error) {
-      this.sendError(stream, error);
+      yield* this.sendError(stream, error);
     }
   }
 
@@ -164,35 +196,37 @@ export class SessionServer {
     switch (this.methods.get(stream)) {
       case DIFF_COPY: {
         const packet = readPacket(data);
-        if (packet?.kind === 'request') yield* this.sendFile(stream, packet.id);
+        const sending = this.sendings.get(stream);
+        if (packet?.kind === 'request' && sending?.paths[packet.id] !== undefined)
+          sending.requested.push(packet.id);
         else if (packet?.kind === 'fin') {
           this.grpc.message(stream, writePacket({ kind: 'fin' }));
-          this.finish(stream);
+          yield* this.finish(stream);
         }
         return;
       }
       case SEND_FILES:
         return yield* this.takeFiles(stream, data);
       case GET_SECRET:
-        return this.answerSecret(stream, data);
+        return yield* this.answerSecret(stream, data);
       case CHECK_AGENT:
-        return this.finish(stream, GRPC_NOT_FOUND, 'unset ssh forward key');
+        return yield* this.finish(stream, GRPC_NOT_FOUND, 'unset ssh forward key');
       case CREDENTIALS:
         this.grpc.message(stream, NO_BYTES);
-        return this.finish(stream);
+        return yield* this.finish(stream);
       case HEALTH_CHECK:
         this.grpc.message(stream, new ProtoWriter().number(1, 1).finish());
-        return this.finish(stream);
+        return yield* this.finish(stream);
     }
   }
 
-  private answerSecret(stream: number, data: Uint8Array): void {
+  private *answerSecret(stream: number, data: Uint8Array): Sys<void> {
     const field = (readProto(data) ?? []).find(({ field: number }) => number === 1);
     const id = field ? textOf(field) : '';
     const secret = this.offer.secrets.get(id);
-    if (!secret) return this.finish(stream, GRPC_NOT_FOUND, `secret ${id} not found`);
+    if (!secret) return yield* this.finish(stream, GRPC_NOT_FOUND, `secret ${id} not found`);
     this.grpc.message(stream, new ProtoWriter().bytes(1, secret).finish());
-    this.finish(stream);
+    yield* this.finish(stream);
   }
 
   private *takeFiles(stream: number, data: Uint8Array): Sys<void> {
@@ -207,13 +241,12 @@ export class SessionServer {
     if (!receiver || !packet) return;
     for (const answer of yield* receiver.take(packet))
       this.grpc.message(stream, writePacket(answer));
-    if (packet.kind === 'fin') this.finish(stream);
+    if (packet.kind === 'fin') yield* this.finish(stream);
   }
 
   private *callerDone(stream: number): Sys<void> {
     const method = this.methods.get(stream);
-    if (method === SEND_FILES || method === DIFF_COPY) this.finish(stream);
-    yield* [];
+    if (method === SEND_FILES || method === DIFF_COPY) yield* this.finish(stream);
   }
 }
 

@@ -182,7 +182,7 @@ function* follow<D extends BuildDisplay>(begun: Solving<D>, sessionFd: number): 
   for (let left = 0; ; left--) {
     if (left === 0) {
       solving = yield* sys.turn('buildx', solving);
-      left = roundsOfTurn(solving.stepsTold);
+      left = roundsOfTurn(solving.stepsTold + solving.session.entries);
     }
     const entries = [{ fd: solving.control.fd, read: true }];
     if (solving.sessionIsOpen) entries.push({ fd: sessionFd, read: true });

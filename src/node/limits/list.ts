@@ -79,7 +79,8 @@ past build; the function ... of bake files; timeadd; try; uuidv4; uuidv5
 
 docker: certificate authorities outside the swarm; completion scripts of other shells; contexts in
 zip files; dial-stdio to another machine; engine plugins of your own; Kubernetes endpoints of
-contexts; other releases of plugins; pushing plugins; volumes of a cluster
+contexts; more than 512 MiB in a build context or an archive (... MiB); other releases of plugins; pushing
+plugins; volumes of a cluster
 
 docker compose: --... of docker compose build; Compose files from elsewhere: ...; docker compose
 bridge; publishing Compose applications

@@ -6,6 +6,7 @@ import { NO_BYTES } from '../../../base';
 import { SysError, deeper, onDeepStack, sys, type FileStat, type Sys } from '../../../kernel';
 import { CliError } from '../../errors';
 import { errnoText } from '../../files';
+import { readEntries, type ListedEntry } from '../../read-entries';
 import { statOf } from '../../output-file';
 import { assertsDirectory, splitEntry } from '../../paths';
 import { type ReadEntry, type TarEntry, dirOf, goQuote, joinPath } from '../../../go';
@@ -59,18 +60,18 @@ export function rebase<T extends { readonly name: string; readonly linkname?: st
 export function* pack(source: CopyInfo): Sys<TarEntry[]> {
   const [dir, base] = splitEntry(source.path);
   const first = source.rebaseName === '' ? base : source.rebaseName;
-  const entries: TarEntry[] = [];
+  const entries: ListedEntry[] = [];
   const seen = new Map<string, string>();
   const walk = function* (path: string, name: string): Sys<void> {
     const stat = yield* sys.lstat(path);
     const entry = yield* entryOf(path, name, stat, seen);
-    if (entry) entries.push(entry);
+    if (entry) entries.push({ entry, path, stat });
     if (stat.type !== 'dir') return;
     const names = (yield* sys.readdir(path)).map((item) => item.name);
     for (const item of names.sort()) yield* deeper(walk(joinPath(path, item), `${name}/${item}`));
   };
   yield* onDeepStack(walk(joinPath(dir, base), first === '/' ? '.' : first));
-  return entries;
+  return yield* readEntries(entries);
 }
 
 function* entryOf(
@@ -91,13 +92,7 @@ function* entryOf(
   const first = seen.get(place);
   if (first !== undefined) return { ...base, type: 'link', linkname: first };
   if (stat.nlink > 1) seen.set(place, name);
-  return { ...base, type: 'file', data: yield* readOrSay(path) };
-}
-
-function* readOrSay(path: string): Sys<Uint8Array> {
-  const found = yield* sys.attempt(sys.readFile(path));
-  if (found instanceof SysError) throw new CliError(`open ${path}: ${errnoText(found)}`);
-  return found;
+  return { ...base, type: 'file' };
 }
 
 /** `Untar` with NoLchown and NoOverwriteDirNonDir: files become the user's own. */

@@ -14,6 +14,7 @@ import {
 import { SysError, deeper, onDeepStack, sys, type FileStat, type Sys } from '../../../kernel';
 import { CliError } from '../../errors';
 import { errnoText } from '../../files';
+import { readEntries, type ListedEntry } from '../../read-entries';
 
 export interface FolderContext {
   readonly folder: string;
@@ -118,7 +119,7 @@ function decide(rules: IgnoreRules, path: string): boolean {
 
 /** Everything that is sent, in the order of a walk. */
 export function* collectEntries(folder: string, rules: IgnoreRules): Sys<TarEntry[]> {
-  const entries: TarEntry[] = [];
+  const entries: ListedEntry[] = [];
   const seen = new Map<string, string>();
   const walk = function* (dir: string): Sys<void> {
     const path = dir === '' ? folder : `${folder}/${dir}`;
@@ -133,12 +134,12 @@ export function* collectEntries(folder: string, rules: IgnoreRules): Sys<TarEntr
         continue;
       }
       const entry = yield* entryOf(folder, inside, stat, seen);
-      if (entry) entries.push(entry);
+      if (entry) entries.push({ entry, path: `${folder}/${inside}`, stat });
       if (isDir) yield* deeper(walk(inside));
     }
   };
   yield* onDeepStack(walk(''));
-  return entries;
+  return yield* readEntries(entries);
 }
 
 function* entryOf(
@@ -166,7 +167,7 @@ function* entryOf(
       const first = seen.get(`${stat.dev}:${stat.ino}`);
       if (stat.nlink > 1 && first !== undefined) return { ...base, type: 'link', linkname: first };
       if (stat.nlink > 1) seen.set(`${stat.dev}:${stat.ino}`, name);
-      return { ...base, type: 'file', data: yield* sys.readFile(`${folder}/${name}`) };
+      return { ...base, type: 'file' };
     }
     default:
       return undefined;

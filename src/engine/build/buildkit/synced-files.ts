@@ -13,7 +13,7 @@ import {
   unixPermissions,
   type SyncStat,
 } from '../../../api';
-import { NO_BYTES, descend, down, type Descent } from '../../../base';
+import { concatBytes, descend, down, type Descent } from '../../../base';
 import { deviceNumber, type FileType } from '../../../kernel';
 import type { LayerNode } from '../../../content';
 
@@ -128,7 +128,8 @@ export class Receiving {
 
   takeData(id: number, data: Uint8Array): void {
     if (data.length === 0) this.open.delete(id);
-    else this.data.set(id, [...(this.data.get(id) ?? []), data]);
+    else if (this.data.has(id)) this.data.get(id)!.push(data);
+    else this.data.set(id, [data]);
   }
 
   get complete(): boolean {
@@ -141,7 +142,7 @@ export class Receiving {
       const known = this.known(stat);
       const old = this.before?.files.get(stat.path);
       const bothDirs = typeOf(stat.mode) === 'dir' && old && typeOf(old.stat.mode) === 'dir';
-      const data = known ? known.data : joined(this.data.get(id));
+      const data = known ? known.data : concatBytes(this.data.get(id) ?? []);
       files.set(stat.path, { stat, hashedMode: bothDirs ? old.hashedMode : stat.mode, data });
     });
     return new SyncedFiles(files);
@@ -157,16 +158,4 @@ function sameFile(a: SyncStat, b: SyncStat): boolean {
     a.size === b.size &&
     a.mtimeUs === b.mtimeUs
   );
-}
-
-function joined(parts: readonly Uint8Array[] | undefined): Uint8Array {
-  if (!parts) return NO_BYTES;
-  if (parts.length === 1) return parts[0]!;
-  const out = new Uint8Array(parts.reduce((sum, part) => sum + part.length, 0));
-  let at = 0;
-  for (const part of parts) {
-    out.set(part, at);
-    at += part.length;
-  }
-  return out;
 }
