@@ -3,9 +3,9 @@
 import { existsSync } from 'node:fs';
 
 const program = new URL('../../../programs/drydock.js', import.meta.url);
-const major = Number(process.versions.node.split('.')[0]);
-if (major < 20) {
-  console.error(`Drydock needs Node 20 or later; this is ${process.version}.`);
+const [major, minor] = process.versions.node.split('.').map(Number);
+if (major < 20 || (major === 20 && minor < 19)) {
+  console.error(`Drydock needs Node 20.19 or later; this is ${process.version}.`);
   process.exitCode = 1;
 } else if (!existsSync(program)) {
   console.error('This checkout is not built: run "npm run package" in it, or use "npm start".');
