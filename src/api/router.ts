@@ -16,6 +16,8 @@ export interface Route<Owner> {
   readonly line: string;
   /** What is not simulated of it, where that is all. */
   readonly missing?: string;
+  /** Real engines refuse it unless they run in experimental mode, and ours always does. */
+  readonly isExperimental?: boolean;
   /** Version of the API that brought it; engines before it do not know the path. */
   readonly since?: string;
   /** The first version of the API whose engines do not know the path any more. */

@@ -11,6 +11,7 @@ import {
   route,
   unknownFilter,
   type ApiCall,
+  type Route,
   type ApiError,
   type Handler,
   type Router,
@@ -284,11 +285,12 @@ function inspect(engine: EngineParts, call: ApiCall, container: Container): void
 }
 
 /** `api/server/router/experimental.go` */
-function experimental(_engine: EngineParts, call: ApiCall): void {
+function experimental(line: string): Route<EngineParts> {
   const message =
     'This experimental feature is disabled by default. Start the Docker daemon in experimental ' +
     'mode in order to enable it.';
-  call.fail({ status: 501, message });
+  const made = route<EngineParts>(line, (_engine, call) => call.fail({ status: 501, message }));
+  return Object.freeze({ ...made, isExperimental: true });
 }
 
 export const CONTAINER_ROUTES: Router<EngineParts> = [
@@ -305,9 +307,9 @@ export const CONTAINER_ROUTES: Router<EngineParts> = [
   route('GET /containers/{name:.*}/stats', ({ core }, call, { name = '' }) =>
     openStats(core, call, name),
   ),
-  route('GET /containers/{name:.*}/checkpoints', experimental),
-  route('POST /containers/{name:.*}/checkpoints', experimental),
-  route('DELETE /containers/{name}/checkpoints/{checkpoint}', experimental),
+  experimental('GET /containers/{name:.*}/checkpoints'),
+  experimental('POST /containers/{name:.*}/checkpoints'),
+  experimental('DELETE /containers/{name}/checkpoints/{checkpoint}'),
   route('POST /containers/{name:.*}/start', start),
   route('POST /containers/{name:.*}/stop', stop),
   route('POST /containers/{name:.*}/restart', restart),

@@ -3,11 +3,12 @@
  * terminals (`chaos limits`) and into `docs/limits.md`.
  */
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { limits, type Subject } from './list';
 
-const SOURCES = new URL('../..', import.meta.url).pathname;
-const DOCS = new URL('../../../docs/limits.md', import.meta.url).pathname;
+const SOURCES = fileURLToPath(new URL('../..', import.meta.url));
+const DOCS = fileURLToPath(new URL('../../../docs/limits.md', import.meta.url));
 const LIST_WIDTH = 98;
 const DOCS_WIDTH = 120;
 const BEGIN = '<!-- begin of the list: npx vitest run headless/limits -u -->\n';

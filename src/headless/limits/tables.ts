@@ -91,7 +91,8 @@ export function images(): Images {
     const started = [...(image.config.Entrypoint ?? []), ...(image.config.Cmd ?? [])]
       .map((word) => [...files].find(([file]) => file === word || file.endsWith(`/${word}`))?.[1])
       .filter((program) => program !== undefined);
-    const own = started.at(-1);
+    // WordPress's entry script serves the site itself, instead of starting the Apache that its CMD names.
+    const own = started[0] === 'wordpress' ? started[0] : started.at(-1);
     if (own === 'unsimulated-server' || (own !== undefined && fails(own))) standIns.push(name);
     for (const [file, program] of files)
       if (fails(program) && !program.endsWith('-image'))

@@ -8,7 +8,7 @@ import { SWARM_ROUTES } from '../../swarm';
 const HEAD = `# Endpoints of the Engine API
 
 Each simulated machine answers these, with and without a version in front (\`/v1.41\`): every endpoint of the API's versions
-1.24 to 1.51 works, or says with status 501 what is not simulated. Any other path is "page not found". An engine of 28 answers each
+1.24 to 1.51 works, or says with status 501 why it does not. Any other path is "page not found". An engine of 28 answers each
 version with the fields that it has.
 
 \`npx vitest run api-table -u\` makes the table of the routers.
@@ -19,11 +19,17 @@ version with the fields that it has.
 
 test('the table in the docs is that of the routers', async () => {
   const rows = new Map<string, string>();
-  for (const { line, missing, since, until } of [...ENGINE_ROUTES, ...SWARM_ROUTES]) {
+  for (const { line, missing, isExperimental, since, until } of [
+    ...ENGINE_ROUTES,
+    ...SWARM_ROUTES,
+  ]) {
     const [method = '', path = ''] = line.replaceAll(':.*}', '}').split(' ');
     const known = [since && ` since ${since}`, until && ` before ${until}`].filter(Boolean).join();
     const engines = known === '' ? '' : `; engines with an API${known}`;
-    const answer = missing === undefined ? 'works' : `501, not simulated: ${missing}`;
+    const usual = isExperimental
+      ? '501, experimental mode is off, as on a default engine'
+      : 'works';
+    const answer = missing === undefined ? usual : `501, not simulated: ${missing}`;
     if (!path.startsWith('/simulated/')) rows.set(`${path} ${method}`, answer + engines);
   }
   const lines = [...rows.keys()].toSorted().map((key) => {

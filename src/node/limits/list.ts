@@ -43,7 +43,7 @@ sidpalas/devops-directive-docker-course-client-react-nginx; solr; sonarqube; spl
 stefanprodan/... (5); stephengrider/multi-client; stephengrider/multi-server;
 stephengrider/multi-worker; swarm; swarmpit/swarmpit; swift; teamcloudyuga/rsvpapp; telegraf;
 tiangolo/... (5); tomcat; tomee; training/whoami; tutum/nginx; vault; visibilityspots/cloudflared;
-wagoodman/dive; weaveworksdemos/... (12); webdevops/php-nginx; wordpress; wurstmeister/kafka;
+wagoodman/dive; weaveworksdemos/... (12); webdevops/php-nginx; wurstmeister/kafka;
 wurstmeister/zookeeper; xcellenthub/identicon; xcellenthub/jenkins; xcellenthub/reverse-proxy;
 zabbix/zabbix-agent2; zabbix/zabbix-server-mysql; zabbix/zabbix-web-apache-mysql; zookeeper
 
@@ -79,8 +79,8 @@ past build; the function ... of bake files; timeadd; try; uuidv4; uuidv5
 
 docker: certificate authorities outside the swarm; completion scripts of other shells; contexts in
 zip files; dial-stdio to another machine; engine plugins of your own; Kubernetes endpoints of
-contexts; more than 512 MiB in a build context or an archive (... MiB); other releases of plugins; pushing
-plugins; volumes of a cluster
+contexts; more than 512 MiB in a build context or an archive (... MiB); other releases of plugins;
+pushing plugins; volumes of a cluster
 
 docker compose: --... of docker compose build; Compose files from elsewhere: ...; docker compose
 bridge; publishing Compose applications
