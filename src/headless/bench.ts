@@ -1,5 +1,5 @@
 /**
- * `npm run bench [-- NAME...]`: measures speed, each as a ratio within one run, and prints a table.
+ * `npm run bench [-- NAME... --quick]`: measures speed, each as a ratio within one run, and prints a table.
  */
 import { measureBuildContext } from './bench/build-context';
 import { measureBusy } from './bench/busy';
@@ -53,10 +53,10 @@ function print(rows: readonly Row[]): void {
 }
 
 async function main(): Promise<number> {
-  const asked = process.argv.slice(2);
-  const unknown = asked.filter((name) => !(name in MEASUREMENTS));
+  const asked = process.argv.slice(2).filter((word) => word !== '--quick');
+  const unknown = asked.filter((name) => !Object.hasOwn(MEASUREMENTS, name));
   if (unknown.length > 0) {
-    console.error(`usage: npm run bench [-- ${Object.keys(MEASUREMENTS).join(' | ')}]`);
+    console.error(`usage: npm run bench [-- ${Object.keys(MEASUREMENTS).join(' | ')}] [--quick]`);
     return 2;
   }
   const rows: Row[] = [];

@@ -1,11 +1,11 @@
 /** Programs that write without end: what small pieces cost beside large ones, and how keys are answered then. */
 import { InlineCluster } from '../../host/inline';
 import { keyRows } from './keys';
-import { cpuSeconds, median, type Measurement, type Row } from './row';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
-const BYTES = 2_000_000;
+const BYTES = effort(2_000_000, 20_000);
 /** Times that each pair of commands is measured. */
-const PAIRS = 7;
+const PAIRS = effort(7);
 const PULL = 'docker pull -q alpine';
 const SECOND_US = 1_000_000;
 

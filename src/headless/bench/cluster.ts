@@ -2,14 +2,14 @@
  * How fast a whole cluster runs on one thread: 3 managers, 4 workers, 50 tasks, nothing else to do.
  */
 import { InlineCluster } from '../../host/inline';
-import { cpuSeconds, type Measurement } from './row';
+import { effort, cpuSeconds, type Measurement } from './row';
 
 const MANAGERS = ['node1', 'node2', 'node3'];
 const WORKERS = ['node4', 'node5', 'node6', 'node7'];
-const TASKS = 50;
+const TASKS = effort(50, 5);
 /** Virtual time for the tasks to start. */
 const SETTLE_US = 120_000_000;
-const MEASURED_US = 600_000_000;
+const MEASURED_US = effort(600_000_000, 10_000_000);
 
 function run(cluster: InlineCluster, node: string, command: string): string {
   const { stdout, stderr, exitCode } = cluster.exec(node, command);

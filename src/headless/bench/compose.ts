@@ -3,10 +3,10 @@ import { find } from '../clients/found';
 import { runRealConfig } from '../compose/real-config';
 import { runConfig, type ConfigCase } from '../compose/run-config';
 import { InlineCluster } from '../../host/inline';
-import { median, type Measurement } from './row';
+import { effort, median, type Measurement } from './row';
 
 const SERVICES = 100;
-const ROUNDS = 15;
+const ROUNDS = effort(15);
 
 function largeProject(): ConfigCase {
   const services = Array.from({ length: SERVICES }, (_item, at) =>

@@ -10,10 +10,9 @@ import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { build, preview } from 'vite';
 import { launchOptions } from './browser';
-import type { Row } from './row';
+import { effort, type Row } from './row';
 
-const PORT = 4177;
-const ROUNDS = 25;
+const ROUNDS = effort(25);
 const IMAGE_BYTES = 50_000_000;
 /** Megabytes of python:3.10's layers, which 50 MB are shared out by. */
 const PYTHON_LAYERS = [117, 48.4, 177, 587, 19.8, 54.8, 11.6];
@@ -51,12 +50,12 @@ export async function digestRows(): Promise<Row[]> {
   const server = await preview({
     ...options,
     build: { outDir },
-    preview: { host: '127.0.0.1', port: PORT, strictPort: true },
+    preview: { host: '127.0.0.1', port: 0 },
   });
   const browser = await chromium.launch(await launchOptions());
   try {
     const page = await browser.newPage();
-    await page.goto(`http://127.0.0.1:${PORT}/`);
+    await page.goto(server.resolvedUrls!.local[0]!);
     const what = 'tar and SHA-256 of a 50 MB image';
     return [
       {

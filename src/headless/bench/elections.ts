@@ -10,9 +10,9 @@ import {
   timeSpreads,
   type TimeoutRange,
 } from '../../experiments';
-import type { Measurement, Row } from './row';
+import { effort, type Measurement, type Row } from './row';
 
-const TRIALS = 1000;
+const TRIALS = effort(1000, 3);
 const [WIDTH, HEIGHT] = [72, 11];
 /** The graphs' left edge; the right one is where a trial is given up. */
 const SHORTEST_MS = 10;

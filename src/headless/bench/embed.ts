@@ -6,20 +6,21 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext, type CDPSession } from '@playwright/test';
-import { build, preview } from 'vite';
 import type { DrydockCluster } from '../../ui/embed/embed-api';
-import { launchOptions } from './browser';
-import { median, type Measurement } from './row';
+import { launchOptions, servePage } from './browser';
+import { effort, median, type Measurement } from './row';
 
-const PORT = 4181;
-const LOADS = 3;
-const TO_WARM_UP = 1;
+const LOADS = effort(3);
+const TO_WARM_UP = effort(1, 0);
 const QUIET_MS = 1000;
 
 /** Milliseconds until all clusters of the page are ready, and bytes of the heaps then. */
-async function load(context: BrowserContext): Promise<{ ms: number; bytes: number }> {
+async function load(
+  context: BrowserContext,
+  address: string,
+): Promise<{ ms: number; bytes: number }> {
   const page = await context.newPage();
-  await page.goto(`http://127.0.0.1:${PORT}/course.html`);
+  await page.goto(`${address}course.html`);
   const ms = await page.evaluate(async () => {
     await customElements.whenDefined('drydock-cluster');
     const all = [...document.querySelectorAll('drydock-cluster')] as DrydockCluster[];
@@ -55,20 +56,14 @@ async function heapsOf(session: CDPSession): Promise<number> {
 }
 
 export const measureEmbed: Measurement = async () => {
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
-  await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
+  const server = await servePage();
   const course = readFileSync('docs/examples/course-page.html', 'utf8');
-  writeFileSync(join(outDir, 'course.html'), course.replace('drydock/embed.js', 'embed.js'));
-  const server = await preview({
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: PORT, strictPort: true },
-  });
+  writeFileSync(join(server.outDir, 'course.html'), course.replace('drydock/embed.js', 'embed.js'));
   const profile = mkdtempSync(join(tmpdir(), 'drydock-profile-'));
   const context = await chromium.launchPersistentContext(profile, await launchOptions());
   try {
     const loads: Awaited<ReturnType<typeof load>>[] = [];
-    for (let i = 0; i < TO_WARM_UP + LOADS; i++) loads.push(await load(context));
+    for (let i = 0; i < TO_WARM_UP + LOADS; i++) loads.push(await load(context, server.address));
     const warm = loads.slice(TO_WARM_UP);
     const seconds = median(warm.map(({ ms }) => ms)) / 1000;
     const megabytes = median(warm.map(({ bytes }) => bytes)) / 2 ** 20;
@@ -80,6 +75,6 @@ export const measureEmbed: Measurement = async () => {
   } finally {
     await context.close();
     await server.close();
-    for (const dir of [outDir, profile]) rmSync(dir, { recursive: true, force: true });
+    rmSync(profile, { recursive: true, force: true });
   }
 };

@@ -1,14 +1,9 @@
 /** How soon the first `docker run node` of a visit answers: its image is pulled, and the language is fetched. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { chromium, type Browser, type Page } from '@playwright/test';
-import { build, preview } from 'vite';
-import { launchOptions } from './browser';
-import { median, type Measurement } from './row';
+import { launchOptions, servePage } from './browser';
+import { effort, median, type Measurement } from './row';
 
-const PORT = Number(process.env['DRYDOCK_PORT'] ?? 4178);
-const VISITS = 3;
+const VISITS = effort(3);
 
 const shows = (page: Page, pattern: RegExp) =>
   page.waitForFunction(
@@ -30,10 +25,13 @@ async function typed(page: Page, line: string, answer: RegExp): Promise<number> 
 }
 
 /** Of a browser that has kept nothing. A pull takes the time of a real one, so it is measured apart. */
-async function visit(browser: Browser): Promise<readonly [pull: number, run: number]> {
+async function visit(
+  browser: Browser,
+  address: string,
+): Promise<readonly [pull: number, run: number]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
-  await page.goto(`http://127.0.0.1:${PORT}/?nodes=1`);
+  await page.goto(`${address}?nodes=1`);
   await shows(page, /\[node1\] ~ [#$]/);
   await page.locator('.terminal-screen').first().click();
   const pull = await typed(
@@ -47,17 +45,11 @@ async function visit(browser: Browser): Promise<readonly [pull: number, run: num
 }
 
 export const measureFirstRun: Measurement = async () => {
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
-  await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
-  const server = await preview({
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: PORT, strictPort: true },
-  });
+  const server = await servePage();
   const browser = await chromium.launch(await launchOptions());
   try {
     const times: (readonly [number, number])[] = [];
-    for (let i = 0; i < VISITS; i++) times.push(await visit(browser));
+    for (let i = 0; i < VISITS; i++) times.push(await visit(browser, server.address));
     const told = (at: 0 | 1) => `${Math.round(median(times.map((each) => each[at])))} ms`;
     return [
       {
@@ -70,6 +62,5 @@ export const measureFirstRun: Measurement = async () => {
   } finally {
     await browser.close();
     await server.close();
-    rmSync(outDir, { recursive: true, force: true });
   }
 };

@@ -4,13 +4,13 @@
  */
 import { SECOND_US } from '../../base';
 import { Crowd } from '../../gossip';
-import { cpuSeconds, type Measurement } from './row';
+import { cpuSeconds, effort, type Measurement } from './row';
 
 /** Members, and virtual seconds that are long enough to be measured. */
 const SIZES = [
-  [10, 20_000],
-  [100, 2_000],
-  [1000, 400],
+  [10, effort(20_000)],
+  [100, effort(2_000)],
+  [1000, effort(400)],
 ] as const;
 
 export const measureGossip: Measurement = () => {

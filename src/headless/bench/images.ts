@@ -8,9 +8,9 @@ import { InlineCluster } from '../../host/inline';
 import { Disk, WallClock } from '../../kernel';
 import { digestRows } from './digest';
 import { treeOf } from './layer-tree';
-import { cpuSeconds, median, type Measurement, type Row } from './row';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
-const ROUNDS = 3;
+const ROUNDS = effort(3);
 const LOOKUPS = 200_000;
 /** A shell looks for the same names all along the PATH: few, so that no figure tells of memory's speed. */
 const MISSING = Array.from({ length: 64 }, (_, i) => `missing${i}`);

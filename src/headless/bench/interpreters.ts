@@ -11,9 +11,9 @@ import { node } from '../../guests/javascript';
 import { python } from '../../guests/python';
 import type { Program } from '../../kernel';
 import { Bench, Recorder } from '../../kernel/harness';
-import { median, type Measurement, type Row } from './row';
+import { effort, median, type Measurement, type Row } from './row';
 
-const ROUNDS = 5;
+const ROUNDS = effort(5);
 const textOf = (name: string) =>
   readFileSync(new URL(`interpreters/${name}`, import.meta.url), 'utf8');
 const LOADS = textOf('loads.js');

@@ -1,10 +1,10 @@
 /** How long a person waits for the answer to a key, and to ^C, while the cluster has much to do. */
 import { createHost } from '../../host/create';
-import { median, type Row } from './row';
+import { effort, median, type Row } from './row';
 
-const CONTAINERS = 50;
-const MACHINES = 50;
-const KEYS = 40;
+const CONTAINERS = effort(50, 2);
+const MACHINES = effort(50, 3);
+const KEYS = effort(40, 3);
 const KEY_EVERY_MS = 25;
 
 type Host = ReturnType<typeof createHost>;

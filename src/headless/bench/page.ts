@@ -7,21 +7,19 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromium, type BrowserContext } from '@playwright/test';
-import { build, preview } from 'vite';
-import { launchOptions } from './browser';
-import { median, type Measurement, type Row } from './row';
+import { launchOptions, servePage } from './browser';
+import { effort, median, type Measurement, type Row } from './row';
 
-const PORT = 4178;
-const LOADS = 9;
+const LOADS = effort(9);
 const QUIET_MS = 1000;
 /** Visits after which nothing is new to the browser. */
-const TO_WARM_UP = 2;
-const ADDRESS = `http://127.0.0.1:${PORT}/`;
+const TO_WARM_UP = effort(2, 0);
 
 /** Milliseconds to the first prompt, of a load in this context. */
-async function load(context: BrowserContext): Promise<number> {
+async function load(context: BrowserContext, address: string): Promise<number> {
   const page = await context.newPage();
-  await page.goto(ADDRESS, { waitUntil: 'commit' });
+  // The bare address shows newcomers a page without a terminal.
+  await page.goto(`${address}?nodes=3`, { waitUntil: 'commit' });
   const at = await page.waitForFunction(
     () => {
       const rows = document.querySelector('.terminal-screen .xterm-rows') as HTMLElement | null;
@@ -49,13 +47,7 @@ async function firstLoad(dist: string): Promise<{ page: number; workers: number 
 const kilobytes = (bytes: number) => `${Math.round(bytes / 1000)} kB`;
 
 export const measurePage: Measurement = async () => {
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
-  await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
-  const server = await preview({
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: PORT, strictPort: true },
-  });
+  const server = await servePage();
   const profile = mkdtempSync(join(tmpdir(), 'drydock-profile-'));
   const context = await chromium.launchPersistentContext(profile, {
     viewport: { width: 1440, height: 900 },
@@ -63,11 +55,11 @@ export const measurePage: Measurement = async () => {
   });
   try {
     await context.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
-    const cold = await load(context);
-    for (let i = 0; i < TO_WARM_UP; i++) await load(context);
+    const cold = await load(context, server.address);
+    for (let i = 0; i < TO_WARM_UP; i++) await load(context, server.address);
     const warm: number[] = [];
-    for (let i = 0; i < LOADS; i++) warm.push(await load(context));
-    const { page, workers } = await firstLoad(outDir);
+    for (let i = 0; i < LOADS; i++) warm.push(await load(context, server.address));
+    const { page, workers } = await firstLoad(server.outDir);
     const what = 'page load to the first prompt';
     return [
       { what: `${what}, warm, median of ${LOADS}`, value: ms(median(warm)), aim: 'under 1 s' },
@@ -79,7 +71,7 @@ export const measurePage: Measurement = async () => {
   } finally {
     await context.close();
     await server.close();
-    for (const dir of [outDir, profile]) rmSync(dir, { recursive: true, force: true });
+    rmSync(profile, { recursive: true, force: true });
   }
 };
 

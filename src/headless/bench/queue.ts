@@ -5,11 +5,11 @@
  */
 import FlatQueue from 'flatqueue';
 import { RandomStream, TimeQueue } from '../../base';
-import { cpuSeconds, median, type Measurement, type Row } from './row';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
 const PENDING = [1_000, 100_000, 1_000_000];
-const OPERATIONS = 500_000;
-const ROUNDS = 5;
+const OPERATIONS = effort(500_000, 1_000);
+const ROUNDS = effort(5);
 
 interface Queue {
   push(at: number, item: object): void;

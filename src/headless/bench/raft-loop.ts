@@ -3,7 +3,7 @@
  * entries, against a bare loop that keeps the same three logs without any protocol.
  */
 import { RandomStream } from '../../base';
-import { median } from './row';
+import { effort, median } from './row';
 import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../raft';
 
 const BYTES = 64;
@@ -158,7 +158,7 @@ export interface RaftFigure {
   readonly ratio: number;
 }
 
-const PAIRS = 9;
+const PAIRS = effort(9);
 
 /**
  * Batch 1 and 64. Each pair commits the same number of entries one after the other, so that what slows the

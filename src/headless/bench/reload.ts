@@ -2,23 +2,18 @@
  * How soon a reloaded page goes on: an hour with a swarm of three, a service, and `watch docker service ps` open
  * for twenty minutes of it. The run is typed in Node, opened as a file and reloaded in a headless Chromium.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { chromium, type Page } from '@playwright/test';
-import { build, preview } from 'vite';
 import { createHost } from '../../host/create';
 import type { HostTerminal } from '../../host';
 import { addressOf } from '../../ui/share/run-link';
-import { launchOptions } from './browser';
-import type { Measurement, Row } from './row';
+import { launchOptions, servePage } from './browser';
+import { effort, type Measurement, type Row } from './row';
 
-const PORT = 4176;
-const RELOADS = 3;
+const RELOADS = effort(3);
 const SECOND_US = 1_000_000;
 const KEY_US = 90_000;
-const WATCHED_S = 1200;
-const HOUR_S = 3600;
+const WATCHED_S = effort(1200, 10);
+const HOUR_S = effort(3600, 240);
 
 /** Types a whole hour, key by key. */
 async function recordHour(): Promise<string> {
@@ -74,18 +69,12 @@ async function arrival(page: Page): Promise<number> {
 
 export const measureReload: Measurement = async () => {
   const run = await recordHour();
-  const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
-  await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
-  const server = await preview({
-    logLevel: 'error',
-    build: { outDir },
-    preview: { host: '127.0.0.1', port: PORT, strictPort: true },
-  });
+  const server = await servePage();
   const browser = await chromium.launch(await launchOptions());
   try {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
     await page.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
-    await page.goto(`http://127.0.0.1:${PORT}/`);
+    await page.goto(`${server.address}?nodes=3`);
     await page.getByRole('button', { name: 'My runs' }).click();
     const buffer = Buffer.from(addressOf('http://x/', { run, lines: [] }));
     const file = { name: 'hour.txt', mimeType: 'text/plain', buffer };
@@ -113,6 +102,5 @@ export const measureReload: Measurement = async () => {
   } finally {
     await browser.close();
     await server.close();
-    rmSync(outDir, { recursive: true, force: true });
   }
 };

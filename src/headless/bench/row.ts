@@ -25,3 +25,9 @@ export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)]!;
 }
+
+/** `--quick` only shows that every benchmark still runs; its figures mean nothing. */
+export const IS_QUICK = process.argv.includes('--quick');
+
+/** A number of rounds or a size, and what `--quick` takes instead. */
+export const effort = (usual: number, quick = 1): number => (IS_QUICK ? quick : usual);

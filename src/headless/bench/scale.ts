@@ -5,17 +5,17 @@
 import { SECOND_US } from '../../base';
 import { Crowd } from '../../gossip';
 import { FakeCluster } from '../../swarm/scenarios/fake-cluster';
-import { cpuSeconds, type Measurement, type Row } from './row';
+import { effort, cpuSeconds, type Measurement, type Row } from './row';
 
 const NODES = [10, 100, 1000];
 const TASKS = [100, 1000, 10_000];
 /** In the largest swarm each node makes a full exchange every 180 s: after two, all is as it stays. */
-const WARM_UP_SECONDS = 360;
+const WARM_UP_SECONDS = effort(360, 3);
 /** What runs beside a measurement only adds to it: of many short ones the best counts. */
-const ROUNDS = 250;
+const ROUNDS = effort(250);
 const ROUND_SECONDS = 3;
 const WORKERS = 10;
-const TASK_SECONDS = 30;
+const TASK_SECONDS = effort(30);
 
 /**
  * CPU milliseconds a virtual second of a swarm of each size whose nodes know each other and have no news.

@@ -10,14 +10,14 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { startDockerHost } from '../../backend/proofs/docker-host';
-import type { Measurement, Row } from './row';
+import { IS_QUICK, effort, type Measurement, type Row } from './row';
 
 const SERVE = fileURLToPath(new URL('../serve.ts', import.meta.url));
 const PORT = 23790;
-const CONTAINERS = 100;
-const LISTS = 100;
-const SERVICES = 50;
-const CLIENTS = 200;
+const CONTAINERS = effort(100, 3);
+const LISTS = effort(100, 3);
+const SERVICES = effort(50, 3);
+const CLIENTS = effort(200, 3);
 /** At speed 1 a container takes as long to make as it was seen to take on a real machine. */
 const FAST = 20;
 
@@ -128,6 +128,7 @@ async function simulated(speed: number): Promise<Readonly<Record<string, number>
 }
 
 async function real(): Promise<Readonly<Record<string, number>>> {
+  if (IS_QUICK) throw new Error('--quick starts none');
   const folder = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
   const host = await startDockerHost(folder, 'bench');
   const engine = new Engine({ socketPath: join(folder, 'docker.sock') });
