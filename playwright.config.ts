@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
-import { THIRDS } from './e2e/thirds';
-import { inTurn } from './src/headless/turn';
+import { FULL_ONLY, THIRDS } from './e2e/thirds';
+import { isFull, sample } from './src/headless/suite/sample';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];
 const port = process.env['DRYDOCK_PORT'] ?? '4179';
@@ -10,11 +10,15 @@ const address = `http://127.0.0.1:${port}`;
 const LONG = [
   ['big-image', 'gossip', 'hash', 'image-lab', 'written-site'],
   ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
-  ['beyond', 'compose', 'every-lab', 'lab', 'own-labs', 'real-guide'],
+  ['beyond', 'compose', 'lab', 'own-labs', 'real-guide'],
 ];
-const now = inTurn(LONG);
-const later = LONG.filter((share) => !now.includes(share)).flat();
-const laterTags = THIRDS.filter((tag) => !inTurn(THIRDS).includes(tag));
+const now = sample('thirds of the long browser tests', THIRDS, { oneIn: 3, oneInFull: 3 });
+const later = LONG.filter((_files, third) => !now.includes(THIRDS[third]!)).flat();
+const isSampling = process.env['DRYDOCK_TURN'] !== undefined && !isFull();
+const laterTags = [
+  ...THIRDS.filter((tag) => !now.includes(tag)),
+  ...(isSampling ? [FULL_ONLY.tag] : []),
+];
 
 /** Chromium draws its own toolbar as web pages, anew for each test: a second of processor time that nobody sees. */
 const UNSEEN = [
@@ -41,7 +45,7 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   // They wait for virtual time as much as for the processor.
   workers: 2,
-  // A busy machine can hold a page up for long; what fails twice fails.
+  // A busy machine can stall a page. The test driver names every test that needed its retry.
   retries: 1,
   fullyParallel: true,
   reporter: 'list',
@@ -63,7 +67,7 @@ export default defineConfig({
     },
   },
   webServer: {
-    command: `npx vite preview --host 127.0.0.1 --port ${port} --strictPort`,
+    command: `node node_modules/vite/bin/vite.js preview --host 127.0.0.1 --port ${port} --strictPort`,
     url: address,
     reuseExistingServer: false,
   },

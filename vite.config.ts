@@ -10,6 +10,7 @@ import { offlinePlan } from './src/headless/build/offline-plan.ts';
 import { makeMissingPacks } from './src/headless/generate/packs.ts';
 import { generateSources } from './src/headless/generate/sources.ts';
 import { nameOfFiles } from './src/headless/machines/name.ts';
+import { LongestFirst } from './src/headless/suite/longest-first.ts';
 
 /** Loaded by itself on every visit, though not from the first script, which has to start the cluster. */
 const SOON = ['src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
@@ -136,6 +137,7 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     maxWorkers: 2,
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         extends: true,

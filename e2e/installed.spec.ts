@@ -1,15 +1,23 @@
-/** Drydock installed from a package and from a git address: started, and a swarm formed in its page. */
-import { expect, test } from '@playwright/test';
+/** Drydock installed from a tarball and from a git URL, and started in a fresh clone: each forms a swarm in the page. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, test, type Page } from '@playwright/test';
+import { nameOfCommit } from '../src/headless/machines/name';
 import { Installed, ROOT } from './installed';
+import type { Program } from './program';
 import { openPage, type } from './terminal';
+import { FULL_ONLY, inThird } from './thirds';
 
-/** npm clones, builds and packs meanwhile. */
-const PATIENCE_MS = 600_000;
-
+const GOLDEN = join(ROOT, 'e2e/golden/332bc3f9');
+const DRYDOCK = 'npm exec --no -- drydock';
 const TEST = `import { startSwarm } from 'drydock-swarm';
   const swarm = await startSwarm({ nodes: 1, managers: 1, speed: 0 });
   console.log((await swarm.exec("docker node ls --format '{{.Hostname}}'")).stdout);
   await swarm.stop();`;
+
+// npm clones, installs and builds meanwhile.
+test.describe.configure({ timeout: 1_200_000 });
 
 let installed: Installed;
 test.beforeEach(() => {
@@ -17,17 +25,67 @@ test.beforeEach(() => {
 });
 test.afterEach(() => installed.remove());
 
-for (const [name, what] of [
-  ['a package', () => installed.pack()],
-  ['a git address', () => `git+file://${ROOT}`],
-] as const) {
-  test(`installed from ${name}, it forms a swarm`, async ({ page }) => {
-    test.setTimeout(PATIENCE_MS);
-    installed.install(what());
-    const [, address] = await installed.start(/ready at (http:\S+)/, '--port', '0');
-    await openPage(page, `${address}?nodes=3`);
-    await type(page, 'node1', 'docker swarm init', 'Swarm initialized');
-    await type(page, 'node1', 'docker node ls', 'Leader');
-    expect(installed.run(TEST).trim()).toBe('node1');
-  });
+async function formsSwarm(page: Page, server: Program): Promise<void> {
+  const [, address] = await server.prints(/ready at (http:\S+)/);
+  await openPage(page, `${address}?nodes=3`);
+  await type(page, 'node1', 'docker swarm init', 'Swarm initialized');
+  await type(page, 'node1', 'docker node ls', 'Leader');
+  await page.close();
 }
+
+async function works(page: Page): Promise<void> {
+  await formsSwarm(page, installed.start(`${DRYDOCK} --port 0 --no-open`));
+  expect(installed.node('--input-type=module', '--eval', TEST).trim()).toBe('node1');
+}
+
+test('installed from a tarball, it forms a swarm', async ({ page }) => {
+  installed.installTarball(installed.pack(ROOT, '--ignore-scripts'));
+  await works(page);
+});
+
+test(
+  'installed from a git URL, it forms a swarm and runs what 332bc3f9 ran',
+  FULL_ONLY,
+  async ({ page }) => {
+    installed.install(`--prefer-offline "git+${pathToFileURL(ROOT).href}"`);
+    await works(page);
+
+    installed.copy(join(GOLDEN, 'program.test.mjs'), 'program.test.mjs');
+    const report = installed.node('--test', '--test-reporter=tap', 'program.test.mjs');
+    expect(report).toContain('# pass 3\n# fail 0');
+
+    installed.copy(join(GOLDEN, 'own-lab'), 'own-lab');
+    const labs = installed.start(`${DRYDOCK} labs own-lab`);
+    expect(await labs.ended, labs.output).toBe(0);
+    expect(labs.output).toMatch(/\n2 proved, 0 failed\n$/);
+  },
+);
+
+test(
+  'npm pack works in a fresh clone',
+  { tag: [FULL_ONLY.tag, inThird(0).tag] },
+  async ({ page }) => {
+    installed.installTarball(installed.pack(installed.clone()));
+    await works(page);
+  },
+);
+
+test(
+  'npm start works in a fresh clone',
+  { tag: [FULL_ONLY.tag, inThird(1).tag] },
+  async ({ page }) => {
+    await formsSwarm(page, installed.start('npm start -- --port 0', installed.clone()));
+  },
+);
+
+test(
+  'the last commit can be kept as a release',
+  { tag: [FULL_ONLY.tag, inThird(2).tag] },
+  async () => {
+    const clone = installed.clone();
+    const keep = installed.start('npm ci --loglevel=error && npm run keep-machines -- HEAD', clone);
+    expect(await keep.ended, keep.output).toBe(0);
+    const archive = `src/headless/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
+    expect(existsSync(join(clone, archive))).toBe(true);
+  },
+);

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
-import { shareOf } from '../src/headless/share';
+import { sample } from '../src/headless/suite/sample';
 import { readRun } from '../src/ui/share/read-run';
 import { addressOf, type SharedRun } from '../src/ui/share/run-link';
 import { front, openPage, prompt, rows, shows, type } from './terminal';
@@ -29,7 +29,8 @@ function lastLines(folder: string, node: string): string {
   );
 }
 
-for (const name of shareOf(RUNS, RUNS.length, (each) => each))
+const ONE = { oneIn: RUNS.length, oneInFull: RUNS.length };
+for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
   test(`an old link shows what it showed: ${name}`, async ({ page }) => {
     const folder = `${FOLDER}/${name}`;
     await openPage(page, `/${hashOf(linkIn(folder))}`);

@@ -85,37 +85,42 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   await expect(page).toHaveURL(/\?lab=01-first-container$/);
 });
 
-test('a moment of a failure is passed on as a link, and as a film', async ({ page, context }) => {
-  test.skip(process.env['DRYDOCK_SHARE'] !== 'all', 'a film takes its time');
-  test.setTimeout(480_000);
-  const words = 'Who <b>leads</b> now?';
-  await page.goto('./?nodes=3&stage=leader-crash');
-  await expect(page.getByText('Press → to begin')).toBeVisible({ timeout: 120_000 });
-  await press(page, 'PageDown', 'x', 'PageDown');
-  await expect(caption(page)).toContainText(/node[23] leads now/);
-  await expect(page.getByText('time stands')).toBeVisible();
-  await accessible(page);
-  const end = (await page.locator('.bar-clock').textContent())!;
-  await press(page, 's');
-  await page.getByLabel('Caption').fill(words);
-  await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
-  const link = await page.getByLabel('Link to this run').inputValue();
+test(
+  'a moment of a failure is passed on as a link, and as a film',
+  inThird(1),
+  async ({ page, context }) => {
+    test.setTimeout(480_000);
+    const words = 'Who <b>leads</b> now?';
+    await page.goto('./?nodes=3&stage=leader-crash');
+    await expect(page.getByText('Press → to begin')).toBeVisible({ timeout: 120_000 });
+    await press(page, 'PageDown', 'x', 'PageDown');
+    await expect(caption(page)).toContainText(/node[23] leads now/);
+    await expect(page.getByText('time stands')).toBeVisible();
+    await accessible(page);
+    const end = (await page.locator('.bar-clock').textContent())!;
+    await press(page, 's');
+    await page.getByLabel('Caption').fill(words);
+    await expect(page.getByLabel('Link to this run')).toHaveValue(/#run=/);
+    const link = await page.getByLabel('Link to this run').inputValue();
 
-  const saved = page.waitForEvent('download', { timeout: 120_000 });
-  await page.getByRole('button', { name: 'Save as a film' }).click();
-  const film = readFileSync(await (await saved).path()).toString('base64');
-  const { width, change } = await page.evaluate(watch, film);
-  expect(width).toBe(1280);
-  expect(change).toBeGreaterThan(1000);
-  await expect(caption(page)).toContainText(/node[23] leads now/);
-  await page.close();
+    const saved = page.waitForEvent('download', { timeout: 120_000 });
+    await page.getByRole('button', { name: 'Save as a film' }).click();
+    const film = readFileSync(await (await saved).path()).toString('base64');
+    const { width, change } = await page.evaluate(watch, film);
+    expect(width).toBe(1280);
+    expect(change).toBeGreaterThan(1000);
+    await expect(caption(page)).toContainText(/node[23] leads now/);
+    await page.close();
 
-  const other = await context.newPage();
-  await other.goto(link);
-  await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
-  await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
-  await expect(other.locator('.stage-time')).toHaveText(`time stands ${end}`, { timeout: 120_000 });
-});
+    const other = await context.newPage();
+    await other.goto(link);
+    await expect(caption(other)).toHaveText(words, { timeout: 120_000 });
+    await expect(other.getByRole('region', { name: 'Raft' })).toBeVisible();
+    await expect(other.locator('.stage-time')).toHaveText(`time stands ${end}`, {
+      timeout: 120_000,
+    });
+  },
+);
 
 /** Plays a film in the page: its width, and how many colour values differ between its first and last picture. */
 async function watch(film: string): Promise<{ width: number; change: number }> {

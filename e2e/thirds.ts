@@ -1,4 +1,8 @@
-/** A long test in a file of short ones: `npm test` plays it when its third has the turn (headless/turn.ts). */
+/** Tags that decide when a long browser test runs (playwright.config.ts). */
 export const THIRDS = ['@first-third', '@second-third', '@last-third'] as const;
 
+/** The test runs on every third turn. */
 export const inThird = (third: 0 | 1 | 2) => ({ tag: THIRDS[third] });
+
+/** The test runs in every `npm test -- --full`, and never in plain `npm test`. */
+export const FULL_ONLY = { tag: '@full-only' };

@@ -46,15 +46,18 @@ describe('the real client and ours say the same over the same answers', () => {
 /** What docker 20.10.24 (Debian) printed, one file a noun: a line `$ docker ... --help`, then its output. */
 const HELP = new URL('./testdata/help/', import.meta.url);
 
-test.each(readdirSync(HELP))('--help is that of 20.10: %s', (file) => {
-  const golden = readFileSync(new URL(file, HELP), 'utf8');
-  let printed = '';
-  for (const [line, path = ''] of golden.matchAll(/^\$ docker (.*--help)\n/gm)) {
-    const environment = { env: { HOME: '/nonexistent' }, answer: () => ({ status: 500 }) };
-    printed += line + runDocker(path.split(' '), environment).stdout;
-  }
-  expect(printed).toBe(golden);
-});
+test.each(readdirSync(HELP).filter((file) => !file.startsWith('.')))(
+  '--help is that of 20.10: %s',
+  (file) => {
+    const golden = readFileSync(new URL(file, HELP), 'utf8');
+    let printed = '';
+    for (const [line, path = ''] of golden.matchAll(/^\$ docker (.*--help)\n/gm)) {
+      const environment = { env: { HOME: '/nonexistent' }, answer: () => ({ status: 500 }) };
+      printed += line + runDocker(path.split(' '), environment).stdout;
+    }
+    expect(printed).toBe(golden);
+  },
+);
 
 /** What `--help` of 28 printed on a machine outside of a swarm. */
 const RECORDED = new URL('../../e2e/recordings/transcript-28/', import.meta.url);

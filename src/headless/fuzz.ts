@@ -50,6 +50,7 @@ const { values, positionals } = parseArgs({
     child: { type: 'boolean', default: false },
     texts: { type: 'string' },
     planted: { type: 'boolean', default: false },
+    help: { type: 'boolean', short: 'h', default: false },
   },
 });
 
@@ -138,7 +139,8 @@ function runPlants(): number {
 const kinds = positionals.length > 0 ? positionals : KINDS;
 const unknown = kinds.some((kind) => !KINDS.includes(kind));
 
-if (!(from >= 0) || !(to >= from) || !(lines >= 1) || unknown) {
+if (values.help) console.log(USAGE);
+else if (!(from >= 0) || !(to >= from) || !(lines >= 1) || unknown) {
   console.error(USAGE);
   process.exitCode = 2;
 } else if (values.child) {

@@ -1,7 +1,7 @@
 /** Installs what is missing: the packages of the lock file, and a browser when tests need one. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix, win32 } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -21,44 +21,67 @@ export function installPackages() {
   const isThere = (path) => found[path] === wanted[path] && existsSync(join(root, path));
   if (Object.keys(wanted).every(isThere)) return;
   console.log('Installing packages ...');
-  execFileSync('npm', ['ci', '--no-audit', '--no-fund', '--loglevel=error'], {
-    cwd: root,
-    stdio: 'inherit',
-  });
+  // Through a shell, because npm is a batch file on Windows. The flags undo what an outer `npm pack --dry-run` or
+  // `npm install --global` passes down, and keep `prepare` from starting another build.
+  const flags = '--ignore-scripts --include=dev --no-global --no-dry-run --no-audit --no-fund';
+  execSync(`npm ci ${flags} --loglevel=error`, { cwd: root, stdio: 'inherit' });
 }
 
-const SYSTEM_BROWSERS = [
-  '/usr/bin/chromium',
-  '/usr/bin/chromium-browser',
-  '/usr/bin/google-chrome',
-];
-
-/** Path of a browser of the system, if there is one. */
-export function systemBrowser() {
-  return SYSTEM_BROWSERS.find((path) => existsSync(path));
-}
-
-/** A browser for the tests: Playwright's own, else the system's, else Debian's package. */
-export async function findBrowser() {
-  const { chromium } = await import('@playwright/test');
-  try {
-    const browser = await chromium.launch();
-    await browser.close();
-    return undefined;
-  } catch {
-    // Playwright's browser is not here.
+/** The places where Chrome, Chromium or Edge may be installed, most likely first. */
+export function browserCandidates(platform, env) {
+  if (platform === 'win32') {
+    const folders = [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA].filter(Boolean);
+    const programs = [
+      'Google/Chrome/Application/chrome.exe',
+      'Chromium/Application/chrome.exe',
+      'Microsoft/Edge/Application/msedge.exe',
+    ];
+    return programs.flatMap((program) => folders.map((folder) => win32.join(folder, program)));
   }
-  const found = systemBrowser();
-  if (found) return found;
+  if (platform === 'darwin') {
+    const folders = ['/Applications', `${env.HOME}/Applications`];
+    return ['Google Chrome', 'Chromium', 'Microsoft Edge'].flatMap((name) =>
+      folders.map((folder) => `${folder}/${name}.app/Contents/MacOS/${name}`),
+    );
+  }
+  const folders = [...(env.PATH ?? '').split(':').filter(Boolean), '/usr/bin'];
+  return [
+    'chromium',
+    'chromium-browser',
+    'google-chrome',
+    'google-chrome-stable',
+    'microsoft-edge',
+  ].flatMap((name) => folders.map((folder) => posix.join(folder, name)));
+}
+
+const systemBrowser = () =>
+  browserCandidates(process.platform, process.env).find((path) => existsSync(path));
+
+/**
+ * The path of a browser for the tests, or undefined for Playwright's own. If there is none, it installs Debian's
+ * Chromium (as root) or else Playwright's.
+ */
+export async function findBrowser() {
+  if (process.env.DRYDOCK_BROWSER) return process.env.DRYDOCK_BROWSER;
+  const { chromium } = await import('@playwright/test');
+  const hasOwn = () =>
+    chromium.launch().then(
+      (browser) => browser.close().then(() => true),
+      () => false,
+    );
+  if (await hasOwn()) return undefined;
+  if (systemBrowser()) return systemBrowser();
   console.log('Installing Chromium ...');
-  const apt = (...args) =>
-    spawnSync('apt-get', args, {
-      stdio: 'inherit',
-      env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' },
-    });
-  apt('update', '-qq');
-  apt('install', '-y', '-qq', '--no-install-recommends', 'chromium');
-  const installed = systemBrowser();
-  if (!installed) throw new Error('No browser: install Chromium and run npm test again.');
-  return installed;
+  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
+  const run = (program, ...args) => spawnSync(program, args, { stdio: 'inherit', env });
+  if (process.platform === 'linux' && process.getuid() === 0) {
+    run('apt-get', 'update', '-qq');
+    run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', 'chromium');
+    if (systemBrowser()) return systemBrowser();
+  }
+  run(process.execPath, join(root, 'node_modules/@playwright/test/cli.js'), 'install', 'chromium');
+  if (await hasOwn()) return undefined;
+  throw new Error(
+    'No browser found. Install Chrome, Chromium or Edge, or set DRYDOCK_BROWSER to its path.',
+  );
 }

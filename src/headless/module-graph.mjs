@@ -1,11 +1,14 @@
 /** Which module imports which, as the bundler's own parser reads it. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import { parseSync } from 'vite';
+import { normalizePath, parseSync } from 'vite';
 import { root } from './install.mjs';
+
+const nameOf = (path) => normalizePath(relative(root, path));
 
 function* sources(dir) {
   for (const entry of readdirSync(dir, { withFileTypes: true })) {
+    if (entry.name.startsWith('.')) continue;
     const path = join(dir, entry.name);
     if (entry.isDirectory()) yield* sources(path);
     else if (/\.(tsx?|mjs)$/.test(entry.name)) yield path;
@@ -47,9 +50,9 @@ export function readModules(folders) {
   for (const path of folders.flatMap((folder) => [...sources(join(root, folder))])) {
     const imports = importsOf(path).map(({ specifier, runs }) => {
       const target = resolve(path, specifier);
-      return { specifier, runs, to: target && relative(root, target) };
+      return { specifier, runs, to: target && nameOf(target) };
     });
-    modules.set(relative(root, path), imports);
+    modules.set(nameOf(path), imports);
   }
   return modules;
 }

@@ -3,7 +3,6 @@
  * typed as it stands there, and each of its checks has to fail before and to hold afterwards. A lab of which the
  * guide says that a step cannot be done has to hold up to that step, and to fail there.
  */
-import { readdirSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../labs/real-limits';
 import { proveLab } from '../labs/writing';
@@ -11,14 +10,14 @@ import { Checks } from '../backend/proofs/checks';
 import { makeRoom, withGround } from '../backend/proofs/proof-room';
 import { realMachines } from '../backend/proofs/real-machines';
 import type { Prepared } from '../backend/room/prepare';
-import { LABS, ownLab } from './own-labs';
+import { ownLab, ownLabIds } from './own-labs';
 
 /** Most of a lab's time is waiting; but on a host that others keep busy, its health checks would come late. */
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 
 const checks = new Checks();
 const named = process.argv.slice(2);
-const waiting = named.length > 0 ? named : readdirSync(LABS).toSorted();
+const waiting = named.length > 0 ? named : ownLabIds();
 await withGround(async (ground) => {
   const playOn = async () => {
     for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {

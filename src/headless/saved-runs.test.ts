@@ -1,17 +1,20 @@
-/** Runs that people saved with an earlier release open whole, to the last bit, with that release's machines. */
+/** Runs saved with an earlier release replay exactly on that release's simulator build. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { decodeUtf8, NO_BYTES } from '../base';
 import { createHost } from '../host/create';
 import { installWorkers } from '../host/node/worker-threads';
 import type { SimulatedHost } from '../host/sim-host';
-import { runFrom } from '../ui/share/run-link';
-import { shareOf } from './share';
-import { inTurn } from './turn';
+import { readRun } from '../ui/share/read-run';
+import type { SharedRun } from '../ui/share/run-link';
+import { sample } from './suite/sample';
 
-const FOLDER = join(import.meta.dirname, '../../e2e/golden/752ef0b');
-const RUNS = readdirSync(FOLDER).filter((name) => !name.includes('.'));
+const GOLDEN = join(import.meta.dirname, '../../e2e/golden');
+const runsOf = (release: string) =>
+  readdirSync(join(GOLDEN, release)).filter((name) => /^\d\d-/.test(name));
+const read = (...path: string[]) => readFileSync(join(GOLDEN, ...path), 'utf8');
 
 type Lists = Readonly<Record<string, readonly string[]>>;
 interface Expected {
@@ -103,25 +106,48 @@ function toldBy(host: SimulatedHost): ReadonlySet<string> {
   return told;
 }
 
-test.each(inTurn(shareOf(RUNS, 2, String)))('%s', async (name) => {
-  const read = (file: string) => readFileSync(join(FOLDER, name, file), 'utf8');
+async function open(link: string) {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
   hosts.push(host);
   const told = toldBy(host);
   await host.start();
-  const shared = runFrom(
-    read('link.txt')
-      .replace(/^[^#]*/, '')
-      .trim(),
-  );
-  expect(await host.loadRun(shared!.run)).toBe(true);
-  const { state, traceHash } = JSON.parse(read('expected.json')) as Expected;
-  expect(await host.traceHash()).toBe(traceHash);
-  expect([...told]).toEqual(expect.arrayContaining([...(TOLD[name] ?? [])]));
-  for (const file of readdirSync(join(FOLDER, name))
-    .filter((each) => each.endsWith('.screen'))
-    .sort())
-    expect(await printedIn(host, file.split('.')[0]!), file).toBe(read(file));
-  for (const [node, lists] of Object.entries(state))
-    expect(await stateOf(host, node), node).toEqual(lists);
-});
+  expect(await host.loadRun((readRun(link) as SharedRun).run)).toBe(true);
+  expect(host.isOlder).toBe(true);
+  return { host, told };
+}
+
+test.each(sample('golden runs of 752ef0b', runsOf('752ef0b'), { oneIn: 8 }))(
+  '752ef0b: %s',
+  async (name) => {
+    const { host, told } = await open(read('752ef0b', name, 'link.txt'));
+    const { state, traceHash } = JSON.parse(read('752ef0b', name, 'expected.json')) as Expected;
+    expect(await host.traceHash()).toBe(traceHash);
+    expect([...told]).toEqual(expect.arrayContaining([...(TOLD[name] ?? [])]));
+    const files = readdirSync(join(GOLDEN, '752ef0b', name));
+    for (const file of files.filter((each) => each.endsWith('.screen')).sort())
+      expect(await printedIn(host, file.split('.')[0]!), file).toBe(read('752ef0b', name, file));
+    for (const [node, lists] of Object.entries(state))
+      expect(await stateOf(host, node), node).toEqual(lists);
+  },
+);
+
+const LINKS = [
+  ...runsOf('332bc3f9').map((name) => [`${name}/link.txt`, name] as const),
+  ['browser/my-runs-export.txt', '05-lab-half-done'] as const,
+];
+
+test.each(sample('golden runs of 332bc3f9', LINKS, { oneIn: 7 }))(
+  '332bc3f9: %s',
+  async (file, name) => {
+    const { host } = await open(read('332bc3f9', file));
+    const { shows, traceHash } = JSON.parse(read('332bc3f9', name, 'expected.json')) as {
+      readonly traceHash: string;
+      readonly shows: Lists;
+    };
+    expect(await host.traceHash()).toBe(traceHash);
+    for (const [node, lines] of Object.entries(shows)) {
+      const screen = stripVTControlCharacters(await printedIn(host, node));
+      for (const line of lines) expect(screen).toContain(line);
+    }
+  },
+);

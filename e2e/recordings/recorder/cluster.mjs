@@ -2,10 +2,11 @@
 import { spawn, execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 export const sleep = (ms) => new Promise((r) => setTimeout(r, ms));
 const sh = (cmd) =>
   execFileSync('sh', ['-c', cmd], { stdio: ['ignore', 'pipe', 'pipe'] }).toString();
-const here = path.dirname(new URL(import.meta.url).pathname);
+const here = path.dirname(fileURLToPath(import.meta.url));
 
 export class Cluster {
   constructor({ prefix, dir, count, assets, hub = true, daemonArgs = [] }) {

@@ -2,9 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { spawn } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
 const BASE = +(process.env.LANEBASE || 0);
 const [, , W, A, LANES = '2', FILTER = '.', ROUND = '1'] = process.argv;
-const here = path.dirname(new URL(import.meta.url).pathname);
+const here = path.dirname(fileURLToPath(import.meta.url));
 const dirs = (process.env.SCENARIOS || path.join(here, '../transcript/scenarios')).split(':');
 const OUT = process.env.OUT || path.join(here, '../transcript');
 const re = new RegExp(FILTER);

@@ -6,7 +6,7 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build, transformWithOxc, type Plugin } from 'vite';
+import { build, normalizePath, transformWithOxc, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = join(ROOT, '.cache/built-tests');
@@ -39,9 +39,10 @@ interface Options {
 
 export function builtTests({ setup, unbuilt, define }: Options): Plugin {
   const tests = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file}`)
-    .filter((file) => TEST.test(file) && !unbuilt.includes(file));
-  const entries = new Set([setup, ...tests].map((file) => join(ROOT, file)));
+    .map((file) => normalizePath(`src/${file}`))
+    .filter((file) => TEST.test(file) && !file.includes('/.') && !unbuilt.includes(file));
+  const idOf = (file: string) => normalizePath(join(ROOT, file));
+  const entries = new Set([setup, ...tests].map(idOf));
   let built: Promise<unknown> | undefined;
   return {
     name: 'drydock-built-tests',
@@ -51,7 +52,7 @@ export function builtTests({ setup, unbuilt, define }: Options): Plugin {
       await (built ??= buildAll([...entries], define));
       const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
       // The setup has to run again for each file of a worker; what it imports is there once.
-      const again = id === join(ROOT, setup) ? " + '?' + crypto.randomUUID()" : '';
+      const again = id === idOf(setup) ? " + '?' + crypto.randomUUID()" : '';
       return `await import(/* @vite-ignore */ ${JSON.stringify(pathToFileURL(file).href)}${again});`;
     },
   };

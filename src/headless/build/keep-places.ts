@@ -1,6 +1,6 @@
 /** For bundles that run in Node: a program still finds the files that lie beside its source, and starts built ones. */
 import { basename, join, relative } from 'node:path';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** All that it does is to make a thread able to load TypeScript. */
@@ -18,7 +18,7 @@ export const keepPlaces = (started: readonly string[], folder: string): Plugin =
     handler(code, id) {
       const told = code
         .replace(SCRIPT, (_all, path: string) => {
-          const named = relative(ROOT, join(id, '..', path));
+          const named = normalizePath(relative(ROOT, join(id, '..', path)));
           const script = named === READIES.from ? READIES.to : named;
           if (!started.includes(script))
             this.error(`${relative(ROOT, id)} starts ${script}, which is not built`);
@@ -26,7 +26,10 @@ export const keepPlaces = (started: readonly string[], folder: string): Plugin =
         })
         // A worker that starts others like itself.
         .replaceAll('new Worker(import.meta.url', 'new Worker(BUILT_FILE')
-        .replaceAll('import.meta.url', `new URL('${relative(folder, id)}', BUILT_FILE).href`)
+        .replaceAll(
+          'import.meta.url',
+          `new URL('${normalizePath(relative(folder, id))}', BUILT_FILE).href`,
+        )
         .replaceAll('BUILT_FILE', 'import.meta.url');
       return { code: told, map: null };
     },

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Plugin, Rolldown } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 const SCRIPT = 'sw.js';
 /** Kept once they are asked for: machines of older releases, packages, and the cluster on the page's own thread. */
@@ -47,8 +47,10 @@ export function offlinePlan(): Plugin {
           : [];
         for (const file of beside) {
           const path = join(file.parentPath, file.name);
-          const name = relative(publicDir, path);
-          if (file.isFile() && !ON_DEMAND.test(name)) contents.set(name, readFileSync(path));
+          const name = normalizePath(relative(publicDir, path));
+          // Web servers hide dot files such as .DS_Store, and one missing file fails the whole install.
+          const isPublished = file.isFile() && !file.name.startsWith('.');
+          if (isPublished && !ON_DEMAND.test(name)) contents.set(name, readFileSync(path));
         }
         const seldom = seldomLoaded(bundle);
         const files = [...contents.keys()].filter(

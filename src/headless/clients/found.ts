@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 
 export const FOLDER =
   process.env['DRYDOCK_CLIENTS'] ?? join(homedir(), '.cache', 'drydock-clients');
@@ -14,7 +14,7 @@ const CONDA = `micromamba create -y -p ${FOLDER}`;
 const PLACES = [
   join(FOLDER, 'conda', 'bin'),
   join(FOLDER, 'compose2', 'bin'),
-  ...(process.env['PATH'] ?? '').split(':'),
+  ...(process.env['PATH'] ?? '').split(delimiter),
   '/usr/libexec/docker/cli-plugins',
   '/usr/lib/docker/cli-plugins',
 ];

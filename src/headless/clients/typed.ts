@@ -6,7 +6,6 @@ import { createHost } from '../../host/create';
 import type { SimulatedHost } from '../../host/sim-host';
 import { compare } from '../oracle/compare/transcripts.mjs';
 import type { OracleRunner } from '../oracle/runner';
-import { shareOf } from '../share';
 import { withoutChance } from './compose/chance';
 import { Ids, NODE, setUp, typedIn, type Place, type SceneName } from './scene';
 
@@ -92,7 +91,7 @@ function roundsOf(content: unknown): readonly TypedRound[] | undefined {
   return Array.isArray(content) && content.every(isRound) ? content : undefined;
 }
 
-export const runTypedFile: OracleRunner = async (file, content, { only, oneIn, write, print }) => {
+export const runTypedFile: OracleRunner = async (file, content, { only, pick, write, print }) => {
   const rounds = roundsOf(content);
   if (!rounds) return undefined;
   const asked = rounds.filter(
@@ -101,7 +100,7 @@ export const runTypedFile: OracleRunner = async (file, content, { only, oneIn, w
   let passed = 0;
   const failures: string[] = [];
   const answers: TypedRound[] = [];
-  for (const round of shareOf(asked, oneIn ?? 1, ({ name }) => name)) {
+  for (const round of pick(asked)) {
     const { ours, count } = await compareRound(round, print);
     passed += count.passed;
     failures.push(...count.failures.map((step) => `${round.name} ${step}`));

@@ -1,11 +1,12 @@
 /** The answers that the real program gave, kept in the repository; they are played without it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
+import { fileURLToPath } from 'node:url';
 import { Fingerprint } from '../../base';
 import { generateCase } from './generate';
 import { ordinaryCases, type NamedCase } from './ordinary';
 
-export const FOLDER = new URL('../../../e2e/recordings/compose', import.meta.url).pathname;
+export const FOLDER = fileURLToPath(new URL('../../../e2e/recordings/compose', import.meta.url));
 const FILE = `${FOLDER}/answers.json.gz`;
 /** Generated files whose answers are kept. */
 const GENERATED = 400;

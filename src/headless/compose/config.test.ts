@@ -1,6 +1,6 @@
 /** `docker compose config` gives what the real program gave for the same files. */
 import { expect, test } from 'vitest';
-import { shareOf } from '../share';
+import { sample } from '../suite/sample';
 import { allCases, keyOf, readAnswers } from './answers';
 import { answerText, knownDifference } from './compare';
 import { runConfig } from './run-config';
@@ -14,7 +14,12 @@ test('every case has a recorded answer', () => {
   expect(cases.map(keyOf).filter((key) => !(key in answers))).toEqual([]);
 });
 
-test.each(shareOf(allCases(), 5, ({ name }) => name))('$name', (each) => {
+const PLAYED = sample('recordings, compose config', allCases(), {
+  oneIn: 5,
+  pathOf: () => 'e2e/recordings/compose',
+});
+
+test.each(PLAYED)('$name', (each) => {
   const ours = answerText(each, runConfig(each));
   const seen = answers[keyOf(each)]!;
   if (!seen.includes(ours) && knownDifference(each) === undefined) expect(ours).toBe(seen[0]);

@@ -4,6 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
+import { tool } from '../suite/tools';
 
 /** Who takes fast-check from there has no seed of its own. */
 const SOURCE = "headless/properties'";
@@ -16,8 +17,8 @@ export function runPropertySeeds(from: number, to: number): number {
   let failed = 0;
   for (let seed = from; seed <= to; seed++) {
     const env = { ...process.env, DRYDOCK_SEED: String(seed) };
-    const args = ['vitest', 'run', '--reporter=dot', ...tests];
-    const { status, stdout } = spawnSync('npx', args, { env, encoding: 'utf8' });
+    const args = tool('vitest', 'run', '--reporter=dot', ...tests);
+    const { status, stdout } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
     if (status === 0) continue;
     failed++;
     console.log(

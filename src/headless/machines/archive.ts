@@ -53,7 +53,9 @@ export function repack(name: string): Map<string, Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-repack-'));
   try {
     const packer = extract(name, 'packing/', folder).find((path) => basename(path) === PACKER)!;
-    execFileSync(process.execPath, [packer], { stdio: ['ignore', 'ignore', 'inherit'] });
+    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down.
+    const env = { ...process.env, npm_config_global: 'false', npm_config_dry_run: 'false' };
+    execFileSync(process.execPath, [packer], { env, stdio: ['ignore', 'ignore', 'inherit'] });
     const packs = join(folder, 'packing/public/packs');
     return new Map(
       readdirSync(packs).map((file) => [basename(file, '.pack'), readFileSync(join(packs, file))]),

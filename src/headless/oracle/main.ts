@@ -45,6 +45,7 @@ function parseArguments(argv: readonly string[]): Arguments | 'help' | undefined
     if (kind !== undefined && !Object.hasOwn(KINDS, kind)) return undefined;
     const options = {
       only: values.only.split(',').filter((part) => part !== ''),
+      pick: <T>(cases: readonly T[]) => cases,
       write: values.write === undefined ? undefined : writer(values.write),
       print: (line: string) => console.log(line),
     };

@@ -1,4 +1,4 @@
 /** Exchanges with the Engine API of Docker 28. */
 import { playRecordings } from './testdata/play-recordings';
 
-playRecordings('api-28', { files: 3 });
+playRecordings('api-28', { files: 9 });

@@ -15,7 +15,6 @@ import {
 } from './gossip/formula-cases';
 import { spreadCases, type SpreadRecord } from './gossip/spread-cases';
 import { PROMISES, loopbackCases, type LoopbackRecord } from './gossip/whole-cluster-cases';
-import { shareOf } from '../share';
 import type { OracleRunner } from './runner';
 
 interface GossipFigures {
@@ -58,11 +57,11 @@ function casesOf(figures: GossipFigures): GossipCase[] {
   ];
 }
 
-export const runGossipFile: OracleRunner = (_file, content, { only, oneIn = 1, print }) => {
+export const runGossipFile: OracleRunner = (_file, content, { only, pick, print }) => {
   if (!isGossipFile(content)) return undefined;
   let passed = 0;
   const failed: string[] = [];
-  for (const { name, run } of shareOf(casesOf(content), oneIn, (each) => each.name)) {
+  for (const { name, run } of pick(casesOf(content))) {
     if (only.length > 0 && !only.some((prefix) => name.startsWith(prefix))) continue;
     const failures = run();
     if (failures.length === 0) passed++;

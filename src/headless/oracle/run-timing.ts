@@ -2,7 +2,6 @@
  * `npm run oracle -- timing FILE`: measures on simulated clusters what was measured on a real swarm, and
  * prints both side by side. What the simulator cannot be asked for is named as skipped, not counted.
  */
-import { shareOf } from '../share';
 import type { OracleRunner } from './runner';
 import { FAULT_SCENARIOS } from './timing/fault-scenarios';
 import { GOSSIP_SCENARIOS } from './timing/gossip-scenarios';
@@ -93,8 +92,8 @@ const number = (value: number) => value.toFixed(2).padStart(7);
 
 export const runTimingFile: OracleRunner = (_file, content, options) => {
   if (!isTimingFile(content)) return undefined;
-  const { only, oneIn = 1, print } = options;
-  const scenarios = shareOf(SCENARIOS, oneIn, ({ gives }) => gives[0]!);
+  const { only, pick, print } = options;
+  const scenarios = pick(SCENARIOS);
   const given = (name: string) => scenarios.some((each) => wanted(each, [name]).length > 0);
   const measurements = content.measurements.filter(
     ({ name }) =>

@@ -4,8 +4,8 @@
 export interface OracleOptions {
   /** Only cases whose name starts with one of these; empty for all. */
   readonly only: readonly string[];
-  /** Of the cases of a file that holds many long ones, one in so many (`share.ts`); all without it. */
-  readonly oneIn?: number;
+  /** Selects the cases to play, in a file that holds many long ones. */
+  readonly pick: <T>(cases: readonly T[]) => readonly T[];
   /** Write what the simulator answered to this folder. */
   readonly write: ((file: string, content: unknown) => void) | undefined;
   readonly print: (line: string) => void;

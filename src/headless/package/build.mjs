@@ -1,8 +1,8 @@
 /** `npm run package`: builds the page, the programs, the page in one file, and the types of the tests' module. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { installPackages, root } from '../install.mjs';
 
-const root = join(import.meta.dirname, '../../..');
 const vite = (...args) => ['vite/bin/vite.js', 'build', '--logLevel', 'warn', ...args];
 const TYPES = [
   ...['typescript/bin/tsc', '--ignoreConfig', 'src/headless/package/testing.ts'],
@@ -20,6 +20,8 @@ function build([program, ...args]) {
   });
 }
 
+// `npm pack` in a fresh clone installs nothing by itself.
+installPackages();
 // Both lanes read the generated files, so those have to be complete first.
 await build(['tsx/dist/cli.mjs', 'src/headless/generate/all.ts']);
 

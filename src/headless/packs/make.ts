@@ -4,7 +4,7 @@
  * published them, with their licences. Each lies with the first package of the list that needs it, so that one
  * installation fetches few files.
  */
-import { execFileSync } from 'node:child_process';
+import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   cpSync,
@@ -166,12 +166,12 @@ function writePack(wanted: string, bytes: Uint8Array): string {
   return title;
 }
 
-function npm(folder: string, ...args: readonly string[]): string {
-  return execFileSync('npm', args, {
+/** Through a shell, because npm is a batch file on Windows. */
+function npm(folder: string, args: string): string {
+  return execSync(`npm ${args}`, {
     cwd: folder,
     encoding: 'utf8',
     stdio: ['ignore', 'pipe', 'inherit'],
-    shell: process.platform === 'win32',
   });
 }
 
@@ -180,7 +180,7 @@ function npm(folder: string, ...args: readonly string[]): string {
  * all versions of every package, which takes most of its time.
  */
 function writeAddresses(folder: string): void {
-  const registry = npm(folder, 'config', 'get', 'registry').trim().replace(/\/*$/, '/');
+  const registry = npm(folder, 'config get registry').trim().replace(/\/*$/, '/');
   const file = join(folder, 'package-lock.json');
   const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, Locked> };
   for (const [path, locked] of Object.entries(lock.packages)) {
@@ -199,7 +199,11 @@ function make(): void {
     for (const file of ['package.json', 'package-lock.json', '.npmrc'])
       cpSync(join(PINNED, file), join(folder, file));
     writeAddresses(folder);
-    npm(folder, 'ci', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error');
+    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down.
+    npm(
+      folder,
+      'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error',
+    );
     pack(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -1,10 +1,11 @@
 /** Builds the projects of `e2e/projects` in a simulated machine, and asks what came of them. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { encodeUtf8 } from '../../base';
 import { InlineCluster } from '../../host/inline';
 import { readProjects, type Project } from './read';
 
-const FOLDER = new URL('../../../e2e/projects/', import.meta.url).pathname;
+const FOLDER = fileURLToPath(new URL('../../../e2e/projects/', import.meta.url));
 
 /** By the names of their files. */
 export const ALL_PROJECTS: readonly (readonly [file: string, projects: readonly Project[]])[] =

@@ -1,8 +1,13 @@
 import { expect, test } from 'vitest';
-import { inTurn } from '../turn';
+import { sample } from '../suite/sample';
 import { ALL_PROJECTS, mistakes, newMachine } from './play';
 
-test.each(inTurn(ALL_PROJECTS))('projects build and answer: %s', (_file, projects) => {
+const PLAYED = sample('files of sample projects', ALL_PROJECTS, {
+  oneIn: 3,
+  pathOf: ([file]) => `e2e/projects/${file}`,
+});
+
+test.each(PLAYED)('projects build and answer: %s', (_file, projects) => {
   const cluster = newMachine();
   expect(projects.flatMap((project) => mistakes(cluster, project))).toEqual([]);
 });

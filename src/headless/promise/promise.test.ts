@@ -1,7 +1,7 @@
 /**
  * What a release offered goes on working: flags, npm scripts, API routes, options in the page's address, `chaos`
- * words and the lab format. `testdata` holds what the programs of 752ef0b made of them. Its saved runs are held to
- * more than that (headless/saved-runs.test.ts).
+ * words and the lab format. `testdata` lists them for each release. Saved runs have stricter tests
+ * (headless/saved-runs.test.ts).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,8 +31,17 @@ interface Offered {
 const fileOf = (name: string) => readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8');
 const offered = JSON.parse(fileOf('752ef0b.json')) as Offered;
 
+const second = JSON.parse(fileOf('332bc3f9.json')) as Readonly<
+  Record<'scripts' | 'demonstrations' | 'routes' | 'labs', readonly string[]>
+>;
+
 it('every npm script', () => {
-  expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining([...offered.scripts]));
+  const scripts = [...offered.scripts, ...second.scripts];
+  expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
+});
+
+it('every lab address of 332bc3f9', () => {
+  expect(allLabs().map(({ id }) => id)).toEqual(expect.arrayContaining([...second.labs]));
 });
 
 it('every flag of serve', () => {
@@ -40,6 +49,12 @@ it('every flag of serve', () => {
   expect(readServeOptions([...words.split(' '), '--engine-version', '20.10.24'])).toMatchObject({
     ...{ nodes: 5, port: 2400, seed: 7, speed: Infinity, kind: 'pool', hub: 'stand-in' },
     engineVersion: '20.10.24',
+  });
+  const later =
+    '--managers 2 --date 2026-01-15 --writable . --registry http://r.test --host 0.0.0.0';
+  expect(readServeOptions(later.split(' '))).toMatchObject({
+    ...{ managers: 2, epochUs: Date.UTC(2026, 0, 15) * 1000, writable: [expect.any(String)] },
+    ...{ registries: ['http://r.test'], address: '0.0.0.0' },
   });
   expect(readServeOptions([])).toMatchObject({ nodes: 3, port: 2375, seed: 1, kind: 'inline' });
 });
@@ -63,11 +78,13 @@ it('every flag of real mode', () => {
 });
 
 it.each([
-  ['trace.ts', 'seed nodes until host workers quiet'],
+  ['trace.ts', 'seed nodes until host workers quiet engine-version'],
+  ['replay.ts', 'screens today'],
+  ['type.ts', 'update check'],
   ['fuzz.ts', 'seeds lines verbose'],
   ['memory.ts', 'hours'],
-  ['start.mjs', 'port'],
-  ['test.mjs', 'fast'],
+  ['start.mjs', 'port host'],
+  ['suite/main.ts', 'fast'],
 ])('%s knows the flags %s', (file, flags) => {
   const source = readFileSync(join(import.meta.dirname, '..', file), 'utf8');
   for (const flag of flags.split(' '))
@@ -76,7 +93,7 @@ it.each([
 
 it('every route of the Engine API', () => {
   const today = [...ENGINE_ROUTES, ...SWARM_ROUTES];
-  const gone = offered.routes.filter((line) => {
+  const gone = [...offered.routes, ...second.routes].filter((line) => {
     const [method, path = ''] = line.split(' ');
     const asked = path.replace(/\{[^}]*\}/g, 'x');
     return !today.some((route) => route.method === method && route.pattern.test(asked));
@@ -100,7 +117,9 @@ it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
 
 it('every ready-made failure', () => {
   const names = DEMONSTRATIONS.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining([...offered.demonstrations]));
+  expect(names).toEqual(
+    expect.arrayContaining([...offered.demonstrations, ...second.demonstrations]),
+  );
 });
 
 it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {

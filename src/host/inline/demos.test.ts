@@ -1,8 +1,7 @@
 /** Every ready-made failure, played in a fresh room: it reaches what it announces. */
 import { describe, expect, it } from 'vitest';
 import type { RaftScreen } from '../../api';
-import { shareOf } from '../../headless/share';
-import { inTurn } from '../../headless/turn';
+import { sample } from '../../headless/suite/sample';
 import { DEMONSTRATIONS } from '../../sim';
 import { forgetJudged, judge } from '../../ui/state/promises';
 import { InlineCluster } from '.';
@@ -84,7 +83,8 @@ function play(name: string, cluster = freshRoom()) {
 
 describe('demonstrations', () => {
   const names = DEMONSTRATIONS.map(({ name }) => name);
-  it.each(inTurn(shareOf(names, 3, String)))('%s', (name) => {
+  const played = sample('failure demos', names, { oneIn: 9, pathOf: () => 'src/sim/demos' });
+  it.each(played)('%s', (name) => {
     const { text, state, witnessed, broken, last } = play(name);
     expect(state, text).toBe('done');
     expect(witnessed, text).toBe(true);

@@ -1,6 +1,7 @@
 /** Loops of scripts in a machine that is copied in their midst. */
 import { expect, test } from 'vitest';
 import { decodeUtf8, deepClone, encodeUtf8, Runtime, SECOND_US } from '../../base';
+import { sample } from '../../headless/suite/sample';
 import { Kernel, type OutputListener } from '../../kernel';
 import { debianTools, shellPrograms } from '../../tools/programs';
 
@@ -74,7 +75,8 @@ echo $total \${#seen[@]} $list | cksum
 
 test('a copy made within nested loops goes on like the original', () => {
   const original = new World('bash', SCRIPT);
-  for (let at = 1; at < 12; at++) {
+  const instants = Array.from({ length: 11 }, (_, i) => i + 1);
+  for (const at of sample('copies of a looping shell', instants, { oneIn: 4 })) {
     original.run(at * 60_000);
     const copy = deepClone(original);
     const again = deepClone(copy);

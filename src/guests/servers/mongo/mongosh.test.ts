@@ -1,9 +1,10 @@
 /** What people type at mongosh, as it shows the answers: a line after a prompt is typed. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { DatabaseMachine } from '../testdata/database-machine';
 
-const path = new URL('./testdata/lesson.txt', import.meta.url).pathname;
+const path = fileURLToPath(new URL('./testdata/lesson.txt', import.meta.url));
 
 test('a lesson', () => {
   const text = readFileSync(path, 'utf8');
@@ -18,7 +19,6 @@ test('a lesson', () => {
   const shown = typed.map((line, i) => `> ${line}\n${said[i] ?? ''}`).join('');
   // Their time is that of the machine.
   const result = shown.replace(/[0-9a-f]{8}a1b2c3d4e5/g, '65f0c0dea1b2c3d4e5');
-  if (process.env['WRITE'] === '1') writeFileSync(path, result);
   expect(result).toBe(text);
 });
 

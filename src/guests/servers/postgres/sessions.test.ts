@@ -1,17 +1,18 @@
 /**
  * What PostgreSQL 15 answered to the statements of courses, one after the other, each typed as `psql -c`. A line
- * that begins with `> ` is typed, the others are the answer. `WRITE=1` writes what the simulated one says.
+ * that begins with `> ` is typed, the others are the answer.
  */
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { DatabaseMachine } from '../testdata/database-machine';
 
-const folder = new URL('./testdata/sessions/', import.meta.url).pathname;
+const folder = fileURLToPath(new URL('./testdata/sessions/', import.meta.url));
 
 const typedIn = (text: string) =>
   text.split('\n').flatMap((line) => (line.startsWith('> ') ? [line.slice(2)] : []));
 
-test.each(readdirSync(folder))('%s', (name) => {
+test.each(readdirSync(folder).filter((name) => !name.startsWith('.')))('%s', (name) => {
   const text = readFileSync(folder + name, 'utf8');
   const env = { PG_VERSION: '15.18-0+deb12u1' };
   const databases = ['postgres', 'template0', 'template1', 'lab'];
@@ -22,6 +23,5 @@ test.each(readdirSync(folder))('%s', (name) => {
       return `> ${sql}\n${out}${err}`;
     })
     .join('');
-  if (process.env['WRITE'] === '1') writeFileSync(folder + name, said);
   expect(said).toBe(text);
 });

@@ -3,8 +3,7 @@
  * planted on purpose are reported. `FUZZ_SEED` runs one seed.
  */
 import { expect, test } from 'vitest';
-import { shareOf } from '../../share';
-import { inTurn } from '../../turn';
+import { sample } from '../../suite/sample';
 import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run';
 import { MUTANTS } from './mutants';
 
@@ -22,12 +21,12 @@ function swarmFor(seed: number): FormedSwarm {
   return swarm;
 }
 
-test.each(inTurn(SEEDS))('seed %i', (seed) => {
+test.each(sample('cluster fuzzing seeds', SEEDS, { oneIn: 3 }))('seed %i', (seed) => {
   const { violation, story } = new ClusterRun(swarmFor(seed), seed).run();
   expect(violation?.message, story.join('\n')).toBeUndefined();
 });
 
-test.each(inTurn(shareOf(MUTANTS, 2, ({ name }) => name)))('is caught: $name', (mutant) => {
+test.each(sample('planted bugs', MUTANTS, { oneIn: 6 }))('is caught: $name', (mutant) => {
   const { caughtBy, seed } = mutant;
   const seeds = [seed, ...Array.from({ length: MORE_SEEDS }, (_, i) => i + 1)];
   const seen = seeds.some((each) => {

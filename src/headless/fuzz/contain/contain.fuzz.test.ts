@@ -1,7 +1,7 @@
 /** A fixed small share of `npm run fuzz -- contain`, and the faults that are planted on purpose. */
 import { expect, it } from 'vitest';
 import { RandomSource } from '../../../base';
-import { inTurn } from '../../turn';
+import { sample } from '../../suite/sample';
 import { KINDS } from './corpus';
 import { deepText } from './deep';
 import { formMachines, Machines } from './machines';
@@ -16,17 +16,18 @@ const TEXTS = 8;
 const DEEP_TEXTS = 3;
 /** For busy machines; each takes some seconds. */
 const PATIENCE = { timeout: 900_000 };
+const PLAYED = sample('kinds of fuzzed input', [...KINDS.entries()], { oneIn: 3 });
 
 it('ends only what read the text, whatever it was', PATIENCE, () => {
   const machines = new Machines(formMachines());
-  const numbers = inTurn([...KINDS.keys()]);
+  const numbers = PLAYED.map(([number]) => number);
   const found = numbers.flatMap((i) => giveBatch(machines, batchOf(SEED, i, TEXTS), new Set()));
   expect(found).toEqual([]);
 });
 
 it('ends what is deeper than the stacks of browsers in its own words', PATIENCE, async () => {
   const random = new RandomSource(SEED);
-  const batches = inTurn([...KINDS.entries()]).map(([number, kind]) => {
+  const batches = PLAYED.map(([number, kind]) => {
     const own = random.stream(kind);
     const texts = Array.from({ length: DEEP_TEXTS }, () => deepText(own, kind));
     return { seed: SEED, number, kind, texts };

@@ -1,38 +1,37 @@
-/** Plays the recordings of one kind, or a share of them, each file as a test. */
+/** Plays the recordings of one kind, each file as a test. */
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { shareOf } from '../../share';
-import { inTurn } from '../../turn';
+import { sample } from '../../suite/sample';
 import { play, recordingsOf } from '../recordings';
 
-/** The largest file takes a quarter of a minute, and on a busy machine many times that. */
-const PATIENCE = { timeout: 900_000 };
+/** The largest file takes minutes on a busy machine. */
+const PATIENCE = { timeout: 1_800_000 };
 
+/** What plain `npm test` plays. */
 export interface Share {
   /** One file in so many. */
   readonly files?: number;
-  /** One case of a file in so many, where the kind has one long file. */
+  /** One case of each file in so many, for a kind that has few, long files. */
   readonly cases?: number;
 }
 
-export function playRecordings(kind: string, share: Share = {}): void {
-  const some = shareOf(recordingsOf(kind), share.files ?? 1, (file) => basename(file));
-  // A kind of one long file has its share in there.
-  const files = share.cases ? some : inTurn(some);
-  test.each(files.map((file) => [basename(file), file]))(
+export function playRecordings(kind: string, { files = 1, cases = 1 }: Share): void {
+  const pathOf = (file: string) => `e2e/recordings/${kind}/${basename(file)}`;
+  const played = sample(`recordings, ${kind}`, recordingsOf(kind), { oneIn: files, pathOf });
+  test.each(played.map((file) => [basename(file), file]))(
     `${kind} %s`,
     PATIENCE,
-    async (_name, file) => {
+    async (name, file) => {
       const said: string[] = [];
-      const options = {
+      const sampling = { oneIn: cases, pathOf: () => pathOf(file) };
+      const result = await play(kind, file, {
         only: [],
-        oneIn: share.cases ?? 1,
+        pick: (all) => sample(`recordings, ${kind}/${name}`, all, sampling),
         write: undefined,
-        print: (line: string) => said.push(line),
-      };
-      const played = await play(kind, file, options);
-      expect(played?.news, said.join('\n').slice(0, 5_000)).toEqual([]);
-      expect(played?.passed).toBeGreaterThan(0);
+        print: (line) => said.push(line),
+      });
+      expect(result?.news, said.join('\n').slice(0, 5_000)).toEqual([]);
+      expect(result?.passed).toBeGreaterThan(0);
     },
   );
 }

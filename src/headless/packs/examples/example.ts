@@ -8,8 +8,9 @@
  *   $ COMMAND        the indented lines below are all that it prints, and `[exit N]` unless it succeeds
  */
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
-export const FOLDER = new URL('../../../../e2e/packages/', import.meta.url).pathname;
+export const FOLDER = fileURLToPath(new URL('../../../../e2e/packages/', import.meta.url));
 
 export interface Example {
   readonly name: string;

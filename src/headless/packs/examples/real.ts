@@ -1,5 +1,5 @@
 /** What examples need of this computer: the real interpreters, and npm's packages as they are published. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   cpSync,
@@ -17,16 +17,17 @@ import { FOLDER, steady, type Example } from './example';
 
 /** The folder in which the packages of `e2e/packages/package.json` are installed; it is kept for the next time. */
 function installed(): string {
-  const list = join(FOLDER, 'package.json');
-  const digest = createHash('sha256').update(readFileSync(list)).digest('hex').slice(0, 12);
+  const lock = join(FOLDER, 'package-lock.json');
+  const digest = createHash('sha256').update(readFileSync(lock)).digest('hex').slice(0, 12);
   const folder = join(FOLDER, `../../node_modules/.cache/examples-${digest}`);
-  if (existsSync(join(folder, 'package-lock.json'))) return folder;
-  cpSync(list, join(folder, 'package.json'));
-  execFileSync(
-    'npm',
-    ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error'],
-    { cwd: folder, stdio: 'inherit' },
-  );
+  if (existsSync(join(folder, 'node_modules/.package-lock.json'))) return folder;
+  cpSync(lock, join(folder, 'package-lock.json'));
+  cpSync(join(FOLDER, 'package.json'), join(folder, 'package.json'));
+  // Through a shell, because npm is a batch file on Windows.
+  execSync('npm ci --ignore-scripts --no-audit --no-fund --loglevel=error', {
+    cwd: folder,
+    stdio: ['ignore', 'ignore', 'inherit'],
+  });
   return folder;
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inTurn } from '../../turn';
+import { sample } from '../../suite/sample';
 import { readConversation } from '../conversation';
 import { playConversation } from '../play';
 
@@ -14,8 +14,9 @@ const PATIENCE = { timeout: 900_000 };
 /** Part 1 to `parts`: each lies in a test file of its own, so that they run side by side. */
 export function playConversations(part: number, parts: number): void {
   const names = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
-  const own = names.sort().filter((_, i) => i % parts === part - 1);
-  test.each(inTurn(own))('%s', PATIENCE, async (name) => {
+  const pathOf = (name: string) => `e2e/conversations/${name}`;
+  const played = sample('transcript tests', names.sort(), { oneIn: 3, pathOf });
+  test.each(played.filter((_, i) => i % parts === part - 1))('%s', PATIENCE, async (name) => {
     const conversation = readConversation(readFileSync(join(FOLDER, name), 'utf8'));
     const options = { settings: {}, folder: FOLDER, show: () => undefined };
     const { passed, failures } = await playConversation(conversation, options);

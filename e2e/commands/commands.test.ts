@@ -1,0 +1,105 @@
+/** Every documented command that needs no real engine runs briefly, prints what it should, and exits. */
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import about from '../../package.json' with { type: 'json' };
+import { root } from '../../src/headless/install.mjs';
+import { Program } from '../program';
+
+const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
+const DRYDOCK = 'node src/headless/package/command.js';
+const GOLDEN = 'e2e/golden/332bc3f9';
+const PASSED = /^[1-9]\d* passed, 0 failed$/m;
+const HASH = /^[0-9a-f]{16}\n$/m;
+
+/** The longest come first, so that two lanes end together. */
+const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
+  ['npm run bench -- --quick', /page load to the first prompt, cold +\d+ ms/],
+  ['npm run check', PASSED],
+  ['npm run test:browsers -- chromium', PASSED],
+  ['npm run fuzz -- --seeds 1 --lines 5', PASSED],
+  ['npm run packs', /make\.ts/],
+  [`npm run build -- --outDir "${scratch}/dist" --emptyOutDir`, /built in/],
+  ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
+  ['npm run memory -- --hours 0.01', PASSED],
+  [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
+  [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
+  ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
+  ['npm run labs -- src/labs/content/01-first-container --engine 28', /^1 proved, 0 failed$/m],
+  ['npm run type -- e2e/conversations/build-cache.txt --check', PASSED],
+  ['npm run oracle -- transcript svc-01-basics', PASSED],
+  ['npm run projects -- "hello from alpine"', PASSED],
+  ['npm run packages -- markupsafe', PASSED],
+  ['npm run unit -- src/headless/suite', /Tests +\d+ passed/],
+  ['npm run types', /tsconfig\.node\.json/],
+  ['npm run format -- --check', /correct format/],
+  ['npm run pack', /preload/],
+  // These compare with real clients, which are seldom installed.
+  ['npm run clients -- dockerode', /^\d+ passed, 0 failed$/m],
+  ['npm run compose-files -- --program no-such-compose', /To get it: /, 2],
+  // A whole run takes minutes; installed.spec.ts has it.
+  ['npm run keep-machines -- --help', /^usage: /m, 2],
+  ['npm run real -- --help', /--sessions/],
+  [`${DRYDOCK} --help`, /drydock labs/],
+  [`${DRYDOCK} --version`, new RegExp(about.version)],
+  [`${DRYDOCK} real --help`, /--sessions/],
+  [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
+  [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],
+  [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html: [\d.]+ MB/],
+];
+
+/** They run until Ctrl-C. The pattern finds their address, and `path` has to answer there. */
+const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, answers: string])[] =
+  [
+    ['npm start -- --port 0', /ready at http:\/\/(\S+)\//, '/', '<title>Drydock'],
+    ['npm run dev -- --host 127.0.0.1', /Local: +http:\/\/(\S+)\//, '/src/main.tsx', 'import'],
+    ['npm run serve -- --nodes 1 --port 0', /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
+    [`${DRYDOCK} serve --nodes 1 --port 0`, /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
+  ];
+
+/** The test driver runs these itself, or they need real engines. */
+const ELSEWHERE = /^(test|package|prepare|parity|real:.*)$/;
+
+const programs: Program[] = [];
+afterAll(async () => {
+  for (const program of programs) await program.interrupt();
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+function start(line: string): Program {
+  programs.push(new Program(line, root));
+  return programs.at(-1)!;
+}
+
+const scriptsIn = (text: string) =>
+  [...text.matchAll(/\bnpm (?:run (?:--silent )?([a-z][\w:-]*)|(start|test)\b)/g)].map(
+    ([, name, short]) => name ?? short!,
+  );
+
+test('every npm script is documented, and every documented one exists and is run', () => {
+  const read = (file: string) => readFileSync(join(root, file), 'utf8');
+  const scripts = Object.keys(about.scripts).filter((name) => name !== 'prepare');
+  expect(scriptsIn(read('docs/commands.md'))).toEqual(expect.arrayContaining(scripts));
+  const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' });
+  const named = ['README.md', 'ARCHITECTURE.md', ...pages.map((page) => `docs/${page}`)]
+    .filter((file) => file.endsWith('.md'))
+    .flatMap((file) => scriptsIn(read(file)));
+  expect(named.filter((name) => !scripts.includes(name))).toEqual([]);
+  const run = [...COMMANDS, ...SERVERS].flatMap(([line]) => scriptsIn(line));
+  expect(scripts.filter((name) => !ELSEWHERE.test(name) && !run.includes(name))).toEqual([]);
+});
+
+// One at a time: `npm start` rebuilds the page that other commands read.
+test.each(SERVERS)('%s', async (line, prints, path, answers) => {
+  const server = start(line);
+  const [, address] = await server.prints(prints);
+  expect(await (await fetch(`http://${address}${path}`)).text()).toContain(answers);
+  await server.interrupt();
+});
+
+test.concurrent.for(COMMANDS)('%s', async ([line, prints, exitCode = 0], { expect: check }) => {
+  const program = start(line);
+  check(await program.ended, program.output).toBe(exitCode);
+  check(program.output).toMatch(prints);
+});

@@ -1,0 +1,15 @@
+/** Starts the longest test files first, so that no worker is left alone with one of them at the end. */
+import { BaseSequencer, type TestSpecification } from 'vitest/node';
+
+const LONG =
+  /\/(recorded-[\w-]+|typed|play|examples|conversations-\d|projects|\w+\.fuzz)\.test\.ts$/;
+const LONGEST = /\/(recorded-times|typed|examples)\.test\.ts$/;
+
+const weightOf = ({ moduleId }: TestSpecification) =>
+  Number(LONG.test(moduleId)) + Number(LONGEST.test(moduleId));
+
+export class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    return (await super.sort(files)).toSorted((a, b) => weightOf(b) - weightOf(a));
+  }
+}
