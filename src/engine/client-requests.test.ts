@@ -1,5 +1,6 @@
 /** What real clients send beside what they must, and what the daemon makes of it. */
 import { describe, expect, it } from 'vitest';
+import { sys, type Program } from '../kernel';
 import { TestMachine } from './testdata/test-machine';
 
 function pulled(): TestMachine {
@@ -100,4 +101,53 @@ it('ends the output at a terminal with the input, as a client closes it that det
     machine.run(1_000_000);
     expect(attached.ended).toBe(ends);
   }
+});
+
+// The expected bytes are what dockerd 20.10.24 sent for the same requests.
+describe('the start request of an exec decides the framing', () => {
+  const frame = (stream: number, text: string) =>
+    String.fromCharCode(stream, 0, 0, 0, 0, 0, 0, text.length) + text;
+
+  const sleep: Program = function* () {
+    yield* sys.sleep(900_000_000);
+    return 0;
+  };
+  const echo: Program = function* () {
+    yield* sys.write(1, 'out\n');
+    yield* sys.sleep(1_000_000);
+    yield* sys.write(2, 'err\n');
+    return 0;
+  };
+
+  function createExec(config: object): { machine: TestMachine; exec: string } {
+    const machine = new TestMachine('real', Object.entries({ sleep, echo }));
+    machine.call('POST', '/images/create?fromImage=debian&tag=12');
+    machine.json('POST', '/containers/create?name=box', { Image: 'debian:12', Cmd: ['sleep'] });
+    machine.call('POST', '/containers/box/start');
+    const body = { AttachStdout: true, AttachStderr: true, ...config };
+    const { value } = machine.json('POST', '/containers/box/exec', body);
+    return { machine, exec: `/exec/${(value as { Id: string }).Id}` };
+  }
+
+  it.each([
+    [false, false, frame(1, 'out\n') + frame(2, 'err\n')],
+    [false, true, 'out\n'],
+    [true, false, frame(1, 'out\r\n') + frame(1, 'err\r\n')],
+    [true, true, 'out\r\nerr\r\n'],
+  ])('created with Tty %s, started with Tty %s', (created, started, expected) => {
+    const { machine, exec } = createExec({ Cmd: ['echo'], Tty: created });
+    expect(machine.call('POST', `${exec}/start`, { Tty: started }).text).toBe(expected);
+  });
+
+  it.each([
+    [true, false, true],
+    [false, true, false],
+  ])('but detach keys follow the create request: %s, %s', (created, started, detaches) => {
+    const { machine, exec } = createExec({ Cmd: ['sleep'], Tty: created, AttachStdin: true });
+    const answer = machine.open('POST', `${exec}/start`, { Tty: started });
+    machine.run(1_000_000);
+    machine.answers.at(-1)!.call.receiver!.receive(Uint8Array.of(16, 17));
+    machine.run(1_000_000);
+    expect(answer.ended).toBe(detaches);
+  });
 });

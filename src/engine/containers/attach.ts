@@ -1,6 +1,6 @@
 /**
  * Clients that are attached to a container's or an exec's standard streams (moby `container/stream`,
- * `daemon/attach.go`): frames without a terminal, raw bytes with one, and the detach keys.
+ * `daemon/attach.go`): multiplexed frames or raw bytes, and the detach keys.
  */
 import { streamFrame, type ApiCall, type ApiReceiver } from '../../api';
 import { NO_BYTES } from '../../base';
@@ -52,8 +52,9 @@ export class Attachment implements ApiReceiver, StreamReader {
     private readonly call: Pick<ApiCall, 'end'> & { write(data: Uint8Array): void },
     private readonly target: AttachTarget,
     readonly streams: StreamChoice,
-    /** With a terminal: bytes as they are. */
+    /** Output is sent as it is, without frames. */
     private readonly raw: boolean,
+    /** Empty where the process has no TTY. */
     private readonly detachKeys: readonly number[],
   ) {}
 
@@ -74,7 +75,7 @@ export class Attachment implements ApiReceiver, StreamReader {
 
   receive(bytes: Uint8Array): void {
     if (!this.streams.stdin) return;
-    const rest = this.raw ? this.watchKeys(bytes) : bytes;
+    const rest = this.detachKeys.length > 0 ? this.watchKeys(bytes) : bytes;
     if (rest === undefined) {
       this.target.detached(this);
       this.call.end();

@@ -111,7 +111,7 @@ function attach(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams):
   const { Tty: isTty } = container.config;
   container.consoleSize = consoleSize(call) ?? container.consoleSize;
   const target = new ContainerTarget(engine, container);
-  const attachment = new Attachment(call, target, askedStreams(call), isTty, keys);
+  const attachment = new Attachment(call, target, askedStreams(call), isTty, isTty ? keys : []);
   call.hijack(attachment, false, !isTty);
   follow(engine, call, container, attachment);
 }
@@ -273,10 +273,13 @@ function startExec(engine: EngineParts, call: ApiCall, { id = '' }: RouteParams)
     return engine.execs.start(exec);
   }
   const { config } = exec;
-  const keys = parseDetachKeys(config.detachKeys) ?? [];
-  const streams = { stdin: config.stdin, stdout: config.stdout, stderr: config.stderr };
-  const attachment = new Attachment(call, execCall, streams, config.tty, keys);
-  call.hijack(attachment, true, body.Tty !== true);
+  // The create request gives the process its TTY, and with it the detach keys. The start request decides the
+  // framing, and a raw stream has no writer for stderr (moby `postContainerExecStart`).
+  const keys = config.tty ? (parseDetachKeys(config.detachKeys) ?? []) : [];
+  const raw = body.Tty === true;
+  const streams = { stdin: config.stdin, stdout: config.stdout, stderr: config.stderr && !raw };
+  const attachment = new Attachment(call, execCall, streams, raw, keys);
+  call.hijack(attachment, true, !raw);
   if (exec.begun) {
     attachment.say(`${call.sentence(again)}\r\n`);
     return call.end();
