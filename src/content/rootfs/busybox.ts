@@ -26,8 +26,9 @@ export function alpineRoot(layer: LayerBuilder, version: string): LayerBuilder {
       'BUG_REPORT_URL="https://gitlab.alpinelinux.org/alpine/aports/-/issues"\n',
   );
   layer.symlink('/etc/os-release', '../usr/lib/os-release');
-  layer.file('/etc/passwd', passwdOf('alpine')).file('/etc/group', groupOf('alpine'));
-  layer.file('/etc/shadow', shadowFile(passwdOf('alpine'), 'alpine'), 0o640, 0, 42);
+  const alpine = `alpine:${version}` as const;
+  layer.file('/etc/passwd', passwdOf(alpine)).file('/etc/group', groupOf(alpine));
+  layer.file('/etc/shadow', shadowFile(passwdOf(alpine), alpine), 0o640, 0, 42);
   layer.file('/etc/shells', '# valid login shells\n/bin/sh\n/bin/ash\n');
   layer.file('/etc/hostname', 'localhost\n');
   alpineFiles(layer, release);

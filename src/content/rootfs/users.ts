@@ -1,4 +1,5 @@
 /** /etc/passwd and /etc/group of the base images. */
+import { alpineGroup, alpinePasswd } from './alpine-users';
 
 const USERS_DEBIAN = [
   'root:x:0:0:root:/root:/bin/bash',
@@ -60,52 +61,35 @@ export interface ExtraUsers {
 }
 export const NO_EXTRA: ExtraUsers = { passwd: [], group: [] };
 
-const ALPINE_PASSWD = lines([
-  'root:x:0:0:root:/root:/bin/ash',
-  'bin:x:1:1:bin:/bin:/sbin/nologin',
-  'daemon:x:2:2:daemon:/sbin:/sbin/nologin',
-  'adm:x:3:4:adm:/var/adm:/sbin/nologin',
-  'lp:x:4:7:lp:/var/spool/lpd:/sbin/nologin',
-  'sync:x:5:0:sync:/sbin:/bin/sync',
-  'shutdown:x:6:0:shutdown:/sbin:/sbin/shutdown',
-  'halt:x:7:0:halt:/sbin:/sbin/halt',
-  'mail:x:8:12:mail:/var/mail:/sbin/nologin',
-  'guest:x:405:100:guest:/dev/null:/sbin/nologin',
-  'nobody:x:65534:65534:nobody:/:/sbin/nologin',
-]);
-const ALPINE_GROUP = groupFile(
-  'root:0 bin:1 daemon:2 sys:3 adm:4 tty:5 disk:6 lp:7 mem:8 kmem:9 wheel:10 floppy:11 mail:12 ' +
-    'news:13 uucp:14 man:15 cron:16 console:17 audio:18 cdrom:19 dialout:20 ftp:21 sshd:22 ' +
-    'input:23 tape:26 video:27 netdev:28 kvm:34 games:35 shadow:42 www-data:82 users:100 ' +
-    'utmp:406 ping:999 nogroup:65533 nobody:65534',
-);
+/** Alpine's users depend on its version: `alpine:3.10`. */
+export type Distribution = 'debian' | 'redhat' | `alpine:${string}`;
 
-export type Distribution = 'debian' | 'alpine' | 'redhat';
+const versionOf = (distribution: Distribution) => distribution.slice('alpine:'.length);
 
-const PASSWD: Readonly<Record<Distribution, string>> = {
-  debian: lines(USERS_DEBIAN),
-  alpine: ALPINE_PASSWD,
-  redhat: lines(USERS_REDHAT),
-};
-const GROUP: Readonly<Record<Distribution, string>> = {
-  debian: groupFile(GROUPS_DEBIAN),
-  alpine: ALPINE_GROUP,
-  redhat: groupFile(GROUPS_REDHAT),
-};
-
-export function passwdOf(distribution: Distribution, extra: ExtraUsers = NO_EXTRA): string {
-  return PASSWD[distribution] + lines(extra.passwd);
+/** An image adds only the names that its base lacks. */
+function withExtra(file: string, extra: readonly string[]): string {
+  return file + lines(extra.filter((entry) => !`\n${file}`.includes(`\n${entry.split(':')[0]}:`)));
 }
+
+export function passwdOf(distribution: Distribution, { passwd }: ExtraUsers = NO_EXTRA): string {
+  if (distribution === 'debian') return withExtra(lines(USERS_DEBIAN), passwd);
+  if (distribution === 'redhat') return withExtra(lines(USERS_REDHAT), passwd);
+  return withExtra(lines(alpinePasswd(versionOf(distribution))), passwd);
+}
+
 /** Nobody has a password there. `days`: when the image's maker set it, if the distribution says. */
 export function shadowFile(passwd: string, distribution: Distribution): string {
-  const fields = distribution === 'alpine' ? ':0:::::' : '19635:0:99999:7:::';
+  const isAlpine = distribution.startsWith('alpine:');
+  const fields = isAlpine ? ':0:::::' : '19635:0:99999:7:::';
   const rows = passwd.split('\n').filter((row) => row !== '');
-  const mark = (name: string) => (distribution === 'alpine' && name !== 'root' ? '!' : '*');
+  const mark = (name: string) => (isAlpine && name !== 'root' ? '!' : '*');
   return lines(
     rows.map((row) => row.split(':')[0]!).map((name) => `${name}:${mark(name)}:${fields}`),
   );
 }
 
-export function groupOf(distribution: Distribution, extra: ExtraUsers = NO_EXTRA): string {
-  return GROUP[distribution] + lines(extra.group);
+export function groupOf(distribution: Distribution, { group }: ExtraUsers = NO_EXTRA): string {
+  if (distribution === 'debian') return withExtra(groupFile(GROUPS_DEBIAN), group);
+  if (distribution === 'redhat') return withExtra(groupFile(GROUPS_REDHAT), group);
+  return withExtra(lines(alpineGroup(versionOf(distribution))), group);
 }

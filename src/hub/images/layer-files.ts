@@ -51,6 +51,7 @@ function addUser(layer: LayerBuilder, fields: readonly string[], distribution: D
 
 /** By the name of the image that it stands on. */
 export function distributionOf(base: string): Distribution {
-  if (base.includes('alpine')) return 'alpine';
+  const alpine = /alpine:?([\d.]*)/.exec(base);
+  if (alpine) return `alpine:${alpine[1]}`;
   return /^(centos|fedora|\w+linux):/.test(base) ? 'redhat' : 'debian';
 }
