@@ -41,7 +41,7 @@ test('pupils with names, and links that end', async ({ browser, page }) => {
   await panel.getByLabel('Machines').fill('1');
   await panel.getByLabel('Names, one a line').fill('Ada\nAda');
   await panel.getByRole('button', { name: 'Make their links' }).click();
-  await expect(panel.getByRole('alert')).toContainText('"Ada" stands there twice');
+  await expect(panel.getByRole('alert')).toContainText('"Ada" is listed twice');
   await panel.getByLabel('Names, one a line').fill('Ada\n<b>Bob</b>');
   await panel.getByRole('button', { name: 'Make their links' }).click();
   await expect(panel.getByText('<b>Bob</b>')).toBeVisible();

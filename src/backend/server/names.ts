@@ -1,22 +1,141 @@
-/** Names as a teacher pastes them: one a line, also from the columns of a table. */
+/**
+ * Class lists as teachers paste them: one name per line, a row of names, or a table with tabs, semicolons or commas.
+ * Text that could be read in two ways is refused.
+ */
 
 const NAME_MAX = 80;
+const SEPARATORS = ['\t', ';', ','];
+const QUOTED = /"(?<=(?:^|[\n\t;,]) *")((?:[^"]|"")*)"(?= *(?:$|[\n\t;,]))/g;
+/** Placeholders for a comma and a line break inside quotes. */
+const [COMMA, BREAK] = ['\x01', '\x02'];
+
+/** Column titles, in lowercase and without accents, spaces or punctuation. */
+const FIRST = /^(student)?(first(name)?|givenname|forename)$|^(vorname|prenom|nombre)$/;
+const LAST = /^(student)?(last(name)?|familyname|surname)$|^(nachname|familienname|apellidos?)$/;
+const FULL = /^(full|display|students?|pupils?)?names?$|^(students?|pupils?|schuler(in)?|nom)$/;
+const LOGIN = /^(email(address)?|username|login)$/;
+
+interface Row {
+  readonly line: number;
+  readonly text: string;
+}
 
 /** Throws an Error whose message is for the teacher. */
 export function readNames(text: string): string[] {
-  const names = text
-    .split(/\r\n|[\r\n]/)
-    .map((line) => line.replace(/[\s\p{Cc}";]+/gu, ' ').trim())
-    .map((name) => name.normalize())
-    .filter((name) => name !== '');
-  if (names.length === 0) throw new Error('Write the names, one a line.');
-  const long = names.find(({ length }) => length > NAME_MAX);
-  if (long !== undefined)
-    throw new Error(
-      `"${long.slice(0, 20)}..." has more than ${NAME_MAX} letters: one name a line.`,
-    );
-  const twice = names.find((name, at) => names.indexOf(name) < at);
-  if (twice !== undefined)
-    throw new Error(`"${twice}" stands there twice: write something that tells them apart.`);
+  const rows = rowsOf(text);
+  const at = rows.findIndex((row) => nameColumns(cellsOf(row)).length > 0);
+  const names = at >= 0 ? tableNames(rows, at) : plainNames(rows);
+  if (names.length === 0) throw new Error('Enter the names, one per line.');
+  const seen = new Set<string>();
+  for (const name of names) {
+    const start = name.slice(0, 20).split(BREAK)[0];
+    if (name.includes(BREAK))
+      throw new Error(`The quotes around "${start}" span several lines. Enter one name per line.`);
+    if (name.length > NAME_MAX)
+      throw new Error(
+        `"${start}..." has more than ${NAME_MAX} characters. Enter one name per line.`,
+      );
+    if (seen.has(name))
+      throw new Error(`"${name}" is listed twice. Add something that tells the two apart.`);
+    seen.add(name);
+  }
   return names;
+}
+
+/** The rows that aren't empty, with their quotes resolved. */
+function rowsOf(text: string): Row[] {
+  if (text.includes('\0'))
+    throw new Error(
+      'This is UTF-16 text read as UTF-8. Copy the names from an editor or a spreadsheet.',
+    );
+  const unquoted = text
+    .normalize()
+    .replace(/\r\n?|[\u2028\u2029]/g, '\n')
+    .replace(/[^\S\t\n]|[^\P{Cc}\t\n]/gu, ' ')
+    .replace(QUOTED, (_, cell: string) =>
+      cell.trim().replace(/[\t;]/g, ' ').replaceAll(',', COMMA).replaceAll('\n', BREAK),
+    );
+  let line = 1;
+  return unquoted.split('\n').flatMap((each) => {
+    const row = { line, text: each };
+    line += each.split(BREAK).length;
+    if (each.includes('\uFFFD'))
+      throw new Error(
+        `Line ${row.line} has a character (\uFFFD) from another encoding. Type it again.`,
+      );
+    // Excel may write "sep=;" as the first line.
+    return /^(sep=.|[\s;,"]*)$/.test(each.trim()) ? [] : [row];
+  });
+}
+
+const separatorOf = ({ text }: Row) => SEPARATORS.find((each) => text.includes(each));
+const isFilled = (cell: string) => cell !== '';
+const tidy = (cell: string) =>
+  cell
+    .replaceAll(COMMA, ',')
+    .replace(/[\s";]+/g, ' ')
+    .trim();
+
+function cellsOf(row: Row, separator = separatorOf(row)): string[] {
+  return (separator ? row.text.split(separator) : [row.text]).map(tidy);
+}
+
+/** The columns that make up a name; none if these cells aren't a header. */
+function nameColumns(cells: readonly string[]): number[] {
+  const titles = cells.map((cell) =>
+    cell
+      .normalize('NFD')
+      .toLowerCase()
+      .replace(/[^a-z\d]/g, ''),
+  );
+  const find = (title: RegExp) => titles.findIndex((each) => title.test(each));
+  const [first, last, full] = [find(FIRST), find(LAST), find(FULL)];
+  // Next to "First name", a column "Name" holds the last name.
+  const choices = [[first, last], [first, full], [full], [first], [last], [find(LOGIN)]];
+  return choices.find((columns) => !columns.includes(-1)) ?? [];
+}
+
+/** The names below the header in row `at`. */
+function tableNames(rows: readonly Row[], at: number): string[] {
+  const header = rows[at]!;
+  const titles = cellsOf(header);
+  const isTitle = (row: Row) => cellsOf(row).filter(isFilled).length === 1;
+  if (at > 0 && (titles.length === 1 || !rows.slice(0, at).every(isTitle)))
+    throw new Error(
+      `Line ${header.line} looks like a header row. Remove it, or the lines above it.`,
+    );
+  const columns = nameColumns(titles);
+  const body = rows.slice(at + 1).filter((row) => `${cellsOf(row)}` !== `${titles}`);
+  if (titles.length === 1) return plainNames(body);
+  return body.map((row) => {
+    const cells = cellsOf(row, separatorOf(header));
+    if (cells.slice(titles.length).some(isFilled))
+      throw new Error(`Line ${row.line} has more columns than the header row.`);
+    const name = tidy(columns.map((column) => cells[column] ?? '').join(' '));
+    if (name === '')
+      throw new Error(`Line ${row.line} has no name under "${titles[columns[0]!]}".`);
+    return name;
+  });
+}
+
+/** Numbers, classes such as "7b" and email addresses are details of a student. */
+const namesIn = (row: Row) => cellsOf(row).filter((cell) => isFilled(cell) && !/^\d|@/.test(cell));
+
+/** Without a header, a row is one student: "Ada;Lovelace", "Lovelace, Ada". A lone row may be the whole class. */
+function plainNames(rows: readonly Row[]): string[] {
+  const areFullNames = rows.flatMap(namesIn).every((name) => name.includes(' '));
+  return rows.flatMap((row) => {
+    const separator = separatorOf(row);
+    const cells = cellsOf(row).filter(isFilled);
+    const count = namesIn(row).length;
+    const areMany = count > (areFullNames ? 1 : 2);
+    const isLoneList = rows.length === 1 && count === cells.length && separator !== '\t';
+    if (isLoneList && areMany) return cells;
+    if (areMany || (isLoneList && separator === ';' && count === 2)) {
+      throw new Error(
+        `Line ${row.line} could be one student or several. Enter one name per line, or add a header row such as "First name;Last name".`,
+      );
+    }
+    return [cells.join(separator === ',' && row.text.includes(', ') ? ', ' : ' ')];
+  });
 }

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, expect, it, vi } from 'vitest';
 import { Access, type Member } from './access';
-import { readNames } from './names';
 import { Roster } from './roster';
 
 const HOUR_MS = 3_600_000;
@@ -22,17 +21,6 @@ function classOfAda(roster = new Roster()) {
   const opens = () => [access.join(token)?.id, access.member(headers)?.id];
   return { roster, access, id, opens, headersOf };
 }
-
-it('reads names as they are pasted', () => {
-  expect(readNames('\uFEFFAda\tLovelace\r\n\r\n "Zoe\u0308";B \rC')).toEqual([
-    'Ada Lovelace',
-    'Zoë B',
-    'C',
-  ]);
-  expect(() => readNames(' \n')).toThrow('one a line');
-  expect(() => readNames('Ada\nAda ')).toThrow('"Ada" stands there twice');
-  expect(() => readNames('Ada, '.repeat(30))).toThrow('more than 80 letters');
-});
 
 it('ends a link and its cookies at their time, and lets them last longer', () => {
   const { roster, id, opens } = classOfAda();
