@@ -12,6 +12,8 @@ export type Role = 'teacher' | 'student';
 export interface Member {
   readonly id: string;
   readonly role: Role;
+  /** For a student: the teacher who used this browser before. It grants nothing. */
+  readonly formerTeacher?: string;
 }
 
 export const COOKIE = 'drydock';
@@ -49,6 +51,28 @@ export class Access {
   }
 
   /**
+   * The identity of a browser that opens a link. Clusters belong to identities, so the shared links keep the one that
+   * the browser has, and a teacher who tries the class link stays the teacher. A student's own link always switches,
+   * since students may share a browser; the teacher's link then switches back to the same teacher.
+   */
+  identify(joined: Member, headers: IncomingHttpHeaders): Member {
+    const known = this.member(headers);
+    const teacher = known?.role === 'teacher' ? known.id : this.formerTeacher(headers);
+    const memory = teacher === undefined ? {} : { formerTeacher: teacher };
+    if (this.roster.find(joined.id)) return { ...joined, ...memory };
+    const id = known && !this.roster.find(known.id) ? known.id : joined.id;
+    if (joined.role === 'teacher' || known?.role === 'teacher')
+      return { id: teacher ?? id, role: 'teacher' };
+    return { id, role: 'student', ...memory };
+  }
+
+  private formerTeacher(headers: IncomingHttpHeaders): string | undefined {
+    for (const [, , , id, signature = ''] of cookiesIn(headers))
+      if (same(this.sign(`former teacher ${id}`), signature)) return id;
+    return undefined;
+  }
+
+  /**
    * It lasts for a day, or as long as clusters do, also when the browser is closed. Links on other sites bring it
    * along (Lax), or whoever clicks the class link twice would be somebody new; whatever changes something asks for
    * the Origin.
@@ -56,15 +80,15 @@ export class Access {
   cookie(member: Member, secure: boolean, clustersMs = 0): string {
     const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
     const flags = `Path=/; Max-Age=${age}; HttpOnly; SameSite=Lax${secure ? '; Secure' : ''}`;
-    return `${COOKIE}=${member.role}.${member.id}.${this.signatureOf(member)}; ${flags}`;
+    const { role, id, formerTeacher: former } = member;
+    const memory = former === undefined ? [] : [former, this.sign(`former teacher ${former}`)];
+    return `${COOKIE}=${[role, id, this.signatureOf(member), ...memory].join('.')}; ${flags}`;
   }
 
   /** The member that a request comes from. */
   member(headers: IncomingHttpHeaders): Member | undefined {
-    for (const part of (headers.cookie ?? '').split(';')) {
-      const [name, value = ''] = part.trim().split('=');
-      const [role, id, signature] = value.split('.');
-      if (name !== COOKIE || !id || !signature) continue;
+    for (const [role, id, signature] of cookiesIn(headers)) {
+      if (!id || !signature) continue;
       if (role !== 'teacher' && role !== 'student') continue;
       const member: Member = { id, role };
       if (same(this.signatureOf(member), signature) && this.isWelcome(member)) return member;
@@ -94,6 +118,14 @@ export class Access {
   private sign(text: string): string {
     return createHmac('sha256', this.secret).update(text).digest('base64url');
   }
+}
+
+/** The fields of each of our cookies in a request. */
+function cookiesIn({ cookie = '' }: IncomingHttpHeaders): string[][] {
+  return cookie.split(';').flatMap((part) => {
+    const [name, value = ''] = part.trim().split('=');
+    return name === COOKIE ? [value.split('.')] : [];
+  });
 }
 
 /** Whose cluster a request is about: a teacher may name another member. */

@@ -192,6 +192,32 @@ it('gives pupils links of their own, which end', async () => {
   expect(ended).toHaveBeenLastCalledWith(ids[0]);
 });
 
+it('keeps the identity of a teacher who tries the other links', async () => {
+  access.roster.add('8a', ['Cy', 'Di'], { until: 2 ** 46 });
+  const [cy, di] = access.roster.pupils.slice(-2);
+  const { teacher, student } = access.tokens;
+  let cookie = '';
+  const open = async (token: string) => {
+    const { headers } = await ask(`/?join=${token}`, { headers: { cookie } });
+    cookie = headers['set-cookie']![0]!.split(';')[0]!;
+    return access.member({ cookie })!;
+  };
+  const { id } = await open(student);
+  const self = { id, role: 'teacher' };
+  expect([await open(teacher), await open(student), await open(teacher)]).toEqual([
+    self,
+    self,
+    self,
+  ]);
+  for (const pupil of [cy!, di!])
+    expect(await open(access.tokenOf(pupil))).toEqual({ id: pupil.id, role: 'student' });
+  // The next student at this browser gets neither the teacher's rights nor the teacher's cluster.
+  const next = await open(student);
+  expect([next.role, [id, di!.id].includes(next.id)]).toEqual(['student', false]);
+  expect((await ask('/class', { headers: { cookie } })).statusCode).toBe(403);
+  expect(await open(teacher)).toEqual(self);
+});
+
 test('a cluster tells its pages of its end, its teacher and what is said to all', () => {
   const place = new Place('ab12', 4, Promise.resolve({ nodes: [] } as unknown as Room));
   const told: string[] = [];

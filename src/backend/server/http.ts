@@ -90,7 +90,6 @@ function servePage(server: FastifyInstance, doors: Doors): void {
   server.get<{ Querystring: { join?: string } }>('/', (request, reply) => {
     const { join: token } = request.query;
     if (token === undefined) return index(request, reply);
-    const known = access.member(request.headers);
     const member = access.join(token);
     if (!member) {
       // A class shares one address: a right link opens whatever others typed.
@@ -100,15 +99,13 @@ function servePage(server: FastifyInstance, doors: Doors): void {
         ? turnAway(reply, 429, 'Too many wrong links. Wait a minute.')
         : turnAway(reply, 403, ENDED);
     }
-    // Who comes again by the same link keeps the cluster. Pupils with links of their own may share a browser.
-    const isNamed = [member, known].some((each) => each && access.roster.find(each.id));
-    const kept = !isNamed && known?.role === member.role ? known : member;
+    const kept = access.identify(member, request.headers);
     audit.note(kept.id, 'join', `${kept.role} from ${request.ip}`);
     const rest = new URLSearchParams(request.query);
     rest.delete('join');
     const address = rest.size > 0 ? `/?${rest}` : '/';
     const isSecure = options.cert !== '' || options.public.startsWith('https:');
-    const cookie = access.cookie(kept, isSecure, options.total);
+    const cookie = access.cookie(kept, isSecure, Math.max(options.total, options.keep));
     return reply.header('Set-Cookie', cookie).redirect(address);
   });
 }
