@@ -1,5 +1,5 @@
 /** The page in real mode, with a backend that runs nothing: its shells only note what they are told, and say 0. */
-import type { Page } from '@playwright/test';
+import type { Page, WebSocketRoute } from '@playwright/test';
 import { fromJson, toJson } from '../src/base';
 import type { FromCluster, RawUpdate, ToCluster } from '../src/host/messages';
 import type { FromBackend, ToBackend } from '../src/host/socket-connection';
@@ -17,7 +17,11 @@ function updateOf(count: number): RawUpdate {
 }
 
 /** Answers the list of all that reaches the machines: `node1$ LINE`, and calls by their names. */
-export async function mockBackend(page: Page, machines: number): Promise<string[]> {
+export async function mockBackend(
+  page: Page,
+  machines: number,
+  connected?: (socket: WebSocketRoute) => void,
+): Promise<string[]> {
   const heard: string[] = [];
   await page.route(
     ({ pathname }) => pathname === '/',
@@ -28,6 +32,7 @@ export async function mockBackend(page: Page, machines: number): Promise<string[
     },
   );
   await page.routeWebSocket(/\/cluster/, (socket) => {
+    connected?.(socket);
     const send = (message: FromBackend) => socket.send(toJson(message));
     socket.onMessage((text) => {
       const message = fromJson(String(text)) as ToBackend;

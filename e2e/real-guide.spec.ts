@@ -1,5 +1,5 @@
 /** What the guide and the stage do to real machines, and what they do not before somebody has said so. */
-import { expect, test } from '@playwright/test';
+import { expect, test, type WebSocketRoute } from '@playwright/test';
 import { mockBackend } from './mock-backend';
 import { enter, openPage, prompt } from './terminal';
 
@@ -77,4 +77,17 @@ test('the stage prepares real machines and types into them, and cannot go back',
   await page.keyboard.press('?');
   await expect(page.getByText('the leader loses its power')).toBeVisible();
   await expect(page.getByText(/stop time|this moment again/)).toHaveCount(0);
+});
+
+test('"Save my files" is offered only while the backend is connected', async ({ page }) => {
+  let socket: WebSocketRoute | undefined;
+  await mockBackend(page, 1, (next) => (socket ? void next.close() : (socket = next)));
+  await openPage(page, '/?nodes=1');
+  await prompt(page);
+  socket!.send(JSON.stringify({ batch: [{ kind: 'notice', text: 'Ten minutes left.' }] }));
+  const save = page.getByRole('link', { name: 'Save my files' });
+  await expect(save).toBeVisible();
+  await socket!.close();
+  await expect(page.getByText('The connection to the backend is lost. Trying')).toBeVisible();
+  await expect(save).toBeHidden();
 });

@@ -198,7 +198,7 @@ export interface ClusterHost {
   /** Told when the cluster stopped for good, with a text for the report. */
   onFailure(listener: (message: string) => void): () => void;
   /** Told what the page should say of the cluster as a whole ("2 ahead of you"); '' takes it back. */
-  onNotice(listener: (text: string) => void): () => void;
+  onNotice(listener: (text: string, offline: boolean) => void): () => void;
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal;
   /** The Engine API of a node, as a local client would use it. */

@@ -55,7 +55,7 @@ export class MessageHost implements SimulatedHost {
   private readonly listeners = new Set<(update: ClusterUpdate) => void>();
   private readonly travellers = new Set<TravelHandlers>();
   private readonly failureListeners = new Set<(message: string) => void>();
-  private readonly noticeListeners = new Set<(text: string) => void>();
+  private readonly noticeListeners = new Set<(text: string, offline: boolean) => void>();
   private screens = new ScreenStore();
   private last: ClusterUpdate | undefined;
   private inputs: readonly LoggedInput[] = [];
@@ -138,7 +138,7 @@ export class MessageHost implements SimulatedHost {
     return () => this.failureListeners.delete(listener);
   }
 
-  onNotice(listener: (text: string) => void): () => void {
+  onNotice(listener: (text: string, offline: boolean) => void): () => void {
     this.noticeListeners.add(listener);
     return () => this.noticeListeners.delete(listener);
   }
@@ -325,7 +325,7 @@ export class MessageHost implements SimulatedHost {
           this.takeUpdate(message.update);
           break;
         case 'notice':
-          for (const listener of this.noticeListeners) listener(message.text);
+          for (const listener of this.noticeListeners) listener(message.text, !!message.offline);
           break;
         case 'rewound':
           this.rewind(message.at);

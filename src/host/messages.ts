@@ -93,7 +93,7 @@ export type FromCluster =
   | { readonly kind: 'api-end'; readonly call: string }
   | { readonly kind: 'update'; readonly update: RawUpdate }
   /** Something that the page should say of the cluster as a whole; '' takes it back. */
-  | { readonly kind: 'notice'; readonly text: string }
+  | { readonly kind: 'notice'; readonly text: string; readonly offline?: boolean }
   /** The cluster is back at that instant of its run, and goes on from it. */
   | { readonly kind: 'rewound'; readonly at: number }
   /** It has got to where it was sent: what the terminals show, and the number of the run's last API call. */

@@ -2,7 +2,7 @@
  * A connection to real engines that outlives gaps: a moment without wifi, a page that comes back from the browser's
  * history, a backend that is restarted. The cluster is still there; the shells are not, so terminals get new ones.
  */
-import type { ClusterControl, ToCluster } from './messages';
+import type { ClusterControl, FromCluster, ToCluster } from './messages';
 import type { Connect, Connection } from './message-host';
 import { LOST } from './socket-connection';
 
@@ -22,6 +22,8 @@ class Steady {
   private held: ToCluster[] = [];
   private plan: readonly unknown[] | undefined;
   private isClosed = false;
+  /** The backend's latest notice during a gap; undefined while connected. */
+  private pendingNotice: string | undefined;
 
   constructor(
     private readonly connect: Connect,
@@ -47,7 +49,7 @@ class Steady {
           if (message.kind === 'failure') this.plan = undefined;
           if (message.kind === 'api-end') this.exchanges.delete(message.call);
         }
-        this.receive(batch);
+        this.receive(this.pendingNotice === undefined ? batch : batch.map((m) => this.inGap(m)));
       },
       (message) => {
         // Before it has started there is nothing to go on with.
@@ -56,6 +58,13 @@ class Steady {
         else if (this.current) this.broke(message);
       },
     );
+  }
+
+  /** The backend may answer before the cluster is back, for example with a place on the waiting list. */
+  private inGap(message: FromCluster): FromCluster {
+    if (message.kind !== 'notice') return message;
+    this.pendingNotice = message.text;
+    return { ...message, offline: true };
   }
 
   private async call(name: string, args: readonly unknown[]): Promise<unknown> {
@@ -83,9 +92,14 @@ class Steady {
 
   private async again(): Promise<void> {
     this.current = undefined;
+    this.pendingNotice = '';
     const lost = [...this.terminals.values()];
     this.receive([
-      { kind: 'notice', text: 'The connection to the backend is lost. Trying again ...' },
+      {
+        kind: 'notice',
+        text: 'The connection to the backend is lost. Trying again ...',
+        offline: true,
+      },
       ...[...this.exchanges].map((call) => ({ kind: 'api-end', call }) as const),
     ]);
     this.exchanges.clear();
@@ -106,8 +120,10 @@ class Steady {
   private goOn(next: Connection, lost: readonly (ToCluster & { kind: 'terminal-open' })[]): void {
     if (this.isClosed) return next.close();
     this.current = next;
+    const text = this.pendingNotice ?? '';
+    this.pendingNotice = undefined;
     this.receive([
-      { kind: 'notice', text: '' },
+      { kind: 'notice', text },
       ...lost.map(({ terminal }) => ({ kind: 'terminal', terminal, data: NEW_SHELL }) as const),
     ]);
     const batch = [...lost, ...this.held.splice(0)];

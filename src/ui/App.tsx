@@ -50,7 +50,8 @@ export function App() {
   const failure = useCluster((s) => s.failure);
   const notice = useCluster((s) => s.notice);
   const ready = useCluster((s) => s.ready);
-  const saves = ready && currentMode() === 'real' && host().can.own;
+  const offline = useCluster((s) => s.offline);
+  const saves = ready && !offline && currentMode() === 'real' && host().can.own;
   const phone = useIsPhone();
   usePageKeys();
   useEffect(() => {

@@ -64,6 +64,8 @@ export interface ClusterState {
   readonly failure: string | undefined;
   /** What the backend says of the cluster as a whole; '' for nothing. */
   readonly notice: string;
+  /** The page is waiting to get its real cluster back. */
+  readonly offline: boolean;
 }
 
 const NO_TRAFFIC = { raft: 0, gossip: 0, dispatcher: 0, control: 0, request: 0 };
@@ -90,6 +92,7 @@ export const useCluster = create<ClusterState>(() => ({
   ready: false,
   failure: undefined,
   notice: '',
+  offline: false,
 }));
 
 /** Applies one update of the host. */
@@ -138,8 +141,8 @@ export function applyFailure(message: string): void {
   useCluster.setState({ failure: message });
 }
 
-export function applyNotice(notice: string): void {
-  useCluster.setState({ notice });
+export function applyNotice(notice: string, offline: boolean): void {
+  useCluster.setState({ notice, offline });
 }
 
 function sameNodes(a: readonly NodeState[], b: readonly NodeState[]): boolean {
