@@ -16,6 +16,7 @@ import { isMac } from '../state/page-keys';
 import { openLink } from '../web/open-link';
 import { loadExtras } from './extras';
 import { TERMINAL_THEMES } from './themes';
+import { scrollByTouch } from './touch-scroll';
 import { TypedLine } from './typed-line';
 import { wantsEditor } from './wants-editor';
 
@@ -95,6 +96,7 @@ export class TerminalSession {
   /** The page does not wait for the font: columns are counted anew when it has come. */
   private open(place: HTMLElement): void {
     this.terminal.open(place);
+    scrollByTouch(this.terminal, this.terminal.element!);
     const { textarea } = this.terminal;
     // A key that opens something else is let go of there. xterm would wait for that, and drop the next text that
     // comes without keys: dictated, or from the keyboard of a phone.
@@ -170,6 +172,17 @@ export class TerminalSession {
     if (event.type !== 'keydown') return event.isTrusted;
     if (!this.opened && event.key === 'Enter') {
       this.connect();
+      return false;
+    }
+    // Safari on an iPad gives Ctrl-C the key code of Return, and xterm 6.0.0 goes by that code.
+    if (
+      event.ctrlKey &&
+      event.key.toLowerCase() === 'c' &&
+      event.keyCode === 13 &&
+      !event.shiftKey
+    ) {
+      event.preventDefault();
+      this.terminal.input('\x03');
       return false;
     }
     if (event.ctrlKey && event.code === 'KeyC' && (event.shiftKey || !isMac)) {
