@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { packagesFor } from './host-check';
+import { checkPackages, packagesFor } from './host-check';
 
 const NEEDS = [
   ['dockerd', 'docker.io'],
@@ -20,4 +20,20 @@ it("never advises to replace Docker's own packages", () => {
     'docker-ce',
     'docker-ce-cli',
   ]);
+});
+
+it("names the labs' packages in the same line, but starts without them", () => {
+  const without = (missing: RegExp) =>
+    checkPackages({ ...host, has: (name) => !missing.test(name) });
+  const line = (names: string) =>
+    `${names}. On Debian: apt-get install --no-install-recommends ${names}`;
+  expect(without(/nft|flask/)).toEqual({
+    missing: [`These packages are missing: ${line('nftables python3-flask')}`],
+    notes: [],
+  });
+  expect(without(/flask/)).toEqual({
+    missing: [],
+    notes: [`Some labs need these packages: ${line('python3-flask')}`],
+  });
+  expect(without(/^$/)).toEqual({ missing: [], notes: [] });
 });

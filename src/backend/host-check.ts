@@ -1,9 +1,10 @@
 /** What real mode needs of its host, and what it can do without: in plain words, with the remedy. */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { LAB_MACHINES, adviceOn, hostLimits } from './host-limits';
 import { attempt } from './room/command';
+import { foldersIn } from './room/handover';
 import { hasNetem } from './room/links';
 
 export interface HostCheck {
@@ -19,7 +20,7 @@ const FOLDERS = ['/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 /** Engines load these, and in a machine they may not. Without IPVS, room/mesh.ts does its work. */
 const MODULES = ['br_netfilter', 'nf_conntrack', 'ip_vs', 'ip_vs_rr', 'xt_ipvs'];
 
-/** Programs, and the packages that hold them. */
+/** Programs, or the start of an absolute path, and the packages that contain them. */
 type Needs = readonly (readonly [program: string, pack: string])[];
 
 const PROGRAMS: Needs = [
@@ -35,6 +36,15 @@ const PROGRAMS: Needs = [
   ['curl', 'curl'],
   ['busybox', 'busybox-static'],
   ['openssl', 'openssl'],
+];
+
+/** The labs' images and commands are made of these. Real mode starts without them. */
+const FOR_LABS: Needs = [
+  ['/usr/lib/python3/dist-packages/flask', 'python3-flask'],
+  ['/usr/share/python-wheels/pip-', 'python3-pip-whl'],
+  ['redis-server', 'redis-server'],
+  ['docker-registry', 'docker-registry'],
+  ['killall', 'psmisc'],
 ];
 
 /** For a swarm that runs elsewhere: terminals, each in a sandbox. */
@@ -74,27 +84,39 @@ function thisHost(): Distribution {
   const release = existsSync('/etc/os-release') ? readFileSync('/etc/os-release', 'utf8') : '';
   const version = /^VERSION_ID="?(\d+)/m.exec(release)?.[1] ?? '0';
   return {
-    has: (program) => FOLDERS.some((folder) => existsSync(join(folder, program))),
+    has: (program) =>
+      program.startsWith('/')
+        ? foldersIn(dirname(program)).some((name) => name.startsWith(basename(program)))
+        : FOLDERS.some((folder) => existsSync(join(folder, program))),
     hasDockerCe: existsSync('/var/lib/dpkg/info/containerd.io.list'),
     debian: /^ID=debian$/m.test(release) ? Number(version) : 0,
   };
 }
 
+/** Includes what the labs need. */
 export function missingPackages(): string[] {
-  return packagesFor(PROGRAMS, thisHost());
+  return packagesFor([...PROGRAMS, ...FOR_LABS], thisHost());
 }
 
 /** What it takes to show a swarm that runs already. */
 export function checkVisitor(): HostCheck {
-  return { missing: lacking(VISITOR_PROGRAMS), notes: [] };
+  return lacking(VISITOR_PROGRAMS, []);
 }
 
-function lacking(needs: Needs): string[] {
-  if (process.platform !== 'linux') return ['Real engines need Linux.'];
-  const missing = process.getuid?.() === 0 ? [] : ['Real engines need root: start this with sudo.'];
-  const packages = packagesFor(needs, thisHost()).join(' ');
-  if (packages === '') return missing;
-  return [...missing, `These are missing: ${packages}. On Debian: apt-get install ${packages}`];
+/** One `apt-get` line for everything, so that nobody has to install twice. */
+export function checkPackages(host: Distribution, needs = PROGRAMS, forLabs = FOR_LABS): HostCheck {
+  const all = packagesFor([...needs, ...forLabs], host).join(' ');
+  const remedy = `${all}. On Debian: apt-get install --no-install-recommends ${all}`;
+  if (packagesFor(needs, host).length > 0)
+    return { missing: [`These packages are missing: ${remedy}`], notes: [] };
+  return { missing: [], notes: all === '' ? [] : [`Some labs need these packages: ${remedy}`] };
+}
+
+function lacking(needs: Needs, forLabs: Needs): HostCheck {
+  if (process.platform !== 'linux') return { missing: ['Real engines need Linux.'], notes: [] };
+  const root = process.getuid?.() === 0 ? [] : ['Real engines need root: start this with sudo.'];
+  const { missing, notes } = checkPackages(thisHost(), needs, forLabs);
+  return { missing: [...root, ...missing], notes };
 }
 
 /** Images are made of busybox, which finds no libraries in there. */
@@ -107,9 +129,10 @@ async function isBusyboxStatic(): Promise<boolean> {
 }
 
 export async function checkHost(clusters = 1): Promise<HostCheck> {
-  const missing = lacking(PROGRAMS);
-  const notes: string[] = [];
-  if (missing.length > 0) return { missing, notes };
+  const packages = lacking(PROGRAMS, FOR_LABS);
+  if (packages.missing.length > 0) return packages;
+  const missing: string[] = [];
+  const notes = [...packages.notes];
   const users = readFileSync('/proc/sys/user/max_user_namespaces', 'utf8').trim();
   if (users === '0') {
     missing.push('User namespaces are switched off: sysctl user.max_user_namespaces=10000');

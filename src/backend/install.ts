@@ -4,15 +4,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { checkHost, missingPackages } from './host-check';
 import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
 
-/** What images and labs are made of. */
-const FOR_LABS = [
-  'busybox-static',
-  'psmisc',
-  'python3-flask',
-  'python3-pip-whl',
-  'redis-server',
-  'docker-registry',
-];
 /** Debian starts these with their packages, the registry for the whole network. Only their programs are needed. */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker.io': ['docker.service', 'docker.socket'],
@@ -39,7 +30,8 @@ export async function install(unit: string, clusters: number): Promise<void> {
       '--install needs apt and a running systemd. Elsewhere, --check names what is missing.',
     );
   if (process.getuid?.() !== 0) throw new Error('--install needs root: start this with sudo.');
-  const more = FOR_LABS.filter((name) => !existsSync(`/var/lib/dpkg/info/${name}.list`));
+  // The host may have a busybox that isn't static.
+  const more = existsSync('/var/lib/dpkg/info/busybox-static.list') ? [] : ['busybox-static'];
   packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
   const { missing } = await checkHost(clusters);
   if (missing.length > 0) throw new Error(missing.join('\n'));

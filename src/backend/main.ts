@@ -1,4 +1,4 @@
-/** `npm run real`, once the page is built. */
+/** The backend alone, for a page that is already built. */
 import { real } from './real';
 
 await real(process.argv.slice(2), 'npm run real --');

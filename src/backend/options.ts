@@ -11,7 +11,7 @@ const FLAGS = [
   ['public', 'URL', '', 'address of the page for browsers, where a proxy (nginx) stands before it'],
   ['cert', 'FILE', '', 'TLS certificate (with --key)'],
   ['key', 'FILE', '', 'its private key'],
-  ['sessions', 'N', '10', 'clusters at once; who comes later waits'],
+  ['sessions', 'N', '10', "clusters at once, the teacher's included; others wait"],
   ['nodes-max', 'N', '7', 'machines in a cluster'],
   ['memory', 'SIZE', '1g', 'memory of a machine'],
   ['cpus', 'N', '0', 'processors of a machine; 0 is all'],
@@ -20,8 +20,9 @@ const FLAGS = [
   ['disk-rate', 'SIZE', '200m', 'what a machine reads or writes in a second'],
   ['idle', 'TIME', '30m', 'a cluster that nobody used for so long ends'],
   ['total', 'TIME', '4h', 'and any cluster after so long'],
-  ['resume', 'TIME', '10m', 'clusters run on so long when the backend has ended without Ctrl-C'],
+  ['resume', 'TIME', '10m', 'how long clusters keep running after the backend stops'],
   ['keep', 'TIME', '24h', 'what ended by one of these limits can be had back for so long'],
+  ['on-interrupt', 'HOW', 'ask', 'what Ctrl-C does with clusters: ask, keep or delete'],
   ['images', 'FOLDER', '', 'archives of "docker save" that every machine has'],
   ['state', 'FOLDER', '/var/lib/drydock', 'disks, and the audit log'],
   [
@@ -40,13 +41,14 @@ const FLAGS = [
   ['attach-write', '', '', 'let the teacher change that swarm; without it, all only look'],
   ['config', 'FILE', '', 'these settings as JSON'],
   ['check', '', '', 'only tell what the host lacks for these settings'],
+  ['delete-clusters', '', '', 'only delete all clusters in --state; links and class lists stay'],
   ['systemd', '', '', 'only print a unit for systemd that starts this with these settings'],
   ['install', '', '', 'install what the host lacks, raise its limits, and start this as that unit'],
 ] as const;
 
 export function usageOf(calledAs: string): string {
   const flags = FLAGS.map(([name, value, preset, help]) => {
-    const flag = `  --${name} ${value}`.padEnd(22);
+    const flag = `  --${name} ${value}`.padEnd(23);
     return `${flag}${help}${preset === '' ? '' : ` (${preset})`}`;
   });
   return [`usage: ${calledAs} [FLAGS]`, '', ...flags].join('\n');
@@ -55,9 +57,20 @@ export function usageOf(calledAs: string): string {
 const UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 const TIMES: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000 };
 
-const whole = (low: number, high: number) => z.coerce.number().int().min(low).max(high);
+/** A JSON number or its digits as text. `z.coerce` would also take "", null and true. */
+const numeric = (kind: 'number' | 'whole number', low: number, high: number) =>
+  z.unknown().transform((value, context) => {
+    const isDigits = typeof value === 'string' && /^(\d+|\d*\.\d+)$/.test(value.trim());
+    const number = isDigits || typeof value === 'number' ? Number(value) : Number.NaN;
+    const fits = number >= low && number <= high;
+    if (fits && (kind === 'number' || Number.isInteger(number))) return number;
+    const message = `expected a ${kind} from ${low} to ${high}, not ${JSON.stringify(value)}`;
+    context.addIssue({ code: 'custom', message });
+    return z.NEVER;
+  });
+const whole = (low: number, high: number) => numeric('whole number', low, high);
 const scaled = (units: Readonly<Record<string, number>>, example: string) =>
-  z.string().transform((text, context) => {
+  z.string(`write it like ${example}, in quotes`).transform((text, context) => {
     const match = /^(\d+(?:\.\d+)?)([a-z])$/.exec(text.toLowerCase());
     const unit = units[match?.[2] ?? ''];
     if (match && unit) return Number(match[1]) * unit;
@@ -75,14 +88,14 @@ const origin = z.string().transform((text, context) => {
 
 const OPTIONS = z.strictObject({
   port: whole(0, 65_535),
-  listen: z.string().min(1),
+  listen: z.string().min(1, 'expected an address such as 0.0.0.0'),
   public: origin,
   cert: z.string(),
   key: z.string(),
   sessions: whole(1, 1000),
   'nodes-max': whole(1, 7),
   memory: scaled(UNITS, '512m or 2g'),
-  cpus: z.coerce.number().min(0).max(1024),
+  cpus: numeric('number', 0, 1024),
   pids: whole(100, 1_000_000),
   disk: scaled(UNITS, '4g'),
   'disk-rate': scaled(UNITS, '200m'),
@@ -90,13 +103,15 @@ const OPTIONS = z.strictObject({
   total: scaled(TIMES, '4h'),
   resume: scaled(TIMES, '10m'),
   keep: scaled(TIMES, '24h'),
+  'on-interrupt': z.enum(['ask', 'keep', 'delete']),
   images: z.string(),
-  state: z.string().startsWith('/'),
+  state: z.string().startsWith('/', 'expected an absolute path'),
   driver: z.enum(['local', 'docker', 'swarm']),
   together: z.boolean(),
   attach: z.array(z.string().min(1)),
   'attach-write': z.boolean(),
   check: z.boolean(),
+  'delete-clusters': z.boolean(),
   systemd: z.boolean(),
   install: z.boolean(),
 });
@@ -114,6 +129,11 @@ export class Help extends Error {}
 function checkFiles(options: Options): Options {
   const { cert, key } = options;
   if ((cert === '') !== (key === '')) throw new Error('--cert and --key belong together');
+  const { check, systemd, install, attach } = options;
+  if (options['delete-clusters'] && (check || systemd || install || attach.length > 0))
+    throw new Error(
+      "--delete-clusters can't be used with --check, --systemd, --install or --attach",
+    );
   for (const name of ['cert', 'key', 'images'] as const) {
     const path = options[name];
     if (path !== '' && !existsSync(path)) throw new Error(`--${name}: there is no ${path}`);
@@ -121,13 +141,30 @@ function checkFiles(options: Options): Options {
   return options;
 }
 
-function readSettings(file: string): object {
+type Settings = Record<string, unknown>;
+
+/** From a file, these would take effect at every start of the service, or not at all. */
+const ONLY_FLAGS = ['install', 'delete-clusters', 'config'];
+
+function readSettings(file: string): Settings {
   try {
-    const text = readFileSync(file, 'utf8').replace(/^\uFEFF/, '');
-    return { ...(JSON.parse(text) as object) };
+    const bytes = readFileSync(file);
+    // PowerShell and Notepad may save UTF-16. The decoder drops the BOM.
+    const wide = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
+    const settings: unknown = JSON.parse(new TextDecoder(wide).decode(bytes));
+    if (typeof settings !== 'object' || settings === null || Array.isArray(settings))
+      throw new Error('expected a JSON object such as { "sessions": 31 }');
+    const flag = ONLY_FLAGS.find((name) => name in settings);
+    if (flag !== undefined) throw new Error(`"${flag}" is only a flag`);
+    return { ...settings };
   } catch (error) {
     throw new Error(`--config ${file}: ${(error as Error).message}`);
   }
+}
+
+/** `host` is another name for `listen`. */
+function withoutAlias({ host = '', ...rest }: Settings): Settings {
+  return host === '' ? rest : { ...rest, listen: host };
 }
 
 /** Throws an Error whose message is for the person who typed it. */
@@ -139,35 +176,31 @@ export function readOptions(args: readonly string[]): Options {
     options: {
       ...known,
       ...{ attach: MANY, 'attach-write': SWITCH, together: SWITCH },
-      ...{ check: SWITCH, systemd: SWITCH, install: SWITCH },
+      ...{ check: SWITCH, systemd: SWITCH, install: SWITCH, 'delete-clusters': SWITCH },
     },
     allowPositionals: true,
   });
-  const { attach, ...single }: Record<string, unknown> = values;
+  const { attach, config, ...single }: Settings = values;
   const named = (attach ?? []) as readonly string[];
   const [stray] = positionals;
   if (stray !== undefined && named.length === 0) throw new Error(`What is "${stray}"?`);
-  const presets = Object.fromEntries(FLAGS.map(([name, , preset]) => [name, preset]));
-  const file = single['config'] as string | undefined;
+  const { config: _, ...presets } = Object.fromEntries(
+    FLAGS.map(([name, , preset]) => [name, preset]),
+  );
+  const file = config as string | undefined;
   const fromFile = file === undefined ? {} : readSettings(file);
-  // The service would install itself at each start.
-  if ('install' in fromFile) throw new Error(`--config ${file}: "install" is only a flag`);
-  const hosts = named.length > 0 ? { attach: [...named, ...positionals] } : {};
+  const flags = { ...single, ...(named.length > 0 ? { attach: [...named, ...positionals] } : {}) };
   const unset = {
     ...{ attach: [], 'attach-write': false, together: false },
-    ...{ check: false, systemd: false, install: false },
+    ...{ check: false, systemd: false, install: false, 'delete-clusters': false },
   };
-  const {
-    config: _,
-    host,
-    ...all
-  }: Record<string, unknown> = {
-    ...{ ...presets, ...unset, ...fromFile, ...single, ...hosts },
-  };
-  if (host !== '') all['listen'] = host;
-  const { success, data, error } = OPTIONS.safeParse(all);
+  const layers = [presets, unset, fromFile, flags].map(withoutAlias);
+  const { success, data, error } = OPTIONS.safeParse(Object.assign({}, ...layers));
   if (success) return checkFiles(data);
-  const [issue] = error.issues;
-  const name = issue!.path.length > 0 ? `--${String(issue!.path[0])}: ` : '';
-  throw new Error(`${name}${issue!.message}`);
+  const { path, message } = error.issues[0]!;
+  // Flags with unknown names were refused above, so an issue without a path is the file's.
+  if (path.length === 0) throw new Error(`--config ${file}: ${message}`);
+  const name = String(path[0]);
+  const isFlag = name in withoutAlias(flags);
+  throw new Error(`${isFlag ? `--${name}` : `--config ${file}: "${name}"`}: ${message}`);
 }

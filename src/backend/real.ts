@@ -26,6 +26,7 @@ import type { Clusters } from './server/clusters';
 import { openDoors } from './server/http';
 import { Roster } from './server/roster';
 import { Sessions } from './server/sessions';
+import { countOf, ownTerminal, waitForStop, type Ending } from './stop';
 import { unitOf } from './systemd';
 
 const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
@@ -63,8 +64,9 @@ interface Offer {
   readonly clusters: Clusters;
   /** As they hold on this host. */
   readonly options: Options;
-  /** For good, or so that a later backend can go on with them. */
-  end(forGood: boolean): Promise<void>;
+  /** Running and powered-off clusters that "delete" would remove. */
+  count(): number;
+  end(ending: Ending): Promise<void>;
 }
 
 function prepareFar(options: Options, seed: string, left: readonly SessionRecord[]) {
@@ -105,9 +107,9 @@ async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise
   if (own.length < ground.left.length)
     console.log(`Clusters that wait for another --driver: ${ground.left.length - own.length}.`);
   sessions.resume(own);
-  const end = async (forGood: boolean) => {
-    if (forGood) {
-      await sessions.endAll('The backend was stopped');
+  const end = async (ending: Ending) => {
+    if (ending === 'delete') {
+      await sessions.endAll('The backend was stopped, and this cluster was deleted');
       await far?.release();
       return ground.release();
     }
@@ -115,10 +117,10 @@ async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise
     far?.leave(seconds);
     ground.leave(seconds);
   };
-  return { clusters: sessions, options, end };
+  return { clusters: sessions, options, count: () => sessions.count, end };
 }
 
-async function open(options: Options): Promise<void> {
+async function open(options: Options, buildPage?: () => void): Promise<void> {
   if (options.systemd || options.install) {
     const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
     const unit = unitOf({ command, folder: process.cwd() });
@@ -133,15 +135,31 @@ async function open(options: Options): Promise<void> {
     process.exit(1);
   }
   if (options.check) return console.log('This host has all that real engines need.');
+  if (!options['delete-clusters']) buildPage?.();
   mkdirSync(options.state, { recursive: true, mode: 0o700 });
   const audit = new Audit(join(options.state, 'audit.log'));
   const roster = new Roster(join(options.state, 'pupils.json'));
   const access = new Access(secretIn(options.state), roster);
   const offer = await (visits ? attach(options, audit) : offerRooms(options, audit, roster));
+  if (options['delete-clusters']) {
+    const count = offer.count();
+    await offer.end('delete');
+    console.log(`Deleted ${countOf(count)}.`);
+    process.exit(0);
+  }
   const { clusters } = offer;
   const doors = { options: offer.options, page: PAGE, access, clusters, audit };
   const server = await openDoors(doors);
   outliveFaults();
+  // The terminal may be gone, or Ctrl-C may have ended the other side of a pipe.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
+  const stopped = waitForStop({
+    options,
+    signals: process,
+    clusters: () => offer.count(),
+    terminal: ownTerminal,
+    tell: console.log,
+  });
   const { port } = server.server.address() as AddressInfo;
   const own = `${options.cert === '' ? 'http' : 'https'}://${reachableName(options.listen)}:${port}`;
   const link = `${options.public || own}/?join=`;
@@ -151,29 +169,41 @@ async function open(options: Options): Promise<void> {
   const closed = 'each pupil has a link of their own, which teachers find under Class';
   console.log(`For a class:  ${roster.open.isOpen ? link + access.tokens.student : closed}`);
   console.log(`For you:      ${link}${access.tokens.teacher}`);
-  let ending = false;
-  const end = async (forGood: boolean) => {
-    if (ending) return;
-    ending = true;
-    try {
-      await server.close();
-      await offer.end(forGood);
-      process.exit(0);
-    } catch (error) {
-      // The watcher does what is left.
-      logFault('end', error);
-      process.exit(1);
-    }
-  };
-  // Ctrl-C is a person who has finished; SIGTERM may be a restart.
-  process.on('SIGINT', () => void end(true));
-  process.on('SIGTERM', () => void end(false));
+  console.log(visits ? 'Press Ctrl-C to stop. The swarm keeps running.' : adviceFor(offer.options));
+  const ending = await stopped;
+  try {
+    // Pages are told of a deletion before they are disconnected. Otherwise they try to reconnect.
+    if (ending === 'keep') await server.close();
+    await Promise.all([offer.end(ending), ending === 'delete' && server.close()]);
+    process.exit(0);
+  } catch (error) {
+    // The watcher does what is left.
+    logFault('end', error);
+    process.exit(1);
+  }
 }
 
-/** Until it is stopped; `calledAs` is what its user typed. */
-export async function real(args: readonly string[], calledAs: string): Promise<void> {
+const ON_INTERRUPT = {
+  ask: 'Clusters are kept unless you choose to delete them.',
+  keep: 'Clusters are kept for the next start.',
+  delete: 'That deletes all clusters (--on-interrupt delete).',
+};
+
+function adviceFor({ sessions, 'on-interrupt': wanted }: Options): string {
+  return [
+    `Up to ${countOf(sessions)} can run at once (--sessions). Your own page takes one of these places.`,
+    `Press Ctrl-C to stop. ${ON_INTERRUPT[wanted]}`,
+  ].join('\n');
+}
+
+/** Runs until it is stopped. `calledAs` is the command that the user typed; `buildPage` runs after the host check. */
+export async function real(
+  args: readonly string[],
+  calledAs: string,
+  buildPage?: () => void,
+): Promise<void> {
   try {
-    await open(optionsOrUsage(args, calledAs));
+    await open(optionsOrUsage(args, calledAs), buildPage);
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
     process.exit(1);

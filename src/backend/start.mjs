@@ -1,15 +1,8 @@
-/** `npm run real`: installs what is missing, builds the page, starts the backend in this very process. */
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
+/** `npm run real`: installs missing npm packages, then runs the backend in this process, so that signals reach it. */
 import { installPackages, root } from '../headless/install.mjs';
 
 installPackages();
-const vite = join(root, 'node_modules/vite/bin/vite.js');
-const built = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'error'], {
-  cwd: root,
-  stdio: 'inherit',
-});
-if (built.status !== 0) process.exit(built.status ?? 1);
 const { register } = await import('tsx/esm/api');
 register();
-await import('./main.ts');
+const [{ real }, { buildPage }] = [await import('./real.ts'), await import('./page-build.ts')];
+await real(process.argv.slice(2), 'npm run real --', () => buildPage(root));

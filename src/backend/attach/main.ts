@@ -37,7 +37,7 @@ export async function attach(options: Options, audit: Audit) {
       swarm.close();
       return release();
     };
-    return { clusters: new Visits(swarm, writable, audit), options, end };
+    return { clusters: new Visits(swarm, writable, audit), options, count: () => 0, end };
   } catch (error) {
     await release();
     throw error;

@@ -8,7 +8,7 @@ import { request, type ClientRequest } from 'node:http';
 import { createInterface } from 'node:readline';
 import { jsonRequest, type NodeScreen, type SystemInfo } from '../../api';
 import { logFault } from '../faults';
-import { HOST_ENVIRONMENT, endProgram } from '../room/command';
+import { DETACHED, endProgram } from '../room/command';
 import { ask } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { readRaftLine, type RaftState } from './raft-log';
@@ -217,7 +217,7 @@ export class EngineWatch {
     if (!command) return;
     const log = spawn(command[0]!, command.slice(1), {
       stdio: ['ignore', 'pipe', 'ignore'],
-      env: HOST_ENVIRONMENT,
+      ...DETACHED,
     });
     log.on('error', (error) => logFault('log of an engine', error));
     createInterface({ input: log.stdout }).on('line', (line) => {

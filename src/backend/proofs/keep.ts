@@ -1,6 +1,6 @@
 /**
  * `npm run real:keep`: a pupil's work outlives what happens to a host: a backend that is killed, an upgrade of the
- * programs that images are made of, a start with a wrong flag, and a time in which nothing ran.
+ * programs that images are made of, a start with a wrong flag, Ctrl-C, and a time in which nothing ran.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -33,14 +33,14 @@ const wrong = await startBackend(...FLAGS, '--cert', '/etc/hosts').then(() => 's
 check('a start with a wrong flag says so', /belong together/.test(wrong), wrong);
 
 await makeArchive();
-const second = await startBackend(...FLAGS, '--images', IMAGES);
+const second = await startBackend(...FLAGS, '--images', IMAGES, '--on-interrupt', 'ask');
 const again = await come(second.link);
 const found = await engineOf(again);
 check('after kill -9 and an upgrade the engines run on', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
 check('and the cluster takes a machine more', added === 'node3', added);
-second.process.kill('SIGKILL');
-await second.ended;
+// It has no terminal to ask at, so it keeps the cluster.
+await endBackend(second);
 
 const groups = new ControlGroups(groupOf(PROOF_STATE));
 check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));

@@ -88,5 +88,5 @@ export async function outliveBackend(
   );
   await cluster.stop();
   await endBackend(backend);
-  await checkEmpty(checks, hosts, 'nothing is left after Ctrl-C');
+  await checkEmpty(checks, hosts, 'nothing is left after the clusters are deleted');
 }

@@ -43,7 +43,7 @@ async function startProgram(
   settings: NodeJS.ProcessEnv,
   flags: readonly string[],
 ): Promise<OwnBackend> {
-  const args = [...words, '--port', '0', ...flags];
+  const args = [...words, '--port', '0', '--on-interrupt', 'delete', ...flags];
   const env = { ...process.env, ...settings };
   const child = spawn(program!, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
   const ended = new Promise((resolve) => child.once('exit', resolve));
@@ -60,7 +60,7 @@ async function startProgram(
   throw new Error(`the backend did not start: ${complaint}`);
 }
 
-/** As a person does who has finished. */
+/** Ctrl-C, which deletes the clusters unless the backend was started with another `--on-interrupt`. */
 export async function endBackend({ process: backend, ended }: OwnBackend): Promise<void> {
   backend.kill('SIGINT');
   await ended;

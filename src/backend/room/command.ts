@@ -19,6 +19,9 @@ export const HOST_ENVIRONMENT = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 };
 
+/** Spawn options. A terminal sends Ctrl-C to a whole process group, and the backend may keep running after it. */
+export const DETACHED = { env: HOST_ENVIRONMENT, detached: true };
+
 const TIMEOUT_MS = 60_000;
 /** For a program whose stream is closed. */
 const LINGER_MS = 5000;
@@ -63,7 +66,7 @@ export function attempt(
   return new Promise((resolve, reject) => {
     const child = spawn(command[0]!, command.slice(1), {
       stdio: ['pipe', 'pipe', 'pipe'],
-      env: HOST_ENVIRONMENT,
+      ...DETACHED,
     });
     const timer = setTimeout(() => endProgram(child.pid!), timeoutMs);
     const stdout: Buffer[] = [];
@@ -94,7 +97,7 @@ export function attempt(
 export function bothEnds(command: readonly string[], ended?: () => void): Duplex {
   const child = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'pipe', 'ignore'],
-    env: HOST_ENVIRONMENT,
+    ...DETACHED,
   });
   const line = Duplex.from({ readable: child.stdout, writable: child.stdin });
   // It may still have to pass on the last that was written to it.

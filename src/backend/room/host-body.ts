@@ -10,7 +10,7 @@ import { createServer, type Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { HOST_ENVIRONMENT, childrenOf, run } from './command';
+import { DETACHED, childrenOf, run } from './command';
 import type { ControlGroups } from './control-groups';
 import type { Body, BodyRecord } from './driver';
 import { isAlive, markOf } from './handover';
@@ -104,8 +104,7 @@ export class HostBody implements Body {
     ]);
     const first = spawn(command[0]!, command.slice(1), {
       stdio: ['ignore', 'pipe', 'pipe'],
-      env: HOST_ENVIRONMENT,
-      detached: true,
+      ...DETACHED,
     });
     let complaint = '';
     first.stderr.on('data', (text: Buffer) => (complaint += text.toString()));
@@ -133,8 +132,7 @@ export class HostBody implements Body {
     const command = this.inside(['sh', '-c', line]);
     const daemon = spawn(command[0]!, command.slice(1), {
       stdio: ['ignore', 'ignore', 'ignore', descriptorOf(door)],
-      env: HOST_ENVIRONMENT,
-      detached: true,
+      ...DETACHED,
     });
     let ended = false;
     daemon.once('exit', () => (ended = true));

@@ -4,7 +4,7 @@ import type { Socket } from 'node:dgram';
 import { readlinkSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
-import { HOST_ENVIRONMENT } from './command';
+import { DETACHED } from './command';
 import type { ControlGroups } from './control-groups';
 import { Lan, type Reach } from './lan';
 
@@ -31,7 +31,8 @@ export async function createLan(groups: ControlGroups, group: string): Promise<L
   groups.make(group);
   const command = groups.within(group, ['unshare', '--net', 'sleep', 'infinity']);
   const holder = spawn(command[0]!, command.slice(1), {
-    ...{ stdio: 'ignore', env: HOST_ENVIRONMENT, detached: true },
+    stdio: 'ignore',
+    ...DETACHED,
   });
   const host = readlinkSync('/proc/self/ns/net');
   for (let tries = 0; readlinkSync(`/proc/${holder.pid!}/ns/net`) === host; tries++) {
@@ -53,7 +54,7 @@ function openPort<Door>(
   const words = command([...enter, String(port)]);
   const opener = spawn(words[0]!, words.slice(1), {
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
-    env: HOST_ENVIRONMENT,
+    ...DETACHED,
   });
   return new Promise((resolve, reject) => {
     opener.once('message', (_, door) => {

@@ -10,7 +10,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { HOST_ENVIRONMENT } from './command';
+import { DETACHED } from './command';
 import { ControlGroups } from './control-groups';
 import { isAlive, markOf, type ProcessMark } from './handover';
 
@@ -72,8 +72,7 @@ export function startWatcher(state: string, commandOf: (claim: string) => string
   writeFileSync(claim, '');
   const watcher = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'ignore', 'ignore'],
-    detached: true,
-    env: HOST_ENVIRONMENT,
+    ...DETACHED,
   });
   watcher.unref();
   writeFileSync(join(state, MARK), JSON.stringify(markOf(watcher.pid!)));

@@ -6,7 +6,7 @@
 import { spawn } from 'node:child_process';
 import { readlinkSync, writeFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { HOST_ENVIRONMENT } from './command';
+import { DETACHED } from './command';
 import type { ControlGroups } from './control-groups';
 
 /** Users of the host from here on are those of nodes; no distribution gives them to anybody. */
@@ -33,7 +33,8 @@ export class UserNamespace {
     groups.make(group);
     const command = groups.within(group, ['unshare', '--user', 'sleep', 'infinity']);
     const holder = spawn(command[0]!, command.slice(1), {
-      ...{ stdio: 'ignore', env: HOST_ENVIRONMENT, detached: true },
+      stdio: 'ignore',
+      ...DETACHED,
     });
     const host = readlinkSync('/proc/self/ns/user');
     for (let tries = 0; tries < TRIES; tries++) {

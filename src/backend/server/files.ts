@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { RealCluster } from '../engine/cluster';
-import { HOST_ENVIRONMENT, endProgram } from '../room/command';
+import { DETACHED, endProgram } from '../room/command';
 
 /** What ends a tar archive: two blocks of zeros. */
 const END = Buffer.alloc(1024);
@@ -29,7 +29,7 @@ export function filesOf(cluster: Pick<RealCluster, 'nodes' | 'machine'>): Readab
 async function* entriesOf([program, ...words]: readonly string[]): AsyncGenerator<Buffer> {
   const tar = spawn(program!, words, {
     stdio: ['ignore', 'pipe', 'ignore'],
-    env: HOST_ENVIRONMENT,
+    ...DETACHED,
   });
   const ended = new Promise((resolve) => tar.once('exit', resolve).once('error', resolve));
   let last = Buffer.alloc(0);

@@ -126,6 +126,7 @@ export class Place {
 }
 
 export function durationOf(ms: number): string {
+  if (ms < 60_000) return `${Math.round(ms / 1000)} s`;
   const minutes = Math.round(ms / 60_000);
   return minutes % 60 === 0 ? `${minutes / 60} h` : `${minutes} min`;
 }

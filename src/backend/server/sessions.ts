@@ -42,6 +42,7 @@ export class Sessions implements Clusters {
   /** How often those could not be switched on again. */
   private readonly failures = new Map<string, number>();
   private ending = 0;
+  private isStopped = false;
   private lastNumber = 0;
   private announcement = '';
   /** The host's disk is nearly full. */
@@ -62,6 +63,11 @@ export class Sessions implements Clusters {
 
   get open(): ReadonlyMap<string, Place> {
     return this.places;
+  }
+
+  /** All clusters that have disks, running or not. */
+  get count(): number {
+    return new Set([...this.places.keys(), ...this.resting.keys(), ...this.closing.keys()]).size;
   }
 
   get waiting(): number {
@@ -92,6 +98,7 @@ export class Sessions implements Clusters {
       if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
       if (!this.places.has(member)) await this.queue(listener);
       if (left) throw new Error('the page is gone');
+      if (this.isStopped) throw new Error(STOPPED);
       return this.places.get(member) ?? this.begin(member, nodes);
     };
     const session = this.session(member, listener, false, enter, role === 'teacher');
@@ -252,6 +259,7 @@ export class Sessions implements Clusters {
 
   /** Lets go of all clusters; answers whether some run on. */
   async leaveAll(): Promise<boolean> {
+    this.isStopped = true;
     clearInterval(this.timer);
     this.roster.save();
     let runs = false;
@@ -312,6 +320,7 @@ export class Sessions implements Clusters {
 
   /** Ends them for good, and what is kept of others. */
   async endAll(why: string): Promise<void> {
+    this.isStopped = true;
     clearInterval(this.timer);
     this.roster.save();
     this.line.length = 0;

@@ -1,0 +1,39 @@
+/** Builds the page of a checkout, unless its sources are unchanged since the last build. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+const SOURCES = [
+  ...['src', 'workers', 'public', 'index.html', 'stage.html', 'LICENSE'],
+  ...['package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts'],
+];
+/** Files that the page doesn't use, or that the build itself generates. */
+const SKIPPED =
+  /^src\/backend$|\.test\.tsx?$|^public\/(packs|machines)$|^src\/guests\/.*texts\.json$/;
+/** Vite empties `dist`, so any other build removes the stamp. */
+const STAMP = 'dist/.vite/sources';
+
+/** Throws if the build fails. */
+export function buildPage(root: string, tell: (text: string) => void = console.log): void {
+  const stamp = join(root, STAMP);
+  const listing = SOURCES.flatMap((path) => describe(root, path)).join('\n');
+  const digest = createHash('sha256').update(listing).digest('hex');
+  const isBuilt = existsSync(stamp) && existsSync(join(root, 'dist/index.html'));
+  if (isBuilt && readFileSync(stamp, 'utf8') === digest) return;
+  tell('Building the page. This can take a few minutes, and is skipped next time ...');
+  rmSync(stamp, { force: true });
+  const vite = [join(root, 'node_modules/vite/bin/vite.js'), 'build', '--logLevel', 'error'];
+  const { status } = spawnSync(process.execPath, vite, { cwd: root, stdio: 'inherit' });
+  if (status !== 0) throw new Error('The page could not be built.');
+  writeFileSync(stamp, digest);
+}
+
+/** One line for each file at or below `path`. */
+function describe(root: string, path: string): string[] {
+  const stats = statSync(join(root, path), { throwIfNoEntry: false });
+  if (!stats || SKIPPED.test(path)) return [];
+  if (!stats.isDirectory()) return [`${path} ${stats.size} ${stats.mtimeMs}`];
+  const names = readdirSync(join(root, path)).sort();
+  return names.flatMap((name) => describe(root, `${path}/${name}`));
+}
