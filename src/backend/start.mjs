@@ -2,6 +2,11 @@
 import { installPackages, root } from '../headless/install.mjs';
 
 installPackages();
+if (process.env.npm_lifecycle_event === 'real') {
+  // npm forwards SIGTERM only to its shell, and dash then exits without passing it on.
+  const shell = process.ppid;
+  setInterval(() => process.ppid === shell || process.kill(process.pid, 'SIGTERM'), 500).unref();
+}
 const { register } = await import('tsx/esm/api');
 register();
 const [{ real }, { buildPage }] = [await import('./real.ts'), await import('./page-build.ts')];
