@@ -38,6 +38,21 @@ const MyRuns = lazyPart(() => import('./runs/MyRuns').then((m) => m.MyRuns));
 const Share = lazyPart(() => import('./share/Share').then((m) => m.Share));
 const Stage = lazyPart(() => import('./stage/Stage').then((m) => m.Stage));
 
+function Notice({ text }: { readonly text: string }) {
+  const isConnected = useCluster((s) => s.ready && !s.offline);
+  const saves = isConnected && currentMode() === 'real' && host().can.own;
+  return (
+    <p className="app-notice" role="status">
+      {text}
+      {saves && (
+        <a href={aboutCluster('/files')} title="The home folders of all nodes, in one archive">
+          Save my files
+        </a>
+      )}
+    </p>
+  );
+}
+
 export function App() {
   const guideOpen = usePage((s) => s.guideOpen);
   const paletteOpen = usePage((s) => s.paletteOpen);
@@ -50,8 +65,6 @@ export function App() {
   const failure = useCluster((s) => s.failure);
   const notice = useCluster((s) => s.notice);
   const ready = useCluster((s) => s.ready);
-  const offline = useCluster((s) => s.offline);
-  const saves = ready && !offline && currentMode() === 'real' && host().can.own;
   const phone = useIsPhone();
   usePageKeys();
   useEffect(() => {
@@ -67,19 +80,7 @@ export function App() {
     <div className="app" data-guide={guideOpen ? 'open' : 'folded'} data-phone={phone}>
       {!stageOpen && <TopBar phone={phone} />}
       {failure !== undefined && <Failure message={failure} />}
-      {failure === undefined && notice !== '' && (
-        <p className="app-notice" role="status">
-          {notice}
-          {saves && (
-            <a
-              href={aboutCluster('/files')}
-              title="The home folders of all machines, in one archive"
-            >
-              Save my files
-            </a>
-          )}
-        </p>
-      )}
+      {failure === undefined && notice !== '' && <Notice text={notice} />}
       {failure === undefined && notice === '' && <Standstill />}
       {stageOpen && (
         <Boundary name="The stage">
