@@ -51,9 +51,10 @@ export class Access {
   }
 
   /**
-   * The identity of a browser that opens a link. Clusters belong to identities, so the shared links keep the one that
-   * the browser has, and a teacher who tries the class link stays the teacher. A student's own link always switches,
-   * since students may share a browser; the teacher's link then switches back to the same teacher.
+   * The identity of a browser that opens a link. Clusters belong to identities, so the shared links
+   * keep the one that the browser has, and a teacher who tries the class link stays the teacher.
+   * A student's own link always switches, since students may share a browser. The teacher's link
+   * then switches back to the same teacher.
    */
   identify(joined: Member, headers: IncomingHttpHeaders): Member {
     const known = this.member(headers);

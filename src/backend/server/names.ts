@@ -1,6 +1,6 @@
 /**
- * Class lists as teachers paste them: one name per line, a row of names, or a table with tabs, semicolons or commas.
- * Text that could be read in two ways is refused.
+ * Class lists as teachers paste them: one name per line, a row of names, or a table with tabs,
+ * semicolons or commas. Text that could be read in two ways is refused.
  */
 
 const NAME_MAX = 80;
