@@ -20,7 +20,7 @@ export async function dropFolder(
 export async function drop(
   page: Page,
   name: string,
-  files: Readonly<Record<string, string>>,
+  files: Readonly<Record<string, string | Uint8Array>>,
   file = '',
 ): Promise<void> {
   const outer = mkdtempSync(join(tmpdir(), 'drydock-drop-'));

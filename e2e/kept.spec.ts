@@ -157,6 +157,53 @@ test('a full browser is told of until there is room, and a killed worker costs n
   await type(page, 'node1', 'cat work', '\nprecious\n');
 });
 
+test('closed and failing storage loses nothing, and is not called full', async ({ page }) => {
+  interface Faults {
+    connection?: IDBDatabase;
+    isBroken?: boolean;
+    persistCalls?: number;
+  }
+  await page.addInitScript(() => {
+    const faults = window as Faults;
+    IDBDatabase.prototype.transaction = new Proxy(
+      Reflect.get(IDBDatabase.prototype, 'transaction'),
+      {
+        apply(original, connection: IDBDatabase, args) {
+          faults.connection = connection;
+          if (faults.isBroken) throw new DOMException('Connection lost', 'UnknownError');
+          return Reflect.apply(original, connection, args) as IDBTransaction;
+        },
+      },
+    );
+    navigator.storage.persisted = () => Promise.resolve(false);
+    navigator.storage.persist = () => {
+      faults.persistCalls = (faults.persistCalls ?? 0) + 1;
+      return Promise.resolve(false);
+    };
+    // Only the database may bring the run back, as in a tab that the system ends.
+    localStorage.removeItem('drydock.unwritten');
+  });
+  await openPage(page, '/?nodes=1');
+  await type(page, 'node1', 'echo one >> work; wc -w work', '1 work');
+  await expect.poll(() => page.evaluate(() => (window as Faults).persistCalls)).toBe(1);
+
+  await page.evaluate(() => (window as Faults).connection!.close());
+  await type(page, 'node1', 'echo two >> work; wc -w work', '2 work');
+  await page.getByRole('button', { name: 'My runs' }).click();
+  await expect(page.getByRole('dialog', { name: 'My runs' })).toContainText('On the page');
+  await expect(page.getByRole('note')).toContainText('may delete your runs');
+  await page.keyboard.press('Escape');
+  await expect(page.locator('.run-line')).toBeHidden();
+
+  await page.evaluate(() => ((window as Faults).isBroken = true));
+  await type(page, 'node1', 'echo three >> work; wc -w work', '3 work');
+  await expect(page.locator('.run-line')).toContainText('storage isn’t working');
+  await page.evaluate(() => ((window as Faults).isBroken = false));
+  await expect(page.locator('.run-line')).toBeHidden();
+  await page.reload();
+  await type(page, 'node1', 'xargs < work', '\none two three\n');
+});
+
 test('time stands still once nobody has been there for an hour', async ({ page }) => {
   await page.clock.install();
   await openPage(page);

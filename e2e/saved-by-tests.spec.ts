@@ -1,5 +1,5 @@
 /** A cluster that a test has driven: its run is the same every time, goes on elsewhere, and opens in the page. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -30,7 +30,10 @@ test('a run that a test has saved', async ({ page }) => {
   const file = await drive('first.json', options);
   expect(readFileSync(await drive('second.json', options))).toEqual(readFileSync(file));
 
-  const next = await startSwarm({ speed: 0, run: file });
+  // As PowerShell's `>` would write it.
+  const wide = join(folder, 'utf-16.json');
+  writeFileSync(wide, `\ufeff${readFileSync(file, 'utf8')}\r\n`, 'utf16le');
+  const next = await startSwarm({ speed: 0, run: wide });
   const nodes = "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}'";
   const { stdout } = await next.exec(nodes, { node: 'node2' });
   await next.stop();

@@ -133,6 +133,7 @@ const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/
 
 const BASE64_CODES = Uint8Array.from(BASE64, (letter) => letter.charCodeAt(0));
 const PADDING_CODE = 61;
+const BASE64_VALUES = Int8Array.from({ length: 128 }, (_, code) => BASE64_CODES.indexOf(code));
 
 /** Standard base64 with padding. */
 export function toBase64(bytes: Uint8Array): string {
@@ -163,8 +164,8 @@ export function fromBase64(text: string): Uint8Array | undefined {
   let bits = 0;
   let held = 0;
   let n = 0;
-  for (const ch of clean) {
-    const value = BASE64.indexOf(ch);
+  for (let i = 0; i < clean.length; i++) {
+    const value = BASE64_VALUES[clean.charCodeAt(i)] ?? -1;
     if (value < 0) return undefined;
     bits = (bits << 6) | value;
     held += 6;

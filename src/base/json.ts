@@ -2,9 +2,11 @@
 import { fromBase64, toBase64 } from './bytes';
 
 export function toJson(value: unknown): string {
-  return JSON.stringify(value, (_key, part: unknown) =>
-    part instanceof Uint8Array ? { $bytes: toBase64(part) } : part,
-  );
+  return JSON.stringify(value, function (this: Record<string, unknown>, key, part: unknown) {
+    // For Node's Buffer, `part` is already the result of its toJSON().
+    const original = this[key];
+    return original instanceof Uint8Array ? { $bytes: toBase64(original) } : part;
+  });
 }
 
 /** Much deeper than any message or run. */

@@ -42,7 +42,7 @@ const MAY = {
   ],
   host: ['base', 'api', 'sim', 'node'],
   labs: ['base', 'go', 'releases', 'api', 'host'],
-  ui: ['base', 'go', 'releases', 'api', 'experiments', 'labs', 'host'],
+  ui: ['base', 'go', 'releases', 'api', 'content', 'experiments', 'labs', 'host'],
 };
 
 /** Programs that are started, and whom nobody imports; they may look behind any door. */

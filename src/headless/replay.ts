@@ -13,6 +13,7 @@ import type { SimulatedHost } from '../host/sim-host';
 import { parseRun } from '../sim';
 import { readRun } from '../ui/share/read-run';
 import { makeMissingPacks } from './generate/packs';
+import { decodeTextFile } from '../ui/share/text-file';
 import { nameOfFiles } from './machines/name';
 
 const USAGE = 'usage: npm run replay -- FILE-OR-LINK [--today] [--screens]';
@@ -68,7 +69,7 @@ async function main(): Promise<number> {
     console.error(USAGE);
     return 2;
   }
-  const shared = readRun(existsSync(what) ? readFileSync(what, 'utf8') : what);
+  const shared = readRun(existsSync(what) ? decodeTextFile(readFileSync(what)) : what);
   if (typeof shared === 'string') {
     console.error(shared);
     return 1;

@@ -234,11 +234,8 @@ export class ClusterDriver implements ClusterControl {
   }
 
   async save(): Promise<string> {
-    let text = '';
-    await this.perform(() => {
-      text = serialiseRun(this.savedRun());
-    });
-    return text;
+    // Outside the loop, so that a run too large for a string fails this call and not the cluster.
+    return serialiseRun((await this.saveRest(0, 0)).run);
   }
 
   async saveRest(known: number, lastId: number): Promise<RunPart> {

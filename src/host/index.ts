@@ -7,4 +7,11 @@ export { machinesOf, onTodaysMachines } from './machines';
 export { Undrawn } from './undrawn';
 export { ScreenSource } from './screens';
 export type { FromBackend, ToBackend } from './socket-connection';
-export { DEMO_GROUPS, judgeRun, parseRun, serialiseRun, type Demonstration } from '../sim';
+export {
+  DEMO_GROUPS,
+  isSavedRun,
+  judgeRun,
+  parseRun,
+  serialiseRun,
+  type Demonstration,
+} from '../sim';

@@ -9,6 +9,6 @@ export { DEFAULT_LINK, type LinkSettings } from './link';
 export { LocalCluster, type Computer, type MachineFactory } from './local-cluster';
 export { Network } from './network';
 export { NodeRunner, type Computation } from './node-runner';
-export { judgeRun, parseRun, serialiseRun } from './saved-run';
+export { isSavedRun, judgeRun, parseRun, serialiseRun } from './saved-run';
 export * from './scenario';
 export type { ChannelCounts, Flight } from './traffic';

@@ -27,17 +27,21 @@ export function judgeRun(text: string): SavedRun | 'newer' | 'none' {
   } catch {
     return 'none';
   }
-  if (!isRecord(run)) return 'none';
-  const { version, scenario, inputs, until, machines, marks } = run!;
-  if (isSize(version) && version !== 1) return 'newer';
-  if (version !== 1 || !isTime(until) || !isScenario(scenario)) return 'none';
-  if (!isName(machines) || !isMarks(marks) || !Array.isArray(inputs)) return 'none';
+  if (isSize(run?.version) && run?.version !== 1) return 'newer';
+  return isSavedRun(run) ? run : 'none';
+}
+
+export function isSavedRun(run: unknown): run is SavedRun {
+  if (!isRecord(run)) return false;
+  const { version, scenario, inputs, until, machines, marks } = run as Partial<SavedRun>;
+  if (version !== 1 || !isTime(until) || !isScenario(scenario)) return false;
+  if (!isName(machines) || !isMarks(marks) || !Array.isArray(inputs)) return false;
   let before = 0;
   for (const input of inputs as readonly unknown[]) {
-    if (!isOutsideInput(input) || input.at < before) return 'none';
+    if (!isOutsideInput(input) || input.at < before) return false;
     before = input.at;
   }
-  return run as SavedRun;
+  return true;
 }
 
 type Test = (value: unknown) => boolean;

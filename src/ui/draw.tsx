@@ -44,7 +44,7 @@ function openAnew(): void {
 }
 
 async function openShared(hash: string): Promise<void> {
-  const { openRun } = await import('./share/open-run');
+  const { openLink } = await import('./share/open-run');
   if (!useCluster.getState().ready) {
     await new Promise<void>((resolve) => {
       const stop = useCluster.subscribe(({ ready }) => {
@@ -54,5 +54,5 @@ async function openShared(hash: string): Promise<void> {
       });
     });
   }
-  await openRun(hash);
+  await openLink(hash);
 }

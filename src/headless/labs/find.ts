@@ -4,6 +4,7 @@ import { basename, extname, join } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
 import type { LabFiles } from '../../labs/format/read-lab';
 import { importLab } from '../../labs/import';
+import { decodeTextFile } from '../../ui/share/text-file';
 import { isPacked, labFolders, unpackTexts } from '../../ui/workshop/unpack';
 
 export interface FoundLab {
@@ -68,6 +69,6 @@ function filesOf(folder: string, below: string, depth: number): [string, string]
     const path = join(folder, name);
     if (entry.isDirectory()) return depth < DEPTH_MAX ? filesOf(folder, name, depth + 1) : [];
     if (!entry.isFile() || statSync(path).size > FILE_MAX) return [];
-    return [[name, readFileSync(path, 'utf8')]];
+    return [[name, decodeTextFile(readFileSync(path))]];
   });
 }

@@ -15,6 +15,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';
 import { SECOND_US } from '../../base';
+import { writeRun } from '../../ui/share/write-run';
 import { UnknownWait } from '../oracle/wait';
 import { readBody } from './bridge';
 import { namesOf } from './cluster';
@@ -48,7 +49,7 @@ const ROUTES: ReadonlyMap<string, Route> = new Map<string, Route>([
   ['POST /_drydock/wait', wait],
   ['POST /_drydock/clock', setClock],
   ['GET /_drydock/clock', async (host) => good(await clockOf(host))],
-  ['GET /_drydock/run', async (host) => ({ status: 200, text: await host.saveRun() })],
+  ['GET /_drydock/run', saveRun],
 ]);
 
 export async function serveControl(
@@ -65,6 +66,15 @@ export async function serveControl(
     : bad(`there are ${[...ROUTES.keys()].join(', ')}`, 404);
   response.writeHead(answer.status, { 'Content-Type': 'application/json' });
   response.end(answer.text);
+}
+
+async function saveRun(host: SimulatedHost): Promise<Answer> {
+  const { run } = await host.saveRest(0, 0);
+  try {
+    return { status: 200, text: writeRun(run) };
+  } catch (error) {
+    return bad((error as Error).message, 409);
+  }
 }
 
 async function runCommand(host: SimulatedHost, own: string, text: string): Promise<Answer> {

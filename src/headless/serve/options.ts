@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import type { HostKind } from '../../host/create';
 import { versionNamed } from '../../releases';
 import { readRun } from '../../ui/share/read-run';
+import { decodeTextFile } from '../../ui/share/text-file';
 
 export interface ServeOptions {
   readonly nodes: number;
@@ -114,7 +115,7 @@ function epochOf(text: string): number {
 function runIn(typed: string): string {
   const path = typedAt(typed);
   if (!existsSync(path)) throw new Error(`there is no file ${path}`);
-  const shared = readRun(readFileSync(path, 'utf8'));
+  const shared = readRun(decodeTextFile(readFileSync(path)));
   if (typeof shared === 'string') throw new Error(shared);
   return shared.run;
 }

@@ -2,24 +2,9 @@
 import { X } from 'lucide-react';
 import { useEffect } from 'react';
 import './archive.css';
-import { frontNode, loadFile, setDrop, useDrop } from './archive-drop';
+import { frontNode, setDrop, useDrop } from './archive-drop';
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
-
-/** The name of what stands in a project's folder. */
-const PROJECT = /^(Dockerfile|(docker-)?compose\.ya?ml)$/;
-
-/** `entries` are the same things as the browser's file system has them: folders, too. */
-async function take(file: File, entries: readonly FileSystemEntry[]): Promise<void> {
-  if (/\.(md|markdown|zip|bundle)$/i.test(file.name) || entries[0]?.isDirectory) {
-    const { dropLab } = await import('./lab-drop');
-    if (await dropLab(entries)) return;
-  }
-  const isProject = entries.length > 1 || entries[0]?.isDirectory || PROJECT.test(file.name);
-  if (!isProject) return loadFile(file);
-  const { dropProject } = await import('./project-drop');
-  return dropProject(entries);
-}
 
 function useDropping(): void {
   useEffect(() => {
@@ -39,7 +24,8 @@ function useDropping(): void {
       event.preventDefault();
       // Only now does the browser tell what they are.
       const entries = [...items!].flatMap((item) => item.webkitGetAsEntry() ?? []);
-      void take(files[0], entries);
+      const file = files[0];
+      void import('./take-drop').then(({ takeDrop }) => takeDrop(file, entries));
     };
     addEventListener('dragover', over);
     addEventListener('dragleave', leave);
@@ -61,7 +47,7 @@ export function DropPlace() {
       <div className="drop-over">
         <p>
           Let go, and <b>{frontNode()}</b> gets it
-          <small>a lab, the folder of a project, or an archive of docker save</small>
+          <small>a lab, a project folder, an image archive, or any other file</small>
         </p>
       </div>
     );

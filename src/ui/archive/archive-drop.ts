@@ -34,16 +34,6 @@ export function frontNode(): string {
   return nodes.some((node) => node.name === terminal) ? terminal : (nodes[0]?.name ?? 'node1');
 }
 
-/** A run that was saved as a file is a text; no archive is one. */
-const TEXT = /^text\/|^application\/json$/;
-
-export async function loadFile(file: File): Promise<void> {
-  if (!TEXT.test(file.type)) return loadArchive(file);
-  setDrop({ kind: 'none' });
-  const { openRun } = await import('../share/open-run');
-  return openRun(await file.text());
-}
-
 interface Answer {
   readonly status: number;
   readonly text: string;
@@ -74,7 +64,8 @@ async function upload(node: string, body: File): Promise<Answer> {
   }
 }
 
-async function loadArchive(file: File): Promise<void> {
+/** `hint` is added to an error of the engine. */
+export async function loadArchive(file: File, hint: string): Promise<void> {
   const node = frontNode();
   const { name } = file;
   const refuse = (text: string) => setDrop({ kind: 'refused', name, text });
@@ -91,7 +82,8 @@ async function loadArchive(file: File): Promise<void> {
     .map((line) => JSON.parse(line) as { stream?: string; error?: string; message?: string });
   const error = lines.find((line) => line.error ?? line.message);
   if (answer.status !== 200 || error) {
-    return refuse(error?.error ?? error?.message ?? `${node} does not answer`);
+    const reason = error?.error ?? error?.message;
+    return refuse(reason === undefined ? `${node} does not answer` : reason + hint);
   }
   const text = lines.map((line) => (line.stream ?? '').trim()).join(' ');
   setDrop({ kind: 'loaded', text: `${node}: ${text || 'the archive held no image'}` });

@@ -1,4 +1,5 @@
 /** A lab dropped onto the page, rather than a project: told by the names of its files. */
+import { readTextFile } from '../share/text-file';
 import { isLab, openDropped, openPacked } from '../workshop/drop-lab';
 import { isPacked } from '../workshop/unpack';
 import { setDrop } from './archive-drop';
@@ -15,11 +16,11 @@ export async function dropLab(entries: readonly FileSystemEntry[]): Promise<bool
   try {
     for (const entry of inside) await gathering.add(entry, '');
     const [only] = gathering.files;
-    if (gathering.files.length === 1 && isPacked(only!.path)) {
-      openPacked(only!.path, new Uint8Array(await only!.file.arrayBuffer()));
-      return true;
-    }
-    const texts = gathering.files.map(async ({ path, file }) => [path, await file.text()] as const);
+    if (gathering.files.length === 1 && isPacked(only!.path))
+      return openPacked(only!.path, new Uint8Array(await only!.file.arrayBuffer()));
+    const texts = gathering.files.map(
+      async ({ path, file }) => [path, await readTextFile(file)] as const,
+    );
     openDropped(new Map(await Promise.all(texts)));
   } catch (error) {
     setDrop({ kind: 'refused', name: first.name, text: (error as Error).message });

@@ -11,7 +11,7 @@ import { frontNode, setDrop } from './archive-drop';
 const LEFT_OUT: readonly string[] = ['.git', 'node_modules', '.venv', '__pycache__', '.DS_Store'];
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
 const FILES_MAX = 2000;
-const BYTES_MAX = 32 << 20;
+export const BYTES_MAX = 32 << 20;
 /** Of what has no folder around it. */
 const NO_NAME = 'project';
 const HOME = '/root';
@@ -93,6 +93,16 @@ export async function dropProject(entries: readonly FileSystemEntry[]): Promise<
   const { showProject } = await import('../lenses/compose/chosen');
   showProject(node, folder);
   setView('compose');
+}
+
+/** A single file, such as a package to install, goes straight into the home directory. Throws if it cannot. */
+export async function dropFile(file: File): Promise<void> {
+  if (file.size > BYTES_MAX) throw new Error(`it is larger than ${BYTES_MAX >> 20} MB`);
+  const node = frontNode();
+  const path = `${HOME}/${file.name}`;
+  const data = new Uint8Array(await file.arrayBuffer());
+  await host().writeFile(node, path, data, modeOf(data));
+  setDrop({ kind: 'loaded', text: `${node}: copied to ${path}` });
 }
 
 /** Before the first build, not by it. */

@@ -1,7 +1,7 @@
 /** What scripts of the page around an embedded cluster may ask of it. */
 import { simulated } from '../state/cluster';
 import { usePage, type Theme } from '../state/page-store';
-import { addressOf } from '../share/run-link';
+import { linkTo } from '../share/run-link';
 import { wholeRun } from '../state/travel';
 import { clusterState } from './cluster-state';
 import type { ClusterCalls } from './protocol';
@@ -17,7 +17,7 @@ type Calls = {
   ) => ReturnType<ClusterCalls[Name]> | Promise<ReturnType<ClusterCalls[Name]>>;
 };
 
-const link = async () => addressOf(location.href.split('?')[0]!, await wholeRun());
+const link = async () => linkTo(location.href.split('?')[0]!, await wholeRun());
 
 export const CALLS: Calls = {
   type: (node, text) => {

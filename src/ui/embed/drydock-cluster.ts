@@ -3,6 +3,7 @@
  * comes near the screen, and talks to it over a port that only the two of them have. Built to stand alone, as a
  * plain script (`headless/build/embed-script.ts`).
  */
+import type * as limits from '../share/size-limits';
 import { followTheme, themeAround } from './host-theme';
 import type { Call, ClusterCalls, Kept, Told } from './protocol';
 import type { ClusterState, CommandAnswer, DrydockCluster } from './embed-api';
@@ -12,6 +13,9 @@ interface Waiting {
   readonly resolve: (value: never) => void;
   readonly reject: (error: Error) => void;
 }
+
+/** This script stands alone, so it has its own copy. The type keeps the two equal. */
+const LINK_MAX_LENGTH: typeof limits.LINK_MAX_LENGTH = 2_000_000;
 
 /** What the frame's address says of it; the other attributes are for the element itself. */
 const ASKED = ['view', 'node', 'nodes', 'engine', 'seed', 'commands', 'speed', 'turns'];
@@ -243,6 +247,10 @@ class Cluster extends HTMLElement implements DrydockCluster {
     const run = kept?.link ?? this.getAttribute('run');
     if (kept) query.set('begun', String(kept.begun));
     if (run !== null) address.hash = await hashOf(run);
+    if (address.hash.length > LINK_MAX_LENGTH)
+      throw new Error(
+        'the run is too large to embed: its link can have up to 2 million characters',
+      );
     return address;
   }
 
@@ -296,9 +304,10 @@ class Cluster extends HTMLElement implements DrydockCluster {
   }
 
   async sleep(): Promise<void> {
-    const kept = await this.ask('keep');
+    // A run that is too large for a link stays open.
+    const kept = await this.ask('keep').catch(() => undefined);
     // Somebody may have come back meanwhile.
-    if (this.restsSince === undefined) return;
+    if (!kept || this.restsSince === undefined) return;
     this.kept = kept;
     this.close('');
   }
@@ -318,9 +327,16 @@ async function hashOf(run: string): Promise<string> {
   const held = /#run=[\w-]+/.exec(run)?.[0];
   if (held !== undefined) return held;
   const answer = await fetch(run);
-  const text = await answer.text();
+  const text = await textOf(answer);
   if (!answer.ok) throw new Error(`${run}: status ${answer.status}`);
   return /#run=[\w-]+/.exec(text)?.[0] ?? `#saved=${encodeURIComponent(text)}`;
+}
+
+/** As `share/text-file.ts` does it: UTF-16 if a byte order mark says so. */
+async function textOf(answer: Response): Promise<string> {
+  const bytes = new Uint8Array(await answer.arrayBuffer());
+  const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8';
+  return new TextDecoder(encoding).decode(bytes);
 }
 
 if (!customElements.get('drydock-cluster')) customElements.define('drydock-cluster', Cluster);

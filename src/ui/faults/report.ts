@@ -25,8 +25,12 @@ export async function reportOf(faults: readonly SeenFault[]): Promise<string> {
 async function linkToRun(): Promise<string> {
   if (!host().can.rewind) return 'real engines, which cannot be repeated';
   const late = new Promise<undefined>((resolve) => setTimeout(resolve, PATIENCE_MS));
-  const run = await Promise.race([wholeRun().catch(() => undefined), late]);
-  if (!run) return 'the cluster did not tell';
-  const link = addressOf(location.href, run);
-  return link.length > LINK_MAX ? 'too long for a report; Share saves it as a file' : link;
+  try {
+    const run = await Promise.race([wholeRun(), late]);
+    if (!run) return 'the cluster did not tell';
+    const link = addressOf(location.href, run);
+    return link.length > LINK_MAX ? 'too long for a report; Share saves it as a file' : link;
+  } catch (error) {
+    return (error as Error).message;
+  }
 }

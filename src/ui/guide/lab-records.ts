@@ -69,7 +69,14 @@ function withSequels(records: Record<string, LabRecord>): LabRecords {
 export function noteLab(id: string, change: Partial<LabRecord>): void {
   const records = readRecords();
   const record = { ...NOTHING, ...records[id], ...change, touched: Date.now() };
-  store(KEY, JSON.stringify({ ...records, [id]: record }));
+  writeRecords({ ...records, [id]: record });
+}
+
+/** False if the browser did not store them. */
+export function writeRecords(records: LabRecords): boolean {
+  const text = JSON.stringify(records);
+  store(KEY, text);
+  return stored(KEY) === text;
 }
 
 export function forgetLabs(): void {

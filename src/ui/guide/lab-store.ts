@@ -331,6 +331,13 @@ export function nextLabStep(): void {
   begin(nextStep(currentLab(), useLab.getState().progress));
 }
 
+/** After an import: offers the stored step of the open lab, if it is further on. */
+export function offerStoredStep(): void {
+  const { lab, isForeign, progress } = useLab.getState();
+  const earlier = isForeign ? 0 : remembered(lab);
+  if (earlier > progress.step) useLab.setState({ earlier });
+}
+
 export function forgetEarlier(): void {
   useLab.setState({ earlier: 0 });
 }

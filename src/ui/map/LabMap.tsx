@@ -4,10 +4,12 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import { LAB_CATALOGUE, labPaths, type LabEntry } from '../../labs';
 import { forgetLabs, readRecords, type LabRecords } from '../guide/lab-records';
 import { useLab } from '../guide/lab-store';
+import { EvictionWarning } from '../runs/EvictionWarning';
 import { setMap } from '../state/page-store';
 import './map.css';
 import { formatMinutes, leftLab, nextLab, standingOf } from './next-lab';
 import { openLab } from './open-lab';
+import { ProgressButtons } from './ProgressButtons';
 import { Station } from './Station';
 
 export function LabMap() {
@@ -38,6 +40,10 @@ export function LabMap() {
           <X size={16} aria-hidden />
         </button>
       </header>
+      <ProgressButtons
+        hasProgress={Object.keys(records).length > 0}
+        onImported={() => setRecords(readRecords())}
+      />
       <div className="map-paths">
         {labPaths().map(([heading, labs]) => (
           <section key={heading} aria-label={heading}>
@@ -154,6 +160,7 @@ function Forget({ records, done }: ForgetProps) {
           </button>
         </p>
       )}
+      <EvictionWarning what="your progress" />
     </footer>
   );
 }

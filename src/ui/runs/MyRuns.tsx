@@ -1,11 +1,12 @@
 /** The runs that this browser keeps: open one, name it, take it along as a file, throw it away. */
 import { Download, Pencil, Plus, Trash2, Upload, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { complain, setRuns } from '../state/page-store';
+import { setRuns } from '../state/page-store';
 import { formatClock } from '../state/virtual-time';
+import { EvictionWarning } from './EvictionWarning';
 import { currentRun, formatDate, nameOf } from './go-on';
 import type { KeptRun } from './kept-run';
-import { deleteRun, exportRun, importRun, listRuns, openRun, renameRun } from './my-runs';
+import { deleteRun, explain, exportRun, importRun, listRuns, openRun, renameRun } from './my-runs';
 import { RunDrawing } from './RunDrawing';
 import './runs.css';
 import { openTabRun } from './tab-run';
@@ -13,11 +14,22 @@ import { openTabRun } from './tab-run';
 export function MyRuns() {
   const [runs, setList] = useState<readonly KeptRun[]>();
   const panel = useRef<HTMLElement>(null);
-  const look = useCallback(() => listRuns().then(setList), []);
+  const [problem, setProblem] = useState('');
+  const perform = useCallback((work?: Promise<void>) => {
+    Promise.resolve(work)
+      .then(listRuns)
+      .then(
+        (list) => {
+          setList(list);
+          setProblem('');
+        },
+        (error: Error) => setProblem(explain(error)),
+      );
+  }, []);
   useEffect(() => {
     panel.current?.focus();
-    void look();
-  }, [look]);
+    perform();
+  }, [perform]);
   const bytes = runs?.reduce((sum, { size }) => sum + size, 0) ?? 0;
   return (
     <section
@@ -35,12 +47,13 @@ export function MyRuns() {
         </button>
       </header>
       <p>
-        {runs === undefined && 'Reading what is kept.'}
+        {runs === undefined && problem === '' && 'Reading what is kept.'}
         {runs?.length === 0 && 'Nothing is kept yet: a run is, from the first thing you do in it.'}
         {runs !== undefined && runs.length > 0 && (
           <>This browser keeps every run that you did something in, {formatBytes(bytes)} in all.</>
         )}
       </p>
+      {bytes > 0 && <EvictionWarning what="your runs" />}
       <div className="runs-actions">
         <button type="button" onClick={() => openTabRun('fresh')}>
           <Plus size={14} aria-hidden /> Start afresh
@@ -53,15 +66,16 @@ export function MyRuns() {
             accept=".txt,.json,text/plain"
             onChange={(event) => {
               const { files } = event.target;
-              if (files?.[0]) void importRun(files[0]).then(complain).then(look);
+              if (files?.[0]) perform(importRun(files[0]));
               event.target.value = '';
             }}
           />
         </label>
       </div>
+      {problem !== '' && <p role="alert">{problem}</p>}
       <ul>
         {runs?.map((run) => (
-          <Row key={run.id} run={run} isOpen={run.id === currentRun()} changed={look} />
+          <Row key={run.id} run={run} isOpen={run.id === currentRun()} perform={perform} />
         ))}
       </ul>
     </section>
@@ -71,16 +85,17 @@ export function MyRuns() {
 interface RowProps {
   readonly run: KeptRun;
   readonly isOpen: boolean;
-  readonly changed: () => Promise<void>;
+  /** Waits for the work, then shows the new list or the error. */
+  readonly perform: (work: Promise<void>) => void;
 }
 
-function Row({ run, isOpen, changed }: RowProps) {
+function Row({ run, isOpen, perform }: RowProps) {
   const [doing, setDoing] = useState<'nothing' | 'rename' | 'delete'>('nothing');
   const text = useRef<HTMLInputElement>(null);
   const name = nameOf(run);
-  const done = (work: Promise<unknown>) => {
+  const done = (work: Promise<void>) => {
     setDoing('nothing');
-    void work.then(changed);
+    perform(work);
   };
   return (
     <li aria-current={isOpen}>
@@ -125,7 +140,7 @@ function Row({ run, isOpen, changed }: RowProps) {
       </small>
       <div className="runs-tools">
         <Tool label={`Rename ${name}`} icon={Pencil} run={() => setDoing('rename')} />
-        <Tool label={`Export ${name}`} icon={Download} run={() => void exportRun(run)} />
+        <Tool label={`Export ${name}`} icon={Download} run={() => perform(exportRun(run.id))} />
         {!isOpen && <Tool label={`Delete ${name}`} icon={Trash2} run={() => setDoing('delete')} />}
       </div>
       {doing === 'delete' && (

@@ -9,6 +9,8 @@ import { openTabRun } from './tab-run';
 
 const REFUSALS = {
   full: 'The browser has no room left, so what comes now is not kept. “My runs” can make room.',
+  failed:
+    'The browser’s storage isn’t working, so your latest work isn’t saved. Drydock keeps trying. To be safe, use Share.',
   forbidden: 'The browser lets this page keep nothing: after a reload the machines begin anew.',
 } as const;
 

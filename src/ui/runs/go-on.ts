@@ -18,10 +18,17 @@ let shelf: Promise<Shelf> | undefined;
 
 /** One connection for the whole page. */
 export function openShelf(): Promise<Shelf> {
-  return (shelf ??= Shelf.open().then(async (opened) => {
-    await shelveUnwritten(opened);
-    return opened;
-  }));
+  return (shelf ??= Shelf.open().then(
+    async (opened) => {
+      await shelveUnwritten(opened);
+      return opened;
+    },
+    (error: unknown) => {
+      // The next caller tries again.
+      shelf = undefined;
+      throw error;
+    },
+  ));
 }
 
 /** The run that this page writes, once there is something to keep. */

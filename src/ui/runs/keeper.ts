@@ -16,8 +16,10 @@ import {
   type CommandRecord,
 } from '../state/command-store';
 import { changesSomething } from '../state/telling';
+import { isQuotaError } from './connection';
 import { useIdle } from './idle';
 import type { KeptRun, RunPiece, TypedLine } from './kept-run';
+import { requestPersistence } from './persistence';
 import { pictureOf } from './picture';
 import { useRuns } from './runs-store';
 import { NotOurs, ThrownAway, type Shelf, type WholeRun } from './shelf';
@@ -48,7 +50,7 @@ export class Keeper {
   private linesKept = 0;
   private told = '';
   private stopped = false;
-  /** There was no room for some inputs: that the time can be written is no news. */
+  /** Some inputs could not be written. A warning stays until they are, even if the time can be. */
   private isBehind = false;
 
   /** `before`: inputs up to there were in a link that was opened, and are no work to be kept by themselves. */
@@ -79,7 +81,11 @@ export class Keeper {
     });
     // A line's answer can be read before the cluster tells of the line.
     followLines(() => this.noteInputs());
-    setInterval(() => this.noteTime(), TIME_MS);
+    setInterval(() => {
+      // A full disk is tried again with the next input only: hashing large files over and over is costly.
+      if (this.isBehind && useRuns.getState().refusal === 'failed') this.gather();
+      else this.noteTime();
+    }, TIME_MS);
     let looking: ReturnType<typeof setTimeout> | undefined;
     followView(() => {
       clearTimeout(looking);
@@ -179,10 +185,16 @@ export class Keeper {
     if (!rest || !this.run) return;
     const { kept, piece } = this.withRest(this.run, rest);
     const { from, inputs } = piece;
+    const { size } = this.run;
     this.run = kept;
     // The page also tells of inputs that were kept already.
     const isEmpty = from === this.kept.length && inputs.length + piece.lines.length === 0;
-    if (!(await this.put(this.run, isEmpty ? undefined : piece))) return;
+    if (!(await this.put(this.run, isEmpty ? undefined : piece))) {
+      // The next attempt counts these inputs again.
+      if (this.run?.id === kept.id) this.run = { ...this.run, size };
+      return;
+    }
+    requestPersistence();
     this.kept = [...this.kept.slice(0, from), ...inputs.map(({ id, at }) => ({ id, at }))];
     this.lastLine = piece.lines.at(-1)?.[0] ?? this.lastLine;
     this.linesKept = lines;
@@ -241,8 +253,8 @@ export class Keeper {
       await this.shelf.write(run, piece);
       this.tellTab(run);
       if (piece) this.isBehind = false;
-      if (!this.isBehind && useRuns.getState().refusal === 'full')
-        useRuns.setState({ refusal: undefined });
+      if (!this.isBehind && useRuns.getState().refusal)
+        useRuns.setState({ refusal: undefined, refusalRead: false });
       return true;
     } catch (error) {
       // It has been left since.
@@ -255,7 +267,7 @@ export class Keeper {
         if (this.kept.length > 0) this.keepAnew(this.kept.at(-1)!.id);
       } else {
         this.isBehind ||= piece !== undefined;
-        useRuns.setState({ refusal: 'full' });
+        useRuns.setState({ refusal: isQuotaError(error) ? 'full' : 'failed' });
       }
       return false;
     }
@@ -286,6 +298,7 @@ export class Keeper {
     this.kept = [];
     this.unwritten = undefined;
     this.lastLine = 0;
+    this.isBehind = false;
   }
 }
 

@@ -1,20 +1,18 @@
 /** What can be done with kept runs, for the list of them. */
-import { judgeRun, serialiseRun } from '../../host';
+import { parseRun } from '../../host';
+import { download } from '../share/download';
+import { readRunFile } from '../share/read-run';
 import { addressOf } from '../share/run-link';
-import { readRun } from '../share/read-run';
+import { writeRun } from '../share/write-run';
+import { isQuotaError } from './connection';
 import { nameOf, openShelf } from './go-on';
 import type { KeptRun } from './kept-run';
 import { newId } from './keeper';
+import { requestPersistence } from './persistence';
 import { openTabRun } from './tab-run';
 
-/** Longer texts are no saved run, and would stop the page while it looks. */
-const MAX_FILE_BYTES = 200_000_000;
-
 export async function listRuns(): Promise<KeptRun[]> {
-  return openShelf().then(
-    (shelf) => shelf.list(),
-    () => [],
-  );
+  return (await openShelf()).list();
 }
 
 export function openRun({ id, picture }: KeptRun): void {
@@ -29,27 +27,20 @@ export async function deleteRun(id: string): Promise<void> {
   await (await openShelf()).delete(id);
 }
 
-/** As **Share** saves it: a text file with the link in it. */
-export async function exportRun(run: KeptRun): Promise<void> {
-  const whole = await (await openShelf()).read(run.id);
-  if (!whole) return;
-  const { inputs, lines } = whole.piece;
-  const text = addressOf(location.href, { run: serialiseRun({ ...run.head, inputs }), lines });
-  const anchor = document.createElement('a');
-  anchor.href = URL.createObjectURL(new Blob([text], { type: 'text/plain' }));
-  anchor.download = `${fileName(nameOf(run))}.txt`;
-  anchor.click();
-  URL.revokeObjectURL(anchor.href);
+/** Downloads the file that Share would save. Rejects with the reason if Import could not open it. */
+export async function exportRun(id: string): Promise<void> {
+  const whole = await (await openShelf()).read(id);
+  if (!whole) throw new Error('This run was deleted in another tab.');
+  const { kept, piece } = whole;
+  const run = writeRun({ ...kept.head, inputs: piece.inputs });
+  download(`${fileName(nameOf(kept))}.txt`, addressOf(location.href, { run, lines: piece.lines }));
 }
 
-/** Puts a saved run beside the others; answers what is wrong with the file, '' if nothing is. */
-export async function importRun(file: File): Promise<string> {
-  if (file.size > MAX_FILE_BYTES) return `${file.name} is too large for a saved run.`;
-  const shared = readRun(await textOf(file));
-  if (typeof shared === 'string') return shared;
-  const run = judgeRun(shared.run);
-  if (typeof run === 'string') return `${file.name} holds no run.`;
-  const { inputs, ...head } = run;
+/** Adds a saved run to the others. Rejects with the reason if it cannot. */
+export async function importRun(file: File): Promise<void> {
+  const shared = await readRunFile(file);
+  if (typeof shared === 'string') throw new Error(shared);
+  const { inputs, ...head } = parseRun(shared.run)!;
   const now = Date.now();
   const machines = Array.from({ length: head.scenario.nodes }, (_, i) => `node${i + 1}`);
   const kept: KeptRun = {
@@ -58,19 +49,15 @@ export async function importRun(file: File): Promise<string> {
     ...{ size: shared.run.length, title: '', lines: shared.lines.length, view: undefined },
     picture: machines.map((name) => ({ name, state: 'alone', containers: 0 })),
   };
-  try {
-    await (await openShelf()).write(kept, { from: 0, inputs, lines: shared.lines });
-  } catch {
-    return 'The browser has no room left for this run.';
-  }
-  return '';
+  await (await openShelf()).write(kept, { from: 0, inputs, lines: shared.lines });
+  requestPersistence();
 }
 
-/** Notepad and PowerShell may write two bytes a letter, and say so with the first two. */
-async function textOf(file: File): Promise<string> {
-  const bytes = await file.arrayBuffer();
-  const [first, second] = new Uint8Array(bytes);
-  return new TextDecoder(first === 0xff && second === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
+/** The message for an error of one of these functions. */
+export function explain(error: Error): string {
+  if (isQuotaError(error)) return 'The browser has no room left. Delete a run, then try again.';
+  if (error instanceof DOMException) return `The browser’s storage isn’t working: ${error.message}`;
+  return error.message;
 }
 
 /** Letters that every system takes in a file's name. */

@@ -3,7 +3,7 @@ import { create } from 'zustand';
 
 interface RunsState {
   /** Why nothing is kept, told once. */
-  readonly refusal: 'full' | 'forbidden' | undefined;
+  readonly refusal: 'full' | 'failed' | 'forbidden' | undefined;
   readonly refusalRead: boolean;
   /** When the run was left with which this page goes on, until somebody does something or closes the line. */
   readonly wentOn: string | undefined;

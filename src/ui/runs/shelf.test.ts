@@ -1,11 +1,13 @@
 import 'fake-indexeddb/auto';
-import { afterEach, expect, test } from 'vitest';
+import { forceCloseDatabase } from 'fake-indexeddb';
+import { afterEach, expect, test, vi } from 'vitest';
 import type { KeptRun, RunPiece } from './kept-run';
 import { NotOurs, Shelf, ThrownAway } from './shelf';
 
 const opened: Shelf[] = [];
 let bases = 0;
 afterEach(() => {
+  vi.restoreAllMocks();
   for (const shelf of opened.splice(0)) shelf.close();
 });
 
@@ -101,4 +103,42 @@ test('nothing is added to a run that was thrown away', async () => {
   await expect(shelf.write(run('r'), piece(1, [typed(2)]))).rejects.toThrow(ThrownAway);
   await expect(shelf.write(run('r'))).rejects.toThrow(ThrownAway);
   expect(await shelf.list()).toEqual([]);
+});
+
+test.each([
+  ['close()', (base: IDBDatabase) => base.close()],
+  ['the browser', (base: IDBDatabase) => forceCloseDatabase(base as never)],
+])('a connection that %s closed is reopened by every operation', async (_name, close) => {
+  const transactions = vi.spyOn(IDBDatabase.prototype, 'transaction');
+  const shelf = await emptyShelf();
+  const afterClosing = <T>(operation: () => Promise<T>) => {
+    close(transactions.mock.contexts.at(-1) as IDBDatabase);
+    return operation();
+  };
+  await shelf.write(run('r'), piece(0, [typed(1)]));
+  await afterClosing(() => shelf.write(run('r'), piece(1, [typed(2)])));
+  await afterClosing(() => shelf.change('r', { name: 'Monday' }));
+  expect(await afterClosing(() => idsOf(shelf, 'r'))).toEqual([1, 2]);
+  expect(await afterClosing(() => shelf.get('r'))).toHaveProperty('name', 'Monday');
+  await afterClosing(() => shelf.delete('r'));
+  expect(await afterClosing(() => shelf.list())).toEqual([]);
+});
+
+test('a write that is aborted halfway is repeated, and a full disk changes nothing', async () => {
+  const shelf = await emptyShelf();
+  await shelf.write(run('r'), piece(0, [typed(1), typed(2)]));
+  const put = vi.spyOn(IDBObjectStore.prototype, 'put');
+  const failOnce = (name: string) =>
+    put.mockImplementationOnce(() => {
+      throw new DOMException('', name);
+    });
+
+  failOnce('QuotaExceededError');
+  const refused = shelf.write(run('r'), piece(1, [typed(3)]));
+  await expect(refused).rejects.toHaveProperty('name', 'QuotaExceededError');
+  expect(await idsOf(shelf, 'r')).toEqual([1, 2]);
+
+  failOnce('UnknownError');
+  await shelf.write(run('r'), piece(1, [typed(3)]));
+  expect(await idsOf(shelf, 'r')).toEqual([1, 3]);
 });

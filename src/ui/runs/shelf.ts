@@ -2,7 +2,8 @@
  * Where the browser keeps runs: IndexedDB, one database for all tabs. Inputs are appended in pieces and never
  * written again, so that an hour of typing costs no more than its letters.
  */
-import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
+import { openDB, type DBSchema, type IDBPDatabase, type IDBPTransaction } from 'idb';
+import { Connection } from './connection';
 import { putBack, takeOut } from './contents';
 import type { KeptRun, RunPiece } from './kept-run';
 
@@ -16,6 +17,9 @@ interface Shape extends DBSchema {
   contents: { key: string; value: Uint8Array };
 }
 
+const STORES = ['runs', 'pieces', 'contents'] as const;
+type Transaction = IDBPTransaction<Shape, typeof STORES, 'readwrite'>;
+
 /** A run with all that was put in. */
 export interface WholeRun {
   readonly kept: KeptRun;
@@ -28,34 +32,37 @@ export class NotOurs extends Error {}
 export class ThrownAway extends Error {}
 
 export class Shelf {
-  private constructor(private readonly base: IDBPDatabase<Shape>) {}
+  private constructor(private readonly connection: Connection<Shape>) {}
 
   /** Rejects where the browser keeps nothing. */
   static async open(name = NAME): Promise<Shelf> {
-    const base = await openDB<Shape>(name, VERSION, {
-      upgrade(made) {
-        made.createObjectStore('runs', { keyPath: 'id' });
-        made.createObjectStore('pieces');
-        made.createObjectStore('contents');
-      },
-      // A newer page in another tab may bring the database along.
-      blocking: () => base.close(),
-    });
-    return new Shelf(base);
+    const connection: Connection<Shape> = new Connection(() =>
+      openDB<Shape>(name, VERSION, {
+        upgrade(made) {
+          made.createObjectStore('runs', { keyPath: 'id' });
+          made.createObjectStore('pieces');
+          made.createObjectStore('contents');
+        },
+        // A newer page in another tab may bring the database along.
+        blocking: () => connection.close(),
+      }),
+    );
+    await connection.use(() => Promise.resolve());
+    return new Shelf(connection);
   }
 
   close(): void {
-    this.base.close();
+    this.connection.close();
   }
 
   /** All runs, the one that was used last first. */
   async list(): Promise<KeptRun[]> {
-    const runs = await this.base.getAll('runs');
+    const runs = await this.connection.use((base) => base.getAll('runs'));
     return runs.sort((a, b) => b.touched - a.touched);
   }
 
   get(id: string): Promise<KeptRun | undefined> {
-    return this.base.get('runs', id);
+    return this.connection.use((base) => base.get('runs', id));
   }
 
   /** Writes how a run stands, and what came since; whatever stood from there on is dropped. */
@@ -65,86 +72,99 @@ export class Shelf {
       ...piece,
       inputs: (await takeOut(piece.inputs, contents)) as RunPiece['inputs'],
     };
-    const work = this.base.transaction(['runs', 'pieces', 'contents'], 'readwrite');
-    // Awaited at the end, where a refusal of the whole has its reason.
-    const done = work.done;
-    done.catch(() => undefined);
-    const runs = work.objectStore('runs');
-    const before = await runs.get(run.id);
-    const isMissing = !before && packed?.from !== 0;
-    if (isMissing || (before && before.owner !== run.owner)) {
-      work.abort();
-      throw isMissing ? new ThrownAway() : new NotOurs();
-    }
-    for (const [digest, bytes] of contents) {
-      const store = work.objectStore('contents');
-      if ((await store.getKey(digest)) === undefined) void store.put(bytes, digest);
-    }
-    const pieces = (before?.pieces ?? 0) + (packed ? 1 : 0);
-    if (packed) {
-      const store = work.objectStore('pieces');
-      let cursor = await store.openCursor(range(run.id), 'prev');
-      while (cursor && cursor.value.from + cursor.value.inputs.length > packed.from) {
-        const { from, inputs, lines } = cursor.value;
-        void cursor.update({
-          from,
-          inputs: inputs.slice(0, Math.max(0, packed.from - from)),
-          lines,
-        });
-        cursor = await cursor.continue();
+    await this.update(async (work) => {
+      const runs = work.objectStore('runs');
+      const before = await runs.get(run.id);
+      if (!before && packed?.from !== 0) throw new ThrownAway();
+      if (before && before.owner !== run.owner) throw new NotOurs();
+      for (const [digest, bytes] of contents) {
+        const store = work.objectStore('contents');
+        if ((await store.getKey(digest)) === undefined) await store.put(bytes, digest);
       }
-      void store.put(packed, [run.id, pieces]);
-    }
-    const known = new Set([...(before?.contents ?? []), ...run.contents, ...contents.keys()]);
-    void runs.put({ ...run, pieces, contents: [...known] });
-    await done;
+      const pieces = (before?.pieces ?? 0) + (packed ? 1 : 0);
+      if (packed) {
+        await truncate(work, run.id, packed.from);
+        await work.objectStore('pieces').put(packed, [run.id, pieces]);
+      }
+      const known = new Set([...(before?.contents ?? []), ...run.contents, ...contents.keys()]);
+      await runs.put({ ...run, pieces, contents: [...known] });
+    });
   }
 
   /** The run with all its inputs. */
-  async read(id: string): Promise<WholeRun | undefined> {
-    const kept = await this.get(id);
-    if (!kept) return undefined;
-    const pieces = await this.base.getAll('pieces', range(id));
-    const contents = new Map<string, Uint8Array>();
-    for (const digest of kept.contents) {
-      const bytes = await this.base.get('contents', digest);
-      if (bytes) contents.set(digest, bytes);
-    }
-    const inputs = pieces.flatMap((piece) => piece.inputs);
-    // Numbers of inputs on a way that was left are given again.
-    const ids = new Set(inputs.map((input) => input.id));
-    const lines = new Map(pieces.flatMap((piece) => piece.lines).filter(([id]) => ids.has(id)));
-    return {
-      kept,
-      piece: {
-        from: 0,
-        inputs: putBack(inputs, contents) as RunPiece['inputs'],
-        lines: [...lines],
-      },
-    };
+  read(id: string): Promise<WholeRun | undefined> {
+    return this.connection.use((base) => readWhole(base, id));
   }
 
   /** Another page takes the run over, or somebody names it. */
-  async change(id: string, change: Partial<KeptRun>): Promise<void> {
-    const work = this.base.transaction('runs', 'readwrite');
-    const run = await work.store.get(id);
-    if (run) void work.store.put({ ...run, ...change, id });
-    await work.done;
+  change(id: string, change: Partial<KeptRun>): Promise<void> {
+    return this.update(async (work) => {
+      const runs = work.objectStore('runs');
+      const run = await runs.get(id);
+      if (run) await runs.put({ ...run, ...change, id });
+    });
   }
 
   /** Throws a run away, and the contents that no other run has. */
-  async delete(id: string): Promise<void> {
-    const work = this.base.transaction(['runs', 'pieces', 'contents'], 'readwrite');
-    const runs = work.objectStore('runs');
-    const run = await runs.get(id);
-    await runs.delete(id);
-    await work.objectStore('pieces').delete(range(id));
-    const used = new Set((await runs.getAll()).flatMap(({ contents }) => contents));
-    for (const digest of run?.contents ?? []) {
-      if (!used.has(digest)) await work.objectStore('contents').delete(digest);
-    }
-    await work.done;
+  delete(id: string): Promise<void> {
+    return this.update(async (work) => {
+      const runs = work.objectStore('runs');
+      const run = await runs.get(id);
+      await runs.delete(id);
+      await work.objectStore('pieces').delete(range(id));
+      const used = new Set((await runs.getAll()).flatMap(({ contents }) => contents));
+      for (const digest of run?.contents ?? []) {
+        if (!used.has(digest)) await work.objectStore('contents').delete(digest);
+      }
+    });
   }
+
+  /** Makes all of the changes or none. */
+  private update(change: (work: Transaction) => Promise<void>): Promise<void> {
+    return this.connection.use(async (base) => {
+      const work = base.transaction(STORES, 'readwrite');
+      try {
+        await Promise.all([change(work), work.done]);
+      } catch (error) {
+        try {
+          work.abort();
+        } catch {
+          // It has ended already.
+        }
+        // Requests of an aborted transaction only say "AbortError". The transaction knows the cause.
+        throw work.error ?? error;
+      }
+    });
+  }
+}
+
+/** Drops a run's inputs from the `length`th on. */
+async function truncate(work: Transaction, id: string, length: number): Promise<void> {
+  let cursor = await work.objectStore('pieces').openCursor(range(id), 'prev');
+  while (cursor && cursor.value.from + cursor.value.inputs.length > length) {
+    const { from, inputs, lines } = cursor.value;
+    await cursor.update({ from, inputs: inputs.slice(0, Math.max(0, length - from)), lines });
+    cursor = await cursor.continue();
+  }
+}
+
+async function readWhole(base: IDBPDatabase<Shape>, id: string): Promise<WholeRun | undefined> {
+  const kept = await base.get('runs', id);
+  if (!kept) return undefined;
+  const pieces = await base.getAll('pieces', range(id));
+  const contents = new Map<string, Uint8Array>();
+  for (const digest of kept.contents) {
+    const bytes = await base.get('contents', digest);
+    if (bytes) contents.set(digest, bytes);
+  }
+  const inputs = pieces.flatMap((piece) => piece.inputs);
+  // Numbers of inputs on a way that was left are given again.
+  const ids = new Set(inputs.map((input) => input.id));
+  const lines = new Map(pieces.flatMap((piece) => piece.lines).filter(([input]) => ids.has(input)));
+  return {
+    kept,
+    piece: { from: 0, inputs: putBack(inputs, contents) as RunPiece['inputs'], lines: [...lines] },
+  };
 }
 
 function range(id: string): IDBKeyRange {

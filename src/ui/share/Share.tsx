@@ -8,30 +8,42 @@ import { setShare } from '../state/page-store';
 import { wholeRun } from '../state/travel';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from './clipboard';
+import { download } from './download';
 import { canFilm } from './film';
 import { MAX_CAPTION, type SharedMoment } from './moment';
 import { addressOf, type SharedRun } from './run-link';
 import './share.css';
+import { LINK_MAX_LENGTH } from './size-limits';
 
 /** The shortest message of a common chat program; browsers take far longer addresses. */
 const LONG_ADDRESS = 2000;
+/** The link is made again for every key in the caption, so larger runs are only offered as a file. */
+const LINKED_RUN_MAX = 10_000_000;
 
 export function Share() {
   const [run, setRun] = useState<SharedRun>();
   const [moment, setMoment] = useState(presentMoment);
-  const address = useMemo(() => run && linkTo(run, moment), [run, moment]);
+  const address = useMemo(() => run && linkOf(run, moment), [run, moment]);
+  const [refusal, setRefusal] = useState('');
   const [told, setTold] = useState('');
   const [at] = useState(() => formatClock(useCluster.getState().clock.now).slice(0, 8));
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
     panel.current?.focus();
-    void wholeRun().then(setRun);
+    wholeRun().then(setRun, (error: Error) => setRefusal(error.message));
   }, []);
   const copy = async () => {
     const isCopied = await copyText(address!);
     setTold(
       isCopied ? 'Copied.' : 'The browser does not let the page copy: take it from the field.',
     );
+  };
+  const save = () => {
+    try {
+      download(`drydock-${at.replaceAll(':', '-')}.txt`, textOf(run!, moment));
+    } catch (error) {
+      setRefusal((error as Error).message);
+    }
   };
   return (
     <section
@@ -52,28 +64,23 @@ export function Share() {
         The link holds the whole run: its seed and everything you typed, up to {at}. Whoever opens
         it stands before the same cluster, can go back in time, and can go on from here.
       </p>
-      <input
-        readOnly
-        aria-label="Link to this run"
-        value={address ?? ''}
-        onFocus={(event) => event.target.select()}
-      />
-      {(address?.length ?? 0) > LONG_ADDRESS && (
-        <p className="share-note">
-          It has {address!.length.toLocaleString()} letters: some chat programs cut it. The file
-          always works.
-        </p>
+      {refusal === '' ? (
+        <LinkField address={address} isReady={run !== undefined} />
+      ) : (
+        <p role="alert">{refusal}</p>
       )}
       <div className="share-actions">
-        <button type="button" disabled={!address} onClick={() => void copy()}>
+        <button
+          type="button"
+          className="share-main"
+          disabled={!address}
+          onClick={() => void copy()}
+        >
           <Copy size={14} aria-hidden /> Copy the link
         </button>
-        <a
-          href={address && `data:text/plain;charset=utf-8,${encodeURIComponent(address)}`}
-          download={`drydock-${at.replaceAll(':', '-')}.txt`}
-        >
+        <button type="button" disabled={!run || refusal !== ''} onClick={save}>
           <Download size={14} aria-hidden /> Save as a file
-        </a>
+        </button>
         <span role="status">{told}</span>
       </div>
       <Moment moment={moment} change={setMoment} />
@@ -81,8 +88,45 @@ export function Share() {
   );
 }
 
+interface LinkFieldProps {
+  readonly address: string | undefined;
+  readonly isReady: boolean;
+}
+
+function LinkField({ address = '', isReady }: LinkFieldProps) {
+  if (isReady && address === '')
+    return (
+      <p>
+        This run is too large for a link. Save it as a file. To open the file, drop it onto the
+        page.
+      </p>
+    );
+  return (
+    <>
+      <input
+        readOnly
+        aria-label="Link to this run"
+        value={address}
+        onFocus={(event) => event.target.select()}
+      />
+      {address.length > LONG_ADDRESS && (
+        <p className="share-note">
+          The link has {address.length.toLocaleString()} characters, and some chat programs cut long
+          links. A file is safer.
+        </p>
+      )}
+    </>
+  );
+}
+
+function linkOf(run: SharedRun, moment: SharedMoment): string | undefined {
+  if (run.run.length > LINKED_RUN_MAX) return undefined;
+  const address = textOf(run, moment);
+  return address.length > LINK_MAX_LENGTH ? undefined : address;
+}
+
 /** Without a caption it is the run alone, and opens the page as it is at a desk. */
-function linkTo(run: SharedRun, moment: SharedMoment): string {
+function textOf(run: SharedRun, moment: SharedMoment): string {
   const page = new URL(location.href);
   page.searchParams.delete('stage');
   return addressOf(page.href, moment.caption.trim() === '' ? run : { ...run, moment });

@@ -5,9 +5,12 @@ import { knowLines } from '../state/command-store';
 import { complain } from '../state/page-store';
 import { repeating } from '../state/travel';
 import { readRun } from './read-run';
+import type { SharedRun } from './run-link';
 
-export async function openRun(text: string): Promise<void> {
-  const shared = readRun(text);
+export const openLink = (hash: string): Promise<void> => openRun(readRun(hash));
+
+/** `shared`: the run, or the reason why it cannot be read. */
+export async function openRun(shared: SharedRun | string): Promise<void> {
   if (typeof shared === 'string') return complain(shared);
   const { moment } = shared;
   let isLoaded = false;

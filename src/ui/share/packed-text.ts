@@ -1,36 +1,47 @@
 /** Texts packed small, with letters that an address may have. */
 import { FlateErrorCode, Inflate, deflateSync, strFromU8, strToU8, type FlateError } from 'fflate';
-import { concatBytes, fromBase64, toBase64 } from '../../base';
+import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../base';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
 
-/** A run of hours has some hundred kilobytes as text; what grows beyond this is none. */
-const MAX_BYTES = 64_000_000;
 const PIECE = 4096;
+/** Larger texts are mostly files, where the best compression costs many seconds and gains little. */
+const BEST_COMPRESSION_MAX = 10_000_000;
 
-export function packText(text: string): string {
-  const letters = toBase64(deflateSync(strToU8(text), { level: 9 }));
+/** Why a text cannot be unpacked. */
+export type Unreadable = 'cut' | 'changed' | 'too large';
+
+/** Throws if `unpackText` would refuse the result. */
+export function packText(text: string, maxBytes = JSON_MAX_BYTES): string {
+  const bytes = strToU8(text);
+  if (bytes.length > maxBytes) throw new Error(RUN_TOO_LARGE);
+  const level = bytes.length > BEST_COMPRESSION_MAX ? 1 : 9;
+  const letters = toBase64(deflateSync(bytes, { level }));
   return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** The text, or what became of it on its way. */
-export function unpackText(letters: string): { readonly text: string } | 'cut' | 'changed' {
+export function unpackText(
+  letters: string,
+  maxBytes = JSON_MAX_BYTES,
+): { readonly text: string } | Unreadable {
   // One letter alone holds no whole byte: the rest of its group is missing.
   const packed = fromBase64(letters.length % 4 === 1 ? letters.slice(0, -1) : letters);
   if (!packed) return 'changed';
   if (packed.length === 0) return 'cut';
   try {
-    return { text: strFromU8(inflate(packed)) };
+    return { text: strFromU8(inflate(packed, maxBytes)) };
   } catch (error) {
+    if (error instanceof TooLarge) return 'too large';
     return (error as Partial<FlateError>).code === FlateErrorCode.UnexpectedEOF ? 'cut' : 'changed';
   }
 }
 
 /** In small pieces, so that an address that holds gigabytes of zeros is noticed in time. */
-function inflate(packed: Uint8Array): Uint8Array {
+function inflate(packed: Uint8Array, maxBytes: number): Uint8Array {
   const parts: Uint8Array[] = [];
   let size = 0;
   const stream = new Inflate((part) => {
     size += part.length;
-    if (size > MAX_BYTES) throw new RangeError('too much for an address');
+    if (size > maxBytes) throw new TooLarge();
     parts.push(part);
   });
   for (let at = 0; at < packed.length; at += PIECE) {

@@ -24,6 +24,11 @@ test('a link that a mail program has broken or wrapped is whole again', () => {
   expect(readRun(wrapped)).toEqual(shared);
 });
 
+test('a file with two drops of 25 MB, as 332bc3f9 wrote it, opens', () => {
+  const shared = readRun(readFileSync(new URL('testdata/two-drops.txt', import.meta.url), 'utf8'));
+  expect((shared as SharedRun).run?.length).toBeGreaterThan(64_000_000);
+}, 60_000);
+
 test('lines of a way that was left are not told of other inputs', () => {
   const { run, lines } = readRun(link) as SharedRun;
   const left = [...lines, [99_999, 'docker ps'] as const];

@@ -4,6 +4,8 @@
  */
 import { judgeRun } from '../../host';
 import { unpack, type SharedRun } from './run-link';
+import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
+import { readTextFile } from './text-file';
 
 const NONE =
   'There is no run in this: a saved run is a link with “#run=” in it, or a text file with such a link.';
@@ -19,12 +21,27 @@ const NEWER =
 /** Some mail programs wrap the address in one of their own, with its signs as numbers. */
 const LINK = /(?:#|%23)run(?:=|%3D)([\w-]*)/i;
 
+/** The largest run as a link in UTF-16. Its text still fits in a string. */
+const FILE_MAX_BYTES = 2.08 * JSON_MAX_BYTES;
+
+export async function readRunFile(file: Blob): Promise<SharedRun | string> {
+  return file.size > FILE_MAX_BYTES ? RUN_TOO_LARGE : readRun(await readTextFile(file));
+}
+
+/** Whether a text is meant as a run, even a damaged one. */
+export function looksLikeRun(text: string): boolean {
+  return (
+    LINK.test(text) || (/^\s*\{/.test(text) && /"scenario"/.test(text) && /"epochUs"/.test(text))
+  );
+}
+
 /** The run, or the sentence that says what is wrong with it. */
 export function readRun(text: string): SharedRun | string {
   const link = LINK.exec(text);
   const shared = link ? unpackFrom(text, link) : { run: text.trim(), lines: [] };
   if (shared === 'cut') return CUT;
   if (shared === 'changed') return CHANGED;
+  if (shared === 'too large') return RUN_TOO_LARGE;
   const run = judgeRun(shared.run);
   if (run === 'newer') return NEWER;
   if (run === 'none') return link ? CHANGED : NONE;

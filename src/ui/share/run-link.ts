@@ -3,7 +3,8 @@
  * the same instant, to the last bit, without any server having seen it.
  */
 import { momentIn, type SharedMoment } from './moment';
-import { packText, unpackText } from './packed-text';
+import { packText, unpackText, type Unreadable } from './packed-text';
+import { LINK_MAX_LENGTH, LINK_TOO_LONG } from './size-limits';
 
 /** A run as `ClusterHost.saveRun` gives it, and the lines that were typed, by the number of their input. */
 export interface SharedRun {
@@ -25,6 +26,15 @@ interface RunText {
 type Steps = readonly (readonly [number, number, unknown])[];
 
 const KEY = 'run=';
+
+/** A link that browsers open. Throws if the run is too large for one. */
+export function linkTo(page: string, shared: SharedRun): string {
+  const address = addressOf(page, shared);
+  if (address.length > LINK_MAX_LENGTH) throw new Error(LINK_TOO_LONG);
+  return address;
+}
+
+/** The text of a run's file: its link, which may be too long for a browser. Throws if it would not open. */
 export function addressOf(page: string, shared: SharedRun): string {
   const { inputs, ...rest } = JSON.parse(shared.run) as RunText;
   let id = 0;
@@ -49,7 +59,7 @@ export function runFrom(hash: string): SharedRun | undefined {
 }
 
 /** What an address holds after its key, or what became of it on its way. */
-export function unpack(letters: string): SharedRun | 'cut' | 'changed' {
+export function unpack(letters: string): SharedRun | Unreadable {
   const unpacked = unpackText(letters);
   if (typeof unpacked === 'string') return unpacked;
   try {

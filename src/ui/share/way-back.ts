@@ -8,13 +8,13 @@ import { beforeLastLine } from '../runs/last-line';
 import { useRuns } from '../runs/runs-store';
 import { host } from '../state/cluster';
 import { linesTyped, newestInput } from '../state/command-store';
+import { complain } from '../state/page-store';
 import { wholeRun } from '../state/travel';
 import { parseRun, serialiseRun } from '../../host';
-import { addressOf, type SharedRun } from './run-link';
+import { linkTo, type SharedRun } from './run-link';
+import { LINK_MAX_LENGTH } from './size-limits';
 
 const LOOK_MS = 4000;
-/** Browsers refuse addresses beyond some two million letters. */
-const RUN_LETTERS_MAX = 2_000_000;
 
 interface Kept extends SharedRun {
   /** How many lines had been typed by then. */
@@ -36,14 +36,14 @@ export function watchOver(): () => void {
 
 /** The run is about to take in so many bytes from outside. */
 export function expectBytes(count: number): void {
-  isTooLarge ||= (count * 4) / 3 > RUN_LETTERS_MAX;
+  isTooLarge ||= (count * 4) / 3 > LINK_MAX_LENGTH;
 }
 
 async function keep(): Promise<void> {
   keptInput = newestInput();
   const typed = linesTyped();
   const run = await wholeRun();
-  isTooLarge = run.run.length > RUN_LETTERS_MAX;
+  isTooLarge = run.run.length > LINK_MAX_LENGTH;
   if (!isTooLarge) kept = { ...run, typed };
 }
 
@@ -52,14 +52,19 @@ export const canGoBack = () => currentRun() !== undefined || kept !== undefined;
 /** Opens the page anew with the run as it was before the last line. */
 export async function goBack(): Promise<void> {
   if (currentRun() !== undefined) await dropLastLine();
-  else if (kept) location.replace(addressOf(location.href, withoutLastLine(kept)));
+  else if (kept) location.replace(linkTo(location.href, withoutLastLine(kept)));
   location.reload();
 }
 
 /** Opens the page anew with the run as it stands. */
 export async function reopen(): Promise<void> {
-  if (currentRun() === undefined && host().can.rewind && newestInput() > 0)
-    location.replace(addressOf(location.href, await wholeRun()));
+  if (currentRun() === undefined && host().can.rewind && newestInput() > 0) {
+    try {
+      location.replace(linkTo(location.href, await wholeRun()));
+    } catch (error) {
+      return complain(`Restarting would lose your work. ${(error as Error).message}`);
+    }
+  }
   location.reload();
 }
 

@@ -4,6 +4,7 @@
  */
 import { create } from 'zustand';
 import { onTodaysMachines, type XrayEvent } from '../../host';
+import { writeRun } from '../share/write-run';
 import { host } from './cluster';
 import { rewindCluster, useCluster } from './cluster-store';
 import { rewindCommands, typedLines, useCommands, type CommandRecord } from './command-store';
@@ -181,7 +182,8 @@ export async function takeTodaysMachines(): Promise<void> {
   host().resume();
 }
 
-/** The run with the lines that were typed, for another page. */
+/** The run with the lines that were typed, for another page. Rejects if it cannot be saved. */
 export async function wholeRun(): Promise<{ run: string; lines: [number, string][] }> {
-  return { run: await host().saveRun(), lines: [...typedLines()] };
+  const { run } = await host().saveRest(0, 0);
+  return { run: writeRun(run), lines: [...typedLines()] };
 }

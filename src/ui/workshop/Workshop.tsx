@@ -54,10 +54,9 @@ export function Workshop() {
     setWorkshop(false);
     chooseLab(left);
   };
-  const link = () => linkOf(new Map([[LAB_FILE, editor.current!.text]]));
-  const copyLink = async () => {
+  const copyLink = async (hash: string) => {
     const address = new URL(location.pathname, location.href);
-    address.hash = link();
+    address.hash = hash;
     const isCopied = await copyText(address.href);
     tell(
       isCopied ? 'The link is copied: it holds the whole lab.' : 'The browser lets nothing copy.',
@@ -68,10 +67,14 @@ export function Workshop() {
       <header>
         <RecordButtons write={write} />
         <ProofButton prove={() => void proveDraft(editor.current!.text)} />
-        <button type="button" title="With new machines" onClick={() => openWithHash(link())}>
+        <button
+          type="button"
+          title="With new machines"
+          onClick={() => withLink(editor.current!.text, openWithHash, tell)}
+        >
           <Play size={14} aria-hidden /> Try it
         </button>
-        <button type="button" onClick={() => void copyLink()}>
+        <button type="button" onClick={() => withLink(editor.current!.text, copyLink, tell)}>
           <Link size={14} aria-hidden /> Copy link
         </button>
         <FileButtons editor={editor} />
@@ -84,6 +87,15 @@ export function Workshop() {
       <Findings goTo={(line) => editor.current?.goTo(line)} />
     </section>
   );
+}
+
+/** A lab that is too large has no link. */
+function withLink(text: string, use: (hash: string) => unknown, tell: (why: string) => void): void {
+  try {
+    use(linkOf(new Map([[LAB_FILE, text]])));
+  } catch (error) {
+    tell(`No link: ${(error as Error).message}.`);
+  }
 }
 
 function RecordButtons({ write }: { readonly write: (text: string) => void }) {

@@ -3,8 +3,9 @@
  * have it.
  */
 import { CATALOGUE_FILE, importLab, LAB_FILE, readLab, type LabFiles } from '../../labs/texts';
-import { isPacked, labFolders, unpackTexts } from './unpack';
-import { LETTERS_MAX, linkOf } from './lab-files';
+import { packedLabs } from './packed-labs';
+import { isPacked } from './unpack';
+import { linkOf } from './lab-files';
 
 const NAMES = [LAB_FILE, CATALOGUE_FILE];
 const SCENARIO = 'index.json';
@@ -16,11 +17,14 @@ export const isLab = (names: readonly string[]): boolean =>
   (names.includes(SCENARIO) && names.some((name) => /\.(md|markdown)$/i.test(name))) ||
   (names.length === 1 && (/\.(md|markdown)$/i.test(names[0]!) || isPacked(names[0]!)));
 
-/** A zip file or a git bundle with one lab. Throws a sentence. */
-export function openPacked(name: string, bytes: Uint8Array): void {
-  const labs = [...labFolders(unpackTexts(name, bytes))];
-  if (labs.length === 0) throw new Error('no lab is in it');
-  if (labs.length === 1) return openDropped(labs[0]![1]);
+/** Opens the one lab in a zip file or a git bundle. False if it holds none. Throws a sentence. */
+export function openPacked(name: string, bytes: Uint8Array): boolean {
+  const labs = packedLabs(name, bytes);
+  if (labs.length === 0) return false;
+  if (labs.length === 1) {
+    openDropped(labs[0]![1]);
+    return true;
+  }
   const some = labs.slice(0, TOLD).map(([folder]) => folder.replace(/\/$/, ''));
   throw new Error(
     `it holds ${labs.length} labs (${some.join(', ')}${labs.length > TOLD ? ', ...' : ''}): drop the folder of one`,
@@ -41,8 +45,6 @@ export function openDropped(given: LabFiles): void {
   const hash = linkOf(
     new Map([...files].map(([name, text]) => [name === main ? LAB_FILE : name, text])),
   );
-  if (hash.length > LETTERS_MAX)
-    throw new Error('it is too large for an address: serve it, and name it by ?lab=');
   openWithHash(hash);
 }
 

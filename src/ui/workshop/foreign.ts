@@ -13,6 +13,7 @@ import {
   type LabCollection,
   type LabFiles,
 } from '../../labs/texts';
+import { readTextFile } from '../share/text-file';
 import { currentMode } from '../state/cluster';
 import { filesOfLink } from './lab-files';
 
@@ -145,7 +146,7 @@ async function fetchText(address: URL, isOptional: boolean): Promise<string | un
         : `${address.href} answers ${response.status}`,
     );
   }
-  const text = await response.text();
+  const text = await readTextFile(response);
   if (text.length > TEXT_MAX) throw new Error(`${address.href} is larger than 2 MB`);
   return text;
 }

@@ -1,18 +1,27 @@
 /** A lab that somebody brings: its texts by their places, packed into an address or read from one. */
 import type { LabFiles } from '../../labs/texts';
 import { packText, unpackText } from '../share/packed-text';
+import { JSON_MAX_BYTES, LINK_MAX_LENGTH } from '../share/size-limits';
 
 const KEY = '#lab=';
-/** Browsers take addresses of two million letters. */
-export const LETTERS_MAX = 1_900_000;
 
-export const linkOf = (files: LabFiles): string => KEY + packText(JSON.stringify([...files]));
+/** Throws if browsers would not open the link. */
+export function linkOf(files: LabFiles): string {
+  const hash = KEY + packText(JSON.stringify([...files]));
+  if (hash.length > LINK_MAX_LENGTH)
+    throw new Error(
+      'the lab is too large for a link (up to 2 million characters): serve it, and open it with ?lab=',
+    );
+  return hash;
+}
 
 /** Throws the sentence that says what is wrong with it. */
 export function filesOfLink(hash: string): LabFiles {
   const unpacked = unpackText(hash.slice(KEY.length));
   if (unpacked === 'cut')
     throw new Error('this link is not whole: its end was cut off on the way. Ask for it again');
+  if (unpacked === 'too large')
+    throw new Error(`the lab in this link is larger than ${JSON_MAX_BYTES / 1e6} MB`);
   try {
     const files = JSON.parse(unpacked === 'changed' ? '' : unpacked.text) as unknown;
     if (Array.isArray(files) && files.every(isFile)) return new Map(files);

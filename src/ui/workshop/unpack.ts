@@ -1,6 +1,6 @@
 /** Labs that come packed: a zip file, or a git bundle. Only their texts are of interest. */
 import { unzipSync } from 'fflate';
-import { decodeUtf8 } from '../../base';
+import { decodeTextFile, encodingOf } from '../share/text-file';
 import { readBundle } from './git-bundle';
 
 const LAB_FILE = 'lab.md';
@@ -8,6 +8,8 @@ const FILE_MAX = 4 << 20;
 const FILES_MAX = 5000;
 
 export const isPacked = (name: string): boolean => /\.(zip|bundle)$/i.test(name);
+
+const isText = (body: Uint8Array): boolean => encodingOf(body) !== 'utf-8' || !body.includes(0);
 
 /** Throws a sentence. */
 export function unpackTexts(name: string, bytes: Uint8Array): Map<string, string> {
@@ -21,8 +23,8 @@ export function unpackTexts(name: string, bytes: Uint8Array): Map<string, string
         ),
       )
     : readBundle(bytes);
-  const texts = [...files].filter(([path, body]) => !path.endsWith('/') && !body.includes(0));
-  return new Map(texts.map(([path, body]) => [path, decodeUtf8(body)]));
+  const texts = [...files].filter(([path, body]) => !path.endsWith('/') && isText(body));
+  return new Map(texts.map(([path, body]) => [path, decodeTextFile(body)]));
 }
 
 /** The folders that are labs, each with its files; or, where there is none, the Markdown files. */

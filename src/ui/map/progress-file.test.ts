@@ -1,0 +1,89 @@
+import { readFileSync } from 'node:fs';
+import { afterEach, expect, test, vi } from 'vitest';
+import { fc } from '../../headless/properties';
+import { readRecords } from '../guide/lab-records';
+import { exportProgress, importProgress } from './progress-file';
+
+const GOLDEN = readFileSync(new URL('testdata/progress-v1.json', import.meta.url), 'utf8');
+
+function browserWith(labs: object, setItem?: () => void): void {
+  const items: Record<string, string> = { 'drydock.labs': JSON.stringify(labs) };
+  const methods = {
+    getItem: (name: string) => items[name] ?? null,
+    setItem: setItem ?? ((name: string, value: string) => void (items[name] = value)),
+  };
+  vi.stubGlobal('localStorage', Object.setPrototypeOf(items, methods));
+}
+
+const importText = (text: BlobPart) => importProgress(new Blob([text]));
+
+afterEach(() => void vi.unstubAllGlobals());
+
+test.each([
+  ['UTF-8', GOLDEN],
+  ['UTF-8 with a BOM and CRLF', `\ufeff${GOLDEN.replaceAll('\n', '\r\n')}`],
+  ['UTF-16', Buffer.from(`\ufeff${GOLDEN}`, 'utf16le')],
+])('a version 1 file in %s imports, and exports again unchanged', async (_name, text) => {
+  browserWith({});
+  expect(await importText(text)).toBe('Imported the progress of 3 labs.');
+  expect(exportProgress()).toBe(GOLDEN);
+});
+
+test('importing keeps the better of both sides', async () => {
+  const run = { id: 'a', nodes: 1 };
+  browserWith({
+    '01-first-container': { step: 0, steps: 5, isDone: true, touched: 5, run },
+    '03-quorum': { step: 2, title: 'Lose two', steps: 4, touched: 1798290000000, run },
+    '24-dead-leader': { step: 1, steps: 1, isDone: true, fewest: 7 },
+    '06-only-here': { step: 1, run },
+  });
+  await importText(GOLDEN);
+  const merged = readRecords();
+  expect(merged).toMatchObject({
+    '01-first-container': { step: 1, title: 'What runs now', isDone: true },
+    '03-quorum': { step: 2, title: 'Lose two', isDone: true, touched: 1798290000000, run },
+    '24-dead-leader': { fewest: 3 },
+    '06-only-here': { step: 1, run },
+  });
+  // That run would reopen the lab at the earlier step.
+  expect(merged['01-first-container']!.run).toBeUndefined();
+  await importText(GOLDEN);
+  expect(readRecords()).toEqual(merged);
+});
+
+test.each([
+  ['{"name": "web"}', 'not a lab progress file'],
+  ['', 'not a lab progress file'],
+  [GOLDEN.slice(0, 200), 'incomplete or not valid JSON'],
+  [GOLDEN.replace('"version": 1', '"version": 2'), 'newer Drydock (format version 2)'],
+  [GOLDEN.replace('"version": 1', '"version": "1"'), '"version" is missing or invalid'],
+  [GOLDEN.replace('"labs"', '"lab"'), '"labs" is missing or invalid'],
+  [GOLDEN.replace('"fewest": 3', '"fewest": -3'), 'lab "24-dead-leader" has an invalid "fewest"'],
+  [GOLDEN.replace('03-quorum', '__proto__'), 'lab "__proto__" has an invalid name'],
+  [GOLDEN + ' '.repeat(1_000_000), 'up to 1 MB'],
+])('bad file %# is refused and changes nothing', async (text, reason) => {
+  browserWith({});
+  await expect(importText(text)).rejects.toThrow(reason);
+  expect(readRecords()).toEqual({});
+});
+
+test('an import that the browser does not store is an error', async () => {
+  browserWith({}, () => {
+    throw new DOMException('full', 'QuotaExceededError');
+  });
+  await expect(importText(GOLDEN)).rejects.toThrow('does not let this page store it');
+});
+
+test('whatever the browser has stored, the export imports', async () => {
+  const field = fc.oneof(fc.nat(9), fc.jsonValue({ maxDepth: 1 }));
+  const name = fc.constantFrom('step', 'title', 'steps', 'isDone', 'fewest', 'touched', 'run');
+  const id = fc.oneof(fc.constantFrom('01-swarm', '04-stack', 'constructor'), fc.string());
+  await fc.assert(
+    fc.asyncProperty(fc.dictionary(id, fc.dictionary(name, field)), async (labs) => {
+      browserWith(labs);
+      const file = exportProgress();
+      browserWith({});
+      await expect(importText(file)).resolves.toMatch(/^Imported/);
+    }),
+  );
+});

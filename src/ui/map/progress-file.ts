@@ -1,0 +1,90 @@
+/** The file that carries lab progress to another browser (docs/saved-runs.md). */
+import { readRecords, writeRecords, type LabRecord, type LabRecords } from '../guide/lab-records';
+import { readTextFile } from '../share/text-file';
+import { plural } from '../state/words';
+
+const FORMAT = 'drydock-lab-progress';
+const VERSION = 1;
+export const PROGRESS_FILE = `${FORMAT}.json`;
+const FILE_MAX_BYTES = 1_000_000;
+const LAB_ID = /^[a-z\d][\w.-]{0,99}$/i;
+
+const isCount = (value: unknown) => Number.isSafeInteger(value) && (value as number) >= 0;
+const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** All of a record but `run`, which names a run in this browser only. */
+const FIELDS = Object.entries({
+  step: isCount,
+  title: (value: unknown) => typeof value === 'string',
+  steps: isCount,
+  isDone: (value: unknown) => typeof value === 'boolean',
+  fewest: (value: unknown) => value === undefined || isCount(value),
+  touched: Number.isSafeInteger,
+} satisfies Record<Exclude<keyof LabRecord, 'run'>, unknown>);
+
+export const looksLikeProgress = (text: string): boolean =>
+  new RegExp(`"format"\\s*:\\s*"${FORMAT}"`).test(text);
+
+/** Leaves out a record that something else has damaged, so that the file always imports. */
+export function exportProgress(): string {
+  const valid = Object.entries(readRecords()).filter(([id, record]) => !flawOf(id, record));
+  const labs = Object.fromEntries(valid.map(([id, record]) => [id, portable(record)]));
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, labs }, null, 2)}\n`;
+}
+
+/** Merges a file into this browser's progress and says what it did. Throws, having changed nothing. */
+export async function importProgress(file: Blob): Promise<string> {
+  if (file.size > FILE_MAX_BYTES) throw new Error('a lab progress file can be up to 1 MB');
+  const imported = Object.entries(parseProgress(await readTextFile(file)));
+  const records = new Map(Object.entries(readRecords()));
+  for (const [id, record] of imported) records.set(id, merge(records.get(id) ?? record, record));
+  if (!writeRecords(Object.fromEntries(records)))
+    throw new Error('the browser does not let this page store it');
+  return `Imported the progress of ${plural(imported.length, 'lab')}.`;
+}
+
+function parseProgress(text: string): LabRecords {
+  let file: unknown;
+  try {
+    file = JSON.parse(text);
+  } catch {
+    if (looksLikeProgress(text)) throw new Error('it is incomplete or not valid JSON');
+  }
+  if (!isObject(file) || file['format'] !== FORMAT)
+    throw new Error('it is not a lab progress file');
+  const { version, labs } = file;
+  if (typeof version === 'number' && version > VERSION)
+    throw new Error(`it is from a newer Drydock (format version ${version})`);
+  if (version !== VERSION) throw new Error('its "version" is missing or invalid');
+  if (!isObject(labs)) throw new Error('its "labs" is missing or invalid');
+  return Object.fromEntries(
+    Object.entries(labs).map(([id, record]) => {
+      const flaw = flawOf(id, record);
+      if (flaw) throw new Error(`lab "${id.slice(0, 100)}" has an invalid ${flaw}`);
+      return [id, portable(record as LabRecord)];
+    }),
+  );
+}
+
+function flawOf(id: string, record: unknown): string | undefined {
+  if (!LAB_ID.test(id)) return 'name';
+  if (!isObject(record)) return 'record';
+  const [field] = FIELDS.find(([name, isValid]) => !isValid(record[name])) ?? [];
+  return field && `"${field}"`;
+}
+
+function portable({ step, title, steps, isDone, fewest, touched }: LabRecord): LabRecord {
+  return { step, title, steps, isDone, ...(fewest !== undefined && { fewest }), touched };
+}
+
+/** The best of both: the later step, done if either is, and the better score. */
+function merge(ours: LabRecord, theirs: LabRecord): LabRecord {
+  const fewest = Math.min(ours.fewest ?? Infinity, theirs.fewest ?? Infinity);
+  return {
+    ...(theirs.step > ours.step ? theirs : ours),
+    isDone: ours.isDone || theirs.isDone,
+    ...(fewest < Infinity && { fewest }),
+    touched: Math.max(ours.touched, theirs.touched),
+  };
+}

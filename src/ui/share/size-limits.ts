@@ -1,0 +1,14 @@
+/** Size limits of saved runs and links. Writers and readers share them, so whatever is written can be opened. */
+
+/** Of a run or a lab as JSON. A JavaScript string holds about twice as much, and opening a run copies it. */
+export const JSON_MAX_BYTES = 256_000_000;
+
+/** Chromium does not navigate to a URL over 2 MiB. */
+export const LINK_MAX_LENGTH = 2_000_000;
+
+export const RUN_TOO_LARGE =
+  `This run is too large: a saved run can be up to ${JSON_MAX_BYTES / 1e6} MB, ` +
+  'or about 190 MB of dropped files and images. Every drop counts, even if you delete the files later.';
+
+export const LINK_TOO_LONG =
+  'This run is too large for a link, which can have up to 2 million characters.';
