@@ -108,7 +108,7 @@ test.describe('332bc3f9', FULL_ONLY, () => {
     await expect(page.getByRole('heading', { name: 'Golden talk: Grüße & more' })).toBeVisible();
     await open('#2.1');
     const state = async () => {
-      const cluster = page.locator('drydock-cluster');
+      const cluster = page.locator('drydock-cluster').first();
       const { leader, nodes } = await cluster.evaluate((element: DrydockCluster) =>
         element.state(),
       );
