@@ -50,6 +50,18 @@ test('a talk steps through its moments and back', inThird(0), async ({ page }) =
   await expect.poll(names).toEqual(['db', 'web']);
 });
 
+test('a talk lists the problems in its file', async ({ page }) => {
+  const body = '---\nmarp: true\n---\n# One\n<!-- a note -->\n\n---\n\n```cluster <b>\n';
+  await page.route('**/talk.md', (route) => route.fulfill({ body, contentType: 'text/markdown' }));
+  await page.goto('/stage.html?talk=talk.md');
+  await expect(page.locator('section').first()).toHaveText('One');
+  await expect(page.getByText('Error, line 9: this block has no end')).toBeVisible();
+  await accessible(page);
+  await page.getByText('1 error and 1 note in this talk').press('Space');
+  await expect(page.getByText('Error, line 9')).toBeHidden();
+  await expect(page).toHaveURL(/#1$/);
+});
+
 const caption = (page: Page) => page.locator('.stage-caption');
 
 async function press(page: Page, ...keys: string[]): Promise<void> {

@@ -53,6 +53,7 @@ const isTest = (file) => /[.]test[.]tsx?$|\/testdata\//.test(file);
 const DOORS = new Set([
   'src/host/create.ts',
   'src/host/outside.ts',
+  'src/labs/markdown.ts',
   'src/labs/real-limits.ts',
   'src/labs/texts.ts',
   'src/labs/writing.ts',

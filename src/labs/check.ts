@@ -2,8 +2,12 @@
 import type { Check } from './lab';
 import { SENTENCES } from './sentences';
 
+/** Some patterns take quadratic time. */
+const SENTENCE_MAX = 4000;
+
 /** Reads a sentence; undefined where it is none that labs know. */
 export function parseCheck(sentence: string): Check | undefined {
+  if (sentence.length > SENTENCE_MAX) return undefined;
   for (const [, pattern, evaluate] of SENTENCES) {
     const match = pattern.exec(sentence);
     if (!match) continue;
@@ -18,7 +22,7 @@ const WORDS = new Set(SENTENCES.flatMap(([, { source }]) => source.match(/[a-z]{
 
 /** As the patterns want it: without a list's mark or a full stop, in their letter case, with straight quotes. */
 export function plainSentence(written: string): string {
-  const [, text = ''] = /^\s*(?:[-*+] +)?(.*?)\.?\s*$/.exec(written) ?? [];
+  const text = written.trim().replace(/^[-*+] +|\.$/g, '');
   const straight = text.replace(/[\u201c-\u201f]/g, '"');
   const at = straight.indexOf('"');
   const end = at < 0 ? straight.length : at;

@@ -2,6 +2,11 @@
  * A catalogue of labs as a plain text: a Markdown list of links, below headings. It reads well wherever
  * Markdown is shown.
  */
+import { markdownNodes } from './format/markdown-nodes';
+import { isBlock } from './format/pieces';
+import { plainText } from './format/plain-text';
+import { Problems } from './format/problems';
+
 export interface LabLink {
   readonly title: string;
   /** As it stands there: "volumes.md", "https://..." */
@@ -17,19 +22,27 @@ export interface LabCollection {
 export const CATALOGUE_FILE = 'catalogue.md';
 
 const LINK =
-  /^\s*(?:[-*+]|\d+[.)])\s+\[([^\]]+)\]\(<?([^)>\s]+)>?(?:\s[^)]*)?\)\s*[-:\u2013\u2014]?\s*(.*)$/;
+  /^\[([^\]]+)\]\((?:<([^>]+)>|([^)>\s]+))(?:\s[^)]*)?\)\s*(?:[-:\u2013\u2014]\s*)?([^]*)$/;
 
-/** Undefined where it lists nothing. */
+/** Undefined where it lists nothing, or is a lab that happens to have a list of links. */
 export function readCollection(text: string): LabCollection | undefined {
   const groups: { title: string; labs: LabLink[] }[] = [{ title: '', labs: [] }];
+  const problems = new Problems(CATALOGUE_FILE);
   let title = '';
-  for (const line of text.replace(/^\ufeff/, '').split(/\r?\n/)) {
-    const heading = /^(#+) (.*)$/.exec(line);
-    const [, name, address, about = ''] = LINK.exec(line) ?? [];
-    if (heading?.[1] === '#') title ||= heading[2]!.trim();
-    else if (heading) groups.push({ title: heading[2]!.trim(), labs: [] });
-    else if (name !== undefined && address !== undefined)
-      groups.at(-1)!.labs.push({ title: name, address, about });
+  for (const node of markdownNodes(plainText(text, problems).split('\n'), problems)) {
+    if (node.kind === 'fence' && (groups.length > 1 || isBlock(node.word.toLowerCase())))
+      return undefined;
+    if (node.kind === 'heading' && node.level === 1) title ||= node.text;
+    else if (node.kind === 'heading') groups.push({ title: node.text, labs: [] });
+    else if (
+      node.kind === 'paragraph' &&
+      node.parent?.kind === 'item' &&
+      node.start === node.parent.start
+    ) {
+      const [, name, spaced, address = spaced, about = ''] = LINK.exec(node.text) ?? [];
+      if (name !== undefined && address !== undefined)
+        groups.at(-1)!.labs.push({ title: name, address, about: about.replaceAll('\n', ' ') });
+    }
   }
   const full = groups.filter(({ labs }) => labs.length > 0);
   return full.length > 0 ? { title, groups: full } : undefined;

@@ -1,9 +1,9 @@
 /** Labs on this computer's disk: folders with a `lab.md`, Markdown files, and folders that hold either. */
 import { readFileSync, readdirSync, statSync } from 'node:fs';
-import { basename, extname, join } from 'node:path';
+import { basename, dirname, extname, join, resolve } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
 import type { LabFiles } from '../../labs/format/read-lab';
-import { importLab } from '../../labs/import';
+import { importLab, INDEX_FILE, isScenarioIndex } from '../../labs/import';
 import { decodeTextFile } from '../../ui/share/text-file';
 import { isPacked, labFolders, unpackTexts } from '../../ui/workshop/unpack';
 
@@ -12,6 +12,10 @@ export interface FoundLab {
   readonly path: string;
   readonly id: string;
   readonly text: string;
+  /** The name of the file that `text` is from, for messages. */
+  readonly file: string;
+  /** Why it could not be imported. There is no text then. */
+  readonly fault?: string;
   /** What lies in its folder. */
   readonly beside: LabFiles;
   /** Where its text was made of another format: what could not be taken over. */
@@ -26,16 +30,22 @@ const NO_LABS = /^(readme|catalogue|license|contributing)\.md$/i;
 
 /** Labs of other formats, as texts of ours. */
 function foundLab(path: string, id: string, files: LabFiles): FoundLab {
-  const imported = importLab(files);
-  if (imported) return { path, id, text: imported.text, beside: new Map(), left: imported.left };
+  const none = { path, id, file: 'imported text', text: '', beside: new Map<string, string>() };
+  try {
+    const imported = importLab(files);
+    if (imported) return { ...none, ...imported };
+  } catch (error) {
+    return { ...none, fault: (error as Error).message };
+  }
   const main = [...files.keys()].find((name) => name.toLowerCase() === LAB_FILE);
-  const text = files.get(main ?? [...files.keys()][0] ?? '') ?? '';
-  return { path, id, text, beside: main === undefined ? new Map() : files };
+  const file = main ?? [...files.keys()][0] ?? '';
+  return { ...none, file, text: files.get(file) ?? '', ...(main && { beside: files }) };
 }
 
 /** Throws what the file system says of a path that is not there. */
 export function findLabs(path: string, depth = 0): FoundLab[] {
   if (statSync(path).isFile()) {
+    if (basename(path).toLowerCase() === INDEX_FILE) return [folderLab(dirname(path))];
     if (!isPacked(path)) return [single(path)];
     const inside = labFolders(unpackTexts(path, readFileSync(path)));
     return [...inside].map(([folder, files]) =>
@@ -43,11 +53,10 @@ export function findLabs(path: string, depth = 0): FoundLab[] {
     );
   }
   const names = readdirSync(path).sort();
-  const isScenario =
-    names.includes('index.json') &&
-    /"details"/.test(readFileSync(join(path, 'index.json'), 'utf8'));
-  if (isScenario || names.some((name) => name.toLowerCase() === LAB_FILE))
-    return [foundLab(path, idOf(path), new Map(filesOf(path, '', 0)))];
+  const isMain = (name: string) =>
+    name.toLowerCase() === LAB_FILE ||
+    (name.toLowerCase() === INDEX_FILE && isScenarioIndex(textOf(join(path, name))));
+  if (names.some(isMain)) return [folderLab(path)];
   if (depth >= DEPTH_MAX) return [];
   return names.flatMap((name) => {
     const inner = join(path, name);
@@ -59,8 +68,13 @@ export function findLabs(path: string, depth = 0): FoundLab[] {
 
 const idOf = (path: string): string => basename(path, extname(path));
 
+const textOf = (path: string): string => decodeTextFile(readFileSync(path));
+
+const folderLab = (path: string): FoundLab =>
+  foundLab(path, idOf(resolve(path)), new Map(filesOf(path, '', 0)));
+
 function single(path: string): FoundLab {
-  return foundLab(path, idOf(path), new Map([[basename(path), readFileSync(path, 'utf8')]]));
+  return foundLab(path, idOf(path), new Map([[basename(path), textOf(path)]]));
 }
 
 function filesOf(folder: string, below: string, depth: number): [string, string][] {
@@ -69,6 +83,6 @@ function filesOf(folder: string, below: string, depth: number): [string, string]
     const path = join(folder, name);
     if (entry.isDirectory()) return depth < DEPTH_MAX ? filesOf(folder, name, depth + 1) : [];
     if (!entry.isFile() || statSync(path).size > FILE_MAX) return [];
-    return [[name, decodeTextFile(readFileSync(path))]];
+    return [[name, textOf(path)]];
   });
 }

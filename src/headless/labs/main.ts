@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util';
 import { parseRun } from '../../host';
 import { readRun } from '../../ui/share/read-run';
 import { InlineCluster } from '../../host/inline';
-import type { LabProblem } from '../../labs/format/problems';
+import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
 import { readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
 import { shellName, type Lab } from '../../labs/lab';
@@ -19,6 +19,7 @@ import { RELEASES, versionNamed } from '../../releases';
 import { typeBlocks } from './blocks';
 import { findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
+import { print, printError } from './print';
 
 const usage = (
   command: string,
@@ -48,9 +49,7 @@ export async function proveLabs(args: readonly string[], command: string): Promi
   const options = optionsOf(args);
   if (typeof options === 'string') {
     const isHelp = options === '';
-    (isHelp ? console.log : console.error)(
-      isHelp ? usage(command) : `${options}\n\n${usage(command)}`,
-    );
+    (isHelp ? print : printError)(isHelp ? usage(command) : `${options}\n\n${usage(command)}`);
     process.exitCode = isHelp ? 0 : 2;
     return;
   }
@@ -59,18 +58,18 @@ export async function proveLabs(args: readonly string[], command: string): Promi
     try {
       labs.push(...findLabs(path));
     } catch (error) {
-      console.error((error as Error).message);
+      printError((error as Error).message);
       process.exitCode = 2;
       return;
     }
   }
   if (labs.length === 0)
-    console.error('no labs are there: a lab is a file NAME.md, or a folder with lab.md');
+    printError('no labs are there: a lab is a file NAME.md, or a folder with lab.md');
   if (options.write !== undefined) writeLabs(options.write, labs);
   let wrong = 0;
   for (const found of labs) if (!(await judge(found, options))) wrong++;
   const told = options.read ? 'read' : options.type ? 'typed' : 'proved';
-  console.log(`\n${labs.length - wrong} ${told}, ${wrong} failed`);
+  print(`\n${labs.length - wrong} ${told}, ${wrong} failed`);
   process.exitCode = wrong > 0 || labs.length === 0 ? 1 : 0;
 }
 
@@ -102,41 +101,53 @@ function optionsOf(args: readonly string[]): Options | string {
 
 function writeLabs(folder: string, labs: readonly FoundLab[]): void {
   mkdirSync(folder, { recursive: true });
-  const entries = labs.map(({ id, text, beside }) => {
-    const address = `${id}.md`;
-    writeFileSync(join(folder, address), text);
-    const { title = id, path } = readLab(id, text, beside).lab ?? {};
-    return { title, address, ...(path === undefined ? {} : { path }) };
-  });
+  const entries = labs
+    .filter(({ fault }) => fault === undefined)
+    .map(({ id, text, beside }) => {
+      const address = `${id}.md`;
+      writeFileSync(join(folder, address), text);
+      const { title = id, path } = readLab(id, text, beside).lab ?? {};
+      return { title, address, ...(path === undefined ? {} : { path }) };
+    });
   writeFileSync(join(folder, CATALOGUE_FILE), writeCollection('Labs', entries));
 }
 
 async function judge(
-  { path, id, text, beside, left }: FoundLab,
+  { path, id, file, text, beside, left, fault }: FoundLab,
   { engine, read, type }: Options,
 ): Promise<boolean> {
+  if (fault !== undefined) {
+    print(`\n${path}\n  WRONG  ${fault}`);
+    return false;
+  }
   const { lab, problems } = readLab(id, text, beside);
-  console.log(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
-  if (left?.length) console.log(`  not taken over: ${left.join('; ')}`);
-  for (const problem of problems) console.log(problemLine(problem));
+  print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
+  if (left?.length) print(`  not taken over: ${left.join('; ')}`);
+  for (const problem of problems) print(problemLine(problem, file));
   if (!lab || problems.some(({ isError }) => isError)) return false;
   if (read) return true;
   const engines = engine ?? lab.engine;
   let isRight = true;
   for (const name of engines === undefined ? RELEASES : [engines])
-    isRight = (await prove(lab, name, type)) && isRight;
+    isRight = (await prove(lab, name, type).catch(failed)) && isRight;
   return isRight;
 }
 
-const problemLine = ({ file, line, text, isError }: LabProblem) =>
-  `  ${isError ? 'WRONG ' : 'advice'} ${file}, line ${line}: ${text}`;
+/** Node would print an uncaught error raw, and its message may quote the lab. */
+function failed(error: unknown): false {
+  print(`    FAILED ${error instanceof Error ? error.message : String(error)}`);
+  return false;
+}
+
+const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
+  `  ${isError ? 'WRONG ' : 'advice'} ${file === LAB_FILE ? main : file}, line ${line}: ${text}`;
 
 async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<boolean> {
-  console.log(`  Docker ${engine}`);
+  print(`  Docker ${engine}`);
   const { seed, nodes } = lab;
   const shared = lab.run === undefined ? undefined : readRun(lab.run);
   if (typeof shared === 'string') {
-    console.log(`    FAILED ${lab.start}: ${shared}`);
+    print(`    FAILED ${lab.start}: ${shared}`);
     return false;
   }
   const run = shared && parseRun(shared.run);
@@ -146,12 +157,12 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
     .clone()
     .exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US })
     .stdout.trim();
-  if (lacks !== '') console.log(`    not here: ${lacks.replaceAll('\n', ', ')}`);
+  if (lacks !== '') print(`    not here: ${lacks.replaceAll('\n', ', ')}`);
   if (onlyTypes) return typeAll(lab, cluster);
   for await (const { title, proved, failures } of proveLab(lab, inlineMachines(cluster))) {
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
-    console.log(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
-    for (const failure of failures) console.log(failureText(failure));
+    print(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
+    for (const failure of failures) print(failureText(failure));
     if (failures.length > 0) return false;
   }
   return true;
@@ -164,11 +175,11 @@ function typeAll(lab: Lab, cluster: InlineCluster): boolean {
   for (const { command, end, printed } of typeBlocks(lab, cluster)) {
     ends[end]++;
     const word = { well: 'ok    ', open: 'no end', failed: 'FAILED', setup: 'SETUP ' }[end];
-    console.log(`    ${word} ${shellName(command)}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
+    print(`    ${word} ${shellName(command)}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
     const last = end === 'well' ? [] : printed.split('\n').slice(-LINES_SHOWN);
-    for (const line of last) console.log(`             | ${line}`);
+    for (const line of last) print(`             | ${line}`);
   }
-  console.log(`    ${ends.well} ended well, ${ends.open} had no end, ${ends.failed} failed`);
+  print(`    ${ends.well} ended well, ${ends.open} had no end, ${ends.failed} failed`);
   return ends.failed === 0;
 }
 

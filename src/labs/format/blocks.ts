@@ -2,7 +2,7 @@
 import { parseCheck, plainSentence, similarSentence } from '../check';
 import type { Check, LabAct, LabCommand, LabFile } from '../lab';
 import { commandCheck } from '../script';
-import { absolute } from './paths';
+import { absolute, fileNamed } from './paths';
 import type { Block } from './pieces';
 import { adviseOnLetters } from './plain-text';
 import type { Problems } from './problems';
@@ -18,9 +18,33 @@ export interface Reading {
 
 /** The machine that stands first, and the rest. With one machine nobody has to name it. */
 function placeOf({ rest }: Block, { nodes }: Reading): { node: string; words: string } | undefined {
-  const [, name, words = ''] = /^(node\d+|manager\d+|worker\d+)\b\s*(.*)$/i.exec(rest) ?? [];
+  const [, name, words = ''] = /^(node\d+|manager\d+|worker\d+)\b\s*([^]*)$/i.exec(rest) ?? [];
   if (name !== undefined) return { node: name.toLowerCase(), words };
   return nodes === 1 ? { node: 'node1', words: rest } : undefined;
+}
+
+/** Where the lines of a block name nodes. Commands and files may mention any name. */
+const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
+  check: /(?<=^[^"]{0,200})\bnode(\d+)\b/gi,
+  chaos: /(?<=^[^#]{0,200})\bnode(\d+)\b/gi,
+  solution: /(?:^|(?<=^(?:chaos|wait) [^"]{0,200}))\bnode(\d+)\b/gi,
+  question: /^\s*=\s*node(\d+)\$/gi,
+  predict: /^\s*=\s*node(\d+)\$/gi,
+};
+
+/** Only advice: a learner can add nodes, and the page's address can ask for more. */
+export function adviseOnNodes({ block, line, rest, lines }: Block, reading: Reading): void {
+  const { nodes, problems } = reading;
+  const look = (text: string, pattern: RegExp, at: number) => {
+    const numbers = [...text.slice(0, 250).matchAll(pattern)].map(([, number]) => Number(number));
+    const number = numbers.find((each) => each < 1 || each > nodes);
+    if (number === undefined) return;
+    const has = nodes === 1 ? 'only node1' : `node1 to node${nodes}`;
+    problems.advise(at, `there is no node${number}: this lab has ${has} (the "nodes" setting)`);
+  };
+  look(rest, /^node(\d+)\b/gi, line);
+  const pattern = rest === '' || block !== 'check' ? NODE_NAMES[block] : undefined;
+  if (pattern) for (const [i, text] of lines.entries()) look(text, pattern, line + 1 + i);
 }
 
 export function readCommand(block: Block, reading: Reading): LabCommand | undefined {
@@ -32,16 +56,28 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
     return undefined;
   }
   if (text === '') problems.error(block.line, 'this block holds no command');
-  const [, number, words = ''] = /^(?::([1-9])\b)?\s*(.*)$/.exec(place.words)!;
+  const [, number, words = ''] = /^(?::([1-9])\b)?\s*([^]*)$/.exec(place.words)!;
   if (words.startsWith(':')) problems.advise(block.line, 'further shells are node1:2 to node1:9');
   else if (words !== '')
     problems.advise(block.line, `"${words}" does nothing here: the command stands below`);
-  adviseOnLetters(block.lines, block.line + 1, problems);
+  adviseOnScript(block, problems);
   return {
     ...shellOf(place.node, number),
     text,
     ...(block.block === 'type' ? { byHand: true } : {}),
   };
+}
+
+function adviseOnScript({ line, lines }: Block, problems: Problems): void {
+  adviseOnLetters(lines, line + 1, problems);
+  // Further down, such a line may be the text of a here-document.
+  const first = lines.findIndex((text) => text.trim() !== '' && !text.trimStart().startsWith('#'));
+  const prompt = /^\s*((?:node\d+)?\$) /.exec(lines[first] ?? '')?.[1];
+  if (prompt !== undefined)
+    problems.advise(
+      line + 1 + first,
+      `remove the prompt "${prompt}": the shell would run it as a command`,
+    );
 }
 
 export function readFile(block: Block, reading: Reading): LabFile | undefined {
@@ -53,9 +89,17 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
   }
   const { node } = place;
   const isEmpty = block.lines.every((line) => line.trim() === '');
-  const text = isEmpty ? reading.beside.get(name) : undefined;
+  const text = isEmpty ? fileNamed(reading.beside, name) : undefined;
+  if (isEmpty && text === undefined)
+    reading.problems.advise(
+      block.line,
+      `${name} will be empty: this block has no text, and the file is not in the lab's folder`,
+    );
   return { node, path: absolute(name), text: text ?? `${block.lines.join('\n')}\n` };
 }
+
+/** Finding a similar sentence is slow, and nobody reads more messages than these. */
+const SUGGESTIONS_MAX = 100;
 
 /** Sentences, or, after a machine's name, a script that ends well once it is so. */
 export function readChecks(block: Block, reading: Reading): Check[] {
@@ -66,7 +110,7 @@ export function readChecks(block: Block, reading: Reading): Check[] {
       problems.error(block.line, 'a script names its node: check node1 What is then so');
       return [];
     }
-    adviseOnLetters(block.lines, block.line + 1, problems);
+    adviseOnScript(block, problems);
     const script = block.lines.join('\n').trim();
     if (script === '') problems.error(block.line, 'this block holds no script');
     const title = place.words === '' ? script.split('\n')[0]!.replace(/^#\s*/, '') : place.words;
@@ -79,14 +123,15 @@ export function readChecks(block: Block, reading: Reading): Check[] {
     const line = block.line + 1 + i;
     const check = parseCheck(sentence);
     if (check) return [{ ...check, line }];
-    const similar = similarSentence(sentence);
+    const similar = problems.all.length < SUGGESTIONS_MAX ? similarSentence(sentence) : undefined;
     const like = similar === undefined ? '' : `. One that is: ${similar}`;
     problems.error(line, `this check is not understood: ${written.trim()}${like}`);
     return [];
   });
 }
 
-const LATER = /^(?:at|after)\s+(\d+(?:\.\d+)?)\s*(s|m|min|seconds?|minutes?)?\s*:?\s+(.+)$/i;
+const LATER =
+  /^(?:at|after)\s+(\d+(?:\.\d+)?)(?:\s*(s|m|min|seconds?|minutes?))?(?:\s*:)?\s+(\S[^]*)$/i;
 
 export function readAct(block: Block, reading: Reading): LabAct[] {
   if (block.block === 'chaos') {
@@ -107,5 +152,6 @@ export function readAct(block: Block, reading: Reading): LabAct[] {
     const file = readFile(block, reading);
     return file ? [{ kind: 'file', file }] : [];
   }
+  adviseOnScript(block, reading.problems);
   return [{ kind: 'script', node: place.node, text: block.lines.join('\n').trim() }];
 }

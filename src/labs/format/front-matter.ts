@@ -2,8 +2,8 @@
 import { versionNamed } from '../../releases';
 import type { LabSettings } from '../lab';
 import { nearest } from './near';
-import { straightQuotes } from './plain-text';
 import type { Problems } from './problems';
+import { settingValue, type ValueKind } from './setting-value';
 
 const FIELDS = [
   'title',
@@ -19,6 +19,12 @@ const FIELDS = [
 ] as const;
 type Field = (typeof FIELDS)[number];
 
+const KINDS: Partial<Record<Field, ValueKind>> = {
+  title: 'sentence',
+  ending: 'sentence',
+  path: 'name',
+  start: 'name',
+};
 const MACHINES_MAX = 1000;
 const USUAL_MINUTES = 10;
 const USUAL_NODES = 3;
@@ -28,10 +34,9 @@ interface Value {
   readonly line: number;
 }
 
-/** `id` is the title where nothing else gives one. */
-export function readSettings(id: string, text: string, problems: Problems) {
-  const { values, length } = valuesOf(text, problems);
-  const body = text.split('\n').slice(length);
+/** `length` is the number of lines that the settings take. */
+export function readSettings(lines: readonly string[], problems: Problems) {
+  const { values, length } = valuesOf(lines, problems);
   const word = (name: Field) => values.get(name)?.text;
   const whole = (name: Field, low: number, high: number): number | undefined => {
     const value = values.get(name);
@@ -48,55 +53,60 @@ export function readSettings(id: string, text: string, problems: Problems) {
       'engine is no version of Docker, such as 20.10 or 28',
     );
   const optional = { engine, view: word('view'), path: word('path'), start: word('start') };
-  const settings: LabSettings = {
-    title: word('title') ?? headingOf(body) ?? id,
+  const settings: Omit<LabSettings, 'title'> = {
     ending: word('ending') ?? '',
     minutes: whole('minutes', 1, 10_000) ?? USUAL_MINUTES,
     nodes: whole('machines', 1, MACHINES_MAX) ?? whole('nodes', 1, MACHINES_MAX) ?? USUAL_NODES,
     seed: whole('seed', 0, 2 ** 31) ?? 1,
     ...Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined)),
   };
-  return { settings, body, bodyLine: length + 1 };
+  return { settings, title: word('title'), length, startLine: values.get('start')?.line ?? 1 };
 }
 
-/** Without settings, the text's own title is the lab's. */
-function headingOf(body: readonly string[]): string | undefined {
-  const step = body.findIndex((line) => line.startsWith('## '));
-  return body
-    .slice(0, Math.max(step, 0))
-    .find((line) => /^# ./.test(line))
-    ?.slice(2)
-    .trim();
+const MARK = /^ {0,3}---\s*$/;
+const SETTING = /^\s*([\w-]+)\s*:([^]*)$/;
+const isBlank = (line: string): boolean => /^\s*(#|$)/.test(line);
+
+/** The index of the first line that is neither blank nor part of an HTML comment. */
+export function firstContent(lines: readonly string[]): number {
+  let isInComment = false;
+  return lines.findIndex((line) => {
+    const isSkipped = isInComment || line.trimStart().startsWith('<!--');
+    isInComment = isSkipped && !line.includes('-->');
+    return !isSkipped && line.trim() !== '';
+  });
 }
 
-function valuesOf(text: string, problems: Problems) {
+function valuesOf(lines: readonly string[], problems: Problems) {
   const values = new Map<Field, Value>();
-  const lines = text.split('\n');
-  const isMark = (line: string) => /^---\s*$/.test(line);
-  if (!isMark(lines[0]!)) return { values, length: 0 };
-  const end = lines.findIndex((line, i) => i > 0 && isMark(line));
+  const start = firstContent(lines);
+  if (!MARK.test(lines[start] ?? '')) return { values, length: 0 };
+  // Further down, the line may also be a rule above the text.
+  const first = lines.slice(start + 1).find((line) => !isBlank(line) || line.startsWith('## '));
+  if (start > 0 && !SETTING.test(first ?? '')) return { values, length: 0 };
+  const end = lines.findIndex((line, i) => i > start && MARK.test(line));
   if (end < 0) {
-    problems.error(1, 'the settings have no end: a second line --- is missing');
-    return { values, length: 1 };
+    problems.error(start + 1, 'the settings have no end: a second line --- is missing');
+    return { values, length: start + 1 };
   }
-  for (let i = 1; i < end; i++) {
-    const line = lines[i]!;
-    if (line.trim() === '' || line.startsWith('#')) continue;
-    const [, written = '', value = ''] = /^\s*([\w-]+)\s*:(.*)$/.exec(line) ?? [];
+  for (let i = start + 1; i < end; i++) {
+    const advise = (text: string) => problems.advise(i + 1, text);
+    if (isBlank(lines[i]!)) continue;
+    const [, written = '', value = ''] = SETTING.exec(lines[i]!) ?? [];
     const name = FIELDS.find((field) => field === written.toLowerCase());
-    if (name) values.set(name, { text: unquoted(value.trim()), line: i + 1 });
-    else if (written === '') problems.advise(i + 1, 'a setting is a name, a colon and its value');
+    if (name) {
+      const twin = { machines: values.get('nodes'), nodes: values.get('machines') }[name as string];
+      const earlier = values.get(name) ?? twin;
+      const used = name === 'nodes' && twin ? twin.line : i + 1;
+      if (earlier) advise(`${name} is already set on line ${earlier.line}; line ${used} is used`);
+      const text = settingValue(value, KINDS[name] ?? 'word', advise);
+      values.set(name, { text, line: i + 1 });
+    } else if (written === '') advise('a setting is a name, a colon and its value');
     else {
       const meant = nearest(written.toLowerCase(), FIELDS);
       const known = meant ? `is "${meant}" meant?` : `there are ${FIELDS.join(', ')}`;
-      problems.advise(i + 1, `there is no setting "${written}"; ${known}`);
+      advise(`there is no setting "${written}"; ${known}`);
     }
   }
   return { values, length: end + 1 };
-}
-
-/** Without the quotes round all of it, as YAML has them. */
-function unquoted(value: string): string {
-  const [, double, single] = /^"([^"]*)"$|^'([^']*)'$/.exec(straightQuotes(value)) ?? [];
-  return double === undefined && single === undefined ? value : value.slice(1, -1);
 }

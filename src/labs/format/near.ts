@@ -6,6 +6,7 @@ export function nearest(typed: string, words: Iterable<string>): string | undefi
   let best: string | undefined;
   let least = limit + 1;
   for (const word of words) {
+    if (Math.abs(typed.length - word.length) > limit) continue;
     const own = distance(typed, word);
     if (own < least) [best, least] = [word, own];
   }

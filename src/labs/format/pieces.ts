@@ -1,11 +1,13 @@
 /**
- * A Markdown text in pieces: headings of steps, prose, and fenced blocks that have a meaning for labs. Blocks of
+ * A lab's Markdown in pieces: headings of steps, prose, and fenced blocks that have a meaning for labs. Blocks of
  * any other language are prose.
  */
+import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes';
+import { splitMarkdown, type Prose } from './markdown-split';
 import { nearest } from './near';
 import type { Problems } from './problems';
 
-export const BLOCKS = [
+const BLOCKS = [
   'run',
   'type',
   'file',
@@ -18,12 +20,13 @@ export const BLOCKS = [
   'chaos',
   'picture',
 ] as const;
-export type BlockKind = (typeof BLOCKS)[number];
+type BlockKind = (typeof BLOCKS)[number];
 
-export type Piece =
-  | { readonly kind: 'heading'; readonly line: number; readonly text: string }
-  | { readonly kind: 'prose'; readonly line: number; readonly markdown: string }
-  | Block;
+interface Step {
+  readonly kind: 'heading';
+  readonly line: number;
+  readonly text: string;
+}
 
 export interface Block {
   readonly kind: 'block';
@@ -35,75 +38,67 @@ export interface Block {
   readonly lines: readonly string[];
 }
 
-const FENCE = /^ {0,3}(`{3,}|~{3,}) *([^\s`]*) *([^`]*)$/;
-/** Markdown has no such block, but a check's title may well name a file in backticks. */
-const TITLED = /^ {0,3}(`{3,}) *(check) +(.*[^`])$/;
 /** Near to a block's name, and yet meant. */
 const LANGUAGES = new Set(['text', 'txt', 'sh', 'make', 'rust', 'ruby', 'tree']);
 
-/** `first`: the number of the first line. */
-export function piecesOf(lines: readonly string[], first: number, problems: Problems): Piece[] {
-  const pieces: Piece[] = [];
-  let prose: string[] = [];
-  let proseAt = first;
-  const flush = () => {
-    const markdown = prose.join('\n').trim();
-    if (markdown !== '') pieces.push({ kind: 'prose', line: proseAt, markdown });
-    prose = [];
-  };
-  const take = (line: string, at: number) => {
-    if (prose.length === 0) proseAt = at;
-    if (prose.length > 0 || line.trim() !== '') prose.push(line);
-  };
-  for (let i = 0; i < lines.length; i++) {
-    const line = lines[i]!;
-    const at = first + i;
-    const fence = FENCE.exec(line) ?? TITLED.exec(line);
-    if (line.startsWith('## ')) {
-      flush();
-      pieces.push({ kind: 'heading', line: at, text: headingText(line) });
-    } else if (fence) {
-      const end = endOf(lines, i, fence[1]!);
-      if (end === undefined)
-        problems.error(at, `this block has no end: a line ${fence[1]} is missing below it`);
-      const block = kindOf(fence[2]!, at, problems);
-      const last = end ?? lines.length;
-      if (block) {
-        flush();
-        const inside = lines.slice(i + 1, last);
-        pieces.push({ kind: 'block', line: at, block, rest: fence[3]!.trim(), lines: inside });
-      } else
-        for (let own = i; own <= last && own < lines.length; own++) take(lines[own]!, first + own);
-      i = last;
-    } else {
-      if (/^##[^#\s]/.test(line)) problems.advise(at, 'the heading of a step has a blank after ##');
-      take(line, at);
+export const isBlock = (word: string): word is BlockKind => BLOCKS.some((each) => each === word);
+
+/** `title` is the `#` heading above the first step. The page shows it by itself, so a leading one is no prose. */
+export function piecesOf(
+  lines: readonly string[],
+  nodes: readonly MarkdownNode[],
+  problems: Problems,
+): { title: string | undefined; pieces: (Step | Block | Prose)[] } {
+  const headings = nodes.filter((node): node is Heading => node.kind === 'heading' && !node.parent);
+  const second = headings.filter(({ level }) => level === 2);
+  // Next to `##` headings, a line `---` below a paragraph is more often meant as a rule.
+  const marked = second.filter(({ isUnderlined }) => !isUnderlined);
+  const steps = marked.length > 0 ? marked : second;
+  const isStep = new Set<MarkdownNode>(steps);
+  const title = headings.find(
+    ({ level, text, start }) => level === 1 && text !== '' && start < (steps[0]?.start ?? 0),
+  );
+  const firstProse = nodes.find(
+    (node) =>
+      node.kind !== 'comment' && !(node.kind === 'fence' && isBlock(node.word.toLowerCase())),
+  );
+  const pieces = splitMarkdown<Step | Block>(lines, nodes, (node) => {
+    const line = node.start + 1;
+    checkFences(node, lines, isBlock, problems);
+    if (node.kind === 'fence') {
+      const block = kindOf(node.word, line, problems);
+      return block && [{ kind: 'block', line, block, rest: node.rest, lines: node.lines }];
     }
-  }
-  flush();
-  return pieces;
+    if (node === title && node === firstProse) return [];
+    if (node.kind === 'heading' && isStep.has(node)) {
+      if (node.text === '') problems.advise(line, 'this step has no title');
+      return [{ kind: 'heading', line, text: node.text }];
+    }
+    adviseOnHeading(node, lines, problems);
+    return undefined;
+  });
+  return { title: title?.text, pieces };
 }
 
-const headingText = (line: string): string =>
-  line
-    .slice(3)
-    .replace(/\s+#+\s*$/, '')
-    .trim();
-
-/** A fence ends with one of the same letters that is at least as long. */
-function endOf(lines: readonly string[], from: number, mark: string): number | undefined {
-  for (let i = from + 1; i < lines.length; i++) {
-    const line = lines[i]!.trim();
-    if (line.length >= mark.length && line === mark[0]!.repeat(line.length)) return i;
+/** For what looks like the heading of a step, and is none. */
+function adviseOnHeading(node: MarkdownNode, lines: readonly string[], problems: Problems): void {
+  if (node.kind === 'heading' && node.level === 2 && node.parent?.kind !== 'quote') {
+    const advice = node.isUnderlined
+      ? 'this line makes the text above it a heading, but starts no step: write "## Title" for a step, or put a blank line above it for a rule'
+      : 'this heading is inside a list, so it starts no step: remove its indentation';
+    problems.advise(node.end, advice);
   }
-  return undefined;
+  if (node.kind !== 'paragraph') return;
+  for (let i = node.start; i < node.end; i++) {
+    if (/^ {0,3}##[^# \t]/.test(lines[i]!))
+      problems.advise(i + 1, 'the heading of a step needs a plain space after ##');
+  }
 }
 
 function kindOf(word: string, line: number, problems: Problems): BlockKind | undefined {
   const name = word.toLowerCase();
-  const kind = BLOCKS.find((each) => each === name);
-  if (kind || name === '' || LANGUAGES.has(name)) return kind;
-  const meant = nearest(name, BLOCKS);
+  if (isBlock(name)) return name;
+  const meant = name === '' || LANGUAGES.has(name) ? undefined : nearest(name, BLOCKS);
   if (meant) problems.error(line, `there is no block "${word}"; is "${meant}" meant?`);
   return undefined;
 }

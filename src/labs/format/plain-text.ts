@@ -5,9 +5,15 @@
 import type { Problems } from './problems';
 
 const REPLACED = '\ufffd';
+/** Leaves room for an imported lesson at its own limit. */
+const TEXT_MAX = 5_000_000;
 
 /** The text with plain line ends. What cannot be mended is told. */
 export function plainText(source: string, problems: Problems): string {
+  if (source.length > TEXT_MAX) {
+    problems.error(1, 'this file is too long: the limit is 5 million characters');
+    return '';
+  }
   const text = source.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
   if (text.includes('\0'))
     problems.error(1, 'this file is no text, or is stored as UTF-16: save it as UTF-8');

@@ -7,7 +7,7 @@ import type { LabQuestion } from '../lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';
 
-const CHOICE = /^\s*(?:[-*+]\s*)?[[(]\s*([xX]?)\s*[\])]\s+(\S.*)$/;
+const CHOICE = /^\s*(?:[-*+]\s*)?[[(]\s*(?:([xX])\s*)?[\])]\s+(\S.*)$/;
 const TYPED = /^\s*=\s*(\S.*)$/;
 const COMMAND = /^(\w+)\$ (.+)$/;
 
@@ -21,7 +21,7 @@ export function readQuestion({ line, lines }: Block, problems: Problems): LabQue
     const choice = CHOICE.exec(own);
     const typed = TYPED.exec(own)?.[1]?.trim();
     const command = COMMAND.exec(typed ?? '');
-    if (choice) choices.push({ text: choice[2]!.trim(), isRight: choice[1] !== '' });
+    if (choice) choices.push({ text: choice[2]!.trim(), isRight: choice[1] !== undefined });
     else if (command) asks = { node: command[1]!.toLowerCase(), text: command[2]! };
     else if (typed !== undefined) answers.push(plainAnswer(typed));
     else if (/^\s*>/.test(own)) after.push(own.replace(/^\s*> ?/, ''));

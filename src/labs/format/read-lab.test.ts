@@ -101,7 +101,7 @@ test.each([
   ['---\nnodes: many\n---\n## One', '2: nodes is a whole number from 1 to 1000'],
   ['---\nengine: new\n---\n## One', '2: engine is no version of Docker, such as 20.10 or 28'],
   ['---\ntitle: x\n## One', '1: the settings have no end: a second line --- is missing'],
-  ['---\nstart: a.run\n---\n## One', '1: the saved run a.run does not lie beside the lab'],
+  ['---\nstart: a.run\n---\n## One', "2: the saved run a.run is missing from the lab's folder"],
   ['## One\n```question\nWhy?\n- [ ] a\n```', '2: no answer is the right one'],
   ['```run node1\nls\n```\n## One', '1: before the first step'],
   ['## One\n```solution\nnode1$ ls\nls\n```', '4: not understood: ls'],

@@ -3,8 +3,10 @@
  * the line; a lab comes out of it wherever there is one step, so that a preview can show what is there.
  */
 import type { Check, Lab, LabAct, LabPart, LabStep, SolutionLine } from '../lab';
-import { readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
+import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
 import { readSettings } from './front-matter';
+import { markdownNodes } from './markdown-nodes';
+import { fileNamed } from './paths';
 import { readPicture } from './picture';
 import { piecesOf, type Block } from './pieces';
 import { plainText } from './plain-text';
@@ -44,31 +46,43 @@ const draftOf = (title: string, line: number): Draft => ({
 
 export function readLab(id: string, source: string, beside: LabFiles = new Map()): LabReading {
   const problems = new Problems(LAB_FILE);
-  const text = plainText(source, problems);
-  const { settings, body, bodyLine } = readSettings(id, text, problems);
+  const all = plainText(source, problems).split('\n');
+  const { settings, title, length, startLine } = readSettings(all, problems);
+  const lines = all.fill('', 0, length);
+  const nodes = markdownNodes(lines, problems);
+  const { title: heading, pieces } = piecesOf(lines, nodes, problems);
   const reading: Reading = { problems, beside, nodes: settings.nodes };
   const start = draftOf('', 0);
   const steps: Draft[] = [];
-  for (const piece of piecesOf(body, bodyLine, problems)) {
+  for (const piece of pieces) {
+    // A saved run brings its own nodes.
+    if (piece.kind === 'block' && settings.start === undefined) adviseOnNodes(piece, reading);
     if (piece.kind === 'heading') steps.push(draftOf(piece.text, piece.line));
     else if (piece.kind === 'prose')
       (steps.at(-1) ?? start).parts.push({ kind: 'prose', markdown: piece.markdown });
     else if (steps.length > 0) takeBlock(steps.at(-1)!, piece, reading);
     else takeStart(start, piece, reading);
   }
-  if (steps.length === 0) problems.error(1, 'a lab has at least one step: a line "## What to do"');
+  if (steps.length === 0 && !problems.all.some(({ isError }) => isError))
+    problems.error(1, 'a lab has at least one step: a line "## What to do"');
   const own = new Problems(SOLUTION_FILE);
-  takeSolutionFile(steps, beside.get(SOLUTION_FILE), own);
-  const run = settings.start === undefined ? undefined : beside.get(settings.start);
+  takeSolutionFile(steps, fileNamed(beside, SOLUTION_FILE), own);
+  const run = settings.start === undefined ? undefined : fileNamed(beside, settings.start);
   if (settings.start !== undefined && run === undefined)
-    problems.error(1, `the saved run ${settings.start} does not lie beside the lab`);
+    problems.error(startLine, `the saved run ${settings.start} is missing from the lab's folder`);
   const lab: Lab = {
-    ...{ id, ...settings, intro: introOf(start.parts), setup: start.setup },
+    ...{
+      id,
+      title: title ?? heading ?? id,
+      ...settings,
+      intro: introOf(start.parts),
+      setup: start.setup,
+    },
     ...(run === undefined ? {} : { run }),
     steps: steps.map((step) => stepOf(step, problems)),
   };
-  const all = [...problems.all, ...own.all];
-  return { lab: steps.length > 0 ? lab : undefined, problems: all };
+  const sorted = problems.all.toSorted((a, b) => a.line - b.line);
+  return { lab: steps.length > 0 ? lab : undefined, problems: [...sorted, ...own.all] };
 }
 
 /** Reads a lab that has to be right. Throws `LabError` with the first thing that is wrong. */
@@ -79,10 +93,15 @@ export function parseLab(id: string, source: string, beside?: LabFiles): Lab {
   return lab;
 }
 
+/** A long list would overflow the stack as the arguments of `push`. */
+function append<T>(list: T[], more: readonly T[]): void {
+  for (const each of more) list.push(each);
+}
+
 /** Before the first step there is only what the machines begin with. */
 function takeStart(start: Draft, block: Block, reading: Reading): void {
   if (block.block === 'setup' || block.block === 'chaos')
-    start.setup.push(...readAct(block, reading));
+    append(start.setup, readAct(block, reading));
   else if (block.block === 'file') {
     const file = readFile(block, reading);
     if (file) start.setup.push({ kind: 'file', file });
@@ -110,7 +129,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
     case 'picture':
       return void step.parts.push({ kind: 'picture', rows: readPicture(block, problems) });
     case 'check':
-      return void step.checks.push(...readChecks(block, reading));
+      return append(step.checks, readChecks(block, reading));
     case 'hint':
       return void step.hints.push(text);
     case 'question':
@@ -119,10 +138,10 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
       return void step.parts.push({ kind: 'prediction', question: readQuestion(block, problems) });
     case 'setup':
     case 'chaos':
-      return void step.setup.push(...readAct(block, reading));
+      return append(step.setup, readAct(block, reading));
     case 'solution': {
       const lines = readSolution(block.lines, block.line + 1, step.title, problems);
-      step.solution = [...(step.solution ?? []), ...lines];
+      append((step.solution ??= []), lines);
     }
   }
 }
@@ -131,6 +150,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
 function takeSolutionFile(steps: Draft[], source: string | undefined, problems: Problems): void {
   if (source === undefined) return;
   const lines = plainText(source, problems).split('\n');
+  const byTitle = new Map(steps.toReversed().map((each) => [each.title, each]));
   let step: Draft | undefined;
   for (const placed of readSolution(lines, 1, '', problems)) {
     const { value, line } = placed;
@@ -139,7 +159,7 @@ function takeSolutionFile(steps: Draft[], source: string | undefined, problems: 
       else problems.error(line, 'a line "# Step" has to say first which step this solves');
       continue;
     }
-    step = steps.find(({ title }) => title === value.title);
+    step = byTitle.get(value.title);
     if (!step) problems.error(line, `the lab has no step "${value.title}"`);
     else if (step.solution) problems.error(line, `"${value.title}" has two solutions`);
     step &&= Object.assign(step, { solution: [] });
@@ -175,11 +195,6 @@ function shownSolution({ title, parts }: Pick<LabStep, 'title' | 'parts'>): Solu
   });
 }
 
-/** Without the title, which the page shows by itself. */
 function introOf(parts: readonly LabPart[]): string {
-  const texts = parts.flatMap((part) => (part.kind === 'prose' ? part.markdown : []));
-  return texts
-    .join('\n\n')
-    .replace(/^# .*\n*/, '')
-    .trim();
+  return parts.flatMap((part) => (part.kind === 'prose' ? part.markdown : [])).join('\n\n');
 }

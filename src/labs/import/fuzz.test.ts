@@ -35,6 +35,7 @@ const PIECES = [
   ...['\n## Two\n', '\n---\n', '\n.lab[\n', '\n]\n', '>>Which?<<\n', '(*) this\n', '{:.quiz}\n'],
   ...['Create `a.js`:\n', 'FROM alpine', 'docker run -it ubuntu', 'exit', `${F}key ^C${F}`],
   ...[`\n${F}setup\n`, `\n${F}check\n`, '# note', '> '],
+  ...['\n1.  ', '\n- ', '\n    ', `${F}setup node1\n`, '~~~chaos\n', '\n===\n', '\t'],
   ...['\n>><<\n(*) a\n', '\n>>Why?<<\n= a\n', '\n{:.quiz}\n- (x) a\n', '\n{:.quiz}\nOr (x)?\n'],
 ];
 const INDEX = JSON.stringify({ details: { intro: { text: 'b.md' }, steps: [{ text: 'a.md' }] } });

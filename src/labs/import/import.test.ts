@@ -83,11 +83,11 @@ test('a scenario of Katacoda, with its misspellings', () => {
     }),
   );
   const { text, left } = importLab(files)!;
-  expect(left).toEqual(['the file lost, which does not lie beside it']);
+  expect(left).toEqual(['the file lost, which is missing']);
   expect(parseLab('x', text)).toMatchObject({ title: 'Containers', minutes: 15, nodes: 2 });
   expect(parseLab('x', text).ending).toBe('Done Well.');
   expect(parseLab('x', text).intro).toBe(
-    '**Not taken over:** the file lost, which does not lie beside it.\n\nWelcome.',
+    '**Not taken over:** the file lost, which is missing.\n\nWelcome.',
   );
   expect(partsOf(text)).toEqual([
     {

@@ -8,9 +8,13 @@ import { plainPages } from './limits';
 import { importPlayWithDocker, isPost } from './posts';
 import { importSlides, isChapter } from './slides';
 
+export { INDEX_FILE, isScenarioIndex } from './katacoda-index';
 export type { Imported };
 
-/** `files`: texts by their places in the folder. Undefined for what is of none of these formats; throws at what is too long. */
+/**
+ * `files`: texts by their paths in the folder. Undefined for any other format. Throws a sentence for a lesson that
+ * is too long or malformed.
+ */
 export function importLab(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = importKatacoda(files);
   if (scenario) return scenario;

@@ -1,13 +1,8 @@
 /** The files that a scenario's `index.json` has put on its machines: single ones, folders, patterns. */
 import { matchPath } from '../../go';
-import { absolute } from '../format/paths';
+import { absolute, plainPath } from '../format/paths';
+import type { Asset } from './katacoda-index';
 import type { LabText } from './lab-text';
-
-export interface Asset {
-  readonly file: string;
-  readonly target?: string;
-  readonly chmod?: string;
-}
 
 const FOLDER = 'assets/';
 
@@ -19,14 +14,14 @@ export function takeAssets(
 ): void {
   const node = host.endsWith('2') ? 'node2' : 'node1';
   for (const { file: written, target = '~/', chmod } of list) {
-    const file = written.replace(/^\.\/|\/$/g, '');
+    const file = plainPath(written);
     // Whoever fetches files one by one learns of it so.
     if (!file.includes('*')) files.get(FOLDER + file);
     const found = [...files].flatMap(([name, text]) => {
       const place = name.startsWith(FOLDER) ? placeOf(file, name.slice(FOLDER.length)) : undefined;
       return place === undefined ? [] : [{ place, text }];
     });
-    if (found.length === 0) lab.left.add(`the file ${file}, which does not lie beside it`);
+    if (found.length === 0) lab.left.add(`the file ${file}, which is missing`);
     const paths: string[] = [];
     for (const { place, text } of found) {
       if (/[\0\ufffd]/.test(text)) lab.left.add(`the file ${place}, which is no text`);

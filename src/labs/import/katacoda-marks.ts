@@ -105,8 +105,14 @@ function takeLines(lab: LabText, text: string, layout: Layout): void {
     lab.prose(withoutTags(prose.join('\n')));
     prose = [];
   };
+  const lastCommentEnd = lines.findLastIndex((line) => line.includes('-->'));
   for (let i = 0; i < lines.length; i++) {
-    const line = lines[i]!;
+    let line = lines[i]!;
+    if (i <= lastCommentEnd && /^\s*<!--/.test(line)) {
+      // Commands in a comment are not part of the lesson.
+      while (!lines[i]!.includes('-->')) i++;
+      line = lines[i] = lines[i]!.slice(lines[i]!.indexOf('-->') + 3).trimStart();
+    }
     const fence = /^\s*(```+(?!.*`)|~~~+)/.exec(line)?.[1];
     if (fence !== undefined) {
       const end = endOf(lines, i, fence);

@@ -3,10 +3,11 @@
 import { absolute } from '../format/paths';
 import { Problems } from '../format/problems';
 import { readQuestion } from '../format/question';
+import { settingText } from '../format/setting-value';
 import { Hands, heredoc, typed } from './by-hand';
 import { folderAfter, pathIn } from './folders';
 import { LAB_MAX, tooLong } from './limits';
-import { asProse } from './markdown';
+import { asProse, fenceFor } from './markdown';
 
 export interface Imported {
   readonly text: string;
@@ -24,11 +25,7 @@ const BEGINS_FILE = /(?:^|&&|;|\n)\s*(?:sudo )?(?:touch|vim?|nano) +([\w./~-]+)$
 
 /** Its fence is longer than any in it. */
 function fenced(head: string, text: string): string[] {
-  const longest = (text.match(/^ {0,3}`{3,}/gm) ?? []).reduce(
-    (most, own) => Math.max(most, own.trim().length),
-    2,
-  );
-  const fence = '`'.repeat(longest + 1);
+  const fence = fenceFor(text);
   return [fence + head, text, fence, ''];
 }
 
@@ -154,8 +151,10 @@ export class LabText {
 
   whole(settings: Readonly<Record<string, string | number>>): string {
     this.endStep();
-    const head = Object.entries(settings).map(([name, value]) => `${name}: ${value}`);
-    const left = [...this.left].join('; ');
+    const head = Object.entries(settings).map(
+      ([name, value]) => `${name}: ${settingText(String(value))}`,
+    );
+    const left = [...this.left].join('; ').replace(/[\r\n]/g, ' ');
     if (left !== '') this.lines.unshift(`**Not taken over:** ${left}.`, '');
     const changes = [...this.changes].join('; ');
     if (changes !== '')

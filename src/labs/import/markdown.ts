@@ -1,40 +1,75 @@
 /** Markdown of others, made fit to stand between the blocks of a lab. */
+import { markdownNodes, type MarkdownNode } from '../format/markdown-nodes';
+import { Problems } from '../format/problems';
 
-const FENCE = /^ {0,3}(`{3,}(?!.*`)|~{3,})/;
-
-/** Each line with what it is. A fence that is never closed ends with the text. */
-function* linesOf(text: string): Generator<readonly [string, 'prose' | 'fence' | 'inside']> {
-  let open: string | undefined;
-  for (const line of text.split('\n')) {
-    if (open === undefined) {
-      open = FENCE.exec(line)?.[1];
-      yield open === undefined ? [line, 'prose'] : [line, 'fence'];
-    } else {
-      const mark = line.trim();
-      if (mark.length >= open.length && mark === open[0]!.repeat(mark.length)) open = undefined;
-      yield [line, 'inside'];
-    }
-  }
-  if (open !== undefined) yield [open, 'inside'];
+/** Throws a sentence for a text that is past the parser's limits. */
+function nodesOf(lines: readonly string[]): MarkdownNode[] {
+  const problems = new Problems('');
+  const nodes = markdownNodes(lines, problems);
+  const limit = problems.all.find(({ isError }) => isError);
+  if (limit) throw new Error(`${limit.text}: ${lines[limit.line - 1]!.slice(0, 60)}`);
+  return nodes;
 }
 
-/** Its headings are below those of steps, and its fences lose their language: `file` would mean something. */
+/** The text with some of its blocks replaced. */
+function rewritten(
+  text: string,
+  rewrite: (node: MarkdownNode, own: readonly string[]) => readonly string[] | undefined,
+): string {
+  const lines = text.split('\n');
+  const result: (string | undefined)[] = [...lines];
+  for (const node of nodesOf(lines)) {
+    const own = rewrite(node, lines.slice(node.start, node.end));
+    if (!own) continue;
+    result.fill(undefined, node.start, node.end);
+    result[node.start] = own.join('\n');
+  }
+  return result.filter((line) => line !== undefined).join('\n');
+}
+
+/** A fence that no line of the text can close. */
+export function fenceFor(text: string, sign = '`'): string {
+  const marks: string[] = text.match(new RegExp(`${sign}{3,}`, 'g')) ?? [];
+  return sign.repeat(marks.reduce((most, { length }) => Math.max(most, length), 2) + 1);
+}
+
+/**
+ * Prose that cannot affect the lab around it. Its headings rank below those of steps, its blocks and comments end
+ * within it, and its blocks lose their language, because `file` or `setup` would mean something.
+ */
 export function asProse(text: string): string {
-  const lines = [...linesOf(text.trim())].map(([line, kind]) => {
-    if (kind === 'fence') return FENCE.exec(line)![0];
-    return kind === 'prose' ? line.replace(/^##? /, '### ') : line;
+  return rewritten(text.trim(), (node, own) => {
+    if (node.kind === 'heading' && node.level <= 2 && !node.parent) return [`### ${node.text}`];
+    if (node.kind === 'paragraph' || node.kind === 'heading') {
+      const closed = own.findLastIndex((line) => line.includes('-->'));
+      return own.map((line, i) =>
+        i > closed ? line.replace(/^([\s>\d.)*+-]*)<!--/, '$1\\<!--') : line,
+      );
+    }
+    if (node.kind !== 'fence') return undefined;
+    const head = own[0]!.slice(0, own[0]!.indexOf(node.mark));
+    const indent = head.replace(/[^\s>]/g, ' ').replace(/>$/, '> ');
+    const mark = fenceFor(node.lines.join('\n'), node.mark[0]);
+    return [
+      head + mark,
+      ...[...node.lines, mark].map((line) => (line === '' ? indent.trimEnd() : indent + line)),
+    ];
   });
-  return lines.join('\n');
 }
 
-/** What stands before the first heading that begins so, then each with its text. A comment in a fence is none. */
+/** Commands and headings in a comment are not part of the lesson. */
+export const withoutComments = (text: string): string =>
+  rewritten(text, (node, [first = '']) =>
+    node.kind === 'comment' ? [first.slice(0, first.indexOf('<!--')) + node.text] : undefined,
+  );
+
+/** The text before the first heading that starts with `start`, then each such heading with its text. */
 export function byHeadings(text: string, start: string): string[] {
-  const parts: string[][] = [[]];
-  for (const [line, kind] of linesOf(text)) {
-    if (kind === 'prose' && line.startsWith(start)) parts.push([]);
-    parts.at(-1)!.push(line);
-  }
-  return parts.map((lines) => lines.join('\n'));
+  const lines = text.split('\n');
+  const cuts = nodesOf(lines).flatMap((node) =>
+    node.kind === 'heading' && lines[node.start]!.startsWith(start) ? node.start : [],
+  );
+  return [0, ...cuts].map((from, i) => lines.slice(from, cuts[i]).join('\n'));
 }
 
 interface Fenced {

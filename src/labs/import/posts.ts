@@ -1,7 +1,7 @@
 /** Posts of Play with Docker: one Markdown file, whose fences name a terminal. */
 import { withOwnIds } from './by-hand';
 import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
-import { byHeadings, fencesOf } from './markdown';
+import { byHeadings, fencesOf, withoutComments } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
@@ -10,13 +10,13 @@ const IN_MIND = 20_000;
 const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 
 export const isPost = (source: string): boolean =>
-  /^terms:/m.test(/^\ufeff?---\r?\n([^]*?)\n---/.exec(source)?.[1] ?? '') ||
+  /^terms:/m.test(/^\s*---[\r\n]([^]*?)[\r\n]---/.exec(source)?.[1] ?? '') ||
   /^[ \t]*(```+|~~~+)[ \t]*\{?\.term\d/m.test(source);
 
 export function importPlayWithDocker(source: string): Imported {
-  const [, head = '', body = source] = /^---\n([^]*?)\n---\n([^]*)$/.exec(source) ?? [];
+  const [, head = '', body = source] = /^\s*---\n([^]*?)\n---\n([^]*)$/.exec(source) ?? [];
   const lab = new LabText();
-  const text = body
+  const text = withoutComments(body)
     .replace(/\{%-?\s*(end)?raw\s*-?%\}/g, '')
     .replace(/\{\{-?\s*"([^"]*)"\s*-?\}\}/g, '$1')
     .replace(/\{%[^%]*%\}/g, '')

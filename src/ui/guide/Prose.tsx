@@ -1,9 +1,9 @@
 /**
- * Markdown of a lab as HTML. Raw HTML in it stays text (micromark's default). The name of a view in bold
+ * Markdown of a lab as HTML. Raw HTML in it stays text. The name of a view in bold
  * leads there.
  */
-import { micromark } from 'micromark';
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
+import { markdownHtml } from '../../labs/markdown';
 import { lensList } from '../lenses/table';
 import { setView, showCard } from '../state/page-store';
 import { useLab } from './lab-store';
@@ -26,12 +26,12 @@ const NAMES = new RegExp(`<strong>(${[...DOORS.keys()].join('|')})</strong>`, 'g
 
 /** Opens the first view that a text names, as a click on it would. */
 export function openNamedView(markdown: string): void {
-  const [[, name = ''] = []] = micromark(markdown).matchAll(NAMES);
+  const [[, name = ''] = []] = markdownHtml(markdown).matchAll(NAMES);
   DOORS.get(name)?.();
 }
 
 export function htmlOf(markdown: string, isForeign: boolean): string {
-  const made = micromark(markdown);
+  const made = markdownHtml(markdown);
   const safe = isForeign ? plainHtml(made) : made;
   return safe.replace(NAMES, '<button type="button">$1</button>');
 }

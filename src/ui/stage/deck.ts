@@ -1,7 +1,8 @@
 /** The slides of a talk, of which one is shown. Its moments come one by one, and go back in the cluster's own time. */
-import { micromark } from 'micromark';
+import { markdownHtml } from '../../labs/markdown';
 import type { DrydockCluster } from '../embed/embed-api';
 import type { Moment, Piece, StageCluster, Talk } from './read-talk';
+import { problemList } from './talk-problems';
 
 /** A moment with the cluster that it belongs to. */
 interface Step extends Moment {
@@ -36,6 +37,7 @@ export class Deck {
     this.place.className = 'deck';
     this.slides = talk.slides.map(slideOf);
     this.place.append(...this.slides.map(({ place }) => place), this.count);
+    if (talk.problems.length > 0) this.place.append(problemList(talk.problems));
   }
 
   turn(by: 1 | -1): void {
@@ -136,7 +138,7 @@ function slideOf(pieces: readonly Piece[]): Slide {
     if (typeof piece === 'string') {
       const prose = document.createElement('div');
       // Raw HTML in it stays text.
-      prose.innerHTML = micromark(piece);
+      prose.innerHTML = markdownHtml(piece);
       place.append(prose);
     } else {
       const cluster = elementOf(piece);

@@ -3,6 +3,7 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/jetbrains-mono/index.css';
 import '../theme/tokens.css';
 import './stage.css';
+import { readTextFile } from '../share/text-file';
 import { Deck } from './deck';
 import { listenToKeys } from './keys';
 import { readTalk } from './read-talk';
@@ -17,12 +18,18 @@ async function begin(): Promise<void> {
   const answer = await fetch(address).catch(() => undefined);
   const isPage = answer?.headers.get('content-type')?.includes('text/html');
   if (!answer?.ok || isPage) return welcome(show, `There is no talk at ${address}.`);
-  show(await answer.text());
+  show(await readTextFile(answer));
 }
 
 function show(text: string): void {
   const talk = readTalk(text);
-  if (talk.slides.length === 0) return welcome(show, 'This file has no slide in it.');
+  if (talk.slides.length === 0) {
+    const error = talk.problems.find(({ isError }) => isError);
+    return welcome(
+      show,
+      error ? `Line ${error.line}: ${error.text}.` : 'This file has no slide in it.',
+    );
+  }
   document.title = talk.title;
   const deck = new Deck(talk);
   document.body.replaceChildren(deck.place);

@@ -1,4 +1,5 @@
 /** Where no talk is named: a place for its file. */
+import { readTextFile } from '../share/text-file';
 
 const SAMPLE = `# Why a swarm has three managers
 
@@ -37,7 +38,7 @@ export function welcome(show: (text: string) => void, trouble = ''): void {
   button.type = 'button';
   button.textContent = 'Show this one';
   button.onclick = () => show(SAMPLE);
-  const take = (file: File | undefined) => void file?.text().then(show);
+  const take = (file: File | undefined) => void (file && readTextFile(file).then(show));
   field.onchange = () => take(field.files?.[0]);
   place.ondragover = (event) => event.preventDefault();
   place.ondrop = (event) => {

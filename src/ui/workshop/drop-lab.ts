@@ -2,19 +2,26 @@
  * A lab dropped onto the page, as a file or a folder: it goes into the address, so that a reload and a link
  * have it.
  */
-import { CATALOGUE_FILE, importLab, LAB_FILE, readLab, type LabFiles } from '../../labs/texts';
+import {
+  CATALOGUE_FILE,
+  importLab,
+  INDEX_FILE,
+  LAB_FILE,
+  readLab,
+  type LabFiles,
+} from '../../labs/texts';
 import { packedLabs } from './packed-labs';
 import { isPacked } from './unpack';
 import { linkOf } from './lab-files';
 
 const NAMES = [LAB_FILE, CATALOGUE_FILE];
-const SCENARIO = 'index.json';
 const TOLD = 5;
 
 /** Whether what was dropped is a lab, and no project. */
 export const isLab = (names: readonly string[]): boolean =>
   names.some((name) => NAMES.includes(name.toLowerCase())) ||
-  (names.includes(SCENARIO) && names.some((name) => /\.(md|markdown)$/i.test(name))) ||
+  (names.some((name) => name.toLowerCase() === INDEX_FILE) &&
+    names.some((name) => /\.(md|markdown)$/i.test(name))) ||
   (names.length === 1 && (/\.(md|markdown)$/i.test(names[0]!) || isPacked(names[0]!)));
 
 /** Opens the one lab in a zip file or a git bundle. False if it holds none. Throws a sentence. */

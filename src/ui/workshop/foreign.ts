@@ -7,6 +7,8 @@ import type { Lab } from '../../labs';
 import {
   CATALOGUE_FILE,
   importLab,
+  INDEX_FILE,
+  isScenarioIndex,
   LAB_FILE,
   readCollection,
   readLab,
@@ -69,17 +71,19 @@ async function fetchLab(asked: URL): Promise<LabFiles | undefined> {
   if (!/^https?:$/.test(address.protocol)) throw new Error(`${address.href} is no web address`);
   const isFolder = !/\.\w+$/.test(address.pathname);
   if (isFolder && !address.pathname.endsWith('/')) address.pathname += '/';
-  const index = isFolder ? new URL(SCENARIO, address) : address;
-  if (index.pathname.endsWith(`/${SCENARIO}`)) {
+  const index = isFolder ? new URL(INDEX_FILE, address) : address;
+  if (index.pathname.endsWith(`/${INDEX_FILE}`)) {
     const text = await fetchText(index, true);
-    if (text !== undefined) return fetchScenario(index, text);
+    // In a folder, the file may belong to a lab or to the web server.
+    if (text !== undefined && (!isFolder || isScenarioIndex(text)))
+      return fetchScenario(index, text);
   }
   const first = isFolder ? await fetchText(new URL(LAB_FILE, address), true) : undefined;
   const place = isFolder
     ? new URL(first === undefined ? CATALOGUE_FILE : LAB_FILE, address)
     : address;
   const text = first ?? (await fetchText(place, false))!;
-  const collection = /^## .*\n[^]*^ {0,3}(```|~~~)/m.test(text) ? undefined : readCollection(text);
+  const collection = readCollection(text);
   if (collection) {
     useCollection.setState({ collection, base: place.href });
     return undefined;
@@ -95,11 +99,9 @@ async function fetchLab(asked: URL): Promise<LabFiles | undefined> {
   return files;
 }
 
-const SCENARIO = 'index.json';
-
 /** Of Katacoda's format: the index names the other files. */
 async function fetchScenario(index: URL, text: string): Promise<LabFiles> {
-  const files = new Map([[SCENARIO, text]]);
+  const files = new Map([[INDEX_FILE, text]]);
   const beside = new Wanted(files);
   importLab(beside);
   for (const name of beside.wanted) {

@@ -31,6 +31,20 @@ test('labs in a zip file', () => {
   ]);
 });
 
+test('a zip file from Windows PowerShell has backslashes and UTF-16', () => {
+  const zip = zipSync({
+    'course\\one\\': new Uint8Array(),
+    'course\\one\\Index.json': strToU8('{"details":{},}'),
+    './course/one/steps\\a.md': Buffer.from('\ufeffGrüße', 'utf16le'),
+  });
+  expect(labFolders(unpackTexts('a.zip', zip)).get('course/one/')).toEqual(
+    new Map([
+      ['Index.json', '{"details":{},}'],
+      ['steps/a.md', 'Grüße'],
+    ]),
+  );
+});
+
 test('labs in a git bundle, with differences between versions', () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-bundle-'));
   const git = (...args: string[]) =>

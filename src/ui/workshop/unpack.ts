@@ -1,9 +1,10 @@
 /** Labs that come packed: a zip file, or a git bundle. Only their texts are of interest. */
 import { unzipSync } from 'fflate';
+import { plainPath } from '../../labs/markdown';
+import { INDEX_FILE, isScenarioIndex, LAB_FILE } from '../../labs/texts';
 import { decodeTextFile, encodingOf } from '../share/text-file';
 import { readBundle } from './git-bundle';
 
-const LAB_FILE = 'lab.md';
 const FILE_MAX = 4 << 20;
 const FILES_MAX = 5000;
 
@@ -23,18 +24,18 @@ export function unpackTexts(name: string, bytes: Uint8Array): Map<string, string
         ),
       )
     : readBundle(bytes);
-  const texts = [...files].filter(([path, body]) => !path.endsWith('/') && isText(body));
-  return new Map(texts.map(([path, body]) => [path, decodeTextFile(body)]));
+  // Windows PowerShell's Compress-Archive writes backslashes.
+  const texts = [...files].filter(([path, body]) => !/[/\\]$/.test(path) && isText(body));
+  return new Map(texts.map(([path, body]) => [plainPath(path), decodeTextFile(body)]));
 }
 
 /** The folders that are labs, each with its files; or, where there is none, the Markdown files. */
 export function labFolders(files: ReadonlyMap<string, string>): Map<string, Map<string, string>> {
-  const isIndex = (path: string, text: string) =>
-    path.endsWith('index.json') && /"details"/.test(text);
   const labs = new Map<string, Map<string, string>>();
   for (const [path, text] of files) {
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
-    if (path.slice(folder.length).toLowerCase() !== LAB_FILE && !isIndex(path, text)) continue;
+    const name = path.slice(folder.length).toLowerCase();
+    if (name !== LAB_FILE && !(name === INDEX_FILE && isScenarioIndex(text))) continue;
     const own = [...files].filter(([other]) => other.startsWith(folder));
     labs.set(folder, new Map(own.map(([other, body]) => [other.slice(folder.length), body])));
   }

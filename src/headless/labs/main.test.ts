@@ -1,0 +1,54 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { proveLabs } from './main';
+
+async function run(files: Record<string, string | Uint8Array>, ...flags: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-labs-'));
+  const log = vi.spyOn(console, 'log').mockImplementation(() => undefined);
+  try {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text);
+    }
+    await proveLabs([folder, ...flags], 'labs');
+    return { output: log.mock.calls.join('\n'), code: process.exitCode };
+  } finally {
+    process.exitCode = undefined;
+    log.mockRestore();
+    rmSync(folder, { recursive: true });
+  }
+}
+
+test.each([['--engine=28'], ['--type']])(
+  '%s prints no control character of a lab',
+  async (flag) => {
+    const odd = '\u001b]0;x\u0007\u009b\u202e';
+    const { output } = await run(
+      {
+        'a.md': `---\ntitle: T${odd}\nnodes: 1\nengine: 28\n---\n## S${odd}\n~~~run\n: '\u009b'\n~~~\n`,
+        'b.md': `## A\n~~~check\n${odd}\n~~~\n`,
+        'c/index.json': JSON.stringify({ details: { steps: [{ text: odd }] } }) + odd,
+      },
+      flag,
+    );
+    expect(output).toContain('T\\x1b]0;x\\x07\\x9b\\u202e');
+    expect(output.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202e]/u);
+  },
+);
+
+test('each fault names its file, and a broken scenario does not stop the others', async () => {
+  const { output, code } = await run(
+    {
+      'a/index.json': '{\n"details" {}}',
+      'b.md': 'No step',
+      'c.md': Buffer.from('\ufeff# Grüße\n## A', 'utf16le'),
+    },
+    '--read',
+  );
+  expect(output).toContain('WRONG  index.json, line 2: not valid JSON');
+  expect(output).toContain('WRONG  b.md, line 1: a lab has at least one step');
+  expect(output).toMatch(/c\.md: Grüße\s+1 read, 2 failed$/);
+  expect(code).toBe(1);
+});

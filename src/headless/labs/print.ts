@@ -1,0 +1,14 @@
+/** Output of `drydock labs`. A lab may be a stranger's, so its control characters must not reach the terminal. */
+
+/** C0 and C1 controls except tab and line feed, and the marks that reorder text. */
+const CONTROLS = /(?![\t\n])\p{Cc}|[\u202a-\u202e\u2066-\u2069]/gu;
+
+function visible(text: string): string {
+  return text.replaceAll('\r\n', '\n').replace(CONTROLS, (character) => {
+    const code = character.charCodeAt(0).toString(16);
+    return code.length > 2 ? `\\u${code}` : `\\x${code.padStart(2, '0')}`;
+  });
+}
+
+export const print = (text: string): void => console.log(visible(text));
+export const printError = (text: string): void => console.error(visible(text));

@@ -1,0 +1,23 @@
+/** Markdown as HTML. Comments are hidden, and all other raw HTML stays text. */
+import { isComment, MarkdownLimit, parser } from './markdown-parser';
+
+const { escapeHtml } = parser.utils;
+const { rules } = parser.renderer;
+
+rules['html_inline'] = (tokens, i) => (isComment(tokens[i]!) ? '' : escapeHtml(tokens[i]!.content));
+rules['comment'] = (tokens, i) => {
+  const rest = parser.renderInline(tokens[i]!.content);
+  return rest.trim() === '' ? '' : `<p>${rest}</p>\n`;
+};
+/** Relative addresses, and schemes that run no code. */
+parser.validateLink = (address) =>
+  !/^[^/?#]*:/.test(address) || /^(https?|ircs?|mailto|xmpp):/i.test(address);
+
+export function markdownHtml(markdown: string): string {
+  try {
+    return parser.render(markdown).trimEnd();
+  } catch (error) {
+    if (!(error instanceof MarkdownLimit)) throw error;
+    return `<pre>${escapeHtml(markdown)}</pre>`;
+  }
+}

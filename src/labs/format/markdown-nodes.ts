@@ -1,0 +1,168 @@
+/** A Markdown text as a flat list of its blocks, with advice wherever the author probably meant something else. */
+import type { Token } from 'markdown-it';
+import { blockTokens, isComment, MarkdownLimit, parser } from './markdown-parser';
+import type { Problems } from './problems';
+
+interface Located {
+  /** Indexes of its first line, and of the line after its last. */
+  readonly start: number;
+  readonly end: number;
+  /** The list, list item or quote that it is in. */
+  readonly parent: Container | undefined;
+}
+export interface Container extends Located {
+  readonly kind: 'list' | 'item' | 'quote';
+}
+export interface Heading extends Located {
+  readonly kind: 'heading';
+  readonly level: number;
+  readonly text: string;
+  /** Written with `===` or `---` below it, and not with `#`. */
+  readonly isUnderlined: boolean;
+}
+export interface Fence extends Located {
+  readonly kind: 'fence';
+  readonly mark: string;
+  /** The first word after the mark, and what follows it. */
+  readonly word: string;
+  readonly rest: string;
+  /** Without the indentation and `>` marks of its containers. */
+  readonly lines: readonly string[];
+  readonly isClosed: boolean;
+}
+interface Leaf extends Located {
+  readonly kind: 'paragraph' | 'code' | 'rule' | 'comment';
+  /** Of a comment: what follows it on its last line. */
+  readonly text: string;
+}
+export type MarkdownNode = Container | Heading | Fence | Leaf;
+
+const KINDS: ReadonlyMap<string, (Container | Leaf)['kind']> = new Map([
+  ['bullet_list_open', 'list'],
+  ['ordered_list_open', 'list'],
+  ['list_item_open', 'item'],
+  ['blockquote_open', 'quote'],
+  ['paragraph_open', 'paragraph'],
+  ['code_block', 'code'],
+  ['hr', 'rule'],
+  ['comment', 'comment'],
+] as const);
+
+/**
+ * CommonMark allows no backticks after a fence, but a check's title or a cluster's caption may have them. They
+ * pass through the parser as CR, which no line contains.
+ */
+const TITLED = /^([ \t>\d.)*+-]*`{3,} *(?:check|cluster)[ \t])((?!.*```).*)$/i;
+const masked = (line: string): string =>
+  line.replace(TITLED, (_, head: string, title: string) => head + title.replaceAll('`', '\r'));
+const unmasked = (text: string): string => text.replaceAll('\r', '`');
+
+/** In the order of the text, containers before their contents. Past a limit there is an error and no node. */
+export function markdownNodes(lines: readonly string[], problems: Problems): MarkdownNode[] {
+  let tokens: Token[];
+  try {
+    const text = `${lines.map(masked).join('\n')}\n`;
+    tokens = blockTokens(text, (line, advice) => problems.advise(line + 1, advice));
+  } catch (error) {
+    if (!(error instanceof MarkdownLimit)) throw error;
+    problems.error(error.line + 1, error.message);
+    return [];
+  }
+  const nodes: MarkdownNode[] = [];
+  const open: Container[] = [];
+  for (const [i, token] of tokens.entries()) {
+    if (!token.map) continue;
+    open.length = Math.min(open.length, token.level);
+    const [start, end] = token.map;
+    const place = { start, end, parent: open.at(-1) };
+    const kind = KINDS.get(token.type);
+    const text = unmasked((token.nesting === 1 ? tokens[i + 1]! : token).content);
+    if (token.type === 'fence') nodes.push(fenceOf(token, text, place));
+    else if (token.type === 'heading_open') {
+      const [level, isUnderlined] = [Number(token.tag.slice(1)), !token.markup.startsWith('#')];
+      const title = withoutComments(text, start, problems).replaceAll('\n', ' ');
+      nodes.push({ kind: 'heading', ...place, level, isUnderlined, text: title });
+    } else if (kind === 'list' || kind === 'item' || kind === 'quote') {
+      open.push({ kind, ...place });
+      nodes.push(open.at(-1)!);
+    } else if (kind) {
+      const own = kind === 'code' ? text : withoutComments(text, start, problems);
+      nodes.push({ kind, ...place, text: own });
+    }
+  }
+  return nodes;
+}
+
+function fenceOf({ info, markup }: Token, text: string, place: Located): Fence {
+  const lines = text.split('\n').slice(0, -1);
+  const head = unmasked(info).trim();
+  const [word = ''] = head.split(/\s/, 1);
+  const rest = head.slice(word.length).trim();
+  const isClosed = lines.length === place.end - place.start - 2;
+  return { kind: 'fence', ...place, mark: markup, word, rest, lines, isClosed };
+}
+
+function withoutComments(text: string, start: number, problems: Problems): string {
+  if (!text.includes('<!--')) return text;
+  const tokens: Token[] = [];
+  parser.inline.parse(text, parser, {}, tokens);
+  if (tokens.some(({ type, content }) => type === 'text' && content.includes('<!--')))
+    problems.advise(
+      start + text.slice(0, text.lastIndexOf('<!--')).split('\n').length,
+      'this <!-- hides nothing: a comment needs its -->, and starts on a line of its own if it spans paragraphs',
+    );
+  let [kept, from] = ['', 0];
+  for (const { content } of tokens.filter(isComment)) {
+    const at = text.indexOf(content, from);
+    if (at < 0) continue;
+    kept += text.slice(from, at).trimEnd();
+    from = at + content.length;
+  }
+  return (kept + text.slice(from)).trim();
+}
+
+const FENCE_LINE = /^[ \t>]*(?:`{3,}|~{3,})[ \t]*([a-z]+)/i;
+
+/**
+ * Reports blocks that never end, and blocks that Markdown reads as text. `isLive` tells whether a word names a
+ * block that does something. Returns false for a block whose text cannot be trusted.
+ */
+export function checkFences(
+  node: MarkdownNode,
+  lines: readonly string[],
+  isLive: (word: string) => boolean,
+  problems: Problems,
+): boolean {
+  const liveWord = (line: string) => {
+    const word = FENCE_LINE.exec(line)?.[1];
+    return word !== undefined && isLive(word.toLowerCase()) ? word : undefined;
+  };
+  if (node.kind === 'paragraph' || node.kind === 'code') {
+    for (let i = node.start; i < node.end; i++) {
+      const word = liveWord(lines[i]!);
+      if (word === undefined || /`{3,}[^`]+```/.test(lines[i]!.slice(0, 1000))) continue;
+      const why = /[`~][^`~]+`/.test(lines[i]!.slice(0, 1000))
+        ? 'its first line contains a backtick'
+        : 'it is indented too far';
+      problems.advise(i + 1, `this ${word} block is only shown as text, because ${why}`);
+    }
+  }
+  if (node.kind !== 'fence') return true;
+  const { start, mark, word, parent, isClosed } = node;
+  const inner = node.lines.findIndex(
+    (line) =>
+      line
+        .slice(0, mark.length + 3)
+        .trimStart()
+        .startsWith(mark) && FENCE_LINE.test(line),
+  );
+  if (isClosed && inner < 0) return true;
+  const where = inner < 0 ? 'below it' : `before line ${start + inner + 2}`;
+  const text = `this block has no end: a line ${mark} is missing ${where}`;
+  // The end of a list item or quote also ends a code sample, and no other block is lost.
+  const isLost = inner >= 0 && liveWord(node.lines[inner]!) !== undefined;
+  const isWrong = isLost || (!isClosed && (!parent || isLive(word.toLowerCase())));
+  if (isWrong) problems.error(start + 1, text);
+  else problems.advise(start + 1, text);
+  return !isWrong;
+}

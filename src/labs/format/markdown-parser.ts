@@ -1,0 +1,126 @@
+/**
+ * The Markdown parser of labs and talks: markdown-it in CommonMark mode. Raw HTML is text here, so a comment is
+ * the only HTML block.
+ */
+import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
+
+const NESTING_MAX = 20;
+/** Quotes whose lines lack their `>` make the parser look at the same lines again and again. */
+const STEPS_MAX = 3_000_000;
+const TOKENS_MAX = 300_000;
+
+/** The text is past a limit. `line` counts from 0, as all lines in this file do. */
+export class MarkdownLimit extends Error {
+  constructor(
+    readonly line: number,
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+interface Parsing extends Env {
+  steps?: number;
+  /** The last search for `-->`, from and found: comments without an end must not each search the whole text. */
+  search?: readonly [number, number];
+  advise?: (line: number, text: string) => void;
+}
+
+export const parser = new MarkdownIt('commonmark', { maxNesting: NESTING_MAX + 3 });
+const INTERRUPTS = { alt: ['paragraph', 'reference', 'blockquote'] };
+parser.block.ruler.before('code', 'limits', limits, INTERRUPTS);
+parser.block.ruler.before('fence', 'align_fence', alignFence);
+parser.block.ruler.at('html_block', comment, INTERRUPTS);
+
+/** The block structure of a text with LF line ends. Throws `MarkdownLimit`. */
+export function blockTokens(text: string, advise: (line: number, text: string) => void): Token[] {
+  const tokens: Token[] = [];
+  parser.block.parse(text, parser, { advise }, tokens);
+  return tokens;
+}
+
+export const isComment = ({ type, content }: Token): boolean =>
+  type === 'html_inline' && content.startsWith('<!--');
+
+const textAt = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number): string =>
+  src.slice(bMarks[line]! + tShift[line]!, eMarks[line]);
+
+function count(state: StateBlock, line: number): void {
+  const env: Parsing = state.env;
+  env.steps = (env.steps ?? 0) + 1;
+  if (env.steps > STEPS_MAX || state.tokens.length > TOKENS_MAX)
+    throw new MarkdownLimit(line, 'the text has too many paragraphs, list items or quotes');
+}
+
+/** Past `maxNesting` the library drops text without a word. */
+function limits(state: StateBlock, line: number, _end: number, isProbe: boolean): boolean {
+  count(state, line);
+  if (!isProbe && state.level > NESTING_MAX)
+    throw new MarkdownLimit(line, 'lists and quotes are nested too deeply here');
+  return false;
+}
+
+/** From `<!--` to the line with `-->`. The token's content is the rest of that line. */
+function comment(state: StateBlock, start: number, end: number, isProbe: boolean): boolean {
+  const { src, eMarks } = state;
+  const env: Parsing = state.env;
+  const at = state.bMarks[start]! + state.tShift[start]!;
+  if (state.sCount[start]! - state.blkIndent >= 4 || !src.startsWith('<!--', at)) return false;
+  const [from = Infinity, found = -1] = env.search ?? [];
+  const isKnown = from <= at && (found < 0 || found >= at + 2);
+  const close = isKnown ? found : src.indexOf('-->', at + 2);
+  if (!isKnown) env.search = [at, close];
+  if (close < 0 || close > eMarks[end - 1]!) return false;
+  if (isProbe) return true;
+  let last = start;
+  while (eMarks[last]! < close) last++;
+  state.line = last + 1;
+  const token = state.push('comment', '', 0);
+  token.map = [start, state.line];
+  token.content = src.slice(close + 3, eMarks[last]).trim();
+  return true;
+}
+
+/**
+ * Prepares a block with uneven indentation for the library's rule. Strict CommonMark would end it with its list
+ * item, or run on past a closing fence that is indented too far, and no author means either.
+ */
+function alignFence(state: StateBlock, start: number, end: number): boolean {
+  const { sCount, blkIndent, src } = state;
+  const [, mark] = /^(`{3,}(?!`)(?=[^`]*$)|~{3,})/.exec(textAt(state, start)) ?? [];
+  const lineStart = start === 0 ? 0 : state.eMarks[start - 1]! + 1;
+  if (mark === undefined || !/^ {0,3}[`~]/.test(src.slice(lineStart, lineStart + 4))) return false;
+  const close = closingLine(state, start, end, mark);
+  if (close === undefined) return false;
+  const { advise }: Parsing = state.env;
+  const indent = sCount[start]!;
+  let shallow: number | undefined;
+  for (let line = start + 1; line < close; line++) {
+    if (state.isEmpty(line) || sCount[line]! >= indent) continue;
+    shallow ??= line;
+    sCount[start] = Math.min(sCount[start]!, sCount[line]!);
+    sCount[line] = indent;
+  }
+  if (sCount[close]! < blkIndent || sCount[close]! - blkIndent >= 4) shallow ??= close;
+  sCount[close] = blkIndent;
+  if (shallow !== undefined)
+    advise?.(
+      shallow,
+      `indent this line like the ${mark} on line ${start + 1}: other Markdown viewers read this block differently`,
+    );
+  return false;
+}
+
+/** An indented fence closes the block only if no better one follows: it may be part of the block's text. */
+function closingLine(state: StateBlock, start: number, end: number, mark: string) {
+  let indented: number | undefined;
+  for (let line = start + 1; line < end; line++) {
+    if (state.blkIndent > 0 || indented !== undefined) count(state, line);
+    const text = textAt(state, line);
+    if (!text.startsWith(mark)) continue;
+    const isBare = /^(`+|~+)[ \t]*$/.test(text);
+    if (state.sCount[line]! - state.blkIndent < 4) return isBare ? line : indented;
+    indented = isBare ? line : undefined;
+  }
+  return indented;
+}

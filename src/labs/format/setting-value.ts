@@ -1,0 +1,49 @@
+/** The value of a `name: text` line. It is always a string, with optional quotes and an optional comment. */
+
+/** `#3` and `C#` start no comment: the sign has a space on both sides. */
+const COMMENT = /[ \t]#[ \t]+(?=[^\s\d])/;
+/** After a closing quote or a number nothing else can be meant. */
+const TAIL = String.raw`(?:[ \t]+#.*)?$`;
+const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
+  [new RegExp(`^"([^"]*)"${TAIL}`), (inside) => inside],
+  [
+    new RegExp(String.raw`^"((?:[^"\\]|\\.)*)"${TAIL}`),
+    (inside) => inside.replace(/\\(["\\])/g, '$1'),
+  ],
+  [new RegExp(`^'((?:[^']|'')*)'${TAIL}`), (inside) => inside.replaceAll("''", "'")],
+  [new RegExp(`^["“-‟«»]([^"“-‟«»]*)["“-‟«»]${TAIL}`), (inside) => inside],
+  [new RegExp(`^['‘-‛]([^'‘-‛]*)['‘-‛]${TAIL}`), (inside) => inside],
+];
+
+/** Longer values would overflow the stack of the patterns above. */
+const VALUE_MAX = 100_000;
+
+/** In a sentence any `#` may be meant literally, in a name only that of "Week #3", in a word none. */
+export type ValueKind = 'sentence' | 'name' | 'word';
+
+export function settingValue(
+  written: string,
+  kind: ValueKind,
+  advise: (text: string) => void,
+): string {
+  const value = written.trim();
+  for (const [pattern, unescape] of value.length > VALUE_MAX ? [] : QUOTED) {
+    const inside = pattern.exec(value)?.[1];
+    if (inside !== undefined) return unescape(inside);
+  }
+  if (/^"[^"]*$/.test(value)) advise('this quote is never closed, so it is part of the value');
+  // Code spans and quotations in the text protect their signs.
+  const bare = ` ${value}`.replace(/`[^`]*`|"[^"]*"/g, (span) => 'x'.repeat(span.length));
+  const at = bare.search(kind === 'word' ? /[ \t]#/ : COMMENT);
+  if (at >= 0 && kind === 'sentence')
+    advise(`"${value.slice(at)}" is read as a comment; to keep it, put the whole value in quotes`);
+  else if (at < 0 && /[ \t]#[a-z]/i.test(bare.slice(1)))
+    advise('the # is read as part of the value; a comment has a space after its #');
+  return at < 0 ? value : value.slice(0, at).trimEnd();
+}
+
+/** The reverse: a text as the value of a setting. */
+export function settingText(text: string): string {
+  const line = text.replace(/[\r\n\u2028\u2029]+/g, ' ').trim();
+  return /(^|\s)#|^"[^"]*$/.test(line) ? `'${line.replaceAll("'", "''")}'` : line;
+}

@@ -1,0 +1,77 @@
+/** The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`. */
+import { nearest } from '../../labs/markdown';
+import { versionNamed } from '../../releases';
+import type { LensName } from '../lenses/table';
+
+/** Only the names: the table itself would bring the whole page into the talk's. */
+const VIEWS = Object.keys({
+  ...{ terminal: true, topology: true, raft: true, gossip: true, services: true },
+  ...{ request: true, layers: true, containers: true, compose: true, beyond: true },
+} satisfies Record<LensName | 'terminal', true>);
+
+type Rule = readonly [isValid: (value: string) => boolean, expected: string];
+
+const whole = (low: number, high: number): Rule => [
+  (value) => /^\d+$/.test(value) && Number(value) >= low && Number(value) <= high,
+  `a whole number from ${low} to ${high}`,
+];
+const POSITIVE: Rule = [(value) => Number(value) > 0, 'a number above 0'];
+const ANY: Rule = [() => true, ''];
+
+/** No other attribute reaches the element: a talk may be a stranger's, and `onclick` would run their code. */
+const RULES = new Map<string, Rule>([
+  ['nodes', whole(1, 1000)],
+  ['seed', whole(0, 2 ** 31)],
+  ['speed', POSITIVE],
+  ['zoom', POSITIVE],
+  [
+    'engine',
+    [(value) => versionNamed(value) !== undefined, 'a Docker version such as 20.10 or 28'],
+  ],
+  ['theme', [(value) => value === 'dark' || value === 'light', 'dark or light']],
+  ['src', [(value) => /^(https?:|[^:]*$)/i.test(value), 'a web address']],
+  ...['node', 'commands', 'run', 'caption', 'height', 'turns', 'id', 'class', 'style', 'title'].map(
+    (name) => [name, ANY] as const,
+  ),
+]);
+
+/** A word, and maybe `=` with a value in straight quotes, in curly quotes or in none. */
+const WORD =
+  /([^\s=]+)(?:\s*=(?:\s*(?:"([^"]*)"|'([^']*)'|[“„]([^“”„]*)[”“]|‘([^‘’]*)’)|(\S*)))?|=/g;
+
+/** Attributes of `<drydock-cluster>`. What is reported is left out. */
+export function readAttributes(
+  info: string,
+  report: (text: string) => void,
+): Record<string, string> {
+  const attributes: Record<string, string> = {};
+  const views: string[] = [];
+  for (const [, written = '=', double, single, curly, curlySingle, bare] of info.matchAll(WORD)) {
+    const name = written.toLowerCase();
+    const value = double ?? single ?? curly ?? curlySingle ?? bare;
+    const rule = RULES.get(name);
+    if (value === undefined && rule) report(`${name} needs a value: ${name}=VALUE`);
+    else if (value === undefined || name === 'view') {
+      for (const view of (value ?? name).toLowerCase().match(/[^\s,+]+/g) ?? []) {
+        if (VIEWS.includes(view)) views.push(view);
+        else report(unknown('view', view, VIEWS));
+      }
+    } else if (!rule) report(unknown('attribute', written, ['view', ...RULES.keys()]));
+    else if (/^["'“„‘]/.test(bare ?? '')) report(`the quote after ${name}= is never closed`);
+    else if (value === '' && rule !== ANY) report(`${name} needs a value, with no space after =`);
+    else if (!rule[0](value)) report(`${name} must be ${rule[1]}, not "${value}"`);
+    else {
+      if (name in attributes) report(`${name} is set twice; the last value is used`);
+      attributes[name] = value;
+    }
+  }
+  if (new Set(views.filter((view) => view !== 'terminal')).size > 1)
+    report('a cluster shows one view besides terminal; the first one is used');
+  return views.length > 0 ? { ...attributes, view: views.join(' ') } : attributes;
+}
+
+function unknown(kind: string, word: string, known: readonly string[]): string {
+  const meant = nearest(word.toLowerCase(), known);
+  const help = meant ? `did you mean "${meant}"?` : `use one of ${known.join(', ')}`;
+  return `there is no ${kind} "${word}"; ${help}`;
+}
