@@ -1,8 +1,20 @@
 /**
- * Lines that must not compile in the pure part. If one of them does, a library dragged DOM or Node
- * types in, and this file breaks the build.
+ * Lines that must not compile in the pure part. If one of them does, a ban has stopped working or a library
+ * has dragged in DOM or Node types, and this file breaks the build.
  */
 
+declare global {
+  /** Engines parse dates differently, and read a list of fields as local time: use parseDate or Date.UTC. */
+  interface DateConstructor {
+    new (unixMs: number): Date;
+    new (...banned: unknown[]): void;
+  }
+}
+
+// @ts-expect-error no dates from text
+export const parsed: Date = new Date('1 May');
+// @ts-expect-error no local time
+export const local: Date = new Date(2026, 0);
 // @ts-expect-error no timers
 export const timer = setTimeout;
 // @ts-expect-error no page

@@ -2,10 +2,21 @@
  * Style that the linter cannot see: sizes of files, bans of the pure part, names of folders and files. A warning
  * is printed at 400 lines a file; an exception is a named line below, with its reason.
  */
-import { readFileSync, readdirSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { Visitor, parseSync, type ESTree } from 'vite';
+import { expect, onTestFinished, test } from 'vitest';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
 const PURE = [
@@ -43,12 +54,7 @@ const BANS: readonly (readonly [RegExp, string])[] = [
   [/\bDate\.now\b/, 'Date.now: time is Runtime.now'],
   [/\bnew Date\(\)/, 'new Date(): time is Runtime.now'],
   [/\bMath\.random\b/, 'Math.random: use Runtime.random'],
-  [
-    /\bMath\.(exp|log|pow|sin|cos|tan|log2|log10|sqrt|cbrt)\b/,
-    'browsers may differ in the last digit',
-  ],
   [/\basync\b(?! )|\basync (function|\()/, 'the pure part is synchronous'],
-  [/\.(toLocale\w+|localeCompare)\(|\bIntl\./, 'locale functions differ between machines'],
   [/\bsetTimeout\b|\bsetInterval\b|\bqueueMicrotask\b/, 'timers are Runtime.setTimer'],
 ];
 /** Uses of a ban that are right: 'file:text of the ban'. */
@@ -115,6 +121,97 @@ test('the pure part uses nothing that is banned', () => {
     }
   }
   expect(found).toEqual([]);
+});
+
+const isLiteral = (node: ESTree.Node | undefined, ...values: number[]) =>
+  node?.type === 'Literal' && values.includes(node.value as number);
+
+/** Powers of a BigInt or of a power of two are exact in every engine. */
+const isExactBase = (node: ESTree.Node) =>
+  node.type === 'Literal' && ('bigint' in node || Number.isInteger(Math.log2(Number(node.value))));
+
+/** A radix that ECMA-262 defines exactly, or a choice between such. */
+const isExactRadix = (node: ESTree.Node | undefined): boolean =>
+  node?.type === 'ConditionalExpression'
+    ? isExactRadix(node.consequent) && isExactRadix(node.alternate)
+    : node === undefined || isLiteral(node, 2, 8, 10, 16);
+
+/** Finds the sources that are worth parsing. */
+const SUSPECT = /\s\*\*|toString\((?!\)|16\))|parseInt|\? -?1 : -?1/;
+/** A comparator that is inconsistent for equal keys, which engines then order differently. */
+const NO_TIES = /=>\s*\(?[^?;]* [<>] [^?;]*\? -?1 : -?1\)?$/;
+
+/** The engine-dependent operations that oxlint has no rule for; .oxlintrc.json bans the others. */
+function engineDependent(name: string, text: string): string[] {
+  if (!SUSPECT.test(text)) return [];
+  const found: string[] = [];
+  const report = ({ start }: ESTree.Node, advice: string) =>
+    found.push(`${name}:${text.slice(0, start).split('\n').length}: ${advice}`);
+  const checkPower = (node: ESTree.BinaryExpression | ESTree.AssignmentExpression) => {
+    if (node.operator.startsWith('**') && !isExactBase(node.left))
+      report(node, 'use power, powerOfTen or integerPower');
+  };
+  new Visitor({
+    BinaryExpression: (node) => checkPower(node as ESTree.BinaryExpression),
+    AssignmentExpression: checkPower,
+    CallExpression(node) {
+      const {
+        callee,
+        arguments: [first, second],
+      } = node;
+      const named = callee.type === 'MemberExpression' ? callee.property : callee;
+      const called = named.type === 'Identifier' ? named.name : '';
+      if (called === 'toString' && !isExactRadix(first)) report(node, 'use toRadix');
+      if (called === 'parseInt' && !isExactRadix(second)) report(node, 'use fromRadix');
+      if (
+        /^(sort|toSorted)$/.test(called) &&
+        first &&
+        NO_TIES.test(text.slice(first.start, first.end))
+      )
+        report(node, 'return 0 for equal keys, as compareText does');
+    },
+  }).visit(parseSync(name, text).program);
+  return found;
+}
+
+/** The files that implement the replacements. */
+const REPLACEMENTS = ['base/radix.ts', 'base/big-integers.ts'];
+
+test('the pure part gives the same results in every JavaScript engine', () => {
+  const found = files
+    .filter(({ name }) => !isTest(name) && PURE.includes(name.split('/')[0]!))
+    .filter(({ name }) => !REPLACEMENTS.includes(name))
+    .flatMap(({ name, text }) => engineDependent(name, text));
+  expect(found).toEqual([]);
+});
+
+test.each([
+  'a ** b',
+  '10 ** -4',
+  'a **= 2',
+  'a.toString(36)',
+  'a.toString(radix)',
+  'Number.parseInt(a, 36)',
+  'a.sort((x, y) => (x.name < y.name ? -1 : 1))',
+])('a planted `%s` is found', (code) => {
+  expect(engineDependent('planted.ts', code)).toHaveLength(1);
+});
+
+test('oxlint finds planted engine-dependent operations', () => {
+  const planted = [
+    ...['Math.pow(1, 2)', 'Math.hypot(1)', 'Math.atan2', "Date.parse('')", 'Intl.Collator'],
+    ...['new Date(0).getHours()', '(1).toLocaleString()', "''.localeCompare('')"],
+  ];
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-lint-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  cpSync(join(ROOT, '../.oxlintrc.json'), join(folder, '.oxlintrc.json'));
+  for (const layer of PURE) {
+    mkdirSync(join(folder, 'src', layer), { recursive: true });
+    writeFileSync(join(folder, 'src', layer, 'planted.ts'), `export const all = [${planted}];`);
+  }
+  const oxlint = join(ROOT, '../node_modules/oxlint/bin/oxlint');
+  const { stdout } = spawnSync(process.execPath, [oxlint, '--format=unix'], { cwd: folder });
+  expect(String(stdout).match(/no-restricted-/g)).toHaveLength(planted.length * PURE.length);
 });
 
 /** Files outside of the kernel that may catch a SysError, and why. */

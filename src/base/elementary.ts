@@ -63,6 +63,9 @@ export function logarithm(x: number): number {
   return 2 * sum + k * LN2;
 }
 
+/** The double nearest to `10 ** n`, for an integer `n`. */
+export const powerOfTen = (n: number): number => Number(`1e${n}`);
+
 export function power(x: number, y: number): number {
   if (Number.isInteger(y) && Math.abs(y) <= 4096) {
     let result = 1;
@@ -71,7 +74,9 @@ export function power(x: number, y: number): number {
       if (n % 2 === 1) result *= factor;
       factor *= factor;
     }
-    return y < 0 ? 1 / result : result;
+    if (y >= 0) return result;
+    // The reciprocal of an overflow may still be a subnormal number.
+    return Number.isFinite(result) || Number.isNaN(x) ? 1 / result : power(1 / x, -y);
   }
   if (Number.isNaN(x) || Number.isNaN(y)) return NaN;
   if (x < 0 && Number.isFinite(x) && Number.isFinite(y) && !Number.isInteger(y)) return NaN;

@@ -26,11 +26,18 @@ const KEPT = 100;
 let kept: ContainedFault[] = [];
 let count = 0;
 
-/** What the host's JavaScript says of its own limits depends on the browser; a run must not. */
+/** Each engine words its own errors differently. A run must not, so it shows only their names. */
 export function faultMessage(thrown: unknown): string {
-  if (thrown instanceof RangeError && /call stack|recursion/i.test(thrown.message))
-    return 'nested too deeply';
-  return thrown instanceof Error ? thrown.message : String(thrown);
+  if (!(thrown instanceof Error)) return String(thrown);
+  if (!/^(?:Type|Range|Syntax|Reference|URI|Internal)Error$/.test(thrown.name))
+    return thrown.message;
+  return /call stack|recursion/i.test(thrown.message) ? 'nested too deeply' : thrown.name;
+}
+
+/** The engine's own words, for tests and fuzzers. */
+function fullMessage(thrown: unknown): string {
+  if (!(thrown instanceof Error)) return String(thrown);
+  return thrown.cause instanceof Error ? fullMessage(thrown.cause) : thrown.message;
 }
 
 /** Writes down a fault that was contained. Without a runtime no page learns of it. */
@@ -43,7 +50,7 @@ export function noteFault(
   const record: FaultRecord = { kind: 'fault', scope, where, message: faultMessage(thrown) };
   count++;
   const stack = thrown instanceof Error ? (thrown.stack ?? '') : '';
-  if (kept.length < KEPT) kept.push({ ...record, stack });
+  if (kept.length < KEPT) kept.push({ ...record, message: fullMessage(thrown), stack });
   runtime?.report(record);
   return record;
 }

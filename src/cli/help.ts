@@ -2,6 +2,7 @@
  * `--help`: docker/cli's usage template over cobra, and pflag's wrapping of flag descriptions
  * (FlagUsagesWrapped). The width is that of the terminal on stdin, 80 without one.
  */
+import { compareText } from '../go';
 import { HELP_LAYOUT } from '../releases';
 import type { Command, Flag, Group } from './command';
 import { inRelease } from './release';
@@ -45,7 +46,7 @@ function wrap(indentWidth: number, columns: number, text: string): string {
 export function flagUsages(flags: readonly Flag[], columns: number): string {
   const shown = [...flags]
     .filter((flag) => !flag.hidden)
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => compareText(a.name, b.name));
   const heads = shown.map((flag) => {
     const short = flag.short ? `  -${flag.short}, --` : '      --';
     return short + flag.name + (flag.type === 'bool' ? '' : ` ${flag.takes ?? flag.type}`);
@@ -93,7 +94,7 @@ function listed(title: string, items: readonly (Command | Group)[], padding: num
 }
 
 const byName = (items: readonly (Command | Group)[]) =>
-  items.toSorted((a, b) => (a.name < b.name ? -1 : 1));
+  items.toSorted((a, b) => compareText(a.name, b.name));
 
 /** The usage of a group; `root` adds the global flags and the guides. */
 export function groupUsage(

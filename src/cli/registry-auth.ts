@@ -3,6 +3,7 @@
  * and as the header that the engine passes on (docker/cli: cli/config/configfile, cli/command/registry.go).
  */
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../base';
+import { compareText } from '../go';
 import type { Sys } from '../kernel';
 import { get } from './client';
 import { readConfig, writeConfig, type Environment } from './config-file';
@@ -36,7 +37,7 @@ export function* keepLogin(env: Environment, login: StoredLogin): Sys<void> {
   const config = yield* readConfig(env);
   const auth = toBase64(encodeUtf8(`${login.username}:${login.password}`));
   const auths = { ...config.auths, [serverKey(login.serveraddress)]: { auth } };
-  const sorted = Object.fromEntries(Object.entries(auths).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const sorted = Object.fromEntries(Object.entries(auths).sort(([a], [b]) => compareText(a, b)));
   yield* writeConfig(env, { ...config, auths: sorted });
 }
 

@@ -4,7 +4,7 @@
  * there.
  */
 import { type HealthConfig } from '../api';
-import { decodeWholeJson, goJson, isJsonFailure } from '../go';
+import { compareText, decodeWholeJson, goJson, isJsonFailure } from '../go';
 import { ArchiveError } from '../go';
 import { emptyConfig, type ContainerConfig, type HistoryEntry, type Image } from './image';
 
@@ -81,7 +81,7 @@ function isEmpty(record: object | undefined): boolean {
 }
 
 function sorted<T>(record: Readonly<Record<string, T>>): Record<string, T> {
-  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => compareText(a, b)));
 }
 
 function healthInOrder(health: HealthConfig): HealthConfig {

@@ -3,7 +3,7 @@
  * from now, a date in one of a few layouts of Go's, Unix seconds. Engine and client read them alike; what fits
  * no layout is refused in the words of Go's `time.Parse`.
  */
-import { wordTable } from '../base';
+import { parseDate, wordTable } from '../base';
 import { parseDuration } from './duration';
 import { goQuote } from './quote';
 
@@ -97,7 +97,7 @@ function instantOf(found: ReadonlyMap<Field, string>): Instant | undefined {
   const part = (field: Field) => (found.get(field) ?? '').padStart(2, '0');
   const month = part('month');
   const day = `${part('year')}-${month}-${part('day')}`;
-  const ms = Date.parse(`${day}T${part('hour')}:${part('minute')}:${part('second')}Z`);
+  const ms = parseDate(`${day}T${part('hour')}:${part('minute')}:${part('second')}Z`);
   // The 31st of a short month would be read as one of the next.
   if (Number.isNaN(ms) || new Date(ms).getUTCMonth() !== Number(month) - 1) return undefined;
   const [, sign, hours = 0, minutes = 0] =

@@ -5,6 +5,7 @@
  * entries of their own, and large numbers stand in base 256.
  */
 import { concatBytes, encodeUtf8 } from '../base';
+import { compareText } from './strings';
 import { BLOCK } from './tar-fields';
 
 export type TarType = 'file' | 'link' | 'symlink' | 'char' | 'block' | 'dir' | 'fifo';
@@ -242,7 +243,7 @@ function extendedRecords(entry: TarEntry): Records {
   for (const [key, value] of entry.records ?? []) records.push([key, encodeUtf8(value)]);
   for (const [name, value] of entry.xattrs ?? [])
     records.push([`SCHILY.xattr.${name}`, Uint8Array.from(value, (ch) => ch.charCodeAt(0))]);
-  return records.sort(([a], [b]) => (a < b ? -1 : 1));
+  return records.sort(([a], [b]) => compareText(a, b));
 }
 
 function extendedHeader(name: string, records: Records): Uint8Array[] {

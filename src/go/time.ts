@@ -1,5 +1,5 @@
 /** Instants as the Engine API writes them. All are Unix time in microseconds, UTC. */
-import { SECOND_US } from '../base';
+import { SECOND_US, parseDate } from '../base';
 import { parseInteger } from './numbers';
 
 /** Go's zero time. */
@@ -29,7 +29,7 @@ export function formatFixedTime(unixUs: number): string {
 export function parseRfc3339(text: string): number | undefined {
   const match = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/.exec(text);
   if (!match) return undefined;
-  const ms = Date.parse(`${match[1]!}${match[3]!}`);
+  const ms = parseDate(`${match[1]!}${match[3]!}`);
   if (Number.isNaN(ms)) return undefined;
   return ms * 1000 + Number((match[2] ?? '').padEnd(6, '0').slice(0, 6));
 }

@@ -1,6 +1,6 @@
 /** X.509 certificates and PKCS #10 requests (RFC 5280, RFC 2986): made, signed and read. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { encodeUtf8, decodeUtf8, wordTable } from '../base';
+import { decodeUtf8, encodeUtf8, parseDate, wordTable } from '../base';
 import {
   TAG,
   ascii,
@@ -133,7 +133,7 @@ function readTime({ tag, content }: Element): number {
   const full = tag === TAG.time ? text : century + text;
   const [, year, month, day, hour, minute, second] =
     /^(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)(\d\d)Z$/.exec(full) ?? [];
-  return Date.parse(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
+  return parseDate(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
 }
 
 /** DER of a certificate that `signer` vouches for. */

@@ -16,10 +16,10 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
   KB: 1000,
   M: 1024 ** 2,
   MiB: 1024 ** 2,
-  MB: 1000 ** 2,
+  MB: 1e6,
   G: 1024 ** 3,
   GiB: 1024 ** 3,
-  GB: 1000 ** 3,
+  GB: 1e9,
 });
 
 /** `4k`, `1M`, `2x512`; undefined when it is no number. */

@@ -1,4 +1,5 @@
 /** brctl: the machine's bridges. Models bridge-utils 1.7 and BusyBox's applet, as far as they only tell. */
+import { compareText } from '../go';
 import { sys, type NetInfo, type Sys } from '../kernel';
 import type { Context, Tool } from './tool';
 
@@ -13,7 +14,7 @@ function* runBrctl(tool: Context): Sys<number> {
   const { interfaces } = yield* sys.netinfo();
   const bridges = interfaces
     .filter(({ kind }) => kind === 'bridge')
-    .sort((a, b) => (a.name < b.name ? -1 : 1));
+    .sort((a, b) => compareText(a.name, b.name));
   let head = 'bridge name\tbridge id\t\tSTP enabled\tinterfaces\n';
   if (names.length === 0)
     yield* tool.print(head + bridges.map((own) => line(own, interfaces)).join(''));

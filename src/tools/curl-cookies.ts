@@ -1,4 +1,5 @@
 /** Cookies between requests: `-b` sends what a file or the line says, `-c` keeps all in a file (`lib/cookie.c`). */
+import { parseDate } from '../base';
 import { compareText } from '../go';
 import { sys, type Sys } from '../kernel';
 import type { Options } from './tool';
@@ -42,7 +43,7 @@ function parsed(
   const folder = path.replace(/\?.*$/, '').replace(/\/[^/]*$/, '') || '/';
   const own = attributes.get('path') ?? '';
   const age = attributes.get('max-age');
-  const date = Date.parse(attributes.get('expires') ?? '') / 1000;
+  const date = parseDate(attributes.get('expires') ?? '') / 1000;
   return {
     name: pair.slice(0, cut),
     value: pair.slice(cut + 1),

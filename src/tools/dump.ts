@@ -1,6 +1,6 @@
 /** od, hexdump, xxd. Models coreutils `od.c`, util-linux `hexdump.c`, vim's `xxd.c` and BusyBox's. */
 import { errnoText, sys, SysError, type Sys } from '../kernel';
-import { concatBytes } from '../base';
+import { concatBytes, toRadix } from '../base';
 import { FormatFault, HexdumpFormat } from './hexdump-format';
 import { wholeNumber } from './numbers';
 import { type Context, type Options, type Tool } from './tool';
@@ -112,7 +112,7 @@ function cell(format: Format, bytes: Uint8Array): string {
       : String(view.getFloat64(0, true));
   const value = view.getBigUint64(0, true);
   if (letter === 'd') return BigInt.asIntN(size * 8, value).toString();
-  const text = value.toString(letter === 'x' ? 16 : letter === 'o' ? 8 : 10);
+  const text = toRadix(value, letter === 'x' ? 16 : letter === 'o' ? 8 : 10);
   return letter === 'u' ? text : text.padStart(cellWidth(format) - 1, '0');
 }
 

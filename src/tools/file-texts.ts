@@ -1,5 +1,5 @@
 /** strings, dos2unix and unix2dos, as BusyBox has them; the last two also as their own package does. */
-import { wordTable } from '../base';
+import { toRadix, wordTable } from '../base';
 import { errnoText, sys, SysError, type Sys } from '../kernel';
 import { fromByteText, toByteText } from './byte-text';
 import { type Context, type Tool } from './tool';
@@ -21,7 +21,7 @@ function* runStrings(tool: Context): Sys<number> {
     const name = path === '-' ? 'standard input' : path;
     for (const found of toByteText(bytes).matchAll(/[\t -~]+/g)) {
       if (found[0].length < Number(least)) continue;
-      const offset = radix === undefined ? '' : `${found.index.toString(radix).padStart(7)} `;
+      const offset = radix === undefined ? '' : `${toRadix(found.index, radix).padStart(7)} `;
       yield* tool.print(`${flags.has('f') ? `${name}: ` : ''}${offset}${found[0]}\n`);
     }
   }

@@ -1,4 +1,5 @@
 /** free and uptime: how much is used. Model procps 4.0 and BusyBox, read from /proc as they do. */
+import { power } from '../base';
 import { sys, SysError, type Sys } from '../kernel';
 import { formatTime } from '../shell';
 import type { Context, Tool } from './tool';
@@ -83,7 +84,13 @@ function amount(kb: number, flags: ReadonlySet<string>, busybox: boolean): strin
     return `${busybox || value < 10 ? value.toFixed(1) : Math.floor(value)}${units[i]!}`;
   }
   const bytes = kb * 1024;
-  const unit = flags.has('g') ? base ** 3 : flags.has('m') ? base ** 2 : flags.has('b') ? 1 : base;
+  const unit = flags.has('g')
+    ? power(base, 3)
+    : flags.has('m')
+      ? power(base, 2)
+      : flags.has('b')
+        ? 1
+        : base;
   return String(Math.floor(bytes / unit));
 }
 

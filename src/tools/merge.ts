@@ -1,4 +1,5 @@
 /** comm, join, split: tools that put sorted files together or cut one up. Models coreutils. */
+import { power } from '../base';
 import { sys, type Sys } from '../kernel';
 import { wholeNumber } from './numbers';
 import { linesOf, type Context, type Tool } from './tool';
@@ -188,7 +189,7 @@ function* runSplit(tool: Context): Sys<number> {
     wholeNumber(tool, values.get(name)!, what, least);
   const length = values.has('a') ? yield* number('a', 'suffix length', 0) : 2;
   if (length > NAME_MAX) return yield* tool.fail(`${prefix}: File name too long`);
-  const names = (flags.has('d') ? 10 : 26) ** length;
+  const names = power(flags.has('d') ? 10 : 26, length);
   let limit = 0;
   if (values.has('n'))
     limit = Math.ceil(bytes.length / (yield* number('n', 'number of chunks', 1)));

@@ -1,4 +1,5 @@
 /** ifconfig, route and arp. Models BusyBox `interface.c`, `route.c`, `arp.c` and Debian's net-tools 2.10. */
+import { compareText } from '../go';
 import { sys, type NetInfo, type Sys } from '../kernel';
 import { scopeOf6 } from './ip-link';
 import { nameOf } from './name-tools';
@@ -148,7 +149,7 @@ function* runIfconfig(tool: Context): Sys<number> {
   const shown = interfaces.filter((i) =>
     name === undefined ? i.up || flags.has('a') : i.name === name,
   );
-  shown.sort((a, b) => (a.name < b.name ? -1 : 1));
+  shown.sort((a, b) => compareText(a.name, b.name));
   if (flags.has('s')) yield* tool.print(interfaceTable(shown));
   else
     for (const i of shown) yield* tool.print(tool.busybox ? interfaceText(i) : gnuInterfaceText(i));

@@ -1,4 +1,5 @@
 /** sysctl: settings of /proc/sys by their dotted names. Models procps `sysctl.c` and BusyBox. */
+import { compareText } from '../go';
 import { errnoText, sys, SysError, type Sys } from '../kernel';
 import { type Context, type Tool } from './tool';
 import { append } from '../shell';
@@ -47,7 +48,7 @@ function* one(tool: Context, word: string, manner: Manner): Sys<void> {
 function* allNames(folder: string): Sys<string[]> {
   const names: string[] = [];
   const entries = [...(yield* sys.readdir(`${ROOT}${folder}`))];
-  entries.sort((a, b) => (a.name < b.name ? -1 : 1));
+  entries.sort((a, b) => compareText(a.name, b.name));
   for (const { name, type } of entries) {
     const path = `${folder}/${name}`;
     if (type === 'dir') append(names, yield* allNames(path));

@@ -1,5 +1,5 @@
 /** fmt, pr, numfmt and envsubst: texts in other shapes. Models coreutils 9.1 and gettext's envsubst. */
-import { decodeUtf8, wordTable } from '../base';
+import { decodeUtf8, power, wordTable } from '../base';
 import { sys, type Sys } from '../kernel';
 import { formatTime } from '../shell';
 import { statOrNone } from './paths';
@@ -207,7 +207,7 @@ function* runNumfmt(tool: Context): Sys<number> {
       return undefined;
     }
     const base = from === 'auto' ? (rest === 'i' ? 1024 : 1000) : (SCALES[from] ?? 1);
-    const value = Number(number) * base ** (LETTERS.indexOf(letter) + (letter === '' ? 0 : 1));
+    const value = Number(number) * power(base, LETTERS.indexOf(letter) + (letter === '' ? 0 : 1));
     const shown =
       scaled(letter === '' ? Number(number) : value, values.get('to') ?? 'none') +
       (values.get('suffix') ?? '');

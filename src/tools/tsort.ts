@@ -1,4 +1,5 @@
 /** tsort: names in an order that fits pairs of them. Models coreutils `src/tsort.c`. */
+import { compareText } from '../go';
 import type { Sys } from '../kernel';
 import { type Context, type Tool } from './tool';
 
@@ -24,7 +25,7 @@ function readItems(words: readonly string[]): Item[] {
     second.before++;
     first.after.unshift(second);
   }
-  return [...items.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+  return [...items.values()].sort((a, b) => compareText(a.name, b.name));
 }
 
 /** Names of a loop, whose last pair is then forgotten. */

@@ -14,6 +14,10 @@ interface Entry {
   /** `2026-01-15 09:00` */
   readonly date: string;
   readonly mode: number;
+  /** The modification time in MS-DOS format. */
+  readonly stamp: number;
+  /** The offset of its record in the central directory. */
+  readonly at: number;
 }
 
 const two = (n: number) => String(n).padStart(2, '0');
@@ -37,10 +41,31 @@ function entriesOf(bytes: Uint8Array): Entry[] | undefined {
       isStored: view.getUint16(at + 10, true) === 0,
       date: `${1980 + (day >> 9)}-${two((day >> 5) & 15)}-${two(day & 31)} ${two(time >> 11)}:${two((time >> 5) & 63)}`,
       mode: view.getUint16(at + 40, true) & 0o7777,
+      stamp: view.getUint32(at + 12, true),
+      at,
     });
     at += 46 + length + view.getUint16(at + 30, true) + view.getUint16(at + 32, true);
   }
   return entries;
+}
+
+function dosStamp(unixUs: number): number {
+  const { year, month, day, hour, minute, second } = timeFields(unixUs);
+  if (year < 1980) return 0x210000;
+  const date = ((year - 1980) << 9) | ((month + 1) << 5) | day;
+  return (date << 16) | (hour << 11) | (minute << 5) | (second >> 1);
+}
+
+/** fflate writes times in the reader's time zone, or reads the real clock, so they are overwritten. */
+function zipWithTimes(files: Zippable, stamps: ReadonlyMap<string, number>): Uint8Array {
+  const bytes = zipSync(files, { mtime: Date.UTC(2000, 0) });
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  for (const { name, at } of entriesOf(bytes) ?? []) {
+    const stamp = stamps.get(name) ?? dosStamp(0);
+    view.setUint32(at + 12, stamp, true);
+    view.setUint32(view.getUint32(at + 42, true) + 10, stamp, true);
+  }
+  return bytes;
 }
 
 function* openArchive(
@@ -158,6 +183,8 @@ function* runZip(tool: Context): Sys<number> {
   const before = old instanceof SysError ? {} : unzipSync(old);
   const level = Number([...flags].find((flag) => /^\d$/.test(flag)) ?? 6) as 0 | 6;
   const files: Zippable = { ...before };
+  const oldEntries = old instanceof SysError ? [] : (entriesOf(old) ?? []);
+  const stamps = new Map(oldEntries.map(({ name, stamp }) => [name, stamp]));
   const open = [...names].reverse();
   const told: [string, Uint8Array][] = [];
   for (let name = open.pop(); name !== undefined; name = open.pop()) {
@@ -171,14 +198,13 @@ function* runZip(tool: Context): Sys<number> {
     const inner = flags.has('j') ? plain.replace(/^.*\//, '') : plain;
     const bytes = isFolder ? new Uint8Array(0) : yield* sys.readFile(name);
     const key = isFolder ? `${inner}/` : inner;
-    const time = timeFields(stat.mtimeUs);
-    const mtime = new Date(time.year, time.month, time.day, time.hour, time.minute, time.second);
     const attributes = {
       os: 3,
       attrs: ((stat.mode & 0o7777) | (isFolder ? 0o40000 : 0o100000)) << 16,
     };
     if (key !== '/' && key !== './' && !(isFolder && flags.has('j'))) {
-      files[key] = [bytes, { level: bytes.length < 8 ? 0 : level, mtime, ...attributes }];
+      files[key] = [bytes, { level: bytes.length < 8 ? 0 : level, ...attributes }];
+      stamps.set(key, dosStamp(stat.mtimeUs));
       told.push([key, bytes]);
     }
     if (isFolder && flags.has('r'))
@@ -193,7 +219,7 @@ function* runZip(tool: Context): Sys<number> {
     yield* tool.print(`\nzip error: Nothing to do! (${path})\n`);
     return 12;
   }
-  const bytes = zipSync(files);
+  const bytes = zipWithTimes(files, stamps);
   const sizes = new Map((entriesOf(bytes) ?? []).map((entry) => [entry.name, entry]));
   for (const [key] of told) {
     const entry = sizes.get(key)!;

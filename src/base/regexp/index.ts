@@ -1,2 +1,3 @@
 export { LinearRegExp } from './linear';
+export { portable } from './syntax';
 export { EndlessMatch } from './endless-match';

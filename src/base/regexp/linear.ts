@@ -4,9 +4,10 @@
  * RegExp does, as `replace`, `matchAll` and `split` ask its `exec`. Where there are few ways the browser's
  * own is asked, which is faster.
  */
+import { power } from '../elementary';
 import { compileProgram, varies, waysOf, type Program, type Ways } from './program';
 import { Matcher, Search } from './search';
-import { SyntaxReader, withinDepth, type Node } from './syntax';
+import { SyntaxReader, portable, type Node } from './syntax';
 
 /** As many ways may the browser's own try. */
 const WAYS_MAX = 10_000;
@@ -28,7 +29,7 @@ export class LinearRegExp extends RegExp {
   /** `longest`: among the matches that begin first the longest one, as grep, sed and awk want it. */
   constructor(pattern: string | RegExp, flags?: string, longest = false) {
     // The browser's own reader ends where its stack does, so it may not see what is nested deeper.
-    super(typeof pattern === 'string' ? withinDepth(pattern) : pattern, flags);
+    super(typeof pattern === 'string' ? portable(pattern) : pattern, flags);
     if (pattern instanceof LinearRegExp && bare(pattern.flags) === bare(this.flags)) {
       this.longest = pattern.longest;
       this.plan = pattern.plan;
@@ -69,7 +70,7 @@ export class LinearRegExp extends RegExp {
 
   private isQuick(text: string): boolean {
     const { choices, loops } = this.plan.ways;
-    return loops === 0 ? choices <= 8 : choices * (text.length + 1) ** (loops + 1) <= WAYS_MAX;
+    return loops === 0 ? choices <= 8 : choices * power(text.length + 1, loops + 1) <= WAYS_MAX;
   }
 
   private find(text: string, from: number, only: boolean): readonly number[] | undefined {

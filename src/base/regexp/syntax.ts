@@ -36,8 +36,22 @@ const ESCAPE =
 /** Groups within groups. */
 const DEPTH_MAX = 500;
 
+/** Groups with flags, `(?i:a)`, and the names of groups; escapes and sets are skipped. */
+const SPECIAL_GROUPS = /\\[^]|\[(?:\\[^]|[^\]\\])*\]|\(\?(?:([ims-]+:)|<([^=!>][^>]*)>)/g;
+
+/** The pattern, if every engine accepts it. Node 20 has neither groups with flags nor duplicate names. */
+export function portable(source: string): string {
+  const names = new Set<string>();
+  for (const [, flags, name] of source.includes('(?') ? source.matchAll(SPECIAL_GROUPS) : []) {
+    if (flags !== undefined || (name !== undefined && names.has(name)))
+      throw new SyntaxError(`Invalid regular expression: /${source}/: Invalid group`);
+    if (name !== undefined) names.add(name);
+  }
+  return withinDepth(source);
+}
+
 /** The pattern, unless it is nested too deeply: then it is refused as one that is too large. */
-export function withinDepth(source: string): string {
+function withinDepth(source: string): string {
   const nesting = new Nesting(
     DEPTH_MAX,
     () => new SyntaxError(`Invalid regular expression: /${source}/: Regular expression too large`),

@@ -1,10 +1,11 @@
 /** `--metadata-file`: what the exporters answered, and the build's name among the builder's records. */
+import { compareText } from '../../go';
 import type { Solved } from './solve';
 
 export function metadataRecord({ response, ref }: Solved, builder: string): Record<string, string> {
   const entries = [...response, ['buildx.build.ref', `${builder}/${builder}/${ref}`] as const];
   return Object.fromEntries(
-    entries.filter(([, value]) => value !== '').toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    entries.filter(([, value]) => value !== '').toSorted(([a], [b]) => compareText(a, b)),
   );
 }
 

@@ -15,7 +15,7 @@ import {
   type BuildStatus,
   type GrpcStatus,
 } from '../../api';
-import { toHex } from '../../base';
+import { toHex, toRadix } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import { roundsOfTurn, SessionServer, type BuildDisplay, type SessionOffer } from '../buildkit';
 import { open } from '../client';
@@ -76,7 +76,7 @@ function readMap(data: Uint8Array, field: number): Map<string, string> {
 /** As BuildKit makes its names (`identity.NewID`): 25 letters and digits. */
 export function* newRef(): Sys<string> {
   const bytes = yield* sys.random(25);
-  return [...bytes].map((byte) => (byte % 36).toString(36)).join('');
+  return [...bytes].map((byte) => toRadix(byte % 36, 36)).join('');
 }
 
 export function* solve<D extends BuildDisplay>(request: SolveRequest, display: D): Sys<Solved<D>> {

@@ -1,5 +1,5 @@
 /** The file by which Compose tells `buildx bake` what to build (docker/compose: pkg/compose/build_bake.go). */
-import { joinPath } from '../../go';
+import { compareText, joinPath } from '../../go';
 import type { BuildConfig, Project, ServiceConfig } from '../compose';
 import type { BuildOptions } from './build';
 import { COMPOSE_VERSION, LABEL } from './labels';
@@ -102,7 +102,7 @@ export function bakeFile(
 }
 
 const sorted = <T>(record: Readonly<Record<string, T>>): Record<string, T> =>
-  Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
+  Object.fromEntries(Object.entries(record).sort(([a], [b]) => compareText(a, b)));
 
 function targetJson(target: BakeTarget, targets: ReadonlyMap<string, BakeTarget>) {
   const { service, args, labels, tags, dockerfile, pull, noCache } = target;

@@ -1,5 +1,5 @@
 /** `docker compose events`: one line an event, without Compose's own labels (docker/compose: pkg/compose/events.go). */
-import { goJson } from '../../go';
+import { compareText, goJson } from '../../go';
 import { SysError, sys, type Sys } from '../../kernel';
 import type { JsonStream } from '../client';
 import { err, line } from '../invocation';
@@ -38,7 +38,7 @@ export function* showEvents(
     const attributes = Object.fromEntries(
       Object.entries(Actor.Attributes)
         .filter(([key]) => !key.startsWith('com.docker.compose.'))
-        .sort(([a], [b]) => (a < b ? -1 : 1)),
+        .sort(([a], [b]) => compareText(a, b)),
     );
     const micros = Math.floor(event.timeNano / 1000);
     yield* line(

@@ -1,5 +1,5 @@
 /** The images of services: pulled where they are missing, or built (docker/compose: pkg/compose/pull.go, build.go). */
-import { wordTable } from '../../base';
+import { parseDate, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import type { Project, ServiceConfig } from '../compose';
 import { get } from '../client';
@@ -50,7 +50,7 @@ export function* localImages(session: Session, project: Project): Sys<Record<str
   yield* session.together([...names], function* (name) {
     const image = yield* inspectImage(name);
     if (!image) return;
-    const taggedUs = Date.parse(image.Metadata?.LastTagTime ?? '') * 1000 || 0;
+    const taggedUs = parseDate(image.Metadata?.LastTagTime ?? '') * 1000 || 0;
     found[name] = { id: image.Id, taggedUs };
   });
   return found;

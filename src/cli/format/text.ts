@@ -1,4 +1,5 @@
 /** Pieces of text that many lists share: short ids, ellipses, times ago, ports, natural order. */
+import { parseDate } from '../../base';
 import { humanDuration } from '../../go';
 
 /** `sha256:` cut off and 12 digits kept (stringid.TruncateID). */
@@ -21,7 +22,7 @@ export function ellipsis(text: string, width: number): string {
 export function secondsOf(time: string): number {
   const match = /^(.*?)(\.\d+)?(Z|[+-]\d\d:\d\d)$/.exec(time);
   if (!match) return 0;
-  const whole = Date.parse(match[1]! + match[3]!);
+  const whole = parseDate(match[1]! + match[3]!);
   return Number.isNaN(whole) ? 0 : whole / 1000 + Number(match[2] ?? 0);
 }
 

@@ -9,6 +9,7 @@ import type {
   ServicePreview,
   SettingChange,
 } from '../../api';
+import { parseDate } from '../../base';
 import { joinPath } from '../../go';
 import type { Sys } from '../../kernel';
 import {
@@ -193,7 +194,7 @@ class Preview {
   }
 
   private *newer({ build }: ServiceConfig, taggedAt: string | undefined): Sys<readonly string[]> {
-    const taggedMs = Date.parse(taggedAt ?? '');
+    const taggedMs = parseDate(taggedAt ?? '');
     if (!build?.context?.startsWith('/') || Number.isNaN(taggedMs)) return [];
     const { composeFiles } = this.project;
     return yield* newerFiles(build.context, taggedMs * 1000, (path) => composeFiles.includes(path));

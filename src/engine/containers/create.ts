@@ -2,6 +2,7 @@
  * `POST /containers/create` behind its decoding (moby `daemon/create.go`): image, name, merged config,
  * mounts and volumes, the writable layer. Nothing takes virtual time here; the caller answers later.
  */
+import { compareText } from '../../go';
 import {
   CHECKS_NAMESPACES_EARLY,
   FOLLOWS_CLIENT,
@@ -204,7 +205,7 @@ function mergeHealth(
 }
 
 function sortKeys<T>(record: Record<string, T>): Record<string, T> {
-  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => compareText(a, b)));
 }
 
 /** The name to use, or why it cannot be had. */

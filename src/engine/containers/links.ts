@@ -4,6 +4,7 @@
  * that its DNS knows (engine/network).
  */
 import { isApiError, type ApiError } from '../../api';
+import { compareText } from '../../go';
 import type { EngineCore } from '../core';
 import type { Container } from './container';
 
@@ -32,7 +33,7 @@ export function linkFlaw(container: Container): ApiError | undefined {
 function portsOf(container: Container): [string, string][] {
   const ports = Object.keys(container.config.ExposedPorts ?? {});
   const parts = ports.map((port) => port.split('/') as [string, string]);
-  return parts.sort((a, b) => Number(a[0]) - Number(b[0]) || (a[1] < b[1] ? -1 : 1));
+  return parts.sort((a, b) => Number(a[0]) - Number(b[0]) || compareText(a[1], b[1]));
 }
 
 /** WEB_PORT=tcp://172.17.0.2:80 and its kin, as `daemon/links: Link.ToEnv` makes them. */

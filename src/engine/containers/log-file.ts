@@ -5,6 +5,8 @@
  */
 import { isApiError, type ApiError, type Labels } from '../../api';
 import type { Wakeable } from '../../base';
+import { power } from '../../base';
+import { compareText } from '../../go';
 import { attempt, type Inode, type Kernel } from '../../kernel';
 import { containerFolder, type EngineCore } from '../core';
 import type { Container } from './container';
@@ -29,7 +31,7 @@ const UNITS = ['', 'k', 'm', 'g', 't', 'p'];
 function bytesOf(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s?([kmgtp]?)i?b?$/i.exec(text);
   if (!match) return undefined;
-  return Math.floor(Number(match[1]) * 1000 ** UNITS.indexOf(match[2]!.toLowerCase()));
+  return Math.floor(Number(match[1]) * power(1000, UNITS.indexOf(match[2]!.toLowerCase())));
 }
 
 function refuse(reason: string): ApiError {
@@ -81,7 +83,7 @@ export function logAttributes(container: Container): Labels {
       found[entry.slice(0, mark)] = entry.slice(mark + 1);
   }
   if (tag !== undefined) found['tag'] = tagOf(container, tag);
-  return Object.fromEntries(Object.entries(found).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(Object.entries(found).sort(([a], [b]) => compareText(a, b)));
 }
 
 /** The fields that the documentation of the log tags names. */

@@ -18,7 +18,7 @@ import {
   type ImageReference,
 } from '../../api';
 import { type Image } from '../../content';
-import { parseRfc3339 } from '../../go';
+import { compareText, parseRfc3339 } from '../../go';
 import type { Events } from '../events';
 import { shortId } from '../ids';
 import { blobsGone } from './descriptors';
@@ -166,7 +166,9 @@ export class ImageRemover {
       ['0', 'false'].includes(value),
     );
     const removed: RemovedImage[] = [];
-    const newest = [...this.store.images.values()].sort((a, b) => (a.created < b.created ? 1 : -1));
+    const newest = [...this.store.images.values()]
+      .reverse()
+      .sort((a, b) => compareText(b.created, a.created));
     for (const image of newest.filter((one) => this.mayPrune(one, danglingOnly))) {
       if (untilUs !== undefined && (parseRfc3339(image.created) ?? 0) > untilUs) continue;
       if (hasFilter(filters, 'label') && !filterLabels(filters, 'label', image.config.Labels))

@@ -4,7 +4,7 @@
  */
 import { encodeUtf8 } from '../../base';
 import { familiarName, familiarString, fullName, withDefaultTag } from '../../api';
-import { goJson } from '../../go';
+import { compareText, goJson } from '../../go';
 import { configIdOf, configTextOf, digestOf, layerTar } from '../../content';
 import {
   addFile,
@@ -96,7 +96,7 @@ function saveLayers(files: SavedFiles, image: SavedImage['image']): Descriptor[]
 }
 
 function sourcesOf(layers: readonly Descriptor[]): Record<string, unknown> {
-  const sorted = [...layers].sort((a, b) => (a.digest < b.digest ? -1 : 1));
+  const sorted = [...layers].sort((a, b) => compareText(a.digest, b.digest));
   return Object.fromEntries(
     sorted.map(({ mediaType, digest, size }) => [digest, { mediaType, size, digest }]),
   );

@@ -4,7 +4,7 @@
  */
 import { encodeUtf8 } from '../../base';
 import { familiarName, type ImageReference } from '../../api';
-import { goJson, parseRfc3339 } from '../../go';
+import { compareText, goJson, parseRfc3339 } from '../../go';
 import {
   digestOf,
   withNames,
@@ -67,7 +67,7 @@ export function sortedTar(files: SavedFiles): Uint8Array {
 export function sortedMaps(maps: ReadonlyMap<string, ReadonlyMap<string, string>>): object {
   const out: Record<string, Record<string, string>> = {};
   for (const name of [...maps.keys()].sort())
-    out[name] = Object.fromEntries([...maps.get(name)!].sort(([a], [b]) => (a < b ? -1 : 1)));
+    out[name] = Object.fromEntries([...maps.get(name)!].sort(([a], [b]) => compareText(a, b)));
   return out;
 }
 
@@ -163,6 +163,6 @@ function versionOneId(fields: VersionOne, chain: string, parent: string | undefi
     layer_id: chain,
     ...(parent === undefined ? {} : { parent: `sha256:${parent}` }),
   };
-  const sorted = Object.entries(all).sort(([a], [b]) => (a < b ? -1 : 1));
+  const sorted = Object.entries(all).sort(([a], [b]) => compareText(a, b));
   return digestOf(goJson(Object.fromEntries(sorted))).slice(7);
 }

@@ -26,7 +26,7 @@ import {
   route,
   unknownFilter,
 } from '../../api';
-import { type Shape, goQuote } from '../../go';
+import { compareText, goQuote, type Shape } from '../../go';
 import { untilFilter } from '../system/time-filter';
 import { attachContainer, connectContainer, disconnectContainer } from './connecting';
 import type { AttachEnd, RemovalEnd } from './contract';
@@ -257,7 +257,7 @@ function prune(on: NetworkHost, call: ApiCall): void {
   const unwanted = swarmNetworks(on)
     .filter(({ Spec }) => Spec.Ingress !== true)
     .filter(({ Spec, CreatedAt }) => isChosen(Spec.Labels, CreatedAt, filters, on.clock.now()))
-    .sort((a, b) => (a.ID < b.ID ? -1 : 1));
+    .sort((a, b) => compareText(a.ID, b.ID));
   const end = new Pruning(on, call, filters);
   if (unwanted.length === 0) end.removed([]);
   else on.swarm!.removeUnused(unwanted, end);

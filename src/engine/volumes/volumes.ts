@@ -12,7 +12,7 @@ import {
   type Filters,
   type Labels,
 } from '../../api';
-import { formatTime, parseRamSize } from '../../go';
+import { compareText, formatTime, parseRamSize } from '../../go';
 import type { RandomStream } from '../../base';
 import { attempt, errnoText, removeTree, SysError, type Inode, type Kernel } from '../../kernel';
 import type { Events } from '../events';
@@ -281,7 +281,7 @@ export function describeVolume(volume: Volume): Record<string, unknown> {
 
 /** Go's maps are written in the order of their keys. */
 function sorted(labels: Labels): Labels {
-  return Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(Object.entries(labels).sort(([a], [b]) => compareText(a, b)));
 }
 
 function optionCount(volume: Volume): number {

@@ -5,7 +5,7 @@
  */
 import { formatFloat, formatSignificant } from '../numbers';
 import { goQuote, goQuoteRune } from '../quote';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8, toRadix } from '../../base';
 import {
   isGoObject,
   isMap,
@@ -130,7 +130,7 @@ function integerVerb(verb: Verb, value: unknown): string | undefined {
   const base = verb.letter === 'd' ? 10 : verb.letter === 'b' ? 2 : 8;
   const sign =
     number >= 0 ? (verb.flags.includes('+') ? '+' : verb.flags.includes(' ') ? ' ' : '') : '';
-  return sign + number.toString(base);
+  return sign + toRadix(number, base);
 }
 
 function hexVerb(verb: Verb, value: unknown): string | undefined {

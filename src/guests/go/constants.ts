@@ -1,4 +1,5 @@
 /** Values of constants, which are exact (`go/constant`): whole numbers, fractions, texts, truth. */
+import { integerPower } from '../../base';
 
 export class Ratio {
   private constructor(
@@ -21,7 +22,7 @@ export const isNumber = (c: Constant): c is bigint | Ratio =>
 /** Exponents and shifts beyond this are refused by the real compiler too. */
 const BITS_MAX = 10_000;
 
-const power = (base: bigint, exponent: number): bigint => base ** BigInt(exponent);
+const power = (base: bigint, exponent: number): bigint => integerPower(base, BigInt(exponent));
 
 export function parseInteger(text: string): bigint {
   const plain = text.replaceAll('_', '');

@@ -2,7 +2,7 @@
  * Functions of real numbers, right to the last digit as the C library has them, and the same in every
  * browser: they are worked out with pairs of numbers, the second of which holds what the first cannot.
  */
-import { exponential, logarithm } from '../../base';
+import { exponential, integerPower, logarithm, power, powerOfTen } from '../../base';
 
 type Pair = readonly [high: number, low: number];
 
@@ -103,6 +103,20 @@ export function pow(x: number, y: number): number | undefined {
   if (Math.abs(exponent[0]) > 690) return undefined;
   const [sum, k] = expPair(exponent);
   return sum[0] * powerOfTwo(k) + sum[1] * powerOfTwo(k);
+}
+
+/** C's `pow`, for any base and exponent. */
+export function realPower(x: number, y: number): number {
+  if (x === 1 || (x === -1 && Math.abs(y) === Infinity)) return 1;
+  if (Math.abs(x) === 10 && Number.isSafeInteger(y)) return power(x / 10, y % 2) * powerOfTen(y);
+  // Multiplication is exact for these, or rounds only once.
+  const near = power(x, y);
+  if (y === 2 || Math.abs(y) === 1 || (x < 0 && !Number.isInteger(y))) return near;
+  if (Number.isInteger(x) && Number.isInteger(y) && y >= 0 && Math.abs(near) < 2 ** 64)
+    return Number(integerPower(BigInt(x), BigInt(y)));
+  const size = pow(Math.abs(x), y);
+  if (size === undefined) return near;
+  return x < 0 && y % 2 !== 0 ? -size : size;
 }
 
 /** Sine and cosine of a small angle. */

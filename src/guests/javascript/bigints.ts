@@ -1,4 +1,5 @@
 /** To a BigInt (ECMA-262, 7.1.13). */
+import { isIntegerTooLarge, parseBigInt } from '../../base';
 import { fail } from './fault';
 import type { JsObject, Value } from './values';
 
@@ -8,8 +9,9 @@ export function toBigInt(v: Exclude<Value, JsObject>): bigint {
   if (typeof v === 'boolean') return v ? 1n : 0n;
   if (typeof v !== 'string') return fail('TypeError', `Cannot convert ${String(v)} to a BigInt`);
   try {
-    return BigInt(v);
-  } catch {
+    return parseBigInt(v);
+  } catch (error) {
+    if (isIntegerTooLarge(error)) throw error;
     return fail('SyntaxError', `Cannot convert ${v} to a BigInt`);
   }
 }

@@ -1,5 +1,5 @@
 /** Elements of typed arrays, little-endian as on the machines that are modelled. */
-import { wordTable } from '../../base';
+import { wordTable, writeFloat32, writeFloat64 } from '../../base';
 import { toBigInt } from './bigints';
 import type { JsBytes, Value } from './values';
 
@@ -47,12 +47,12 @@ export const ELEMENTS: Readonly<Record<string, Element>> = wordTable({
   Float32Array: {
     size: 4,
     read: (v, at) => v.getFloat32(at, true),
-    write: (v, at, n) => v.setFloat32(at, Number(n), true),
+    write: (v, at, n) => writeFloat32(v, at, Number(n), true),
   },
   Float64Array: {
     size: 8,
     read: (v, at) => v.getFloat64(at, true),
-    write: (v, at, n) => v.setFloat64(at, Number(n), true),
+    write: (v, at, n) => writeFloat64(v, at, Number(n), true),
   },
   BigInt64Array: {
     size: 8,

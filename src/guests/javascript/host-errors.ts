@@ -3,7 +3,8 @@
  * array that grows too long. Each browser has words of its own for it; programs get V8's. All else that the
  * host throws is a mistake of ours, which no program may see or catch.
  */
-import { Fault, type ErrorName } from './fault';
+import { HUGE_INTEGERS, isIntegerTooLarge } from '../../base';
+import { Fault, NotSimulated, type ErrorName } from './fault';
 import { JsSyntaxError } from './syntax-error';
 
 /** V8's, SpiderMonkey's and JavaScriptCore's words, and what Node says. */
@@ -38,7 +39,6 @@ const WORDS: readonly (readonly [RegExp, ErrorName, string])[] = [
     'RangeError',
     'Invalid string length',
   ],
-  [/BigInt (?:size|is too big)|BigInt too big/i, 'RangeError', 'Maximum BigInt size exceeded'],
 ];
 
 /** V8 has another name for the text of `eval` here than in traces. */
@@ -48,6 +48,7 @@ const evaluated = (arrow: string) => arrow.replace(/^<anonymous>:/, '<anonymous_
 export function faultOfHost(error: unknown): Fault | undefined {
   if (error instanceof JsSyntaxError)
     return new Fault('SyntaxError', error.message, undefined, {}, [], evaluated(error.arrow));
+  if (isIntegerTooLarge(error)) throw new NotSimulated(HUGE_INTEGERS);
   if (!(error instanceof Error)) return undefined;
   const found = WORDS.find(([words]) => words.test(error.message));
   return found && new Fault(found[1], found[2]);

@@ -1,5 +1,5 @@
 /** Binary and unary operators. The quick ones answer at once; objects are made primitive first. */
-import { power } from '../../base';
+import { bitLength, boundedInteger, integerPower, power, shiftLeft } from '../../base';
 import type { Sys } from '../../kernel';
 import { ABSENT } from './absent';
 import {
@@ -105,34 +105,31 @@ function ordered(op: string, a: Primitive, b: Primitive): boolean {
   return op === '<=' ? x <= y : x >= y;
 }
 
-/** Larger results would eat the host's memory. */
-const BITS_MAX = 1 << 24;
-const LONG = 1n << 100_000n;
-const isLong = (n: bigint) => n > LONG || n < -LONG;
-const bitsOf = (n: bigint) => n.toString(16).length * 4;
+/** V8's largest BigInt. */
+const BITS_MAX = 2 ** 30;
 function bigints(op: string, a: bigint, b: bigint): Value {
   switch (op) {
     case '+':
-      return a + b;
+      return boundedInteger(a + b);
     case '-':
-      return a - b;
+      return boundedInteger(a - b);
     case '*':
-      if (isLong(a) && bitsOf(a) + bitsOf(b) > BITS_MAX)
-        fail('RangeError', 'Maximum BigInt size exceeded');
-      return a * b;
+      return boundedInteger(a * b);
     case '/':
     case '%':
       if (b === 0n) fail('RangeError', 'Division by zero');
       return op === '/' ? a / b : a % b;
     case '**':
       if (b < 0n) fail('RangeError', 'Exponent must be non-negative');
-      if (BigInt(a.toString(16).length * 4) * b > BITS_MAX)
+      if (BigInt(bitLength(a) - 1) * b > BITS_MAX)
         fail('RangeError', 'Maximum BigInt size exceeded');
-      return a ** b;
+      return integerPower(a, b);
     case '<<':
-    case '>>':
-      if (b > BITS_MAX || b < -BITS_MAX) fail('RangeError', 'Maximum BigInt size exceeded');
-      return op === '<<' ? a << b : a >> b;
+    case '>>': {
+      const count = op === '<<' ? b : -b;
+      if (a !== 0n && count > BITS_MAX) fail('RangeError', 'Maximum BigInt size exceeded');
+      return shiftLeft(a, count);
+    }
     case '&':
       return a & b;
     case '|':

@@ -1,4 +1,5 @@
 /** Arithmetic: whole numbers stay whole as long as they can. */
+import { realPower } from '../interpreter/precise';
 import {
   Float,
   isNumeric,
@@ -82,7 +83,7 @@ function numbers(php: Speaker, op: string, a: number, b: number, isFloat: boolea
       return (i % j) + 0 || 0;
     }
     case '**': {
-      const n = a ** b;
+      const n = realPower(a, b);
       return made(n, isFloat || !Number.isInteger(n) || b < 0);
     }
     case '&':

@@ -1,12 +1,12 @@
 /** Operators on numbers (`Objects/longobject.c`, `floatobject.c`). */
-import { power as raise, squareRoot } from '../../base';
+import { bitLength, integerPower, shiftLeft, squareRoot } from '../../base';
 import { raised, valueError } from './classes';
 import { complexArithmetic } from './complex';
-import { pow } from '../interpreter/precise';
+import { realPower } from '../interpreter/precise';
 import { PyComplex, PyFloat, float, int, isInt, type Value } from './values';
 
-/** Largest results, in bits: beyond, the memory would be gone. */
-const BITS_MAX = 8_000_000;
+/** A result of more bits would use up a real container's memory. */
+const BITS_MAX = 2 ** 33;
 type Number_ = number | bigint;
 
 /** Undefined where the operands are not both numbers. */
@@ -64,7 +64,6 @@ function integers(op: string, a: Number_, b: Number_): Value | undefined {
     case '-':
       return int(x - y);
     case '*':
-      checkBits(bits(x) + bits(y));
       return int(x * y);
     case '/':
       if (y === 0n) throw raised('ZeroDivisionError', 'division by zero');
@@ -77,8 +76,8 @@ function integers(op: string, a: Number_, b: Number_): Value | undefined {
       return int(x - floorDivide(x, y) * y);
     case '**':
       if (y < 0n) return floats('**', Number(a), Number(b));
-      checkBits(bits(x) * Number(y));
-      return int(x ** y);
+      checkBits((bitLength(x) - 1) * Number(y));
+      return int(integerPower(x, y));
     case '&':
       return int(x & y);
     case '|':
@@ -87,8 +86,8 @@ function integers(op: string, a: Number_, b: Number_): Value | undefined {
       return int(x ^ y);
     case '<<':
       if (y < 0n) throw valueError('negative shift count');
-      checkBits(bits(x) + Number(y));
-      return int(x << y);
+      if (x !== 0n) checkBits(Number(y));
+      return int(shiftLeft(x, y));
     case '>>':
       if (y < 0n) throw valueError('negative shift count');
       return int(x >> y);
@@ -150,16 +149,11 @@ function floats(op: string, x: number, y: number): Value | undefined {
   }
 }
 
-/** By squaring where the exponent is whole: the same in every browser. */
 function power(x: number, y: number): number {
   if (x === 0 && y < 0)
     throw raised('ZeroDivisionError', '0.0 cannot be raised to a negative power');
   if (y === 0.5) return root(x);
-  // By squaring where that is exact.
-  if (Number.isInteger(y) && Math.abs(y) < 4) return raise(x, y);
-  const size = pow(Math.abs(x), y);
-  if (size === undefined) return raise(x, y);
-  return x < 0 && Math.abs(y) % 2 === 1 ? -size : size;
+  return realPower(x, y);
 }
 
 /** The int of a float without its fraction. */

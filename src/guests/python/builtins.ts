@@ -1,7 +1,7 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
 import { finalize } from './finalizers';
 import { EVALUATING } from './evaluating';
-import { Nesting, decodeUtf8, wordTable } from '../../base';
+import { Nesting, boundedInteger, decodeUtf8, toRadix, wordTable } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import { arithmetic, negate, toFloat, wholeOf } from './arithmetic';
 import {
@@ -372,7 +372,7 @@ function based(v: Value, radix: number, prefix: string): string {
   const n = plain(v);
   if (typeof n !== 'number' && typeof n !== 'bigint')
     throw typeError(`'${typeOf(v).name}' object cannot be interpreted as an integer`);
-  return n < 0 ? `-${prefix}${(-n).toString(radix)}` : prefix + n.toString(radix);
+  return n < 0 ? `-${prefix}${toRadix(-n, radix)}` : prefix + toRadix(n, radix);
 }
 
 /** Not CPython's, whose hashes of texts differ from run to run. Wide enough for no two to meet. */
@@ -462,6 +462,7 @@ const WORKS: Record<string, Native> = wordTable({
       base = inverse(base, modulus);
       exponent = -exponent;
     }
+    boundedInteger(modulus * modulus);
     let result = 1n;
     for (base %= modulus; exponent > 0n; exponent >>= 1n) {
       if (exponent & 1n) result = (result * base) % modulus;

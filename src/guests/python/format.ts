@@ -1,4 +1,5 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
+import { toRadix } from '../../base';
 import { latinText } from './bytes-text';
 
 import type { Sys } from '../../kernel';
@@ -83,7 +84,7 @@ function formatInt(value: number | bigint, spec: Spec): string {
   const negative = value < 0;
   const size = negative ? -BigInt(value) : BigInt(value);
   const radix = { x: 16, X: 16, o: 8, b: 2 }[spec.kind] ?? 10;
-  let digits = grouped(size.toString(radix), spec.group, radix === 10 ? 3 : 4);
+  let digits = grouped(toRadix(size, radix), spec.group, radix === 10 ? 3 : 4);
   if (spec.kind === 'X') digits = digits.toUpperCase();
   const prefix = spec.alternate && radix !== 10 ? `0${spec.kind}` : '';
   return signed(negative, spec) + prefix + digits;

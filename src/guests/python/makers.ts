@@ -1,4 +1,5 @@
 /** What built-in types make when they are called: `int('3')`, `list(x)`, `type(x)`, `super()`. */
+import { fromRadix } from '../../base';
 import { defineDescriptors } from './descriptors';
 import { traceOf } from './trace-objects';
 import { superParts } from './builtins';
@@ -79,7 +80,7 @@ function parseInteger(text: string, base: number): Value {
   const digits = found ? (usePrefix ? found[3]! : (prefix ?? '') + found[3]!) : '';
   let value = 0n;
   for (const c of digits) {
-    const digit = parseInt(c, 36);
+    const digit = fromRadix(c, 36);
     if (!(digit < radix)) return badInteger(text, base);
     value = value * BigInt(radix) + BigInt(digit);
   }

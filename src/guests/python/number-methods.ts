@@ -1,4 +1,5 @@
 /** Methods of int, float and complex (`Objects/longobject.c`, `floatobject.c`). */
+import { parseBigInt } from '../../base';
 import {
   COMPLEX,
   FLOAT,
@@ -53,7 +54,7 @@ function* fromBytes(
   const all = [...(bytesOf(given!) ?? ((yield* collect(vm, given!)) as number[]))];
   if (orderOf(order ?? named.get('byteorder')) === 'little') all.reverse();
   const hex = all.map((byte) => byte.toString(16).padStart(2, '0')).join('');
-  const value = hex === '' ? 0n : BigInt(`0x${hex}`);
+  const value = hex === '' ? 0n : parseBigInt(`0x${hex}`);
   return int(named.get('signed') === true ? BigInt.asIntN(8 * all.length, value) : value);
 }
 

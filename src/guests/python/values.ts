@@ -5,6 +5,7 @@
  * Differs from CPython: text is indexed by UTF-16 unit, and objects with an `__eq__` of their own hash
  * by identity.
  */
+import { boundedInteger } from '../../base';
 import type { Sys } from '../../kernel';
 import type { Code } from './code';
 import type { Frame } from './frame';
@@ -286,7 +287,7 @@ export const tuple = (...items: Value[]): PyTuple => new PyTuple(items);
 /** An int of any size in its smallest form. */
 export function int(value: bigint): number | bigint {
   const small = Number(value);
-  return Number.isSafeInteger(small) ? small : value;
+  return Number.isSafeInteger(small) ? small : boundedInteger(value);
 }
 
 export function isInt(value: Value): value is number | bigint | boolean {

@@ -5,7 +5,7 @@
  * makes system calls is a generator that the machine delegates to. Calls from TypeScript back into
  * Python (a key of `sorted`) nest; while they do, nothing is checkpointed.
  */
-import { assert } from '../../base';
+import { HUGE_INTEGERS, assert, isIntegerTooLarge } from '../../base';
 import {
   SysError,
   atDepth,
@@ -26,16 +26,17 @@ import { osError } from './os-error';
 import { setRunning } from './asking';
 import { makeException, raised, exceptionType, typeError } from './classes';
 import {
+  NotSimulated,
+  PyObject,
   PyTuple,
   Raised,
   type Keywords,
   type Names,
-  type PyModule,
-  PyObject,
-  type TraceLine,
-  type Value,
   type PyClass,
   type PyGenerator,
+  type PyModule,
+  type TraceLine,
+  type Value,
 } from './values';
 import { isWork } from './attributes';
 import { argsOf, invoke } from './calling';
@@ -376,6 +377,7 @@ export class Vm {
       return new Raised(osError(error.errno));
     }
     if (error instanceof TooDeep) return raised('RecursionError', error.message);
+    if (isIntegerTooLarge(error)) throw new NotSimulated(HUGE_INTEGERS);
     // All else that the host throws is a mistake of ours, which no program may see or catch.
     if (error instanceof Error && NO_MEMORY.test(error.message)) return raised('MemoryError');
     throw error;
@@ -470,7 +472,7 @@ const SLICES_MAX = 2000;
 const NEWEST = 12;
 /** What browsers say where a text, an array or a number grows beyond what they can hold. */
 const NO_MEMORY =
-  /^invalid (?:string|(?:typed )?array) length|array buffer allocation|too large|BigInt (?:size|is too big)|out of memory|allocation size overflow/i;
+  /^invalid (?:string|(?:typed )?array) length|array buffer allocation|too large|out of memory|allocation size overflow/i;
 /** Steps of C's own loops in the time of a slice. */
 const STEPS = 40_000;
 const NO_NAMES: ReadonlyMap<string, Value> = new Map();

@@ -10,6 +10,7 @@ import {
   recordOf,
   toBase64,
 } from '../../base';
+import { compareText } from '../../go';
 import { bytesOf, elements, newKey, numberOf, publicInfo, sign } from '../../pki';
 import { sha256Hex } from '../../content';
 
@@ -90,7 +91,7 @@ function topEntry(
     ...(step.empty_layer ? { throwaway: true } : {}),
   };
   const entries = Object.entries({ ...rest, id, ...more });
-  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return Object.fromEntries(entries.sort(([a], [b]) => compareText(a, b)));
 }
 
 /** Go's encoder writes these three as escapes. */

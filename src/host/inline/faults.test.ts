@@ -51,11 +51,11 @@ test('a program ends alone, as a crashed one does', () => {
   const cluster = clusterWithFault();
   const { stdout, stderr } = cluster.exec('node1', './planted; echo "left $?"');
   expect(stdout).toBe('at work\nleft 134\n');
-  expect(stderr).toContain("planted: ended by a fault of Drydock's own: planted here\n");
+  expect(stderr).toContain("planted: ended by a fault of Drydock's own: TypeError\n");
   const told = cluster
     .takeXray()
     .flatMap(({ record }) => (record.kind === 'fault' ? [record] : []));
-  expect(told).toMatchObject([{ scope: 'program', message: 'planted here' }]);
+  expect(told).toMatchObject([{ scope: 'program', message: 'TypeError' }]);
   expect(faults()).toEqual([expect.stringMatching(/^program, planted \(pid \d+\): planted here$/)]);
 });
 
@@ -65,7 +65,7 @@ test('the shell of a terminal gives its prompt back, and starts again if it was 
   cluster.runFor(SECOND_US);
   cluster.type(terminal, './planted\r');
   cluster.runFor(3 * SECOND_US);
-  expect(terminal.text).toMatch(/fault of Drydock's own: planted here\r\n[^]*Aborted[^]*# $/);
+  expect(terminal.text).toMatch(/fault of Drydock's own: TypeError\r\n[^]*Aborted[^]*# $/);
   cluster.type(terminal, 'exec ./planted\r');
   cluster.runFor(3 * SECOND_US);
   cluster.type(terminal, 'echo $((6*7))\r');
@@ -98,7 +98,7 @@ test('a request answers 500, and the daemon goes on', () => {
   const listed = cluster.exec('node1', 'docker ps');
   expect(listed.exitCode).toBe(1);
   expect(listed.stderr).toMatch(
-    /^Error response from daemon: a fault of Drydock's own in GET .*: planted here\n$/,
+    /^Error response from daemon: a fault of Drydock's own in GET .*: RangeError\n$/,
   );
   expect(cluster.exec('node1', 'docker run --rm alpine echo fine').stdout).toBe('fine\n');
   expect(faults()).toEqual(['request, GET /containers/json: planted here']);
@@ -111,7 +111,7 @@ test('a machine whose kernel fails is one broken machine, and can be switched on
   cluster.openTerminal('node2', 13, 24);
   cluster.runFor(SECOND_US);
   const broken = cluster.screen('node2');
-  expect([broken.power, broken.crashed]).toEqual(['off', 'planted here']);
+  expect([broken.power, broken.crashed]).toEqual(['off', 'RangeError']);
   expect(cluster.exec('node1', 'docker run --rm alpine echo fine').stdout).toBe('fine\n');
   expect(faults()).toEqual(['machine, node2: planted here']);
   cluster.chaos('restart node2');

@@ -4,6 +4,7 @@
  *
  * Knowingly different: files are few; the sizes are stated.
  */
+import { parseDate } from '../../base';
 import type { CatalogueImage, CatalogueStep } from '../catalogue';
 import { sha256Hex, type ContainerConfig, LayerBuilder } from '../../content';
 
@@ -59,7 +60,7 @@ export function dockerfileImage(image: DockerfileImage): CatalogueImage {
 }
 
 function stepsOf({ steps, created, classic }: DockerfileImage): CatalogueStep[] {
-  const mtimeUs = Math.floor(Date.parse(created) / 1000) * 1_000_000;
+  const mtimeUs = Math.floor(parseDate(created) / 1000) * 1_000_000;
   return steps.map(({ instruction, layer }) => {
     const line = lineOf(instruction, classic);
     if (!layer) return line;

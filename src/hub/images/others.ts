@@ -6,7 +6,7 @@
  * A line: name; tags; date; size in MB (unpacked/compressed); base; the program that runs, with its
  * words; ports; volumes.
  */
-import { wordTable } from '../../base';
+import { parseDate, wordTable } from '../../base';
 import type { Family } from './recipe';
 import { linesOf } from './releases';
 
@@ -176,7 +176,7 @@ function seriesOf(name: string, sizes: string): string[] {
   const line = linesOf(SERIES).find((own) => own.startsWith(`${name} `));
   if (line === undefined) return [];
   const [, mark = '', first = '', last = '', ...versions] = line.split(' ');
-  const [from, to] = [Date.parse(first), Date.parse(last)];
+  const [from, to] = [parseDate(first), parseDate(last)];
   return versions.map((version, i) => {
     const day = new Date(from + ((to - from) * i) / Math.max(1, versions.length - 1));
     const patch = Number(version.slice(version.lastIndexOf('.') + 1));

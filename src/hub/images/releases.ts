@@ -6,6 +6,7 @@
  * Knowingly different: the time of day of a release, the days of earlier patches, and that these have the
  * values of the last one, without its checksums.
  */
+import { parseDate } from '../../base';
 export interface Release {
   readonly version: string;
   readonly tags: readonly string[];
@@ -64,7 +65,7 @@ function earlier(release: Release, range: string): Release[] {
   const { SHA: _, SUM: __, ...kept } = values;
   return Array.from({ length: last - first + 1 }, (_own, i) => {
     const own = `${stem}${first + i}`;
-    const day = new Date(Date.parse(date) - (last - first - i + 1) * MONTH_MS);
+    const day = new Date(parseDate(date) - (last - first - i + 1) * MONTH_MS);
     const when = day.toISOString().slice(0, 10);
     return { ...release, version: own, tags: [own], date: when, values: withVersion(kept, own) };
   });

@@ -17,6 +17,7 @@
  * Knowingly different: early versions (rc, beta) and images of Windows are not there; an ending that was
  * given to another base between two releases is the last one's.
  */
+import { parseDate } from '../../base';
 export interface OfficialImage {
   /** `18.20.1`, `bookworm-20230626` */
   readonly version: string;
@@ -92,7 +93,7 @@ function releasesIn(lines: readonly string[]): Release[] {
     const [head = '', days = '', endings] = line.split('/');
     if (endings !== undefined) images = endings.split(' ').map(endingsOf);
     const [first = '', ...gaps] = days.split(' ');
-    let time = Date.parse(`20${first.slice(0, 2)}-${first.slice(2, 4)}-${first.slice(4)}`);
+    let time = parseDate(`20${first.slice(0, 2)}-${first.slice(2, 4)}-${first.slice(4)}`);
     return [0, ...gaps.map(Number)].map((gap, i) => {
       time += gap * DAY_MS;
       const date = new Date(time).toISOString().slice(0, 10);

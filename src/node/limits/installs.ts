@@ -1,4 +1,5 @@
 /** Packages that a command of a Dockerfile installs, as far as the command itself tells. */
+import { compareText } from '../../go';
 import { isNodePackageByName, modulesIn, programsOf, pythonPackageAhead } from '../../guests';
 import { limitOfProgram } from './programs';
 
@@ -126,7 +127,7 @@ export function fileNamed(path: string, files: Texts): string | undefined {
   const depth = (each: string) => each.split('/').length;
   const bare = path.replace(/^(\.?\/)+/, '');
   const [best] = paths.toSorted(
-    (a, b) => Number(b === bare) - Number(a === bare) || depth(a) - depth(b) || (a < b ? -1 : 1),
+    (a, b) => Number(b === bare) - Number(a === bare) || depth(a) - depth(b) || compareText(a, b),
   );
   return best === undefined ? undefined : files.get(best);
 }

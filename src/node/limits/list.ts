@@ -95,8 +95,11 @@ networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
 
+npm and pip: logging in to a registry
+
 node: --inspect: no debugger can attach; --watch; array methods on others; cluster; dgram; domain;
-http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; v8; wasi
+http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; type checking; v8; wasi;
+writing declaration files
 
 npm: ... init, but for yarn init -y; access; adduser; bugs; deprecate; diff; dist-tag; docs;
 doctor; edit; explain; explore; find-dupes; get; help; hook; installed by name only; link; login;
@@ -119,7 +122,8 @@ sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib; this; tkint
 tracemalloc; turtledemo; UDP in Python; uu; venv; wave; webbrowser; winreg; winsound; xdrlib;
 xmlrpc; zipapp
 
-pip: installed by name only; the question of pip uninstall
+pip: an index that is not an HTTP URL: ...; checking the hashes of ...; installed by name only;
+the question of pip uninstall
 
 apache: htpasswd: that kind of hash; httpd: CustomLog expr=; httpd: logs through a program; httpd:
 ProxyPass to ...; httpd: RewriteCond expr; httpd: sections in so many sections; httpd: the

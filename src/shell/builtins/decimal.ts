@@ -3,6 +3,7 @@
  * read numbers into 80-bit `long double`, the others into `double`; the difference shows in `%.2f` of
  * 2.005. Models glibc's `vfprintf` for %e, %f and %g.
  */
+import { writeFloat64 } from '../../base';
 import { room } from '../memory';
 
 /** A number that is not negative, as a fraction. */
@@ -26,7 +27,7 @@ function roundedQuotient(num: bigint, den: bigint): bigint {
 /** The exact value of a finite double's size. */
 export function fractionOf(value: number): Fraction {
   const view = new DataView(new ArrayBuffer(8));
-  view.setFloat64(0, Math.abs(value));
+  writeFloat64(view, 0, Math.abs(value));
   const bits = view.getBigUint64(0);
   const field = Number(bits >> 52n) & 0x7ff;
   const low = bits & ((1n << 52n) - 1n);

@@ -4,6 +4,7 @@ import { sys, type Sys } from '../../kernel';
 import { countsBytes } from '../exec/locale';
 import { quoteAsh, quoteIfNeeded } from '../exec/quoting';
 import type { OptionName, Shell } from '../exec/shell';
+import { compareText } from '../exec/variables';
 import { printFunction } from '../syntax';
 import { invalidOption, NAME, parseLetters, type Builtin } from './builtin';
 
@@ -196,7 +197,7 @@ export function* listAll(sh: Shell): Sys<number> {
     }
   }
   if (sh.isBash) {
-    for (const [name, body] of [...sh.functions].sort((a, b) => (a[0] < b[0] ? -1 : 1))) {
+    for (const [name, body] of [...sh.functions].sort((a, b) => compareText(a[0], b[0]))) {
       text += printFunction(name, body);
     }
   }

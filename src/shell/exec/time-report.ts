@@ -1,4 +1,5 @@
 /** What `time` tells when its pipeline ends. Models bash `execute_cmd.c: print_formatted_time`. */
+import { powerOfTen } from '../../base';
 import type { Sys } from '../../kernel';
 import type { Shell } from './shell';
 
@@ -31,7 +32,7 @@ export function* reportTime(sh: Shell, style: 'bash' | 'posix', us: number): Sys
 function timeText(us: number, places: number, long: boolean): string {
   const minutes = long ? Math.floor(us / 60e6) : 0;
   const rest = us - minutes * 60e6;
-  const step = 10 ** (6 - places);
+  const step = powerOfTen(6 - places);
   const seconds = ((Math.floor(rest / step) * step) / 1e6).toFixed(places);
   return long ? `${minutes}m${seconds}s` : seconds;
 }

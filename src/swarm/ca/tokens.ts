@@ -3,7 +3,7 @@
  * `manager/encryption` HumanReadableKey).
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, fromBase64, toBase64, type RandomStream } from '../../base';
+import { encodeUtf8, fromBase64, toBase64, toRadix, type RandomStream } from '../../base';
 import { newId } from '../store';
 
 const TOKEN_PREFIX = 'SWMTKN-1-';
@@ -15,7 +15,7 @@ const SECRET_DIGITS = 25;
 export function certificateHash(pem: string): string {
   let number = 0n;
   for (const byte of sha256(encodeUtf8(pem))) number = number * 256n + BigInt(byte);
-  return number.toString(36).padStart(HASH_DIGITS, '0');
+  return toRadix(number, 36).padStart(HASH_DIGITS, '0');
 }
 
 export function newJoinToken(random: RandomStream, certHash: string): string {

@@ -1,4 +1,5 @@
 /** Awk's values: numbers, strings, and input that is a number only if it looks like one. */
+import { toRadix } from '../../base';
 import { formatFloat, room } from '../../shell';
 
 /** Text from the input that looks like a number (POSIX: a numeric string). */
@@ -157,9 +158,7 @@ function convert(
       const number = toNumber(value);
       const whole = Number.isFinite(number) ? BigInt(Math.trunc(number)) : 0n;
       const radix = letter === 'o' ? 8 : letter === 'u' ? 10 : 16;
-      let text = BigInt.asUintN(64, whole)
-        .toString(radix)
-        .padStart(room(precision ?? 0), '0');
+      let text = toRadix(BigInt.asUintN(64, whole), radix).padStart(room(precision ?? 0), '0');
       if (flags.includes('#') && whole !== 0n) text = (radix === 8 ? '0' : '0x') + text;
       return letter === 'X' ? text.toUpperCase() : text;
     }

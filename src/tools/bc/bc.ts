@@ -1,5 +1,5 @@
 /** bc: a calculator without limits. Models Howard's `bc`, which BusyBox and Alpine have. */
-import { wordTable } from '../../base';
+import { HUGE_INTEGERS, isIntegerTooLarge, wordTable } from '../../base';
 import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel';
 import { MemoryExhausted } from '../../shell';
 import { Effort } from '../effort';
@@ -293,6 +293,7 @@ function* runInput(tool: Context, calculator: Calculator, fd: number): Sys<boole
       if (flow === 'quit') return false;
     } catch (error) {
       if (error instanceof Unfinished && line) continue;
+      if (isIntegerTooLarge(error)) yield* tool.notSimulated(`with ${HUGE_INTEGERS}`);
       const isKnown = error instanceof CalculatorFault || error instanceof SyntaxFault;
       if (!isKnown && !(error instanceof Unfinished)) throw error;
       yield* tool.warn(isKnown ? error.message : "bad expression at ''");

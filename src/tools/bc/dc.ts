@@ -1,6 +1,6 @@
 /** dc: a calculator with a stack. Models Howard's `dc`, which BusyBox has. */
 import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel';
-import { decodeUtf8, wordTable } from '../../base';
+import { HUGE_INTEGERS, decodeUtf8, isIntegerTooLarge, wordTable } from '../../base';
 import { Effort } from '../effort';
 import { ToolExit, type Context, type Tool } from '../tool';
 import {
@@ -264,6 +264,7 @@ function* runDc(tool: Context): Sys<number> {
       yield* tool.flush();
     }
   } catch (error) {
+    if (isIntegerTooLarge(error)) yield* tool.notSimulated(`with ${HUGE_INTEGERS}`);
     if (!(error instanceof CalculatorFault)) throw error;
     yield* tool.warn(error.message);
     throw new ToolExit(1);

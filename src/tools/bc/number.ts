@@ -1,4 +1,5 @@
 /** Numbers of bc and dc: as many digits as one wants, cut and never rounded. Models Howard's `bc`, in BusyBox. */
+import { boundedInteger, integerPower } from '../../base';
 import { room } from '../../shell';
 
 /** `units / 10^scale` */
@@ -11,18 +12,21 @@ export class CalculatorFault extends Error {}
 
 export const ZERO: Decimal = { units: 0n, scale: 0 };
 export const ofInteger = (value: number | bigint): Decimal => ({ units: BigInt(value), scale: 0 });
-const power10 = (digits: number) => 10n ** BigInt(room(digits));
+const power10 = (digits: number) => integerPower(10n, BigInt(room(digits)));
 
 /** With more places, or fewer: those are cut. */
 export function withScale(a: Decimal, scale: number): Decimal {
   if (scale === a.scale) return a;
-  if (scale > a.scale) return { units: a.units * power10(scale - a.scale), scale };
+  if (scale > a.scale) return { units: boundedInteger(a.units * power10(scale - a.scale)), scale };
   return { units: a.units / power10(a.scale - scale), scale };
 }
 
 const together = (a: Decimal, b: Decimal, work: (x: bigint, y: bigint) => bigint): Decimal => {
   const scale = Math.max(a.scale, b.scale);
-  return { units: work(withScale(a, scale).units, withScale(b, scale).units), scale };
+  return {
+    units: boundedInteger(work(withScale(a, scale).units, withScale(b, scale).units)),
+    scale,
+  };
 };
 
 export const add = (a: Decimal, b: Decimal) => together(a, b, (x, y) => x + y);
@@ -35,13 +39,14 @@ export function compare(a: Decimal, b: Decimal): number {
 }
 
 export function multiply(a: Decimal, b: Decimal, scale: number): Decimal {
-  const exact = { units: a.units * b.units, scale: a.scale + b.scale };
+  const exact = { units: boundedInteger(a.units * b.units), scale: a.scale + b.scale };
   return withScale(exact, Math.min(exact.scale, Math.max(scale, a.scale, b.scale)));
 }
 
 export function divide(a: Decimal, b: Decimal, scale: number): Decimal {
   if (b.units === 0n) throw new CalculatorFault('divide by zero');
-  const units = (a.units * power10(scale + b.scale)) / (b.units * power10(a.scale));
+  const units =
+    boundedInteger(a.units * power10(scale + b.scale)) / boundedInteger(b.units * power10(a.scale));
   return { units, scale };
 }
 
@@ -54,15 +59,11 @@ export function remainder(a: Decimal, b: Decimal, scale: number): Decimal {
   );
 }
 
-/** bits of the largest power: beyond it is more than the machine would hold. */
-const POWER_BITS = 1 << 22;
-
 export function raise(a: Decimal, b: Decimal, scale: number): Decimal {
   if (b.units % power10(b.scale) !== 0n) throw new CalculatorFault('non integer number');
   const exponent = withScale(b, 0).units;
   const size = exponent < 0n ? -exponent : exponent;
-  room(Math.ceil((Number(size) * a.units.toString(2).length * 8) / POWER_BITS));
-  const exact = { units: a.units ** size, scale: a.scale * Number(size) };
+  const exact = { units: integerPower(a.units, size), scale: a.scale * Number(size) };
   if (exponent < 0n) return divide(ofInteger(1), exact, scale);
   return withScale(exact, Math.min(exact.scale, Math.max(scale, a.scale)));
 }
@@ -91,10 +92,10 @@ export function parseNumber(text: string, base: number): Decimal {
     return BigInt(isLone ? digit : Math.min(digit, base - 1));
   };
   const read = (digits: string) =>
-    [...digits].reduce((sum, ch) => sum * BigInt(base) + valueOf(ch), 0n);
+    [...digits].reduce((sum, ch) => boundedInteger(sum * BigInt(base) + valueOf(ch)), 0n);
   if (part === '') return { units: read(whole), scale: 0 };
   const scale = part.length;
-  const units = (read(whole + part) * power10(scale)) / BigInt(base) ** BigInt(scale);
+  const units = (read(whole + part) * power10(scale)) / integerPower(BigInt(base), BigInt(scale));
   return { units, scale };
 }
 

@@ -1,6 +1,7 @@
 /** What the next commit will hold: `.git/index` in its version 2. Models git 2.39 `read-cache.c`. */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../base';
+import { compareText } from '../../go';
 import { sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { bytesOfId, type Entry } from './objects';
 import type { Repository } from './repository';
@@ -64,7 +65,7 @@ function record(path: string, entry: Entry & Partial<Staged>, stage: number): Ui
 
 export function* writeIndex(repo: Repository, index: ReadonlyMap<string, Staged>): Sys<void> {
   const records: Uint8Array[] = [];
-  for (const [path, entry] of [...index].sort(([a], [b]) => (a < b ? -1 : 1))) {
+  for (const [path, entry] of [...index].sort(([a], [b]) => compareText(a, b))) {
     if (!entry.sides) records.push(record(path, entry, 0));
     for (const [i, side] of (entry.sides ?? []).entries())
       if (side) records.push(record(path, side, i + 1));

@@ -2,6 +2,7 @@
 import { sha1 } from '@noble/hashes/legacy.js';
 import { unzlibSync, zlibSync } from 'fflate';
 import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../base';
+import { compareText } from '../../go';
 import { sys, SysError, type Sys } from '../../kernel';
 import { fatal, type Repository } from './repository';
 
@@ -110,7 +111,7 @@ export function* readTree(repo: Repository, id: string): Sys<Map<string, Entry>>
       else files.push([path, { mode, id: item }]);
     }
   }
-  return new Map(files.sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map(files.sort(([a], [b]) => compareText(a, b)));
 }
 
 const bytesOfId = (id: string) =>
@@ -136,7 +137,7 @@ export function* writeTree(repo: Repository, files: Files): Sys<string> {
   for (const folder of deepest) {
     // A folder is sorted as if its name ended with a slash.
     const key = (item: TreeItem) => (item.mode === '40000' ? `${item.name}/` : item.name);
-    const items = folders.get(folder)!.sort((a, b) => (key(a) < key(b) ? -1 : 1));
+    const items = folders.get(folder)!.sort((a, b) => compareText(key(a), key(b)));
     const parts = items.flatMap((item) => [
       encodeUtf8(`${item.mode} ${item.name}\0`),
       bytesOfId(item.id),

@@ -1,5 +1,6 @@
 /** `git status`. Models git 2.39 `wt-status.c`. */
 import { wordTable } from '../../base';
+import { compareText } from '../../go';
 import { sys, type Sys } from '../../kernel';
 import { relativePath } from '../paths';
 import { withRenames, type Renamed } from './changes';
@@ -200,7 +201,7 @@ export function* printShort(repo: Repository, withBranch: boolean): Sys<void> {
       lines.get(change.path)?.[2] ?? '',
     ]);
   for (const [path] of status.unmerged) lines.set(path, ['U', 'U', '']);
-  for (const [path, [x, y, old]] of [...lines].sort(([a], [b]) => (a < b ? -1 : 1)))
+  for (const [path, [x, y, old]] of [...lines].sort(([a], [b]) => compareText(a, b)))
     yield* tool.print(`${paint('green', x)}${paint('red', y)} ${old}${path}\n`);
   for (const path of status.untracked) yield* tool.print(`${paint('red', '??')} ${path}\n`);
 }

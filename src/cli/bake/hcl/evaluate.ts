@@ -1,6 +1,6 @@
 /** What the expressions of bake files come to, and the variables that they name (docker/buildx `bake/hclparser`). */
 import { Nesting, decodeGoJson } from '../../../base';
-import { goQuote, parseBoolean, splitCsv } from '../../../go';
+import { compareText, goQuote, parseBoolean, splitCsv } from '../../../go';
 import { CliError, notSimulated } from '../../errors';
 import { FUNCTIONS, FunctionFault, LENGTH_MAX, NOT_SIMULATED } from './functions';
 import { HclError, type Block, type Body, type Expression, type HclValue } from './syntax';
@@ -155,7 +155,7 @@ export class Evaluation {
       throw new HclError('Iteration over non-iterable value', why, of.span);
     }
     const entries: readonly (readonly [HclValue, HclValue])[] = isMap(source)
-      ? [...source].toSorted(([one], [other]) => (one < other ? -1 : 1))
+      ? [...source].toSorted(([one], [other]) => compareText(one, other))
       : source.map((each, at) => [at, each] as const);
     const found: (readonly [string, HclValue])[] = [];
     for (const [own, each] of entries) {

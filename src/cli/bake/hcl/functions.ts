@@ -7,6 +7,7 @@ import {
   decodeUtf8,
   encodeUtf8,
   fromBase64,
+  power,
   toBase64,
   toHex,
   wordTable,
@@ -132,7 +133,7 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   not: (value) => !flag(value),
   notequal: (one, other) => !isEqual(one!, other!),
   or: (one, other) => flag(one) || flag(other),
-  pow: ofNumbers((one, other) => one ** other),
+  pow: ofNumbers((one, other) => power(one, other)),
   range: (...values) => {
     const [from, to] =
       values.length > 1 ? [number(values[0]), number(values[1])] : [0, number(values[0])];

@@ -1,5 +1,5 @@
 /** How HCL's values turn into each other (zclconf/go-cty `convert`). */
-import { goJson } from '../../../go';
+import { compareText, goJson } from '../../../go';
 import type { HclValue } from './syntax';
 
 export const isList = (value: HclValue): value is readonly HclValue[] => Array.isArray(value);
@@ -37,7 +37,7 @@ export function isEqual(one: HclValue, other: HclValue): boolean {
 export function toJson(value: HclValue): string {
   if (isList(value)) return `[${value.map(toJson).join(',')}]`;
   if (!isMap(value)) return goJson(value);
-  const entries = [...value].toSorted(([one], [other]) => (one < other ? -1 : 1));
+  const entries = [...value].toSorted(([one], [other]) => compareText(one, other));
   return `{${entries.map(([key, item]) => `${goJson(key)}:${toJson(item)}`).join(',')}}`;
 }
 

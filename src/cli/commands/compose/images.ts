@@ -1,5 +1,5 @@
 /** `docker compose images` (docker/compose: cmd/compose/images.go). */
-import { humanDuration, humanSize } from '../../../go';
+import { compareText, humanDuration, humanSize } from '../../../go';
 import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../api';
 import { get } from '../../client';
 import { listContainers, nameOf, projectFilter, serviceOf } from '../../converge/containers';
@@ -32,7 +32,7 @@ export const composeImages = composeCommand({
       const image = yield* get<Inspected>(`/images/${container.Image}/json`);
       rows.push({ container: nameOf(container), ...splitName(container.Image), image });
     }
-    rows.sort((a, b) => (a.container < b.container ? -1 : 1));
+    rows.sort((a, b) => compareText(a.container, b.container));
     if (flags.bool('quiet')) {
       const ids = new Set(rows.map(({ image }) => image.Id.replace(/^.*:/, '')));
       yield* out([...ids].map((id) => `${id}\n`).join(''));

@@ -4,7 +4,7 @@
  * padding of the last file and the two empty blocks are missing, of which tar complains.
  */
 import { readArchive, withoutEnd } from '../../archive';
-import { type TarEntry, goQuote, writeTar } from '../../../go';
+import { compareText, goQuote, writeTar, type TarEntry } from '../../../go';
 import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../../../base';
 import { SysError, sys, type Sys } from '../../../kernel';
 import type { Command } from '../../command';
@@ -27,7 +27,7 @@ function entry(name: string, mode: number, data: Uint8Array | undefined): TarEnt
 }
 
 function packed(meta: ContextMeta, tls: TlsMaterial | undefined): Uint8Array {
-  const files = Object.entries(tls ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));
+  const files = Object.entries(tls ?? {}).sort(([a], [b]) => compareText(a, b));
   const entries = [
     entry('meta.json', 0o644, encodeUtf8(JSON.stringify(meta))),
     entry('tls', 0o700, undefined),

@@ -1,4 +1,5 @@
 /** Rows of BuildKit's cache in `docker system df -v` (docker/cli: formatter/buildcache.go). */
+import { parseDate } from '../../../base';
 import { humanSize } from '../../../go';
 import type { Columns } from '../../format/formatter';
 import { ago } from '../../format/text';
@@ -14,7 +15,7 @@ export interface CacheRow {
   readonly UsageCount: number;
 }
 
-const seconds = (text: string) => Date.parse(text) / 1000;
+const seconds = (text: string) => parseDate(text) / 1000;
 
 export const cacheColumns: Columns<{ readonly row: CacheRow; readonly now: number }> = {
   type: '*formatter.buildCacheContext',

@@ -1,4 +1,5 @@
 /** `docker version`. */
+import { parseDate } from '../../../base';
 import { templateOf } from '../../format/list-format';
 import { type GoObject, Template, TemplateError } from '../../../go';
 import type { Command } from '../../command';
@@ -57,7 +58,7 @@ ${inRelease(CLIENT_IS_EXPERIMENTAL) ? ' Experimental:      true\n' : ''}`;
 
 /** `2026-05-07T21:09:36.000000000+00:00` as `Thu May  7 21:09:36 2026`. */
 function reformatDate(text: string): string {
-  const ms = Date.parse(text.replace(/(\.\d{3})\d+/, '$1'));
+  const ms = parseDate(text);
   if (Number.isNaN(ms)) return text;
   const [day, date, month, year, time] = new Date(ms).toUTCString().replace(',', '').split(' ');
   return `${day!} ${month!} ${String(Number(date)).padStart(2)} ${time!} ${year!}`;

@@ -17,6 +17,7 @@ import {
   down,
   type Descent,
 } from '../../../base';
+import { compareText } from '../../../go';
 import type { FileSystem, Inode } from '../../../kernel';
 import { BuildFailure } from '../dockerfile/failure';
 import { readAll, walkIn, type Found } from '../dockerfile/source';
@@ -170,7 +171,7 @@ function* mergedTree(fs: UnionFs, inode: Inode, known: Map<number, LayerNode>): 
   const own = { type, mode, uid, gid, mtimeUs };
   const children = new Map<string, LayerNode>();
   if (type === 'dir')
-    for (const { name } of [...fs.entries(inode)].sort((a, b) => (a.name < b.name ? -1 : 1))) {
+    for (const { name } of [...fs.entries(inode)].sort((a, b) => compareText(a.name, b.name))) {
       const child = fs.lookup(inode, name);
       if (child) children.set(name, yield* down(mergedTree(fs, child, known)));
     }

@@ -3,6 +3,7 @@
  * `builder/dockerfile/dispatchers.go`, `internals.go`, `containerbackend.go`).
  */
 import { isApiError, type ApiError, type ImageReference } from '../../../api';
+import { parseDate } from '../../../base';
 import type { StreamReader } from '../../containers/attach';
 import type { Container } from '../../containers/container';
 import { createContainer } from '../../containers/create';
@@ -260,7 +261,7 @@ export class StepRunner {
   sourceDownloaded(url: string, answer: HttpAnswer | ApiError): StepResult {
     if ('message' in answer) throw new BuildFailure(`ADD failed: ${answer.message}`);
     const name = /^https?:\/\/[^/?#]*([^?#]*)/.exec(url)![1]!.split('/').at(-1)!;
-    const modified = Date.parse(answer.headers['last-modified'] ?? '');
+    const modified = parseDate(answer.headers['last-modified'] ?? '');
     const file = {
       ...({ type: 'file', mode: 0o600, uid: 0, gid: 0, data: answer.body } as const),
       mtimeUs: Number.isNaN(modified) ? 0 : modified * 1000,

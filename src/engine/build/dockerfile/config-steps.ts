@@ -5,7 +5,7 @@
 import { parseSignal } from '../../containers/signal-names';
 import { BuildFailure } from './failure';
 import { goQuoteHealth } from './health-text';
-import { goList, goQuoteList, joinPath } from '../../../go';
+import { compareText, goList, goQuoteList, joinPath } from '../../../go';
 import type { CommandLine, Instruction, Pair } from './instructions';
 import { parsePortSpecs } from './ports';
 import type { StageState } from './state';
@@ -135,7 +135,7 @@ function expose({ config }: StageState, words: readonly string[], expander: Expa
   const ports = { ...config.ExposedPorts };
   for (const port of parsePortSpecs(specs)) ports[port] = {};
   config.ExposedPorts = Object.fromEntries(
-    Object.entries(ports).sort(([a], [b]) => (a < b ? -1 : 1)),
+    Object.entries(ports).sort(([a], [b]) => compareText(a, b)),
   );
   return `EXPOSE ${specs.join(' ')}`;
 }
@@ -146,7 +146,9 @@ function addVolumes({ config }: StageState, paths: readonly string[]): string {
     if (path === '') throw new BuildFailure('VOLUME specified can not be an empty string');
     volumes[path] = {};
   }
-  config.Volumes = Object.fromEntries(Object.entries(volumes).sort(([a], [b]) => (a < b ? -1 : 1)));
+  config.Volumes = Object.fromEntries(
+    Object.entries(volumes).sort(([a], [b]) => compareText(a, b)),
+  );
   return `VOLUME ${goList(paths)}`;
 }
 

@@ -1,4 +1,5 @@
 /** `RUN --mount` (buildkit `instructions/commands_runmount.go: parseMount`), read while parsing. */
+import { fromRadix } from '../../../base';
 import { splitCsv } from '../../../go';
 import { BuildFailure } from './failure';
 
@@ -96,7 +97,7 @@ function refuse({ type, from, source, target, id, sharing, mode, uid, gid }: Dra
 }
 
 function parseNumber(text: string, key: string, base: number): number {
-  const value = (base === 8 ? /^[0-7]+$/ : /^\d+$/).test(text) ? parseInt(text, base) : Infinity;
+  const value = (base === 8 ? /^[0-7]+$/ : /^\d+$/).test(text) ? fromRadix(text, base) : Infinity;
   if (value >= 2 ** 32) throw new BuildFailure(`invalid value ${text} for ${key}`);
   return value;
 }

@@ -1,4 +1,5 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
+import { compareText } from '../../../go';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { err, makeFolder, optionsOf, refuse } from '../../builders/stand-in';
 import { binaryOf, isProcessor } from '../binary';
@@ -127,7 +128,7 @@ function* foldersBelow(folder: string): Sys<string[]> {
   const found = [folder];
   const entries = yield* sys.attemptExcept(sys.readdir(folder), 'EINTR');
   if (entries instanceof SysError) return [];
-  for (const { name, type } of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1)))
+  for (const { name, type } of entries.toSorted((a, b) => compareText(a.name, b.name)))
     if (type === 'dir' && !/^(?:[._].*|testdata|vendor|node_modules)$/.test(name))
       found.push(...(yield* foldersBelow(`${folder}/${name}`)));
   return found;

@@ -1,4 +1,5 @@
 /** Finds modules, packages and their files as Go's own command does (`cmd/go/internal/modload`). */
+import { compareText } from '../../../go';
 import { SysError, sys, type Sys } from '../../../kernel';
 import { isOfModule, libraryPackage } from '../library-texts';
 import type { PackageText } from '../program';
@@ -111,7 +112,7 @@ export function* readFolder(folder: string, tags: readonly string[] = []): Sys<F
   const cwd = yield* sys.getcwd();
   const files: { name: string; path: string; text: string }[] = [];
   const tests: { name: string; path: string; text: string }[] = [];
-  for (const { name, type } of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
+  for (const { name, type } of entries.toSorted((a, b) => compareText(a.name, b.name))) {
     if (type === 'dir' || !name.endsWith('.go') || /^[._]/.test(name)) continue;
     const place = join(path, name);
     const plain = (yield* readIfThere(place)) ?? '';

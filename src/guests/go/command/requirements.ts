@@ -1,6 +1,7 @@
 /** `go get` and `go mod tidy`: which modules `go.mod` asks for (`cmd/go/internal/modget`, `modload`). */
 import { encodeUtf8, toBase64 } from '../../../base';
 import { sha256Hex } from '../../../content';
+import { compareText } from '../../../go';
 import { SysError, sys, type Sys } from '../../../kernel';
 import { err } from '../../builders/stand-in';
 import { isOfModule } from '../library-texts';
@@ -81,7 +82,7 @@ function* require(module: Module, wanted: readonly Wanted[]): Sys<void> {
     all.set(name, version);
   }
   const lines = [...all]
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => compareText(a, b))
     .map(([name, more]) => `\t${name} ${more}`);
   const head = rest.join('\n').trimEnd();
   const block =

@@ -2,6 +2,7 @@
  * `fmt`: verbs and values. Methods of the program's own (`Error`, `String`) cannot be called from here: a first pass
  * answers which values have one, the library calls them, and a second pass puts their answers in.
  */
+import { toRadix } from '../../../base';
 import { goQuote, goQuoteRune } from '../../../go';
 import { keyOrder } from './order';
 import { formatFloat } from './floats';
@@ -232,7 +233,7 @@ export class Printer {
     const size = isNegative ? -value : value;
     const sign = isNegative ? '-' : plus && verb !== 'v' ? '+' : space ? ' ' : '';
     const digits = (base: number, prefix = '') => {
-      const text = size.toString(base).padStart(precision ?? 0, '0');
+      const text = toRadix(size, base).padStart(precision ?? 0, '0');
       return this.number(
         sign,
         prefix + text,

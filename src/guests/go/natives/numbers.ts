@@ -1,5 +1,12 @@
 /** Of `math` and `sort`. */
-import { arcTangent, bytesOfText, squareRoot, textOfBytes } from '../../../base';
+import {
+  arcTangent,
+  bytesOfText,
+  squareRoot,
+  textOfBytes,
+  writeFloat32,
+  writeFloat64,
+} from '../../../base';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { sha256Hex } from '../../../content';
@@ -77,7 +84,7 @@ export const NUMBERS: Readonly<Record<string, Native>> = {
   'math.special': { plain: (_vm: Vm, which: number) => (which === 0 ? NaN : which * Infinity) },
   'math.Float64bits': {
     plain: (_vm: Vm, x: number) => {
-      view.setFloat64(0, x);
+      writeFloat64(view, 0, x);
       return narrow(view.getBigUint64(0));
     },
   },
@@ -89,7 +96,7 @@ export const NUMBERS: Readonly<Record<string, Native>> = {
   },
   'math.Float32bits': {
     plain: (_vm: Vm, x: number) => {
-      view.setFloat32(0, x);
+      writeFloat32(view, 0, x);
       return view.getUint32(0);
     },
   },

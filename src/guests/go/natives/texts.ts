@@ -1,4 +1,5 @@
 /** Of `strings`, `strconv` and `unicode`. */
+import { fromRadix, toRadix } from '../../../base';
 import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../go';
 import type { Native } from '../native';
 import { formatFloat } from './floats';
@@ -81,7 +82,7 @@ function parseWhole(
   let value = 0n;
   const radix = BigInt(base);
   for (const letter of digits) {
-    const digit = parseInt(letter, 36);
+    const digit = fromRadix(letter, 36);
     if (!(digit < base)) return wrong('syntax');
     value = value * radix + BigInt(digit);
   }
@@ -171,10 +172,10 @@ export const TEXTS: Readonly<Record<string, Native>> = {
     plain: (_vm: Vm, text: string, bits: number) => parseDecimal(text, bits),
   },
   'strconv.formatInt': {
-    plain: (_vm: Vm, value: number | bigint, base: number) => value.toString(base),
+    plain: (_vm: Vm, value: number | bigint, base: number) => toRadix(value, base),
   },
   'strconv.formatUint': {
-    plain: (_vm: Vm, value: number | bigint, base: number) => value.toString(base),
+    plain: (_vm: Vm, value: number | bigint, base: number) => toRadix(value, base),
   },
   'strconv.formatFloat': {
     plain: (_vm: Vm, value: number, verb: number, precision: number, bits: number) =>

@@ -1,5 +1,5 @@
 /** Date (ECMA-262, 21.4) in a machine whose time zone is UTC and whose language is English. */
-import { DAYS, MONTHS } from '../../../base';
+import { DAYS, MONTHS, parseDate } from '../../../base';
 import { sys, type Sys } from '../../../kernel';
 import { numberOf, toPrimitive } from '../conversions';
 import { fail } from '../fault';
@@ -14,40 +14,6 @@ const timeOf = (v: Value): number =>
   v instanceof JsDate ? v.time : fail('TypeError', 'this is not a Date object.');
 const dateOf = (v: Value): Date => new Date(timeOf(v));
 const two = (n: number) => String(n).padStart(2, '0');
-
-/** ISO 8601, and what `toString`, `toUTCString` and English texts look like. */
-export function parseDate(text: string): number {
-  const iso =
-    /^([+-]\d{6}|\d{4})(?:-(\d\d)(?:-(\d\d))?)?(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?\s*(Z|[+-]\d\d:?\d\d)?)?$/.exec(
-      text.trim(),
-    );
-  if (iso) {
-    const [, year, month = '1', day = '1', h = '0', m = '0', s = '0', part = '0', zone] = iso;
-    const ms = Math.floor(Number(`0.${part}`) * 1000);
-    const fields = [+month, +day, +h, +m, +s] as const;
-    if (fields[0] > 12 || fields[1] > 31 || fields[2] > 24 || fields[3] > 59 || fields[4] > 59)
-      return NaN;
-    return (
-      Date.UTC(+year!, fields[0] - 1, fields[1], fields[2], fields[3], fields[4], ms) - offset(zone)
-    );
-  }
-  const month = MONTHS.findIndex((name) => new RegExp(`\\b${name.slice(0, 3)}`, 'i').test(text));
-  const slashes = /^(\d{1,2})\/(\d{1,2})\/(\d{4})/.exec(text.trim());
-  const year = slashes?.[3] ?? /\b(\d{4})\b/.exec(text)?.[1];
-  const day = slashes?.[2] ?? /\b(\d{1,2})\b(?!:)/.exec(text)?.[1];
-  if ((month < 0 && !slashes) || year === undefined || day === undefined) return NaN;
-  const [, h = '0', m = '0', s = '0', half] =
-    /(\d{1,2}):(\d\d)(?::(\d\d))?\s*([AP]M)?/i.exec(text) ?? [];
-  const hours = half === undefined ? +h : (+h % 12) + (half.toUpperCase() === 'PM' ? 12 : 0);
-  const zone = /(?:GMT|UTC)?([+-]\d\d:?\d\d)/.exec(text)?.[1];
-  return Date.UTC(+year, slashes ? +slashes[1]! - 1 : month, +day, hours, +m, +s) - offset(zone);
-}
-
-function offset(zone: string | undefined): number {
-  if (zone === undefined || zone === 'Z') return 0;
-  const [, sign, hours, minutes] = /([+-])(\d\d):?(\d\d)/.exec(zone)!;
-  return (sign === '-' ? -1 : 1) * (+hours! * 60 + +minutes!) * 60_000;
-}
 
 const dayText = (d: Date) =>
   `${DAYS[d.getUTCDay()]!.slice(0, 3)} ${MONTHS[d.getUTCMonth()]!.slice(0, 3)} ${two(d.getUTCDate())} ${String(d.getUTCFullYear()).padStart(4, '0')}`;

@@ -2,11 +2,14 @@
 import {
   arcTangent,
   cosine,
+  expectBits,
   exponential,
+  fromRadix,
   logarithm,
   power,
   sine,
   squareRoot,
+  toRadix,
   wordTable,
 } from '../../../base';
 import type { Sys } from '../../../kernel';
@@ -43,7 +46,7 @@ function radixOf(v: Value): number {
 
 const NUMBER = natives({
   'toString/1': (_vm, v, [radix]) => {
-    return self(v).toString(radixOf(radix));
+    return toRadix(self(v), radixOf(radix));
   },
   'valueOf/0': (_vm, v) => self(v),
   'toFixed/1': (_vm, v, [count]) => self(v).toFixed(digits(count, 'toFixed', 0)),
@@ -67,7 +70,7 @@ const GLOBALS = natives(
   {
     *'parseInt/2'(vm, _self, [v, radix]) {
       const text = typeof v === 'number' ? String(v) : String(yield* toPrimitive(vm, v, 'string'));
-      return parseInt(text, radix === undefined ? undefined : yield* numberOf(vm, radix));
+      return fromRadix(text, radix === undefined ? 0 : yield* numberOf(vm, radix));
     },
     *'parseFloat/1'(vm, _self, [v]) {
       return parseFloat(String(yield* toPrimitive(vm, v, 'string')));
@@ -187,7 +190,7 @@ function bigint(self_: Value, name: string): bigint {
   return fail('TypeError', `BigInt.prototype.${name} requires that 'this' be a BigInt`);
 }
 const BIGINT = natives({
-  'toString/0': (_vm, v, [radix]) => bigint(v, 'toString').toString(radixOf(radix)),
+  'toString/0': (_vm, v, [radix]) => toRadix(bigint(v, 'toString'), radixOf(radix)),
   'valueOf/0': (_vm, v) => bigint(v, 'valueOf'),
 });
 
@@ -197,6 +200,7 @@ function* cutBits(vm: Vm, [bits, v]: readonly Value[], signed: boolean): Sys<Val
   if (count < 0 || count > Number.MAX_SAFE_INTEGER)
     fail('RangeError', 'Invalid value: not (convertible to) a safe integer');
   const n = toBigInt(yield* toPrimitive(vm, v, 'number'));
+  if (!signed && n < 0n) expectBits(count);
   return signed ? BigInt.asIntN(count, n) : BigInt.asUintN(count, n);
 }
 const BIGINT_STATICS = natives(

@@ -3,9 +3,10 @@ import { LinearRegExp } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
 import { textOf } from '../conversions';
-import { Fault, fail } from '../fault';
+import { fail } from '../fault';
 import { arrayOf } from '../iteration';
 import { install, native, natives, protoFor, type } from '../realm';
+import { regExpError } from '../regexp-errors';
 import {
   JsIterator,
   JsObject,
@@ -17,7 +18,7 @@ import {
 } from '../values';
 import type { Vm } from '../vm';
 
-function hostOf(re: JsRegExp, flags = re.flags): RegExp {
+function hostOf(re: Pick<JsRegExp, 'source' | 'flags'>, flags = re.flags): RegExp {
   if (nestsTooDeeply(re.source))
     fail(
       'SyntaxError',
@@ -25,8 +26,8 @@ function hostOf(re: JsRegExp, flags = re.flags): RegExp {
     );
   try {
     return new LinearRegExp(re.source, flags);
-  } catch (error) {
-    throw new Fault('SyntaxError', (error as Error).message);
+  } catch {
+    return fail('SyntaxError', regExpError(re.source, flags));
   }
 }
 
@@ -198,13 +199,13 @@ function* makeRegExp(
       ? ''
       : yield* textOf(vm, pattern);
   const letters = flags === undefined ? (isPattern ? pattern.flags : '') : yield* textOf(vm, flags);
-  const made = new JsRegExp(
+  // The error quotes the pattern and the flags as they were given.
+  hostOf({ source, flags: letters });
+  return new JsRegExp(
     protoFor(vm, newTarget, 'RegExp'),
     source === '' ? '(?:)' : source.replace(/(\\.)|\//g, (all, escaped) => (escaped ? all : '\\/')),
     [...letters].sort().join(''),
   );
-  hostOf(made);
-  return made;
 }
 
 export function installRegExps(vm: Vm): void {

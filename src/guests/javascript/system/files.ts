@@ -1,5 +1,6 @@
 /** Files for Node's library: one function a system call, as `process.binding('fs')` has them. */
 import { decodeUtf8, encodeUtf8, wordTable } from '../../../base';
+import { compareText } from '../../../go';
 import { SysError, sys, type FileStat, type OpenFlags, type Sys } from '../../../kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
@@ -134,7 +135,7 @@ export const FILES = natives(
     *readdir(vm, _self, [v]) {
       const path = text(v);
       const entries = yield* attempt(vm, 'scandir', [path], () => sys.readdir(path));
-      const sorted = [...entries].sort((a, b) => (a.name < b.name ? -1 : 1));
+      const sorted = [...entries].sort((a, b) => compareText(a.name, b.name));
       return arrayOf(
         vm,
         sorted.flatMap(({ name, type }) => [name, type]),

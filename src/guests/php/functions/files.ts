@@ -1,5 +1,5 @@
 /** Files, streams, and pages of other servers. */
-import { bytesOfText, textOfBytes } from '../../../base';
+import { bytesOfText, textOfBytes, toRadix } from '../../../base';
 import { sys, SysError, type Sys } from '../../../kernel';
 import { NotSimulated } from '../errors';
 import { fromBytes, toBytes } from '../texts';
@@ -313,7 +313,7 @@ export const FILES = define({
   },
   'realpath/1': function* (php, [x]) { return (yield* isKind(x!)) ? ((yield* php.locate(textOf(x!))) ?? false) : false; }, // prettier-ignore
   'tempnam/2': (php, [folder, prefix]) =>
-    `${textOf(folder!)}/${textOf(prefix!)}${php.chance().toString(36).slice(0, 6)}`,
+    `${textOf(folder!)}/${textOf(prefix!)}${toRadix(php.chance(), 36).slice(0, 6)}`,
   sys_get_temp_dir: () => '/tmp',
   getcwd: function* () { return toBytes(yield* sys.getcwd()); }, // prettier-ignore
   'chdir/1': function* (php, [x]) { return yield* tried(php, 'chdir', x!, sys.chdir(fromBytes(textOf(x!)))); }, // prettier-ignore

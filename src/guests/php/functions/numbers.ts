@@ -1,5 +1,5 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, cosine, sine, squareRoot } from '../../../base';
+import { arcTangent, cosine, fromRadix, sine, squareRoot } from '../../../base';
 import { exp, log, log10, log2 } from '../../interpreter/precise';
 import { dated, timeIn } from '../dates';
 import { arithmetic } from '../operators';
@@ -111,7 +111,7 @@ export const NUMBERS = define({
   'intval/1': (_p, [x, base = 10]) =>
     base === 10 || typeof x !== 'string'
       ? wholeOf(x!)
-      : parseInt(x, wholeOf(base) || (x.startsWith('0x') ? 16 : 10)) || 0,
+      : fromRadix(x, wholeOf(base) || (x.startsWith('0x') ? 16 : 10)) || 0,
   'floatval/1 doubleval/1': (_p, [x]) => new Float(plainNumber(x!)),
   'strval/1': function* (php, [x]) {
     return yield* php.text(x!);

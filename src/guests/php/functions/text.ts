@@ -1,5 +1,13 @@
 /** Functions for texts. */
-import { fromBase64, textOfBytes, toBase64, bytesOfText } from '../../../base';
+import {
+  bytesOfText,
+  fromBase64,
+  fromRadix,
+  powerOfTen,
+  textOfBytes,
+  toBase64,
+  toRadix,
+} from '../../../base';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { hmac } from '@noble/hashes/hmac.js';
@@ -153,7 +161,7 @@ export function rounding(n: number, digits: number): number {
     const rounded = Math.round(Number(`${mantissa}e${Number(power) + digits}`));
     return Math.sign(n) * Number(`${rounded}e${-digits}`) || 0;
   }
-  const unit = 10 ** -digits;
+  const unit = powerOfTen(-digits);
   return Math.sign(n) * Math.round(Math.abs(n) / unit) * unit || 0;
 }
 
@@ -359,7 +367,7 @@ export const TEXTS = define({
   decbin: (_p, [n]) => wholeOf(n!).toString(2),
   bindec: (_p, [s]) => parseInt(textOf(s!), 2) || 0,
   'base_convert/3': (_p, [s, from, to]) =>
-    parseInt(textOf(s!), wholeOf(from!)).toString(wholeOf(to!)),
+    toRadix(fromRadix(textOf(s!), wholeOf(from!)), wholeOf(to!)),
   bin2hex: (_p, [s]) => hex(bytesOfText(textOf(s!))),
   hex2bin: (_p, [s]) => textOf(s!).replace(/../g, (two) => String.fromCharCode(parseInt(two, 16))),
   base64_encode: (_p, [s]) => toBase64(bytesOfText(textOf(s!))),

@@ -1,6 +1,6 @@
 /** Native halves of struct, zlib and gzip: floats as bytes, and compression. */
 import { deflateSync, gunzipSync, gzipSync, inflateSync, unzlibSync, zlibSync } from 'fflate';
-import { bunzip2, bzip2, unxz, xz } from '../../../base';
+import { bunzip2, bzip2, unxz, writeFloat32, writeFloat64, xz } from '../../../base';
 import { natives } from '../builtins';
 import { bytesOf, raised } from '../classes';
 import { NATIVE_MODULES } from '../importing';
@@ -39,9 +39,9 @@ NATIVE_MODULES.set(
           const x = (value as PyFloat).value;
           const bytes = new Uint8Array(size as number);
           const view = new DataView(bytes.buffer);
-          if (size === 8) view.setFloat64(0, x);
+          if (size === 8) writeFloat64(view, 0, x);
           else if (size === 4) {
-            view.setFloat32(0, x);
+            writeFloat32(view, 0, x);
             if (Number.isFinite(x) && !Number.isFinite(view.getFloat32(0)))
               throw raised('OverflowError', 'float too large to pack with f format');
           } else view.setUint16(0, halfOf(x));

@@ -1,5 +1,6 @@
 /** The module json: CPython's separators, escapes, and words for what cannot be read. */
 import { wordTable } from '../../../base';
+import { compareText } from '../../../go';
 import type { Sys } from '../../../kernel';
 import { getAttribute, isWork } from '../attributes';
 import { natives } from '../builtins';
@@ -100,7 +101,7 @@ function* encodeParts(vm: Vm, value: Value, v: Value, style: Style, depth: numbe
   if (v instanceof PyDict) {
     let pairs = [...v.entries.values()];
     if (style.sort)
-      pairs = pairs.sort(([a], [b]) => (String(a as string) < String(b as string) ? -1 : 1));
+      pairs = pairs.sort(([a], [b]) => compareText(String(a as string), String(b as string)));
     const items: string[] = [];
     for (const [key, item] of pairs) {
       const name = quote(yield* keyText(vm, key), style.ascii);

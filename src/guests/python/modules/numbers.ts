@@ -1,7 +1,7 @@
 /** The modules math and random (the Mersenne Twister of CPython, so that seeds give its numbers). */
 import { sha512 } from '@noble/hashes/sha2.js';
 import { encodeUtf8, hexOf } from '../bytes-text';
-import { arcTangent, cosine, sine, wordTable } from '../../../base';
+import { arcTangent, cosine, power, sine, wordTable } from '../../../base';
 import { sys, type Sys } from '../../../kernel';
 import { arithmetic, root, toFloat, wholeOf } from '../arithmetic';
 import { natives } from '../builtins';
@@ -59,7 +59,7 @@ const OF_SEQUENCES: Record<string, Native> = wordTable({
   },
   *dist(vm, [a, b]): Sys<Value> {
     const to = (yield* collect(vm, b!)).map(real);
-    const squares = (yield* collect(vm, a!)).map((x, i) => (real(x) - to[i]!) ** 2);
+    const squares = (yield* collect(vm, a!)).map((x, i) => power(real(x) - to[i]!, 2));
     return float(root(squares.reduce((sum, each) => sum + each, 0)));
   },
 });

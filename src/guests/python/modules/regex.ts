@@ -3,7 +3,7 @@
  * conditional groups that do not ask for an optional one just before them, which are refused. Possessive
  * matches and atomic groups give back what they took.
  */
-import { LinearRegExp, wordTable } from '../../../base';
+import { LinearRegExp, portable, wordTable } from '../../../base';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
 import type { Sys } from '../../../kernel';
 import { natives } from '../builtins';
@@ -156,10 +156,10 @@ function translate(source: string, flags: number, wide = false): RegExp {
     .replace(/\\_/g, '_');
   if (nestsTooDeeply(text)) throw raised('RecursionError', 'maximum recursion depth exceeded');
   try {
-    return new RegExp(text, letters);
+    return new RegExp(portable(text), letters);
   } catch {
     try {
-      return new RegExp(text, letters.replace('u', ''));
+      return new RegExp(portable(text), letters.replace('u', ''));
     } catch {
       throw new Raised(makeException(ERROR, complaint(source)));
     }

@@ -1,6 +1,13 @@
 /** Integers of any size, and floats (`numeric.c`). */
-import { power, squareRoot } from '../../../base';
-import { cos, exp, log, log10, log2, pow, sin, tan } from '../../interpreter/precise';
+import {
+  HUGE_INTEGERS,
+  INTEGER_BITS_MAX,
+  integerPower,
+  isHugeInteger,
+  squareRoot,
+  toRadix,
+} from '../../../base';
+import { cos, exp, log, log10, log2, realPower, sin, tan } from '../../interpreter/precise';
 import { NotSimulated } from '../errors';
 import type { Interpreter } from '../interpreter';
 import { Float, isInteger, type Native, type Value } from '../values';
@@ -9,10 +16,10 @@ import { natives } from './table';
 type Integer = number | bigint;
 type Numeric = Integer | Float;
 
-const BITS_MAX = 1 << 20;
-
-export const integerOf = (value: bigint): Integer =>
-  Number.isSafeInteger(Number(value)) ? Number(value) : value;
+export function integerOf(value: bigint): Integer {
+  if (isHugeInteger(value)) throw new NotSimulated(HUGE_INTEGERS);
+  return Number.isSafeInteger(Number(value)) ? Number(value) : value;
+}
 const plain = (value: Numeric) => (value instanceof Float ? value.value : value);
 const isNumeric = (value: Value | undefined): value is Numeric =>
   isInteger(value) || value instanceof Float;
@@ -28,7 +35,7 @@ function numeric(ruby: Interpreter, self: Numeric, other: Value = null): Numeric
 }
 
 function bounded(bits: number): void {
-  if (bits > BITS_MAX) throw new NotSimulated('numbers of more than a million bits');
+  if (bits > INTEGER_BITS_MAX) throw new NotSimulated(HUGE_INTEGERS);
 }
 const bitsOf = (value: bigint) => value.toString(16).length * 4;
 
@@ -83,11 +90,11 @@ const SHARED: Record<string, Native<Numeric>> = {
   ),
   '% modulo': arithmetic((a, b) => (a % b !== 0 && a < 0 !== b < 0 ? (a % b) + b : a % b), modulo),
   '** pow': arithmetic(
-    (a, b) => (a > 0 ? pow(a, b) : undefined) ?? power(a, b),
+    realPower,
     (a, b) => {
       if (b < 0n) throw new NotSimulated('rational numbers');
       bounded(bitsOf(a) * Number(b));
-      return a ** b;
+      return integerPower(a, b);
     },
     false,
   ),
@@ -118,7 +125,7 @@ const INTEGER = natives<Integer>('Integer', {
   'to_s inspect'(self, [given = 10], ruby) {
     const radix = ruby.integer(given);
     if (radix < 2 || radix > 36) ruby.fail('ArgumentError', `invalid radix ${radix}`);
-    return ruby.text(self.toString(radix));
+    return ruby.text(toRadix(self, radix));
   },
   chr(self, [encoding], ruby) {
     if (self < 0 || self > (encoding ? 0x10ffff : 255))

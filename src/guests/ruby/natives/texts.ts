@@ -1,7 +1,7 @@
 /** What texts need of the host; the library makes the rest of it (`string.c`). */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { fromBase64, textOfBytes, toBase64, toHex } from '../../../base';
+import { fromBase64, fromRadix, textOfBytes, toBase64, toHex } from '../../../base';
 import { appended, bytesOf, charactersOf, recode } from '../encodings';
 import type { Interpreter } from '../interpreter';
 import { Float, isTrue, Text, type Native, type Value } from '../values';
@@ -102,8 +102,8 @@ const STRING = natives<Text>('String', {
     )!;
     let value = 0n;
     for (const digit of digits.replace(/(?<=[^_])_(?=[^_])/g, '')) {
-      if (Number.isNaN(parseInt(digit, radix))) break;
-      value = value * BigInt(radix) + BigInt(parseInt(digit, radix));
+      if (Number.isNaN(fromRadix(digit, radix))) break;
+      value = value * BigInt(radix) + BigInt(fromRadix(digit, radix));
     }
     return integerOf(sign === '-' ? -value : value);
   },

@@ -3,6 +3,7 @@
  * with `HTMLTable` a table. Differs: there are no icons.
  */
 import { encodeUtf8 } from '../../../base';
+import { compareText } from '../../../go';
 import { sys, type Sys } from '../../../kernel';
 import { refusal } from './access';
 import { doctype, escaped, signature, type Page } from './pages';
@@ -66,7 +67,7 @@ function orderOf(args: string): Order {
 
 function inOrder(entries: readonly Entry[], { key, isDown }: Order, options: readonly string[]) {
   const name = (one: Entry) => (options.includes('ignorecase') ? one.name.toLowerCase() : one.name);
-  const byName = (a: Entry, b: Entry) => (name(a) < name(b) ? -1 : 1);
+  const byName = (a: Entry, b: Entry) => compareText(name(a), name(b));
   const value = (one: Entry) =>
     key === 'M' ? one.mtimeUs : key === 'S' && !one.isFolder ? one.size : 0;
   return [...entries].sort((a, b) => {

@@ -1,5 +1,5 @@
 /** Lua's own functions, as far as Redis gives them to scripts. */
-import { logarithm, squareRoot } from '../../../base';
+import { fromRadix, logarithm, squareRoot } from '../../../base';
 import { LuaError } from './parser';
 import {
   Table,
@@ -217,7 +217,7 @@ function tables(machine: Machine): Table {
         if (typeof a !== typeof b) fail(line, `attempt to compare ${typeOf(a)} with ${typeOf(b)}`);
         return (a as number) < (b as number);
       };
-      table.list.sort((a, b) => (isBefore(a, b) ? -1 : isBefore(b, a) ? 1 : 0));
+      mergeSorted(table.list, isBefore).forEach((item, i) => (table.list[i] = item));
       return [];
     },
     getn: own('getn', 't', ([table]) => (table as Table).length),
@@ -279,7 +279,7 @@ export function addLibrary(machine: Machine, random: () => number): void {
     tostring: own('tostring', '', ([value = null]) => textOf(value)),
     tonumber: own('tonumber', '', ([value = null, base]) => {
       if (base === undefined || base === null) return numberOf(value) ?? null;
-      const parsed = parseInt(textOf(value), number(base));
+      const parsed = fromRadix(textOf(value), number(base));
       return Number.isNaN(parsed) ? null : parsed;
     }),
     select: (args) => {
@@ -306,4 +306,17 @@ export function addLibrary(machine: Machine, random: () => number): void {
     },
   };
   for (const [name, value] of Object.entries(all)) globals.set(name, value);
+}
+
+/** The engine's own sort would show the script its order of comparisons, which differs between browsers. */
+function mergeSorted(items: readonly Value[], isBefore: (a: Value, b: Value) => boolean): Value[] {
+  if (items.length < 2) return [...items];
+  const left = mergeSorted(items.slice(0, items.length >> 1), isBefore);
+  const right = mergeSorted(items.slice(items.length >> 1), isBefore);
+  let [i, j] = [0, 0];
+  return items.map(() =>
+    i === left.length || (j < right.length && isBefore(right[j]!, left[i]!))
+      ? right[j++]!
+      : left[i++]!,
+  );
 }

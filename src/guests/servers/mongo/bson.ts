@@ -5,7 +5,7 @@
  * Knowingly different: a whole number is an integer, also one that came as a double; decimals of 128 bits and
  * scripts are refused.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../base';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex, writeFloat64 } from '../../../base';
 import { isDoc, notSimulated, own, type Doc, type Value } from './values';
 
 export const fromHex = (text: string) =>
@@ -146,7 +146,7 @@ const ZERO = new Uint8Array(1);
 const cstring = (text: string) => [encodeUtf8(text), ZERO];
 
 const double = (value: number) =>
-  [0x01, [numbers(8, (view) => view.setFloat64(0, value, true))]] as const;
+  [0x01, [numbers(8, (view) => writeFloat64(view, 0, value, true))]] as const;
 
 /** The type and the bytes of a value. */
 function encoded(value: Value, depth: number): readonly [number, readonly Uint8Array[]] {

@@ -1,5 +1,13 @@
 /** Expressions of aggregations: `{ $multiply: ['$price', '$count'] }`. */
-import { encodeUtf8, logarithm, power, squareRoot, wordTable } from '../../../base';
+import {
+  encodeUtf8,
+  logarithm,
+  parseDate,
+  power,
+  powerOfTen,
+  squareRoot,
+  wordTable,
+} from '../../../base';
 import {
   MongoError,
   badValue,
@@ -10,12 +18,13 @@ import {
   isSpecial,
   notSimulated,
   own,
+  patternOf,
   stepsOf,
   typeName,
   withField,
+  wordOf,
   type Doc,
   type Value,
-  wordOf,
 } from './values';
 
 type Given = Value | undefined;
@@ -24,6 +33,12 @@ type Run = (args: readonly Given[]) => Given;
 const isOn = (value: Given) =>
   value !== undefined && value !== null && value !== false && value !== 0;
 const isNone = (value: Given) => value === undefined || value === null;
+
+/** Rounds at a decimal place. Negative powers of ten are inexact, so it scales by positive ones only. */
+function atPlace(value: number, places: number, round: (value: number) => number): number {
+  const scale = powerOfTen(Math.abs(Math.trunc(places)));
+  return places < 0 ? round(value / scale) * scale : round(value * scale) / scale;
+}
 
 /** The value at a path; of documents in a list, a list of theirs. */
 function at(value: Given, steps: readonly string[], from = 0): Given {
@@ -133,14 +148,14 @@ const RUNS: Readonly<Record<string, Run>> = wordTable({
   $sqrt: numbers('$sqrt', (a) => squareRoot(a!)),
   $ln: numbers('$ln', (a) => logarithm(a!)),
   $pow: numbers('$pow', (a, b) => power(a!, b!)),
-  $trunc: numbers('$trunc', (a, places = 0) => Math.trunc(a! * 10 ** places) / 10 ** places),
-  // To the even one where it stands in the middle.
-  $round: numbers('$round', (a, places = 0) => {
-    const value = a! * 10 ** places;
-    const near = Math.round(value);
-    const isMiddle = Math.abs(value % 1) === 0.5 && near % 2 !== 0;
-    return (isMiddle ? near - 1 : near) / 10 ** places;
-  }),
+  $trunc: numbers('$trunc', (a, places = 0) => atPlace(a!, places, Math.trunc)),
+  // Halves go to the even neighbor.
+  $round: numbers('$round', (a, places = 0) =>
+    atPlace(a!, places, (value) => {
+      const near = Math.round(value);
+      return Math.abs(value % 1) === 0.5 && near % 2 !== 0 ? near - 1 : near;
+    }),
+  ),
   $concat: texts((...all) => all.join('')),
   $toUpper: ([text]) => (isNone(text) ? '' : textOf(text).toUpperCase()),
   $toLower: ([text]) => (isNone(text) ? '' : textOf(text).toLowerCase()),
@@ -200,7 +215,7 @@ const RUNS: Readonly<Record<string, Run>> = wordTable({
   $toDouble: ([value]) => (isNone(value) ? null : Number(value)),
   $toBool: ([value]) => (isNone(value) ? null : isOn(value)),
   $toDate: ([value]) =>
-    isNone(value) ? null : { $date: dateOf(value) ?? Date.parse(textOf(value)) },
+    isNone(value) ? null : { $date: dateOf(value) ?? parseDate(textOf(value)) },
   $toObjectId: texts((text) => ({ $oid: text })),
   $year: ofDate((date) => date.getUTCFullYear()),
   $month: ofDate((date) => date.getUTCMonth() + 1),
@@ -308,7 +323,7 @@ function form(
       const source = isSpecial(pattern) ? pattern['$regex'] : pattern;
       const options = isSpecial(pattern) ? pattern['$options'] : part('options');
       return {
-        value: new RegExp(textOf(source), textOf(options ?? '')).test(
+        value: patternOf(textOf(source), textOf(options ?? '')).test(
           textOf(run(part('input') ?? null)),
         ),
       };

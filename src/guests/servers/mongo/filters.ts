@@ -9,12 +9,13 @@ import {
   isSpecial,
   notSimulated,
   own,
+  patternOf,
   reached,
   stepsOf,
   typeName,
+  wordOf,
   type Doc,
   type Value,
-  wordOf,
 } from './values';
 
 const isList = (value: Value | undefined): value is readonly Value[] => Array.isArray(value);
@@ -68,12 +69,7 @@ function isMatch(value: Value | undefined, wanted: Doc): boolean {
   const source = wanted['$regex']!;
   const text = isSpecial(source) ? wordOf(source['$regex']) : wordOf(source);
   const options = wordOf(wanted['$options'] ?? (isSpecial(source) ? source['$options'] : '') ?? '');
-  if (typeof value !== 'string') return false;
-  try {
-    return new RegExp(text, options.replace(/[^imsu]/g, '')).test(value);
-  } catch {
-    throw badValue(`Regular expression is invalid: ${text}`);
-  }
+  return typeof value === 'string' && patternOf(text, options).test(value);
 }
 
 /** Only values of one kind are before or behind each other. */

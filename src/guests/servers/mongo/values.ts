@@ -1,6 +1,7 @@
 /**
  * Documents of MongoDB as plain data: what JSON lacks stands in it as `{ $oid }`, `{ $date }` and `{ $regex }`.
  */
+import { portable } from '../../../base';
 
 export type Value = null | boolean | number | string | readonly Value[] | Doc;
 export interface Doc {
@@ -145,4 +146,12 @@ export function withField(doc: Doc, name: string, value: Value): Doc {
     ...{ value, enumerable: true, writable: true, configurable: true },
   });
   return next;
+}
+
+export function patternOf(source: string, options: string): RegExp {
+  try {
+    return new RegExp(portable(source), options.replace(/[^imsu]/g, ''));
+  } catch {
+    throw badValue(`Regular expression is invalid: ${source}`);
+  }
 }

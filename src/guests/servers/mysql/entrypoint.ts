@@ -2,6 +2,7 @@
  * `docker-entrypoint.sh` of the mysql and mariadb images: the first start makes the databases, runs what
  * lies in /docker-entrypoint-initdb.d by a server that only the container reaches, then starts the real one.
  */
+import { toRadix } from '../../../base';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
 import { fileEnv } from '../file-env';
 import { findUser } from '../gosu';
@@ -104,7 +105,7 @@ function* initialize(
   yield* note('Temporary server started.');
   let password = settings.get('ROOT_PASSWORD')!;
   if (isRandom) {
-    password = [...(yield* sys.random(16))].map((byte) => byte.toString(36)).join('');
+    password = [...(yield* sys.random(16))].map((byte) => toRadix(byte, 36)).join('');
     yield* note(`GENERATED ROOT PASSWORD: ${password}`);
   }
   const database = settings.get('DATABASE')!;

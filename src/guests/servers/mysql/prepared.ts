@@ -4,6 +4,7 @@
  *
  * Knowingly different: what columns a statement will have is only told with its rows.
  */
+import { writeFloat32, writeFloat64 } from '../../../base';
 import { readLexeme } from '../sql/lexer';
 import { unpacked } from '../socket-server';
 import { Fields, int, packet, string, takePacket } from './packets';
@@ -142,8 +143,8 @@ function valueInBytes(value: string, kind: number): string {
   }
   if (kind === TYPE.double || kind === TYPE.float) {
     const view = new DataView(new ArrayBuffer(kind === TYPE.float ? 4 : 8));
-    if (kind === TYPE.float) view.setFloat32(0, Number(value), true);
-    else view.setFloat64(0, Number(value), true);
+    if (kind === TYPE.float) writeFloat32(view, 0, Number(value), true);
+    else writeFloat64(view, 0, Number(value), true);
     return String.fromCharCode(...new Uint8Array(view.buffer));
   }
   const parts = value.match(/\d+/g)?.map(Number) ?? [];

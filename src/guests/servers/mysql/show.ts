@@ -1,4 +1,5 @@
 /** SHOW and DESCRIBE. */
+import { compareText } from '../../../go';
 import type { Cluster } from '../sql/cluster';
 import { databaseNamed } from '../sql/cluster';
 import { entry, type Database, type Key, type Table } from '../sql/database';
@@ -85,7 +86,7 @@ export function shown(what: string, scene: Scene): ResultSet {
         'Variable_name,Value',
         Object.entries(scene.variables)
           .filter(([name]) => name.startsWith('@@') && fits(name.slice(2)))
-          .sort(([a], [b]) => (a < b ? -1 : 1))
+          .sort(([a], [b]) => compareText(a, b))
           .map(([name, value]) => [name.slice(2), switched(name, value)]),
       );
     default:
@@ -145,7 +146,7 @@ function tables(
     ...Object.keys(own.tables).map((name) => [name, 'BASE TABLE'] as const),
     ...Object.keys(own.views).map((name) => [name, 'VIEW'] as const),
   ];
-  const rows = all.filter(([name]) => fits(name)).sort(([a], [b]) => (a < b ? -1 : 1));
+  const rows = all.filter(([name]) => fits(name)).sort(([a], [b]) => compareText(a, b));
   const title = named(`Tables_in_${place}`);
   return isFull
     ? result(`${title},Table_type`, rows)

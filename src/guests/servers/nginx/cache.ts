@@ -2,6 +2,7 @@
  * `proxy_cache` (`ngx_http_file_cache.c`). Differs: a worker keeps the answers in its memory, not in files
  * below `proxy_cache_path`.
  */
+import { parseDate } from '../../../base';
 import type { Answered } from '../upstream';
 import type { CacheRules } from './settings';
 import { fillIn, type Visit } from './visit';
@@ -64,6 +65,6 @@ function lifeUs({ validUs, ignored }: CacheRules, answer: Answered, visit: Visit
     if (age) return Number(age[1]) * 1e6;
   }
   const expires = header('expires');
-  if (expires !== undefined) return Math.max(0, (Date.parse(expires) || 0) * 1000 - visit.unixUs);
+  if (expires !== undefined) return Math.max(0, (parseDate(expires) || 0) * 1000 - visit.unixUs);
   return validUs[String(answer.status)] ?? validUs['any'] ?? 0;
 }

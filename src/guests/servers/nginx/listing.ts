@@ -1,5 +1,6 @@
 /** `autoindex`: what lies in a folder, as `ngx_http_autoindex_module.c` writes it. */
 import { encodeUtf8, MONTH_NAMES } from '../../../base';
+import { compareText } from '../../../go';
 import { sys, type Sys } from '../../../kernel';
 
 const NAME_WIDTH = 50;
@@ -47,7 +48,7 @@ export function* folderPage(
   }
   // Folders come first.
   lines.sort((a, b) =>
-    a.isFolder === b.isFolder ? (a.name < b.name ? -1 : 1) : a.isFolder ? -1 : 1,
+    a.isFolder === b.isFolder ? compareText(a.name, b.name) : a.isFolder ? -1 : 1,
   );
   const title = `Index of ${escaped(uri)}`;
   return encodeUtf8(

@@ -1,5 +1,6 @@
 /** What psql's backslash commands ask of the server. The real one is asked by queries of its catalogue. */
 import { wordTable } from '../../../base';
+import { compareText } from '../../../go';
 import { databaseNamed, type Cluster } from '../sql/cluster';
 import { entry, type Database, type Routine } from '../sql/database';
 import { quoteName } from '../sql/functions-text';
@@ -109,7 +110,7 @@ function relations(
   const hasTable = letters.includes('i');
   const hasMethod = /[tmi]/.test(letters);
   const rows = all
-    .sort((a, b) => (split(a.name).join('\0') < split(b.name).join('\0') ? -1 : 1))
+    .sort((a, b) => compareText(split(a.name).join('\0'), split(b.name).join('\0')))
     .map(({ name, type, table = '', letter }): SqlValue[] => {
       const [schema, bare] = split(name);
       const of = letter === 'i' ? table : name;
@@ -271,7 +272,7 @@ const kindOfRoutine = ({ kind, returns }: Routine) =>
 function routines({ cluster, own, pattern, isLong }: About): Shown {
   const rows = Object.entries(own.routines)
     .filter(([name]) => fits(pattern, name))
-    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .sort(([a], [b]) => compareText(a, b))
     .flatMap(([name, all]) =>
       all.map((routine) => {
         const { result, args } = signature(routine, own);
@@ -304,7 +305,7 @@ function routines({ cluster, own, pattern, isLong }: About): Shown {
 function privileges({ cluster, own, pattern }: About): Shown {
   const rows = allRelations(own)
     .filter(({ letter, name }) => letter !== 'i' && fits(pattern, name))
-    .sort((a, b) => (split(a.name).join('\0') < split(b.name).join('\0') ? -1 : 1))
+    .sort((a, b) => compareText(split(a.name).join('\0'), split(b.name).join('\0')))
     .map(({ name, type, letter }) => {
       const owner = entry(own.owners, name) ?? firstRole(cluster);
       const kind = letter === 's' ? 'SEQUENCE' : 'TABLE';

@@ -1,5 +1,6 @@
 /** `\d NAME`: columns, and lines about keys, references, parts and triggers under them. */
 import { wordTable } from '../../../base';
+import { compareText } from '../../../go';
 import { deparsed } from '../sql/deparse';
 import { deparsedQuery } from '../sql/deparse-query';
 import {
@@ -127,7 +128,7 @@ function expression(source: string, scope: Scope): string {
 }
 
 const byName = (a: { readonly name: string }, b: { readonly name: string }) =>
-  a.name < b.name ? -1 : 1;
+  compareText(a.name, b.name);
 
 export const checkText = (source: string, table: Table, database: Database) =>
   `CHECK (${shownText(source, scopeOf(table, database))})`;

@@ -1,4 +1,5 @@
 /** Sorted sets: members with scores, of equal score in the order of their bytes. */
+import { compareText } from '../../../go';
 import { Dict } from './dict';
 import { drawn } from './hashes';
 import { scanned } from './keys';
@@ -32,7 +33,7 @@ const orders = new WeakMap<Scores, readonly Member[]>();
 export function sorted(scores: Scores): readonly Member[] {
   let found = orders.get(scores);
   if (!found) {
-    found = scores.entries().sort(([a, x], [b, y]) => (x === y ? (a < b ? -1 : 1) : x - y));
+    found = scores.entries().sort(([a, x], [b, y]) => (x === y ? compareText(a, b) : x - y));
     orders.set(scores, found);
   }
   return found;

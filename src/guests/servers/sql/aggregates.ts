@@ -1,5 +1,5 @@
 /** Functions of many rows. Each takes one value after another, so that a window may ask in between. */
-import { squareRoot, wordTable } from '../../../base';
+import { power, squareRoot, wordTable } from '../../../base';
 import { isNumber, kindOf } from './kinds';
 import { textOf } from './text-of';
 import { comparerOf, compareNumbers, numberOf } from './comparison';
@@ -192,7 +192,7 @@ const spread: Maker = ({ name, type, work }) => {
   const floating = () => {
     const numbers = values.map(numberOf);
     const mean = numbers.reduce((sum, value) => sum + value, 0) / numbers.length;
-    const squares = numbers.reduce((sum, value) => sum + (value - mean) ** 2, 0);
+    const squares = numbers.reduce((sum, value) => sum + power(value - mean, 2), 0);
     const variance = squares / (numbers.length - Number(isSample));
     return isRoot ? squareRoot(variance) : variance;
   };
@@ -229,8 +229,8 @@ const correlation: Maker = () => {
       const [a, b] = [mean(0), mean(1)];
       let [xx, yy, xy] = [0, 0, 0];
       for (const [y, x] of pairs) {
-        yy += (y - a) ** 2;
-        xx += (x - b) ** 2;
+        yy += power(y - a, 2);
+        xx += power(x - b, 2);
         xy += (y - a) * (x - b);
       }
       return xx === 0 || yy === 0 ? null : xy / squareRoot(xx * yy);

@@ -4,6 +4,7 @@
  * Knowingly different: nothing runs by this plan. Joins are taken in the order in which they were written, and
  * costs of joins are near the real ones, not the same.
  */
+import { power } from '../../../base';
 import { deparsed } from './deparse';
 import { entry, keyOf, type Database } from './database';
 import { compile } from './compile';
@@ -264,7 +265,7 @@ class Planner {
 
   private groups(rows: number, columns: number): number {
     if (columns < 2) return Math.min(200, rows);
-    return clamped(Math.min(200 ** columns, Math.max(rows / 10, Math.min(200, rows))));
+    return clamped(Math.min(power(200, columns), Math.max(rows / 10, Math.min(200, rows))));
   }
 
   private grouped(

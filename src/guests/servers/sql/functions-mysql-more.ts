@@ -1,5 +1,5 @@
 /** Functions that MySQL alone has: JSON, numbers in other bases, times, addresses. */
-import { encodeUtf8, wordTable } from '../../../base';
+import { encodeUtf8, fromRadix, toRadix, wordTable } from '../../../base';
 import { entry } from './database';
 import { fieldOf, instantOf, instantText } from './dates';
 import { numberOf } from './comparison';
@@ -86,7 +86,7 @@ const week: SqlFunction = {
 };
 
 const based = (base: number): SqlFunction =>
-  ofTexts(1, 1, ([value = '']) => Math.trunc(Number(value) || 0).toString(base));
+  ofTexts(1, 1, ([value = '']) => toRadix(Math.trunc(Number(value) || 0), base));
 
 const jsonValue = (type: string, value: SqlValue): unknown =>
   type === 'json' ? readJson(textOf(value)) : value;
@@ -186,9 +186,9 @@ export const MORE_MYSQL_FUNCTIONS: Functions = {
     'integer',
   ),
   conv: ofTexts(3, 3, ([text = '', from, to]) => {
-    const value = parseInt(text, Math.min(36, Math.max(2, Number(from))));
+    const value = fromRadix(text, Math.min(36, Math.max(2, Number(from))));
     const base = Math.min(36, Math.max(2, Math.abs(Number(to))));
-    return Number.isNaN(value) ? '0' : value.toString(base).toUpperCase();
+    return Number.isNaN(value) ? '0' : toRadix(value, base).toUpperCase();
   }),
   ...{ bin: based(2), oct: based(8) },
   inet_aton: ofTexts(

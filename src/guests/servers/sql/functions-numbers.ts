@@ -1,5 +1,14 @@
 /** PostgreSQL's functions of numbers: exact where their arguments are. */
-import { arcTangent, cosine, exponential, logarithm, power, sine, squareRoot } from '../../../base';
+import {
+  arcTangent,
+  cosine,
+  exponential,
+  logarithm,
+  power,
+  powerOfTen,
+  sine,
+  squareRoot,
+} from '../../../base';
 import { compareNumbers, numberOf } from './comparison';
 import { calculate, compareDecimals, rounded, truncated } from './decimal';
 import {
@@ -101,7 +110,7 @@ const cube = (x: number) => {
   // One step of Newton's, and a whole root where there is one.
   const root = near - (near * near * near - Math.abs(x)) / (3 * near * near);
   const whole = Math.round(root);
-  return Math.sign(x) * (whole ** 3 === Math.abs(x) ? whole : root);
+  return Math.sign(x) * (power(whole, 3) === Math.abs(x) ? whole : root);
 };
 
 const lengthIn = (x: number, low: number, high: number, count: number) =>
@@ -178,5 +187,5 @@ export const NUMBER_FUNCTIONS: Functions = {
 function tenth(x: number): number {
   const value = refuseLogarithm(x) / logarithm(10);
   const whole = Math.round(value);
-  return 10 ** whole === x ? whole : value;
+  return powerOfTen(whole) === x ? whole : value;
 }

@@ -2,6 +2,7 @@
  * JSON with its numbers and its order as they were written: PostgreSQL's `json` keeps the text, `jsonb` a form
  * of its own, and parts of both are cut out of the text.
  */
+import { compareText } from '../../../go';
 import { textOf } from './text-of';
 import { SqlError, said } from './errors';
 import { flatItems, listItems } from './lists';
@@ -133,7 +134,7 @@ const quoted = (text: string) => JSON.stringify(text);
 /** Fields as jsonb has them: each once, short names first. */
 export function fieldsOf({ fields = [] }: JsonNode): (readonly [string, JsonNode])[] {
   const last = new Map(fields);
-  return [...last].sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1));
+  return [...last].sort(([a], [b]) => a.length - b.length || compareText(a, b));
 }
 
 export function jsonbText(node: JsonNode): string {

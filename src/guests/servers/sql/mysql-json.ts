@@ -1,4 +1,5 @@
 /** JSON as MySQL writes it, and parts of it. */
+import { compareText } from '../../../go';
 import { SqlError } from './errors';
 import { readJson } from './json';
 
@@ -7,7 +8,7 @@ export function jsonText(value: unknown, depth = 0): string {
   if (depth > 200) throw new SqlError('too-deep', '');
   if (Array.isArray(value)) return `[${value.map((item) => jsonText(item, depth + 1)).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const keys = Object.keys(value).sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
+  const keys = Object.keys(value).sort((a, b) => a.length - b.length || compareText(a, b));
   const fields = keys.map(
     (key) =>
       `${JSON.stringify(key)}: ${jsonText((value as Record<string, unknown>)[key], depth + 1)}`,

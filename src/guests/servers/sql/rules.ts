@@ -4,6 +4,7 @@
  *
  * Knowingly different: the real server rewrites the statement, and says how many rows its last part has changed.
  */
+import { compareText } from '../../../go';
 import {
   entry,
   keyOf,
@@ -32,7 +33,7 @@ export function createRule(statement: Of<'create-rule'>, work: Work): void {
   setRules(
     work,
     name,
-    [...others, rule].sort((a, b) => (a.name < b.name ? -1 : 1)),
+    [...others, rule].sort((a, b) => compareText(a.name, b.name)),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Triggers: functions that are called when rows change. */
+import { compareText } from '../../../go';
 import { compile } from './compile';
 import { entry, keyOf, tableNamed, withTable, type Row, type Table } from './database';
 import { notSimulated, said } from './errors';
@@ -21,7 +22,7 @@ export function createTrigger(statement: Of<'create-trigger'>, work: Work): void
   const others = (table.triggers ?? []).filter((own) => own.name !== trigger.name);
   if (!replaces && others.length < (table.triggers ?? []).length)
     throw said('42710', `trigger "${trigger.name}" for relation "${name}" already exists`);
-  const triggers = [...others, trigger].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const triggers = [...others, trigger].sort((a, b) => compareText(a.name, b.name));
   work.database = withTable(work.database, name, { ...table, triggers });
 }
 

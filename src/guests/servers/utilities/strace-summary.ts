@@ -1,4 +1,5 @@
 /** The table of `strace -c` (`count.c`). */
+import { compareText } from '../../../go';
 
 export interface Count {
   calls: number;
@@ -20,7 +21,7 @@ const RULE = '------ ----------- ----------- --------- --------- ---------------
 
 export function summaryText(counts: Counts, order: keyof Count | 'name'): string {
   const rows = Object.entries(counts).sort(([a, ofA], [b, ofB]) =>
-    order === 'name' ? (a < b ? -1 : 1) : ofB[order] - ofA[order],
+    order === 'name' ? compareText(a, b) : ofB[order] - ofA[order],
   );
   if (rows.length === 0) return '';
   const sum = (key: keyof Count) => rows.reduce((total, [, count]) => total + count[key], 0);

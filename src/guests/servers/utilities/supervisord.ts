@@ -3,6 +3,7 @@
  * Knowingly different: no supervisorctl, groups, events or several processes of one program; logs are not rotated.
  */
 import { SECOND_US } from '../../../base';
+import { compareText } from '../../../go';
 import {
   SysError,
   sys,
@@ -216,6 +217,6 @@ export function* supervisord(start: ProcessStart): Sys<number> {
   const rank = ({ section }: Child) => Number(section['priority'] ?? 999);
   return yield* supervise(
     own,
-    children.sort((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1)),
+    children.sort((a, b) => rank(a) - rank(b) || compareText(a.name, b.name)),
   );
 }

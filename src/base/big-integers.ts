@@ -1,0 +1,63 @@
+/**
+ * The size limit of integers in guest programs. Firefox and Safari refuse a BigInt of more than 2^20 bits and V8
+ * does not, so every engine gets the same limit, a little below that.
+ */
+export const INTEGER_BITS_MAX = 1_000_000;
+
+/** Completes "not simulated: ". */
+export const HUGE_INTEGERS = 'integers of more than a million bits';
+
+class IntegerTooLarge extends RangeError {
+  constructor() {
+    super(HUGE_INTEGERS);
+  }
+}
+
+/** True for the limit here and for the engine's own, so that it makes no difference which one is hit first. */
+export const isIntegerTooLarge = (error: unknown): boolean =>
+  error instanceof IntegerTooLarge ||
+  (error instanceof Error && /BigInt.* (?:too (?:big|large)|size exceeded)/.test(error.message));
+
+let limits: readonly [bigint, bigint] | undefined;
+
+export function isHugeInteger(n: bigint): boolean {
+  limits ??= [-(1n << BigInt(INTEGER_BITS_MAX)), 1n << BigInt(INTEGER_BITS_MAX)];
+  return n <= limits[0] || n >= limits[1];
+}
+
+/** Returns `n`, or throws if it is over the limit. */
+export function boundedInteger(n: bigint): bigint {
+  if (isHugeInteger(n)) throw new IntegerTooLarge();
+  return n;
+}
+
+/** Throws before an operation whose result would have at least this many bits. */
+export function expectBits(count: number | bigint): void {
+  if (count > INTEGER_BITS_MAX) throw new IntegerTooLarge();
+}
+
+export const bitLength = (n: bigint): number =>
+  n === 0n ? 0 : (n < 0n ? -n : n).toString(2).length;
+
+/** `base ** exponent`, for an exponent that is not negative. */
+export function integerPower(base: bigint, exponent: bigint): bigint {
+  if (exponent === 0n) return 1n;
+  if (base >= -1n && base <= 1n) return exponent % 2n === 0n ? base * base : base;
+  expectBits(BigInt(bitLength(base) - 1) * exponent);
+  return boundedInteger(base ** exponent);
+}
+
+/** `n << count` */
+export function shiftLeft(n: bigint, count: bigint): bigint {
+  if (n === 0n) return n;
+  expectBits(count);
+  return boundedInteger(n << count);
+}
+
+/** `BigInt(text)`. Engines refuse long texts in different ways, so the digits are counted first. */
+export function parseBigInt(text: string): bigint {
+  const [, prefix = '', digits = ''] = /^\s*[+-]?(0[box])?0*(\w*)/i.exec(text) ?? [];
+  const bitsPerDigit = { '0b': 1, '0o': 3, '0x': 4 }[prefix.toLowerCase()] ?? 3.32;
+  expectBits((digits.length - 1) * bitsPerDigit);
+  return boundedInteger(BigInt(text));
+}
