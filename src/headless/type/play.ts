@@ -3,6 +3,7 @@
  * simulator's own code was contained on the way unless the text says so.
  */
 import { takeFaults } from '../../base';
+import type { SavedRun } from '../../sim';
 import { writeStep, type Conversation, type Settings, type Step } from './conversation';
 import { allFit, difference, renewed } from './expected';
 import { DEFAULTS, Player } from './player';
@@ -13,6 +14,7 @@ export interface Outcome {
   readonly failures: readonly string[];
   /** The conversation as it went, with the wildcards that still fit. */
   readonly text: string;
+  readonly run: SavedRun;
 }
 
 export interface PlayOptions {
@@ -84,5 +86,5 @@ export async function playConversation(
     text.push(writeStep(part, fits ? part.below : renewed(part.below, lines)));
   }
   failures.push(...faults());
-  return { passed, failures, text: `${text.join('\n')}\n` };
+  return { passed, failures, text: `${text.join('\n')}\n`, run: player.cluster.save() };
 }

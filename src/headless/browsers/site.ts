@@ -1,0 +1,56 @@
+/** The test page, built from today's sources and served on loopback. */
+import { EventEmitter, once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { build, preview, type Plugin } from 'vite';
+import type { Report } from './page';
+
+export interface Site {
+  /** A URL that leads to the link. The link itself may be too long for a command line. */
+  readonly url: string;
+  readonly nextReport: () => Promise<Report>;
+  readonly close: () => Promise<void>;
+}
+
+/** `link` starts with `#run=`, and `machines` is the name of today's simulator build. */
+export async function serveLink(link: string, machines: string, outDir: string): Promise<Site> {
+  const config = {
+    root: import.meta.dirname,
+    publicDir: join(import.meta.dirname, '../../../public'),
+    configFile: false,
+    logLevel: 'error',
+    base: './',
+  } as const;
+  await build({
+    ...config,
+    define: { DRYDOCK_MACHINES: JSON.stringify(machines) },
+    worker: { format: 'es' },
+    build: { outDir, target: 'es2022' },
+  });
+  const target = JSON.stringify(`./${link}`);
+  writeFileSync(join(outDir, 'open.html'), `<script>location.replace(${target})</script>`);
+
+  const reports = new EventEmitter();
+  const receive: Plugin = {
+    name: 'drydock-report',
+    configurePreviewServer({ middlewares }) {
+      middlewares.use('/report', (request, response) => {
+        void json(request)
+          .catch((error: unknown) => ({ error: String(error) }))
+          .then((report) => response.end(() => reports.emit('report', report)));
+      });
+    },
+  };
+  const server = await preview({
+    ...config,
+    plugins: [receive],
+    build: { outDir },
+    preview: { host: '127.0.0.1', port: 0 },
+  });
+  return {
+    url: `${server.resolvedUrls!.local[0]!}open.html`,
+    nextReport: async () => (await once(reports, 'report'))[0] as Report,
+    close: () => server.close(),
+  };
+}
