@@ -17,10 +17,15 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
   406: 'Not Acceptable',
   409: 'Conflict',
   413: 'Request Entity Too Large',
+  429: 'Too Many Requests',
   500: 'Internal Server Error',
   501: 'Not Implemented',
+  502: 'Bad Gateway',
   503: 'Service Unavailable',
+  504: 'Gateway Timeout',
 };
+
+export const reasonPhrase = (status: number): string => STATUS_TEXTS[status] ?? '';
 
 /** A head with its empty line. `extra` are the lines that the server adds behind the handler's. */
 export function answerHead({ status, headers }: ApiHead, extra: readonly string[] = []): string {

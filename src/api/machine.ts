@@ -169,6 +169,8 @@ export interface FetchJob {
   readonly fetch: readonly string[];
   /** Kinds of content, as in HTTP's header. */
   readonly accept: string;
+  /** Older simulator builds leave this to the content type. */
+  readonly as?: 'text' | 'bytes';
 }
 export type FetchAnswer = Fetched | Missing;
 
@@ -180,8 +182,10 @@ export interface Fetched extends KeptAnswer {
 export interface FetchedFile {
   /** Of HTTP; 0 where nobody answered. */
   readonly status: number;
-  /** A text where the content is one. */
   readonly data: string | Uint8Array;
+  readonly contentType?: string;
+  /** The final URL, if the request was redirected. */
+  readonly url?: string;
 }
 
 /** In the order of the names. */

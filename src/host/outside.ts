@@ -1,54 +1,80 @@
 /**
- * Asks registries of packages for machines: only those whose origins somebody has allowed, without cookies.
- * What leads to another place is not followed.
+ * Requests to package registries on behalf of nodes: only to origins that somebody has allowed, and without
+ * credentials. A redirect is followed if its target is allowed too.
  */
-import type { FetchedFile } from '../api';
+import type { FetchJob, FetchedFile, Missing } from '../api';
 import type { Ask } from './questions';
 
 export { packsOfPage } from './page-packs';
 export type { Ask };
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
+const REDIRECTS_MAX = 20;
+const REDIRECTS = [301, 302, 303, 307, 308];
+const NO_ANSWER: FetchedFile = { status: 0, data: '' };
+
+type MayAsk = (origin: string) => boolean | Promise<boolean>;
 
 /** `mayAsk`: whether somebody has allowed that origin. */
 export const fetchWhere =
-  (mayAsk: (origin: string) => boolean | Promise<boolean>): Ask =>
+  (mayAsk: MayAsk): Ask =>
   async (job) => {
     if ('packs' in job) return undefined;
-    const { fetch: addresses, accept } = job;
-    for (const origin of new Set(addresses.map(originOf)))
-      if (origin === undefined || !(await mayAsk(origin)))
-        return { isKept: true, missing: origin ?? addresses[0]!, why: 'it was not allowed' };
-    const fetched = await Promise.all(addresses.map((address) => fetchOne(address, accept)));
-    return { isKept: true, fetched };
+    for (const address of job.fetch) {
+      const refusal = await refusalOf(address, mayAsk);
+      if (refusal) return refusal;
+    }
+    const all = await Promise.all(job.fetch.map((address) => follow(address, job, mayAsk)));
+    const fetched = all.filter((each) => 'status' in each);
+    return all.find((each) => 'missing' in each) ?? { isKept: true, fetched };
   };
 
-function originOf(address: string): string | undefined {
+async function refusalOf(address: string, mayAsk: MayAsk): Promise<Missing | undefined> {
   const url = URL.canParse(address) ? new URL(address) : undefined;
-  return url && /^https?:$/.test(url.protocol) ? url.origin : undefined;
+  const origin = url && /^https?:$/.test(url.protocol) ? url.origin : undefined;
+  if (origin !== undefined && (await mayAsk(origin))) return undefined;
+  return { isKept: true, missing: origin ?? address, why: 'it was not allowed' };
 }
 
-async function fetchOne(address: string, accept: string): Promise<FetchedFile> {
-  const signal = AbortSignal.timeout(PATIENCE_MS);
-  try {
-    const answer = await fetch(address, {
-      headers: { accept },
-      credentials: 'omit',
-      redirect: 'error',
-      signal,
-    });
-    const isText = /json|text/.test(answer.headers.get('content-type') ?? '');
-    const data = isText ? slim(await answer.text()) : new Uint8Array(await answer.arrayBuffer());
-    return { status: answer.status, data };
-  } catch {
-    return { status: 0, data: '' };
+async function follow(
+  first: string,
+  job: FetchJob,
+  mayAsk: MayAsk,
+): Promise<FetchedFile | Missing> {
+  let url = first;
+  for (let count = 0; count <= REDIRECTS_MAX; count++) {
+    const answer = await fetchOnce(url, job).catch(() => NO_ANSWER);
+    if (typeof answer !== 'string') return url === first ? answer : { ...answer, url };
+    url = answer;
+    const refusal = await refusalOf(url, mayAsk);
+    if (refusal) return { ...refusal, why: `${first} redirects there, and ${refusal.why}` };
   }
+  return NO_ANSWER;
+}
+
+/** The response, or the URL that it redirects to. */
+async function fetchOnce(url: string, { accept, as }: FetchJob): Promise<FetchedFile | string> {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  const options = { headers: { accept }, credentials: 'omit', signal } as const;
+  let response = await fetch(url, { ...options, redirect: 'manual' });
+  // A browser reveals a redirect's target only by going there. The body is not read until that is allowed.
+  if (response.type === 'opaqueredirect') response = await fetch(url, options);
+  const { status, headers, redirected } = response;
+  const location = REDIRECTS.includes(status) ? headers.get('location') : null;
+  if (redirected || location !== null) {
+    await response.body?.cancel();
+    return new URL(location ?? response.url, url).href;
+  }
+  const contentType = headers.get('content-type') ?? '';
+  const isText = as === undefined ? /json|text/.test(contentType) : as === 'text';
+  const data = isText ? slim(await response.text()) : new Uint8Array(await response.arrayBuffer());
+  return { status, data, contentType };
 }
 
 /** What npm reads of a version. */
 const READ = [
   ...['dependencies', 'optionalDependencies', 'peerDependencies', 'peerDependenciesMeta', 'bin'],
-  ...['engines', 'deprecated', 'license', 'tarball', 'integrity'],
+  ...['engines', 'deprecated', 'license', 'tarball', 'integrity', 'shasum'],
 ];
 
 /** The run keeps what comes, and of a known package npm's registry tells megabytes. */

@@ -21,10 +21,10 @@ export function* report({ lines }: NpmError): Sys<void> {
   yield* sys.write(2, `${text}\nnpm ERR! A complete log of this run can be found in: ${log}\n`);
 }
 
-export const notFound = (name: string, range: string): NpmError =>
+export const notFound = (name: string, range: string, registry = ''): NpmError =>
   new NpmError([
     'code E404',
-    `404 Not Found - GET /${name.replace('/', '%2f')}`,
+    `404 Not Found - GET ${registry}/${name.replace('/', '%2f')}`,
     '404 ',
     `404  '${name}@${range}' is not in this registry.`,
     '404 ',

@@ -1,4 +1,5 @@
 /** `npm install`, `ci` and `uninstall`; yarn and pnpm install with the same parts. */
+import { compareText } from '../../go';
 import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
 import { PackageWriter, fetchFiles } from './npm/files';
 import { isLocal, localPackage } from './npm/local';
@@ -36,7 +37,10 @@ const finderOf = (folder: string, remote?: Remote): Find =>
     const found = locked === undefined ? choose(name, range) : packageAt(name, locked);
     const isHere = found?.from !== undefined && !isOtherVersion(found);
     if (remote && !isHere && !isSimulatedProgram(name))
-      return (yield* remote.find(name, range, locked)) ?? noneOf(found, name, range);
+      return (
+        (yield* remote.find(name, range, locked, found?.from !== undefined)) ??
+        noneOf(found, name, range)
+      );
     return found ?? noneOf(found, name, range);
   };
 
@@ -232,9 +236,9 @@ export function* install(
 }
 
 /** What was typed is chosen anew. */
-function without({ paths, wishes }: Lock, typed: readonly string[]): Lock {
+function without(lock: Lock, typed: readonly string[]): Lock {
   const names = typed.map((text) => `node_modules/${readWish(text)[0]}`);
-  return { paths: new Map([...paths].filter(([path]) => !names.includes(path))), wishes };
+  return { ...lock, paths: new Map([...lock.paths].filter(([path]) => !names.includes(path))) };
 }
 
 /** A lock that has all that the project asks for is left as it is, whatever stands in for what that needs. */
@@ -291,7 +295,7 @@ function* change(
   const alias = found.name === name ? '' : `npm:${found.name}@`;
   const noted = isFile ? specOf(found) : `${alias}${isExact ? '' : '^'}${found.version}`;
   const entries = Object.entries({ ...manifest[asked], [name]: noted });
-  manifest[asked] = Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
+  manifest[asked] = Object.fromEntries(entries.sort(([a], [b]) => compareText(a, b)));
 }
 
 const specOf = ({ from }: Package) =>

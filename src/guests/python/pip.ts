@@ -3,12 +3,14 @@
  * are pip's; what an installation writes are files of ours, so a package's layer is smaller than the
  * real one's.
  */
+import { compareText } from '../../go';
 import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { configure, indexesOf } from './index-settings';
 import { PACKAGES, canonical, type Package } from './packages/catalogue';
 import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';
 import { parseWish, readOrder, type Wish } from './requirements';
 import { NotInstallable } from './wheels';
-import { configure, indexOf, type SimpleIndex } from './simple-index';
+import { SimpleIndex, noDistribution } from './simple-index';
 import { makeFolder, siteOf } from './sites';
 
 const NEWEST = '22.1.2';
@@ -123,7 +125,7 @@ function* installed(place: Place): Sys<readonly Installed[]> {
     return parts ? [{ name: realName(parts[1]!), version: parts[2]!, info: entry }] : [];
   });
   const key = (each: Installed) => each.name.toLowerCase();
-  return found.sort((a, b) => (key(a) < key(b) ? -1 : 1));
+  return found.sort((a, b) => compareText(key(a), key(b)));
 }
 
 const realName = (name: string) => PACKAGES.get(canonical(name))?.name ?? name.replaceAll('_', '-');
@@ -153,8 +155,10 @@ function* install(place: Place, args: readonly string[]): Sys<number> {
     );
     return 1;
   }
-  const index = yield* indexOf(args, place.env, place.short);
+  const indexes = yield* indexesOf(order.indexOptions, place.env);
+  const index = new SimpleIndex(indexes, place.short, order.requiresHashes);
   const chosen = yield* placeFor(place, order.user, target, quiet);
+  if (index.urls.length > 0 && !quiet) yield* out(`Looking in indexes: ${index.urls.join(', ')}\n`);
   return yield* satisfy(chosen, wishes, { upgrade, quiet, index });
 }
 
@@ -224,12 +228,13 @@ function* isOffline(): Sys<boolean> {
 interface Manner {
   readonly upgrade: boolean;
   readonly quiet: boolean;
-  readonly index: SimpleIndex | undefined;
+  readonly index: SimpleIndex;
 }
 
 function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manner): Sys<number> {
   const say = (text: string): Sys<unknown> => (quiet ? nothing() : out(text));
   const chosen: Package[] = [];
+  const unchecked: string[] = [];
   const queue = [...wishes];
   for (let wish = queue.shift(); wish; wish = queue.shift()) {
     const key = canonical(wish.name);
@@ -243,7 +248,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
     }
     const there = yield* find(place, wish.name);
     // What was asked for by name decides, also where another package needs it.
-    const range = wishes.find((each) => canonical(each.name) === key)?.range ?? wish.range;
+    const asked = wishes.find((each) => canonical(each.name) === key) ?? wish;
+    const { range } = asked;
     const present = there && isIn(there.version, range) && !upgrade ? there : undefined;
     const self = key === 'pip' && upgrade ? PIP : undefined;
     const isNewest = upgrade && there?.version === (self?.version ?? versionFor(wish.name, range));
@@ -258,12 +264,10 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
       yield* say(`Requirement already satisfied: pip in ${place.folder} (${there.version})\n`);
     const offline = yield* isOffline();
     const isKnown = newestOf(wish.name) !== undefined || wish.from !== '';
-    const remote =
-      offline || !index || self || PACKAGES.has(key)
-        ? undefined
-        : yield* index.find(wish.name, range);
+    const remote = offline || self || PACKAGES.has(key) ? undefined : yield* index.find(asked);
     if (offline || !(isKnown || remote)) return yield* notFound(wish, offline);
     const found = self ?? remote ?? packageAt(wish.name, versionFor(wish.name, range));
+    if (index.requiresHashes && !remote) unchecked.push(found.name);
     yield* say(`Collecting ${wish.text}\n`);
     yield* download(found, say);
     chosen.push(found);
@@ -279,6 +283,8 @@ function* satisfy(place: Place, wishes: Wish[], { upgrade, quiet, index }: Manne
   const named = order.filter(isByName).map(({ name }) => name);
   if (named.length > 0)
     yield* err(`WARNING: not simulated: ${named.join(', ')}: installed by name only\n`);
+  if (unchecked.length > 0)
+    yield* err(`WARNING: not simulated: checking the hashes of ${unchecked.join(', ')}\n`);
   if (!place.isVirtual && (yield* sys.getuid()).uid === 0) yield* err(ROOT_WARNING);
   return 0;
 }
@@ -350,7 +356,6 @@ function inOrder(chosen: readonly Package[]): Package[] {
 }
 
 function* notFound(wish: Wish, offline: boolean): Sys<number> {
-  const typed = wish.text;
   if (offline) {
     const path = `/simple/${canonical(wish.name)}/`;
     for (let total = 4; total >= 0; total--) {
@@ -363,10 +368,7 @@ function* notFound(wish: Wish, offline: boolean): Sys<number> {
       );
     }
   } else yield* sys.sleep(ASK_US);
-  yield* err(
-    `ERROR: Could not find a version that satisfies the requirement ${typed}${wish.from} (from versions: none)\n` +
-      `ERROR: No matching distribution found for ${typed}${wish.from}\n`,
-  );
+  yield* err(`${noDistribution(wish)}\n`);
   return 1;
 }
 

@@ -14,10 +14,18 @@ export interface Wish {
   readonly from: string;
   /** What it came as, if as a file. */
   readonly archive?: Package;
+  /** Its `--hash` options: `sha256:HEX`. */
+  readonly hashes?: readonly string[];
 }
+
+/** `--index-url`, `--extra-index-url` or `--no-index`, with its value. */
+export type IndexOption = readonly [name: string, value: string];
 
 export interface Order {
   readonly wishes: Wish[];
+  /** Those of the command line, then those of requirements files. */
+  readonly indexOptions: IndexOption[];
+  requiresHashes: boolean;
   upgrade: boolean;
   quiet: boolean;
   /** Into the user's own folder. */
@@ -45,10 +53,20 @@ export function parseWish(text: string, from: string): Wish | undefined {
 const VALUED =
   /^(-[icftpw]|--(index-url|extra-index-url|constraint|find-links|timeout|default-timeout|retries|progress-bar|platform|python-version|implementation|abi|only-binary|no-binary|proxy|cert|log|cache-dir|src|config-settings|global-option|build-option|trusted-host|target|prefix|root|wheel-dir|root-user-action|upgrade-strategy|exists-action|report|use-feature))$/;
 
+function indexOptionsIn(words: readonly string[]): IndexOption[] {
+  return words.flatMap((word, i): IndexOption[] => {
+    if (word === '--no-index') return [['no-index', '']];
+    const found = /^-i(.+)?$|^--((?:extra-)?index-url)(?:=(.*))?$/s.exec(word);
+    return found ? [[found[2] ?? 'index-url', found[1] ?? found[3] ?? words[i + 1] ?? '']] : [];
+  });
+}
+
 /** An order of the words of `pip install`; a status if they are wrong. `short`: Python's version, such as 3.10. */
 export function* readOrder(args: readonly string[], short: string): Sys<Order | number> {
   const order: Order = {
     wishes: [],
+    indexOptions: indexOptionsIn(args),
+    requiresHashes: args.includes('--require-hashes'),
     upgrade: false,
     quiet: false,
     user: false,
@@ -60,8 +78,7 @@ export function* readOrder(args: readonly string[], short: string): Sys<Order | 
     const [, name = arg, joined] = /^(--[^=]+)=(.*)$/s.exec(arg) ?? [];
     const file = /^(?:-r|--requirement)(.*)$/.exec(name);
     let code = 0;
-    if (file)
-      code = yield* readRequirements((joined ?? file[1]) || args[++i] || '', order.wishes, short);
+    if (file) code = yield* readRequirements((joined ?? file[1]) || args[++i] || '', order, short);
     else if (VALUED.test(name)) {
       const value = joined ?? args[++i] ?? '';
       if (/^(-t|--target)$/.test(name)) order.target = value;
@@ -124,7 +141,7 @@ function* readWord(arg: string, wishes: Wish[], short: string): Sys<number> {
 
 function* readRequirements(
   path: string,
-  wishes: Wish[],
+  order: Order,
   short: string,
   /** The files that led here by `-r`, each with the one that named it. */
   above: ReadonlyMap<string, string | undefined> = new Map(),
@@ -144,10 +161,12 @@ function* readRequirements(
     const first = i + 1;
     let raw = lines[i]!;
     while (raw.endsWith('\\') && i + 1 < lines.length) raw = `${raw.slice(0, -1)} ${lines[++i]!}`;
-    const [wanted = '', marker = ''] = raw
-      .replace(/(^|\s)#.*$/, '')
-      .replace(/\s--\S.*$/, '')
-      .split(/;(.*)/s);
+    raw = raw.replace(/(^|\s)#.*$/, '').trim();
+    const words = raw.split(/\s+/).map((word) => word.replace(/["']/g, ''));
+    if (raw.startsWith('-')) order.indexOptions.push(...indexOptionsIn(words));
+    const hashes = [...raw.matchAll(/\s--hash[=\s]+(\S+)/g)].map(([, hash = '']) => hash);
+    order.requiresHashes ||= hashes.length > 0 || words.includes('--require-hashes');
+    const [wanted = '', marker = ''] = raw.replace(/\s--\S.*$/, '').split(/;(.*)/s);
     const line = wanted.trim();
     if (!markerHolds(marker, short)) {
       const said = `Ignoring ${parseWish(line, '')?.name ?? line}: markers '${marker.trim()}' don't match your environment\n`;
@@ -165,7 +184,7 @@ function* readRequirements(
         return 1;
       }
       const file = other.startsWith('/') ? other : folder + other;
-      const code = yield* readRequirements(file, wishes, short, new Map([...trail, [next, path]]));
+      const code = yield* readRequirements(file, order, short, new Map([...trail, [next, path]]));
       if (code !== 0) return code;
       continue;
     }
@@ -183,7 +202,7 @@ function* readRequirements(
       );
       return 1;
     }
-    wishes.push(wish);
+    order.wishes.push({ ...wish, hashes });
   }
   return 0;
 }

@@ -1,37 +1,52 @@
 /** Puts the files of packages into `node_modules`. */
 import type { Missing, PacksAnswer, PacksJob } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8, toBase64 } from '../../../base';
 import { plainArchive, readTar, type ReadEntry } from '../../../content';
 import { sys, type Sys } from '../../../kernel';
+import { DIGESTS, bytesIn, fetchOutside } from '../../interpreter/registries';
 import { NpmError } from '../npm-errors';
 import { programsOf } from '../packages/programs';
 import { unpack } from './local';
 import { isOtherVersion, type Package } from './registry';
-import { fetchOutside } from './remote';
+import { httpError } from './remote';
 
 type Files = ReadonlyMap<string, readonly ReadEntry[]>;
 
 /** Files that come from elsewhere, at the very instant at which they are asked for: by NAME@VERSION or address. */
 export function* fetchFiles(packages: readonly Package[]): Sys<Files> {
-  const addresses = packages.flatMap(({ from }) =>
-    from?.kind === 'archive' && /^https?:/.test(from.spec) ? [from.spec] : [],
-  );
-  return new Map([...(yield* fetchPacked(packages)), ...(yield* fetchArchives(addresses))]);
+  return new Map([...(yield* fetchPacked(packages)), ...(yield* fetchArchives(packages))]);
 }
 
-function* fetchArchives(addresses: readonly string[]): Sys<Files> {
-  if (addresses.length === 0) return new Map();
-  const all = [...new Set(addresses)];
-  const answers = yield* fetchOutside(all);
+function* fetchArchives(packages: readonly Package[]): Sys<Files> {
+  const archives = packages.flatMap(({ from }) =>
+    from?.kind === 'archive' && /^https?:/.test(from.spec) ? [from] : [],
+  );
+  if (archives.length === 0) return new Map();
+  const urls = [...new Set(archives.map(({ spec }) => spec))];
+  const answers = yield* fetchOutside({ fetch: urls, accept: '*/*', as: 'bytes' });
   if (typeof answers === 'string') throw new NpmError(['code ECONNREFUSED', answers]);
   return new Map(
-    answers.map(({ status, data }, i) => {
-      const address = all[i]!;
-      if (status !== 200 || typeof data === 'string')
-        throw new NpmError([`code E${status}`, `${status} - GET ${address}`]);
-      return [address, unpack(data, address)];
+    archives.map(({ spec, integrity }) => {
+      const response = answers[urls.indexOf(spec)]!;
+      if (response.status !== 200) throw httpError(response, response.url ?? spec);
+      checkIntegrity(bytesIn(response), integrity);
+      return [spec, unpack(bytesIn(response), spec)];
     }),
   );
+}
+
+/** Subresource Integrity: one of the digests of the strongest algorithm must match. */
+function checkIntegrity(bytes: Uint8Array, integrity: string): void {
+  const all = integrity.split(/\s+/).map((each) => each.replace(/\?.*/, ''));
+  const digestsBy = (name: string) => all.filter((each) => each.startsWith(`${name}-`));
+  const algorithm = Object.keys(DIGESTS).findLast((name) => digestsBy(name).length > 0);
+  if (algorithm === undefined) return;
+  const got = `${algorithm}-${toBase64(DIGESTS[algorithm]!(bytes))}`;
+  if (all.includes(got)) return;
+  throw new NpmError([
+    'code EINTEGRITY',
+    `${integrity} integrity checksum failed when using ${algorithm}: wanted ${digestsBy(algorithm).join(' ')} but got ${got}. (${bytes.length} bytes)`,
+  ]);
 }
 
 /** Of packages that the build has packed. */

@@ -2,7 +2,7 @@
 
 /** Options that take a word of their own. */
 const VALUED =
-  /^--(?:prefix|registry|cache|loglevel|omit|include|only|workspace|fetch-retries|fetch-timeout|network-timeout|cwd|userconfig|tag|node-options)$|^-[wC]$/;
+  /^--(?:prefix|(?:@[^:]+:)?registry|cache|loglevel|omit|include|only|workspace|fetch-retries|fetch-timeout|network-timeout|cwd|userconfig|tag|node-options)$|^-[wC]$/;
 
 interface Order {
   readonly names: readonly string[];

@@ -1,5 +1,6 @@
 /** Lock files: npm's own, the hidden one that tells what is installed, and yarn's. */
 import { decodeGoJson, recordOf } from '../../../base';
+import { compareText } from '../../../go';
 import { sys, type Sys } from '../../../kernel';
 import { jsonComplaint } from '../builtins/json';
 import type { Project } from '../npm-project';
@@ -35,7 +36,7 @@ export function* readTree(folder: string): Sys<Tree> {
 }
 
 const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
-  [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
+  [...entries].sort(([a], [b]) => compareText(a, b));
 
 /** As npm writes it; addresses of registries stay out. */
 function entryOf(path: string, found: Package) {
@@ -106,12 +107,19 @@ export function* readLock(folder: string): Sys<Lock | undefined> {
 
 function fromNpm({ packages, dependencies }: Record<string, unknown>): Lock {
   const paths = new Map<string, string>();
+  const integrities = new Map<string, string>();
+  const noteIntegrity = (path: string, about: unknown) => {
+    const { name = path.replace(/^.*node_modules\//, ''), version, integrity } = recordOf(about);
+    if (typeof integrity === 'string')
+      integrities.set(`${String(name)}@${String(version)}`, integrity);
+  };
   // Of npm 6 and before: packages within packages.
   const pending: [string, Record<string, unknown>][] = [['', recordOf(dependencies)]];
   for (let next = pending.pop(); next; next = pending.pop())
     for (const [name, about] of Object.entries(next[1])) {
       const path = `${next[0]}node_modules/${name}`;
       paths.set(path, String(recordOf(about)['version']));
+      noteIntegrity(path, about);
       pending.push([`${path}/`, recordOf(recordOf(about)['dependencies'])]);
     }
   const all = recordOf(packages);
@@ -119,8 +127,9 @@ function fromNpm({ packages, dependencies }: Record<string, unknown>): Lock {
     const { link, resolved } = recordOf(about);
     const { version } = recordOf(link === true ? all[String(resolved)] : about);
     if (path.includes('node_modules/') && typeof version === 'string') paths.set(path, version);
+    noteIntegrity(path, about);
   }
-  return { paths, wishes: new Map() };
+  return { paths, wishes: new Map(), integrities };
 }
 
 /** `"body-parser@^1.20.0", body-parser@1:` and, in the next line, its version; berry writes `npm:` before ranges. */
@@ -131,5 +140,12 @@ function fromYarn(text: string): Lock {
   ))
     for (const key of keys.split(','))
       wishes.set(key.trim().replace(/"/g, '').replace('@npm:', '@'), version);
-  return { paths: new Map(), wishes };
+  const integrities = new Map<string, string>();
+  for (const entry of text.split(/\n(?=\S)/)) {
+    const [, name, version, integrity] =
+      /^"?(@?[^@\s]+)@[^]*?\n {2}version "(.*)"[^]*?\n {2}integrity "?([^"\r\n]+)/.exec(entry) ??
+      [];
+    if (integrity !== undefined) integrities.set(`${name!}@${version!}`, integrity);
+  }
+  return { paths: new Map(), wishes, integrities };
 }

@@ -1,26 +1,42 @@
 /**
- * A registry outside the simulation that somebody named: by `npm config set registry ADDRESS`, `--registry`, `.npmrc`. It
- * is asked for what is not here, if whoever runs the cluster allows it. What it says is kept with the run.
+ * Registries outside the simulation, named by `registry` or `@scope:registry` in a flag, a variable or an .npmrc.
+ * They are asked for the packages that are not here, if whoever runs the cluster allows it.
  *
- * Knowingly different: registries that want a login are asked without one.
+ * Knowingly different: no credentials are sent, and a failed request is not retried.
  */
-import type { FetchAnswer, FetchJob, FetchedFile } from '../../../api';
-import { decodeUtf8, recordOf } from '../../../base';
+import { reasonPhrase, type FetchedFile } from '../../../api';
+import { recordOf, toBase64 } from '../../../base';
 import { sys, type Sys } from '../../../kernel';
+import {
+  NO_LOGIN,
+  fetchOutside,
+  registryUrl,
+  textIn,
+  withVariables,
+} from '../../interpreter/registries';
 import { jsonComplaint } from '../builtins/json';
+import { NpmError, noVersion, notFound } from '../npm-errors';
 import { aboutOf } from './local';
 import { compareVersions, satisfies } from './ranges';
 import type { Package } from './registry';
 
-const ADDRESS = /^https?:\/\/[^\s/]+/;
 /** The short form of what registries know of a package. */
 const ACCEPT = 'application/vnd.npm.install-v1+json; q=1.0, application/json; q=0.8, */*';
 
-/** What these addresses say; a sentence if whoever runs the cluster lets nobody ask them. */
-export function* fetchOutside(addresses: readonly string[]): Sys<readonly FetchedFile[] | string> {
-  const job: FetchJob = { fetch: addresses, accept: ACCEPT };
-  const answer = yield* sys.compute<FetchAnswer>(job);
-  return 'fetched' in answer ? answer.fetched : `${answer.missing} was not asked: ${answer.why}`;
+/** npm's error for a response other than 200. */
+export function httpError({ status }: FetchedFile, url: string): NpmError {
+  if (status === 0)
+    return new NpmError(['code ECONNREFUSED', `request to ${url} failed, reason: nobody answered`]);
+  const lines = [`${status} ${reasonPhrase(status)} - GET ${url}`];
+  if (status === 403)
+    lines.push(
+      'In most cases, you or one of your dependencies are requesting',
+      'a package version that is forbidden by your security policy, or',
+      'on a server you do not have access to.',
+    );
+  const prefix = status === 403 || status === 404 ? `${status} ` : '';
+  const note = status === 401 || status === 403 ? [NO_LOGIN] : [];
+  return new NpmError([`code E${status}`, ...lines.map((line) => prefix + line), ...note]);
 }
 
 /** What a registry tells of one package. */
@@ -30,53 +46,80 @@ interface Told {
 }
 
 export class Remote {
-  private readonly known = new Map<string, Told | undefined>();
-  /** Nobody answers there: packages come as if no registry were named. */
-  private isSilent = false;
+  private readonly known = new Map<string, Told | 'not found' | undefined>();
+  /** Registries that do not answer or were not allowed: packages come as if they were not named. */
+  private readonly silent = new Set<string>();
 
-  constructor(private readonly address: string) {}
+  /** URLs by their settings: `registry`, `@scope:registry`. */
+  constructor(private readonly registries: ReadonlyMap<string, string>) {}
 
-  /** The version that a lock has, or the best of a range; undefined if it is not there. */
-  *find(name: string, range: string, locked?: string): Sys<Package | undefined> {
-    const told = yield* this.read(name);
-    if (!told) return undefined;
-    const version = locked ?? bestOf(told, range);
-    const about = recordOf(told.versions[version ?? '']);
-    const { tarball, integrity } = about;
-    if (version === undefined || typeof tarball !== 'string') return undefined;
+  /**
+   * The version that a lock has, or the best of a range; undefined if no registry could be asked. With
+   * `hasSubstitute`, a package or version that the registry lacks is undefined too, and otherwise an error.
+   */
+  *find(
+    name: string,
+    range: string,
+    locked?: string,
+    hasSubstitute = false,
+  ): Sys<Package | undefined> {
+    const registry =
+      this.registries.get(`${name.split('/')[0]!}:registry`) ?? this.registries.get('registry');
+    if (registry === undefined) return undefined;
+    if (!this.known.has(name)) this.known.set(name, yield* this.ask(registry, name));
+    const told = this.known.get(name);
+    if (told === undefined) return undefined;
+    const version = told === 'not found' ? undefined : (locked ?? bestOf(told, range));
+    const about = told === 'not found' ? {} : recordOf(told.versions[version ?? '']);
+    const { tarball } = about;
+    if (version === undefined || typeof tarball !== 'string') {
+      if (hasSubstitute) return undefined;
+      const wanted = locked ?? (range || '*');
+      throw told === 'not found' ? notFound(name, wanted, registry) : noVersion(name, wanted);
+    }
     return {
       ...aboutOf(JSON.stringify({ ...about, name, version }), name),
       ...(typeof about['deprecated'] === 'string' && { deprecated: about['deprecated'] }),
       from: {
         kind: 'archive',
         spec: tarball,
-        integrity: typeof integrity === 'string' ? integrity : tarball,
+        integrity: integrityOf(about) ?? tarball,
         entries: [],
       },
     };
   }
 
-  private *read(name: string): Sys<Told | undefined> {
-    if (!this.known.has(name)) this.known.set(name, yield* this.ask(name));
-    return this.known.get(name);
-  }
-
-  private *ask(name: string): Sys<Told | undefined> {
-    if (this.isSilent) return undefined;
-    const address = `${this.address}/${name.replace('/', '%2f')}`;
-    const answer = yield* fetchOutside([address]);
-    const why = typeof answer === 'string' ? answer : `${address}: nobody answered`;
+  private *ask(registry: string, name: string): Sys<Told | 'not found' | undefined> {
+    if (this.silent.has(registry)) return undefined;
+    const url = `${registry}/${name.replace('/', '%2f')}`;
+    const answer = yield* fetchOutside({ fetch: [url], accept: ACCEPT, as: 'text' });
     if (typeof answer === 'string' || answer[0]!.status === 0) {
-      this.isSilent = true;
+      this.silent.add(registry);
+      const why = typeof answer === 'string' ? answer : `${url}: nobody answered`;
       yield* sys.write(2, `npm WARN registry ${why}\n`);
       return undefined;
     }
-    const { status, data } = answer[0]!;
-    const text = typeof data === 'string' ? data : decodeUtf8(data);
-    if (status !== 200 || jsonComplaint(text) !== undefined) return undefined;
-    const about = recordOf(JSON.parse(text));
+    const response = answer[0]!;
+    const from = response.url ?? url;
+    if (response.status === 404) return 'not found';
+    if (response.status !== 200) throw httpError(response, from);
+    const complaint = jsonComplaint(textIn(response));
+    if (complaint !== undefined)
+      throw new NpmError([
+        'code FETCH_ERROR',
+        'errno FETCH_ERROR',
+        `invalid json response body at ${from} reason: ${complaint}`,
+      ]);
+    const about = recordOf(JSON.parse(textIn(response)));
     return { tags: recordOf(about['dist-tags']), versions: recordOf(about['versions']) };
   }
+}
+
+/** Older registries have only a SHA-1 in hex. */
+function integrityOf({ integrity, shasum }: Readonly<Record<string, unknown>>): string | undefined {
+  if (typeof integrity === 'string') return integrity;
+  if (typeof shasum !== 'string') return undefined;
+  return `sha1-${toBase64(Uint8Array.from(shasum.match(/../g) ?? [], (hex) => parseInt(hex, 16)))}`;
 }
 
 function bestOf({ tags, versions }: Told, range: string): string | undefined {
@@ -90,10 +133,12 @@ function bestOf({ tags, versions }: Told, range: string): string | undefined {
 
 const settingsOf = (text: string): ReadonlyMap<string, string> =>
   new Map(
-    [...text.matchAll(/^\s*([^#;=\s]+)\s*=\s*(.*?)\s*$/gm)].map(([, key = '', value = '']) => [
-      key,
-      value.replace(/^"(.*)"$/, '$1'),
-    ]),
+    [...text.matchAll(/^\s*([^#;=\s]+)[ \t]*=[ \t]*(.*?)\s*$/gm)].map(
+      ([, key = '', value = '']) => [
+        key,
+        value.replace(/\s[#;].*/, '').replace(/^(["'])(.*)\1$/, '$2'),
+      ],
+    ),
   );
 
 function* readSettings(path: string): Sys<ReadonlyMap<string, string>> {
@@ -103,22 +148,31 @@ function* readSettings(path: string): Sys<ReadonlyMap<string, string>> {
 type Env = Readonly<Record<string, string>>;
 const userFile = (env: Env) => `${env['HOME'] ?? '/root'}/.npmrc`;
 
-/** The registry that a command line, a variable or a file names. */
-export function* remoteOf(
-  flags: readonly string[],
-  env: Env,
-  folder: string,
-): Sys<Remote | undefined> {
-  const flag = flags.findLast((each) => each.startsWith('--registry='));
-  const address =
-    flag?.slice('--registry='.length) ??
-    env['npm_config_registry'] ??
-    env['NPM_CONFIG_REGISTRY'] ??
-    (yield* readSettings(`${folder}/.npmrc`)).get('registry') ??
-    (yield* readSettings(userFile(env))).get('registry');
-  return address !== undefined && ADDRESS.test(address)
-    ? new Remote(address.replace(/\/+$/, ''))
-    : undefined;
+/** The registries that files, variables and flags name; later ones win. */
+export function* remoteOf(flags: readonly string[], env: Env, folder: string): Sys<Remote> {
+  const settings = new Map<string, string>();
+  for (const file of ['/usr/local/etc/npmrc', userFile(env), `${folder}/.npmrc`])
+    for (const [key, value] of yield* readSettings(file))
+      settings.set(key, withVariables(value, env));
+  for (const [name, value] of Object.entries(env))
+    if (/^npm_config_/i.test(name) && value !== '')
+      settings.set(name.slice('npm_config_'.length).toLowerCase(), value);
+  for (const flag of flags) {
+    const [, key, value = ''] = /^--([^=]+)=(.*)$/s.exec(flag) ?? [];
+    if (key !== undefined) settings.set(key, value);
+  }
+  const registries = new Map<string, string>();
+  for (const [key, value] of settings) {
+    if (!/^(?:@[^:]+:)?registry$/.test(key)) continue;
+    const url = registryUrl(value);
+    if (url !== undefined) registries.set(key, url);
+    else
+      yield* sys.write(
+        2,
+        `npm WARN invalid config Must be full url with "http://": ${key}="${value}"\n`,
+      );
+  }
+  return new Remote(registries);
 }
 
 /** `npm config set KEY VALUE`, `get`, `delete`, `list`: what is to be printed; undefined for what it does not know. */

@@ -14,8 +14,10 @@ export interface Lock {
   readonly paths: ReadonlyMap<string, string>;
   /** By `name@range`: yarn's. */
   readonly wishes: ReadonlyMap<string, string>;
+  /** The checksums of archives, by `name@version`. */
+  readonly integrities: ReadonlyMap<string, string>;
 }
-const NO_LOCK: Lock = { paths: new Map(), wishes: new Map() };
+const NO_LOCK: Lock = { paths: new Map(), wishes: new Map(), integrities: new Map() };
 
 /** One package's wish for another. */
 interface Wish {
@@ -134,7 +136,12 @@ export class TreeMaker {
 
   private put(place: string, name: string, found: Package): void {
     const path = below(place, name);
-    this.tree.set(path, found);
+    const { from } = found;
+    const integrity = this.lock.integrities.get(`${found.name}@${found.version}`);
+    // A download must match the lock file, whatever the registry says today.
+    const isPinned =
+      integrity !== undefined && from?.kind === 'archive' && /^https?:/.test(from.spec);
+    this.tree.set(path, isPinned ? { ...found, from: { ...from, integrity } } : found);
     const { needs, optional = {}, peers } = found;
     this.ask(path, { ...needs, ...optional }, (each) => Object.hasOwn(optional, each));
     this.ask(place, peers, () => false, true);
