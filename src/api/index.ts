@@ -9,6 +9,7 @@ export * from './ignore-patterns';
 export * from './look';
 export * from './build-limits';
 export * from './machine';
+export * from './placeholder-notes';
 export * from './project-xray';
 export * from './published-ports';
 export * from './reference';

@@ -1,5 +1,6 @@
 /** Shows a build's status on stderr, at most ten times a second (progressui `DisplaySolveStatus`). */
-import type { BuildStatus, VertexWarning } from '../../api';
+import { withNotes, type BuildStatus, type VertexWarning } from '../../api';
+import { decodeUtf8 } from '../../base';
 import { SysError, sys, type Sys } from '../../kernel';
 import { PlainDisplay } from './plain-display';
 import { Trace } from './trace';
@@ -12,6 +13,7 @@ export class BuildProgress {
   private readonly plain: PlainDisplay;
   private readonly tty: TtyDisplay;
   private shownUs = -LIMIT_US;
+  private notes: readonly string[] = [];
 
   constructor(
     private readonly terminal: boolean,
@@ -30,6 +32,13 @@ export class BuildProgress {
 
   update(status: BuildStatus, nowUs: number): void {
     this.trace.update(status, nowUs);
+    for (const { data } of status.logs) this.notes = withNotes(this.notes, decodeUtf8(data));
+  }
+
+  /** For displays that hide the output of steps. */
+  *showNotes(): Sys<void> {
+    if (this.notes.length > 0) yield* sys.write(2, `${this.notes.join('\n')}\n`);
+    this.notes = [];
   }
 
   *show(done: boolean): Sys<void> {
@@ -41,6 +50,7 @@ export class BuildProgress {
       yield* this.write(this.tty.print(this.trace, now, cols, rows, done));
     } else yield* this.write(this.plain.print(this.trace, now));
     if (done) yield* this.write(this.trace.errorLogs());
+    if (done && this.terminal) yield* this.showNotes();
   }
 
   protected *write(text: string): Sys<void> {

@@ -43,6 +43,7 @@ export interface BuildDisplay {
   update(status: BuildStatus, nowUs: number): void;
   /** `done`: the build is over. */
   show(done: boolean): Sys<void>;
+  showNotes?(): Sys<void>;
 }
 
 /**
@@ -263,6 +264,7 @@ function* follow(
     if (quiet) yield* state.progress.show(true);
     throw new CliError(state.failure, 1);
   }
+  if (quiet && state.progress.showNotes) yield* state.progress.showNotes();
   if (quiet && !stdoutUsed) yield* out(state.text);
   return quiet ? state.text.trim() : state.imageId;
 }

@@ -79,6 +79,7 @@ export class BuildxDisplay implements BuildDisplay {
       yield* err(this.lines);
       this.lines = '';
     }
+    if (mode === 'quiet' && done) yield* this.progress.showNotes();
     if (mode === 'rawjson' || mode === 'quiet') return;
     yield* this.progress.show(done);
     if (done) yield* err(this.summary());

@@ -64,6 +64,7 @@ export class BakeDisplay {
 
   private *show(done: boolean): Sys<void> {
     if (!this.isQuiet) yield* this.progress.show(done);
+    else if (done) yield* this.progress.showNotes();
   }
 
   /** For the build of one target. */

@@ -83,6 +83,12 @@ const TYPED_FLAGS = /^-(?:P|O|r)$|^--(?:project|compiler-options|tsconfig|requir
 function* typed(start: ProcessStart): Sys<number> {
   const args = start.argv.slice(1);
   if (args[0] === 'watch') return yield* retyped(start, args.slice(1));
+  // The real ts-node checks types unless it is told not to; tsx never does.
+  if (
+    /ts-node(?:-esm)?$/.test(start.argv[0] ?? '') &&
+    !args.some((arg) => /^(?:-T|--transpile-only|--swc)$/.test(arg))
+  )
+    yield* err('ts-node: not simulated: type checking. Only the syntax is checked');
   while (args[0]?.startsWith('-') === true) if (TYPED_FLAGS.test(args.shift()!)) args.shift();
   return yield* runAs([...TYPED, ...args], start);
 }

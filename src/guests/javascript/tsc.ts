@@ -185,7 +185,11 @@ function* compile(
   }
   if (options['resolveJsonModule'] === true && output !== '' && options['noEmit'] !== true)
     yield* data(sources, root, output);
-  return failed ? FAILED : 0;
+  if (failed) return FAILED;
+  yield* err('tsc: not simulated: type checking. Only the syntax was checked');
+  if (options['declaration'] === true && options['noEmit'] !== true)
+    yield* err('tsc: not simulated: writing declaration files');
+  return 0;
 }
 
 /** JSON files that are imported come along. */

@@ -5,7 +5,7 @@
 import { isArchive, withoutEnd } from '../../archive';
 import { gzipSync } from 'fflate';
 import { NO_BYTES, concatBytes, encodeUtf8, toBase64, toHex } from '../../../base';
-import { refuseGitFetch } from '../../../api';
+import { NOTES_HEADER, refuseGitFetch } from '../../../api';
 import { type TarEntry, goQuote, humanSize, parseBoolean, writeTar } from '../../../go';
 import { SysError, sys, type Sys } from '../../../kernel';
 import { runBuildKit } from '../../buildkit';
@@ -218,6 +218,8 @@ function* openBuild(context: Context, query: Query, quiet: boolean): Sys<number>
         'x-registry-config': toBase64(encodeUtf8('{}')),
       },
     });
+    const notes = opened.headers[NOTES_HEADER];
+    if (notes !== undefined) yield* err(decodeURIComponent(notes));
     return opened.fd;
   } catch (error) {
     if (quiet && error instanceof CliError) yield* err(progress(context));

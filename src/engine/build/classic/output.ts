@@ -3,7 +3,7 @@
  * a plain answer (moby `api/server/router/build/build_routes.go`, `pkg/streamformatter`).
  */
 import { decodeUtf8 } from '../../../base';
-import type { ApiCall } from '../../../api';
+import { NOTES_HEADER, withNotes, type ApiCall } from '../../../api';
 import { DOCKERFILE_FRONTEND } from '../../../releases';
 import { withSuggestion } from '../dockerfile/suggest';
 import type { BuildFailure } from '../dockerfile/failure';
@@ -12,6 +12,7 @@ export class BuildOutput {
   private begun = false;
   /** With `q=1`: what would have been said. */
   private held: unknown[] = [];
+  private notes: readonly string[] = [];
 
   constructor(
     private readonly call: ApiCall,
@@ -28,6 +29,7 @@ export class BuildOutput {
   }
 
   runOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    if (this.quiet) this.notes = withNotes(this.notes, decodeUtf8(data));
     if (stream === 'stdout') this.stdout(decodeUtf8(data));
     else this.stderr(decodeUtf8(data));
   }
@@ -45,6 +47,8 @@ export class BuildOutput {
   }
 
   fail(failure: BuildFailure): void {
+    // The held output has the notes in it.
+    this.notes = [];
     for (const value of this.held.splice(0)) this.send(value);
     const { code, status } = failure;
     const said = this.call.sentence(failure.message);
@@ -58,7 +62,11 @@ export class BuildOutput {
 
   private begin(): void {
     this.begun = true;
-    this.call.begin(200, { 'Content-Type': 'application/json' });
+    const notes = encodeURIComponent(this.notes.map((note) => `${note}\n`).join(''));
+    this.call.begin(200, {
+      'Content-Type': 'application/json',
+      ...(notes && { [NOTES_HEADER]: notes }),
+    });
   }
 
   private send(value: unknown): void {
