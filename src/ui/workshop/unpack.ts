@@ -1,7 +1,7 @@
 /** Labs that come packed: a zip file, or a git bundle. Only their texts are of interest. */
 import { unzipSync } from 'fflate';
-import { plainPath } from '../../labs/markdown';
-import { INDEX_FILE, isScenarioIndex, LAB_FILE } from '../../labs/texts';
+// Not labs/texts, which only Vite can load: `npm run labs` imports this file too.
+import { INDEX_FILE, isScenarioIndex, LAB_FILE, plainPath } from '../../labs/markdown';
 import { decodeTextFile, encodingOf } from '../share/text-file';
 import { readBundle } from './git-bundle';
 
