@@ -1,7 +1,8 @@
 /** `docker build` with a context of 30 MB, 300 MB and 600 MB: the cost has to grow with the size, up to the limit. */
 import { InlineCluster } from '../../host/inline';
-import { cpuSeconds, type Measurement, type Row } from './row';
+import { cpuSeconds, effort, type Measurement, type Row } from './row';
 
+const [SMALL_MB, LARGE_MB] = [effort(30), effort(300, 2)];
 const BUILDERS = { BuildKit: '28.5.2', classic: '20.10.24' };
 /** Commands that put so many MB into `data`. */
 const CONTENTS: Readonly<Record<string, (megabytes: number) => string>> = {
@@ -28,9 +29,9 @@ export const measureBuildContext: Measurement = () =>
     // Keeps the JIT's warm-up out of the first figure.
     build(version, 'truncate -s 10M data/f');
     const rows = Object.entries(CONTENTS).map(([content, fill]) => {
-      const [small, large] = [build(version, fill(30)), build(version, fill(300))];
+      const [small, large] = [build(version, fill(SMALL_MB)), build(version, fill(LARGE_MB))];
       return {
-        what: `build context, ${builder}, ${content}: CPU time of 30 MB, 300 MB`,
+        what: `build context, ${builder}, ${content}: CPU time of ${SMALL_MB} MB, ${LARGE_MB} MB`,
         value: `${small.toFixed(1)} s, ${large.toFixed(1)} s (${(large / small).toFixed(1)}x)`,
         aim: 'about 10x',
       };

@@ -43,7 +43,8 @@ export async function digestRows(): Promise<Row[]> {
   const outDir = mkdtempSync(join(tmpdir(), 'drydock-digest-'));
   const options = {
     root: join(import.meta.dirname, 'digest-page'),
-    configFile: join(import.meta.dirname, '../../../vite.config.ts'),
+    configFile: false,
+    worker: { format: 'es' },
     logLevel: 'error',
   } as const;
   await build({ ...options, build: { outDir, emptyOutDir: true } });
