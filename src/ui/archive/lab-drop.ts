@@ -3,7 +3,7 @@ import { readTextFile } from '../share/text-file';
 import { isLab, openDropped, openPacked } from '../workshop/drop-lab';
 import { isPacked } from '../workshop/unpack';
 import { setDrop } from './archive-drop';
-import { childrenOf, Gathering } from './project-drop';
+import { childrenOf, gatherFiles } from './dropped-files';
 
 /** False where it is none. */
 export async function dropLab(entries: readonly FileSystemEntry[]): Promise<boolean> {
@@ -12,15 +12,12 @@ export async function dropLab(entries: readonly FileSystemEntry[]): Promise<bool
   const isFolder = entries.length === 1 && first.isDirectory;
   const inside = isFolder ? await childrenOf(first as FileSystemDirectoryEntry) : entries;
   if (!isLab(inside.map(({ name }) => name))) return false;
-  const gathering = new Gathering();
   try {
-    for (const entry of inside) await gathering.add(entry, '');
-    const [only] = gathering.files;
-    if (gathering.files.length === 1 && isPacked(only!.path))
+    const { files } = await gatherFiles(inside, '');
+    const [only] = files;
+    if (files.length === 1 && isPacked(only!.path))
       return openPacked(only!.path, new Uint8Array(await only!.file.arrayBuffer()));
-    const texts = gathering.files.map(
-      async ({ path, file }) => [path, await readTextFile(file)] as const,
-    );
+    const texts = files.map(async ({ path, file }) => [path, await readTextFile(file)] as const);
     openDropped(new Map(await Promise.all(texts)));
   } catch (error) {
     setDrop({ kind: 'refused', name: first.name, text: (error as Error).message });

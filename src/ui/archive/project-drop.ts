@@ -7,58 +7,26 @@ import { joinNames, plural } from '../state/words';
 import { host } from '../state/cluster';
 import { setView } from '../state/page-store';
 import { frontNode, setDrop } from './archive-drop';
+import { BYTES_MAX, gatherFiles, type Found, type Gathered } from './dropped-files';
 
-const LEFT_OUT: readonly string[] = ['.git', 'node_modules', '.venv', '__pycache__', '.DS_Store'];
 const COMPOSE = /^(docker-)?compose\.ya?ml$/;
-const FILES_MAX = 2000;
-export const BYTES_MAX = 32 << 20;
+const BATCH = 100;
 /** Of what has no folder around it. */
 const NO_NAME = 'project';
 const HOME = '/root';
 const LIMITS_SHOWN = 4;
 
-interface Found {
-  /** Below the home. */
-  readonly path: string;
-  readonly file: File;
-}
-
-/** Throws, before anything is written, where it is more than a machine should get. */
-export class Gathering {
-  readonly files: Found[] = [];
-  readonly left = new Set<string>();
-  private bytes = 0;
-
-  /** `folder`: where it lies; '' for the top. */
-  async add(entry: FileSystemEntry, folder: string): Promise<void> {
-    const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
-    if (LEFT_OUT.includes(entry.name)) {
-      this.left.add(entry.name);
-    } else if (entry.isDirectory) {
-      for (const child of await childrenOf(entry as FileSystemDirectoryEntry))
-        await this.add(child, path);
-    } else {
-      const file = await new Promise<File>((done, failed) =>
-        (entry as FileSystemFileEntry).file(done, failed),
-      );
-      this.bytes += file.size;
-      if (this.bytes > BYTES_MAX) throw new Error('it is larger than 32 MB');
-      if (this.files.push({ path, file }) > FILES_MAX)
-        throw new Error(`it has more than ${FILES_MAX} files`);
-    }
-  }
-}
-
-/** A browser gives them in parts; the last one is empty. */
-export async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
-  const reader = folder.createReader();
-  const all: FileSystemEntry[] = [];
-  for (;;) {
-    const part = await new Promise<FileSystemEntry[]>((done, failed) =>
-      reader.readEntries(done, failed),
+/** Writes in batches: each round trip to the cluster costs more than a small file does. */
+async function writeFiles(node: string, files: readonly Found[]): Promise<void> {
+  for (let at = 0; at < files.length; at += BATCH) {
+    const batch = files.slice(at, at + BATCH);
+    const contents = await Promise.all(batch.map(({ file }) => file.arrayBuffer()));
+    await Promise.all(
+      batch.map(({ path }, i) => {
+        const data = new Uint8Array(contents[i]!);
+        return host().writeFile(node, `${HOME}/${path}`, data, modeOf(data));
+      }),
     );
-    if (part.length === 0) return all;
-    all.push(...part);
   }
 }
 
@@ -72,18 +40,14 @@ export async function dropProject(entries: readonly FileSystemEntry[]): Promise<
   const name = isWhole ? entries[0]!.name : NO_NAME;
   const folder = `${HOME}/${name}`;
   setDrop({ kind: 'loading', name });
-  const gathering = new Gathering();
+  let gathered: Gathered;
   try {
-    for (const entry of entries) await gathering.add(entry, isWhole ? '' : NO_NAME);
-    const { files } = gathering;
-    for (const { path, file } of files) {
-      const data = new Uint8Array(await file.arrayBuffer());
-      await host().writeFile(node, `${HOME}/${path}`, data, modeOf(data));
-    }
+    gathered = await gatherFiles(entries, isWhole ? '' : NO_NAME);
+    await writeFiles(node, gathered.files);
   } catch (error) {
     return setDrop({ kind: 'refused', name, text: (error as Error).message });
   }
-  const { files, left } = gathering;
+  const { files, left } = gathered;
   const without = left.size > 0 ? `, without ${joinNames([...left])}` : '';
   const text = `${node}: ${plural(files.length, 'file')} in ${folder}${without}`;
   setDrop({ kind: 'loaded', text });

@@ -5,7 +5,8 @@ import { openRun } from '../share/open-run';
 import { readRunFile } from '../share/read-run';
 import { loadArchive, setDrop } from './archive-drop';
 import { kindOf } from './file-kind';
-import { BYTES_MAX, dropFile, dropProject } from './project-drop';
+import { BYTES_MAX } from './dropped-files';
+import { dropFile, dropProject } from './project-drop';
 
 /** Files that are a project by themselves. */
 const PROJECT = /^(Dockerfile|(docker-)?compose\.ya?ml)$/;
