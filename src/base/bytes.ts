@@ -122,11 +122,22 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   return out;
 }
 
+/** Fills `bytes` with copies of its first `length` bytes. */
+export function repeatStart(bytes: Uint8Array, length: number): void {
+  for (let done = length; done > 0 && done < bytes.length; done *= 2)
+    bytes.copyWithin(done, 0, done);
+}
+
+const HEX = '0123456789abcdef';
+
 /** Lower-case hexadecimal digits. */
 export function toHex(bytes: Uint8Array): string {
-  let text = '';
-  for (const b of bytes) text += (b < 16 ? '0' : '') + b.toString(16);
-  return text;
+  const codes = new Uint8Array(2 * bytes.length);
+  for (let i = 0; i < bytes.length; i++) {
+    codes[2 * i] = HEX.charCodeAt(bytes[i]! >> 4);
+    codes[2 * i + 1] = HEX.charCodeAt(bytes[i]! & 15);
+  }
+  return textOfBytes(codes);
 }
 
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';

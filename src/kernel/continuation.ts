@@ -172,11 +172,12 @@ export class Continuation {
     );
   }
 
-  [CLONE](copy: CopyValue, remember: (made: unknown) => void): Continuation {
+  [CLONE](_copy: CopyValue, remember: (made: unknown) => void): Continuation {
     const made = new Continuation(this.program, this.image);
     remember(made);
     made.journal = [...this.journal];
-    made.resumeState = copy(this.resumeState);
+    // Never changed: a replay works on a copy of it.
+    made.resumeState = this.resumeState;
     made.pending = this.pending;
     made.loop = this.loop;
     made.asked = this.asked;

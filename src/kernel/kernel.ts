@@ -3,7 +3,7 @@
  * what node/ and engine/ hold. The work is done by the parts: scheduler.ts runs processes,
  * lifecycle.ts makes and ends them, signalling.ts, and the calls in *-calls.ts.
  */
-import { type Runtime, assert, encodeUtf8, toHex } from '../base';
+import { assert, encodeUtf8, toHex, type OverLimit, type Runtime } from '../base';
 import { attempt } from './attempt';
 import { Cgroup } from './cgroup';
 import { UNCONFINED } from './confinement';
@@ -55,9 +55,9 @@ import { WaitQueue } from './wait-queue';
 
 /** 40 GiB: what small virtual machines get. */
 const DISK_BYTES = 40 * 2 ** 30;
+/** The simulator's own limit on the data of all programs of a node: a browser tab has little memory. */
+const HOST_BYTES_MAX = 512 * 2 ** 20;
 /** Where the numbers of anonymous inodes (pipes, sockets) and new namespaces begin. */
-/** What programs of one machine may gather in all: our own bound, for a page has less. */
-const HELD_BYTES_MAX = 512 * 2 ** 20;
 const FIRST_ANONYMOUS_INODE = 16_000;
 const FIRST_NEW_NAMESPACE = 4_026_532_180;
 
@@ -277,35 +277,51 @@ export class Kernel {
       if (process.isAlive && isWithin(process.cgroup, cgroup)) this.scheduler.release(process);
   }
 
-  /** After a process grew: kills where a control group or the machine has too little. */
+  /** After a process grew: kills where a cgroup, the node or the simulator has too little memory. */
   checkMemory(process: Process): void {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
       const limit = at.limits.memoryBytes ?? (at.parent ? undefined : this.memoryBytes);
-      const full = limit !== undefined && at.memoryBytes > limit;
-      if (!full && (at.parent || this.heldBytes <= HELD_BYTES_MAX)) continue;
-      this.killBiggest(at);
+      if (limit === undefined || limit <= 0 || at.memoryBytes <= limit) continue;
+      // `mm/oom_kill.c: oom_badness`
+      const victim = this.biggestIn(at, 'memoryBytes');
+      if (victim) this.oomKill(victim);
       return;
     }
+    let hostBytes = 0;
+    for (const each of this.namespaces.pid.processes.values())
+      if (each.isAlive) hostBytes += each.hostBytes;
+    if (hostBytes <= HOST_BYTES_MAX) return;
+    const victim = this.biggestIn(this.rootCgroup, 'hostBytes')!;
+    const limit = 'not simulated: more than 512 MiB of program data on one node';
+    this.complain(victim, `${victim.comm}: ${limit}\n`);
+    this.oomKill(victim);
   }
 
-  private get heldBytes(): number {
-    let bytes = 0;
-    for (const process of this.namespaces.pid.processes.values()) bytes += process.heldBytes;
-    return bytes;
+  /** Ends a process that asked for a value larger than the simulator can hold. */
+  refuseAllocation(process: Process, { bytes, message }: OverLimit): void {
+    for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
+      const limit = at.limits.memoryBytes ?? 0;
+      if (limit <= 0 || at.memoryBytes + bytes <= limit) continue;
+      countOomKill(process);
+      return this.lifecycle.exit(process, { termSignal: 'KILL' });
+    }
+    this.complain(process, `${process.comm}: ${message}\n`);
+    this.lifecycle.exit(process, { exitCode: 125 });
   }
 
-  /** The biggest process of a control group and below goes (`mm/oom_kill.c: oom_badness`). */
-  private killBiggest(cgroup: Cgroup): void {
-    let victim: Process | undefined;
+  private biggestIn(cgroup: Cgroup, size: 'memoryBytes' | 'hostBytes'): Process | undefined {
+    let biggest: Process | undefined;
     for (const process of this.namespaces.pid.processes.values()) {
       if (!process.isAlive || !isWithin(process.cgroup, cgroup)) continue;
-      if (!victim || process.memoryBytes > victim.memoryBytes) victim = process;
+      if (!biggest || process[size] > biggest[size]) biggest = process;
     }
-    if (!victim) return;
-    victim.oomKilled = true;
-    // The group that the victim was charged to counts it, as its container's daemon reads there.
-    for (let at: Cgroup | undefined = victim.cgroup; at?.parent; at = at.parent) at.oomKills++;
+    return biggest;
+  }
+
+  private oomKill(victim: Process): void {
+    countOomKill(victim);
     victim.heldBytes = 0;
+    victim.hostBytes = 0;
     this.signalling.send(victim, 'KILL');
   }
 
@@ -529,6 +545,12 @@ export class Kernel {
 
 function isPendingCall(value: unknown): value is PendingCall<unknown> {
   return typeof value === 'object' && value !== null && 'cancel' in value;
+}
+
+/** Every cgroup above the victim counts the kill: the daemon reads it from the container's. */
+function countOomKill(victim: Process): void {
+  victim.oomKilled = true;
+  for (let at: Cgroup | undefined = victim.cgroup; at?.parent; at = at.parent) at.oomKills++;
 }
 
 function isWithin(cgroup: Cgroup, above: Cgroup): boolean {

@@ -269,6 +269,7 @@ export class Lifecycle {
     process.env = Object.freeze({ ...env });
     process.programBytes = loaded.program.size?.memoryBytes ?? SMALL_MEMORY_BYTES;
     process.heldBytes = 0;
+    process.hostBytes = 0;
     process.continuation = new Continuation(loaded.program, {
       argv: process.argv,
       env: process.env,

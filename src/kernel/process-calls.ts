@@ -19,6 +19,7 @@ export function getpid(_kernel: Kernel, process: Process): number {
 /** Pages that a program asked for and wrote to (`mm/mmap.c`, `mm/oom_kill.c`). */
 export function memory(kernel: Kernel, process: Process, call: Call<'memory'>): void {
   process.heldBytes = Math.max(0, call.bytes);
+  process.hostBytes = call.hostBytes;
   kernel.checkMemory(process);
 }
 

@@ -164,6 +164,8 @@ export class Process implements Waiter {
   programBytes = 0;
   /** What it asked for on top of that. */
   heldBytes = 0;
+  /** An estimate of what its data takes in the simulator's own memory. */
+  hostBytes = 0;
 
   constructor(
     readonly kernel: Kernel,

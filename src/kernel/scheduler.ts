@@ -8,7 +8,7 @@
  * strokes get their answer without time passing (see `beginTyping`), so that a paused machine can
  * be typed into.
  */
-import { SECOND_US, assert, noteFault, type Wakeable } from '../base';
+import { SECOND_US, OverLimit, assert, noteFault, type Wakeable } from '../base';
 import type { ResourceLimit } from './confinement';
 import { callCost } from './costs';
 import type { Step } from './continuation';
@@ -328,6 +328,7 @@ export class Scheduler implements Wakeable {
 
   /** A program did not catch an error of a call: the real one would have printed it and left. */
   private endByError(process: Process, thrown: unknown): void {
+    if (thrown instanceof OverLimit) return this.kernel.refuseAllocation(process, thrown);
     if (!(thrown instanceof SysError)) throw thrown;
     if (thrown.errno === 'EINTR' && thrown.signal && thrown.signal !== 'CHLD') {
       this.kernel.lifecycle.exit(process, { termSignal: thrown.signal });

@@ -124,7 +124,8 @@ export const umask = (mask: number) => call<number>({ call: 'umask', mask });
  * Memory that the program holds beyond its own size (brk and mmap in one). Where that is more
  * than its control group or the machine has, somebody is killed for it, maybe the caller.
  */
-export const memory = (bytes: number) => call<void>({ call: 'memory', bytes });
+export const memory = (bytes: number, hostBytes = bytes) =>
+  call<void>({ call: 'memory', bytes, hostBytes });
 export const mount = (source: string, target: string, type: string, options: string) =>
   call<void>({ call: 'mount', source, target, type, options });
 export const umount = (target: string) => call<void>({ call: 'umount', target });
@@ -250,8 +251,8 @@ export const alarm = (us: number) => call<number>({ call: 'alarm', us });
  * Processor time of an interpreter that ran so long, and the memory that it holds by now. True when
  * caught signals have arrived. Beyond the limit of its control group it is killed.
  */
-export const work = (us: number, memoryBytes: number) =>
-  call<boolean>({ call: 'work', us, memoryBytes });
+export const work = (us: number, memoryBytes: number, hostBytes = 0) =>
+  call<boolean>({ call: 'work', us, memoryBytes, hostBytes });
 export const random = (bytes: number) => call<Uint8Array>({ call: 'random', bytes });
 /** Descriptors that are ready; empty when the time is over. */
 export const poll = (entries: readonly T.PollEntry[], timeoutUs?: number) =>

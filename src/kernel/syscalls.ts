@@ -297,7 +297,7 @@ export type Syscall =
   | { call: 'umask'; mask: number }
   /** Sets the limit if one is given; answers that of before. */
   | { call: 'prlimit'; resource: ResourceName; limit: ResourceLimit | undefined }
-  | { call: 'memory'; bytes: number }
+  | { call: 'memory'; bytes: number; hostBytes: number }
   | { call: 'mount'; source: string; target: string; type: string; options: string }
   | { call: 'umount'; target: string }
   | { call: 'chroot'; path: string }
@@ -342,7 +342,7 @@ export type Syscall =
   | { call: 'awaitchange'; fds: readonly number[]; us: number }
   /** SIGALRM after so long; 0 takes it back. */
   | { call: 'alarm'; us: number }
-  | { call: 'work'; us: number; memoryBytes: number }
+  | { call: 'work'; us: number; memoryBytes: number; hostBytes: number }
   | { call: 'random'; bytes: number }
   | { call: 'poll'; entries: readonly PollEntry[]; timeoutUs: number | undefined }
   // network

@@ -60,6 +60,9 @@ export function work(kernel: Kernel, process: Process, call: Call<'work'>): bool
     kernel.killForMemory(group);
     break;
   }
+  const hasGrown = call.hostBytes > process.hostBytes;
+  process.hostBytes = call.hostBytes;
+  if (hasGrown && !process.oomKilled) kernel.checkMemory(process);
   process.interrupt = undefined;
   return process.caught.length > 0;
 }

@@ -9,6 +9,8 @@ const STEP_US = 1;
 const FIRST_SLICE = 500;
 /** Each call stays in the process's journal, so those that run long make fewer. */
 const LAST_SLICE = 20_000;
+/** Steps between two measurements of a large program. */
+const UNMEASURED_MAX = 1_000_000;
 /** Resident memory without what the program holds. */
 const OWN_BYTES = 900 << 10;
 
@@ -30,15 +32,21 @@ export class Effort {
     return this.left <= 0;
   }
 
+  /** A long string was stored: the next step pays and measures if enough of them were. */
+  allocate(bytes: number): void {
+    this.untilMeasured -= bytes / 32;
+    if (this.untilMeasured <= 0) this.left = Math.min(this.left, 0);
+  }
+
   *pay(): Sys<void> {
     const steps = Math.ceil(this.slice - this.left);
     this.untilMeasured -= steps;
     if (this.untilMeasured <= 0) {
       this.heldBytes = this.measure();
-      this.untilMeasured = this.heldBytes / 64;
+      this.untilMeasured = Math.min(UNMEASURED_MAX, this.heldBytes / 64);
     }
     this.slice = Math.min(LAST_SLICE, this.slice + FIRST_SLICE);
     this.left = this.slice;
-    yield* sys.work(steps * this.stepUs, OWN_BYTES + this.heldBytes);
+    yield* sys.work(steps * this.stepUs, OWN_BYTES + this.heldBytes, this.heldBytes);
   }
 }

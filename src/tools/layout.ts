@@ -2,7 +2,7 @@
 import { sys, type Sys } from '../kernel';
 import { wholeNumber } from './numbers';
 import { linesOf, type Context, type Tool } from './tool';
-import { largest, room } from '../shell';
+import { largest, room, roomForElements } from '../shell';
 
 function* textOf(tool: Context, operands: readonly string[]): Sys<string> {
   let text = '';
@@ -66,6 +66,7 @@ function expandLine(line: string, stop: number, initial: boolean): string {
   let out = '';
   let blank = true;
   for (const ch of line) {
+    if (ch === '\t') room(out.length + stop);
     if (ch === '\t' && (blank || !initial)) out += ' '.repeat(stop - (out.length % stop));
     else out += ch;
     if (ch !== ' ' && ch !== '\t') blank = false;
@@ -210,7 +211,9 @@ function* runShuf(tool: Context): Sys<number> {
         tool.busybox ? `bad range '${range}'` : `invalid input range: '${range}'`,
       );
     const [from, to] = [Number(match[1]), Number(match[2])];
-    items = Array.from({ length: Math.max(0, to - from + 1) }, (_, i) => String(from + i));
+    items = Array.from({ length: roomForElements(Math.max(0, to - from + 1)) }, (_, i) =>
+      String(from + i),
+    );
   } else items = flags.has('e') ? [...operands] : linesOf(yield* textOf(tool, operands));
   const count = values.has('n') ? Number(values.get('n')) : Infinity;
   let chosen = yield* shuffled(items);

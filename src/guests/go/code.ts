@@ -30,7 +30,7 @@ export const OPS = [
   ...['MAPGET', 'MAPGET2', 'MAPSET', 'DELETE', 'CLEAR', 'MAPRANGE', 'MAPNEXT', 'RUNENEXT'],
   ...['CLOSURE', 'BIND', 'BINDI', 'GO', 'DEFER', 'IFACE', 'ASSERT', 'ASSERT2', 'IS', 'UNWRAP'],
   ...['EQUALS', 'REF', 'REFAT', 'CONVERT', 'SEND', 'RECV', 'CLOSE', 'SELECT', 'PANIC', 'RECOVER'],
-  ...['PRINT', 'WAITS', 'NILCHECK', 'FLOAT', 'NEGATE', 'REFCOPY', 'BODY', 'JUMPTO'],
+  ...['PRINT', 'WAITS', 'NILCHECK', 'FLOAT', 'NEGATE', 'REFCOPY', 'BODY', 'JUMPTO', 'CONCAT'],
 ] as const;
 export type OpName = (typeof OPS)[number];
 type Places = { readonly [I in keyof typeof OPS & `${number}` as (typeof OPS)[I]]: I };

@@ -145,7 +145,7 @@ export abstract class OperatorWriter extends CodeWriter {
   protected arithmetic(op: string, a: number, b: number, type: Type, target: number): void {
     const t = coreType(type);
     if (isString(t)) {
-      this.emit('PLUS', target, a, b);
+      this.emit('CONCAT', target, a, b);
       return;
     }
     if (!isInteger(t)) {

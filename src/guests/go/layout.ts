@@ -1,4 +1,5 @@
 /** Zero values, copies and comparisons, as a type wants them. */
+import { checkLength } from './sizes';
 import {
   ArrayType,
   Basic,
@@ -22,6 +23,7 @@ export function zeroOf(type: Type): unknown {
   if (t instanceof Slice) return NIL_SLICE;
   if (t instanceof Struct) return t.fields.map((field) => zeroOf(field.type));
   if (t instanceof ArrayType) {
+    checkLength(t.length, t.of);
     if (isAggregate(t.of)) return Array.from({ length: t.length }, () => zeroOf(t.of));
     return new Array<unknown>(t.length).fill(zeroOf(t.of));
   }

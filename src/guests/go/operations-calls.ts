@@ -1,4 +1,5 @@
 /** Calls that are not plain ones, and what goes with them: `go`, `defer`, panics. */
+import { ownBytes } from './heap-size';
 import type { Sys } from '../../kernel';
 import type { Entered } from './call-any';
 import type { Func } from './code';
@@ -163,9 +164,10 @@ export const CALLS: Handlers = {
       yield* sys.write(2, text);
     })();
   },
-  COPY(_vm, { registers, code }, a, b, c) {
+  COPY(vm, { registers, code }, a, b, c) {
     if (registers[b] === null) throw nilDereference();
     registers[a] = copyOf(code.data[c] as Struct, registers[b]);
+    vm.pace.allocate(ownBytes(registers[a]));
     return undefined;
   },
 };

@@ -1,17 +1,17 @@
 /** Slices, maps and texts (`runtime/slice.go`, `map.go`). */
+import { bytesOf, checkLength } from './sizes';
+import { LONG_TEXT } from '../interpreter/pace';
+import { checkEntries, checkItems, checkText } from '../../base';
 import type { Handler, Handlers } from './handler';
 import { copyInto, copyOf, keyOf, zeroOf } from './layout';
 import { runeAt, width } from './runes';
 import { isAggregate, type ArrayType, type MapType, type Slice, type Type } from './type';
-import { Slice as SliceType } from './type';
 import { RuntimeError } from './values';
 import { Channel } from './goroutine';
 import type { Vm } from './vm';
 import { GoMap, GoSlice, NIL_SLICE, nilDereference, sliceOfBytes, type Entry } from './values';
 
 const LENGTH_MAX = 2 ** 47;
-/** What this computer can hold at all. */
-const ITEMS_MAX = 50_000_000;
 
 /** How many items there is room for after one too many was added (`growslice`). */
 function roomFor(old: number, needed: number, bytes: number): number {
@@ -34,26 +34,6 @@ function rounded(bytes: number, each: number): number {
   return Math.floor(size / each);
 }
 
-/** Bytes of one value in a list of Go's. */
-export function bytesOf(type: Type): number {
-  const { kind } = type as { kind?: string };
-  const bits = /(\d+)$/.exec(kind ?? '')?.[1];
-  if (kind === 'bool') return 1;
-  if (bits) return Number(bits) / 8;
-  if (kind === 'string') return 16;
-  const t = (type as { underlying?: Type }).underlying;
-  if (t && t !== type) return bytesOf(t);
-  const { fields } = type as { fields?: readonly { readonly type: Type }[] };
-  if (fields) {
-    const sum = fields.reduce((total, field) => total + bytesOf(field.type), 0);
-    return Math.max(1, sum % 8 > 0 && sum > 8 ? sum + 8 - (sum % 8) : sum);
-  }
-  const { length, of } = type as { length?: number; of?: Type };
-  if (length !== undefined && of) return Math.max(1, length * bytesOf(of));
-  if (type instanceof SliceType) return 24;
-  return 'methods' in type ? 16 : 8;
-}
-
 export function append(slice: GoSlice, items: readonly unknown[], of: Type): GoSlice {
   const length = slice.length + items.length;
   const end = slice.from + slice.length;
@@ -62,6 +42,7 @@ export function append(slice: GoSlice, items: readonly unknown[], of: Type): GoS
     for (let i = 0; i < items.length; i++) list[end + i] = items[i];
     return new GoSlice(list, slice.from, length, slice.room);
   }
+  checkLength(length, of);
   const room = roomFor(slice.room, length, bytesOf(of));
   const old = slice.list.slice(slice.from, end);
   const list = isAggregate(of) ? old.map((each) => copyOf(of, each)) : old;
@@ -72,6 +53,7 @@ export function append(slice: GoSlice, items: readonly unknown[], of: Type): GoS
 /** Room behind the end is filled when somebody looks at it. */
 function fill(slice: GoSlice, to: number, of: Type | undefined): void {
   const { list } = slice;
+  checkItems(to, 1);
   while (list.length < to) list.push(of ? zeroOf(of) : 0);
 }
 
@@ -127,11 +109,10 @@ const makeSlice: Handler = (vm, { registers, code }, a, b, c, d) => {
   const of = code.data[d] as Type;
   if (!(length >= 0 && length < LENGTH_MAX)) throw new RuntimeError('makeslice: len out of range');
   if (!(room >= length && room < LENGTH_MAX)) throw new RuntimeError('makeslice: cap out of range');
-  if (length > ITEMS_MAX) vm.unsimulated(`a slice of ${length} items`);
+  vm.pace.allocate(checkLength(length, of));
   const list = isAggregate(of)
     ? Array.from({ length }, () => zeroOf(of))
     : new Array<unknown>(length).fill(zeroOf(of));
-  vm.pace.count(length / 8);
   vm.pace.charge(length / 16);
   registers[a] = new GoSlice(list, 0, length, room);
   return undefined;
@@ -146,8 +127,9 @@ export const LISTS: Handlers = {
     registers[a] = new GoSlice(registers.slice(b, b + c), 0, c, c);
     return undefined;
   },
-  ARRAYOF(_vm, { registers, code }, a, b, c) {
+  ARRAYOF(vm, { registers, code }, a, b, c) {
     const of = code.data[b] as Type;
+    vm.pace.allocate(checkLength(c, of));
     registers[a] = Array.from({ length: c }, () => zeroOf(of));
     return undefined;
   },
@@ -181,6 +163,14 @@ export const LISTS: Handlers = {
     registers[a] = new GoSlice(list, from, to - from, max - from);
     return undefined;
   },
+  CONCAT({ pace }, { registers }, a, b, c) {
+    const first = registers[b] as string;
+    const second = registers[c] as string;
+    if (checkText(first.length + second.length) >= LONG_TEXT)
+      pace.join(first.length, second.length);
+    registers[a] = first + second;
+    return undefined;
+  },
   SLICESTRING(_vm, { registers }, a, b, c) {
     const text = registers[b] as string;
     const [from, to] = ends(registers, c, text.length, text.length, 'length');
@@ -211,7 +201,7 @@ export const LISTS: Handlers = {
       return undefined;
     }
     const items = more.list.slice(more.from, more.from + more.length);
-    vm.pace.count(items.length / 8);
+    vm.pace.allocate(checkLength(items.length, of));
     vm.pace.charge(items.length / 8);
     registers[a] = append(
       registers[b] as GoSlice,
@@ -257,6 +247,7 @@ export const LISTS: Handlers = {
     if (entry) entry[1] = registers[c];
     else {
       map.entries.set(key, [registers[b], registers[c]]);
+      checkEntries(map.entries.size, 48);
       vm.pace.count(1);
     }
     return undefined;

@@ -1,4 +1,7 @@
 /** Single values: zero, copies, conversions, interfaces. */
+import { checkLength } from './sizes';
+import { ownBytes } from './heap-size';
+import { checkItems } from '../../base';
 import { wrap } from './integers';
 import { findMethod } from './dispatch';
 import { KINDS } from './kinds';
@@ -89,6 +92,7 @@ export function convert(value: unknown, from: Type, to: Type): unknown {
   if (to instanceof Slice) {
     if (!(from instanceof Basic)) return value;
     const isBytes = (under(to.of) as Basic).kind === 'uint8';
+    checkItems((value as string).length, isBytes ? 1 : 4);
     return isBytes ? sliceOfBytes(value as string) : sliceOf(runesOf(value as string));
   }
   if (to instanceof ArrayType && from instanceof Slice) {
@@ -103,8 +107,10 @@ export function convert(value: unknown, from: Type, to: Type): unknown {
 }
 
 export const VALUES: Handlers = {
-  ZERO(_vm, { registers, code }, a, b, c) {
-    const value = zeroOf(code.data[b] as Type);
+  ZERO(vm, { registers, code }, a, b, c) {
+    const type = code.data[b] as Type;
+    vm.pace.allocate(checkLength(1, type));
+    const value = zeroOf(type);
     registers[a] = c === 1 ? new Ref([value], 0) : value;
     return undefined;
   },
@@ -170,9 +176,10 @@ export const VALUES: Handlers = {
     registers[a] = [(registers[a] as unknown[])[0]];
     return undefined;
   },
-  CONVERT(_vm, { registers, code }, a, b, c) {
+  CONVERT(vm, { registers, code }, a, b, c) {
     const [from, to] = code.data[c] as [Type, Type];
     registers[a] = convert(registers[b], from, to);
+    if (from instanceof Slice !== to instanceof Slice) vm.pace.allocate(ownBytes(registers[a]));
     return undefined;
   },
   NILCHECK(_vm, { registers }, a) {

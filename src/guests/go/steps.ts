@@ -2,6 +2,9 @@
  * The loop that runs instructions of Go until a slice is over, a goroutine waits or something has to be asked of
  * the kernel. What it does not do itself, and whatever goes wrong, is done by the handlers in operations.ts.
  */
+import { ownBytes } from './heap-size';
+import { LONG_TEXT } from '../interpreter/pace';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
 import type { Func, OpName, OpNumber } from './code';
 import type { Frame } from './goroutine';
 import { arithmetic, wrap } from './integers';
@@ -10,6 +13,12 @@ import { OVER, type Outcome, type Vm } from './vm';
 import { nilDereference, type Closure, type GoSlice, type Ref } from './values';
 
 type Is<N extends OpName> = OpNumber<N>;
+
+/** Functions that return a part of their argument. */
+const VIEWS = /^strings\.(?:[tT]rim|Cut)/;
+const TAKE_HUGE_STRINGS = nameSet(
+  'strings.Index strings.LastIndex strings.Contains strings.HasPrefix strings.HasSuffix strings.repeat',
+);
 
 const BIG = Number.MAX_SAFE_INTEGER;
 /** Numbers for ARITH: an operator times 16, and `int`. */
@@ -277,6 +286,8 @@ export function steps(vm: Vm): Outcome {
           const fn = data[c] as Func;
           const plain = fn.native!.plain as (...args: unknown[]) => unknown;
           const first = r[a];
+          if (typeof first === 'string' && first.length > HUGE_LENGTH)
+            checkHugeArgument(fn.name, TAKE_HUGE_STRINGS);
           const result =
             b === 1
               ? plain(vm, first)
@@ -285,6 +296,10 @@ export function steps(vm: Vm): Outcome {
                 : plain(vm, ...r.slice(a, a + b));
           if (fn.results < 2) r[a] = result;
           else for (let i = 0; i < fn.results; i++) r[a + i] = (result as unknown[])[i];
+          if (typeof result !== 'number' && ownBytes(result) > LONG_TEXT && !VIEWS.test(fn.name)) {
+            pace.allocate(ownBytes(result));
+            if (pace.isOverdrawn) left = 0;
+          }
           continue;
         }
         case 41 satisfies Is<'LEN'>:

@@ -3,6 +3,7 @@
  * bigints. Texts have one character a byte. Structs and arrays are lists, which are copied where Go copies; a
  * pointer to one is the list itself. Whatever can be nil and is no slice is null then.
  */
+import { checkItems } from '../../base';
 import type { Func } from './code';
 import type { Frame } from './goroutine';
 import type { MapType, Type } from './type';
@@ -42,6 +43,7 @@ export const bytesOf = (slice: GoSlice): string => {
 };
 export const sliceOfBytes = (text: string): GoSlice => {
   const list: unknown[] = [];
+  checkItems(text.length, 1);
   for (let i = 0; i < text.length; i++) list.push(text.charCodeAt(i));
   return sliceOf(list);
 };

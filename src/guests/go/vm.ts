@@ -8,7 +8,7 @@ import { Pace } from '../interpreter/pace';
 import { WIDTH, type Code, type Func } from './code';
 import { NotSimulated } from './refusals';
 import { Frame, Goroutine, type Panicking } from './goroutine';
-import { heapBytes } from './heap-size';
+import { heapSize } from './heap-size';
 import type { Program } from './program';
 import { makeTrace } from './trace';
 import { Closure, FatalError, GoPanic, Iface, RuntimeError } from './values';
@@ -278,7 +278,7 @@ export class Vm {
     for (;;) {
       // A copy would go on with the program, not with the telling of its panic.
       if (main === this.main && this.pace.isDue())
-        yield* this.pace.keep(this, () => heapBytes(this));
+        yield* this.pace.keep(this, () => heapSize(this));
       const goroutine = this.next();
       if (!goroutine) {
         yield* this.look(true);
@@ -307,7 +307,7 @@ export class Vm {
         const outcome = steps(this);
         if (outcome === PARKED || outcome === OVER) return outcome;
         if (outcome === undefined) {
-          if (yield* this.pace.pay(() => heapBytes(this))) this.signalled = true;
+          if (yield* this.pace.pay(() => heapSize(this))) this.signalled = true;
           if (this.signalled) yield* this.takeSignals();
           yield* this.runTimers();
           return undefined;

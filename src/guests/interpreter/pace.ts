@@ -4,6 +4,7 @@
  * all their state is kept, so that a clone of the machine goes on from there.
  */
 import { sys, type Sys } from '../../kernel';
+import type { HeapSize } from './heap';
 
 /** Instructions in a slice, unless an interpreter has others. */
 const SLICE = 4000;
@@ -13,6 +14,13 @@ const PASSES = 400;
 const BYTES_PER_PASS = 128;
 /** New objects after which the heap is measured again. */
 const MEASURE = 40_000;
+/** A large heap takes long to measure, so it is measured after more new objects, up to this many. */
+const MEASURE_MAX = 400_000;
+/** Bytes of new strings, buffers and arrays after which it is measured at once. */
+const ALLOWANCE_MIN = 4 << 20;
+const ALLOWANCE_MAX = 128 << 20;
+/** Shorter concatenations are covered by the regular measurements. */
+export const LONG_TEXT = 256;
 
 export class Pace {
   private passes = 0;
@@ -20,7 +28,11 @@ export class Pace {
   private made = 0;
   /** Instructions left of this slice; work in between does not begin a new one. */
   left: number;
-  memoryBytes: number;
+  heap: HeapSize = { bytes: 0, hostBytes: 0 };
+  /** Bytes reported to `allocate` since the last measurement, and how many may be. */
+  private allocated = 0;
+  private allowance = ALLOWANCE_MIN;
+  private lastJoined = 0;
 
   constructor(
     /** Memory of the interpreter itself. */
@@ -30,8 +42,31 @@ export class Pace {
     /** Instructions in one. */
     private readonly slice = SLICE,
   ) {
-    this.memoryBytes = baseBytes;
     this.left = slice;
+  }
+
+  get memoryBytes(): number {
+    return this.baseBytes + this.heap.bytes;
+  }
+
+  /** True when so much was allocated that the program has to stop for a measurement. */
+  get isOverdrawn(): boolean {
+    return this.allocated > this.allowance;
+  }
+
+  /** A value of that size was made. Large ones end the slice, so the kernel learns of them in time. */
+  allocate(bytes: number): void {
+    this.allocated += bytes;
+    if (this.isOverdrawn && this.left > 0) this.left = 0;
+  }
+
+  /** Two strings of these lengths were concatenated. */
+  join(a: number, b: number): void {
+    const longer = Math.max(a, b);
+    // The host links the two and only copies them when they are read. Appending to the last result
+    // leaves no copy behind.
+    this.allocate(Math.min(a, b) + (longer === this.lastJoined ? 0 : longer >> 2));
+    this.lastJoined = a + b;
   }
 
   /** Objects were made. */
@@ -50,24 +85,30 @@ export class Pace {
     return ++this.passes >= this.patience;
   }
 
-  *keep(state: unknown, heapBytes: () => number): Sys<void> {
+  *keep(state: unknown, measure: () => HeapSize): Sys<void> {
     this.passes = 0;
     // A copy takes its time, so a program with a big heap goes further before the next.
-    this.patience = PASSES + Math.trunc(heapBytes() / BYTES_PER_PASS);
+    this.patience = PASSES + Math.trunc(measure().bytes / BYTES_PER_PASS);
     yield* sys.checkpoint(state);
     // A copy begins at the top of its loop, and counts this pass there.
     this.passes++;
   }
 
   /** After a slice. True when caught signals have arrived. */
-  *pay(heapBytes: () => number): Sys<boolean> {
+  *pay(measure: () => HeapSize): Sys<boolean> {
     this.left = Math.min(this.left, 0) + this.slice;
     this.made += SLICE / 16;
-    if (this.made > MEASURE) {
-      const heap = heapBytes();
-      this.memoryBytes = this.baseBytes + heap;
-      this.made = -Math.trunc(heap / 64);
-    }
-    return yield* sys.work(this.sliceUs, this.memoryBytes);
+    if (this.made > MEASURE || this.isOverdrawn) this.record(measure());
+    return yield* sys.work(this.sliceUs, this.memoryBytes, this.heap.hostBytes);
+  }
+
+  private record(heap: HeapSize): void {
+    // A program that only makes garbage is measured less and less often.
+    const isGrowing = heap.bytes - this.heap.bytes > this.allocated / 4;
+    if (isGrowing) this.allowance = Math.max(ALLOWANCE_MIN, Math.trunc(heap.hostBytes / 3));
+    else if (this.isOverdrawn) this.allowance = Math.min(ALLOWANCE_MAX, 2 * this.allowance);
+    this.heap = heap;
+    this.allocated = 0;
+    this.made = -Math.min(MEASURE_MAX, Math.trunc(heap.bytes / 64));
   }
 }

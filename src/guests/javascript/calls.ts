@@ -1,4 +1,6 @@
 /** Calls and `new`: a frame is pushed, or the result is, or the work that gives it is answered. */
+import { LONG_TEXT } from '../interpreter/pace';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
 import type { Sys } from '../../kernel';
 import { className, objectFor } from './conversions';
 import { Fault, fail } from './fault';
@@ -52,6 +54,17 @@ function unbound(fn: JsBound, args: readonly Value[]) {
   return { target, self, given };
 }
 
+/** Built-ins that return an existing string, or a view of one. */
+const ACCESSOR_NAMES =
+  'get at pop shift deref toString valueOf slice substring substr trim trimStart trimEnd';
+const ACCESSORS = nameSet(ACCESSOR_NAMES);
+const TAKE_HUGE_STRINGS = nameSet(`
+  ${ACCESSOR_NAMES} String push unshift set add has fill call apply bind resolve then concat
+  repeat padStart padEnd charAt charCodeAt codePointAt indexOf lastIndexOf includes startsWith
+  endsWith toUpperCase toLowerCase isArray is encode write`);
+
+const isHuge = (v: Value) => typeof v === 'string' && v.length > HUGE_LENGTH;
+
 function native(
   vm: Vm,
   fn: JsNative,
@@ -59,7 +72,8 @@ function native(
   args: readonly Value[],
   newTarget: JsObject | undefined,
 ): Sys<Answer> | undefined {
-  const { run, works } = fn.native;
+  const { name, run, works } = fn.native;
+  if (isHuge(self) || args.some(isHuge)) checkHugeArgument(name, TAKE_HUGE_STRINGS);
   // A program sees what it calls itself in the traces of errors.
   const isSeen = !vm.frame.code.source.isLibrary;
   let result: Answer | Sys<Answer>;
@@ -72,6 +86,8 @@ function native(
     const work = result as Sys<Answer>;
     return isSeen ? watched(vm, work, fn, self, newTarget) : work;
   }
+  if (typeof result === 'string' && result.length > LONG_TEXT && !ACCESSORS.has(name))
+    vm.pace.allocate(result.length);
   if (result !== TAIL) vm.frame.stack.push(result as Value);
   const { tailWork } = vm;
   vm.tailWork = undefined;

@@ -1,4 +1,5 @@
 /** Going through things: arrays, strings, maps and byte arrays at once, all else by its `next`. */
+import { checkItems } from '../../base';
 import type { Sys } from '../../kernel';
 import { ABSENT } from './absent';
 import { bytesItem } from './byte-items';
@@ -20,16 +21,9 @@ import type { Vm } from './vm';
 
 export const OVER: unique symbol = Symbol('over');
 
-/** Longer arrays are refused: V8 would have no memory left for them, and the host might not either. */
-const ITEMS_MAX = 1 << 25;
-
-export function needRoom(length: number): void {
-  if (length > ITEMS_MAX) fail('RangeError', 'Invalid array length');
-}
-
 export const arrayOf = (vm: Vm, items: Value[]): JsArray => {
-  needRoom(items.length);
-  vm.pace.count(1 + items.length / 8);
+  vm.pace.allocate(8 * checkItems(items.length));
+  vm.pace.count(1);
   return new JsArray(vm.realm.protos['Array']!, items);
 };
 
@@ -151,17 +145,22 @@ export function* collect(vm: Vm, v: Value, text = '', limit = Infinity): Sys<Val
   const items: Value[] = [];
   if (it.kind !== 'other') {
     for (let next = items.length < limit ? advance(vm, it) : OVER; next !== OVER;) {
-      items.push(next);
+      checkItems(items.push(next));
       next = items.length < limit ? advance(vm, it) : OVER;
     }
     return items;
   }
-  while (items.length < limit) {
-    const result = yield* vm.call(it.next, it.source, []);
-    if (!(result instanceof JsObject))
-      fail('TypeError', `Iterator result ${describe(vm, result)} is not an object`);
-    if (yield* vm.get(result, 'done')) return items;
-    items.push(yield* vm.get(result, 'value'));
+  vm.collecting.add(items);
+  try {
+    while (items.length < limit) {
+      const result = yield* vm.call(it.next, it.source, []);
+      if (!(result instanceof JsObject))
+        fail('TypeError', `Iterator result ${describe(vm, result)} is not an object`);
+      if (yield* vm.get(result, 'done')) return items;
+      checkItems(items.push(yield* vm.get(result, 'value')));
+    }
+  } finally {
+    vm.collecting.delete(items);
   }
   yield* closeIterator(vm, it);
   return items;

@@ -1,4 +1,5 @@
 /** Instructions that make objects, functions and classes, take them apart, and call. */
+import { checkItems } from '../../base';
 import type { Sys } from '../../kernel';
 import { addFields, construct, invoke } from './calls';
 import type { Code } from './code';
@@ -271,7 +272,8 @@ function* drain(vm: Vm, v: Value, limit: number, text: string): Sys<Value> {
 function* spread(vm: Vm, v: Value, text: string): Sys<Answer> {
   const target = vm.frame.stack[vm.frame.stack.length - 1] as JsArray;
   const items = yield* collect(vm, v, text);
-  vm.pace.count(items.length / 4);
+  checkItems(target.items.length + items.length);
+  vm.pace.allocate(8 * items.length);
   for (const item of items) target.items.push(item);
   return TAIL;
 }

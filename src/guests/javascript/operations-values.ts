@@ -1,4 +1,5 @@
 /** Instructions for variables, properties and operators. */
+import { bigintBytes } from '../interpreter/heap';
 import type { Sys } from '../../kernel';
 import { quickSetItem, quickItem } from './items';
 import { ABSENT } from './absent';
@@ -282,6 +283,10 @@ function operate(vm: Vm, f: Frame, op: string) {
   const b = f.stack.pop();
   const a = f.stack.pop();
   const quick = quickBinary(op, a, b);
+  if (typeof quick === 'string') {
+    const first = typeof a === 'string' ? a.length : 0;
+    vm.pace.join(first, quick.length - first);
+  } else if (typeof quick === 'bigint') vm.pace.allocate(bigintBytes(quick));
   if (quick === undefined) {
     const isPlain = !vm.realm.hasProxies || (typeof a === 'string' && isHidden(a));
     if (op === 'in' && isPlain && b instanceof JsObject && !(a instanceof JsObject))
@@ -324,6 +329,7 @@ export const OPERATORS = {
       if (part instanceof JsObject) return slowTemplate(vm, parts);
       text = joined(text, typeof part === 'string' ? part : toText(part));
     }
+    vm.pace.allocate(text.length >> 2);
     f.stack.push(text);
     return undefined;
   },

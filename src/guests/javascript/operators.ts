@@ -91,8 +91,12 @@ function primitives(op: string, a: Primitive, b: Primitive): Value {
 
 /** V8's longest string. */
 const TEXT_MAX = 536_870_888;
+export function checkStringLength(length: number): void {
+  if (length > TEXT_MAX) fail('RangeError', 'Invalid string length');
+}
+
 export function joined(a: string, b: string): string {
-  if (a.length + b.length > TEXT_MAX) fail('RangeError', 'Invalid string length');
+  checkStringLength(a.length + b.length);
   return a + b;
 }
 

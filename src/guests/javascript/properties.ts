@@ -2,6 +2,7 @@
  * Properties of objects: own ones, those of the chain of prototypes, and what arrays, functions, strings
  * and byte arrays have without storing it.
  */
+import { checkItems } from '../../base';
 import { ABSENT, type Absent } from './absent';
 import { indexOf, inOrder, isHidden } from './keys';
 import { bytesItem, setBytesItem } from './byte-items';
@@ -132,13 +133,17 @@ export function defineHidden(o: JsObject, key: Key, value: Value): void {
   o.props.set(key, slot(value, true, false, true));
 }
 
-/** Arrays that have a gap this wide are refused, instead of eating the host's memory. */
-const GAP_MAX = 50_000_000;
+function grow(items: Value[], length: number): void {
+  const from = items.length;
+  items.length = length;
+  items.fill(EMPTY, from);
+}
 
 export function setItem(o: JsArray, index: number, value: Value): void {
   const { items } = o;
-  if (index > items.length + GAP_MAX) fail('RangeError', 'Invalid array length');
-  for (let i = items.length; i < index; i++) items.push(EMPTY);
+  // Holes take no memory in V8.
+  checkItems(index + 1, 0);
+  if (index > items.length) grow(items, index);
   items[index] = value;
 }
 
@@ -194,9 +199,9 @@ function setLength(o: JsArray, value: Value): boolean {
   const length = Number(value);
   if (!Number.isInteger(length) || length < 0 || length > 4294967295)
     fail('RangeError', 'Invalid array length');
-  if (length > o.items.length + GAP_MAX) fail('RangeError', 'Invalid array length');
+  checkItems(length, 0);
   if (length < o.items.length) o.items.length = length;
-  else while (o.items.length < length) o.items.push(EMPTY);
+  else grow(o.items, length);
   return true;
 }
 

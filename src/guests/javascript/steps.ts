@@ -3,6 +3,7 @@
  * all others, and for all other instructions, the handlers of operations.ts are called. What is done here never
  * throws. The numbers of the instructions are written out, since only so the `switch` is a table of jumps.
  */
+import { LONG_TEXT } from '../interpreter/pace';
 import { simpleFrame } from './calls';
 import type { OpName, OpNumber } from './code';
 import { FRAMES_MAX } from './frame';
@@ -32,8 +33,6 @@ const STEP = 35 satisfies Is<'STEP'>;
 const FIRST_OF_NUMBERS = 21 satisfies Is<'ADD'>;
 const LAST_OF_NUMBERS = 31 satisfies Is<'BIT_OR'>;
 
-/** Longer texts may pass V8's limit when they are joined. */
-const TEXT_MAX = 1 << 28;
 /** Stacks that are kept for calls to come. */
 const SPARE_MAX = 64;
 
@@ -285,12 +284,7 @@ export function steps(vm: Vm, base: number): Work {
             stack[top - 1] = a + b;
             continue;
           }
-          if (
-            typeof a !== 'string' ||
-            typeof b !== 'string' ||
-            a.length > TEXT_MAX ||
-            b.length > TEXT_MAX
-          )
+          if (typeof a !== 'string' || typeof b !== 'string' || a.length + b.length >= LONG_TEXT)
             break;
           stack.pop();
           stack[top - 1] = a + b;

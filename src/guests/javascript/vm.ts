@@ -12,7 +12,7 @@ import { arrowAt, makeError, tooDeepAt } from './errors';
 import { Loop } from './event-loop';
 import { Fault, tooDeep } from './fault';
 import { FRAMES_MAX, Frame } from './frame';
-import { heapBytes } from './heap-size';
+import { heapSize } from './heap-size';
 import { DONE } from './handler';
 import { faultOfHost } from './host-errors';
 import { failGenerator } from './generators';
@@ -71,6 +71,8 @@ export class Vm {
   readonly loop = new Loop();
   /** State of modules that programs do not see, by module. */
   readonly held = new Map<string, unknown>();
+  /** Arrays that `collect` is filling, which no frame refers to yet. */
+  readonly collecting = new Set<Value[]>();
   /** What is printed above an exception that nobody catches: the place of the last `throw`. */
   thrownAt = '';
   /** The value of the last statement at the prompt. */
@@ -108,7 +110,7 @@ export class Vm {
     try {
       while (this.frames.length > base) {
         if (this.pace.isDue() && this.nested === 0)
-          yield* this.pace.keep(this, () => heapBytes(this));
+          yield* this.pace.keep(this, () => heapSize(this));
         try {
           const work = steps(this, base);
           if (work === undefined) yield* this.pause();
@@ -116,6 +118,7 @@ export class Vm {
             const { frame } = this;
             const value = yield* work;
             if (value !== TAIL) frame.stack.push(value);
+            if (typeof value === 'string') this.pace.allocate(value.length);
           }
         } catch (error) {
           this.unwind(this.asThrown(error));
@@ -128,7 +131,7 @@ export class Vm {
 
   /** Pays for a slice. Signals wait for the event loop, as in Node. */
   *pause(): Sys<void> {
-    if (yield* this.pace.pay(() => heapBytes(this))) this.loop.signalled = true;
+    if (yield* this.pace.pay(() => heapSize(this))) this.loop.signalled = true;
   }
 
   /** Makes a call that may wait; a signal in between is for the event loop to handle. */

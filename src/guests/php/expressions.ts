@@ -1,4 +1,6 @@
 /** What expressions are worth. */
+import { LONG_TEXT } from '../interpreter/pace';
+import { checkText } from '../../base';
 import type { Sys } from '../../kernel';
 import { Exit, Thrown } from './errors';
 import type { Arguments } from './native';
@@ -56,10 +58,12 @@ export abstract class Expressions extends Places {
       case 'parts': {
         let text = '';
         for (const part of node.parts)
-          text +=
+          text = this.concat(
+            text,
             part.k === 'value'
               ? (part.value as string)
-              : yield* this.text(yield* this.eval(part, scope));
+              : yield* this.text(yield* this.eval(part, scope)),
+          );
         return text;
       }
       case 'const':
@@ -259,12 +263,16 @@ export abstract class Expressions extends Places {
     this.line = node.line;
     return yield* this.operate(node.op, x, y);
   }
+  private concat(a: string, b: string): string {
+    if (checkText(a.length + b.length) >= LONG_TEXT) this.pace.join(a.length, b.length);
+    return a + b;
+  }
   *operate(op: string, x: Value, y: Value): Sys<Value> {
     switch (op) {
       case '.':
-        return (
-          (typeof x === 'string' ? x : yield* this.text(x)) +
-          (typeof y === 'string' ? y : yield* this.text(y))
+        return this.concat(
+          typeof x === 'string' ? x : yield* this.text(x),
+          typeof y === 'string' ? y : yield* this.text(y),
         );
       case '===':
         return identical(x, y);
@@ -305,6 +313,7 @@ export abstract class Expressions extends Places {
           else found.push(kept(v));
           return true;
         });
+        this.pace.allocate(16 * found.size);
         continue;
       }
       const own = key ? keyOf(yield* this.eval(key, scope)) : undefined;

@@ -2,6 +2,9 @@
  * Runs PHP 8 from the tree of its text. Everything yields: a system call, a value of a generator, or nothing but a
  * deeper stack. Output is collected and written when there is enough.
  */
+import { ACCESSORS, TAKE_HUGE_STRINGS, exhausted, ownBytes } from './memory';
+import { LONG_TEXT } from '../interpreter/pace';
+import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
 import { atDepth, type Sys } from '../../kernel';
 import { Exit, NotSimulated, PhpError, Thrown } from './errors';
 import { Expressions } from './expressions';
@@ -110,13 +113,18 @@ export class Interpreter extends Expressions {
         `${name}() expects at least ${count}, ${values.length} given`,
       );
     }
-    const result = native.run(this, values, refs);
-    if (typeof result !== 'object' || result === null || !(Symbol.iterator in result))
-      return result as Value;
-    this.calls.push({ name, file: this.file, line: this.line, args: values });
-    const found = yield* result as Sys<Value>;
-    this.calls.pop();
-    return found;
+    if (values.some((v) => typeof v === 'string' && v.length > HUGE_LENGTH))
+      checkHugeArgument(name, TAKE_HUGE_STRINGS);
+    let result = native.run(this, values, refs);
+    if (typeof result === 'object' && result !== null && Symbol.iterator in result) {
+      this.calls.push({ name, file: this.file, line: this.line, args: values });
+      result = yield* result as Sys<Value>;
+      this.calls.pop();
+    }
+    const bytes = ownBytes(result as Value);
+    if (bytes > LONG_TEXT && !ACCESSORS.has(name)) this.pace.allocate(bytes);
+    if (this.pace.isOverdrawn) yield* this.pay(result as Value);
+    return result as Value;
   }
 
   /** Runs a function of the program. */
@@ -142,14 +150,9 @@ export class Interpreter extends Expressions {
       isGenerator: decl.isGenerator,
     };
     const { file, line } = this;
-    this.calls.push({ name, file, line, args: given.values });
+    this.calls.push({ name, file, line, args: given.values, vars: scope.vars });
     if (this.calls.length > CALLS_MAX)
-      throw new PhpError(
-        'Fatal error',
-        'Allowed memory size of 134217728 bytes exhausted (tried to allocate 262144 bytes)',
-        line,
-        file,
-      );
+      throw new PhpError('Fatal error', exhausted(134_217_728, 262_144), line, file);
     yield* this.fill(decl, given, scope, { file, line });
     this.file = decl.file;
     if (decl.isGenerator) {

@@ -1,7 +1,11 @@
 /** Variables, items and properties as places that are written to; and what the script says of its mistakes. */
+import { exhausted, memoryLimit, ownBytes } from './memory';
+import { Pace } from '../interpreter/pace';
+import { measureHeap } from '../interpreter/heap';
+import { checkText } from '../../base';
 import { sys, type Sys } from '../../kernel';
 import { Callables } from './calls';
-import { Thrown } from './errors';
+import { PhpError, Thrown } from './errors';
 import type { Call, Scope } from './scope';
 import type { FunctionDecl, Node } from './tree';
 import {
@@ -50,13 +54,16 @@ export abstract class Places extends Callables {
   readonly atEnd: { readonly fn: Value; readonly args: Value[] }[] = [];
   line = 0;
   file = '';
-  protected steps = 0;
+  readonly pace = new Pace(MEMORY, SLICE * STEP_US, SLICE);
   protected silent = 0;
 
   // --- output and messages
 
   echo(text: string): void {
-    this.output[this.output.length - 1] += text;
+    const last = this.output.length - 1;
+    checkText(this.output[last]!.length + text.length);
+    this.output[last] += text;
+    this.pace.allocate(text.length);
   }
   /** Takes what goes out. */
   flush: (text: string) => Sys<void> = function* () {};
@@ -67,11 +74,23 @@ export abstract class Places extends Callables {
     if (text !== '') yield* this.flush(text);
   }
 
-  *pay(): Sys<void> {
-    if (++this.steps < SLICE) return;
-    this.steps = 0;
+  get memoryLimit(): number {
+    return memoryLimit(this.settings.get('memory_limit'));
+  }
+
+  /** `result` is a new value that no variable holds yet. */
+  *pay(result: Value = null): Sys<void> {
+    const { pace } = this;
+    if (--pace.left > 0) return;
     if (this.output[0]!.length > OUTPUT_MAX) yield* this.drain();
-    yield* sys.work(SLICE * STEP_US, MEMORY);
+    yield* pace.pay(() => {
+      const roots = [result, this.globals, this.calls, this.classes, this.constants, this.output];
+      const heap = measureHeap(roots, (key) => key === 'decl');
+      // PHP checks its own limit before it takes memory from the kernel.
+      if (heap.bytes <= this.memoryLimit) return heap;
+      const message = exhausted(this.memoryLimit, Math.max(4096, ownBytes(result)));
+      throw new PhpError('Fatal error', message, this.line, this.file);
+    });
     this.nowUs = (yield* sys.clock()).unixUs;
   }
 
@@ -206,6 +225,7 @@ export abstract class Places extends Callables {
       if (typeof ref.v === 'string' && ref.v !== '' && key !== undefined) {
         const i = wholeOf(key);
         const at = i < 0 ? ref.v.length + i : i;
+        this.pace.allocate(checkText(at));
         ref.v = ref.v.padEnd(at, ' ').slice(0, at) + textOf(value)[0]! + ref.v.slice(at + 1);
         return;
       }
@@ -224,7 +244,10 @@ export abstract class Places extends Callables {
   /** The array in a place, of its own. */
   arrayIn(ref: Ref): PhpArray {
     if (ref.v instanceof PhpArray) {
-      if (ref.v.isShared) ref.v = ref.v.copy();
+      if (ref.v.isShared) {
+        this.pace.allocate(ownBytes(ref.v));
+        ref.v = ref.v.copy();
+      }
       return ref.v;
     }
     if (ref.v === null || ref.v === '' || ref.v === false) {

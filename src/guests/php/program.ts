@@ -16,6 +16,11 @@ export function* php(start: ProcessStart): Sys<number> {
   let address: string | undefined;
   let file: string | undefined;
   let checks = false;
+  const settings = new Map<string, string>();
+  const define = (text: string) => {
+    const [name = '', ...value] = text.split('=');
+    settings.set(name, value.length === 0 ? '1' : value.join('='));
+  };
   const version = start.env['PHP_VERSION'] ?? '8.2.12';
   while (args[0]?.startsWith('-') === true && file === undefined) {
     const flag = args.shift()!;
@@ -44,6 +49,8 @@ export function* php(start: ProcessStart): Sys<number> {
         checks = true;
         break;
       case '-d':
+        define(args.shift() ?? '');
+        break;
       case '-c':
         args.shift();
         break;
@@ -63,7 +70,10 @@ export function* php(start: ProcessStart): Sys<number> {
         yield* sys.write(1, USAGE);
         return 0;
       default:
-        if (/^-d./.test(flag)) break;
+        if (flag.startsWith('-d')) {
+          define(flag.slice(2));
+          break;
+        }
         yield* sys.write(2, `php: not simulated: ${flag}\n`);
         return 125;
     }
@@ -74,6 +84,7 @@ export function* php(start: ProcessStart): Sys<number> {
       file: 'Command line code',
       code: `<?php ${toBytes(code)}`,
       argv: args,
+      settings,
       sapi: 'cli',
       env: start.env,
     })).code;
@@ -83,6 +94,7 @@ export function* php(start: ProcessStart): Sys<number> {
     return (yield* runScript({
       file: 'Standard input code',
       code: source,
+      settings,
       sapi: 'cli',
       env: start.env,
     })).code;
@@ -97,7 +109,7 @@ export function* php(start: ProcessStart): Sys<number> {
     yield* sys.write(1, `No syntax errors detected in ${file}\n`);
     return status;
   }
-  return (yield* runScript({ file, argv: args, sapi: 'cli', env: start.env })).code;
+  return (yield* runScript({ file, argv: args, settings, sapi: 'cli', env: start.env })).code;
 }
 
 /** Without a terminal it reads all, and ends. */

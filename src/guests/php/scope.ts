@@ -25,4 +25,6 @@ export interface Call {
   readonly file: string;
   readonly line: number;
   readonly args: readonly Value[];
+  /** Its local variables, for measuring the heap. */
+  readonly vars?: Scope['vars'];
 }

@@ -1,5 +1,6 @@
 /** Runs one script from its first line to its end, for a terminal or for a request. */
-import { bytesOfText } from '../../base';
+import { exhausted } from './memory';
+import { OverLimit, bytesOfText } from '../../base';
 import { onDeepStack, sys, SysError, type ProcessStart, type Sys } from '../../kernel';
 import { ANY_ARGUMENTS } from './calls';
 
@@ -65,6 +66,8 @@ export interface Run {
   readonly input?: string;
   readonly sapi: 'cli' | 'cli-server' | 'fpm-fcgi' | 'apache2handler';
   readonly env: ProcessStart['env'];
+  /** From `php -d`. */
+  readonly settings?: ReadonlyMap<string, string>;
 }
 
 /** What `docker-php-ext-install` and its like have put there. */
@@ -196,15 +199,8 @@ function* prepare(php: Interpreter, scope: Scope): Sys<void> {
       php.constants.set(name, resource(php, fd));
 }
 
-function* runIt({
-  file: given,
-  code,
-  argv = [],
-  server,
-  input = '',
-  sapi,
-  env,
-}: Run): Sys<{ readonly code: number; readonly page: Page }> {
+function* runIt(run: Run): Sys<{ readonly code: number; readonly page: Page }> {
+  const { file: given, code, argv = [], server, input = '', sapi, env, settings = [] } = run;
   const php = new Interpreter();
   const file =
     code !== undefined || given.startsWith('/')
@@ -219,7 +215,8 @@ function* runIt({
   php.input = input;
   php.version = env['PHP_VERSION'] ?? '8.2.12';
   php.extensions = yield* extensionsOf(env);
-  for (const [name, value] of yield* settingsOf(env)) php.settings.set(name, value);
+  for (const [name, value] of [...(yield* settingsOf(env)), ...settings])
+    php.settings.set(name, value);
   const isPage = sapi !== 'cli';
   const made = outputs(php, isPage);
   php.readFile = textAt;
@@ -292,6 +289,10 @@ function* ending(php: Interpreter, work: () => Sys<void>): Sys<number> {
     }
     if (error instanceof PhpError) {
       php.tell(error.kind, error.message, error.file || php.file, error.line);
+      return 255;
+    }
+    if (error instanceof OverLimit && error.bytes > php.memoryLimit - php.pace.heap.bytes) {
+      php.tell('Fatal error', exhausted(php.memoryLimit, error.bytes), php.file, php.line);
       return 255;
     }
     if (!(error instanceof Thrown)) throw error;

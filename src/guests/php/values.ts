@@ -2,6 +2,7 @@
  * PHP's values. Whole numbers are numbers, others are `Float`s; texts have one character a byte. Arrays are copied
  * when one of several holders writes to them.
  */
+import { checkEntries } from '../../base';
 import type { ClassDecl, FunctionDecl, TypeName } from './tree';
 
 export class Float {
@@ -49,11 +50,11 @@ export class PhpArray {
   set(key: Key, value: Value): void {
     const before = this.entries.get(key);
     if (before instanceof Ref) before.v = value;
-    else this.entries.set(key, value);
+    else checkEntries(this.entries.set(key, value).size);
     if (typeof key === 'number' && key >= this.next) this.next = key + 1;
   }
   push(value: Value): void {
-    this.entries.set(this.next++, value);
+    checkEntries(this.entries.set(this.next++, value).size);
   }
   ref(key: Key): Ref {
     const found = this.entries.get(key);

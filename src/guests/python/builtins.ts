@@ -24,7 +24,7 @@ import { binary, compare, quickBinary } from './operators';
 import { flushOutput, printTo } from './output';
 import { sorted } from './sorting';
 import { asIndex, repr, str } from './text';
-import { escaped } from './bytes-text';
+import { characterCount, escaped } from './bytes-text';
 import { builtInTypes, builtin, plain, raised, typeError, typeOf, valueError } from './classes';
 import {
   PyWrapper,
@@ -126,7 +126,7 @@ function length(vm: Vm, [value]: readonly Value[]): Value | Sys<Value> {
   const method = special(value!, '__len__');
   if (method !== undefined) return checkedLength(vm, method);
   const v = plain(value!);
-  if (typeof v === 'string') return [...v].length;
+  if (typeof v === 'string') return characterCount(v);
   if (v instanceof Uint8Array) return v.length;
   if (v instanceof PyByteArray) return v.items.length;
   if (v instanceof PyList || v instanceof PyTuple) return v.items.length;
@@ -315,7 +315,7 @@ const QUICK: Record<string, Native> = wordTable({
   },
   ord: (_vm, [v]) => {
     if (v instanceof Uint8Array) return v[0]!;
-    if (typeof v === 'string' && [...v].length === 1) return v.codePointAt(0)!;
+    if (typeof v === 'string' && characterCount(v) === 1) return v.codePointAt(0)!;
     const size = typeof v === 'string' ? `string of length ${v.length}` : typeOf(v!).name;
     throw typeError(`ord() expected a character, but ${size} found`);
   },

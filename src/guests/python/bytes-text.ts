@@ -1,8 +1,12 @@
 /** Bytes and their texts. */
-export { decodeUtf8, encodeUtf8, textOfBytes as latinText } from '../../base';
+export { decodeUtf8, encodeUtf8, textOfBytes as latinText, toHex as hexOf } from '../../base';
 
-export function hexOf(bytes: Uint8Array): string {
-  return [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+/** A surrogate pair is one character. */
+export function characterCount(text: string): number {
+  const pairs = /[\ud800-\udbff][\udc00-\udfff]/g;
+  let count = text.length;
+  while (pairs.test(text)) count--;
+  return count;
 }
 
 /** `\xe9`, `\u20ac`, `\U0001f600` */

@@ -1,4 +1,7 @@
 /** Calls: arguments to parameters (`Python/ceval.c`), new objects, what can be called. */
+import { dataLength, ownBytes } from './heap-size';
+import { LONG_TEXT } from '../interpreter/pace';
+import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
 import type { Sys } from '../../kernel';
 import { isWork, special } from './attributes';
 import { beginCall } from './beginning';
@@ -53,7 +56,7 @@ export function invoke(
   let args = given;
   for (let depth = 0; ; depth++) {
     if (fn instanceof PyFunction) return enter(vm, fn, args, named);
-    if (fn instanceof PyBuiltin) return answered(vm, fn.run(vm, args, named), fn.works);
+    if (fn instanceof PyBuiltin) return callNative(vm, fn.name, fn, args, named);
     const behind = behindCall(fn);
     if (!behind) break;
     if (depth > BEHIND_MAX)
@@ -68,9 +71,28 @@ export function invoke(
   throw typeError(`'${typeOf(fn).name}' object is not callable`);
 }
 
-/** What our own code answered: a value, or the work that gives it where it `works`. */
-function answered(vm: Vm, result: Value | Sys<Value>, works: boolean): Sys<Value> | undefined {
+/** Built-ins that return an existing value, or a view of one. */
+const ACCESSOR_NAMES = `get pop setdefault getattr next max min strip lstrip rstrip removeprefix removesuffix`;
+const ACCESSORS = nameSet(ACCESSOR_NAMES);
+const TAKE_HUGE_DATA = nameSet(`
+  ${ACCESSOR_NAMES} len type id isinstance bool str bytes bytearray setattr hasattr append extend
+  insert add clear copy put write print readinto join encode decode getsizeof`);
+
+/** Calls a built-in: pushes its value, or returns the work that gives it. */
+function callNative(
+  vm: Vm,
+  name: string,
+  { run, works }: Pick<PyBuiltin, 'run' | 'works'>,
+  args: readonly Value[],
+  named: Keywords,
+): Sys<Value> | undefined {
+  for (const arg of args)
+    if (typeof arg !== 'number' && dataLength(arg) > HUGE_LENGTH)
+      checkHugeArgument(name, TAKE_HUGE_DATA);
+  const result = run(vm, args, named);
   if (works && isWork(result)) return result;
+  const bytes = ownBytes(result as Value);
+  if (bytes > LONG_TEXT && !ACCESSORS.has(name)) vm.pace.allocate(bytes);
   vm.frame.push(result as Value);
   return undefined;
 }
@@ -219,7 +241,7 @@ export function construct(
 ): Sys<Value> | undefined {
   const maker = MAKERS.get(type);
   if (maker) {
-    return answered(vm, maker.run(vm, args, named), maker.works);
+    return callNative(vm, type.name, maker, args, named);
   }
   if (isSubclass(type, TYPE)) return classBy(vm, type, args, named);
   const own = lookup(type, '__new__');

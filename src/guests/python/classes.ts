@@ -300,7 +300,7 @@ export const valueError = (message: string): Raised => raised('ValueError', mess
 export function bytesOf(value: Value): Uint8Array | undefined {
   const v = plain(value);
   if (v instanceof Uint8Array) return v;
-  return v instanceof PyByteArray ? Uint8Array.from(v.items) : undefined;
+  return v instanceof PyByteArray ? v.items.slice() : undefined;
 }
 
 /** What a class that derives from a built-in one wraps, or the value itself. */

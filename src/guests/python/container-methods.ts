@@ -1,6 +1,6 @@
 /** Methods of list, tuple, dict, set and generators (`Objects/listobject.c` and its neighbours). */
 import { special } from './attributes';
-import { wordTable } from '../../base';
+import { checkItems, wordTable } from '../../base';
 import type { Sys } from '../../kernel';
 import { instanceOf } from './calling';
 import { collect, itemsOf, resume } from './iteration';
@@ -128,7 +128,9 @@ define(
       return null;
     },
     *extend(vm, [self, more]): Sys<Value> {
-      for (const each of yield* collect(vm, more!)) list(self).push(each);
+      const items = yield* collect(vm, more!);
+      checkItems(list(self).length + items.length);
+      for (const each of items) list(self).push(each);
       return null;
     },
     *remove(vm, args): Sys<Value> {

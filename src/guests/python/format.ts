@@ -1,6 +1,6 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
-import { toRadix } from '../../base';
-import { latinText } from './bytes-text';
+import { checkText, toRadix } from '../../base';
+import { characterCount, latinText } from './bytes-text';
 
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
@@ -35,8 +35,6 @@ interface Spec {
 }
 
 const SPEC = /^(?:(.)?([<>=^]))?([-+ ])?(#)?(0)?(\d+)?([,_])?(?:\.(\d+))?([a-zA-Z%])?$/su;
-/** The longest text that padding makes. */
-const WIDTH_MAX = 1_000_000;
 
 function parseSpec(text: string): Spec {
   const found = SPEC.exec(text);
@@ -47,15 +45,15 @@ function parseSpec(text: string): Spec {
     align: align ?? (zero === undefined ? '' : '='),
     sign,
     alternate: hash !== undefined,
-    width: Math.min(WIDTH_MAX, Number(width ?? '0')),
+    width: checkText(Number(width ?? '0')),
     group,
-    precision: precision === undefined ? undefined : Number(precision),
+    precision: precision === undefined ? undefined : checkText(Number(precision)),
     kind,
   };
 }
 
 function pad(text: string, spec: Spec, natural: string): string {
-  const lack = spec.width - [...text].length;
+  const lack = spec.width - characterCount(text);
   if (lack <= 0) return text;
   const align = spec.align || natural;
   if (align === '<') return text + spec.fill.repeat(lack);
@@ -159,7 +157,13 @@ export function* format(vm: Vm, value: Value, specText: string): Sys<string> {
   const spec = parseSpec(specText);
   if (typeof v === 'string') {
     if (spec.kind !== '' && spec.kind !== 's') throw unknownCode(spec.kind, 'str');
-    return pad([...v].slice(0, spec.precision).join(''), spec, '<');
+    return pad(
+      spec.precision === undefined
+        ? v
+        : [...v.slice(0, 2 * spec.precision)].slice(0, spec.precision).join(''),
+      spec,
+      '<',
+    );
   }
   if (isInt(v) && /^[dxXobcn]?$/.test(spec.kind)) {
     if (spec.kind === 'c') return pad(String.fromCodePoint(Number(v)), spec, '<');

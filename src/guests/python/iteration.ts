@@ -1,4 +1,6 @@
 /** Iterators (`Objects/iterobject.c`, generators of `genobject.c`). */
+import { dataLength } from './heap-size';
+import { checkItems } from '../../base';
 import { same } from './keys';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
@@ -29,12 +31,13 @@ import type { Vm } from './vm';
 export function itemsOf(value: Value): readonly Value[] | undefined {
   const v = plain(value);
   if (v instanceof PyList || v instanceof PyTuple) return v.items;
+  checkItems(dataLength(v));
   if (typeof v === 'string') return [...v];
   if (v instanceof PyDict) return [...v.entries.values()].map(([key]) => key);
   if (v instanceof PySet) return membersOf(v);
   if (v instanceof PyView) return viewed(v);
   if (v instanceof Uint8Array) return [...v];
-  return v instanceof PyByteArray ? v.items : undefined;
+  return v instanceof PyByteArray ? [...v.items] : undefined;
 }
 
 function viewed({ kind, of }: PyView): Value[] {
@@ -50,7 +53,6 @@ export function simpleIterator(value: Value): PyIterator | PyGenerator | undefin
   if (special(value, '__iter__') !== undefined) return undefined;
   const v = plain(value);
   if (v instanceof PyList) return new PyIterator('list', v);
-  if (v instanceof PyByteArray) return new PyIterator('items', [...v.items]);
   if (v instanceof PyRange) return new PyIterator('range', v, null, rangeLength(v));
   const items = itemsOf(v);
   const watched = v instanceof PyView ? v.of : v instanceof PyDict || v instanceof PySet ? v : null;
@@ -242,7 +244,7 @@ export function wake(vm: Vm, generator: PyGenerator, sent: Value): boolean {
 function* rangeItems(vm: Vm, range: PyRange): Sys<Value[]> {
   const length = rangeLength(range);
   yield* vm.claim(length * ITEM_BYTES);
-  yield* vm.spend(length);
+  yield* vm.spend(checkItems(length, ITEM_BYTES));
   return Array.from({ length }, (_, i) => range.start + i * range.step);
 }
 
@@ -251,15 +253,23 @@ const ITEM_BYTES = 36;
 /** All items of anything that can be iterated. */
 export function* collect(vm: Vm, value: Value): Sys<Value[]> {
   const items = special(value, '__iter__') === undefined ? itemsOf(value) : undefined;
-  if (items) return [...items];
+  if (items) {
+    vm.pace.allocate(items.length * 8);
+    return [...items];
+  }
   if (value instanceof PyRange) return yield* rangeItems(vm, value);
   const it = yield* iterate(vm, value);
   const all: Value[] = [];
-  for (;;) {
-    const item = yield* next(vm, it);
-    if (item === undefined) return all;
-    all.push(item);
-    if ((all.length & 4095) === 0) yield* vm.hold(all.length * ITEM_BYTES);
+  vm.collecting.add(all);
+  try {
+    for (;;) {
+      const item = yield* next(vm, it);
+      if (item === undefined) return all;
+      checkItems(all.push(item), ITEM_BYTES);
+      if ((all.length & 4095) === 0 || vm.pace.isOverdrawn) yield* vm.breathe(4096);
+    }
+  } finally {
+    vm.collecting.delete(all);
   }
 }
 

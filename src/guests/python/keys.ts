@@ -1,5 +1,5 @@
 /** Equality and hashing: what makes two keys of a dict, or members of a set, the same. */
-import { Nesting } from '../../base';
+import { Nesting, checkEntries } from '../../base';
 import { toComplex } from './complex';
 import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes';
 import { askNow, idNow } from './asking';
@@ -213,6 +213,7 @@ export function getItem(dict: PyDict, key: Value): Value | undefined {
 export function setItem(dict: PyDict, key: Value, value: Value): void {
   const k = keyIn(dict.entries, key);
   const before = dict.entries.get(k);
+  if (!before) checkEntries(dict.entries.size + 1, 100);
   dict.entries.set(k, [before ? before[0] : key, value]);
 }
 export function dictOf(entries: Iterable<readonly [Value, Value]>): PyDict {
@@ -227,7 +228,9 @@ export function setOf(items: Iterable<Value>, frozen = false): PySet {
 }
 export function addTo({ entries }: PySet, item: Value): void {
   const key = keyIn(entries, item);
-  if (!entries.has(key)) entries.set(key, item);
+  if (entries.has(key)) return;
+  checkEntries(entries.size + 1, 64);
+  entries.set(key, item);
 }
 
 /** Variables or attributes as a dict: what is changed in one shows in the other. */

@@ -1,5 +1,5 @@
 /** What built-in types make when they are called: `int('3')`, `list(x)`, `type(x)`, `super()`. */
-import { fromRadix } from '../../base';
+import { checkBuffer, fromRadix } from '../../base';
 import { defineDescriptors } from './descriptors';
 import { traceOf } from './trace-objects';
 import { superParts } from './builtins';
@@ -41,7 +41,7 @@ import {
 } from './values';
 import type { Vm } from './vm';
 
-const { plain, raised, typeError, typeOf, valueError } = T;
+const { plain, typeError, typeOf, valueError } = T;
 
 function makeInt(vm: Vm, args: readonly Value[], named: Keywords): Value | Sys<Value> {
   const [value = 0, base = named.get('base')] = args;
@@ -133,8 +133,7 @@ function* bytesFrom(
   const count = asIndex(value);
   if (count !== undefined) {
     if (count < 0) throw valueError('negative count');
-    if (count > 1e9) throw raised('MemoryError');
-    return new Uint8Array(count);
+    return new Uint8Array(checkBuffer(count));
   }
   return Uint8Array.from((yield* collect(vm, value)).map(byteOf));
 }
@@ -256,7 +255,9 @@ const WORKS = new Map<PyClass, Native>([
   [
     T.BYTEARRAY,
     function* (vm, args, named) {
-      return new PyByteArray([...(yield* bytesFrom(vm, args, named))]);
+      const bytes = yield* bytesFrom(vm, args, named);
+      // Zeros are new, and a copy would make the host commit their pages.
+      return new PyByteArray(typeof args[0] === 'number' ? bytes : bytes.slice());
     },
   ],
   [T.BOOL, (vm, [v]) => truth(vm, v ?? false)],

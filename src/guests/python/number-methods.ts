@@ -1,5 +1,5 @@
 /** Methods of int, float and complex (`Objects/longobject.c`, `floatobject.c`). */
-import { parseBigInt } from '../../base';
+import { checkItems, parseBigInt } from '../../base';
 import {
   COMPLEX,
   FLOAT,
@@ -22,7 +22,7 @@ const real = (v: Value | undefined) => (plain(v!) as PyFloat).value;
 
 function toBytes([v, length, order]: readonly Value[], named: Keywords): Value {
   const size = asIndex(length ?? named.get('length') ?? 1)!;
-  if (size > 1e8) throw raised('MemoryError');
+  checkItems(size, 1);
   const isSigned = named.get('signed') === true;
   const value = big(v);
   if (value < 0n && !isSigned)

@@ -1,4 +1,6 @@
 /** What each instruction does. A handler answers nothing, work that makes calls, or `DONE`. */
+import { dataLength, ownBytes } from './heap-size';
+import { checkItems, joinChecked } from '../../base';
 import type { Sys } from '../../kernel';
 import { negate } from './arithmetic';
 import { deleteAttribute, getAttribute, isWork, setAttribute, special } from './attributes';
@@ -200,6 +202,7 @@ const VALUES: Partial<Record<OpName, Handler>> = {
     const [self, index] = f.take(2) as [Value, Value];
     const quick = quickItem(self, index);
     if (quick === undefined) return item(vm, self, index);
+    if (index instanceof PySlice && typeof quick !== 'string') vm.pace.allocate(ownBytes(quick));
     f.push(quick);
     return undefined;
   },
@@ -269,7 +272,11 @@ const VALUES: Partial<Record<OpName, Handler>> = {
     }
     return formatted(vm, value, change, spec);
   },
-  JOIN: (_vm, f, arg) => void f.push((f.take(arg as number) as string[]).join('')),
+  JOIN: (vm, f, arg) => {
+    const text = joinChecked(f.take(arg as number) as string[], '');
+    vm.pace.allocate(text.length);
+    return void f.push(text);
+  },
 };
 
 function compareTop(vm: Vm, f: Frame, op: string): Work {
@@ -295,8 +302,15 @@ function operate(vm: Vm, f: Frame, op: string, isInPlace: boolean): Work {
   const b = f.pop();
   const a = f.pop();
   if (isInPlace && op === '+' && a instanceof PyList) return extendList(vm, a, b, true);
+  if (isInPlace && op === '+' && a instanceof PyByteArray && b instanceof Uint8Array) {
+    a.splice(a.items.length, 0, b);
+    vm.pace.allocate(b.length);
+    return void f.push(a);
+  }
   const quick = quickBinary(op, a, b);
   if (quick === undefined) return binary(vm, op, a, b, isInPlace);
+  if (op === '+' && typeof quick === 'string') vm.pace.join(dataLength(a), dataLength(b));
+  else vm.pace.allocate(ownBytes(isInPlace && op === '|' ? b : quick));
   if (isInPlace && changesInPlace(a, quick)) {
     f.push(a);
     return undefined;
@@ -329,6 +343,7 @@ function* unary(vm: Vm, op: string, value: Value): Sys<Value> {
 
 function* extendList(vm: Vm, list: PyList, more: Value, answer: boolean): Sys<Value> {
   const items = yield* collect(vm, more);
+  checkItems(list.items.length + items.length);
   vm.count(items.length / 4);
   for (const each of items) list.items.push(each);
   return answer ? list : NO_VALUE;
@@ -434,6 +449,7 @@ const DISPLAYS: Partial<Record<OpName, Handler>> = {
     const held = plain(more);
     const dict = f.top() as PyDict;
     if (!(held instanceof PyDict)) return addMapping(vm, dict, more);
+    vm.pace.allocate(ownBytes(held));
     for (const [key, entry] of held.entries) dict.entries.set(key, entry);
     return undefined;
   },

@@ -1,5 +1,6 @@
 /** Binary operators, comparisons and subscripts (`Objects/abstract.c`). */
-import { concatBytes, wordTable } from '../../base';
+import { concatItems, repeated, repetitionOf, roomOf } from './repetition';
+import { checkBuffer, checkItems, checkText, concatBytes, wordTable } from '../../base';
 import type { Sys } from '../../kernel';
 import { arithmetic } from './arithmetic';
 import { special } from './attributes';
@@ -51,9 +52,6 @@ const COMPARE: Readonly<Record<string, readonly [string, string]>> = wordTable({
   '<=': ['__le__', '__ge__'],
   '>=': ['__ge__', '__le__'],
 });
-/** Longest sequence that `*` makes at once. */
-const LENGTH_MAX = 200_000_000;
-const ITEMS_MAX = 20_000_000;
 /** For more than this the kernel is asked at once, not when the heap is measured next. */
 const CLAIM_BYTES = 1 << 20;
 
@@ -68,14 +66,19 @@ export function quickBinary(op: string, a: Value, b: Value): Value | undefined {
 function sequences(op: string, a: Value, b: Value): Value | undefined {
   if (op === '+') {
     if (typeof a === 'string' && typeof b === 'string') {
-      if (a.length + b.length > LENGTH_MAX) throw raised('MemoryError');
+      checkText(a.length + b.length);
       return a + b;
     }
-    if (a instanceof PyList && b instanceof PyList) return new PyList([...a.items, ...b.items]);
-    if (a instanceof PyTuple && b instanceof PyTuple) return new PyTuple([...a.items, ...b.items]);
+    if (a instanceof PyList && b instanceof PyList)
+      return new PyList(concatItems(a.items, b.items));
+    if (a instanceof PyTuple && b instanceof PyTuple)
+      return new PyTuple(concatItems(a.items, b.items));
     const [p, q] = [bytesOf(a), bytesOf(b)];
-    if (p && q)
-      return a instanceof Uint8Array ? concatBytes([p, q]) : new PyByteArray([...p, ...q]);
+    if (p && q) {
+      checkBuffer(p.length + q.length);
+      const both = concatBytes([p, q]);
+      return a instanceof Uint8Array ? both : new PyByteArray(both);
+    }
   }
   if (op === '*') {
     const repetition = repetitionOf(a, b);
@@ -99,48 +102,6 @@ function sequences(op: string, a: Value, b: Value): Value | undefined {
 function asSet(v: Value): PySet | undefined {
   if (v instanceof PySet) return v;
   return v instanceof PyView && v.kind !== 'dict_values' ? setOf(itemsOf(v)!) : undefined;
-}
-
-interface Repetition {
-  readonly v: string | Uint8Array | PyByteArray | PyList | PyTuple;
-  readonly count: number;
-}
-
-/** A sequence times a number, either way round. */
-function repetitionOf(a: Value, b: Value): Repetition | undefined {
-  const [v, times] = asIndex(b) === undefined ? [b, asIndex(a)] : [a, asIndex(b)];
-  if (times === undefined) return undefined;
-  const isSequence =
-    typeof v === 'string' ||
-    v instanceof Uint8Array ||
-    v instanceof PyByteArray ||
-    v instanceof PyList ||
-    v instanceof PyTuple;
-  return isSequence ? { v, count: Math.max(0, times) } : undefined;
-}
-
-/** What CPython would take for it. */
-function roomOf({ v, count }: Repetition): number {
-  const isText = typeof v === 'string' || v instanceof Uint8Array;
-  return isText ? v.length * count : v.items.length * count * 8;
-}
-
-function repeated({ v, count }: Repetition): Value {
-  if (typeof v === 'string') {
-    if (v.length * count > LENGTH_MAX) throw raised('MemoryError');
-    return v.repeat(count);
-  }
-  if (v instanceof Uint8Array) {
-    if (v.length * count > LENGTH_MAX) throw raised('MemoryError');
-    const made = new Uint8Array(v.length * count);
-    for (let i = 0; i < count; i++) made.set(v, i * v.length);
-    return made;
-  }
-  if (v.items.length * count > ITEMS_MAX) throw raised('MemoryError');
-  const items: Value[] = [];
-  for (let i = 0; i < count; i++) for (const item of v.items) items.push(item);
-  if (v instanceof PyByteArray) return new PyByteArray(items as number[]);
-  return v instanceof PyList ? new PyList(items) : new PyTuple(items);
 }
 
 export function sets(op: string, a: PySet, b: PySet): PySet | undefined {
@@ -387,12 +348,12 @@ export function sliceBounds(slice: PySlice, length: number): readonly [number, n
 const PAIRS = /[\ud800-\udbff]/;
 /** The same of a text, by characters. */
 function slicedText(text: string, slice: PySlice): string {
-  if (PAIRS.test(text)) return sliced([...text], slice).join('');
+  if (PAIRS.test(text)) return sliced(itemsOf(text) as string[], slice).join('');
   const [start, stop, step] = sliceBounds(slice, text.length);
   return step === 1 ? text.slice(start, Math.max(start, stop)) : sliced(text, slice).join('');
 }
-function characterAt(text: string, index: Value): string {
-  const items = PAIRS.test(text) ? [...text] : text;
+function characterAt(text: string, index: Value): Value {
+  const items = PAIRS.test(text) ? itemsOf(text)! : text;
   return items[position(index, items.length, 'string')]!;
 }
 
@@ -400,9 +361,15 @@ export function sliced<T>(items: ArrayLike<T>, slice: PySlice): T[] {
   const [start, stop, step] = sliceBounds(slice, items.length);
   const out: T[] = [];
   if (step === 1 && Array.isArray(items)) return (items as T[]).slice(start, Math.max(start, stop));
+  checkItems((stop - start) / step, 1);
   if (step > 0) for (let i = start; i < stop; i += step) out.push(items[i]!);
   else for (let i = start; i > stop; i += step) out.push(items[i]!);
   return out;
+}
+
+function slicedBytes(bytes: Uint8Array, slice: PySlice): Uint8Array {
+  const [start, stop, step] = sliceBounds(slice, bytes.length);
+  return step === 1 ? bytes.slice(start, stop) : Uint8Array.from(sliced(bytes, slice));
 }
 
 export function byteOf(value: Value): number {
@@ -447,11 +414,11 @@ export function quickItem(self: Value, index: Value): Value | undefined {
     return index instanceof PySlice ? slicedText(v, index) : characterAt(v, index);
   if (v instanceof Uint8Array)
     return index instanceof PySlice
-      ? Uint8Array.from(sliced(v, index))
+      ? slicedBytes(v, index)
       : v[position(index, v.length, 'index')]!;
   if (v instanceof PyByteArray)
     return index instanceof PySlice
-      ? new PyByteArray(sliced(v.items, index))
+      ? new PyByteArray(slicedBytes(v.items, index))
       : v.items[position(index, v.items.length, 'bytearray')]!;
   if (v instanceof PyRange && !(index instanceof PySlice))
     return v.start + position(index, rangeLength(v), 'range object') * v.step;
@@ -531,20 +498,31 @@ export function* setItemOf(vm: Vm, self: Value, index: Value, value: Value): Sys
       throw typeError(
         step === 1 ? 'can only assign an iterable' : 'must assign iterable to extended slice',
       );
-    const items = yield* collect(vm, value);
-    const to = v.items as Value[];
-    if (step === 1) to.splice(start, Math.max(start, stop) - start, ...items);
-    else assignEach(to, [start, stop, step], items);
+    const end = Math.max(start, stop);
+    if (v instanceof PyByteArray) {
+      const bytes = bytesOf(value) ?? (yield* collect(vm, value)).map(byteOf);
+      if (step === 1) v.splice(start, Math.min(end, v.items.length) - start, bytes);
+      else assignEach(v.items, [start, stop, step], bytes);
+    } else {
+      const items = yield* collect(vm, value);
+      if (step !== 1) assignEach(v.items, [start, stop, step], items);
+      else if (items.length <= SPREAD_MAX) v.items.splice(start, end - start, ...items);
+      else v.items = concatItems(concatItems(v.items.slice(0, start), items), v.items.slice(end));
+    }
   } else throw typeError(`'${typeOf(self).name}' object does not support item assignment`);
   return undefined as unknown as Value;
 }
 
-function assignEach(
-  to: Value[],
+/** More arguments than this may overflow the host's stack. */
+const SPREAD_MAX = 1000;
+
+function assignEach<T>(
+  to: Record<number, T>,
   [start, stop, step]: readonly [number, number, number],
-  items: readonly Value[],
+  items: ArrayLike<T>,
 ): void {
   const places: number[] = [];
+  checkItems((stop - start) / step, 0);
   for (let i = start; step > 0 ? i < stop : i > stop; i += step) places.push(i);
   if (places.length !== items.length)
     throw valueError(
@@ -561,9 +539,17 @@ export function* deleteItem(vm: Vm, self: Value, index: Value): Sys<Value> {
     if (!v.entries.delete(keyIn(v.entries, index))) throw keyError(index);
   } else if (v instanceof PyList || v instanceof PyByteArray) {
     if (index instanceof PySlice) {
-      const gone = new Set(sliced([...v.items.keys()], index));
-      v.items = (v.items as number[]).filter((_item, i) => !gone.has(i));
-    } else v.items.splice(position(index, v.items.length, 'list assignment'), 1);
+      const [start, stop, step] = sliceBounds(index, v.items.length);
+      const stays = (_item: Value, i: number) =>
+        (step > 0 ? i < start || i >= stop : i > start || i <= stop) || (i - start) % step !== 0;
+      if (v instanceof PyList) v.items = v.items.filter(stays);
+      else if (step === 1) v.splice(start, Math.max(0, stop - start));
+      else v.items = v.items.filter(stays);
+    } else
+      (v instanceof PyList ? v.items : v).splice(
+        position(index, v.items.length, 'list assignment'),
+        1,
+      );
   } else throw typeError(`'${typeOf(self).name}' object doesn't support item deletion`);
   return undefined as unknown as Value;
 }

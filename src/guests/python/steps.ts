@@ -3,6 +3,7 @@
  * all others, and for all other instructions, the handlers of operations.ts are called. What is done here never
  * throws. The numbers of the instructions are written out, since only so the `switch` is a table of jumps.
  */
+import { LONG_TEXT } from '../interpreter/pace';
 import type { OpName, OpNumber } from './code';
 import { beginCall } from './beginning';
 import type { Work } from './handler';
@@ -33,8 +34,6 @@ const FIRST_COMPARISON = 32 satisfies Is<'EQUAL'>;
 
 const UNDERSCORE = 95;
 const MOST = Number.MAX_SAFE_INTEGER;
-/** Longer texts may pass V8's limit when they are joined. */
-const TEXT_MAX = 1 << 26;
 
 /** What an operator makes of two small ints; undefined where it is not one or cannot be said so quickly. */
 function numbers(op: number, a: number, b: number): number | boolean | undefined {
@@ -96,7 +95,7 @@ function others(op: number, a: Value, b: Value): Value | undefined {
   if (typeof a === 'string' && typeof b === 'string') {
     switch (op) {
       case 24 satisfies Is<'ADD'>:
-        return a.length < TEXT_MAX && b.length < TEXT_MAX ? a + b : undefined;
+        return a.length + b.length < LONG_TEXT ? a + b : undefined;
       case 32 satisfies Is<'EQUAL'>:
         return a === b;
       case 33 satisfies Is<'UNEQUAL'>:

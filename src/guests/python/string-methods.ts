@@ -1,5 +1,14 @@
 /** Methods of str and bytes (`Objects/unicodeobject.c`, `bytesobject.c`). */
-import { wordTable } from '../../base';
+import {
+  bytesOfText,
+  checkBuffer,
+  checkReplace,
+  checkText,
+  concatBytes,
+  countIn,
+  joinChecked,
+  wordTable,
+} from '../../base';
 import { hexOf, latinText } from './bytes-text';
 import { decodeText, encodeText } from './encodings';
 import type { Sys } from '../../kernel';
@@ -122,7 +131,7 @@ function starts(self: string, what: Value, end: boolean): boolean {
 function padded(self: string, args: readonly Value[], side: -1 | 0 | 1): string {
   const lack = asIndex(args[1]!)! - lengthOf(self);
   if (lack <= 0) return self;
-  if (lack > 1e8) throw raised('MemoryError');
+  checkText(self.length + lack);
   const fill = args[2] ?? ' ';
   if (typeof fill !== 'string')
     throw typeError(`The fill character must be a unicode character, not ${typeOf(fill).name}`);
@@ -164,6 +173,7 @@ const test =
 /** Tabs lead to the next column that is a multiple of `size`. */
 function tabbed(self: string, size: number): string {
   let column = 0;
+  checkText(self.length + countIn(self, '\t') * size);
   return self.replace(/[^]/g, (c) => {
     if (c !== '\t') {
       column = c === '\n' || c === '\r' ? 0 : column + 1;
@@ -213,6 +223,7 @@ function* translated(vm: Vm, [self, table]: readonly Value[]): Sys<Value> {
       to = c;
     }
     if (to !== null) out += typeof to === 'number' ? String.fromCodePoint(to) : text(to);
+    checkText(out.length);
   }
   return out;
 }
@@ -262,7 +273,7 @@ const PARTS: Record<string, Native> = wordTable({
   rindex: (_vm, args) => indexed(args, true),
   count: (_vm, args) => {
     const [part] = clip(text(args[0]), args);
-    return text(args[1]) === '' ? lengthOf(part) + 1 : part.split(text(args[1])).length - 1;
+    return text(args[1]) === '' ? lengthOf(part) + 1 : countIn(part, text(args[1]));
   },
   replace: (_vm, [self, from, to, most]) => {
     if (typeof from !== 'string' || typeof to !== 'string')
@@ -270,7 +281,8 @@ const PARTS: Record<string, Native> = wordTable({
         `replace() argument ${typeof from === 'string' ? 2 : 1} must be str, not ${typeOf((typeof from === 'string' ? to : from) ?? null).name}`,
       );
     const count = optional(most, -1);
-    if (count < 0 && from !== '') return text(self).replaceAll(from, () => to);
+    checkReplace(text(self), from, count < 0 ? to : '');
+    if (count >= 0) checkText(Math.min(count, text(self).length + 1) * to.length);
     const parts = text(self).split(from);
     if (count < 0 || parts.length <= count + 1) return parts.join(to);
     return [parts.slice(0, count + 1).join(to), ...parts.slice(count + 1)].join(from);
@@ -287,7 +299,7 @@ const PARTS: Record<string, Native> = wordTable({
   zfill: (_vm, [self, width]) => {
     const [, sign, digits] = /^([-+]?)([^]*)$/.exec(text(self))!;
     const size = asIndex(width!)! - sign!.length;
-    if (size > 1e8) throw raised('MemoryError');
+    checkText(size);
     return sign! + '0'.repeat(Math.max(0, size - lengthOf(digits!))) + digits!;
   },
   expandtabs: (_vm, [self, size]) => tabbed(text(self), optional(size, 8)),
@@ -310,7 +322,7 @@ function* join(vm: Vm, [self, items]: readonly Value[]): Sys<Value> {
     if (typeof part === 'string') return part;
     throw typeError(`sequence item ${i}: expected str instance, ${typeOf(each).name} found`);
   });
-  return parts.join(text(self));
+  return joinChecked(parts, text(self));
 }
 
 /** `.name[0]` behind a field of `'{}'.format`. */
@@ -354,7 +366,7 @@ const latin = (v: Value | undefined): Value => {
   return v instanceof PyTuple ? new PyTuple(v.items.map(latin)) : (v ?? null);
 };
 const unlatin = (v: Value): Value => {
-  if (typeof v === 'string') return Uint8Array.from(v, (c) => c.charCodeAt(0));
+  if (typeof v === 'string') return bytesOfText(v);
   if (v instanceof PyList) return new PyList(v.items.map(unlatin));
   return v instanceof PyTuple ? new PyTuple(v.items.map(unlatin)) : v;
 };
@@ -405,19 +417,20 @@ const OF_BYTES: Record<string, Native> = {
 function* joinedBytes(vm: Vm, [self, items]: readonly Value[]): Sys<Value> {
   const all = yield* collect(vm, items!);
   const between = bytesOf(self!)!;
-  return Uint8Array.from(
-    all.flatMap((each, i) => [...(i === 0 ? [] : between), ...bytes(each, i)]),
-  );
+  const parts = all.flatMap((each, i) => (i === 0 ? [bytes(each, i)] : [between, bytes(each, i)]));
+  checkBuffer(parts.reduce((sum, part) => sum + part.length, 0));
+  return concatBytes(parts);
 }
 define(BYTES, OF_BYTES, { join: joinedBytes });
 
 /** The same give arrays of bytes where they are called on one. */
 const alike = (v: Value): Value => {
-  if (v instanceof Uint8Array) return new PyByteArray([...v]);
+  if (v instanceof Uint8Array) return new PyByteArray(v.slice());
   if (v instanceof PyList) return new PyList(v.items.map(alike));
   return v instanceof PyTuple ? new PyTuple(v.items.map(alike)) : v;
 };
-const items = (v: Value | undefined) => (v as PyByteArray).items;
+const array = (v: Value | undefined) => v as PyByteArray;
+const items = (v: Value | undefined) => array(v).items;
 BYTEARRAY.names.set('__hash__', null);
 define(
   BYTEARRAY,
@@ -429,22 +442,26 @@ define(
       ]),
     ),
     append: (_vm, [self, value]) => {
-      items(self).push(byteOf(value!));
+      array(self).splice(items(self).length, 0, [byteOf(value!)]);
       return null;
     },
     insert: (_vm, [self, at, value]) => {
-      items(self).splice(asIndex(at!)!, 0, byteOf(value!));
+      array(self).splice(bound(asIndex(at!)!, items(self).length), 0, [byteOf(value!)]);
       return null;
     },
     pop: (_vm, [self, at]) => {
       const all = items(self);
       if (all.length === 0) throw raised('IndexError', 'pop from empty bytearray');
-      return all.splice(optional(at, -1), 1)[0]!;
+      const index = optional(at, -1);
+      const byte = all.at(index);
+      if (byte === undefined) throw raised('IndexError', 'pop index out of range');
+      array(self).splice(bound(index, all.length), 1);
+      return byte;
     },
     remove: (_vm, [self, value]) => {
       const at = items(self).indexOf(byteOf(value!));
       if (at < 0) throw valueError('value not found in bytearray');
-      items(self).splice(at, 1);
+      array(self).splice(at, 1);
       return null;
     },
     reverse: (_vm, [self]) => {
@@ -452,17 +469,19 @@ define(
       return null;
     },
     clear: (_vm, [self]) => {
-      items(self).length = 0;
+      array(self).items = new Uint8Array(0);
       return null;
     },
-    copy: (_vm, [self]) => new PyByteArray([...items(self)]),
+    copy: (_vm, [self]) => new PyByteArray(items(self).slice()),
   },
   {
     *join(vm, args) {
       return alike(yield* joinedBytes(vm, args));
     },
     *extend(vm, [self, more]) {
-      for (const each of yield* collect(vm, more!)) items(self).push(byteOf(each));
+      const added = bytesOf(more!) ?? (yield* collect(vm, more!)).map(byteOf);
+      array(self).splice(items(self).length, 0, added);
+      vm.pace.allocate(added.length);
       return null;
     },
   },

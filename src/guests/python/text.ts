@@ -1,4 +1,6 @@
 /** Texts of values: `repr`, `str`, and how CPython writes numbers and quotes (`Objects/*object.c`). */
+import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
+import { TextParts } from '../../base';
 import type { Sys } from '../../kernel';
 import { special } from './attributes';
 import { escaped, latinText } from './bytes-text';
@@ -59,6 +61,7 @@ function complexText({ re, im }: PyComplex): string {
 }
 
 export function quoted(text: string): string {
+  if (text.length > HUGE_LENGTH) checkHugeArgument('repr');
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'";
   // oxlint-disable-next-line no-control-regex -- these are what must be escaped
   const body = text.replace(/[\\'"\x00-\x1f\x7f-\xa0\xad]/g, (c) => {
@@ -74,6 +77,7 @@ export function quoted(text: string): string {
 }
 
 export function bytesText(bytes: Uint8Array): string {
+  if (bytes.length > HUGE_LENGTH) checkHugeArgument('repr');
   const text = latinText(bytes);
   const quote = text.includes("'") && !text.includes('"') ? '"' : "'";
   let out = '';
@@ -106,7 +110,7 @@ export function* repr(vm: Vm, v: Value, around: readonly Value[] = []): Sys<stri
   if (v === null) return 'None';
   if (v instanceof PyFloat) return floatText(v.value);
   if (v instanceof PyComplex) return complexText(v);
-  if (v instanceof PyByteArray) return `bytearray(${bytesText(Uint8Array.from(v.items))})`;
+  if (v instanceof PyByteArray) return `bytearray(${bytesText(v.items)})`;
   if (v instanceof Uint8Array) return bytesText(v);
   if (v instanceof PyObject) return yield* vm.within(reprObject(vm, v, around), TOO_DEEP);
   const ofMeta = v instanceof PyClass ? special(v, '__repr__') : undefined;
@@ -131,18 +135,18 @@ function* reprInside(vm: Vm, v: Value, inside: readonly Value[]): Sys<string> {
 }
 
 function* reprs(vm: Vm, items: readonly Value[], around: readonly Value[]): Sys<string> {
-  const texts: string[] = [];
+  const texts = new TextParts(2);
   for (const item of items) texts.push(yield* repr(vm, item, around));
-  return texts.join(', ');
+  return texts.list.join(', ');
 }
 
 function* reprDict(vm: Vm, dict: PyDict, around: readonly Value[]): Sys<string> {
-  const texts: string[] = [];
+  const texts = new TextParts(2);
   for (const [key, value] of dict.entries.values()) {
     const name = yield* repr(vm, key, around);
     texts.push(`${name}: ${yield* repr(vm, value, around)}`);
   }
-  return `{${texts.join(', ')}}`;
+  return `{${texts.list.join(', ')}}`;
 }
 
 function* reprObject(vm: Vm, v: PyObject, around: readonly Value[]): Sys<string> {

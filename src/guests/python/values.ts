@@ -5,7 +5,7 @@
  * Differs from CPython: text is indexed by UTF-16 unit, and objects with an `__eq__` of their own hash
  * by identity.
  */
-import { boundedInteger } from '../../base';
+import { CLONE, boundedInteger, checkBuffer } from '../../base';
 import type { Sys } from '../../kernel';
 import type { Code } from './code';
 import type { Frame } from './frame';
@@ -22,7 +22,28 @@ export class PyComplex {
   ) {}
 }
 export class PyByteArray {
-  constructor(public items: number[]) {}
+  /** Owns the buffer behind `items`, and grows into the rest of it. */
+  constructor(public items: Uint8Array) {}
+
+  /** Replaces `count` bytes at `start`. */
+  splice(start: number, count: number, bytes: ArrayLike<number> = []): void {
+    const old = this.items;
+    const length = checkBuffer(old.length - count + bytes.length);
+    const fits = length <= old.buffer.byteLength;
+    const items = new Uint8Array(
+      fits ? old.buffer : new ArrayBuffer(length + (length >> 2)),
+      0,
+      length,
+    );
+    if (!fits) items.set(old.subarray(0, start));
+    if (start + count < old.length) items.set(old.subarray(start + count), start + bytes.length);
+    items.set(bytes, start);
+    this.items = items;
+  }
+
+  [CLONE](): PyByteArray {
+    return new PyByteArray(this.items.slice());
+  }
 }
 export class PyList {
   constructor(public items: Value[]) {}

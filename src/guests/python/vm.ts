@@ -5,7 +5,7 @@
  * makes system calls is a generator that the machine delegates to. Calls from TypeScript back into
  * Python (a key of `sorted`) nest; while they do, nothing is checkpointed.
  */
-import { HUGE_INTEGERS, assert, isIntegerTooLarge } from '../../base';
+import { HUGE_INTEGERS, OverLimit, assert, isIntegerTooLarge } from '../../base';
 import {
   SysError,
   atDepth,
@@ -17,7 +17,7 @@ import {
 } from '../../kernel';
 import { Pace } from '../interpreter/pace';
 import { Frame } from './frame';
-import { heapBytes } from './heap-size';
+import { dataLength, heapSize } from './heap-size';
 import { DONE, type Work } from './handler';
 import { frameOf } from './trace-objects';
 import { steps } from './steps';
@@ -83,6 +83,8 @@ export class Vm {
   /** Those of them with a `__del__` that has not run, and how often it was looked whether it has to. */
   mortal: PyObject[] = [];
   looks = 0;
+  /** Lists that `collect` is filling, which no frame refers to yet. */
+  readonly collecting = new Set<Value[]>();
   /** Threads that are to begin, the one that runs, and how many there are. */
   readonly beginnings: Beginning[] = [];
   threadId = 0;
@@ -176,7 +178,7 @@ export class Vm {
     let frame = waiting;
     try {
       for (;;) {
-        if (this.isOne() && this.pace.isDue()) yield* this.pace.keep(this, () => heapBytes(this));
+        if (this.isOne() && this.pace.isDue()) yield* this.pace.keep(this, () => heapSize(this));
         try {
           setRunning(this);
           work ??= steps(this, base);
@@ -186,7 +188,10 @@ export class Vm {
             frame ??= this.waiting;
             const value = yield* work;
             if ((value as unknown) === DONE) return this.answer;
-            if (value !== undefined) frame.push(value);
+            if (value !== undefined) {
+              frame.push(value);
+              this.pace.allocate(dataLength(value));
+            }
           }
         } catch (error) {
           this.unwind(this.asRaised(error));
@@ -222,7 +227,7 @@ export class Vm {
   }
 
   private *pause(): Sys<void> {
-    if (yield* this.pace.pay(() => heapBytes(this))) yield* this.takeSignals();
+    if (yield* this.pace.pay(() => heapSize(this))) yield* this.takeSignals();
   }
 
   /** Runs the handlers of signals that arrived. */
@@ -342,8 +347,9 @@ export class Vm {
   /** Takes so much more memory in one piece: the kernel kills who goes beyond a limit. */
   *claim(bytes: number): Sys<void> {
     if (bytes > MACHINE_BYTES) throw raised('MemoryError');
-    this.pace.count(bytes / 64);
-    yield* sys.work(0, this.pace.memoryBytes + bytes);
+    const { pace } = this;
+    pace.allocate(bytes);
+    yield* sys.work(0, pace.memoryBytes + bytes, pace.heap.hostBytes);
   }
 
   /** Pays for so many steps of a loop that CPython makes in C, and that is short here. */
@@ -354,12 +360,6 @@ export class Vm {
   /** Counts a step of a loop of our own; true when it is time to pay for them. */
   isLong(): boolean {
     return (++this.steps & 4095) === 0;
-  }
-
-  /** As `claim`, for what grows while nothing of the program refers to it. */
-  *hold(bytes: number): Sys<void> {
-    if (bytes > MACHINE_BYTES) throw raised('MemoryError');
-    yield* sys.work(0, this.pace.memoryBytes + bytes);
   }
 
   /** For long loops of our own: pays for so many steps and takes signals. */
@@ -375,6 +375,10 @@ export class Vm {
       // A deadly signal that nobody catches is for the kernel to tell.
       if (error.errno === 'EINTR') throw error;
       return new Raised(osError(error.errno));
+    }
+    if (error instanceof OverLimit) {
+      if (error.bytes > MACHINE_BYTES) return raised('MemoryError');
+      throw error;
     }
     if (error instanceof TooDeep) return raised('RecursionError', error.message);
     if (isIntegerTooLarge(error)) throw new NotSimulated(HUGE_INTEGERS);

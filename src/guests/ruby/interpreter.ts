@@ -1,4 +1,5 @@
 /** Runs Ruby from the tree of its text. Everything yields: a system call, or nothing but a deeper stack. */
+import { checkText } from '../../base';
 import type { Sys } from '../../kernel';
 import { Definitions } from './definitions';
 import { appended } from './encodings';
@@ -47,14 +48,16 @@ export class Interpreter extends Definitions {
         return yield* this.constant(node, frame);
       case 'text': {
         const made = this.text('');
-        for (const part of node.parts)
+        for (const part of node.parts) {
           appended(
             made,
             typeof part === 'string'
               ? { text: part, isBinary: false }
               : yield* this.textOf(yield* this.eval(part, frame)),
           );
-        this.length(made.text.length);
+          checkText(made.text.length);
+        }
+        this.pace.allocate(made.text.length >> 2);
         return made;
       }
       case 'array':
@@ -131,6 +134,7 @@ export class Interpreter extends Definitions {
           ? value
           : this.array(yield* this.send(null, 'Array', [value]));
         this.length(values.length + items.length);
+        this.pace.allocate(8 * items.length);
         for (const item of items) values.push(item);
       } else if (!(node.k === 'hash' && node.isKeywords && (value as Hash).entries.size === 0))
         values.push(value);

@@ -1,4 +1,12 @@
 /** Calls of methods and blocks: finding them, giving the parameters their values, and the time that it all takes. */
+import { LONG_TEXT, Pace } from '../interpreter/pace';
+import {
+  HUGE_LENGTH,
+  bigintBytes,
+  checkHugeArgument,
+  measureHeap,
+  nameSet,
+} from '../interpreter/heap';
 import { deeper, sys, type Sys } from '../../kernel';
 import { refuseIfReal } from './absent';
 import { NotSimulated } from './errors';
@@ -21,6 +29,28 @@ const CALLS_MAX = 10_000;
 /** Calls after which the process pays for its time, and what they cost. */
 const SLICE = 4000;
 const SLICE_US = 400;
+/** Memory of the interpreter itself, less what its library measures. */
+const BASE_BYTES = 19 << 20;
+
+/** Methods that return an existing value or a view of one. */
+const ACCESSOR_NAMES =
+  '[] []= at store delete instance_variable_get instance_variable_set const_get __slice __cut lstrip rstrip';
+const ACCESSORS = nameSet(ACCESSOR_NAMES);
+const TAKE_HUGE_STRINGS = nameSet(`
+  ${ACCESSOR_NAMES} size length bytesize + * << concat push append replace == === eql? equal? != !
+  nil? is_a? kind_of? instance_of? respond_to? class dup freeze frozen? new call include?
+  end_with? __starts upcase downcase __splice __write`);
+
+const isHuge = (v: Value) => v instanceof Text && v.text.length > HUGE_LENGTH;
+const isCode = (key: string) => key === 'code' || key === 'class_' || key === 'owner';
+
+/** The size of a value without what it refers to. */
+function ownBytes(v: Value): number {
+  if (typeof v !== 'object') return typeof v === 'bigint' ? bigintBytes(v) : 0;
+  if (v instanceof Text) return v.text.length;
+  if (Array.isArray(v)) return 8 * v.length;
+  return v instanceof Hash ? 40 * v.entries.size : 0;
+}
 
 const isWork = (result: unknown): result is Sys<Value | undefined> =>
   typeof result === 'object' && result !== null && 'next' in result;
@@ -35,18 +65,19 @@ export function placed(thrown: unknown, { file, line }: Frame): unknown {
 export type Rebinding = Partial<Pick<Frame, 'self' | 'definee' | 'activation'>>;
 
 export abstract class Invocation extends World {
-  private steps = 0;
+  readonly pace = new Pace(BASE_BYTES, SLICE_US, SLICE);
 
   abstract eval(node: Node, frame: Frame): Sys<Value>;
   protected abstract assign(target: Node, value: Value, frame: Frame): Sys<void>;
 
   protected get isDue(): boolean {
-    return ++this.steps >= SLICE;
+    return --this.pace.left <= 0;
   }
 
-  protected *pay(): Sys<void> {
-    this.steps = 0;
-    if (yield* sys.work(SLICE_US, 0)) yield* this.takeSignals();
+  /** `result` is a new value that no variable holds yet. */
+  protected *pay(result: Value = null): Sys<void> {
+    const measure = () => measureHeap([result, this.stack, this.globals, this.object], isCode);
+    if (yield* this.pace.pay(measure)) yield* this.takeSignals();
   }
 
   *takeSignals(): Sys<void> {
@@ -81,8 +112,17 @@ export abstract class Invocation extends World {
     if (this.isDue) yield* this.pay();
     const { body } = method;
     if ('native' in body) {
-      const result = (body.native as Native<Value>)(self, args, this as never, block);
-      return (isWork(result) ? yield* result : result) ?? null;
+      const { name } = method;
+      if (isHuge(self) || args.some(isHuge)) checkHugeArgument(name, TAKE_HUGE_STRINGS);
+      const answer = (body.native as Native<Value>)(self, args, this as never, block);
+      if (isWork(answer)) return (yield* answer) ?? null;
+      const result = answer ?? null;
+      const bytes = result === self ? 0 : ownBytes(result);
+      // String#+ reports its own allocation.
+      if (bytes > LONG_TEXT && !ACCESSORS.has(name) && !(name === '+' && self instanceof Text))
+        this.pace.allocate(bytes);
+      if (this.pace.isOverdrawn) yield* this.pay(result);
+      return result;
     }
     if ('field' in body) {
       this.count(args.length, Number(body.writes), Number(body.writes));

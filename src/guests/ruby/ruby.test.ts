@@ -40,7 +40,7 @@ test.each([
   ['case 1\nin Integer then 2\nend', 'ruby: not simulated: pattern matching'],
   [`${'['.repeat(5000)}`, 'ruby: not simulated: programs that are nested so deeply'],
   [`1${'+1'.repeat(5000)}`, 'ruby: not simulated: programs that are nested so deeply'],
-  ['"x" * 10**9', 'ruby: /a.rb:1: not simulated: texts and arrays of more than 32 million items'],
+  ['"x" * 10**9', 'ruby: not simulated: a string longer than 256 MiB'],
   ['[1].lazzy', "/a.rb:1:in `<main>': undefined method `lazzy' for [1]:Array (NoMethodError)"],
   ['def f = f\nf', "/a.rb:1:in `f': stack level too deep (SystemStackError)"],
   ['if 1\n', "/a.rb:1: syntax error, unexpected end-of-input (or what Drydock's Ruby cannot read)"],

@@ -1,4 +1,5 @@
 /** The objects of one Ruby process: its classes, how methods and constants are found, and how it complains. */
+import { checkEntries, checkItems } from '../../base';
 import { NotSimulated } from './errors';
 import {
   Float,
@@ -17,8 +18,6 @@ import {
 const CLASSES =
   'Object<BasicObject Module<Object Class<Module NilClass TrueClass FalseClass Numeric Integer<Numeric Float<Numeric ' +
   'String Symbol Array Hash Proc Binding Regexp MatchData Range Exception';
-/** Of texts and arrays: beyond it the host itself would be in trouble. */
-const LENGTH_MAX = 1 << 25;
 const KEY_DEPTH_MAX = 50;
 
 export class World {
@@ -70,6 +69,7 @@ export class World {
   store(hash: Hash, key: Value, value: Value): void {
     const own = this.keyOf(key);
     const known = hash.entries.get(own);
+    checkEntries(hash.entries.size, 40);
     if (known) known[1] = value;
     else if (key instanceof Text && !key.isFrozen)
       hash.entries.set(own, [
@@ -223,10 +223,8 @@ export class World {
     return value instanceof RubyClass ? value : this.fail('TypeError', 'class or module required');
   }
 
-  length(wanted: number): number {
+  length(wanted: number, check: (length: number) => number = checkItems): number {
     if (wanted < 0) this.fail('ArgumentError', 'negative argument');
-    if (wanted > LENGTH_MAX)
-      throw new NotSimulated('texts and arrays of more than 32 million items');
-    return wanted;
+    return check(wanted);
   }
 }

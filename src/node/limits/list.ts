@@ -64,6 +64,10 @@ sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs
 terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
+memory: ... on more than 32 MiB of data; a buffer larger than 512 MiB; a collection of more than
+4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items;
+logging in to a registry
+
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
 for so long; bcrypt; builds by the driver ...; byteslen; bytesslice; caches of the type ...; can;
@@ -94,8 +98,6 @@ networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
 
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
-
-npm and pip: logging in to a registry
 
 node: --inspect: no debugger can attach; --watch; array methods on others; cluster; dgram; domain;
 http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; type checking; v8; wasi;
@@ -134,8 +136,9 @@ flow: ... of Docker Flow Proxy
 redis: bf....; bitfield; bitfield_ro; cf....; CLIENT KILL; CLIENT PAUSE; CLIENT TRACKING; cms....;
 DUMP; fcall; fcall_ro; ft....; functions; graph....; json....; MEMORY STATS; migrate; modules;
 notifications of the key space; pfdebug; pfselftest; psync; replconf; replication; restore;
-restore-asking; scripts that run for so long; ssubscribe; strings of more than 16 MB;
-sunsubscribe; sync; topk....; ts....; users beside the default one
+restore-asking; scripts that allocate more than 512 MiB; scripts that run for so long; ssubscribe;
+strings of more than 16 MB; strings of more than 16 million bytes; sunsubscribe; sync; topk....;
+ts....; users beside the default one
 
 mongo: $bucketAuto; $changeStream; $collStats; $densify; $documents; $fill; $geoNear;
 $graphLookup; $indexStats; $merge; $redact; $search; $setWindowFields; addShard; array filters of

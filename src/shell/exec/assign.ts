@@ -1,10 +1,11 @@
 /** Assignments: plain, appending, elements, whole arrays. Models bash `subst.c: do_assignment`. */
+import { room, roomForElements } from '../memory';
 import { sys, type Sys } from '../../kernel';
 import type { Assign, Word } from '../syntax';
 import { evaluate } from './arithmetic';
 import { arithmetic, arithmeticText, expandText, expandWords, restartSeconds } from './expand';
 import type { Shell } from './shell';
-import { ReadonlyFault, sortKeys, type Variable } from './variables';
+import { ReadonlyFault, bytesIn, sortKeys, type Variable } from './variables';
 import { largest } from '../lists';
 
 /** From this length on the kernel is told of a value, for control groups have limits. */
@@ -16,11 +17,13 @@ export function* assign(sh: Shell, item: Assign): Sys<string> {
   const old = sh.vars.raw(target);
   if (item.array) {
     yield* assignArray(sh, target, item.array, item.append);
+    yield* reportArray(sh, target);
     return item.text;
   }
   let value = item.value ? yield* expandText(sh, item.value, true) : '';
   if (item.index) {
     yield* assignElement(sh, target, item, value);
+    yield* reportArray(sh, target);
     return `${item.name}[${item.index.text}]=${value}`;
   }
   if (old?.readonly) throw new ReadonlyFault(target);
@@ -32,10 +35,16 @@ export function* assign(sh: Shell, item: Assign): Sys<string> {
   if (target === 'RANDOM' && sh.dialect !== 'dash') sh.randomState = Number(value) >>> 0;
   if (target === 'SECONDS' && sh.isBash)
     yield* restartSeconds(sh, /^\s*[-+]?\d+\s*$/.test(value) ? Number(value) : 0);
+  room(value.length);
   sh.vars.set(target, value);
   if (sh.has('allexport')) sh.vars.patch(target, { exported: true });
   if (value.length >= BIG_VALUE) yield* sys.memory(sh.vars.bytes);
   return `${item.name}=${value}`;
+}
+
+function* reportArray(sh: Shell, name: string): Sys<void> {
+  const variable = sh.vars.raw(name);
+  if (variable && bytesIn(variable) >= BIG_VALUE) yield* sys.memory(sh.vars.bytes);
 }
 
 function* assignElement(sh: Shell, name: string, item: Assign, value: string): Sys<void> {
@@ -43,6 +52,7 @@ function* assignElement(sh: Shell, name: string, item: Assign, value: string): S
   if (variable?.assoc) {
     const key = yield* expandText(sh, item.index!);
     const before = item.append ? (variable.assoc.get(key) ?? '') : '';
+    room(before.length + value.length);
     sh.vars.setElement(name, key, before + value);
     return;
   }
@@ -53,6 +63,7 @@ function* assignElement(sh: Shell, name: string, item: Assign, value: string): S
     throw sh.fatal(1);
   }
   const before = variable?.array?.get(at) ?? (at === 0 ? variable?.value : undefined) ?? '';
+  room(before.length + value.length);
   if (variable?.integer) {
     const number = evaluate(sh, value) + (item.append ? BigInt(before || '0') : 0n);
     sh.vars.setElement(name, at, number.toString());
@@ -112,6 +123,7 @@ export function* assignArray(
     }
     for (const text of yield* expandWords(sh, [word])) {
       array.set(next++, attributes.integer ? evaluate(sh, text).toString() : text);
+      roomForElements(array.size);
     }
   }
   sh.vars.replace(name, { ...attributes, array: sortKeys(array) });

@@ -2,6 +2,7 @@
  * Parameter expansion. Models bash `subst.c: param_expand, parameter_brace_expand` and ash `expand.c:
  * evalvar`: the special parameters, defaults, removal, replacement, slices, case, arrays.
  */
+import { withinRoom } from '../memory';
 import { LinearRegExp } from '../../base';
 import { echoEscapes } from '../builtins/echo';
 import { sys, type Sys } from '../../kernel';
@@ -433,8 +434,9 @@ function replacer(
     return (text) => text;
   }
   return (text) =>
-    text.replace(expression, (found) =>
-      found === '' && text !== '' ? found : replacement.join(found),
+    text.replace(
+      expression,
+      withinRoom(text, (found) => (found === '' && text !== '' ? found : replacement.join(found))),
     );
 }
 

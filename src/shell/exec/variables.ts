@@ -73,7 +73,7 @@ export class Variables {
   /** Characters of all plain values. */
   get bytes(): number {
     let bytes = 0;
-    for (const variable of this.map.values()) bytes += variable.value?.length ?? 0;
+    for (const variable of this.map.values()) bytes += bytesIn(variable);
     return bytes;
   }
 
@@ -206,4 +206,10 @@ export function sortKeys(array: ReadonlyMap<number, string>): ReadonlyMap<number
     last = key;
   }
   return array;
+}
+
+export function bytesIn({ value, array, assoc }: Variable): number {
+  let bytes = value?.length ?? 0;
+  for (const element of (array ?? assoc)?.values() ?? []) bytes += 32 + element.length;
+  return bytes;
 }

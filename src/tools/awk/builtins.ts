@@ -1,7 +1,15 @@
 /** Awk's own functions. */
 import { sys, type Sys } from '../../kernel';
-import { formatTime } from '../../shell';
-import { arcTangent, cosine, exponential, logarithm, sine, squareRoot } from '../../base';
+import { formatTime, roomForElements, withinRoom } from '../../shell';
+import {
+  arcTangent,
+  checkItems,
+  cosine,
+  exponential,
+  logarithm,
+  sine,
+  squareRoot,
+} from '../../base';
 import type { AwkEvaluator } from './evaluate';
 import { awkRegex, splitByRegex, splitText } from './record';
 import type { Expr } from './syntax';
@@ -185,6 +193,8 @@ function substring(text: string, start: number, length: number | undefined, wide
 
 function* split(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
   const text = m.text(yield* m.evaluate(args[0]!));
+  // Every character may become a part.
+  checkItems(text.length);
   const array = args[1]!;
   const by = args[2];
   const parts =
@@ -194,6 +204,7 @@ function* split(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
         : splitByRegex(text, awkRegex(by.source, m.wide, 'g'))
       : splitText(text, m.text(by ? yield* m.evaluate(by) : m.global('FS').value), m.wide);
   const elements = m.cell(array.kind === 'var' ? array.name : '').elements();
+  roomForElements(parts.length);
   elements.clear();
   for (const [i, part] of parts.entries()) elements.set(String(i + 1), fromInput(part, m.wide));
   return parts.length;
@@ -206,15 +217,18 @@ function* substitute(m: AwkEvaluator, args: readonly Expr[], all: boolean): Sys<
   const text = m.text(yield* m.evaluate(target));
   let count = 0;
   let lastEnd = -1;
-  const replaced = text.replace(regex, (found: string, ...rest: unknown[]) => {
-    if (!all && count > 0) return found;
-    // After a match, an empty one in the same place does not count.
-    const at = rest.find((r) => typeof r === 'number') as number;
-    if (found === '' && count > 0 && at > 0 && lastEnd === at && !m.wide) return '';
-    count++;
-    lastEnd = at + found.length;
-    return expand(template, found);
-  });
+  const replaced = text.replace(
+    regex,
+    withinRoom(text, (found: string, ...rest: unknown[]) => {
+      if (!all && count > 0) return found;
+      // After a match, an empty one in the same place does not count.
+      const at = rest.find((r) => typeof r === 'number') as number;
+      if (found === '' && count > 0 && at > 0 && lastEnd === at && !m.wide) return '';
+      count++;
+      lastEnd = at + found.length;
+      return expand(template, found);
+    }),
+  );
   if (count > 0 && isTarget(target)) yield* m.store(target, replaced);
   return count;
 }

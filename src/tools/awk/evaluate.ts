@@ -4,7 +4,7 @@
  */
 import { deeper, sys, SysError, type Sys } from '../../kernel';
 import { typedBytes } from '../byte-text';
-import { power } from '../../base';
+import { checkEntries, power } from '../../base';
 import { MemoryExhausted, room } from '../../shell';
 import { Effort } from '../effort';
 import type { Context } from '../tool';
@@ -30,6 +30,7 @@ export type Flow = undefined | 'next' | 'nextfile' | 'break' | 'continue' | 'exi
 const CALLS_MAX = 5000;
 /** Fields of a record. */
 const FIELDS_MAX = 1_000_000;
+const LONG_VALUE = 4096;
 
 /** What may hang on its left side, any number of times. */
 type Hanging = Extract<Expr, { kind: 'binary' | 'match' | 'in' | 'getline' }>;
@@ -192,7 +193,7 @@ export abstract class AwkEvaluator {
       case 'element': {
         const elements = this.cell(node.name).elements();
         const key = yield* this.subscript(node.subscripts);
-        if (!elements.has(key)) elements.set(key, undefined);
+        if (!elements.has(key)) checkEntries(elements.set(key, undefined).size, 64);
         return elements.get(key);
       }
       case 'assign':
@@ -333,7 +334,9 @@ export abstract class AwkEvaluator {
       this.record.setField(this.fieldIndex(yield* this.evaluate(target.index)), value);
     else {
       const elements = this.cell(target.name).elements();
-      elements.set(yield* this.subscript(target.subscripts), value);
+      checkEntries(elements.set(yield* this.subscript(target.subscripts), value).size, 64);
+      if (typeof value === 'string' && value.length > LONG_VALUE)
+        this.effort.allocate(value.length);
     }
   }
 

@@ -1,11 +1,12 @@
 /** jq's functions of values. */
 import {
+  LinearRegExp,
+  checkItems,
   encodeUtf8,
   exponential,
   logarithm,
   power,
   squareRoot,
-  LinearRegExp,
   wordTable,
 } from '../../base';
 import { formatTime } from '../../shell';
@@ -249,7 +250,11 @@ const TABLE: Readonly<Record<string, Native>> = wordTable({
   '_upcase/0': (v) =>
     text(v, 'ascii_upcase input must be a string').replace(/[a-z]/g, (c) => c.toUpperCase()),
   'reverse/0': (v) =>
-    typeof v === 'string' ? [...v].reverse().join('') : v === null ? [] : [...list(v)].reverse(),
+    typeof v === 'string'
+      ? characters(v).reverse().join('')
+      : v === null
+        ? []
+        : [...list(v)].reverse(),
   'sort/0': (v) => [...arrayOnly(v, 'sorted')].sort(compareJson),
   '_sort_by/1': (v, [by]) => order(arrayOnly(v, 'sorted'), by!).map((i) => list(v)[i]!),
   '_group_by/1': (v, [by]) => group(arrayOnly(v, 'grouped'), by!),
@@ -289,7 +294,8 @@ const TABLE: Readonly<Record<string, Native>> = wordTable({
       new LinearRegExp(text(re, `${shown(re!)} cannot be matched, as it is not a string`), 'u'),
     ),
   '_match/2': (v, [re, flags]) => match(v, re!, flags!),
-  'explode/0': (v) => [...text(v, 'explode input must be a string')].map((c) => c.codePointAt(0)!),
+  'explode/0': (v) =>
+    characters(text(v, 'explode input must be a string')).map((c) => c.codePointAt(0)!),
   'implode/0': (v) =>
     list(v)
       .map((c) => characterAt(number(c)))
@@ -312,4 +318,9 @@ export const NATIVE: ReadonlySet<string> = new Set(Object.keys(TABLE));
 
 export function callNative(key: string, input: Json, args: readonly Json[]): Json {
   return TABLE[key]!(input, args);
+}
+
+function characters(value: string): string[] {
+  checkItems(value.length, 16);
+  return [...value];
 }

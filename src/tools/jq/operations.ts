@@ -1,6 +1,6 @@
 /** What jq does with values: arithmetic, indexes, paths, formats. */
 import { MemoryExhausted, room } from '../../shell';
-import { toBase64, encodeUtf8, fromBase64, decodeUtf8 } from '../../base';
+import { checkBuffer, decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../base';
 import {
   compareJson,
   DEEP_VALUES,
@@ -64,7 +64,12 @@ function add(a: Json, b: Json): Json {
     room(a.length + b.length);
     return a + b;
   }
-  if (isArray(a) && isArray(b)) return [...a, ...b];
+  if (isArray(a) && isArray(b)) {
+    if (a.length + b.length > ELEMENTS_MAX) throw new MemoryExhausted(a.length + b.length);
+    const both = a.concat(b);
+    checkBuffer(both.reduce<number>((sum, v) => sum + (typeof v === 'string' ? v.length : 0), 0));
+    return both;
+  }
   if (isObject(a) && isObject(b)) return new Map([...a, ...b]);
   throw new JqError(`${describe(a)} and ${describe(b)} cannot be added`);
 }

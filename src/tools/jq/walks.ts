@@ -1,4 +1,5 @@
 /** Ways through values and through results that come of results. */
+import { checkItems } from '../../base';
 import { MemoryExhausted } from '../../shell';
 import { isArray, isObject, type Json } from './json';
 import { PATH_MAX } from './operations';
@@ -50,16 +51,27 @@ export function* follow(start: Result, visit: (item: Result) => Waiting<Step>): 
 /** All results of a stream. */
 export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
   const all: T[] = [];
+  let units = 0;
   try {
     for (const item of stream) {
       if (item instanceof Wait) yield item;
       else {
-        all.push(item);
-        pace.gathered++;
+        checkItems(all.push(item), 16);
+        // A large value counts as many results, and as the steps that it took to make.
+        const more = ownBytes(item) >> 6;
+        units += 1 + more;
+        pace.gathered += 1 + more;
+        if (more > 64) pace.steps += more;
       }
     }
   } finally {
-    pace.gathered -= all.length;
+    pace.gathered -= units;
   }
   return all;
+}
+
+/** The size of a value without what it refers to. */
+function ownBytes(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  return Array.isArray(value) ? 16 * value.length : 0;
 }

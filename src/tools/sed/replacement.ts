@@ -1,4 +1,5 @@
 /** `s`: what was found is replaced by a text with `&`, `\1` and GNU's changes of case. */
+import { room } from '../../shell';
 import type { LinearRegExp } from '../../base';
 import type { Substitution } from './script';
 
@@ -22,6 +23,7 @@ export function replaceIn(
       count++;
       if (count >= how.nth) {
         out += text.slice(from, found.index) + fill(how.replacement, found, busybox);
+        room(out.length);
         from = end;
         done = true;
         if (!how.all) break;

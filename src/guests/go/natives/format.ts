@@ -2,7 +2,7 @@
  * `fmt`: verbs and values. Methods of the program's own (`Error`, `String`) cannot be called from here: a first pass
  * answers which values have one, the library calls them, and a second pass puts their answers in.
  */
-import { toRadix } from '../../../base';
+import { checkText, toRadix } from '../../../base';
 import { goQuote, goQuoteRune } from '../../../go';
 import { keyOrder } from './order';
 import { formatFloat } from './floats';
@@ -378,8 +378,8 @@ export function printf(printer: Printer, format: string, args: readonly (Iface |
         sharp: marks.includes('#'),
         space: marks.includes(' '),
         zero: marks.includes('0') && !minus,
-        width: wide === undefined ? undefined : Math.abs(wide),
-        precision: exact,
+        width: wide === undefined ? undefined : checkText(Math.abs(wide)),
+        precision: exact === undefined ? undefined : checkText(exact),
       });
     },
   );

@@ -2,6 +2,7 @@
  * Of `reflect`: types and places. A type goes through Go's code as an interface of that type which holds nothing; a
  * place is a pointer into the list that has the value, whatever that is.
  */
+import { checkLength } from '../sizes';
 import { findMethod } from '../dispatch';
 import { copyInto, copyOf, equals, keyOf, zeroOf } from '../layout';
 import { isExported } from '../type-table';
@@ -202,6 +203,7 @@ export const REFLECTION: Readonly<Record<string, Native>> = {
       if (length < 0) return new Ref([zeroOf(type)], 0);
       if (t instanceof MapType) return new Ref([new GoMap(t)], 0);
       const { of } = t as Slice;
+      checkLength(Math.max(room, length), of);
       const items = Array.from({ length: Math.max(room, length) }, () => zeroOf(of));
       return new Ref([new GoSlice(items, 0, length, items.length)], 0);
     },

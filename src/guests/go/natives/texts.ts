@@ -1,5 +1,5 @@
 /** Of `strings`, `strconv` and `unicode`. */
-import { fromRadix, toRadix } from '../../../base';
+import { checkReplace, checkText, fromRadix, joinChecked, toRadix } from '../../../base';
 import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../go';
 import type { Native } from '../native';
 import { formatFloat } from './floats';
@@ -134,17 +134,20 @@ export const TEXTS: Readonly<Record<string, Native>> = {
       sliceOf([...split(text, separator, limit, keep)]),
   },
   'strings.Join': {
-    plain: (_vm: Vm, parts: GoSlice, separator: string) => itemsOf(parts).join(separator),
+    plain: (_vm: Vm, parts: GoSlice, separator: string) =>
+      joinChecked(itemsOf(parts) as string[], separator),
   },
   'strings.repeat': {
-    plain: (vm: Vm, text: string, count: number) => {
-      if (text.length * count > 2 ** 28) vm.unsimulated('a text of that length');
+    plain: (_vm: Vm, text: string, count: number) => {
+      checkText(text.length * count);
       return text.repeat(count);
     },
   },
   'strings.replace': {
-    plain: (_vm: Vm, text: string, old: string, made: string, limit: number) =>
-      replace(text, old, made, limit),
+    plain: (_vm: Vm, text: string, old: string, made: string, limit: number) => {
+      if (limit !== 1) checkReplace(text, old, made);
+      return replace(text, old, made, limit);
+    },
   },
   'strings.ToUpper': {
     plain: (_vm: Vm, text: string) => inText(text, (each) => each.toUpperCase()),

@@ -1,10 +1,11 @@
 /** Array (ECMA-262, 23.1). Methods that take functions are in library/prelude.ts. */
+import { checkItems } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { relative, textOf, toObject } from '../conversions';
 import { fail, tooDeep } from '../fault';
 import { Frame } from '../frame';
-import { arrayOf, collect, needRoom } from '../iteration';
-import { sameValue } from '../operators';
+import { arrayOf, collect } from '../iteration';
+import { checkStringLength, sameValue } from '../operators';
 import { defineHidden, get, setItem } from '../properties';
 import { install, native, natives, protoFor, type } from '../realm';
 import { SORT_CODE } from '../root-code';
@@ -27,9 +28,9 @@ export function itemsOf(vm: Vm, v: Value): Value[] {
     if (v.frozen) return Object.freeze(v.items) as Value[];
     return v.items;
   }
-  if (typeof v === 'string') return [...v];
+  if (typeof v === 'string') return [...v.slice(0, checkItems(v.length))];
   const o = toObject(vm, v);
-  const length = Math.min(Number(get(vm, o, 'length')) || 0, 1 << 24);
+  const length = checkItems(Number(get(vm, o, 'length')) || 0);
   return Array.from({ length }, (_, i) => get(vm, o, String(i)));
 }
 
@@ -57,7 +58,7 @@ const QUICK = natives({
     }
     if (self.frozen || !self.extensible)
       fail('TypeError', `Cannot add property ${self.items.length}, object is not extensible`);
-    needRoom(self.items.length + args.length);
+    checkItems(self.items.length + args.length);
     vm.pace.count(args.length / 4);
     for (const each of args) self.items.push(each);
     return self.items.length;
@@ -88,7 +89,7 @@ const QUICK = natives({
   },
   'concat/1': (vm, self, args) => {
     const items: Value[] = [];
-    needRoom([self, ...args].reduce<number>((sum, v) => sum + lengthOf(v), 0));
+    checkItems([self, ...args].reduce<number>((sum, v) => sum + lengthOf(v), 0));
     for (const each of [self, ...args]) {
       if (each instanceof JsArray && !(each instanceof JsArguments))
         for (const item of each.items) items.push(item);
@@ -163,7 +164,7 @@ function flat(items: readonly Value[], depth: number): Value[] {
     if (item instanceof JsArray && depth >= open.length) {
       if (open.length > LEVELS_MAX) throw tooDeep();
       open.push({ items: item.items, next: 0 });
-    } else made.push(item);
+    } else checkItems(made.push(item));
   }
   return made;
 }
@@ -184,6 +185,8 @@ function* join(vm: Vm, self: Value, separator: string): Sys<string> {
   } finally {
     busy.delete(self);
   }
+  const between = separator.length * (parts.length - 1);
+  checkStringLength(parts.reduce((sum, part) => sum + part.length, between));
   return parts.join(separator);
 }
 
@@ -264,7 +267,7 @@ function makeArray(vm: Vm, _self: Value, args: readonly Value[], newTarget: JsOb
     fail('RangeError', 'Invalid array length');
   if (length > 0) {
     setItem(made, length - 1, EMPTY);
-    vm.pace.count(length / 8);
+    vm.pace.allocate(8 * length);
   }
   return made;
 }

@@ -1,5 +1,5 @@
 /** ArrayBuffer, typed arrays (ECMA-262, 23.2 and 25.1), TextEncoder and TextDecoder. */
-import { decodeUtf8, encodeUtf8 } from '../../../base';
+import { checkBuffer, checkItems, decodeUtf8, encodeUtf8, repeatStart } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { ELEMENTS, bytesItem, bytesOf, setBytesItem } from '../byte-items';
 import { relative, textOf } from '../conversions';
@@ -25,14 +25,14 @@ const LENGTH_MAX = 2 ** 32;
 
 export function newBuffer(vm: Vm, length: number): JsBuffer {
   if (!(length >= 0 && length <= LENGTH_MAX)) fail('RangeError', 'Array buffer allocation failed');
-  vm.pace.count(length / 48);
+  vm.pace.allocate(checkBuffer(length));
   return new JsBuffer(vm.realm.protos['ArrayBuffer']!, new Memory(new Uint8Array(length)));
 }
 
 /** A `Buffer` of Node's, or a plain array of bytes, that owns a copy of these. */
 export function newBytes(vm: Vm, bytes: Uint8Array, proto = 'Buffer'): JsBytes {
   const buffer = new JsBuffer(vm.realm.protos['ArrayBuffer']!, new Memory(bytes.slice()));
-  vm.pace.count(bytes.length / 48);
+  vm.pace.allocate(bytes.length);
   return new JsBytes(vm.realm.protos[proto]!, 'Uint8Array', buffer, 0, bytes.length);
 }
 
@@ -74,7 +74,9 @@ function* fromAny(vm: Vm, v: JsObject): Sys<Value[]> {
 }
 
 const listOf = (v: JsArray | JsBytes): Value[] =>
-  v instanceof JsArray ? v.items : Array.from({ length: v.length }, (_, i) => bytesItem(v, i));
+  v instanceof JsArray
+    ? v.items
+    : Array.from({ length: checkItems(v.length, 0) }, (_, i) => bytesItem(v, i));
 
 const self = (v: Value): JsBytes =>
   v instanceof JsBytes ? v : fail('TypeError', 'this is not a typed array.');
@@ -102,12 +104,20 @@ const METHODS = natives(
     },
     'fill/1': (_vm, v, [value, from, to]) => {
       const part = view(self(v), from, to);
-      for (let i = 0; i < part.length; i++) setBytesItem(part, i, value);
+      setBytesItem(part, 0, value);
+      repeatStart(bytesOf(part), sizeOf(part));
       return v;
     },
     'set/1': (vm, v, [from, offset]) => {
       const target = self(v);
       const at = Number(offset ?? 0);
+      if (
+        from instanceof JsBytes &&
+        from.kind === target.kind &&
+        at >= 0 &&
+        at + from.length <= target.length
+      )
+        return void bytesOf(target).set(bytesOf(from), at * sizeOf(target));
       const items = from instanceof JsBytes ? listOf(from) : itemsOf(vm, from);
       if (at < 0 || at + items.length > target.length)
         fail('RangeError', 'offset is out of bounds');

@@ -1,4 +1,5 @@
 /** What functions have, and Reflect (ECMA-262, 20.2 and 28.1). */
+import { checkItems } from '../../../base';
 import { construct, invoke, tail } from '../calls';
 import { toKey, typeOf } from '../conversions';
 import { fail } from '../fault';
@@ -33,7 +34,7 @@ function listOf(vm: Vm, args: Value): readonly Value[] {
   if (!(args instanceof JsObject))
     return fail('TypeError', 'CreateListFromArrayLike called on non-object');
   const length = Math.min(Number(get(vm, args, 'length')) || 0, ARGUMENTS_MAX);
-  return Array.from({ length }, (_, i) => get(vm, args, String(i)));
+  return Array.from({ length: checkItems(length) }, (_, i) => get(vm, args, String(i)));
 }
 const ARGUMENTS_MAX = 65_535;
 

@@ -1,4 +1,6 @@
 /** JSON (ECMA-262, 25.5). Complaints about a text are V8's own, so they are worded here. */
+import { HUGE_LENGTH, checkHugeArgument } from '../../interpreter/heap';
+import { TextParts } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { className, numberOf, textOf, toText } from '../conversions';
 import { Fault, fail, tooDeep } from '../fault';
@@ -210,7 +212,10 @@ interface Style {
   readonly parents: JsObject[];
 }
 
-const quote = (text: string) => JSON.stringify(text);
+function quote(text: string): string {
+  if (text.length > HUGE_LENGTH) checkHugeArgument('stringify');
+  return JSON.stringify(text);
+}
 
 function* write(
   vm: Vm,
@@ -249,16 +254,16 @@ function* write(
 }
 
 function* itemTexts(vm: Vm, value: JsArray, style: Style, pad: string): Sys<string[]> {
-  const parts: string[] = [];
+  const parts = new TextParts(1 + pad.length);
   for (const [i, item] of value.items.entries()) {
     const v = item === EMPTY ? undefined : item;
     parts.push((yield* write(vm, value, String(i), v, style, pad)) ?? 'null');
   }
-  return parts;
+  return parts.list;
 }
 
 function* fieldTexts(vm: Vm, value: JsObject, style: Style, pad: string): Sys<string[]> {
-  const parts: string[] = [];
+  const parts = new TextParts(1 + pad.length);
   const colon = style.indent === '' ? ':' : ': ';
   const names = style.only
     ? style.only.map((name) => toText(name as string))
@@ -270,7 +275,7 @@ function* fieldTexts(vm: Vm, value: JsObject, style: Style, pad: string): Sys<st
     const text = yield* write(vm, value, name, v, style, pad);
     if (text !== undefined) parts.push(quote(name) + colon + text);
   }
-  return parts;
+  return parts.list;
 }
 
 function circular(vm: Vm, parents: readonly JsObject[], value: JsObject, key: string): never {

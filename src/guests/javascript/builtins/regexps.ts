@@ -1,5 +1,6 @@
 /** RegExp (ECMA-262, 22.2) over the host's own matcher, and the methods of strings that take patterns. */
-import { LinearRegExp } from '../../../base';
+import { checkStringLength } from '../operators';
+import { LinearRegExp, checkEntries } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
 import { textOf } from '../conversions';
@@ -123,7 +124,9 @@ function places(re: JsRegExp, text: string): Place[] {
   });
   if (re.flags.includes('g')) {
     setLastIndex(re, 0);
-    return [...text.matchAll(hostOf(re))].map(toPlace);
+    const list: Place[] = [];
+    for (const found of text.matchAll(hostOf(re))) checkEntries(list.push(toPlace(found)), 0);
+    return list;
   }
   const found = exec(re, text);
   return found ? [toPlace(found)] : [];
@@ -132,7 +135,7 @@ function places(re: JsRegExp, text: string): Place[] {
 function textPlaces(text: string, what: string, all: boolean): Place[] {
   const list: Place[] = [];
   for (let at = text.indexOf(what); at >= 0; at = text.indexOf(what, at + (what.length || 1))) {
-    list.push({ at, found: [what] });
+    checkEntries(list.push({ at, found: [what] }), 0);
     if (!all || at >= text.length) break;
   }
   return list;
@@ -154,6 +157,7 @@ export function* replaceIn(vm: Vm, text: string, what: Value, by: Value, all: bo
       const args = [...found, at, text, ...(groups ? [groups] : [])];
       made += yield* textOf(vm, yield* vm.call(by, undefined, args));
     } else made += expand(pattern, found, at, text, groups);
+    checkStringLength(made.length);
     last = at + found[0]!.length;
   }
   return made + text.slice(last);

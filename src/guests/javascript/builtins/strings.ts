@@ -1,10 +1,11 @@
 /** String (ECMA-262, 22.1). Text is the host's own; patterns are in regexps.ts. */
-import { wordTable } from '../../../base';
+import { checkStringLength, joined } from '../operators';
+import { checkItems, wordTable } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { tail } from '../calls';
 import { numberOf, textOf, toObject, toText } from '../conversions';
 import { fail } from '../fault';
-import { arrayOf, needRoom } from '../iteration';
+import { arrayOf } from '../iteration';
 import { defineHidden, get } from '../properties';
 import { functionOf, install, native, natives, protoFor, type } from '../realm';
 import { JsBox, JsIterator, JsObject, JsRegExp, type Run, type Value } from '../values';
@@ -81,11 +82,10 @@ function* slow(
   return method.call(text, ...made);
 }
 
-const TEXT_MAX = 536_870_888;
 function* pad(vm: Vm, self: Value, args: readonly Value[], atStart: boolean): Sys<Value> {
   const text = selfText(self, atStart ? 'padStart' : 'padEnd');
   const length = yield* numberOf(vm, args[0]);
-  if (length > TEXT_MAX) fail('RangeError', 'Invalid string length');
+  checkStringLength(length);
   const fill = args[1] === undefined ? ' ' : yield* textOf(vm, args[1]);
   return atStart ? text.padStart(length, fill) : text.padEnd(length, fill);
 }
@@ -109,7 +109,7 @@ const METHODS = natives(
     },
     *'concat/1'(vm, self, args) {
       let text = selfText(self, 'concat');
-      for (const each of args) text += yield* textOf(vm, each);
+      for (const each of args) text = joined(text, yield* textOf(vm, each));
       return text;
     },
     *'repeat/1'(vm, self, [count]) {
@@ -117,8 +117,7 @@ const METHODS = natives(
       const times = yield* numberOf(vm, count);
       if (times < 0 || times === Infinity)
         fail('RangeError', `Invalid count value: ${String(count)}`);
-      if (text.length * times > TEXT_MAX) fail('RangeError', 'Invalid string length');
-      vm.pace.count((text.length * times) / 64);
+      checkStringLength(text.length * times);
       return text.repeat(times);
     },
     'padStart/2': (vm, self, args) => pad(vm, self, args, true),
@@ -130,7 +129,7 @@ const METHODS = natives(
       const text = selfText(self, 'split');
       const most = limit === undefined ? Infinity : yield* numberOf(vm, limit);
       const mark = by instanceof JsRegExp || by === undefined ? by : yield* textOf(vm, by);
-      if (mark === '') needRoom(Math.min(text.length, most));
+      if (mark === '') checkItems(Math.min(text.length, most));
       const parts =
         mark instanceof JsRegExp
           ? splitBy(mark, text)

@@ -86,7 +86,10 @@ class Buffer extends Uint8Array {
     if (!(from >= 0 && from <= this.length))
       throw outOfRange('offset', '>= 0 && <= ' + this.length, from);
     if (!(to >= 0 && to <= this.length)) throw outOfRange('end', '>= 0 && <= ' + this.length, to);
-    for (let i = from; i < to && bytes.length; i++) this[i] = bytes[(i - from) % bytes.length];
+    const first = Math.min(bytes.length, to - from);
+    for (let i = 0; i < first; i++) this[from + i] = bytes[i];
+    for (let done = first; done > 0 && done < to - from; done *= 2)
+      this.set(this.subarray(from, from + Math.min(done, to - from - done)), from + done);
     return this;
   }
   [Symbol.for('nodejs.util.inspect.custom')]() {

@@ -3,10 +3,14 @@ import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { pbkdf2 } from '@noble/hashes/pbkdf2.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import {
+  checkBuffer,
+  checkItems,
+  checkText,
   concatBytes,
   decodeUtf8,
   encodeUtf8,
   fromBase64,
+  textOfBytes,
   toBase64,
   toHex,
   wordTable,
@@ -64,6 +68,7 @@ function encode(text: string, encoding: string): Uint8Array {
 }
 
 function decode(bytes: Uint8Array, encoding: string): string {
+  checkText(bytes.length * (encoding === 'hex' ? 2 : 1));
   switch (encoding.toLowerCase().replace('-', '')) {
     case 'hex':
       return toHex(bytes);
@@ -73,12 +78,12 @@ function decode(bytes: Uint8Array, encoding: string): string {
       return toBase64(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
     case 'latin1':
     case 'binary':
-      return Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+      return textOfBytes(bytes);
     case 'ascii':
-      return Array.from(bytes, (byte) => String.fromCharCode(byte & 127)).join('');
+      return textOfBytes(bytes.map((byte) => byte & 127));
     case 'utf16le':
     case 'ucs2':
-      return Array.from({ length: bytes.length >> 1 }, (_, i) =>
+      return Array.from({ length: checkItems(bytes.length >> 1, 2) }, (_, i) =>
         String.fromCharCode(bytes[2 * i]! | (bytes[2 * i + 1]! << 8)),
       ).join('');
     default:
@@ -108,7 +113,11 @@ export const TEXTS = natives(
     encode: (vm, _self, [text, encoding]) =>
       newBytes(vm, encode(text as string, String(encoding ?? 'utf8'))),
     decode: (_vm, _self, [bytes, encoding]) => decode(toBytes(bytes), String(encoding ?? 'utf8')),
-    concat: (vm, _self, [list]) => newBytes(vm, concatBytes((list as JsArray).items.map(toBytes))),
+    concat: (vm, _self, [list]) => {
+      const parts = (list as JsArray).items.map(toBytes);
+      checkBuffer(parts.reduce((sum, part) => sum + part.length, 0));
+      return newBytes(vm, concatBytes(parts));
+    },
     /** Where bytes begin in others, or -1. */
     find: (_vm, _self, [where, what, from]) => {
       const bytes = toBytes(where);
@@ -122,7 +131,7 @@ export const TEXTS = natives(
     },
     hash: (vm, _self, [name, bytes]) => newBytes(vm, hashNamed(name)(toBytes(bytes))),
     pbkdf2: (vm, _self, [name, password, salt, c, dkLen]) => {
-      const options = { c: Number(c), dkLen: Number(dkLen) };
+      const options = { c: Number(c), dkLen: checkBuffer(Number(dkLen)) };
       return newBytes(vm, pbkdf2(hashNamed(name), toBytes(password), toBytes(salt), options));
     },
   },

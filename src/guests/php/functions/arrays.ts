@@ -1,4 +1,5 @@
 /** Functions for arrays. */
+import { checkEntries } from '../../../base';
 import type { Sys } from '../../../kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import {
@@ -215,7 +216,10 @@ export const ARRAYS = [
       from(pairs(list(php, x, 'array_flip')).map(([key, value]) => [keyOf(value), key])),
     'array_fill/3': (_p, [start, count, value]) =>
       from(
-        Array.from({ length: wholeOf(count!) }, (_e, i) => [wholeOf(start!) + i, value!] as const),
+        Array.from(
+          { length: checkEntries(wholeOf(count!)) },
+          (_e, i) => [wholeOf(start!) + i, value!] as const,
+        ),
       ),
     'array_fill_keys/2': (php, [keys, value]) =>
       from(
@@ -225,7 +229,7 @@ export const ARRAYS = [
       ),
     'array_pad/3': (php, [x, size, value]) => {
       const missing = Math.max(0, Math.abs(wholeOf(size!)) - list(php, x, 'array_pad').size);
-      const more = Array.from({ length: missing }, () => [0, value!] as const);
+      const more = Array.from({ length: checkEntries(missing) }, () => [0, value!] as const);
       return from(
         wholeOf(size!) < 0
           ? [...more, ...pairs(x as PhpArray)]
@@ -248,13 +252,13 @@ export const ARRAYS = [
       if (step === 0) php.fail('ValueError', 'range(): Argument #3 ($step) cannot be 0');
       const isFloat = [a, b, by].some((each) => numberOf(each!) instanceof Float);
       const count = Math.floor(Math.abs(to - from_) / step + 1e-9) + 1;
-      if (count > 4_000_000)
+      if (count > 2 ** 30)
         php.fail(
           'ValueError',
           `The supplied range exceeds the maximum array size: start=${from_} end=${to}`,
         );
       return arrayOf(
-        Array.from({ length: count }, (_e, i) => {
+        Array.from({ length: checkEntries(count) }, (_e, i) => {
           const n = from_ + (to < from_ ? -step : step) * i;
           return isText ? String.fromCharCode(n) : made(n, isFloat);
         }),

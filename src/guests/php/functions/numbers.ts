@@ -1,5 +1,5 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, cosine, fromRadix, sine, squareRoot } from '../../../base';
+import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../base';
 import { exp, log, log10, log2 } from '../../interpreter/precise';
 import { dated, timeIn } from '../dates';
 import { arithmetic } from '../operators';
@@ -74,7 +74,9 @@ export const NUMBERS = define({
   'mt_srand srand': () => null,
   'mt_getrandmax getrandmax': () => 2_147_483_647,
   'random_bytes/1 openssl_random_pseudo_bytes/1': (php, [n]) =>
-    Array.from({ length: wholeOf(n!) }, () => String.fromCharCode(php.chance() & 255)).join(''),
+    Array.from({ length: checkItems(wholeOf(n!), 1) }, () =>
+      String.fromCharCode(php.chance() & 255),
+    ).join(''),
   uniqid: (php, [prefix = '']) =>
     textOf(prefix) +
     Math.floor(php.nowUs / 1e6).toString(16) +

@@ -182,7 +182,7 @@ export const SYSTEM = define({
   'set_time_limit ignore_user_abort gc_enable setlocale opcache_reset libxml_use_internal_errors assert':
     () => true,
   gc_collect_cycles: () => 0,
-  'memory_get_usage memory_get_peak_usage': () => 2_097_152,
+  'memory_get_usage memory_get_peak_usage': (php) => Math.max(2_097_152, php.pace.heap.bytes),
   error_get_last: () => null,
   phpversion: (php, [x]) =>
     x === undefined || php.extensions.includes(textOf(x).toLowerCase()) ? php.version : false,

@@ -1,8 +1,10 @@
 /** Functions for texts. */
 import {
   bytesOfText,
+  checkText,
   fromBase64,
   fromRadix,
+  joinChecked,
   powerOfTen,
   textOfBytes,
   toBase64,
@@ -67,7 +69,7 @@ function trimmed(text: string, chars: Value | undefined, side: string): string {
 }
 
 function padded(text: string, width: number, flags: string): string {
-  const missing = width - text.length;
+  const missing = checkText(width) - text.length;
   if (missing <= 0) return text;
   const pad = /'(.)/.exec(flags)?.[1] ?? (/(?:^|[^'])0/.test(flags) ? '0' : ' ');
   if (flags.replace(/'./g, '').includes('-'))
@@ -153,7 +155,8 @@ export function fixed(n: number, digits: number): string {
   const rounded = rounding(n, digits);
   return Math.abs(rounded) < 1e21
     ? rounded.toFixed(Math.min(digits, 100))
-    : BigInt(Math.round(rounded)).toString() + (digits > 0 ? `.${'0'.repeat(digits)}` : '');
+    : BigInt(Math.round(rounded)).toString() +
+        (digits > 0 ? `.${'0'.repeat(checkText(digits))}` : '');
 }
 export function rounding(n: number, digits: number): number {
   if (digits >= 0) {
@@ -196,7 +199,7 @@ function replaced(
     const next = others ? textOf(others[i] ?? '') : textOf(by);
     const parts = ignores ? text.split(new RegExp(escape(old), 'gi')) : text.split(old);
     if (count) count.v = wholeOf(count.v) + parts.length - 1;
-    text = parts.join(next);
+    text = joinChecked(parts, next);
   }
   return text;
 }
@@ -260,16 +263,15 @@ export const TEXTS = define({
     const gone = part(text, start, length);
     return text.slice(0, start) + textOf(by!) + text.slice(start + gone.length);
   },
-  'str_repeat/2': (php, [s, count]) => {
-    if (textOf(s!).length * wholeOf(count!) > 128_000_000)
-      php.fail('Error', 'Allowed memory size of 134217728 bytes exhausted');
+  'str_repeat/2': (_p, [s, count]) => {
+    checkText(textOf(s!).length * wholeOf(count!));
     return textOf(s!).repeat(Math.max(0, wholeOf(count!)));
   },
   'str_pad/2 mb_str_pad/2': (_p, [s, width, by = ' ', way = 1]) => {
     const text = textOf(s!);
-    const missing = wholeOf(width!) - text.length;
+    const missing = checkText(wholeOf(width!)) - text.length;
     if (missing <= 0) return text;
-    const fill = (count: number) => textOf(by).repeat(count).slice(0, count);
+    const fill = (count: number) => ''.padEnd(count, textOf(by));
     if (way === 0) return fill(missing) + text;
     return way === 2
       ? fill(Math.floor(missing / 2)) + text + fill(Math.ceil(missing / 2))
@@ -301,7 +303,7 @@ export const TEXTS = define({
       );
     const parts: string[] = [];
     for (const each of array.values()) parts.push(yield* php.text(each));
-    return parts.join(textOf(by));
+    return joinChecked(parts, textOf(by));
   },
   'sprintf/1': function* (php, args) {
     return yield* formatted(php, args);

@@ -1,4 +1,5 @@
 /** `open()` and the standard streams as file objects (`Modules/_io`). Text is UTF-8. */
+import { checkBuffer, checkText, concatBytes } from '../../../base';
 import { codecName, decodeText, encodeText } from '../encodings';
 import { BEFORE_LOOKING, settle, NATIVE_MODULES } from '../importing';
 import { pathText } from '../paths';
@@ -152,15 +153,26 @@ BEFORE_LOOKING.add(function* (vm) {
   for (const file of filesOf(vm).values()) if (file.written.length > 0) yield* flush(vm, file);
 });
 
-function* more(vm: Vm, file: OpenText): Sys<boolean> {
-  const bytes = yield* vm.wait(() => sys.read(file.fd));
-  if (bytes.length === 0) return false;
-  vm.hasPairs ||= bytes.some((byte) => byte >= 0xf0);
-  const joined = new Uint8Array(file.held.length + bytes.length);
-  joined.set(file.held);
-  joined.set(bytes, file.held.length);
-  file.held = joined;
-  return true;
+/** Reads to the end of the file or until `isEnough`, which gets the last chunk and the total length. */
+function* more(
+  vm: Vm,
+  file: OpenText,
+  isEnough: (chunk: Uint8Array, length: number) => boolean = () => true,
+): Sys<void> {
+  const chunks = [file.held];
+  let { length } = file.held;
+  try {
+    for (;;) {
+      const chunk = yield* vm.wait(() => sys.read(file.fd));
+      if (chunk.length === 0) return;
+      vm.hasPairs ||= chunk.some((byte) => byte >= 0xf0);
+      length = (file.binary ? checkBuffer : checkText)(length + chunk.length);
+      if (chunks.push(chunk) % 64 === 0) yield* vm.claim(length);
+      if (isEnough(chunk, length)) return;
+    }
+  } finally {
+    file.held = concatBytes(chunks);
+  }
 }
 
 /** Where CPython's library finds what is no text. */
@@ -201,7 +213,8 @@ function* read(vm: Vm, [self, count]: readonly Value[]): Sys<Value> {
   const file = fileOf(vm, self);
   allow(self, /r|\+|^[bt]?$/, 'readable');
   yield* flush(vm, file);
-  while ((most < 0 || file.held.length < most) && (yield* more(vm, file)));
+  const wanted = most < 0 ? Infinity : most;
+  if (file.held.length < wanted) yield* more(vm, file, (_chunk, length) => length >= wanted);
   return take(vm, file, most < 0 ? file.held.length : Math.min(most, file.held.length));
 }
 
@@ -212,6 +225,7 @@ function* readStream(vm: Vm, most: number): Sys<string> {
   while (text.length < most) {
     const line = yield* readLine(vm);
     if (line === '') return text;
+    checkText(text.length + line.length);
     text += line;
   }
   vm.held.set('stdin', text.slice(most) + ((vm.held.get('stdin') as string | undefined) ?? ''));
@@ -222,7 +236,7 @@ function* line(vm: Vm, self: Value): Sys<Value> {
   if (isStream(self)) return yield* readLine(vm);
   const file = fileOf(vm, self);
   allow(self, /r|\+|^[bt]?$/, 'readable');
-  while (!file.held.includes(10) && (yield* more(vm, file)));
+  if (!file.held.includes(10)) yield* more(vm, file, (chunk) => chunk.includes(10));
   const end = file.held.indexOf(10);
   return take(vm, file, end < 0 ? file.held.length : end + 1);
 }

@@ -1,5 +1,5 @@
 /** The module json: CPython's separators, escapes, and words for what cannot be read. */
-import { wordTable } from '../../../base';
+import { TextParts, checkText, wordTable } from '../../../base';
 import { compareText } from '../../../go';
 import type { Sys } from '../../../kernel';
 import { getAttribute, isWork } from '../attributes';
@@ -92,22 +92,25 @@ function* encode(vm: Vm, value: Value, style: Style, depth: number): Sys<string>
   return text;
 }
 
+const partsAt = ({ comma, indent = '' }: Style, depth: number) =>
+  new TextParts(comma.length + indent.length * (depth + 1));
+
 function* encodeParts(vm: Vm, value: Value, v: Value, style: Style, depth: number): Sys<string> {
   if (v instanceof PyList || v instanceof PyTuple) {
-    const items: string[] = [];
+    const items = partsAt(style, depth);
     for (const item of v.items) items.push(yield* encode(vm, item, style, depth + 1));
-    return wrapped(items, '[', ']', style, depth);
+    return wrapped(items.list, '[', ']', style, depth);
   }
   if (v instanceof PyDict) {
     let pairs = [...v.entries.values()];
     if (style.sort)
       pairs = pairs.sort(([a], [b]) => compareText(String(a as string), String(b as string)));
-    const items: string[] = [];
+    const items = partsAt(style, depth);
     for (const [key, item] of pairs) {
       const name = quote(yield* keyText(vm, key), style.ascii);
       items.push(name + style.colon + (yield* encode(vm, item, style, depth + 1)));
     }
-    return wrapped(items, '{', '}', style, depth);
+    return wrapped(items.list, '{', '}', style, depth);
   }
   if (style.fallback !== null)
     return yield* encode(vm, yield* vm.call(style.fallback, [value]), style, depth);
@@ -181,7 +184,7 @@ function* dumps(vm: Vm, [value]: readonly Value[], named: Keywords): Sys<string>
           ? undefined
           : typeof indent === 'string'
             ? indent
-            : ' '.repeat(indent as number),
+            : ' '.repeat(checkText(indent as number)),
       comma: comma!,
       colon: colon!,
       sort: named.get('sort_keys') === true,

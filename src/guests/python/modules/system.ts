@@ -2,7 +2,7 @@
 import { tracebackText } from '../traceback';
 import { printTo } from '../output';
 import { getAttribute } from '../attributes';
-import { wordTable } from '../../../base';
+import { checkBuffer, wordTable } from '../../../base';
 import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
@@ -274,7 +274,7 @@ const OS_WORKS: Record<string, Native> = wordTable({
   },
   _exit: ((_vm, [code]) => sys.exit((code as number) ?? 0)) as Native,
   *urandom(vm, [count]) {
-    yield* vm.claim(Number(count) * 8);
+    yield* vm.claim(checkBuffer(Number(count)));
     return yield* sys.random(Number(count));
   },
   *system(_vm, [line]) {

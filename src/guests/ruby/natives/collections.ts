@@ -38,6 +38,7 @@ const ARRAY = natives<Value[]>('Array', {
   __splice: changing<Value[]>((self, [place, count, given], ruby) => {
     const [from, items] = [ruby.length(ruby.integer(place)), [...ruby.array(given)]];
     ruby.length(Math.max(self.length, from) + items.length);
+    ruby.pace.allocate(8 * (Math.max(0, from - self.length) + items.length));
     while (self.length < from) self.push(null);
     if (items.length <= 1) return self.splice(from, ruby.integer(count), ...items);
     const rest = self.splice(from);
@@ -54,6 +55,13 @@ const ARRAY = natives<Value[]>('Array', {
     ruby.length(self.length + ruby.array(other).length),
     self.concat(ruby.array(other))
   ),
+  /** Refuses at once what filling it item by item would refuse after a long time. */
+  __reserve: (_self, [count], ruby) => ruby.length(Math.max(0, ruby.integer(count))),
+  __repeat(self, [times], ruby) {
+    const items = new Array<Value>(ruby.length(self.length * ruby.integer(times)));
+    for (let i = 0; i < items.length; i++) items[i] = self[i % self.length]!;
+    return items;
+  },
   reverse: (self) => self.toReversed(),
   *each(self, _, ruby, block) {
     if (!block) return yield* ruby.send(self, 'to_enum', ['each']);

@@ -1,7 +1,15 @@
 /** What texts need of the host; the library makes the rest of it (`string.c`). */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { fromBase64, fromRadix, textOfBytes, toBase64, toHex } from '../../../base';
+import {
+  checkEntries,
+  checkText,
+  fromBase64,
+  fromRadix,
+  textOfBytes,
+  toBase64,
+  toHex,
+} from '../../../base';
 import { appended, bytesOf, charactersOf, recode } from '../encodings';
 import type { Interpreter } from '../interpreter';
 import { Float, isTrue, Text, type Native, type Value } from '../values';
@@ -18,6 +26,10 @@ const textIn = (ruby: Interpreter, value: Value | undefined): Text => (
   ruby.string(value),
   value as Text
 );
+function texts(ruby: Interpreter, parts: readonly string[], { isBinary }: Text): Text[] {
+  ruby.pace.allocate(40 * checkEntries(parts.length, 48));
+  return parts.map((part) => ruby.text(part, isBinary));
+}
 const joined = (characters: string | string[]) =>
   typeof characters === 'string' ? characters : characters.join('');
 
@@ -47,7 +59,7 @@ const STRING = natives<Text>('String', {
   'size length': (self) => charactersOf(self.text).length,
   bytesize: (self) => bytesOf(self).length,
   bytes: (self) => [...bytesOf(self)],
-  chars: (self, _, ruby) => [...self.text].map((sign) => ruby.text(sign, self.isBinary)),
+  chars: (self, _, ruby) => texts(ruby, [...self.text], self),
   ord: (self, _, ruby) => self.text.codePointAt(0) ?? ruby.fail('ArgumentError', 'empty string'),
   'to_sym intern': (self) => self.text,
   inspect: (self, _, ruby) => ruby.text(inspect(self)),
@@ -55,17 +67,19 @@ const STRING = natives<Text>('String', {
   '<=>': (self, [other]) =>
     other instanceof Text ? Number(self.text > other.text) - Number(self.text < other.text) : null,
   '+'(self, [other], ruby) {
-    ruby.length(self.text.length + ruby.string(other).length);
+    checkText(self.text.length + ruby.string(other).length);
+    ruby.pace.join(self.text.length, ruby.string(other).length);
     return appended(ruby.text(self.text, self.isBinary), textIn(ruby, other));
   },
   '*': mapping(
     (text, [times], ruby) => (
-      ruby.length(ruby.integer(times) * (text.length || 1)),
+      ruby.length(ruby.integer(times) * (text.length || 1), checkText),
       text.repeat(ruby.integer(times))
     ),
   ),
   '<< concat': changing<Text>((self, [other], ruby) => {
-    ruby.length(self.text.length + ruby.string(other).length);
+    checkText(self.text.length + ruby.string(other).length);
+    ruby.pace.allocate(ruby.string(other).length);
     return appended(self, textIn(ruby, other));
   }),
   replace: changing<Text>((self, [other], ruby) =>
@@ -93,8 +107,7 @@ const STRING = natives<Text>('String', {
       : text.indexOf(ruby.string(other), start);
     return at < 0 ? null : charactersOf(text.slice(0, at)).length;
   },
-  __split: (self, [sign], ruby) =>
-    self.text.split(ruby.string(sign)).map((part) => ruby.text(part, self.isBinary)),
+  __split: (self, [sign], ruby) => texts(ruby, self.text.split(ruby.string(sign)), self),
   to_i({ text }, [given = 10], ruby) {
     const radix = ruby.integer(given);
     const [, sign, digits = ''] = /^\s*([-+]?)(\w{0,4000})/.exec(

@@ -3,6 +3,7 @@ import { fromRadix, logarithm, squareRoot } from '../../../base';
 import { LuaError } from './parser';
 import {
   Table,
+  checkLength,
   numberOf,
   textOf,
   typeOf,
@@ -112,6 +113,7 @@ function replaced(
             : String(found.captures[Number(sign) - 1] ?? whole),
       );
     result += text.slice(at, found.from) + (next === null || next === false ? whole : textOf(next));
+    checkLength(result.length);
     count++;
     at = found.to;
     if (found.to === found.from) result += text[at++] ?? '';
@@ -144,7 +146,7 @@ function strings(fail: Fail): Table {
     reverse: own('reverse', 's', ([text]) => [...textOf(text!)].reverse().join('')),
     rep: own('rep', 'sn', ([text, count]) => {
       const times = Math.max(0, Math.trunc(number(count)));
-      if (textOf(text!).length * times > 16_000_000) throw new LuaError('not enough memory');
+      checkLength(textOf(text!).length * times);
       return textOf(text!).repeat(times);
     }),
     sub: own('sub', 'sNN', ([text, from, to]) => {
@@ -205,9 +207,10 @@ function tables(machine: Machine): Table {
         throw new LuaError(
           `invalid value (${typeOf(items[odd]!)}) at index ${odd + 1} in table for 'concat'`,
         );
-      return items
-        .map(textOf)
-        .join(between === undefined || between === null ? '' : textOf(between));
+      const parts = items.map(textOf);
+      const separator = between === undefined || between === null ? '' : textOf(between);
+      checkLength(parts.reduce((sum, part) => sum + part.length + separator.length, 0));
+      return parts.join(separator);
     }),
     sort: (args, line) => {
       const [table, before] = args as [Table, Value | undefined];

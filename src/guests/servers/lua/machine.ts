@@ -99,10 +99,20 @@ class Scope {
 type End = undefined | 'break' | { readonly values: readonly Value[] };
 
 const STEPS_MAX = 3_000_000;
+const TEXT_MAX = 16_000_000;
+/** Garbage counts too: a script's variables are in closures, where no measurement reaches them. */
+const ALLOCATED_MAX = 512 * 2 ** 20;
+const TABLE_BYTES = 256;
+
+export function checkLength(length: number): void {
+  if (length > TEXT_MAX) throw new LuaError('not simulated: strings of more than 16 million bytes');
+}
 const isTrue = (value: Value) => value !== null && value !== false;
 
 export class Machine {
   private steps = 0;
+  private allocated = 0;
+  private lastJoined = 0;
   private readonly calls = new Nesting(100, () => new LuaError('stack overflow'));
 
   constructor(
@@ -116,6 +126,12 @@ export class Machine {
 
   fail(line: number, text: string): never {
     throw new LuaError(`${this.chunk}:${line}: ${text}`);
+  }
+
+  private allocate(bytes: number): void {
+    this.allocated += bytes;
+    if (this.allocated > ALLOCATED_MAX)
+      throw new LuaError('not simulated: scripts that allocate more than 512 MiB');
   }
 
   private closure({ names, body }: FunctionBody, outer: Scope | undefined): Callable {
@@ -281,8 +297,10 @@ export class Machine {
   }
 
   call(of: Value, args: readonly Value[], line: number, named?: Expression): readonly Value[] {
-    if (typeof of === 'function') return of(args, line);
-    return this.fail(line, `attempt to call ${about(named, of)}`);
+    if (typeof of !== 'function') return this.fail(line, `attempt to call ${about(named, of)}`);
+    const results = of(args, line);
+    for (const each of results) this.allocate(typeof each === 'string' ? 8 + each.length : 8);
+    return results;
   }
 
   private indexed(of: Value, key: Value, named: Expression, line: number): Value {
@@ -315,6 +333,7 @@ export class Machine {
       case 'one':
         return this.one(expression.of, scope);
       case 'table': {
+        this.allocate(TABLE_BYTES);
         const table = new Table();
         const list = expression.items.filter((item) => !item.key).map((item) => item.value);
         for (const [i, value] of this.all(list, scope).entries()) table.set(i + 1, value);
@@ -360,8 +379,12 @@ export class Machine {
       ] as const)
         if (typeof value !== 'string' && typeof value !== 'number')
           this.fail(line, `attempt to concatenate ${about(of, value)}`);
-      const text = textOf(left) + textOf(right);
-      if (text.length > 16_000_000) throw new LuaError('not enough memory');
+      const first = textOf(left);
+      const text = first + textOf(right);
+      checkLength(text.length);
+      // Appending to the last result copies nothing in the host.
+      this.allocate(text.length - (first.length === this.lastJoined ? first.length : 0));
+      this.lastJoined = text.length;
       return text;
     }
     if (/^[<>]/.test(sign)) {

@@ -29,7 +29,7 @@ function amount(text: string, units: Readonly<Record<string, number>>): number {
 }
 
 function* work(hog: Hog, isResumed: boolean): Sys<never> {
-  if (!isResumed) yield* sys.memory(hog.bytes);
+  if (!isResumed) yield* sys.memory(hog.bytes, 0);
   for (let first = isResumed; ; first = false) {
     if (!first) yield* sys.checkpoint(hog);
     yield* sys.work(SLICE_US, OWN_BYTES + hog.bytes);

@@ -20,7 +20,8 @@ class Array
   include Enumerable
 
   def initialize(size = 0, value = nil)
-    size.is_a?(Array) ? concat(size) : size.times { |i| self << (block_given? ? yield(i) : value) }
+    return concat(size) if size.is_a?(Array)
+    block_given? ? __reserve(size).times { |i| self << yield(i) } : __splice(0, 0, [value].__repeat(size))
   end
 
   def __part(*place)
@@ -68,7 +69,7 @@ class Array
   def -(other) = reject { |item| other.include?(item) }
   def &(other) = select { |item| other.include?(item) }.uniq
   def |(other) = (self + other).uniq
-  def *(times) = times.is_a?(String) ? join(times) : Array.new(times, self).flatten(1)
+  def *(times) = times.is_a?(String) ? join(times) : __repeat(times)
   def each_index(&block) = size.times(&block)
   def values_at(*places) = places.map { |at| self[at] }
   def dig(at, *more) = more.empty? ? self[at] : self[at]&.dig(*more)

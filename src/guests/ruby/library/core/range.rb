@@ -23,6 +23,11 @@ class Range
   alias member? cover?
   alias === cover?
 
+  def to_a
+    [].__reserve(size) if @begin.is_a?(Integer) && @end.is_a?(Integer)
+    super
+  end
+
   def each
     return to_enum unless block_given?
     raise TypeError, "can't iterate from #{@begin.class}" unless @begin.respond_to?(:succ)

@@ -1,0 +1,80 @@
+/**
+ * Size limits for single values of guest programs. Each JavaScript engine has limits of its own, and
+ * some of them end the whole process, so code that builds a value whose size a program controls checks
+ * the size first. The kernel ends a process that lets `OverLimit` escape.
+ */
+
+/** Half of V8's limit, which is the lowest. */
+export const TEXT_LENGTH_MAX = 2 ** 28;
+const BUFFER_BYTES_MAX = 2 ** 29;
+/** V8 stores longer arrays as hash tables. */
+export const ITEMS_MAX = 2 ** 25;
+/** Map entries, and items that are objects of their own, take about 100 bytes each. */
+const ENTRIES_MAX = 2 ** 22;
+
+export class OverLimit extends Error {
+  constructor(
+    limit: string,
+    /** What the real program would allocate, which decides whether it is OOM-killed instead. */
+    readonly bytes: number,
+  ) {
+    super(limit);
+  }
+}
+
+export function checkText(length: number): number {
+  if (length <= TEXT_LENGTH_MAX) return length;
+  throw new OverLimit('not simulated: a string longer than 256 MiB', length);
+}
+
+export function checkBuffer(bytes: number): number {
+  if (bytes <= BUFFER_BYTES_MAX) return bytes;
+  throw new OverLimit('not simulated: a buffer larger than 512 MiB', bytes);
+}
+
+/** `itemBytes` is the size of an item in the real program. */
+export function checkItems(count: number, itemBytes = 8): number {
+  if (count <= ITEMS_MAX) return count;
+  throw new OverLimit('not simulated: an array of more than 33,554,432 items', count * itemBytes);
+}
+
+export function checkEntries(count: number, entryBytes = 16): number {
+  if (count <= ENTRIES_MAX) return count;
+  const limit = 'not simulated: a collection of more than 4,194,304 keys or objects';
+  throw new OverLimit(limit, count * entryBytes);
+}
+
+export function joinChecked(parts: readonly string[], separator: string): string {
+  checkText(parts.reduce((sum, part) => sum + part.length, separator.length * (parts.length - 1)));
+  return parts.join(separator);
+}
+
+/** Collects the parts of a string, and stops as soon as their sum is too long. */
+export class TextParts {
+  readonly list: string[] = [];
+  private length = 0;
+
+  /** `separatorLength` is what will go between two parts. */
+  constructor(private readonly separatorLength = 1) {}
+
+  push(part: string): void {
+    this.length = checkText(this.length + part.length + this.separatorLength);
+    checkItems(this.list.push(part));
+  }
+}
+
+/** Non-overlapping occurrences; the empty string occurs around every character. */
+export function countIn(text: string, part: string): number {
+  if (part === '') return text.length + 1;
+  let count = 0;
+  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + part.length)) count++;
+  return count;
+}
+
+/** To call before every `from` in `text` is replaced with `to`. */
+export function checkReplace(text: string, from: string, to: string): void {
+  if ((text.length + 1) * (to.length + 1) <= ENTRIES_MAX) return;
+  const count = countIn(text, from);
+  checkText(text.length + count * (to.length - from.length));
+  checkItems(count, 0);
+}
