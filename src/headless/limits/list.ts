@@ -12,7 +12,7 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^(api|kernel|hub|node|headless)\//, ''],
   [/^guests\/servers\/(unsimulated-server|greeters|packages|wordpress|voting|coins)/, ''],
   [/^guests\/(builders|go)\/|^tools\/host-programs/, ''],
-  [/^(base\/allocation|guests\/interpreter\/)/, 'memory'],
+  [/^(base\/allocation|guests\/interpreter\/heap)/, 'memory'],
   [/^cli\/(compose|converge|commands\/compose)\//, 'docker compose'],
   [/^cli\/(bake|buildx|buildkit|commands\/buildx)\//, 'docker buildx'],
   [/^cli\//, 'docker'],

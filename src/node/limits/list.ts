@@ -65,8 +65,7 @@ terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; v
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
 memory: ... on more than 32 MiB of data; a buffer larger than 512 MiB; a collection of more than
-4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items;
-logging in to a registry
+4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items
 
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
@@ -98,6 +97,8 @@ networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
 
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
+
+npm and pip: logging in to a registry
 
 node: --inspect: no debugger can attach; --watch; array methods on others; cluster; dgram; domain;
 http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; type checking; v8; wasi;
