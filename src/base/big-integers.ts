@@ -54,10 +54,15 @@ export function shiftLeft(n: bigint, count: bigint): bigint {
   return boundedInteger(n << count);
 }
 
-/** `BigInt(text)`. Engines refuse long texts in different ways, so the digits are counted first. */
-export function parseBigInt(text: string): bigint {
+/** Throws before the engine converts a text with too many digits, which each refuses in another way. */
+export function expectDigits(text: string): void {
   const [, prefix = '', digits = ''] = /^\s*[+-]?(0[box])?0*(\w*)/i.exec(text) ?? [];
   const bitsPerDigit = { '0b': 1, '0o': 3, '0x': 4 }[prefix.toLowerCase()] ?? 3.32;
   expectBits((digits.length - 1) * bitsPerDigit);
+}
+
+/** `BigInt(text)` */
+export function parseBigInt(text: string): bigint {
+  expectDigits(text);
   return boundedInteger(BigInt(text));
 }

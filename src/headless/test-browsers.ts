@@ -56,15 +56,19 @@ function runIn(file: string): SharedRun {
   return shared;
 }
 
-/** The first difference; undefined if there is none. */
+/** Undefined if the browser showed what Node did. */
 function differenceOf(report: Report, expected: Observation): string | undefined {
   if ('error' in report) return report.error;
   const [ours = [], theirs = []] = [expected, report].map(({ screens }) =>
     screens.join('\n').split('\n'),
   );
-  for (let i = 0; i < Math.max(ours.length, theirs.length); i++)
-    if (ours[i] !== theirs[i])
-      return `line ${i + 1} is ${JSON.stringify(theirs[i])}, but in Node ${JSON.stringify(ours[i])}`;
+  const lines = Array.from({ length: Math.max(ours.length, theirs.length) }, (_, i) => i)
+    .filter((i) => ours[i] !== theirs[i])
+    .map(
+      (i) =>
+        `  line ${i + 1} is ${JSON.stringify(theirs[i])}, but in Node ${JSON.stringify(ours[i])}`,
+    );
+  if (lines.length > 0) return [`${lines.length} lines differ`, ...lines.slice(0, 10)].join('\n');
   if (report.hash !== expected.hash)
     return `the screens match, but the trace hash is ${report.hash}`;
   return report.hasStrayed ? 'the screens differ from those that were saved' : undefined;

@@ -1,5 +1,12 @@
 /** Binary and unary operators. The quick ones answer at once; objects are made primitive first. */
-import { bitLength, boundedInteger, integerPower, power, shiftLeft } from '../../base';
+import {
+  bitLength,
+  boundedInteger,
+  expectDigits,
+  integerPower,
+  power,
+  shiftLeft,
+} from '../../base';
 import type { Sys } from '../../kernel';
 import { ABSENT } from './absent';
 import {
@@ -154,6 +161,8 @@ function quickEquals(a: Value, b: Value): boolean | undefined {
     return a instanceof JsObject && b instanceof JsObject ? false : undefined;
   }
   if (typeof a === 'symbol' || typeof b === 'symbol') return false;
+  if (typeof a === 'bigint' && typeof b === 'string') expectDigits(b);
+  if (typeof a === 'string' && typeof b === 'bigint') expectDigits(a);
   // oxlint-disable-next-line eqeqeq -- it is this operator that is modelled
   return a == b;
 }

@@ -225,6 +225,8 @@ export const DEEP_VALUES = new Nesting(400, () => new MemoryExhausted(0));
 export function compareJson(a: Json, b: Json): number {
   const difference = rank(a) - rank(b);
   if (difference !== 0) return difference;
+  // NaN comes first. Without a place in the order, each engine's sort would put it elsewhere.
+  if (Number.isNaN(a) || Number.isNaN(b)) return Number(Number.isNaN(b)) - Number(Number.isNaN(a));
   if (typeof a === 'number' || typeof a === 'string') return a < b! ? -1 : a > b! ? 1 : 0;
   if (isArray(a) && isArray(b)) {
     for (let i = 0; i < Math.min(a.length, b.length); i++) {

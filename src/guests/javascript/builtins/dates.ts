@@ -10,6 +10,9 @@ import type { Vm } from '../vm';
 /** The last instant that a Date can tell. */
 const TIME_MAX = 8.64e15;
 
+/** V8 gives up on years and months beyond these, even if they cancel out; other engines do not. */
+const isOutOfRange = (year = 0, month = 0) => Math.abs(year) > 1e6 || Math.abs(month) > 1e7;
+
 const timeOf = (v: Value): number =>
   v instanceof JsDate ? v.time : fail('TypeError', 'this is not a Date object.');
 const dateOf = (v: Value): Date => new Date(timeOf(v));
@@ -47,6 +50,8 @@ for (const part of PARTS) {
     const d = dateOf(self);
     const numbers: number[] = [];
     for (const arg of args) numbers.push(yield* numberOf(vm, arg));
+    const [year, month] = part === 'FullYear' ? numbers : part === 'Month' ? [0, ...numbers] : [];
+    if (isOutOfRange(year, month)) return ((self as JsDate).time = NaN);
     return ((self as JsDate).time = hostMethod(`setUTC${part}`).apply(d, numbers));
   };
   setters[`set${part}/1`] = set;
@@ -92,7 +97,7 @@ function* utc(vm: Vm, args: readonly Value[]): Sys<number> {
   const numbers: number[] = [];
   for (const arg of args.slice(0, 7)) numbers.push(yield* numberOf(vm, arg));
   const [year = NaN, month = 0, ...rest] = numbers;
-  return Date.UTC(year, month, ...rest);
+  return isOutOfRange(year, month) ? NaN : Date.UTC(year, month, ...rest);
 }
 
 const STATICS = natives(

@@ -70,6 +70,7 @@ export function compare(a: Value | undefined, b: Value | undefined, depth = 0): 
     return mine.length - theirs.length;
   }
   if (a === b) return 0;
+  if (Number.isNaN(a) || Number.isNaN(b)) return Number(Number.isNaN(b)) - Number(Number.isNaN(a));
   return (a as number) < (b as number) ? -1 : 1;
 }
 export const isSame = (a: Value | undefined, b: Value | undefined) => compare(a, b) === 0;
