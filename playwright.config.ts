@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { FULL_ONLY, THIRDS } from './e2e/thirds';
-import { isFull, sample } from './src/headless/suite/sample';
+import { isFull, sample } from './src/testing/sample';
 
 const executablePath = process.env['DRYDOCK_BROWSER'];
 const port = process.env['DRYDOCK_PORT'] ?? '4179';

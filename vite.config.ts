@@ -2,23 +2,23 @@ import react from '@vitejs/plugin-react';
 import type { HtmlTagDescriptor, Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import about from './package.json' with { type: 'json' };
-import { BUILT_FILES, builtTests } from './src/headless/build/built-tests.ts';
-import { embedScript } from './src/headless/build/embed-script.ts';
-import { labCatalogue } from './src/headless/build/lab-catalogue.ts';
-import { notices } from './src/headless/build/notices.ts';
-import { offlinePlan } from './src/headless/build/offline-plan.ts';
-import { makeMissingPacks } from './src/headless/generate/packs.ts';
-import { generateSources } from './src/headless/generate/sources.ts';
-import { nameOfFiles } from './src/headless/machines/name.ts';
-import { LongestFirst } from './src/headless/suite/longest-first.ts';
+import { BUILT_FILES, builtTests } from './src/scripts/build/built-tests.ts';
+import { embedScript } from './src/scripts/build/embed-script.ts';
+import { labCatalogue } from './src/scripts/build/lab-catalogue.ts';
+import { notices } from './src/scripts/build/notices.ts';
+import { offlinePlan } from './src/scripts/build/offline-plan.ts';
+import { makeMissingPacks } from './src/scripts/generate/packs.ts';
+import { generateSources } from './src/scripts/generate/sources.ts';
+import { nameOfFiles } from './src/scripts/machines/name.ts';
+import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 
 /** Loaded by itself on every visit, though not from the first script, which has to start the cluster. */
 const SOON = ['src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that put other modules in the place of ours. */
-const MOCKING = ['src/engine/requests.test.ts'];
-const TEST_SETUP = 'src/headless/no-faults.ts';
+const MOCKING = ['src/docker/engine/requests.test.ts'];
+const TEST_SETUP = 'src/testing/no-faults.ts';
 
 /** Has the browser fetch and read these scripts while the first one runs. */
 const fetchEarly: Plugin = {

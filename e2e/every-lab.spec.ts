@@ -1,7 +1,7 @@
 /** The built-in labs, played in the page from the first step to the last. They rotate, a few per run. */
 import { expect, test } from '@playwright/test';
-import { ownLab, ownLabIds } from '../src/headless/own-labs';
-import { sample } from '../src/headless/suite/sample';
+import { ownLab, ownLabIds } from '../src/testing/own-labs';
+import { sample } from '../src/testing/sample';
 import type { Lab } from '../src/labs/lab';
 import { SEQUELS } from '../src/labs/sequels';
 import { Learner, type Hands } from './learner';

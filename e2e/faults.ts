@@ -1,6 +1,6 @@
 /** Plants faults of Drydock's own where the page hears of the cluster, to see what it makes of them. */
 import type { Page } from '@playwright/test';
-import type { FaultRecord } from '../src/base';
+import type { FaultRecord } from '../src/lib/base';
 import type { FromCluster, RawUpdate } from '../src/host/messages';
 
 interface Planted {

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from '@playwright/test';
-import { nameOfCommit } from '../src/headless/machines/name';
+import { nameOfCommit } from '../src/scripts/machines/name';
 import { Installed, ROOT } from './installed';
 import type { Program } from './program';
 import { openPage, type } from './terminal';
@@ -85,7 +85,7 @@ test(
     const clone = installed.clone();
     const keep = installed.start('npm ci --loglevel=error && npm run keep-machines -- HEAD', clone);
     expect(await keep.ended, keep.output).toBe(0);
-    const archive = `src/headless/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
+    const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
     expect(existsSync(join(clone, archive))).toBe(true);
   },
 );

@@ -20,7 +20,7 @@ export class Installed {
     for (const folder of [
       'public',
       'src',
-      'src/base',
+      'src/lib/base',
       'src/labs/content',
       'src/labs/content/01-swarm',
     ])

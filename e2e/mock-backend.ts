@@ -1,6 +1,6 @@
 /** The page in real mode, with a backend that runs nothing: its shells only note what they are told, and say 0. */
 import type { Page, WebSocketRoute } from '@playwright/test';
-import { fromJson, toJson } from '../src/base';
+import { fromJson, toJson } from '../src/lib/base';
 import type { FromCluster, RawUpdate, ToCluster } from '../src/host/messages';
 import type { FromBackend, ToBackend } from '../src/host/socket-connection';
 

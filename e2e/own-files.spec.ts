@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Locator, type Page } from '@playwright/test';
 import { gzipSync, strToU8, zipSync } from 'fflate';
-import { writeTar } from '../src/go';
+import { writeTar } from '../src/lib/go-compat';
 import { accessible } from './accessible';
 import { drop } from './folder-drop';
 import { openPage, prompt, speed, type } from './terminal';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { startSwarm, type SwarmOptions } from '../src/headless/package/testing';
+import { startSwarm, type SwarmOptions } from '../src/bin/testing';
 import { openPage, prompt, type } from './terminal';
 
 const folder = mkdtempSync(join(tmpdir(), 'drydock-tests-'));

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
-import { sample } from '../src/headless/suite/sample';
+import { sample } from '../src/testing/sample';
 import { readRun } from '../src/ui/share/read-run';
 import { addressOf, type SharedRun } from '../src/ui/share/run-link';
 import { front, openPage, prompt, rows, shows, type } from './terminal';

@@ -19,7 +19,7 @@ test.beforeEach(() => {
 test.afterEach(() => rmSync(folder, { recursive: true }));
 
 const write = (...args: readonly string[]) =>
-  execFileSync(process.execPath, ['src/headless/package/command.js', 'site', ...args], {
+  execFileSync(process.execPath, ['src/bin/command.js', 'site', ...args], {
     encoding: 'utf8',
   });
 

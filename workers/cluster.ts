@@ -20,7 +20,7 @@ serveEither(
   globalThis as unknown as WorkerScope,
   () => new Worker(import.meta.url, { type: 'module' }),
   async () => {
-    const machines = await import('../src/node');
+    const machines = await import('../src/sim/node');
     const { createMachine, hashHere, hashLargeWith } = machines;
     // Until it is there, and where it may not run, large contents are hashed in JavaScript.
     void quickHasher().then(hashLargeWith, () => undefined);

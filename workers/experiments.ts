@@ -1,5 +1,5 @@
 /** Entry of the worker in which experiments run, so that the page stays quick while they do. */
 import { expose } from 'comlink';
-import { laboratory } from '../src/experiments';
+import { laboratory } from '../src/sim/experiments';
 
 expose(laboratory);

@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
-import { root } from '../../src/headless/install.mjs';
+import { root } from '../../src/scripts/install.mjs';
 import { Program } from '../program';
 
 const scratch = mkdtempSync(join(tmpdir(), 'drydock-commands-'));
-const DRYDOCK = 'node src/headless/package/command.js';
+const DRYDOCK = 'node src/bin/command.js';
 const GOLDEN = 'e2e/golden/332bc3f9';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
@@ -31,7 +31,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run oracle -- transcript svc-01-basics', PASSED],
   ['npm run projects -- "hello from alpine"', PASSED],
   ['npm run packages -- markupsafe', PASSED],
-  ['npm run unit -- src/headless/suite', /Tests +\d+ passed/],
+  ['npm run unit -- src/scripts/suite', /Tests +\d+ passed/],
   ['npm run types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run pack', /preload/],

@@ -1,7 +1,7 @@
 /** Plays a lab's solution as a person would: typed into xterm and the editor, each step's checks awaited. */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { joinBackend } from '../../src/backend/proofs/member';
+import { joinBackend } from '../../src/testing/real/member';
 
 import { parseLab } from '../../src/labs/format/read-lab';
 import {

@@ -5,8 +5,14 @@
  * the newer ones 400 and `got EOF while reading request body`. Later releases read all bodies alike; only the
  * settings of a container may not be left out.
  */
-import { decodeFirstJson, isJsonFailure, parseMediaType, shapeValue, type Shape } from '../go';
-import { MISFIT, NOT_JSON, READS_BODIES_ALIKE } from '../releases';
+import {
+  decodeFirstJson,
+  isJsonFailure,
+  parseMediaType,
+  shapeValue,
+  type Shape,
+} from '../lib/go-compat';
+import { MISFIT, NOT_JSON, READS_BODIES_ALIKE } from './versions';
 import type { ApiCall, ApiError } from './http';
 
 /**

@@ -2,9 +2,9 @@
  * The `filters` parameter (moby `api/types/filters/parse.go`): a JSON object of names to values, each
  * as a map of value to true, or in the old form as a list.
  */
-import { LinearRegExp } from '../base';
-import { decodeWholeJson, isJsonFailure, shapeValue } from '../go';
-import { FILTER_WORDS, UNREAD_FILTERS } from '../releases';
+import { LinearRegExp } from '../lib/base';
+import { decodeWholeJson, isJsonFailure, shapeValue } from '../lib/go-compat';
+import { FILTER_WORDS, UNREAD_FILTERS } from './versions';
 import type { ApiCall, ApiError } from './http';
 import type { ReferenceReader } from './reference';
 

@@ -2,7 +2,7 @@
  * Reads one HTTP/1.1 message from bytes as they come: its head, then a body by length, in chunks, or to
  * the end of the connection. Models Go's `net/http` transfer.go and curl's reader alike.
  */
-import { concatBytes, decodeUtf8, NO_BYTES } from '../base';
+import { concatBytes, decodeUtf8, NO_BYTES } from '../lib/base';
 
 export interface HttpHead {
   /** Of an answer; 0 where the first line is none. */

@@ -4,9 +4,9 @@
  * Models the unix socket of dockerd: head, then any number of body pieces, then the end; a hijacked
  * call also receives bytes after its head.
  */
-import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../base';
-import { API, OLDEST, releaseOf, retold, valueIn, type ByRelease } from '../releases';
-import { compareVersions } from './versions';
+import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
+import { API, OLDEST, releaseOf, retold, valueIn, type ByRelease } from './versions';
+import { compareVersions } from './api-version';
 
 /** API version that the page and the labs speak: every engine understands it. */
 export const API_VERSION = API[OLDEST].version;

@@ -2,7 +2,7 @@
  * Patterns over paths as the client and the builder both use them: Go's `filepath.Match`, and
  * `.dockerignore` (docker `pkg/fileutils`, `builder/dockerignore`). Paths are relative, with slashes.
  */
-import { LinearRegExp } from '../base';
+import { LinearRegExp } from '../lib/base';
 
 /** An error of the patterns themselves. */
 export interface PatternFailure {

@@ -18,7 +18,7 @@ export * from './screen';
 export * from './sftp';
 export * from './shared-files';
 export * from './swarm-wire';
-export * from './versions';
+export * from './api-version';
 export * from './build-xray';
 export * from './buildkit';
 export * from './xray';

@@ -1,6 +1,6 @@
 /** The rules of the API's plumbing, with sentences recorded from a real engine. */
 import { describe, expect, it } from 'vitest';
-import { encodeUtf8 } from '../base';
+import { encodeUtf8 } from '../lib/base';
 import {
   ApiCall,
   answerBeforeRoutes,
@@ -15,8 +15,8 @@ import {
   route,
   type ApiHead,
 } from '.';
-import type { Shape } from '../go';
-import { decodeUtf8 } from '../base';
+import type { Shape } from '../lib/go-compat';
+import { decodeUtf8 } from '../lib/base';
 
 const CONFIG: Shape = {
   struct: 'runconfig.ContainerConfigWrapper',

@@ -2,7 +2,7 @@
  * Image references (docker/distribution `reference`): parsing with the default domain and `library/`, the familiar
  * short form, and the exact errors.
  */
-import { OLDEST, REFERENCES, type ByRelease } from '../releases';
+import { OLDEST, REFERENCES, type ByRelease } from './versions';
 
 export interface ImageReference {
   /** `docker.io`, `localhost:5000`, ... */

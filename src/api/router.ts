@@ -3,10 +3,10 @@
  * and without a version prefix; there is no 405; errors of the version come only where a route exists.
  * Routers are values of module level, so clones of a machine share them.
  */
-import { cleanPath } from '../go';
-import { API } from '../releases';
+import { cleanPath } from '../lib/go-compat';
+import { API } from './versions';
 import type { ApiCall } from './http';
-import { compareVersions } from './versions';
+import { compareVersions } from './api-version';
 
 export type RouteParams = Readonly<Record<string, string>>;
 export type Handler<Owner> = (owner: Owner, call: ApiCall, params: RouteParams) => void;

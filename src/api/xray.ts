@@ -2,7 +2,7 @@
  * X-ray records: what a machine reports besides its present state, for views that explain. They are
  * events, in virtual time, and the page keeps only the last of them.
  */
-import type { FaultRecord } from '../base';
+import type { FaultRecord } from '../lib/base';
 import type { BuildXrayRecord } from './build-xray';
 
 /**

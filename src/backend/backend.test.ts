@@ -1,15 +1,15 @@
 import { describe, expect, it, test } from 'vitest';
 import { publishedPorts, type Node, type NodeScreen, type SystemInfo } from '../api';
-import { toJson } from '../base';
-import { DEFAULT_LINK, type LinkSettings } from '../sim';
+import { toJson } from '../lib/base';
+import { DEFAULT_LINK, type LinkSettings } from '../sim/loop';
 import { containerFacts } from './engine/container-facts';
 import { membersOf, readGossipLine } from './engine/gossip-log';
 import { readRaftLine, type RaftState } from './engine/raft-log';
 import { NO_ANSWERS, screenOf } from './engine/screen';
 import { readOptions } from './options';
-import { isAlive, markOf } from './room/handover';
-import { hierarchiesOf, limitSettings, paceSettings } from './room/control-groups';
-import { filterRules, shapingLines } from './room/links';
+import { isAlive, markOf } from './cluster/handover';
+import { hierarchiesOf, limitSettings, paceSettings } from './cluster/control-groups';
+import { filterRules, shapingLines } from './cluster/links';
 import { Access, isOwnOrigin } from './server/access';
 import { readMessage } from './server/messages';
 

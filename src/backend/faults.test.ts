@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
-import { takeFaults } from '../base';
+import { takeFaults } from '../lib/base';
 import { Audit } from './server/audit';
 
 const faults = fileURLToPath(new URL('faults.ts', import.meta.url));

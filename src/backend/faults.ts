@@ -2,7 +2,7 @@
  * Faults of the backend's own code that nobody else answers for. All clusters end with its process, so it says
  * them in its log and goes on.
  */
-import { noteFault } from '../base';
+import { noteFault } from '../lib/base';
 
 const SAID_MAX = 100;
 const said = new Set<string>();

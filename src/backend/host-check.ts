@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { LAB_MACHINES, adviceOn, hostLimits } from './host-limits';
-import { attempt } from './room/command';
-import { foldersIn } from './room/handover';
-import { hasNetem } from './room/links';
+import { attempt } from './cluster/command';
+import { foldersIn } from './cluster/handover';
+import { hasNetem } from './cluster/links';
 
 export interface HostCheck {
   /** What it cannot run without. */

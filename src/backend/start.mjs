@@ -1,5 +1,5 @@
 /** `npm run real`: installs missing npm packages, then runs the backend in this process, so that signals reach it. */
-import { installPackages, root } from '../headless/install.mjs';
+import { installPackages, root } from '../scripts/install.mjs';
 
 installPackages();
 if (process.env.npm_lifecycle_event === 'real') {

@@ -1,8 +1,8 @@
 /** What Node 20 and Python 3.11 say to calls that cannot be made; and that none of them is a fault of ours. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { takeFaults } from '../base';
-import { Bench } from '../kernel/harness';
+import { takeFaults } from '../lib/base';
+import { Bench } from '../linux/kernel/harness';
 import { node } from './javascript';
 import { python } from './python';
 

@@ -4,7 +4,7 @@
  * alike either way.
  */
 import type { LoadAnswer, LoadJob } from '../api';
-import { sized, sys, type Program, type ProgramSize, type ProgramTable } from '../kernel';
+import { sized, sys, type Program, type ProgramSize, type ProgramTable } from '../linux/kernel';
 import type { PartName } from './parts';
 
 /** Code only, which is the same for all machines. */

@@ -2,7 +2,7 @@
  * What is no part of the first load: languages and servers. To add one, give it a line in `PARTS` and a file in
  * parts/ that has its programs. A name is followed by what its start takes: microseconds, and kilobytes of memory.
  */
-import type { Program, ProgramTable } from '../kernel';
+import type { Program, ProgramTable } from '../linux/kernel';
 import { onDemand, provide } from './on-demand';
 
 const PARTS = {

@@ -1,7 +1,7 @@
 /**
  * Gathers one Engine API exchange into a whole response.
  */
-import { concatBytes, decodeUtf8 } from '../base';
+import { concatBytes, decodeUtf8 } from '../lib/base';
 import type { ApiHead } from '../api';
 import type { ApiHandlers, ApiResponse } from './cluster-host';
 

@@ -2,8 +2,8 @@
  * Runs a command line in a copy of the whole cluster, at full speed, and puts everything back: nothing of
  * it is logged, printed or seen. Only between two windows.
  */
-import { deepClone } from '../base';
-import type { Conductor } from '../sim';
+import { deepClone } from '../lib/base';
+import type { Conductor } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { ExecAnswer, ExecRequest } from './messages';
 

@@ -11,7 +11,7 @@ import type {
   NodeScreen,
   XrayRecord,
 } from '../api';
-import type { Fault, SavedRun } from '../sim';
+import type { Fault, SavedRun } from '../sim/loop';
 
 /** What this kind of cluster can do; the page shows why it cannot do the rest. */
 export interface Capabilities {

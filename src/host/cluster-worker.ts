@@ -5,7 +5,7 @@
  */
 import { expose, transfer } from 'comlink';
 import type { ApiRequest, LookAnswer } from '../api';
-import type { MachineFactory } from '../sim';
+import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';
 import { LocalFleet, type AsyncComputer, type Eventually, type Fleet } from './fleet';
 import type { ClusterPlan, FromCluster, ToCluster } from './messages';

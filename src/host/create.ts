@@ -2,7 +2,7 @@
  * Makes a cluster of the kind that was asked for. Nothing of the simulator is loaded on the page's own
  * thread unless the cluster is to live there.
  */
-import { DEFAULT_SCENARIO, nodeAddress, nodeName, type Scenario } from '../sim';
+import { DEFAULT_SCENARIO, nodeAddress, nodeName, type Scenario } from '../sim/loop';
 import type {
   Capabilities,
   ClusterHost,

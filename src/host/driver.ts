@@ -6,10 +6,10 @@
  * What comes from outside is kept until the window under way has ended; then it gets the instant that
  * the cluster has reached, is written into the log, and is stepped at once, paused or not.
  */
-import { Conductor, parseRun, serialiseRun } from '../sim';
-import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim';
+import { Conductor, parseRun, serialiseRun } from '../sim/loop';
+import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
 import { jsonRequest, type ApiRequest, type LookAnswer } from '../api';
-import { NO_BYTES } from '../base';
+import { NO_BYTES } from '../lib/base';
 import { attempt } from './attempt';
 import type { ClockState, RunPart, Speed } from './cluster-host';
 import { ExecRecord, Execs } from './execs';

@@ -2,7 +2,7 @@
  * Command lines that a headless program runs on nodes of a paced cluster: gathers what they print and
  * tells when they have ended, or when their time is up.
  */
-import type { Exported } from '../sim';
+import type { Exported } from '../sim/loop';
 import type { ExecAnswer } from './messages';
 
 export class ExecRecord {

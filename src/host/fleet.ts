@@ -2,9 +2,9 @@
  * Where the machines of a cluster live: on this thread, or in workers. The driver has them run their
  * share of each window and looks at their screens between windows; it does not know where they are.
  */
-import { NO_BYTES, assert, encodeUtf8, noteFault } from '../base';
+import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
 import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
-import { NodeRunner, type MachineFactory, type NodeResult, type NodeWork } from '../sim';
+import { NodeRunner, type MachineFactory, type NodeResult, type NodeWork } from '../sim/loop';
 import { ScreenSource, type ScreenPatch } from './screens';
 
 export type Eventually<T> = T | Promise<T>;

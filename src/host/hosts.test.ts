@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, LocalCluster, parseRun } from '../sim';
-import { createToyMachine } from '../sim/testdata/toy-machine';
+import { DEFAULT_SCENARIO, LocalCluster, parseRun } from '../sim/loop';
+import { createToyMachine } from '../sim/loop/testdata/toy-machine';
 import type { ClusterUpdate } from './cluster-host';
 import { connectLocal } from './local-connection';
 import { MessageHost, type Connect } from './message-host';

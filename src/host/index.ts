@@ -14,4 +14,4 @@ export {
   parseRun,
   serialiseRun,
   type Demonstration,
-} from '../sim';
+} from '../sim/loop';

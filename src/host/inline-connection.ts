@@ -1,7 +1,7 @@
 /**
  * The real machines on this thread; loaded only when a cluster is to live here.
  */
-import { createMachine, hashHere, loadPart } from '../node';
+import { createMachine, hashHere, loadPart } from '../sim/node';
 import { jobsOf } from './jobs';
 import { connectLocal } from './local-connection';
 

@@ -1,6 +1,6 @@
 /** What machines ask of their host (api/machine.ts), where it may take its time. */
 import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../api';
-import type { PartName, loadPart } from '../node';
+import type { PartName, loadPart } from '../sim/node';
 import type { AsyncComputer } from './fleet';
 import { fetchPacks } from './packs';
 

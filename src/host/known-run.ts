@@ -2,7 +2,7 @@
  * What is known to follow after a return to the past. As long as nobody does anything new, the run repeats;
  * the first new input leaves that way, which is kept as a run of its own, and takes another.
  */
-import { serialiseRun, type Conductor, type OutsideInput, type SavedRun } from '../sim';
+import { serialiseRun, type Conductor, type OutsideInput, type SavedRun } from '../sim/loop';
 import type { TerminalSize } from './cluster-host';
 import type { ToCluster } from './messages';
 import type { TerminalText } from './terminal-log';

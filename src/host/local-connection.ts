@@ -2,7 +2,7 @@
  * Reaches a cluster on this very thread. Messages are delivered in a turn of their own, as those of a
  * worker are, so nobody is called back from within a call.
  */
-import type { MachineFactory } from '../sim';
+import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';
 import { LocalFleet, type AsyncComputer } from './fleet';
 import type { Connect } from './message-host';

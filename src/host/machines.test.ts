@@ -1,7 +1,7 @@
 /** Saved runs name their machines, and say what these showed. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../sim';
-import { createToyMachine } from '../sim/testdata/toy-machine';
+import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../sim/loop';
+import { createToyMachine } from '../sim/loop/testdata/toy-machine';
 import { connectLocal } from './local-connection';
 import { NoMachines } from './machines';
 import { MessageHost, type Connect } from './message-host';

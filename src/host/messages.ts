@@ -3,7 +3,7 @@
  * batches of raw messages over a port of their own; `ClusterControl` is called over another port.
  */
 import type { ApiHead, ApiRequest, LookAnswer, MachineConfig } from '../api';
-import type { NodeResult, NodeWork, Scenario } from '../sim';
+import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
 import type { ClockState, ClusterUpdate, Refusals, RunPart, Speed } from './cluster-host';
 import type { Question, Reply } from './questions';
 import type { ScreenPatch } from './screens';

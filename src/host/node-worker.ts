@@ -2,7 +2,7 @@
  * What runs in a worker of machines: it carries out windows as they come and answers each message in
  * order, also while a machine waits for a computation.
  */
-import type { MachineFactory } from '../sim';
+import type { MachineFactory } from '../sim/loop';
 import { LocalFleet, type AsyncComputer } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
 import { Questions, asking } from './questions';

@@ -3,8 +3,8 @@
  * beginning; marks, which are copies of the whole cluster, make that short. A mark belongs to every run
  * that begins like the one it was made in, so it also serves the ways that were left.
  */
-import { deepClone } from '../base';
-import type { Conductor, SavedRun } from '../sim';
+import { deepClone } from '../lib/base';
+import type { Conductor, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 

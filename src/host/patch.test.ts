@@ -1,4 +1,4 @@
-import { fc } from '../headless/properties';
+import { fc } from '../testing/properties';
 import { describe, expect, it } from 'vitest';
 import { applyPatch, diff, invertPatch } from './patch';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { layersLab } from '../engine';
-import { hashLargeWith } from '../node';
+import { layersLab } from '../docker/engine';
+import { hashLargeWith } from '../sim/node';
 import { quickHasher } from './quick-hash';
 
 test('large contents have the same digest either way', async () => {

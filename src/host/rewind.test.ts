@@ -1,7 +1,7 @@
 /** Travels in time: the run repeats, and takes another way where somebody does something new. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serialiseRun } from '../sim';
-import { createToyMachine } from '../sim/testdata/toy-machine';
+import { DEFAULT_SCENARIO, parseRun, serialiseRun } from '../sim/loop';
+import { createToyMachine } from '../sim/loop/testdata/toy-machine';
 import { connectLocal } from './local-connection';
 import { MessageHost, type Connect } from './message-host';
 import type { ClusterPlan } from './messages';

@@ -3,7 +3,7 @@
  * are compared, so nobody takes another run for the saved one. A mark speaks of what was printed before its
  * instant: that is the same however time was cut into windows.
  */
-import type { RunMark } from '../sim';
+import type { RunMark } from '../sim/loop';
 import type { TerminalLog } from './terminal-log';
 
 /** Lines typed from one mark to the next. */

@@ -2,7 +2,7 @@
  * Reaches a cluster of real engines: the same messages as those to a worker, as JSON over one WebSocket to
  * the backend (`npm run real`). Calls of the control carry a number, which their answers repeat.
  */
-import { fromJson, toJson } from '../base';
+import { fromJson, toJson } from '../lib/base';
 import {
   MESSAGE_FILE_MB,
   MESSAGE_MAX_BYTES,

@@ -2,7 +2,7 @@
  * What each terminal has printed, so that a return to the past can show its screen as it was. A text is
  * one string that only grows; very long ones lose their beginning, as a terminal's scrollback does.
  */
-import { Fingerprint } from '../base';
+import { Fingerprint } from '../lib/base';
 import type { TerminalSize, TerminalState } from './cluster-host';
 
 export interface TerminalText {

@@ -4,7 +4,7 @@
  * same virtual instants. Real terminals wait alone.
  */
 
-/** What a terminal of a machine prints in a frame (kernel/costs.ts has 2 MB/s). */
+/** What a terminal of a machine prints in a frame (linux/kernel/costs.ts has 2 MB/s). */
 const FRAME_CHARACTERS = 32_768;
 
 export class Undrawn {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { hashHere } from '../node';
+import { hashHere } from '../sim/node';
 import { installWorkers } from './node/worker-threads';
 import { WebHasher } from './web-hash';
 

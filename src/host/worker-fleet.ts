@@ -3,7 +3,7 @@
  * so a list of those who wait is all the bookkeeping there is.
  */
 import type { ApiRequest, LookAnswer, MachineConfig } from '../api';
-import type { NodeResult, NodeWork } from '../sim';
+import type { NodeResult, NodeWork } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
 import type { Ask } from './questions';

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { encodeUtf8 } from '../base';
-import { DEFAULT_SCENARIO } from '../sim';
+import { encodeUtf8 } from '../lib/base';
+import { DEFAULT_SCENARIO } from '../sim/loop';
 import { connectInline } from './inline-connection';
 import { MessageHost } from './message-host';
 

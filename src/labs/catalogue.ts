@@ -1,6 +1,6 @@
 /**
  * What the cluster has to know of a lab before its text is there: it starts first. The build reads it from
- * the labs' own settings (headless/build/lab-catalogue.ts).
+ * the labs' own settings (scripts/build/lab-catalogue.ts).
  */
 export interface LabEntry {
   readonly id: string;

@@ -1,6 +1,6 @@
 /** Histories that everybody agrees on, and random ones from a real cell. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../base';
+import { RandomStream } from '../lib/base';
 import { ANY, checkHistory, explain, type Cell, type Operation } from './linearizable';
 
 let clients = 0;

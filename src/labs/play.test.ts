@@ -1,9 +1,9 @@
 /** A lab's own solution solves it, with each version of Docker, and no check holds before its step is done. */
 import { expect, it } from 'vitest';
-import { proveAll } from '../headless/labs/inline-machines';
-import { sample } from '../headless/suite/sample';
+import { proveAll } from '../bin/labs/inline-machines';
+import { sample } from '../testing/sample';
 import { InlineCluster } from '../host/inline';
-import { RELEASES, versionNamed } from '../releases';
+import { RELEASES, versionNamed } from '../api/versions';
 import { allLabs } from './every-lab';
 import type { Lab } from './lab';
 import { SEQUELS } from './sequels';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { proveAll } from '../headless/labs/inline-machines';
+import { proveAll } from '../bin/labs/inline-machines';
 import { InlineCluster } from '../host/inline';
 import { parseLab } from './format/read-lab';
 

@@ -3,7 +3,7 @@
  * `stat.proto`): the sender names its files, the receiver asks for those it has not, and both say that
  * they are through.
  */
-import { NO_BYTES, encodeUtf8 } from '../../base';
+import { NO_BYTES, encodeUtf8 } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 
 /** A file's attributes; `mode` in the bits of Go's `os.FileMode`. */

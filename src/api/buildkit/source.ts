@@ -2,7 +2,7 @@
  * A place in the file that a build is read from (moby/buildkit `solver/pb/ops.proto`, `solver/errdefs`): what
  * warnings and errors point at, and how clients show it.
  */
-import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../base';
+import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 
 export interface SourcePlace {

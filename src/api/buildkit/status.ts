@@ -2,7 +2,7 @@
  * What a build by BuildKit says of itself (moby/buildkit `api/services/control/control.proto`:
  * `StatusResponse`): steps (vertices) with their times, bars within them, and what they print.
  */
-import { NO_BYTES, SECOND_US } from '../../base';
+import { NO_BYTES, SECOND_US } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 import { readRange, readSource, writeRange, writeSource, type SourcePlace } from './source';
 

@@ -1,7 +1,7 @@
 import { connect, createServer, type IncomingHttpHeaders } from 'node:http2';
 import { Duplex } from 'node:stream';
 import { describe, expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8 } from '../../base';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { GrpcConnection, type GrpcEvent } from './grpc';
 import { ProtoWriter, readProto, textOf, varint } from './protobuf';
 

@@ -2,7 +2,7 @@
  * gRPC over an HTTP/2 connection: calls with messages both ways, and the status at their end. Both sides
  * of BuildKit's session are made of it: the daemon calls, the client's program answers.
  */
-import { NO_BYTES, concatBytes, encodeUtf8, fromBase64, toBase64 } from '../../base';
+import { NO_BYTES, concatBytes, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import type { Header } from './hpack';
 import { Http2Connection, type Http2Event } from './http2';
 

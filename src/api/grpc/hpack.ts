@@ -2,7 +2,7 @@
  * HPACK (RFC 7541): header lists of HTTP/2. Reading knows all of it; writing uses literals that enter no
  * table, which every reader understands.
  */
-import { concatBytes, decodeUtf8, encodeUtf8 } from '../../base';
+import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { huffmanDecode } from './huffman';
 
 export type Header = readonly [name: string, value: string];

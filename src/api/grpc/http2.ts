@@ -4,7 +4,7 @@
  *
  * Differs: no priorities and no pushes; what we may receive is given back at once.
  */
-import { NO_BYTES, concatBytes, encodeUtf8 } from '../../base';
+import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
 import { HpackReader, hpackWrite, type Header } from './hpack';
 
 const PREFACE = encodeUtf8('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');

@@ -2,7 +2,7 @@
  * Protocol Buffers on the wire, as far as BuildKit's messages need them (proto3: varints, and fields that
  * carry their length). Fields at their zero are left out, as Go's gogo/protobuf marshals them.
  */
-import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../base';
+import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 
 const VARINT = 0;
 const FIXED64 = 1;

@@ -2,9 +2,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Options } from '../options';
-import { ControlGroups } from '../room/control-groups';
-import { groupOf } from '../room/prepare';
-import { holdLock, takeOver, watchOver } from '../room/reaper';
+import { ControlGroups } from '../cluster/control-groups';
+import { groupOf } from '../cluster/prepare';
+import { holdLock, takeOver, watchOver } from '../cluster/reaper';
 import type { Audit } from '../server/audit';
 import { readAddress } from './address';
 import { AttachedSwarm } from './swarm';

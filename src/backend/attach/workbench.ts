@@ -7,10 +7,10 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { IPty } from '@lydell/node-pty';
-import { HOST_ENVIRONMENT } from '../room/command';
-import type { ControlGroups } from '../room/control-groups';
-import { openPty } from '../room/pty';
-import { NODE_ROOT } from '../room/user-namespace';
+import { HOST_ENVIRONMENT } from '../cluster/command';
+import type { ControlGroups } from '../cluster/control-groups';
+import { openPty } from '../cluster/pty';
+import { NODE_ROOT } from '../cluster/user-namespace';
 
 export interface Bench {
   readonly name: string;

@@ -4,12 +4,12 @@
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
-import { attempt } from '../room/command';
-import type { Limits } from '../room/control-groups';
-import type { Body, BodyRecord } from '../room/driver';
+import { attempt } from '../cluster/command';
+import type { Limits } from '../cluster/control-groups';
+import type { Body, BodyRecord } from '../cluster/driver';
 import { openDoor } from '../engine/doors';
-import type { Cable, Lan } from '../room/lan';
-import type { MachinePlan } from '../room/machine';
+import type { Cable, Lan } from '../cluster/lan';
+import type { MachinePlan } from '../cluster/machine';
 import type { DockerHost } from './docker-host';
 
 /** Beside those that every container has. */

@@ -4,8 +4,8 @@
  * the LAN and in the machine, which see nothing of the network between.
  */
 import { randomInt } from 'node:crypto';
-import { run } from '../room/command';
-import type { Cable, Lan } from '../room/lan';
+import { run } from '../cluster/command';
+import type { Cable, Lan } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
 import { hold } from './driver';
 import { haveNetwork } from './launchers';

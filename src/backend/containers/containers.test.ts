@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { bothEnds } from '../room/command';
+import { bothEnds } from '../cluster/command';
 import { DockerHost } from './docker-host';
 import { Caller, offerPort } from './lines';
 import { complaintAbout } from './prepare';

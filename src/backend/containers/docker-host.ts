@@ -3,7 +3,7 @@
  * ssh) and the person who runs the backend knows how to set it.
  */
 import type { Duplex } from 'node:stream';
-import { attempt, bothEnds, run, type CommandOptions } from '../room/command';
+import { attempt, bothEnds, run, type CommandOptions } from '../cluster/command';
 
 const KNOWN = [
   ...['DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_TLS_VERIFY', 'DOCKER_CONTEXT'],

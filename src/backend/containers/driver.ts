@@ -3,9 +3,9 @@
  * can lay cables to the machines, and has no network but the one that it makes.
  */
 import type { Refusals } from '../../host';
-import type { BodyRecord, Driver, FarSite } from '../room/driver';
-import { Lan, type Reach } from '../room/lan';
-import type { MachinePlan } from '../room/machine';
+import type { BodyRecord, Driver, FarSite } from '../cluster/driver';
+import { Lan, type Reach } from '../cluster/lan';
+import type { MachinePlan } from '../cluster/machine';
 import { ContainerBody, RIGHTS, type ContainerPlan } from './body';
 import { SESSION, type DockerHost } from './docker-host';
 import { offerPort } from './lines';

@@ -8,7 +8,7 @@ import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { openDoor } from '../engine/doors';
-import { attempt } from '../room/command';
+import { attempt } from '../cluster/command';
 import { DockerHost, labelFilters } from './docker-host';
 import { labelFlags, type ContainerPlace } from './driver';
 import { Caller } from './lines';

@@ -6,7 +6,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, createServer, type ClientHttp2Session } from 'node:http2';
 import type { Duplex } from 'node:stream';
-import type { PortDoor } from '../room/lan';
+import type { PortDoor } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
 import { SETTINGS, asSocket } from './ports/ends.mjs';
 

@@ -3,9 +3,9 @@
  * nothing but keep the room. The first machine stands beside the LAN; cables lead to those on other nodes.
  */
 import { setTimeout } from 'node:timers/promises';
-import type { BodyRecord, FarSite } from '../room/driver';
-import type { Lan } from '../room/lan';
-import type { MachinePlan } from '../room/machine';
+import type { BodyRecord, FarSite } from '../cluster/driver';
+import type { Lan } from '../cluster/lan';
+import type { MachinePlan } from '../cluster/machine';
 import type { ContainerBody, Site } from './body';
 import { Cables } from './cables';
 import { labelFilters, type DockerHost } from './docker-host';

@@ -1,7 +1,7 @@
 /** Machines on the nodes of a Swarm, each cluster spread as the Swarm sees fit (swarm-cluster.ts). */
-import type { BodyRecord, Driver, FarSite, SiteRecord } from '../room/driver';
-import type { Lan } from '../room/lan';
-import type { MachinePlan } from '../room/machine';
+import type { BodyRecord, Driver, FarSite, SiteRecord } from '../cluster/driver';
+import type { Lan } from '../cluster/lan';
+import type { MachinePlan } from '../cluster/machine';
 import type { ContainerBody } from './body';
 import { ROOT_RISK, SHARED_DISK } from './driver';
 import { SwarmCluster, type SwarmPlace } from './swarm-cluster';

@@ -1,7 +1,7 @@
 /** Who switches the clusters of a Docker host off when their backend is gone and no other comes (watch.sh). */
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { startWatcher, takeOver, type Watcher } from '../room/reaper';
+import { startWatcher, takeOver, type Watcher } from '../cluster/reaper';
 import type { DockerHost } from './docker-host';
 import { PORT, type Launchers } from './launchers';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { jsonRequest } from '../../api';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8 } from '../../lib/base';
 import { askAnyEngine, openAtAnyEngine } from './api-version';
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-'));

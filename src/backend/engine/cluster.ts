@@ -6,8 +6,8 @@ import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
 import type { NodeScreen } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
-import type { CommandAnswer, CommandOptions } from '../room/command';
-import type { PageDoor } from '../room/page-door';
+import type { CommandAnswer, CommandOptions } from '../cluster/command';
+import type { PageDoor } from '../cluster/page-door';
 
 export interface RealMachine {
   readonly power: 'on' | 'off';

@@ -6,7 +6,7 @@
 import { request, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
-import { encodeUtf8 } from '../../base';
+import { encodeUtf8 } from '../../lib/base';
 import type { ApiExchange, ApiHandlers } from '../../host';
 import { sentenceOf } from '../faults';
 

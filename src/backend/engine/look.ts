@@ -9,7 +9,7 @@ import {
   type FolderEntry,
   type LookAnswer,
 } from '../../api';
-import { decodeUtf8, encodeUtf8 } from '../../base';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { askAnyEngine } from './api-version';
 import { READ_FACTS, containerFacts } from './container-facts';
 import type { RealMachine } from './cluster';

@@ -8,7 +8,7 @@ import { request, type ClientRequest } from 'node:http';
 import { createInterface } from 'node:readline';
 import { jsonRequest, type NodeScreen, type SystemInfo } from '../../api';
 import { logFault } from '../faults';
-import { DETACHED, endProgram } from '../room/command';
+import { DETACHED, endProgram } from '../cluster/command';
 import { ask } from './exchange';
 import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { readRaftLine, type RaftState } from './raft-log';

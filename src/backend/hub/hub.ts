@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server as HttpsServer } from 'node:https';
 import { join } from 'node:path';
 import { logged } from '../faults';
-import type { PortDoor } from '../room/lan';
+import type { PortDoor } from '../cluster/lan';
 import { Accounts, type Credentials } from './accounts';
 import { Answers } from './answers';
 import { Store } from './store';

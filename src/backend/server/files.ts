@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { RealCluster } from '../engine/cluster';
-import { DETACHED, endProgram } from '../room/command';
+import { DETACHED, endProgram } from '../cluster/command';
 
 /** What ends a tar archive: two blocks of zeros. */
 const END = Buffer.alloc(1024);

@@ -1,6 +1,6 @@
 /** What may come from a page, checked before anything believes it. */
 import { z } from 'zod';
-import { fromJson } from '../../base';
+import { fromJson } from '../../lib/base';
 import type { ToCluster } from '../../host';
 
 const name = z.string().min(1).max(64);

@@ -2,7 +2,7 @@
  * Real packets as the page draws messages: for each second one of a sender, a receiver and a port, with the
  * number of packets as its label.
  */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import type { Channel } from '../../api';
 import type { Flight, RawUpdate } from '../../host';
 import type { Talk } from '../engine/cluster';

@@ -3,7 +3,7 @@
  * times a second. Several pages may look at one room.
  */
 import type { IPty } from '@lydell/node-pty';
-import { toJson } from '../../base';
+import { toJson } from '../../lib/base';
 import {
   ScreenSource,
   Undrawn,
@@ -20,7 +20,7 @@ import { badRequest } from '../engine/exchange';
 import { lookAt, writeFile } from '../engine/look';
 import { RequestFinder } from '../engine/requests';
 import { logFault, logged, sentenceOf } from '../faults';
-import { endProgram } from '../room/command';
+import { endProgram } from '../cluster/command';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
 

@@ -1,7 +1,7 @@
 /** One member's cluster among those of the class: who looks at it, when it ends, and what its pages are told. */
 import type { ClassCluster } from '../../host';
-import { FORMAT, type SessionRecord } from '../room/handover';
-import type { Room } from '../room/room';
+import { FORMAT, type SessionRecord } from '../cluster/handover';
+import type { Room } from '../cluster/room';
 import type { Listener } from './clusters';
 import type { Deadline } from './roster';
 

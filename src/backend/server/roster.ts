@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { PupilTerms } from '../../host';
 import { logFault } from '../faults';
-import { writeWhole } from '../room/handover';
+import { writeWhole } from '../cluster/handover';
 
 export const TERMS = z.strictObject({
   until: z.number().int().positive().max(8.64e15),

@@ -2,7 +2,7 @@
  * `dotnet`: restore, build and publish put a project's files where the real ones do; a published dll runs as
  * the server that its project says it is.
  */
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   copyFolder,
   err,

@@ -1,6 +1,6 @@
 /** Compilers, build tools and installers that images and packages bring. */
-import { wordTable } from '../../base';
-import type { Program } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import type { Program } from '../../linux/kernel';
 import { dotnet } from './dotnet';
 import { gradle, jar, java, javac, mvn } from './java';
 import { cargo, cc } from './native';

@@ -2,7 +2,7 @@
  * Installers of other languages' packages, which stand there by name: PHP's extensions and Composer,
  * Rust's targets, Node's corepack.
  */
-import { sys, type Program, type ProcessStart, type Sys } from '../../kernel';
+import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
 import { err, makeFolder, out, readIfThere, refuse, writeText } from './stand-in';
 
 const wordsOf = ({ argv }: ProcessStart) => argv.slice(1).filter((arg) => !arg.startsWith('-'));

@@ -4,9 +4,9 @@
  *
  * Knowingly different: tests are not run, and plugins only make what a project usually has of them.
  */
-import { wordTable } from '../../base';
-import { joinPath } from '../../go';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import { joinPath } from '../../lib/go-compat';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   builtPorts,
   copyFolder,

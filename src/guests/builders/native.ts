@@ -1,5 +1,5 @@
 /** Compilers to machine code: cargo and rustc, gcc and its relatives. */
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   builtPorts,
   err,

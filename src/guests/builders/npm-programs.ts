@@ -1,6 +1,6 @@
 /** Programs of npm packages: those that start others, bundlers, and servers of files. */
-import { wordTable } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { onDemand } from '../on-demand';
 import { busyboxHttpd } from '../servers/busybox-httpd';
 import { which } from '../servers/which';

@@ -2,9 +2,9 @@
  * What bundlers make of a page's sources: its HTML with the names of scripts that stand for the bundled ones,
  * and the files that are taken over as they are.
  */
-import { wordTable } from '../../base';
-import { sha256Hex } from '../../content';
-import type { Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import { sha256Hex } from '../../docker/content';
+import type { Sys } from '../../linux/kernel';
 import { copyFolder, err, filesBelow, note, readIfThere, writeText } from './stand-in';
 
 export interface PageTool {

@@ -3,9 +3,9 @@
  * looks once a second instead of being told by the kernel; `node --watch` looks at all scripts of the folder,
  * not just those that the program loaded.
  */
-import { encodeUtf8 } from '../../base';
-import { sha256Hex } from '../../content';
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../kernel';
+import { encodeUtf8 } from '../../lib/base';
+import { sha256Hex } from '../../docker/content';
+import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel';
 import { which } from '../servers/which';
 import { err, filesBelow, out } from './stand-in';
 

@@ -3,7 +3,7 @@
  * real ones do, so that a Dockerfile's later steps find them; nothing is compiled. Such a result says so
  * when it is run: a server runs and answers 501, any other program ends.
  */
-import { encodeUtf8 } from '../../base';
+import { encodeUtf8 } from '../../lib/base';
 import {
   ELF_HEADER_BYTES,
   SysError,
@@ -11,7 +11,7 @@ import {
   sys,
   type ProcessStart,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import { unsimulatedServer } from '../servers/unsimulated-server';
 
 /** Exit status of what is not simulated. */

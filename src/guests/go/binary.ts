@@ -2,8 +2,8 @@
  * What `go build` writes: a file with the looks of machine code. Behind its header stands what the program was
  * made of, and the machine compiles that when it is started.
  */
-import { decodeUtf8, encodeUtf8 } from '../../base';
-import { ELF_HEADER_BYTES, elfHeader, sys, type Sys } from '../../kernel';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { ELF_HEADER_BYTES, elfHeader, sys, type Sys } from '../../linux/kernel';
 import type { Build } from './compile';
 
 /** e_machine of other processors. */

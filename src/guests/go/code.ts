@@ -1,5 +1,5 @@
 /** What the compiler makes of a function: instructions for the machine in steps.ts, on numbered registers. */
-import { CLONE } from '../../base';
+import { CLONE } from '../../lib/base';
 import type { Entity } from './entities';
 import type { Native } from './native';
 import type { Type } from './type';

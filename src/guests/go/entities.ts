@@ -1,5 +1,5 @@
 /** What names stand for. */
-import { CLONE } from '../../base';
+import { CLONE } from '../../lib/base';
 import type { Constant } from './constants';
 import type { Package } from './package';
 import type { Scope } from './scope';

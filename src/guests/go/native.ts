@@ -1,5 +1,5 @@
 /** Functions of the library that are not written in Go. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Entered } from './call-any';
 import type { Vm } from './vm';
 

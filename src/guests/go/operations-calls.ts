@@ -1,6 +1,6 @@
 /** Calls that are not plain ones, and what goes with them: `go`, `defer`, panics. */
 import { ownBytes } from './heap-size';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Entered } from './call-any';
 import type { Func } from './code';
 import { Frame } from './goroutine';
@@ -12,7 +12,7 @@ import { OVER, PARKED, type Outcome, type Vm } from './vm';
 import { Closure, GoPanic, Iface, nilDereference, RuntimeError, type GoMap } from './values';
 import { printed } from './print';
 import { STRING } from './type';
-import { sys } from '../../kernel';
+import { sys } from '../../linux/kernel';
 
 /** Calls a function with what lies in a frame's registers from `base` on, where its results go too. */
 export function callFunc(vm: Vm, frame: Frame, fn: Func, args: unknown[], into: number): Outcome {

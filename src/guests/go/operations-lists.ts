@@ -1,7 +1,7 @@
 /** Slices, maps and texts (`runtime/slice.go`, `map.go`). */
 import { bytesOf, checkLength } from './sizes';
 import { LONG_TEXT } from '../interpreter/pace';
-import { checkEntries, checkItems, checkText } from '../../base';
+import { checkEntries, checkItems, checkText } from '../../lib/base';
 import type { Handler, Handlers } from './handler';
 import { copyInto, copyOf, keyOf, zeroOf } from './layout';
 import { runeAt, width } from './runes';

@@ -1,7 +1,7 @@
 /** Single values: zero, copies, conversions, interfaces. */
 import { checkLength } from './sizes';
 import { ownBytes } from './heap-size';
-import { checkItems } from '../../base';
+import { checkItems } from '../../lib/base';
 import { wrap } from './integers';
 import { findMethod } from './dispatch';
 import { KINDS } from './kinds';

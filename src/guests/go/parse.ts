@@ -1,5 +1,5 @@
 /** A file of Go: its package, its imports and declarations. */
-import { refuseDeepTree } from '../../base';
+import { refuseDeepTree } from '../../lib/base';
 import { Statements } from './parse-statements';
 import { NotSimulated } from './refusals';
 import { encodeRune } from './runes';

@@ -1,5 +1,5 @@
 /** Reading tokens, and what all of Go's grammar shares (`cmd/compile/internal/syntax/parser.go`). */
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { NotSimulated } from './refusals';
 import { Scanner, type Token } from './scanner';
 import type { Complaint, SourceFile } from './sources';

@@ -1,5 +1,5 @@
 /** A whole program: its packages, and the functions that its code calls, each made when it is first needed. */
-import { CLONE } from '../../base';
+import { CLONE } from '../../lib/base';
 import { Checker } from './check';
 import type { Compilation } from './check-base';
 import { Func, type Code } from './code';

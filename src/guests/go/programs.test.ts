@@ -1,9 +1,9 @@
 /** Programs as Go 1.26.3 built and ran them with `go run`: both streams, and how they ended. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8, encodeUtf8, takeFaults } from '../../base';
-import type { OutputListener } from '../../kernel/files/outside-pipe';
-import { Bench, Outside } from '../../kernel/harness';
+import { decodeUtf8, encodeUtf8, takeFaults } from '../../lib/base';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
+import { Bench, Outside } from '../../linux/kernel/harness';
 import { goCommand, goProgram } from '.';
 
 interface Case {

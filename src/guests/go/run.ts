@@ -1,5 +1,5 @@
 /** Runs what `go build` made, to its end (`runtime.main`). */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { readOwn } from './binary';
 import { makeProgram, type Build } from './compile';
 import { Exit } from './exit';

@@ -1,5 +1,5 @@
 /** Sizes of values: in Go, and in the host. */
-import { ITEMS_MAX, checkEntries, checkItems } from '../../base';
+import { ITEMS_MAX, checkEntries, checkItems } from '../../lib/base';
 import { ArrayType, Slice as SliceType, Struct, isAggregate, under, type Type } from './type';
 
 /** Bytes of one value in a list of Go's. */

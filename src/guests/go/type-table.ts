@@ -14,7 +14,7 @@ import {
   type Term,
   type Type,
 } from './type';
-import { CLONE } from '../../base';
+import { CLONE } from '../../lib/base';
 
 /** Whether a name can be seen outside of its package. */
 export const isExported = (name: string): boolean => /^[A-Z]|^[\xc3][\x80-\x9e]/.test(name);

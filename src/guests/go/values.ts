@@ -3,7 +3,7 @@
  * bigints. Texts have one character a byte. Structs and arrays are lists, which are copied where Go copies; a
  * pointer to one is the list itself. Whatever can be nil and is no slice is null then.
  */
-import { checkItems } from '../../base';
+import { checkItems } from '../../lib/base';
 import type { Func } from './code';
 import type { Frame } from './goroutine';
 import type { MapType, Type } from './type';

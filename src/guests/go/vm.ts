@@ -3,7 +3,7 @@
  * instructions. They take turns on the one process that the kernel sees. Who is woken goes first, as on one of the
  * runtime's processors (`runtime/proc.go`).
  */
-import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../kernel';
+import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
 import { WIDTH, type Code, type Func } from './code';
 import { NotSimulated } from './refusals';

@@ -3,7 +3,7 @@
  * which the process pays for its processor time and says how much memory it holds, and every so often
  * all their state is kept, so that a clone of the machine goes on from there.
  */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../linux/kernel';
 import type { HeapSize } from './heap';
 
 /** Instructions in a slice, unless an interpreter has others. */

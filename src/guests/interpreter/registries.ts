@@ -2,8 +2,8 @@
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { FetchAnswer, FetchJob, FetchedFile } from '../../api';
-import { decodeUtf8, encodeUtf8, wordTable } from '../../base';
-import { sys, type Sys } from '../../kernel';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
 
 /** The responses, or a sentence if the requests were not allowed. */
 export function* fetchOutside(job: Required<FetchJob>): Sys<readonly FetchedFile[] | string> {

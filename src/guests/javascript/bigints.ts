@@ -1,5 +1,5 @@
 /** To a BigInt (ECMA-262, 7.1.13). */
-import { isIntegerTooLarge, parseBigInt } from '../../base';
+import { isIntegerTooLarge, parseBigInt } from '../../lib/base';
 import { fail } from './fault';
 import type { JsObject, Value } from './values';
 

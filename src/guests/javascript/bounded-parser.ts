@@ -3,7 +3,7 @@
  * ends is another depth in every browser; V8's parser has a limit, too, and says the same words.
  */
 import { Parser, type Options } from 'acorn';
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { nestsTooDeeply } from '../interpreter/pattern-depth';
 import { tooDeep } from './fault';
 

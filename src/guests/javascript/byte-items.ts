@@ -1,5 +1,5 @@
 /** Elements of typed arrays, little-endian as on the machines that are modelled. */
-import { wordTable, writeFloat32, writeFloat64 } from '../../base';
+import { wordTable, writeFloat32, writeFloat64 } from '../../lib/base';
 import { toBigInt } from './bigints';
 import type { JsBytes, Value } from './values';
 

@@ -1,7 +1,7 @@
 /** Calls and `new`: a frame is pushed, or the result is, or the work that gives it is answered. */
 import { LONG_TEXT } from '../interpreter/pace';
 import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { className, objectFor } from './conversions';
 import { Fault, fail } from './fault';
 import { Frame } from './frame';

@@ -1,5 +1,5 @@
 /** From one type to another (ECMA-262, chapter 7). What may run a program's own code is a generator. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { ABSENT } from './absent';
 import { fail } from './fault';
 import { findProperty } from './properties';

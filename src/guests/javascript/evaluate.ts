@@ -1,5 +1,5 @@
 /** Text that is no file: `node -e`, `node -p` and standard input. Its names are global. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { compileText } from './compiler';
 import { inspect, newContext } from './inspect/inspect';
 import { DEFAULTS } from './inspect/style';

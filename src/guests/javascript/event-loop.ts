@@ -2,7 +2,7 @@
  * The event loop (libuv's `uv_run` and Node's queues around it) as plain data: each turn of it takes what is
  * due, waits for the rest with poll(2), and can be gone on with in a clone of the machine.
  */
-import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../kernel';
+import { SysError, sys, type PollEntry, type Signal, type Sys } from '../../linux/kernel';
 import { get } from './properties';
 import { runJob } from './promises';
 import { JsObject, JsPromise, Thrown, type Value } from './values';

@@ -1,5 +1,5 @@
 /** Expressions to instructions. Each leaves one value on the stack. */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 import type {
   AnyNode,
   ArrayExpression,

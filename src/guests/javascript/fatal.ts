@@ -1,5 +1,5 @@
 /** What Node prints when a program ends by an exception (`lib/internal/process/execution.js`). */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { absentFunction } from './absent-functions';
 import { UnhandledRejection } from './event-loop';
 import { newError, stackOf } from './errors';

@@ -3,7 +3,7 @@
  * array that grows too long. Each browser has words of its own for it; programs get V8's. All else that the
  * host throws is a mistake of ours, which no program may see or catch.
  */
-import { HUGE_INTEGERS, isIntegerTooLarge } from '../../base';
+import { HUGE_INTEGERS, isIntegerTooLarge } from '../../lib/base';
 import { Fault, NotSimulated, type ErrorName } from './fault';
 import { JsSyntaxError } from './syntax-error';
 

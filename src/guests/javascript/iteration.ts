@@ -1,6 +1,6 @@
 /** Going through things: arrays, strings, maps and byte arrays at once, all else by its `next`. */
-import { checkItems } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkItems } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { ABSENT } from './absent';
 import { bytesItem } from './byte-items';
 import { className, objectFor } from './conversions';

@@ -1,10 +1,10 @@
 /** Programs as Node 20.9.0 ran them: all that they wrote, and how they ended. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { Bench } from '../../kernel/harness';
+import { Bench } from '../../linux/kernel/harness';
 import { compileText } from './compiler';
 import { node } from './node';
-import { RandomStream } from '../../base';
+import { RandomStream } from '../../lib/base';
 import { JsSyntaxError } from './syntax-error';
 
 interface Case {

@@ -2,7 +2,7 @@
  * The program `node`: its command line, `-e`, `-p`, a script, standard input and the prompt. Models
  * Node 18 to 21 (`lib/internal/main`) on a machine of our own, see vm.ts.
  */
-import { decodeUtf8, EndlessMatch } from '../../base';
+import { decodeUtf8, EndlessMatch } from '../../lib/base';
 import {
   SysError,
   onDeepStack,
@@ -10,7 +10,7 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import { isRerun, rerun } from '../builders/rerun';
 import { installLanguage } from './builtins';
 import { Exit, runLoop } from './event-loop';

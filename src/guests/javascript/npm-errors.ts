@@ -1,5 +1,5 @@
 /** What npm says when it fails, and where it claims to have written more about it. */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../linux/kernel';
 
 export class NpmError extends Error {
   constructor(

@@ -1,6 +1,6 @@
 /** `npm install`, `ci` and `uninstall`; yarn and pnpm install with the same parts. */
-import { compareText } from '../../go';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { compareText } from '../../lib/go-compat';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { PackageWriter, fetchFiles } from './npm/files';
 import { isLocal, localPackage } from './npm/local';
 import { hasOwnLock, readLock, readTree, writeLocks } from './npm/locks';

@@ -1,6 +1,6 @@
 /** A project as npm sees it: package.json, its node_modules, and the lock. */
-import { decodeUtf8, recordOf } from '../../base';
-import { sys, type Sys } from '../../kernel';
+import { decodeUtf8, recordOf } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
 import { jsonComplaint } from './builtins/json';
 import { NpmError, noProject } from './npm-errors';
 

@@ -1,6 +1,6 @@
 /** The program `npm` of Node's images: projects, packages of the simulated registry, scripts. */
-import { wordTable } from '../../base';
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../linux/kernel';
 import { NpmError, report } from './npm-errors';
 import { install } from './npm-install';
 import { orderOf } from './npm/flags';

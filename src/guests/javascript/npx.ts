@@ -1,5 +1,5 @@
 /** `npx`: runs the program of a package, which is fetched if the project does not have it. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { NpmError } from './npm-errors';
 import { apply, findTyped, readWish, treeOf } from './npm-install';
 import { remoteOf } from './npm/remote';

@@ -1,5 +1,5 @@
 /** Instructions that jump, catch, loop, and leave a function for good or for a while. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { invoke, simpleFrame } from './calls';
 import type { Template } from './code';
 import { numberOf, toNumber } from './conversions';

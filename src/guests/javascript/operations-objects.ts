@@ -1,6 +1,6 @@
 /** Instructions that make objects, functions and classes, take them apart, and call. */
-import { checkItems } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkItems } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { addFields, construct, invoke } from './calls';
 import type { Code } from './code';
 import { describeKey, toKey } from './conversions';

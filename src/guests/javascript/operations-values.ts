@@ -1,6 +1,6 @@
 /** Instructions for variables, properties and operators. */
 import { bigintBytes } from '../interpreter/heap';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { quickSetItem, quickItem } from './items';
 import { ABSENT } from './absent';
 import type { WithUse } from './assembler';

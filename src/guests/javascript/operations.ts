@@ -1,5 +1,5 @@
 /** What each instruction does, by its number. */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 import { OPS } from './code';
 import type { Handler } from './handler';
 import { BLOCKS, EXITS, JUMPS, LOOPS } from './operations-control';

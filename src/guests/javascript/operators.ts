@@ -6,8 +6,8 @@ import {
   integerPower,
   power,
   shiftLeft,
-} from '../../base';
-import type { Sys } from '../../kernel';
+} from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { ABSENT } from './absent';
 import {
   className,

@@ -1,5 +1,5 @@
 /** The command line of node (`src/node_options.cc`). */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 
 export interface Options {
   readonly kind: 'file' | 'text' | 'none';

@@ -5,8 +5,8 @@
  * Knowingly different: sources are packed as they are, not as bytecode; files besides modules (assets) and other
  * systems than Linux are refused; the size of Node is that of a late release, roughly.
  */
-import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../base';
-import { joinPath } from '../../go';
+import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../lib/base';
+import { joinPath } from '../../lib/go-compat';
 import {
   ELF_HEADER_BYTES,
   elfHeader,
@@ -14,7 +14,7 @@ import {
   sys,
   type ProcessStart,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import { err, makeFolder, optionsOf, out, readIfThere, refuse } from '../builders/stand-in';
 import { node } from './node';
 

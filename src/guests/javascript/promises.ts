@@ -1,5 +1,5 @@
 /** Promises (ECMA-262, 27.2), and the functions that wait for them. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { fail } from './fault';
 import type { Frame } from './frame';
 import { get } from './properties';

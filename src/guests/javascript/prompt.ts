@@ -1,6 +1,6 @@
 /** The prompt of `node` on a terminal (`lib/repl.js`): reads an entry, runs it, shows its value. */
-import { decodeUtf8 } from '../../base';
-import { SysError, sys, type Sys } from '../../kernel';
+import { decodeUtf8 } from '../../lib/base';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import { compileText, type Compiled } from './compiler';
 import { runLoop } from './event-loop';
 import { inspect, newContext } from './inspect/inspect';

@@ -2,7 +2,7 @@
  * Properties of objects: own ones, those of the chain of prototypes, and what arrays, functions, strings
  * and byte arrays have without storing it.
  */
-import { checkItems } from '../../base';
+import { checkItems } from '../../lib/base';
 import { ABSENT, type Absent } from './absent';
 import { indexOf, inOrder, isHidden } from './keys';
 import { bytesItem, setBytesItem } from './byte-items';

@@ -1,5 +1,5 @@
 /** `Proxy`: get, set, has, deleteProperty, ownKeys and apply. Other traps go to the target. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { ABSENT } from './absent';
 import { fail } from './fault';
 import { arrayOf } from './iteration';

@@ -1,5 +1,5 @@
 /** Properties whose value may have to be worked out: getters, setters, proxies. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { ABSENT } from './absent';
 import { invoke } from './calls';
 import { className, objectFor, shownKey } from './conversions';

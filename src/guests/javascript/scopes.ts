@@ -4,7 +4,7 @@
  * others share those of their function.
  */
 import type { AnyNode, Pattern } from 'acorn';
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { tooDeep } from './fault';
 import { HOLE, type Scope } from './values';
 

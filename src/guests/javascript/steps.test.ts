@@ -1,6 +1,6 @@
 /** What the machine does itself is what the language says, and can be stopped and copied anywhere. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../kernel/harness';
+import { Bench } from '../../linux/kernel/harness';
 import { node } from './node';
 
 function start(code: string): Bench {

@@ -2,7 +2,7 @@
  * `tsc`: a JavaScript file for each of TypeScript, where the settings want it. Knowingly different: types are not
  * checked, and no declarations are written.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { err, filesBelow, makeFolder, out, readIfThere } from '../builders/stand-in';
 import { NotSimulated } from './fault';
 import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';

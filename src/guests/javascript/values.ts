@@ -3,8 +3,8 @@
  * values are the host's own; what the host would keep in closures and iterators (functions, promises,
  * maps under iteration) are classes here. Names of properties that begin with a NUL are private.
  */
-import { CLONE } from '../../base';
-import type { Sys } from '../../kernel';
+import { CLONE } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import type { Code } from './code';
 import type { Vm } from './vm';
 import type { Frame } from './frame';

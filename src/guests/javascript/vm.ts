@@ -5,7 +5,7 @@
  * under way nothing is checkpointed, so functions of the language that take callbacks are themselves
  * written in JavaScript (library/prelude.ts).
  */
-import { SysError, atDepth, sys, type Sys } from '../../kernel';
+import { SysError, atDepth, sys, type Sys } from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
 import { construct, invoke } from './calls';
 import { arrowAt, makeError, tooDeepAt } from './errors';

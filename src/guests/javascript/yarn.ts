@@ -3,7 +3,7 @@
  *
  * Knowingly different: yarn's newer versions (berry) say other words; a lock that is missing is not written.
  */
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { NpmError } from './npm-errors';
 import { omitsDev, orderOf } from './npm/flags';
 import { readLock, readTree, writeLocks } from './npm/locks';

@@ -1,5 +1,5 @@
 /** Databases that speak SQL. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { mysqladmin } from '../servers/mysql/admin';
 import { mysql } from '../servers/mysql/client';
 import { mysqldump } from '../servers/mysql/dump';

@@ -1,5 +1,5 @@
 /** The programs of golang images, and what they build. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { air, goCommand, goProgram } from '../go';
 
 export const programs: ProgramTable = new Map<string, Program>([

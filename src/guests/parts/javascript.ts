@@ -1,5 +1,5 @@
 /** The programs of Node's images. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { node, npm, npxProgram, packedNode, pkg, pkgFetch, tsc, yarn } from '../javascript';
 
 export const programs: ProgramTable = new Map<string, Program>([

@@ -1,5 +1,5 @@
 /** Applications of well-known lessons, whose parts are written in several languages. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { coinsHasher, coinsRng, coinsWebui } from '../servers/coins/servers';
 import { coinsWorker } from '../servers/coins/worker';
 import { flowListener, flowProxy } from '../servers/flow-proxy';

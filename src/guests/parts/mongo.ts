@@ -1,5 +1,5 @@
 /** MongoDB. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { mongoEntrypoint, mongod } from '../servers/mongo';
 import { mongoimport } from '../servers/mongo/import';
 import { mongosh } from '../servers/mongo/mongosh';

@@ -1,5 +1,5 @@
 /** The programs of PHP's images. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { apacheForeground, php, phpFpm } from '../php';
 
 export const programs: ProgramTable = new Map<string, Program>([

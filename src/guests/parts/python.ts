@@ -1,5 +1,5 @@
 /** The programs of Python images. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { pip, projectTool, python, pythonModules, virtualenv } from '../python';
 import { python2WithFlask, pythonWithFlask } from '../servers/python-with-flask';
 import { python2 } from '../servers/python2';

@@ -1,5 +1,5 @@
 /** Servers that keep what programs give them: caches and queues. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { memcached } from '../servers/memcached';
 import {
   rabbitmqEntrypoint,

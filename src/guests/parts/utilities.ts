@@ -1,5 +1,5 @@
 /** Programs of system packages that people put into their images. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { socat } from '../servers/utilities/socat';
 import { sshKeygen } from '../servers/utilities/ssh-keygen';
 import { strace } from '../servers/utilities/strace';

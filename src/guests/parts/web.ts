@@ -1,5 +1,5 @@
 /** Web servers. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { htpasswd } from '../servers/apache/htpasswd';
 import { apachectl, httpd } from '../servers/apache/httpd';
 import { packagedControl, packagedHttpd } from '../servers/apache/packaged';

@@ -1,6 +1,6 @@
 /** Functions as values, methods, generators, and what can be walked through. */
-import { wordTable } from '../../base';
-import type { Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { Classes } from './classes';
 import type { Arguments } from './native';
 import type { Scope } from './scope';

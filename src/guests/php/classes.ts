@@ -1,5 +1,5 @@
 /** Classes, objects, functions as values, and what can be walked through. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Arguments, NativeFunction } from './native';
 import type { Scope } from './scope';
 import { Session } from './session';

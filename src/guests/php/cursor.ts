@@ -1,5 +1,5 @@
 /** A reader of PHP that looks at one word at a time, and knows what names stand for. */
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { NotSimulated, PhpError } from './errors';
 import type { TypeName } from './tree';
 import type { Token } from './lexer';

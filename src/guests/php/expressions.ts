@@ -1,7 +1,7 @@
 /** What expressions are worth. */
 import { LONG_TEXT } from '../interpreter/pace';
-import { checkText } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkText } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { Exit, Thrown } from './errors';
 import type { Arguments } from './native';
 import { arithmetic } from './operators';

@@ -5,7 +5,7 @@
 import { ACCESSORS, TAKE_HUGE_STRINGS, exhausted, ownBytes } from './memory';
 import { LONG_TEXT } from '../interpreter/pace';
 import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
-import { atDepth, type Sys } from '../../kernel';
+import { atDepth, type Sys } from '../../linux/kernel';
 import { Exit, NotSimulated, PhpError, Thrown } from './errors';
 import { Expressions } from './expressions';
 import { tokensOf } from './lexer';

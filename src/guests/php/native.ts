@@ -1,5 +1,5 @@
 /** Functions of PHP that are not written in it. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Interpreter } from './interpreter';
 import type { Ref, Value } from './values';
 

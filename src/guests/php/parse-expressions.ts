@@ -1,5 +1,5 @@
 /** PHP's expressions, by the strength of their operators. */
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { Cursor } from './cursor';
 import { tokensOf, unescaped, type Token } from './lexer';
 import { toBytes } from './texts';

@@ -1,9 +1,9 @@
 /** Scripts as PHP 8.5 ran them, but for the numbers of objects. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeUtf8, takeFaults } from '../../base';
-import type { OutputListener } from '../../kernel/files/outside-pipe';
-import { Bench, Outside } from '../../kernel/harness';
+import { decodeUtf8, takeFaults } from '../../lib/base';
+import type { OutputListener } from '../../linux/kernel/files/outside-pipe';
+import { Bench, Outside } from '../../linux/kernel/harness';
 import { php } from './program';
 
 const read = (name: string) => readFileSync(new URL(`testdata/${name}`, import.meta.url), 'utf8');

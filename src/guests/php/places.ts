@@ -2,8 +2,8 @@
 import { exhausted, memoryLimit, ownBytes } from './memory';
 import { Pace } from '../interpreter/pace';
 import { measureHeap } from '../interpreter/heap';
-import { checkText } from '../../base';
-import { sys, type Sys } from '../../kernel';
+import { checkText } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
 import { Callables } from './calls';
 import { PhpError, Thrown } from './errors';
 import type { Call, Scope } from './scope';

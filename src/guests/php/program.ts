@@ -1,6 +1,6 @@
 /** The program `php` (`sapi/cli`). */
-import { textOfBytes } from '../../base';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { textOfBytes } from '../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { runScript } from './script';
 import { toBytes } from './texts';
 import { ownServer } from './web';

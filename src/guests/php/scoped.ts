@@ -1,5 +1,5 @@
 /** Functions that see the variables of their caller; and what `++` makes of a value. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Interpreter } from './interpreter';
 import type { Scope } from './scope';
 import {

@@ -1,7 +1,7 @@
 /** Runs one script from its first line to its end, for a terminal or for a request. */
 import { exhausted } from './memory';
-import { OverLimit, bytesOfText } from '../../base';
-import { onDeepStack, sys, SysError, type ProcessStart, type Sys } from '../../kernel';
+import { OverLimit, bytesOfText } from '../../lib/base';
+import { onDeepStack, sys, SysError, type ProcessStart, type Sys } from '../../linux/kernel';
 import { ANY_ARGUMENTS } from './calls';
 
 import { CONSTANTS } from './constants';

@@ -1,7 +1,7 @@
 /** What a script knows of the world around it: time, chance, settings, and the request it answers. */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesOfText, toBase64 } from '../../base';
-import type { Sys } from '../../kernel';
+import { bytesOfText, toBase64 } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { dated } from './dates';
 import type { Value } from './values';
 

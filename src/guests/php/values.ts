@@ -2,7 +2,7 @@
  * PHP's values. Whole numbers are numbers, others are `Float`s; texts have one character a byte. Arrays are copied
  * when one of several holders writes to them.
  */
-import { checkEntries } from '../../base';
+import { checkEntries } from '../../lib/base';
 import type { ClassDecl, FunctionDecl, TypeName } from './tree';
 
 export class Float {

@@ -2,8 +2,8 @@
  * PHP behind a web server: the one that it has of its own (`php -S`), Apache with its module, and php-fpm. Of
  * Apache there are the folder of its site, its index files, and rules that lead to `index.php`.
  */
-import { bytesOfText, textOfBytes, wordTable } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { bytesOfText, textOfBytes, wordTable } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,

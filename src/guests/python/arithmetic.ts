@@ -1,5 +1,5 @@
 /** Operators on numbers (`Objects/longobject.c`, `floatobject.c`). */
-import { bitLength, integerPower, shiftLeft, squareRoot } from '../../base';
+import { bitLength, integerPower, shiftLeft, squareRoot } from '../../lib/base';
 import { raised, valueError } from './classes';
 import { complexArithmetic } from './complex';
 import { realPower } from '../interpreter/precise';

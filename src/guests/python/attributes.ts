@@ -1,7 +1,7 @@
 /** Attribute lookup (`Objects/object.c`, `typeobject.c`): instance, class, descriptors, `__getattr__`. */
 import { traceOf } from './trace-objects';
 import { askNow } from './asking';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { lookAtClass, slotsOf } from './class-making';
 import { BASE_EXCEPTION, OBJECT, plain, raised, typeError, typeOf } from './classes';
 import { innate, innateOfClass } from './innate';

@@ -1,8 +1,8 @@
 /** The functions of the module `builtins` (`Python/bltinmodule.c`). */
 import { finalize } from './finalizers';
 import { EVALUATING } from './evaluating';
-import { Nesting, boundedInteger, decodeUtf8, toRadix, wordTable } from '../../base';
-import { sys, type Sys } from '../../kernel';
+import { Nesting, boundedInteger, decodeUtf8, toRadix, wordTable } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
 import { arithmetic, negate, toFloat, wholeOf } from './arithmetic';
 import {
   deleteAttribute,

@@ -1,5 +1,5 @@
 /** Bytes and their texts. */
-export { decodeUtf8, encodeUtf8, textOfBytes as latinText, toHex as hexOf } from '../../base';
+export { decodeUtf8, encodeUtf8, textOfBytes as latinText, toHex as hexOf } from '../../lib/base';
 
 /** A surrogate pair is one character. */
 export function characterCount(text: string): number {

@@ -2,7 +2,7 @@
 import { dataLength, ownBytes } from './heap-size';
 import { LONG_TEXT } from '../interpreter/pace';
 import { HUGE_LENGTH, checkHugeArgument, nameSet } from '../interpreter/heap';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { isWork, special } from './attributes';
 import { beginCall } from './beginning';
 import { Frame } from './frame';

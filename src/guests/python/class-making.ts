@@ -1,5 +1,5 @@
 /** How classes come to be (`type_new` of `Objects/typeobject.c`): metaclasses, slots, and who is told. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { classFrom, OBJECT, TYPE, typeError, typeOf, valueError } from './classes';
 import { subclassesOf } from './innate';
 import {

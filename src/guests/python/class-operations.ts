@@ -1,8 +1,8 @@
 /** Instructions that make functions and classes, import, and show values at the prompt. */
 import { nearestAttribute } from './suggestions';
 import { isRaised } from './iteration';
-import { wordTable } from '../../base';
-import type { Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { findAttribute, isWork, special, bind } from './attributes';
 import type { Code } from './code';
 import { Frame } from './frame';

@@ -4,7 +4,7 @@ import { awaits, boundNames, visitExpression, type Bound } from './names';
 import { PySyntaxError } from './lexer';
 import type { Argument, Expr, FormatPart, Loop, Parameter, Place, Stmt } from './tree';
 import { textOf } from './unparse';
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 
 export type UnitKind = Code['kind'];
 

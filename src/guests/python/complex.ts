@@ -1,5 +1,5 @@
 /** Complex numbers (`Objects/complexobject.c`). */
-import { arcTangent, cosine, exponential, logarithm, sine, squareRoot } from '../../base';
+import { arcTangent, cosine, exponential, logarithm, sine, squareRoot } from '../../lib/base';
 import { raised, valueError } from './classes';
 import { PyComplex, PyFloat, isInt, type Value } from './values';
 

@@ -1,7 +1,7 @@
 /** Methods of list, tuple, dict, set and generators (`Objects/listobject.c` and its neighbours). */
 import { special } from './attributes';
-import { checkItems, wordTable } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkItems, wordTable } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { instanceOf } from './calling';
 import { collect, itemsOf, resume } from './iteration';
 import { addTo, keyIn, setItem, setOf } from './keys';

@@ -1,5 +1,5 @@
 /** `__get__` and `__set__` of functions and properties, where a program names them or derives from them. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { bind, fromClass } from './attributes';
 import * as T from './classes';
 import { PyClass, PyMethod, type Native, type PyWrapper, type Value } from './values';

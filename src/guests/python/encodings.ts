@@ -1,5 +1,5 @@
 /** Text to bytes and back by the encodings' names (`Objects/unicodeobject.c`, `Lib/encodings`). */
-import { concatBytes, wordTable } from '../../base';
+import { concatBytes, wordTable } from '../../lib/base';
 import { decodeUtf8, encodeUtf8, escaped, latinText } from './bytes-text';
 import { exceptionType, makeException, raised } from './classes';
 import {} from './importing';

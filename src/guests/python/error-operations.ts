@@ -1,6 +1,6 @@
 /** Instructions that raise, catch and clean up: `raise`, `except`, `with`. */
 import { traceObjects } from './trace-objects';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { methodOf } from './attributes';
 import { instanceOf } from './calling';
 import { BASE_EXCEPTION, raised, typeError, typeOf } from './classes';

@@ -1,8 +1,8 @@
 /** `compile`, `eval` and `exec` (`Python/bltinmodule.c`), of texts and of syntax trees. */
 import { special } from './attributes';
 import { str } from './text';
-import { decodeUtf8 } from '../../base';
-import type { Sys } from '../../kernel';
+import { decodeUtf8 } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { plain, typeError, typeOf } from './classes';
 import type { Code } from './code';
 import { compilePython } from './compiler';

@@ -5,7 +5,7 @@ import { Lexer, PySyntaxError, type Token } from './lexer';
 import type { Argument, Expr, FormatPart, Loop, Parameter, Place } from './tree';
 import { ELLIPSIS } from './values';
 import { tooDeep } from './tree-depth';
-import { Nesting, concatBytes } from '../../base';
+import { Nesting, concatBytes } from '../../lib/base';
 
 export const KEYWORDS: ReadonlySet<string> = new Set(
   (

@@ -4,7 +4,7 @@
  *
  * Knowingly different: objects in a cycle end as early as others; classes of packages are not finalized.
  */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { Frame } from './frame';
 import { printTo } from './output';
 import { tracebackText } from './traceback';

@@ -1,8 +1,8 @@
 /** `format()`, f-strings and `%`: the format language of `Python/formatter_unicode.c`. */
-import { checkText, toRadix } from '../../base';
+import { checkText, toRadix } from '../../lib/base';
 import { characterCount, latinText } from './bytes-text';
 
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { special } from './attributes';
 import { numeric, getItem } from './keys';
 import { floatText, repr, str } from './text';

@@ -1,5 +1,5 @@
 /** Exception groups (`Objects/exceptions.c`), and how `except*` takes them apart. */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 import { natives } from './builtins';
 import {
   BASE_EXCEPTION,

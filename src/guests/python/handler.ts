@@ -1,5 +1,5 @@
 /** What an instruction does: nothing more, work that makes calls, or `DONE` when the run is over. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import type { Frame } from './frame';
 import type { Value } from './values';
 import type { Vm } from './vm';

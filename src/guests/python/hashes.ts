@@ -1,5 +1,5 @@
 /** pip's checks of downloaded files against the hashes of an index or a requirements file. */
-import { toHex } from '../../base';
+import { toHex } from '../../lib/base';
 import { DIGESTS } from '../interpreter/registries';
 import type { Wish } from './requirements';
 import { NotInstallable } from './wheels';

@@ -1,6 +1,6 @@
 /** Finds and runs modules (`Lib/importlib/_bootstrap.py`): built-in, of the library, on `sys.path`. */
 import { type Expr } from './tree';
-import { SysError, sys, type Sys } from '../../kernel';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import type { Code } from './code';
 import { compilePython } from './compiler';
 import { Frame } from './frame';

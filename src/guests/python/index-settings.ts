@@ -1,5 +1,5 @@
 /** The package indexes that pip's options, variables and configuration files name. */
-import { SysError, sys, type Sys } from '../../kernel';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import { registryUrl, withVariables } from '../interpreter/registries';
 import type { IndexOption } from './requirements';
 import { makeFolder } from './sites';

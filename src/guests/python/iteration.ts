@@ -1,8 +1,8 @@
 /** Iterators (`Objects/iterobject.c`, generators of `genobject.c`). */
 import { dataLength } from './heap-size';
-import { checkItems } from '../../base';
+import { checkItems } from '../../lib/base';
 import { same } from './keys';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { special } from './attributes';
 import { OP_NUMBERS } from './code';
 import type { Frame } from './frame';

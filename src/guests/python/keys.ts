@@ -1,5 +1,5 @@
 /** Equality and hashing: what makes two keys of a dict, or members of a set, the same. */
-import { Nesting, checkEntries } from '../../base';
+import { Nesting, checkEntries } from '../../lib/base';
 import { toComplex } from './complex';
 import { bytesOf, plain, raised, typeError, typeOf, BOOL } from './classes';
 import { askNow, idNow } from './asking';

@@ -1,5 +1,5 @@
 /** Built-in names that are written in Python: their module is loaded when a program first uses one. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { importModule } from './importing';
 import type { Value } from './values';
 import type { Vm } from './vm';

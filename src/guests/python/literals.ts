@@ -1,5 +1,5 @@
 /** Values of number and string tokens (`Parser/string_parser.c`), and the cutting of f-strings. */
-import { concatBytes, encodeUtf8, wordTable } from '../../base';
+import { concatBytes, encodeUtf8, wordTable } from '../../lib/base';
 import { codeNamed } from './character-names';
 import { NotSimulated, PyComplex, float, int, type Value } from './values';
 

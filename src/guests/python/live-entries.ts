@@ -1,5 +1,5 @@
 /** The entries of a dict that shows variables or attributes: `vars(x)`, `globals()`, `x.__dict__`. */
-import { CLONE, type CopyValue } from '../../base';
+import { CLONE, type CopyValue } from '../../lib/base';
 import type { Key, Names, Value } from './values';
 
 type Entry = readonly [Value, Value];

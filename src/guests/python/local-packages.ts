@@ -1,6 +1,6 @@
 /** Packages out of files and folders of the machine: `pip install ./lib.whl`, `pip install .`. */
-import { joinPath } from '../../go';
-import { SysError, sys, type Sys } from '../../kernel';
+import { joinPath } from '../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import type { Package } from './packages/catalogue';
 import { NotInstallable, fromSource, fromWheel, modulesOf, readSource } from './wheels';
 

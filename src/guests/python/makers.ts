@@ -1,5 +1,5 @@
 /** What built-in types make when they are called: `int('3')`, `list(x)`, `type(x)`, `super()`. */
-import { checkBuffer, fromRadix } from '../../base';
+import { checkBuffer, fromRadix } from '../../lib/base';
 import { defineDescriptors } from './descriptors';
 import { traceOf } from './trace-objects';
 import { superParts } from './builtins';
@@ -8,7 +8,7 @@ import { latinText } from './bytes-text';
 import { decodeText, encodeText } from './encodings';
 import { MAKERS, classBy, typeNew } from './calling';
 import { metaOf } from './class-making';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { special } from './attributes';
 import { toFloat, wholeOf } from './arithmetic';
 import { complexFrom, toComplex } from './complex';

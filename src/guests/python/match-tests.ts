@@ -1,5 +1,5 @@
 /** Built-in functions that patterns of `match` ask; their names cannot be written in Python. */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 import { findAttribute, getAttribute, isWork } from './attributes';
 import { isInstance, natives } from './builtins';
 import { plain, typeError } from './classes';

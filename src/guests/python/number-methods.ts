@@ -1,5 +1,5 @@
 /** Methods of int, float and complex (`Objects/longobject.c`, `floatobject.c`). */
-import { checkItems, parseBigInt } from '../../base';
+import { checkItems, parseBigInt } from '../../lib/base';
 import {
   COMPLEX,
   FLOAT,
@@ -14,7 +14,7 @@ import {
 } from './classes';
 import { collect } from './iteration';
 import { asIndex } from './text';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { PyComplex, PyFloat, int, tuple, type Keywords, type Native, type Value } from './values';
 
 const big = (v: Value | undefined) => BigInt(plain(v!) as number);

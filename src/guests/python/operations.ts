@@ -1,7 +1,7 @@
 /** What each instruction does. A handler answers nothing, work that makes calls, or `DONE`. */
 import { dataLength, ownBytes } from './heap-size';
-import { checkItems, joinChecked } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkItems, joinChecked } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { negate } from './arithmetic';
 import { deleteAttribute, getAttribute, isWork, setAttribute, special } from './attributes';
 import { invoke } from './calling';

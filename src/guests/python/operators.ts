@@ -1,7 +1,7 @@
 /** Binary operators, comparisons and subscripts (`Objects/abstract.c`). */
 import { concatItems, repeated, repetitionOf, roomOf } from './repetition';
-import { checkBuffer, checkItems, checkText, concatBytes, wordTable } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkBuffer, checkItems, checkText, concatBytes, wordTable } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { arithmetic } from './arithmetic';
 import { special } from './attributes';
 import { latinText } from './bytes-text';

@@ -1,5 +1,5 @@
 /** OSError and its kin from errno (`Objects/exceptions.c`, PEP 3151). */
-import { errnoText, type Errno } from '../../kernel';
+import { errnoText, type Errno } from '../../linux/kernel';
 import { ERRNO_NUMBERS } from '../interpreter/errno-numbers';
 import { exceptionType, makeException } from './classes';
 import type { PyObject, Value } from './values';

@@ -2,7 +2,7 @@
  * The standard streams as CPython buffers them: standard output by lines on a terminal and by 8 KiB
  * elsewhere, at once with `-u` or PYTHONUNBUFFERED; standard error by lines.
  */
-import { SysError, sys, type Sys } from '../../kernel';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import type { Vm } from './vm';
 
 interface Streams {

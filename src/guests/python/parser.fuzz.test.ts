@@ -1,6 +1,6 @@
 /** Whatever a learner types, the compiler makes code of it or says a syntax error. */
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../base';
+import { RandomStream } from '../../lib/base';
 import { compilePython } from './compiler';
 import { PySyntaxError } from './lexer';
 import { parsePython } from './parser';

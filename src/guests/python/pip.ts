@@ -3,8 +3,8 @@
  * are pip's; what an installation writes are files of ours, so a package's layer is smaller than the
  * real one's.
  */
-import { compareText } from '../../go';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { compareText } from '../../lib/go-compat';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { configure, indexesOf } from './index-settings';
 import { PACKAGES, canonical, type Package } from './packages/catalogue';
 import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/index-of';

@@ -1,5 +1,5 @@
 /** The prompt of `python3` on a terminal: reads an entry, runs it, goes on. */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../linux/kernel';
 import { readLine } from './builtins';
 import { compilePython } from './compiler';
 import { Frame } from './frame';

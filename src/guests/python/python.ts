@@ -6,7 +6,7 @@
 import { finalize } from './finalizers';
 import { plain } from './classes';
 import { traceObjects } from './trace-objects';
-import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../base';
+import { decodeUtf8, encodeUtf8, EndlessMatch } from '../../lib/base';
 import {
   SysError,
   onDeepStack,
@@ -14,7 +14,7 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import './special-methods';
 import './string-methods';
 import { asyncNames } from './async-names';

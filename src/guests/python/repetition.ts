@@ -1,5 +1,5 @@
 /** Repetition and concatenation of sequences, within the size limits. */
-import { checkBuffer, checkItems, checkText, repeatStart } from '../../base';
+import { checkBuffer, checkItems, checkText, repeatStart } from '../../lib/base';
 import { ownBytes } from './heap-size';
 import { asIndex } from './text';
 import { PyByteArray, PyList, PyTuple, type Value } from './values';

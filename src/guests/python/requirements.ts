@@ -1,6 +1,6 @@
 /** What pip is asked to install: on its command line, in files of requirements, in a project's own file. */
-import { joinPath } from '../../go';
-import { SysError, sys, type Sys } from '../../kernel';
+import { joinPath } from '../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import { archivePackage, projectPackage } from './local-packages';
 import { markerHolds } from './markers';
 import type { Package } from './packages/catalogue';

@@ -2,7 +2,7 @@
  * What built-in functions say to arguments that they cannot take, in CPython's words (`Python/getargs.c`,
  * `Objects/call.c`). A function looks at nothing itself that its line here has asked for.
  */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 import type { Value } from './values';
 
 /**

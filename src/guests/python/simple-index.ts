@@ -6,8 +6,8 @@
  * a page only with `-vv`.
  */
 import { reasonPhrase, type FetchedFile } from '../../api';
-import { decodeGoJson, recordOf } from '../../base';
-import { sys, type Sys } from '../../kernel';
+import { decodeGoJson, recordOf } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
 import { DIGESTS, NO_LOGIN, bytesIn, fetchOutside, textIn } from '../interpreter/registries';
 import { checkHashes, requireHashes } from './hashes';
 import type { Indexes } from './index-settings';

@@ -1,5 +1,5 @@
 /** A stable sort that may ask Python code: merge sort, as few questions as timsort about. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { truth } from './iteration';
 import { compare, quickCompare } from './operators';
 import type { Value } from './values';

@@ -4,8 +4,8 @@
  */
 import { usualDir } from './builtins';
 import { OWN_HASH } from './keys';
-import { wordTable } from '../../base';
-import type { Sys } from '../../kernel';
+import { wordTable } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import {
   SPECIAL_METHODS,
   findAttribute,

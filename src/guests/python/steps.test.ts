@@ -1,6 +1,6 @@
 /** Programs can be stopped and copied anywhere, however their code is run, and take the time that they should. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../kernel/harness';
+import { Bench } from '../../linux/kernel/harness';
 import { python } from './python';
 
 function start(code: string): Bench {

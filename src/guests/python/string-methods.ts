@@ -8,10 +8,10 @@ import {
   countIn,
   joinChecked,
   wordTable,
-} from '../../base';
+} from '../../lib/base';
 import { hexOf, latinText } from './bytes-text';
 import { decodeText, encodeText } from './encodings';
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { getAttribute, isWork } from './attributes';
 import { formatText } from './format';
 import { collect, isRaised } from './iteration';

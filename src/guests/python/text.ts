@@ -1,7 +1,7 @@
 /** Texts of values: `repr`, `str`, and how CPython writes numbers and quotes (`Objects/*object.c`). */
 import { HUGE_LENGTH, checkHugeArgument } from '../interpreter/heap';
-import { TextParts } from '../../base';
-import type { Sys } from '../../kernel';
+import { TextParts } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { special } from './attributes';
 import { escaped, latinText } from './bytes-text';
 import { askNow } from './asking';

@@ -3,7 +3,14 @@
  * own, and they take turns at the end of a slice and wherever one would wait. While there are several,
  * nothing is checkpointed: a clone repeats them from the last checkpoint on.
  */
-import { SysError, onDeepStack, sys, type PollEntry, type Sys, type Syscall } from '../../kernel';
+import {
+  SysError,
+  onDeepStack,
+  sys,
+  type PollEntry,
+  type Sys,
+  type Syscall,
+} from '../../linux/kernel';
 import type { Frame } from './frame';
 import type { Value } from './values';
 import type { Vm } from './vm';

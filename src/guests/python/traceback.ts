@@ -6,7 +6,7 @@
  * several apart by ` ;; `, or `#@ -` for none. The name, and the code, are its own where not said. A file that
  * begins with `#@ -` shows no others.
  */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { caretsUnder, placeIn } from './carets';
 import { placeInLibrary } from './library-names';
 import { SOURCE_MODULES, readIfThere } from './importing';

@@ -1,5 +1,5 @@
 /** How deep a program's text may nest: the compiler goes down into it with calls of its own. */
-import { refuseDeepTree } from '../../base';
+import { refuseDeepTree } from '../../lib/base';
 import type { Expr, Stmt } from './tree';
 
 /** Nodes within nodes: `a + b + c` hangs on its last sign, and an `elif` on the `if` before it. */

@@ -1,5 +1,5 @@
 /** Nodes of the module ast as our own syntax tree: the way back of modules/syntax.ts, for `compile()`. */
-import { Nesting } from '../../base';
+import { Nesting } from '../../lib/base';
 import { typeError, typeOf } from './classes';
 import { BINARY, COMPARE, UNARY } from './node-names';
 import type { Argument, Expr, FormatPart, Parameter, Place, Stmt } from './tree';

@@ -4,7 +4,7 @@
  *
  * Knowingly different: a lock that they write names the project alone.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { pip } from './pip';
 import { makeEnvironments } from './sites';
 

@@ -5,8 +5,8 @@
  * Differs from CPython: text is indexed by UTF-16 unit, and objects with an `__eq__` of their own hash
  * by identity.
  */
-import { CLONE, boundedInteger, checkBuffer } from '../../base';
-import type { Sys } from '../../kernel';
+import { CLONE, boundedInteger, checkBuffer } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import type { Code } from './code';
 import type { Frame } from './frame';
 import type { Place } from './tree';

@@ -5,7 +5,7 @@
  * makes system calls is a generator that the machine delegates to. Calls from TypeScript back into
  * Python (a key of `sorted`) nest; while they do, nothing is checkpointed.
  */
-import { HUGE_INTEGERS, OverLimit, assert, isIntegerTooLarge } from '../../base';
+import { HUGE_INTEGERS, OverLimit, assert, isIntegerTooLarge } from '../../lib/base';
 import {
   SysError,
   atDepth,
@@ -14,7 +14,7 @@ import {
   sys,
   type Signal,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import { Pace } from '../interpreter/pace';
 import { Frame } from './frame';
 import { dataLength, heapSize } from './heap-size';

@@ -5,8 +5,8 @@
  * written in C is missing.
  */
 import { unzipSync } from 'fflate';
-import { decodeUtf8 } from '../../base';
-import { ArchiveError, plainArchive, readTar } from '../../content';
+import { decodeUtf8 } from '../../lib/base';
+import { ArchiveError, plainArchive, readTar } from '../../docker/content';
 import type { Package } from './packages/catalogue';
 import { markerHolds } from './markers';
 

@@ -1,5 +1,5 @@
 /** `def`, `class` and `module`, and the frames in which files and the bodies of classes run. */
-import { deeper, type Sys } from '../../kernel';
+import { deeper, type Sys } from '../../linux/kernel';
 import { NotSimulated } from './errors';
 import { placed } from './invocation';
 import { Places } from './places';

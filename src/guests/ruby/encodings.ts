@@ -1,5 +1,5 @@
 /** Ruby's texts are of two kinds here: UTF-8, held as characters, and bytes. */
-import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../base';
+import { bytesOfText, decodeUtf8, encodeUtf8, textOfBytes } from '../../lib/base';
 
 interface Encoded {
   text: string;

@@ -1,6 +1,6 @@
 /** Runs Ruby from the tree of its text. Everything yields: a system call, or nothing but a deeper stack. */
-import { checkText } from '../../base';
-import type { Sys } from '../../kernel';
+import { checkText } from '../../lib/base';
+import type { Sys } from '../../linux/kernel';
 import { Definitions } from './definitions';
 import { appended } from './encodings';
 import type { Arguments, Call, Code, Node, Pair } from './syntax/tree';

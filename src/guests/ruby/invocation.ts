@@ -7,7 +7,7 @@ import {
   measureHeap,
   nameSet,
 } from '../interpreter/heap';
-import { deeper, sys, type Sys } from '../../kernel';
+import { deeper, sys, type Sys } from '../../linux/kernel';
 import { refuseIfReal } from './absent';
 import { NotSimulated } from './errors';
 import type { Code, Node, Param } from './syntax/tree';

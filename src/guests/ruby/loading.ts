@@ -1,5 +1,5 @@
 /** Texts become programs: files of the machine, those of the library, and what `eval` is given. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { isReal } from './absent';
 import { BadSyntax } from './errors';
 import type { Interpreter } from './interpreter';

@@ -1,5 +1,5 @@
 /** Variables of all kinds and constants: reading them, assigning to them, and `defined?`. */
-import type { Sys } from '../../kernel';
+import type { Sys } from '../../linux/kernel';
 import { refuseRealConstant } from './absent';
 import { Invocation } from './invocation';
 import type { Call, Node } from './syntax/tree';

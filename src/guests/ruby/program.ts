@@ -2,7 +2,7 @@
  * The programs `ruby`, `irb` and those of gems. What their command lines mean is in library/core/main.rb. Models Ruby 3.1;
  * where later ones word their complaints otherwise, it follows the version of the image.
  */
-import { EndlessMatch } from '../../base';
+import { EndlessMatch } from '../../lib/base';
 import {
   onDeepStack,
   signalByName,
@@ -10,7 +10,7 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../kernel';
+} from '../../linux/kernel';
 import { bytesOf } from './encodings';
 import { NotSimulated } from './errors';
 import { Interpreter } from './interpreter';

@@ -1,5 +1,5 @@
 /** The objects of one Ruby process: its classes, how methods and constants are found, and how it complains. */
-import { checkEntries, checkItems } from '../../base';
+import { checkEntries, checkItems } from '../../lib/base';
 import { NotSimulated } from './errors';
 import {
   Float,

@@ -2,7 +2,7 @@
  * bcrypt (Provos and Mazières, 1999): Blowfish with a costly key schedule. The only hash that a registry
  * takes from `htpasswd`. Libraries for it draw their own chance or wait, which a machine may not.
  */
-import { encodeUtf8, fromBase64, toBase64 } from '../../base';
+import { encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 
 const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const DIGITS = `./${BASE64.slice(0, 62)}`;

@@ -1,6 +1,6 @@
 /** The web server of busybox, which the stand-in nginx uses. */
-import { encodeUtf8, NO_BYTES } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { encodeUtf8, NO_BYTES } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   findFile,
   httpDate,

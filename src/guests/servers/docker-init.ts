@@ -2,8 +2,15 @@
  * docker-init, process 1 of `docker run --init`: tini. Starts the command, hands on the signals that it
  * gets, reaps what is orphaned, and ends as the command did.
  */
-import { errnoText, signalNumber, sys, SysError, type ProcessStart, type Sys } from '../../kernel';
-import type { Signal } from '../../kernel';
+import {
+  errnoText,
+  signalNumber,
+  sys,
+  SysError,
+  type ProcessStart,
+  type Sys,
+} from '../../linux/kernel';
+import type { Signal } from '../../linux/kernel';
 
 const FORWARDED: readonly Signal[] = [
   'HUP',

@@ -1,7 +1,7 @@
 /** What the engine says to a program whose container has its socket mounted. */
 import { HttpReader } from '../../api';
-import { decodeUtf8 } from '../../base';
-import { SysError, sys, type Errno, type Sys } from '../../kernel';
+import { decodeUtf8 } from '../../lib/base';
+import { SysError, sys, type Errno, type Sys } from '../../linux/kernel';
 
 export const DOCKER_SOCKET = '/var/run/docker.sock';
 

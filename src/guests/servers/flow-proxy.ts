@@ -6,8 +6,8 @@
  * than those of `ROUTE` have no effect; the listener tells every proxy of all services each round.
  */
 import type { Service } from '../../api';
-import { concatBytes, decodeGoJson, encodeUtf8 } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { concatBytes, decodeGoJson, encodeUtf8 } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { askDocker } from './docker-socket';
 import {
   catchSignals,

@@ -2,7 +2,7 @@
  * gosu and su-exec, with which the entry scripts of official images give up root: `gosu USER[:GROUP]
  * COMMAND`. The command takes the process's place, so signals reach it.
  */
-import { SysError, sys, type Identity, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type Identity, type ProcessStart, type Sys } from '../../linux/kernel';
 import { which } from './which';
 
 export function* gosu(start: ProcessStart): Sys<number> {

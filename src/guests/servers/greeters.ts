@@ -3,8 +3,8 @@
  * tutum's and, of stefanprodan/podinfo and elasticsearch 2, the first page (and
  * podinfo's health checks).
  */
-import { encodeUtf8 } from '../../base';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { encodeUtf8 } from '../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,
@@ -15,7 +15,7 @@ import {
   type HttpResponse,
   type ServerState,
 } from './http-server';
-import { sha256Hex } from '../../content';
+import { sha256Hex } from '../../docker/content';
 
 interface Greeting {
   readonly kind: 'host' | 'text' | 'pod' | 'page' | 'search';

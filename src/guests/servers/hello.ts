@@ -1,5 +1,5 @@
 /** The program of the hello-world image, and of its stand-in. */
-import { sys, type Sys } from '../../kernel';
+import { sys, type Sys } from '../../linux/kernel';
 
 const TEXT = `
 Hello from Docker!

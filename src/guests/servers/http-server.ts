@@ -3,9 +3,16 @@
  * connections by poll(2), requests parsed as they come, keep-alive, and a checkpoint each turn so that
  * a clone of the machine starts here again.
  */
-import { decodeUtf8, encodeUtf8, concatBytes, DAY_NAMES, MONTH_NAMES, wordTable } from '../../base';
-import { SysError, sys, type Signal, type SocketAddress, type Sys } from '../../kernel';
-import { TlsServer, type ServerTls } from '../../pki';
+import {
+  decodeUtf8,
+  encodeUtf8,
+  concatBytes,
+  DAY_NAMES,
+  MONTH_NAMES,
+  wordTable,
+} from '../../lib/base';
+import { SysError, sys, type Signal, type SocketAddress, type Sys } from '../../linux/kernel';
+import { TlsServer, type ServerTls } from '../../lib/pki';
 
 export interface HttpRequest {
   readonly method: string;

@@ -2,8 +2,8 @@
  * httpbin 0.9.2 behind gunicorn 19.9, as `kennethreitz/httpbin` runs it: what a request was, said back. The
  * page at `/` and what no lesson asks for (images, caches, cookies, encodings) is not simulated.
  */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../base';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,

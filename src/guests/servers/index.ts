@@ -1,5 +1,5 @@
 /** Programs that only images bring: servers, and what their images start them with. */
-import type { Program, ProgramTable } from '../../kernel';
+import type { Program, ProgramTable } from '../../linux/kernel';
 import { BUILDERS } from '../builders';
 import { dockerInit } from './docker-init';
 import {

@@ -1,5 +1,5 @@
 /** The `exec "$@"` with which the entry script of an image ends, and what its shell says if that fails. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { which } from './which';
 
 export interface LastLine {

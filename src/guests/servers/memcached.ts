@@ -1,5 +1,5 @@
 /** memcached: its text protocol, whole but for cas and the meta commands. It forgets all when it ends. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { catchSignals } from './http-server';
 import { converse, type Client, type SocketServer, type Turn } from './socket-server';
 

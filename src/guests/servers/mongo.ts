@@ -1,5 +1,5 @@
 /** mongod and its entry script: the server starts, logs, listens and ends as the real one. */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { fileEnv } from './file-env';
 import { findUser } from './gosu';
 import { catchSignals } from './http-server';

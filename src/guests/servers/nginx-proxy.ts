@@ -4,9 +4,9 @@
  *
  * Not simulated: certificates, VIRTUAL_PATH, VIRTUAL_PROTO.
  */
-import { decodeGoJson } from '../../base';
+import { decodeGoJson } from '../../lib/base';
 import type { ContainerSummary } from '../../api';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { askDocker } from './docker-socket';
 import { catchSignals } from './http-server';
 

@@ -4,9 +4,9 @@
  *
  * Knowingly different: settings are cut down to the lines that people change; the texts are our own.
  */
-import { wordTable } from '../../base';
-import { initScript, zoneFiles } from '../../content';
-import { welcomePage } from '../../hub';
+import { wordTable } from '../../lib/base';
+import { initScript, zoneFiles } from '../../docker/content';
+import { welcomePage } from '../../docker/hub';
 
 export type Manager = 'apk' | 'apt' | 'yum';
 

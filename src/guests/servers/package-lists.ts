@@ -3,8 +3,8 @@
  *
  * Knowingly different: of Alpine's packages only the names; of Debian's 12 those that people install.
  */
-import { debianPackages, dpkgEntry, type DebianPackage } from '../../content';
-import { SysError, sys, type Sys } from '../../kernel';
+import { debianPackages, dpkgEntry, type DebianPackage } from '../../docker/content';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import { isKnownPackage, knownPackages } from './package-names';
 
 const say = (text: string) => sys.write(1, `${text}\n`);

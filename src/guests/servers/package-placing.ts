@@ -2,7 +2,7 @@
  * Puts packages onto the disk and takes them off again. As with dpkg, each has a list of its programs; settings
  * stay when it goes.
  */
-import { SysError, sys, type Sys } from '../../kernel';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 import { makeFolder } from '../builders/stand-in';
 import { placeApache } from './apache/package-files';
 import { filesOfPackage, pathOfProgram, type Files, type Manager } from './package-files';

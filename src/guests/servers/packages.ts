@@ -5,7 +5,7 @@
  *
  * Knowingly different: versions and sizes are not told, few dependencies come along, and libraries bring no files.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { makeFolder } from '../builders/stand-in';
 import { onDemand } from '../on-demand';
 import { apkAdded, apkRemoved, aptAdded, aptRemoved, askApk, askApt } from './package-lists';

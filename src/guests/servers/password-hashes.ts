@@ -1,6 +1,6 @@
 /** Passwords as `htpasswd` and `openssl passwd` write them into a file for a web server. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
-import { concatBytes, encodeUtf8, toBase64 } from '../../base';
+import { concatBytes, encodeUtf8, toBase64 } from '../../lib/base';
 import { bcrypt } from './bcrypt';
 
 const DIGITS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz';

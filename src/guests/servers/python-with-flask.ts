@@ -3,7 +3,7 @@
  *
  * Knowingly different: the packages are laid out when it first runs, not in a layer of the image.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { python } from '../python';
 import { PACKAGES, canonical } from '../python/packages/catalogue';
 import { python2 } from './python2';

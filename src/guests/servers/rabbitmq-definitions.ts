@@ -1,6 +1,6 @@
 /** Users, virtual hosts and lists of `rabbitmqctl`. Nothing can be sent here, so no queue is ever made. */
-import { decodeGoJson } from '../../base';
-import { SysError, sys, type Sys } from '../../kernel';
+import { decodeGoJson } from '../../lib/base';
+import { SysError, sys, type Sys } from '../../linux/kernel';
 
 interface Definitions {
   readonly users: Readonly<Record<string, readonly string[]>>;

@@ -2,7 +2,7 @@
  * rabbitmq-server, its entry script and its tools: the server starts, logs, listens and ends as the real
  * one. Its protocol is not simulated: who speaks it is hung up on, and the log says why.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { findUser } from './gosu';
 import { catchSignals, serve, type ServerState } from './http-server';
 import { manage } from './rabbitmq-definitions';

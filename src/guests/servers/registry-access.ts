@@ -1,7 +1,7 @@
 /** Who may talk to a registry: its certificate (`registry/registry.go`) and its users (`registry/auth/htpasswd`). */
-import { decodeUtf8, encodeUtf8, fromBase64 } from '../../base';
-import { SysError, sys, type Sys } from '../../kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../pki';
+import { decodeUtf8, encodeUtf8, fromBase64 } from '../../lib/base';
+import { SysError, sys, type Sys } from '../../linux/kernel';
+import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../lib/pki';
 import { bcrypt } from './bcrypt';
 import type { HttpRequest, Memory } from './http-server';
 import type { RegistryAnswer } from './registry-routes';

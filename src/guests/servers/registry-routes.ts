@@ -2,9 +2,9 @@
  * The registry HTTP API v2 as distribution 2.8 answers it: base, catalogue, tags, manifests, blobs and
  * uploads, with its error codes. Not modelled: redirects, ranges.
  */
-import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../base';
-import { sys, type Sys } from '../../kernel';
-import { digestOf } from '../../content';
+import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf, wordTable } from '../../lib/base';
+import { sys, type Sys } from '../../linux/kernel';
+import { digestOf } from '../../docker/content';
 import type { HttpRequest } from './http-server';
 import { SCHEMA1, oldManifest } from './registry-schema1';
 import {

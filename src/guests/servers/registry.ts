@@ -3,9 +3,9 @@
  * network, its data in its volume, its log. Not modelled: tokens, certificates of clients, other storage
  * than files, notifications, being a mirror of the Hub; those answer that they are not simulated.
  */
-import { decodeUtf8, encodeUtf8 } from '../../base';
-import { PLAIN_HTTP_ANSWER } from '../../pki';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { PLAIN_HTTP_ANSWER } from '../../lib/pki';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,

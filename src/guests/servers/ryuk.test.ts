@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { InlineCluster } from '../../host/inline';
 
 test('what a test left behind goes when its connection has been gone for a while', () => {

@@ -2,8 +2,8 @@
  * testcontainers/ryuk: tests tell it by which labels their containers are known; when the last of them has hung up
  * for ten seconds, all that carries those labels is removed. Speaks as 0.8 does, whichever release was asked for.
  */
-import { decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { askDocker } from './docker-socket';
 import { catchSignals } from './http-server';
 

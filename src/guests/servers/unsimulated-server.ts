@@ -3,8 +3,8 @@
  * runs, so that it can be scheduled, updated and looked at like the real one; its log says what it is, and
  * whoever asks it anything is told too (501). Its executable file names the server and its ports.
  */
-import { decodeUtf8, encodeUtf8 } from '../../base';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,

@@ -1,7 +1,7 @@
 /** One request to a server behind a web server, and its answer; both nginx and httpd proxy with it. */
 import { HttpReader, parseHead } from '../../api';
-import { concatBytes, encodeUtf8, decodeUtf8, NO_BYTES } from '../../base';
-import { SysError, sys, type Errno, type Sys } from '../../kernel';
+import { concatBytes, encodeUtf8, decodeUtf8, NO_BYTES } from '../../lib/base';
+import { SysError, sys, type Errno, type Sys } from '../../linux/kernel';
 import { readFastcgi } from './nginx/fastcgi';
 import { secureUpstream } from './nginx/secure-upstream';
 import type { Peer, Proxy } from './nginx/settings';

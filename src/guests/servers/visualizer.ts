@@ -5,8 +5,8 @@
  * Knowingly different: the page is drawn here, not by a script in the browser.
  */
 import type { Node, Service, Task } from '../../api';
-import { decodeGoJson, encodeUtf8, recordOf } from '../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../kernel';
+import { decodeGoJson, encodeUtf8, recordOf } from '../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { node } from '../javascript';
 import { DOCKER_SOCKET, askDocker } from './docker-socket';
 import {

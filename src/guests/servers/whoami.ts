@@ -1,6 +1,6 @@
 /** traefik/whoami: says who answers, over which addresses, and what was asked. */
-import { encodeUtf8 } from '../../base';
-import { sys, type ProcessStart, type Sys } from '../../kernel';
+import { encodeUtf8 } from '../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import {
   catchSignals,
   httpDate,

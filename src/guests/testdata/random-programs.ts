@@ -2,8 +2,8 @@
  * Programs at random: pieces of valid ones, torn and put together again, and built-in functions called with
  * anything. Whatever comes of them, no fault of ours may.
  */
-import { RandomStream, takeFaults, type ContainedFault } from '../../base';
-import { Bench } from '../../kernel/harness';
+import { RandomStream, takeFaults, type ContainedFault } from '../../lib/base';
+import { Bench } from '../../linux/kernel/harness';
 import { node } from '../javascript';
 import { python } from '../python';
 

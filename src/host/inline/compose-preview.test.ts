@@ -1,7 +1,7 @@
 /** What the page learns of a Compose project: what `up` would change, in which line, and why a container was made anew. */
 import { describe, expect, it } from 'vitest';
 import { jsonRequest, type ProjectXray, type ProjectsXray, type SettingChange } from '../../api';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8 } from '../../lib/base';
 import { InlineCluster } from '.';
 
 const SECOND = 1_000_000;

@@ -1,6 +1,6 @@
 /** Folders in folders, as deep as a program can make them: the host's stack is no limit of the simulated engine. */
 import { expect, test } from 'vitest';
-import { takeFaults } from '../../base';
+import { takeFaults } from '../../lib/base';
 import { InlineCluster } from './inline-cluster';
 
 const DIG = `import os

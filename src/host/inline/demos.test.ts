@@ -1,8 +1,8 @@
 /** Every ready-made failure, played in a fresh room: it reaches what it announces. */
 import { describe, expect, it } from 'vitest';
 import type { RaftScreen } from '../../api';
-import { sample } from '../../headless/suite/sample';
-import { DEMONSTRATIONS } from '../../sim';
+import { sample } from '../../testing/sample';
+import { DEMONSTRATIONS } from '../../sim/loop';
 import { forgetJudged, judge } from '../../ui/state/promises';
 import { InlineCluster } from '.';
 
@@ -83,7 +83,7 @@ function play(name: string, cluster = freshRoom()) {
 
 describe('demonstrations', () => {
   const names = DEMONSTRATIONS.map(({ name }) => name);
-  const played = sample('failure demos', names, { oneIn: 9, pathOf: () => 'src/sim/demos' });
+  const played = sample('failure demos', names, { oneIn: 9, pathOf: () => 'src/sim/loop/demos' });
   it.each(played)('%s', (name) => {
     const { text, state, witnessed, broken, last } = play(name);
     expect(state, text).toBe('done');

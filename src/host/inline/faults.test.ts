@@ -1,10 +1,10 @@
 /** Faults planted in our own code: what they end, and what goes on. */
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ApiCall } from '../../api';
-import { SECOND_US, takeFaults } from '../../base';
-import { Engine } from '../../engine';
-import { Kernel, sys, type TerminalOptions } from '../../kernel';
-import { programs } from '../../node/programs';
+import { SECOND_US, takeFaults } from '../../lib/base';
+import { Engine } from '../../docker/engine';
+import { Kernel, sys, type TerminalOptions } from '../../linux/kernel';
+import { programs } from '../../sim/node/programs';
 import { InlineCluster } from './inline-cluster';
 
 const PLANTED = 'planted';

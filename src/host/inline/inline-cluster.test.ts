@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createToyMachine } from '../../sim/testdata/toy-machine';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
 import { InlineCluster } from '.';
 
 function start(seed = 1): InlineCluster {

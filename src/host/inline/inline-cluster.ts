@@ -3,11 +3,11 @@
  * runners, the fuzzer and the bench say how far time goes, type into terminals, run command lines and
  * look at screens. The page uses a paced host instead; both stand on the same kernel.
  */
-import { assert, encodeUtf8 } from '../../base';
+import { assert, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';
-import { createMachine as createRealMachine } from '../../node';
-import { DEFAULT_SCENARIO, LocalCluster, type Computer } from '../../sim';
-import type { Flight, SavedRun, Scenario } from '../../sim';
+import { createMachine as createRealMachine } from '../../sim/node';
+import { DEFAULT_SCENARIO, LocalCluster, type Computer } from '../../sim/loop';
+import type { Flight, SavedRun, Scenario } from '../../sim/loop';
 import type { ApiExchange, ApiHandlers, XrayEvent } from '../cluster-host';
 import { ApiCollector, type CollectedResponse } from '../api-collector';
 import { computeHere } from '../node/beside';

@@ -1,6 +1,6 @@
 /** Layers whose digests the host makes: they must be those of the archives that `docker save` writes. */
 import { expect, test } from 'vitest';
-import { RELEASES, versionNamed } from '../../releases';
+import { RELEASES, versionNamed } from '../../api/versions';
 import { InlineCluster } from './inline-cluster';
 
 const DOCKERFILE = [

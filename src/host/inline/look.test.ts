@@ -1,7 +1,7 @@
 /** Reads of a machine leave no trace, and tell what the kernel knows of a container. */
 import { expect, test } from 'vitest';
 import { jsonRequest, type ContainerXray } from '../../api';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8 } from '../../lib/base';
 import { InlineCluster } from '.';
 
 function clusterWithContainer(): InlineCluster {

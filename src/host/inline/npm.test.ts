@@ -1,8 +1,8 @@
 /** What simulated npm installs: real packages, where npm would put them. */
 import { beforeAll, expect, test } from 'vitest';
 import type { PacksJob } from '../../api';
-import { SECOND_US } from '../../base';
-import { parseRun, serialiseRun } from '../../sim';
+import { SECOND_US } from '../../lib/base';
+import { parseRun, serialiseRun } from '../../sim/loop';
 import { computeHere } from '../node/beside';
 import { InlineCluster } from './inline-cluster';
 

@@ -2,8 +2,8 @@
  * What a hand-driven cluster has open: programs, terminals and API exchanges, each with what came out of
  * it so far.
  */
-import { deepClone } from '../../base';
-import type { Exported } from '../../sim';
+import { deepClone } from '../../lib/base';
+import type { Exported } from '../../sim/loop';
 import type { ApiHandlers, XrayEvent } from '../cluster-host';
 
 /** A command line that ran, or runs, on a node. Times are virtual microseconds. */

@@ -1,7 +1,7 @@
 /** Programs of learners: Python and Node's JavaScript, served over the simulated network, and stopped. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { InlineCluster } from './inline-cluster';
 
 /** Recorded from CPython 3.11; what its errors say is the same in 3.10 for these. */

@@ -1,8 +1,8 @@
 /** What machines on this thread ask of their host, in Node. */
 import { readFileSync } from 'node:fs';
 import type { PacksJob } from '../../api';
-import { hashHere } from '../../node';
-import { provideAll } from '../../node/whole';
+import { hashHere } from '../../sim/node';
+import { provideAll } from '../../sim/node/whole';
 import { packsAnswer } from '../packs';
 import { PAGE } from './page-folder';
 

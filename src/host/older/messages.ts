@@ -2,13 +2,13 @@
  * Messages of older machines to the page, in today's words. Each form that was released has its step and its
  * types here, and nowhere else. What a form has not changed goes by untouched.
  */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../base';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
 import type { DemoLine, LookAnswer, MessageKind, Objection, PlacementXray } from '../../api';
 import type { Flight, LoggedInput, NodeState, TerminalSize, XrayEvent } from '../cluster-host';
 import { sized, sizesOf } from '../known-run';
 import type { Connect, Connection } from '../message-host';
 import type { FromCluster, RawUpdate } from '../messages';
-import { parseRun } from '../../sim';
+import { parseRun } from '../../sim/loop';
 import { hopStep } from './hops';
 import { withPrintedEdits } from './printed-edit';
 

@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { keepPlaces, nameOf } from '../../headless/build/keep-places';
+import { keepPlaces, nameOf } from '../../scripts/build/keep-places';
 import { installWorkers } from '../node/worker-threads';
 
 const ROOT = join(import.meta.dirname, '../../..');

@@ -1,5 +1,5 @@
 /** The settings at the top of a lab, between two lines `---`. None of them has to be there. */
-import { versionNamed } from '../../releases';
+import { versionNamed } from '../../api/versions';
 import type { LabSettings } from '../lab';
 import { nearest } from './near';
 import type { Problems } from './problems';

@@ -1,5 +1,5 @@
 /** Keys by their names (`^C`, `Tab`, `"some text"`), as the bytes that a terminal sends. */
-import { wordTable } from '../../base';
+import { wordTable } from '../../lib/base';
 
 const NAMED: Readonly<Record<string, string>> = wordTable({
   Enter: '\r',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../base';
+import { RandomStream } from '../../lib/base';
 import { readCollection } from '../collection';
 import { markdownHtml } from './markdown-html';
 import { parseLab, readLab } from './read-lab';

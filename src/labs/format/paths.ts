@@ -1,5 +1,5 @@
 /** Paths as labs write them: without a first slash they are below the home, where terminals begin. */
-import { cleanPath } from '../../go';
+import { cleanPath } from '../../lib/go-compat';
 
 const HOME = '/root';
 

@@ -1,5 +1,5 @@
 /** Follows the `cd` of a lesson, so that a file which it names lies where its reader stands. */
-import { cleanPath } from '../../go';
+import { cleanPath } from '../../lib/go-compat';
 import { absolute } from '../format/paths';
 
 /** Nobody goes that deep, and every file's path would grow with it. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../base';
+import { RandomStream } from '../../lib/base';
 import { readLab } from '../format/read-lab';
 import { needsScript } from '../needs';
 import { importLab } from '.';

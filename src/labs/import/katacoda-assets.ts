@@ -1,5 +1,5 @@
 /** The files that a scenario's `index.json` has put on its machines: single ones, folders, patterns. */
-import { matchPath } from '../../go';
+import { matchPath } from '../../lib/go-compat';
 import { absolute, plainPath } from '../format/paths';
 import type { Asset } from './katacoda-index';
 import type { LabText } from './lab-text';

@@ -3,7 +3,7 @@
  * whose terminal is in front, as `docker load` does it. The engine judges the archive, not the page.
  */
 import { create } from 'zustand';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8 } from '../../lib/base';
 import { expectBytes } from '../share/way-back';
 import { MESSAGE_FILE_MB } from '../../host';
 import { currentMode, host } from '../state/cluster';

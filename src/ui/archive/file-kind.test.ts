@@ -1,7 +1,7 @@
 import { gzipSync, strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { bzip2, xz } from '../../base';
-import { writeTar } from '../../go';
+import { bzip2, xz } from '../../lib/base';
+import { writeTar } from '../../lib/go-compat';
 import { packedLabs } from '../workshop/packed-labs';
 import { kindOf } from './file-kind';
 

@@ -1,7 +1,7 @@
 /** Detection of what a single dropped file is. Names say little: `.tgz` may be an image or an npm package. */
-import { decodeUtf8, toHex } from '../../base';
-import { plainArchive } from '../../content';
-import { isTar, readTar } from '../../go';
+import { decodeUtf8, toHex } from '../../lib/base';
+import { plainArchive } from '../../docker/content';
+import { isTar, readTar } from '../../lib/go-compat';
 import { looksLikeProgress } from '../map/progress-file';
 import { looksLikeRun } from '../share/read-run';
 import { readTextFile } from '../share/text-file';

@@ -1,6 +1,6 @@
 /** What a Dockerfile on a machine will not do in the simulator, asked before anybody builds it. */
 import { jsonRequest, type BuildLimit } from '../../api';
-import { decodeUtf8 } from '../../base';
+import { decodeUtf8 } from '../../lib/base';
 import { host } from '../state/cluster';
 
 export const isDockerfile = (path: string): boolean =>

@@ -1,6 +1,6 @@
 /** Reads and writes files on a machine's own disk. */
 import { jsonRequest, type FolderEntry } from '../../api';
-import { decodeUtf8, encodeUtf8 } from '../../base';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { host } from '../state/cluster';
 
 export interface FileText {

@@ -1,7 +1,7 @@
 /**
  * `embed.js`: the element `<drydock-cluster>` for other people's pages. It opens Drydock's page in a frame once it
  * comes near the screen, and talks to it over a port that only the two of them have. Built to stand alone, as a
- * plain script (`headless/build/embed-script.ts`).
+ * plain script (`scripts/build/embed-script.ts`).
  */
 import type * as limits from '../share/size-limits';
 import { followTheme, themeAround } from './host-theme';

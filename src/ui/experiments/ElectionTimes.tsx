@@ -3,7 +3,7 @@
  * leader, by how much its election timeouts differ.
  */
 import { useState } from 'react';
-import { GIVEN_UP_MS, SPREADS } from '../../experiments';
+import { GIVEN_UP_MS, SPREADS } from '../../sim/experiments';
 import { useExperiment } from './use-experiment';
 
 const TRIALS = 150;

@@ -1,7 +1,7 @@
 /** Runs an experiment in its worker, which is made when the first one is asked for. */
 import { wrap, type Remote } from 'comlink';
 import { useEffect, useState } from 'react';
-import type { Laboratory } from '../../experiments';
+import type { Laboratory } from '../../sim/experiments';
 
 let remote: Remote<Laboratory> | undefined;
 

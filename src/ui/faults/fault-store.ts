@@ -3,7 +3,7 @@
  * one machine or one view, and the rest went on. Going back in time does not take them back.
  */
 import { create } from 'zustand';
-import { faultMessage, type FaultRecord } from '../../base';
+import { faultMessage, type FaultRecord } from '../../lib/base';
 import type { XrayEvent } from '../../host';
 
 export interface SeenFault extends Omit<FaultRecord, 'kind'> {

@@ -1,5 +1,5 @@
 /** Does a line of a lab's solution in the page, as a person would: in the machines' own terminals. */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { fileOf, type SolutionLine } from '../../labs';
 import { useCluster } from '../state/cluster-store';
 import { usePage } from '../state/page-store';

@@ -2,7 +2,7 @@
  * What a lab does to the machines before the learner begins: files, commands at full speed, faults at their
  * times. On real machines it asks first.
  */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { scriptCommand, type LabAct } from '../../labs';
 import { host, hostStarted, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';

@@ -1,5 +1,5 @@
 /** Types a command of the lab into its node's terminal, as if by hand. */
-import { encodeUtf8 } from '../../base';
+import { encodeUtf8 } from '../../lib/base';
 import type { LabCommand, LabFile, LabShell } from '../../labs';
 import { host } from '../state/cluster';
 import { useCommands } from '../state/command-store';

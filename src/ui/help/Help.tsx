@@ -28,7 +28,7 @@ const CHANNELS = [
   ['own', 'what your last command caused'],
 ] as const;
 
-/** Beside the page; a page in one file holds it (headless/build/single.ts). */
+/** Beside the page; a page in one file holds it (scripts/build/single.ts). */
 function addressOfNotices(): string {
   const held = document.getElementById('notices')?.textContent;
   if (!held) return './notices.txt';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
-import { fc } from '../../headless/properties';
+import { fc } from '../../testing/properties';
 import { readRecords } from '../guide/lab-records';
 import { exportProgress, importProgress } from './progress-file';
 

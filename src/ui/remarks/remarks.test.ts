@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { commandsOf, type Command, type Group } from '../../cli';
+import { commandsOf, type Command, type Group } from '../../docker/cli';
 import { InlineCluster } from '../../host/inline';
-import { hubNamed, isHubRepository } from '../../hub';
-import { RELEASES } from '../../releases';
+import { hubNamed, isHubRepository } from '../../docker/hub';
+import { RELEASES } from '../../api/versions';
 import { DOCKER_WORDS } from './docker-words';
 import { WELL_KNOWN } from './names';
 import { remarkOn } from './remarks';

@@ -3,7 +3,7 @@
  * reference stands in their place.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { toHex } from '../../base';
+import { toHex } from '../../lib/base';
 
 const LARGE = 4096;
 

@@ -1,6 +1,6 @@
 /**
  * A run as the browser keeps it. The inputs lie beside it in pieces, as they came; their form is that of a saved
- * run (sim/saved-run.ts), so they open in every later release as links do.
+ * run (sim/loop/saved-run.ts), so they open in every later release as links do.
  */
 import type { RunPart, Speed } from '../../host';
 

@@ -2,7 +2,7 @@
  * A page that is left does not wait for the database. What was still on its way there is put into the browser's small
  * storage, which answers at once, and the next page brings it to the shelf.
  */
-import { fromJson, toJson } from '../../base';
+import { fromJson, toJson } from '../../lib/base';
 import type { Shelf, WholeRun } from './shelf';
 
 const UNWRITTEN = 'drydock.unwritten';

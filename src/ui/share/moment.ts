@@ -1,5 +1,5 @@
 /** A moment of a run as it is passed on: a stretch of its time, the view that shows it, and a caption. */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 
 export interface SharedMoment {
   /** Virtual microseconds. */

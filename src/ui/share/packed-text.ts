@@ -1,6 +1,6 @@
 /** Texts packed small, with letters that an address may have. */
 import { FlateErrorCode, Inflate, deflateSync, strFromU8, strToU8, type FlateError } from 'fflate';
-import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../base';
+import { TooLarge, concatBytes, fromBase64, toBase64 } from '../../lib/base';
 import { JSON_MAX_BYTES, RUN_TOO_LARGE } from './size-limits';
 
 const PIECE = 4096;

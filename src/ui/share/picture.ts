@@ -2,7 +2,7 @@
  * Pictures of a part of the page, drawn by the browser itself: a copy of its elements with the page's style sheets,
  * as an SVG image. That asks for no permission and no secure address, as a capture of the screen would.
  */
-import { toBase64 } from '../../base';
+import { toBase64 } from '../../lib/base';
 
 /** An image has no time of its own: what moves would stand at its beginning. */
 const STILL = '*, ::before, ::after { animation: none !important; transition: none !important }';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseRun } from '../../sim';
+import { parseRun } from '../../sim/loop';
 import { readRun } from './read-run';
 import { addressOf, type SharedRun } from './run-link';
 

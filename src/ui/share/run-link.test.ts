@@ -1,6 +1,6 @@
-import { fc } from '../../headless/properties';
+import { fc } from '../../testing/properties';
 import { expect, test } from 'vitest';
-import { DEFAULT_SCENARIO, parseRun, serialiseRun, type OutsideInput } from '../../sim';
+import { DEFAULT_SCENARIO, parseRun, serialiseRun, type OutsideInput } from '../../sim/loop';
 import { addressOf, runFrom } from './run-link';
 
 const typing = (id: number, data: string): OutsideInput => ({

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { deflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { DEFAULT_SCENARIO, type SavedRun } from '../../sim';
+import { DEFAULT_SCENARIO, type SavedRun } from '../../sim/loop';
 import { linkOf } from '../workshop/lab-files';
 import { packText, unpackText } from './packed-text';
 import { readRun, readRunFile } from './read-run';

@@ -1,6 +1,6 @@
 /** The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`. */
 import { nearest } from '../../labs/markdown';
-import { versionNamed } from '../../releases';
+import { versionNamed } from '../../api/versions';
 import type { LensName } from '../lenses/table';
 
 /** Only the names: the table itself would bring the whole page into the talk's. */

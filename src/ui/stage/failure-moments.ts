@@ -1,5 +1,5 @@
 /** Cuts a ready-made failure that has been played into moments: each begins with a deed, and holds what came of it. */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import type { Demonstration } from '../../host';
 import { linesOf, type Play } from '../state/play';
 import type { CaptionLine, ShowMoment, Span } from './show';

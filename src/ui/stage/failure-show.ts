@@ -2,7 +2,7 @@
  * A ready-made failure on the stage. It is played once behind the curtain, at full speed; a run repeats
  * to the last bit, so the remote then only has to let its time pass, from one deed to the next.
  */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { parseRun, serialiseRun, type Demonstration } from '../../host';
 import { changeRun } from '../runs/go-on';
 import { host, simulated } from '../state/cluster';

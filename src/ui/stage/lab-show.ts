@@ -1,5 +1,5 @@
 /** A lab on the stage: the remote types its solution, and a press back loads the run as it was before. */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { prepareStep, useLab } from '../guide/lab-store';
 import { HURRY, perform, type Until } from '../guide/perform';
 import { openNamedView } from '../guide/Prose';

@@ -1,5 +1,5 @@
 /** What "this moment" is to somebody who shares it: the one on the stage, or the time since their last deed. */
-import { SECOND_US } from '../../base';
+import { SECOND_US } from '../../lib/base';
 import { MAX_CAPTION, MAX_MOMENT_US, type SharedMoment } from '../share/moment';
 import { useCluster } from '../state/cluster-store';
 import { lastChange } from '../state/command-store';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { RandomStream } from '../../base';
+import { RandomStream } from '../../lib/base';
 import { readTalk } from './read-talk';
 
 const TALK = `# Why three

@@ -3,7 +3,7 @@
  * Nothing heavier than the stores may be imported here.
  */
 import { LAB_CATALOGUE, type LabEntry } from '../../labs';
-import { versionNamed } from '../../releases';
+import { versionNamed } from '../../api/versions';
 import type { ClusterHost, SimulatedHost } from '../../host';
 import { createHost, createRealHost, firstNodes, type HostKind } from '../../host/create';
 import { contained } from '../faults/fault-store';

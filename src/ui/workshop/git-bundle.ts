@@ -1,5 +1,5 @@
 /** The files of a git bundle (`git bundle create FILE HEAD`). */
-import { decodeUtf8, readGitBundle, toHex, type GitObject } from '../../base';
+import { decodeUtf8, readGitBundle, toHex, type GitObject } from '../../lib/base';
 
 const NAME_BYTES = 20;
 

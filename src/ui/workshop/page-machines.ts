@@ -1,10 +1,10 @@
 /** Machines of their own for a proof, in workers beside those of the page: they run as fast as they can. */
-import { encodeUtf8 } from '../../base';
+import { encodeUtf8 } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
 import type { Lab } from '../../labs';
 import type { ProofMachines, ProofTerminal } from '../../labs/writing';
-import { versionNamed } from '../../releases';
+import { versionNamed } from '../../api/versions';
 
 interface Line extends ProofTerminal {
   text: string;

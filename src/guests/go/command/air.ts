@@ -2,7 +2,7 @@
  * `air`, which many projects in Go use while they are worked on: builds the program anew when a file changes, as
  * `.air.toml` says, and starts it.
  */
-import type { ProcessStart, Sys } from '../../../kernel';
+import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { isRerun, rerun } from '../../builders/rerun';
 import { optionsOf, out, readIfThere } from '../../builders/stand-in';
 import { releaseOf } from './release';

@@ -1,6 +1,6 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
-import { compareText } from '../../../go';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { compareText } from '../../../lib/go-compat';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, makeFolder, optionsOf, refuse } from '../../builders/stand-in';
 import { binaryOf, isProcessor } from '../binary';
 import { checkPackage, makeProgram, type Build } from '../compile';

@@ -1,5 +1,5 @@
 /** Go's own command (`cmd/go`). */
-import type { ProcessStart, Sys } from '../../../kernel';
+import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { err, out, refuse } from '../../builders/stand-in';
 import { build, run } from './build';
 import { EmbedError } from './embedding';

@@ -1,5 +1,5 @@
 /** `go mod`, `go env` and `go get`. */
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, makeFolder, out, refuse, writeText } from '../../builders/stand-in';
 import { moduleOf, readIfThere } from './project';
 import { isTooNew, noModule, releaseOf } from './release';

@@ -1,6 +1,6 @@
 /** Finds modules, packages and their files as Go's own command does (`cmd/go/internal/modload`). */
-import { compareText } from '../../../go';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { compareText } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { isOfModule, libraryPackage } from '../library-texts';
 import type { PackageText } from '../program';
 import { embedded } from './embedding';

@@ -1,5 +1,5 @@
 /** What the verbs of `go` share. */
-import type { ProcessStart, Sys } from '../../../kernel';
+import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { err } from '../../builders/stand-in';
 import type { Module } from './project';
 

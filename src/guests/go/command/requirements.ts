@@ -1,8 +1,8 @@
 /** `go get` and `go mod tidy`: which modules `go.mod` asks for (`cmd/go/internal/modget`, `modload`). */
-import { encodeUtf8, toBase64 } from '../../../base';
-import { sha256Hex } from '../../../content';
-import { compareText } from '../../../go';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { encodeUtf8, toBase64 } from '../../../lib/base';
+import { sha256Hex } from '../../../docker/content';
+import { compareText } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { err } from '../../builders/stand-in';
 import { isOfModule } from '../library-texts';
 import {

@@ -2,7 +2,7 @@
  * Programs whose packages are not there: modules of others, and parts of the library that are not modelled. What
  * stands for them is put where the real result would lie; of the code only its ports are read.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   builtPorts,
   err,

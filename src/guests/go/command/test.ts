@@ -1,5 +1,5 @@
 /** `go test`: a program of its own for each package that has tests (`cmd/go/internal/test`). */
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, makeFolder, optionsOf, out } from '../../builders/stand-in';
 import type { PackageText } from '../program';
 import { attempt, binaryFor, compiled, targetsOf, VALUED, type Target } from './build';

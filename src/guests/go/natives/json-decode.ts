@@ -1,5 +1,5 @@
 /** `encoding/json`: from text into values. Every place is one in a list, so that methods can be given its address. */
-import { fromBase64, textOfBytes } from '../../../base';
+import { fromBase64, textOfBytes } from '../../../lib/base';
 import { jsonFields, type JsonField } from './json-fields';
 import { hasMethod } from './values';
 import { zeroOf } from '../layout';

@@ -2,8 +2,8 @@
  * `encoding/json`: from values to text. As in `fmt`, methods of the program's own are asked for in a first pass, and
  * their answers put in by a second.
  */
-import { bytesOfText, toBase64 } from '../../../base';
-import { escapeHtml, goJsonString } from '../../../go';
+import { bytesOfText, toBase64 } from '../../../lib/base';
+import { escapeHtml, goJsonString } from '../../../lib/go-compat';
 import { formatFloat } from './floats';
 import { jsonFields } from './json-fields';
 import { hasMethod } from './values';

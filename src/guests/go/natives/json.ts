@@ -1,5 +1,5 @@
 /** Of `encoding/json`: what its Go calls. */
-import { decodeFirstJson, decodeWholeJson, isJsonFailure } from '../../../go';
+import { decodeFirstJson, decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
 import type { Native } from '../native';
 import { Decoder, readNodes } from './json-decode';
 import { Encoder, indented, JsonFlaw } from './json-encode';

@@ -1,5 +1,5 @@
 /** Of `net` and `os/signal`: sockets, names, signals; and of `runtime` who called. */
-import { signalOfNumber, SysError, sys, type Signal, type Sys } from '../../../kernel';
+import { signalOfNumber, SysError, sys, type Signal, type Sys } from '../../../linux/kernel';
 import { toBytes } from '../sources';
 import { typeText } from '../type-text';
 import type { Native } from '../native';

@@ -6,10 +6,10 @@ import {
   textOfBytes,
   writeFloat32,
   writeFloat64,
-} from '../../../base';
+} from '../../../lib/base';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { sha256Hex } from '../../../content';
+import { sha256Hex } from '../../../docker/content';
 import { angle, cos, exp, log, log10, log2, pow, sin, tan } from '../../interpreter/precise';
 import type { Native } from '../native';
 import { compareKeys } from './order';

@@ -1,5 +1,5 @@
 /** Of `os/exec` and of what is left of processes in `os`. */
-import { signalOfNumber, SysError, sys, type Signal } from '../../../kernel';
+import { signalOfNumber, SysError, sys, type Signal } from '../../../linux/kernel';
 import { fromBytes } from '../sources';
 import { itemsOf, type GoSlice } from '../values';
 import type { Native } from '../native';

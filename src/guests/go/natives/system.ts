@@ -1,6 +1,6 @@
 /** Of `os`: files, the environment, the process. */
-import { bytesOfText, textOfBytes } from '../../../base';
-import { errnoText, SysError, sys, type Sys } from '../../../kernel';
+import { bytesOfText, textOfBytes } from '../../../lib/base';
+import { errnoText, SysError, sys, type Sys } from '../../../linux/kernel';
 import type { Native } from '../native';
 import { Exit } from '../exit';
 import { fromBytes, toBytes } from '../sources';

@@ -3,7 +3,7 @@
  * called from here: the library calls them and begins anew with their answers. Differs: `html/template` escapes
  * everything as text of a page, whatever stands around it.
  */
-import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../go';
+import { NO_FIELD, Template, TemplateError, type GoObject } from '../../../lib/go-compat';
 import type { Native } from '../native';
 import { callerOf } from '../call-any';
 import { findMethod, methodOf } from '../dispatch';

@@ -1,6 +1,6 @@
 /** Of `strings`, `strconv` and `unicode`. */
-import { checkReplace, checkText, fromRadix, joinChecked, toRadix } from '../../../base';
-import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../go';
+import { checkReplace, checkText, fromRadix, joinChecked, toRadix } from '../../../lib/base';
+import { goQuote, goQuoteRune, goUnquote, parseFloat64 } from '../../../lib/go-compat';
 import type { Native } from '../native';
 import { formatFloat } from './floats';
 import { fromBytes, toBytes } from '../sources';

@@ -1,7 +1,7 @@
 /** Of `time`: clocks, sleeping, layouts. */
-import { DAYS, MONTHS } from '../../../base';
-import { formatDuration, goQuote, parseDuration } from '../../../go';
-import { sys } from '../../../kernel';
+import { DAYS, MONTHS } from '../../../lib/base';
+import { formatDuration, goQuote, parseDuration } from '../../../lib/go-compat';
+import { sys } from '../../../linux/kernel';
 import type { Native } from '../native';
 import { formatFloat } from './floats';
 import { fromBytes, toBytes } from '../sources';

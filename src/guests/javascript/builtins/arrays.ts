@@ -1,6 +1,6 @@
 /** Array (ECMA-262, 23.1). Methods that take functions are in library/prelude.ts. */
-import { checkItems } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { checkItems } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { relative, textOf, toObject } from '../conversions';
 import { fail, tooDeep } from '../fault';
 import { Frame } from '../frame';

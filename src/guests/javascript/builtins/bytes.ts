@@ -1,6 +1,6 @@
 /** ArrayBuffer, typed arrays (ECMA-262, 23.2 and 25.1), TextEncoder and TextDecoder. */
-import { checkBuffer, checkItems, decodeUtf8, encodeUtf8, repeatStart } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { checkBuffer, checkItems, decodeUtf8, encodeUtf8, repeatStart } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { ELEMENTS, bytesItem, bytesOf, setBytesItem } from '../byte-items';
 import { relative, textOf } from '../conversions';
 import { fail } from '../fault';

@@ -1,6 +1,6 @@
 /** Date (ECMA-262, 21.4) in a machine whose time zone is UTC and whose language is English. */
-import { DAYS, MONTHS, parseDate } from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+import { DAYS, MONTHS, parseDate } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import { numberOf, toPrimitive } from '../conversions';
 import { fail } from '../fault';
 import { install, native, natives, protoFor, type } from '../realm';

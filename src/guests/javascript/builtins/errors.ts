@@ -1,5 +1,5 @@
 /** Error and the errors of the language (ECMA-262, 20.5), with V8's `captureStackTrace`. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { textOf } from '../conversions';
 import { callSites, captureStack, headline } from '../errors';
 import { arrayOf, collect } from '../iteration';

@@ -1,6 +1,6 @@
 /** `eval`, which sees the names around it where it is called by its own; `new Function`; URI functions. */
-import { wordTable } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { textOf } from '../conversions';
 import { compileText } from '../compiler';
 import { fail } from '../fault';

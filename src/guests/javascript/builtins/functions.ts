@@ -1,5 +1,5 @@
 /** What functions have, and Reflect (ECMA-262, 20.2 and 28.1). */
-import { checkItems } from '../../../base';
+import { checkItems } from '../../../lib/base';
 import { construct, invoke, tail } from '../calls';
 import { toKey, typeOf } from '../conversions';
 import { fail } from '../fault';

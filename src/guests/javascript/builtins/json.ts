@@ -1,7 +1,7 @@
 /** JSON (ECMA-262, 25.5). Complaints about a text are V8's own, so they are worded here. */
 import { HUGE_LENGTH, checkHugeArgument } from '../../interpreter/heap';
-import { TextParts } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { TextParts } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { className, numberOf, textOf, toText } from '../conversions';
 import { Fault, fail, tooDeep } from '../fault';
 import { arrayOf } from '../iteration';

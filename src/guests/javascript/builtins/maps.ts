@@ -1,5 +1,5 @@
 /** Map, Set and their weak ones (ECMA-262, 24), the weak ones holding on to what is in them. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { fail } from '../fault';
 import { collect } from '../iteration';
 import { defineHidden, get } from '../properties';

@@ -11,8 +11,8 @@ import {
   squareRoot,
   toRadix,
   wordTable,
-} from '../../../base';
-import type { Sys } from '../../../kernel';
+} from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { toBigInt } from '../bigints';
 import { numberOf, toPrimitive } from '../conversions';
 import { fail } from '../fault';

@@ -1,5 +1,5 @@
 /** Object, Boolean and Proxy (ECMA-262, 20.1, 20.3 and 28.2). */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { ABSENT } from '../absent';
 import { className, textOf, toKey, toObject, toPrimitive, truthy } from '../conversions';
 import { fail } from '../fault';

@@ -1,5 +1,5 @@
 /** Promise, generators and iterators as programs see them (ECMA-262, 27). */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { fail } from '../fault';
 import { request } from '../generators';
 import { OVER, advance, iterResult } from '../iteration';

@@ -1,7 +1,7 @@
 /** RegExp (ECMA-262, 22.2) over the host's own matcher, and the methods of strings that take patterns. */
 import { checkStringLength } from '../operators';
-import { LinearRegExp, checkEntries } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { LinearRegExp, checkEntries } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
 import { textOf } from '../conversions';
 import { fail } from '../fault';

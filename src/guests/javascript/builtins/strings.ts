@@ -1,7 +1,7 @@
 /** String (ECMA-262, 22.1). Text is the host's own; patterns are in regexps.ts. */
 import { checkStringLength, joined } from '../operators';
-import { checkItems, wordTable } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { checkItems, wordTable } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { tail } from '../calls';
 import { numberOf, textOf, toObject, toText } from '../conversions';
 import { fail } from '../fault';

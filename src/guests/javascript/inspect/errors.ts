@@ -1,5 +1,5 @@
 /** Errors as `util.inspect` shows them: their trace, with the class in its first line. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { commonLines, headline, stackOf } from '../errors';
 import { get, ownProperty } from '../properties';
 import { ABSENT } from '../absent';

@@ -1,5 +1,5 @@
 /** `util.format`: the text that `console.log` writes. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { textOf } from '../conversions';
 import { findProperty, get, ownProperty } from '../properties';
 import { ABSENT } from '../absent';

@@ -1,5 +1,5 @@
 /** `util.inspect`: any value as text, as Node 20 shows it. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { tooDeep } from '../fault';
 import { ABSENT } from '../absent';
 import { bytesItem } from '../byte-items';

@@ -1,5 +1,5 @@
 /** How `util.inspect` writes text and where it breaks lines. */
-import { squareRoot, wordTable } from '../../../base';
+import { squareRoot, wordTable } from '../../../lib/base';
 import type { JsObject } from '../values';
 
 export interface InspectOptions {

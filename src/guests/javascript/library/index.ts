@@ -1,5 +1,5 @@
 /** The texts of Node's library, by the names of its modules. Those that begin with a line are its own affair. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import TEXTS from '../texts.json';
 import { KNOWN, SMALL } from './small-modules';
 

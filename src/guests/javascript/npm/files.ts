@@ -1,8 +1,8 @@
 /** Puts the files of packages into `node_modules`. */
 import type { Missing, PacksAnswer, PacksJob } from '../../../api';
-import { decodeUtf8, toBase64 } from '../../../base';
-import { plainArchive, readTar, type ReadEntry } from '../../../content';
-import { sys, type Sys } from '../../../kernel';
+import { decodeUtf8, toBase64 } from '../../../lib/base';
+import { plainArchive, readTar, type ReadEntry } from '../../../docker/content';
+import { sys, type Sys } from '../../../linux/kernel';
 import { DIGESTS, bytesIn, fetchOutside } from '../../interpreter/registries';
 import { NpmError } from '../npm-errors';
 import { programsOf } from '../packages/programs';

@@ -1,7 +1,13 @@
 /** Packages out of files and folders of the machine: `npm install ./lib.tgz`, `file:../lib`. */
-import { decodeUtf8, recordOf, toBase64 } from '../../../base';
-import { ArchiveError, hashHere, plainArchive, readTar, type ReadEntry } from '../../../content';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { decodeUtf8, recordOf, toBase64 } from '../../../lib/base';
+import {
+  ArchiveError,
+  hashHere,
+  plainArchive,
+  readTar,
+  type ReadEntry,
+} from '../../../docker/content';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { jsonComplaint } from '../builtins/json';
 import { NpmError } from '../npm-errors';
 import type { Package } from './registry';

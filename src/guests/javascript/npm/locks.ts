@@ -1,7 +1,7 @@
 /** Lock files: npm's own, the hidden one that tells what is installed, and yarn's. */
-import { decodeGoJson, recordOf } from '../../../base';
-import { compareText } from '../../../go';
-import { sys, type Sys } from '../../../kernel';
+import { decodeGoJson, recordOf } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import { sys, type Sys } from '../../../linux/kernel';
 import { jsonComplaint } from '../builtins/json';
 import type { Project } from '../npm-project';
 import { packageAt, type Package } from './registry';

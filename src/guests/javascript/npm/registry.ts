@@ -1,11 +1,11 @@
 /**
- * What simulated npm can install: packages of real registries, packed by the build as they are (src/headless/packs/npm). Of
+ * What simulated npm can install: packages of real registries, packed by the build as they are (src/scripts/packs/npm). Of
  * another version of one, the nearest that is there stands in. All others are installed by name: their programs
  * and modules say that they are not simulated.
  *
  * Knowingly different: of a package that only a project's own files name, it is taken for granted that it exists.
  */
-import type { ReadEntry } from '../../../content';
+import type { ReadEntry } from '../../../docker/content';
 import NEWEST from '../packages/newest.json';
 import PACKED from '../packages/packed.json';
 import { compareVersions, isRange, isVersion, leastOf, majorOf, satisfies } from './ranges';

@@ -5,8 +5,8 @@
  * Knowingly different: no credentials are sent, and a failed request is not retried.
  */
 import { reasonPhrase, type FetchedFile } from '../../../api';
-import { recordOf, toBase64 } from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+import { recordOf, toBase64 } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import {
   NO_LOGIN,
   fetchOutside,

@@ -2,7 +2,7 @@
  * Where packages come to lie in `node_modules`, as npm's arborist places them: each as far up as no other
  * version of it stands in the way; what the lock places, there.
  */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { satisfies } from './ranges';
 import type { Package } from './registry';
 

@@ -1,5 +1,5 @@
 /** Failed system calls as Node reports them (libuv's words). */
-import { sys, SysError, type Errno, type Sys } from '../../../kernel';
+import { sys, SysError, type Errno, type Sys } from '../../../linux/kernel';
 import { ERRNO_NUMBERS } from '../../interpreter/errno-numbers';
 import { Fault } from '../fault';
 import { placeIn } from '../node-lines';

@@ -1,7 +1,7 @@
 /** Files for Node's library: one function a system call, as `process.binding('fs')` has them. */
-import { decodeUtf8, encodeUtf8, wordTable } from '../../../base';
-import { compareText } from '../../../go';
-import { SysError, sys, type FileStat, type OpenFlags, type Sys } from '../../../kernel';
+import { decodeUtf8, encodeUtf8, wordTable } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import { SysError, sys, type FileStat, type OpenFlags, type Sys } from '../../../linux/kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
 import { arrayOf } from '../iteration';

@@ -1,6 +1,6 @@
 /** What loads modules needs of the machine: texts compiled to functions, and modules with their names. */
 import type { AnyNode, Program } from 'acorn';
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import type { Code } from '../code';
 import { compileText } from '../compiler';
 import { Fault, NotSimulated } from '../fault';

@@ -1,5 +1,5 @@
 /** Sockets and names for Node's library. A connection is waited for: the loop stands still until then. */
-import { SysError, sys, type SocketAddress } from '../../../kernel';
+import { SysError, sys, type SocketAddress } from '../../../linux/kernel';
 import { Fault } from '../fault';
 import { arrayOf } from '../iteration';
 import { natives } from '../realm';

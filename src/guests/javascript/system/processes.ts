@@ -1,5 +1,5 @@
 /** The process, its children, its signals and its timers for Node's library. */
-import { SysError, sys, type FdMap, type Signal, type Sys } from '../../../kernel';
+import { SysError, sys, type FdMap, type Signal, type Sys } from '../../../linux/kernel';
 import { newBytes } from '../builtins/bytes';
 import { Exit, addTimer, keepContext, removeTimer, watchKey } from '../event-loop';
 import { fail } from '../fault';

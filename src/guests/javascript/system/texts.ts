@@ -14,8 +14,8 @@ import {
   toBase64,
   toHex,
   wordTable,
-} from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+} from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault } from '../fault';
 import { format } from '../inspect/format';

@@ -1,6 +1,6 @@
 /** Compression for Node's `zlib`. Its bytes differ from those of the real one, which packs a little tighter. */
 import { Gunzip, Inflate, Unzlib, deflateSync, gzipSync, zlibSync } from 'fflate';
-import { concatBytes } from '../../../base';
+import { concatBytes } from '../../../lib/base';
 import { newBytes, toBytes } from '../builtins/bytes';
 import { Fault, NotSimulated } from '../fault';
 import { natives } from '../realm';

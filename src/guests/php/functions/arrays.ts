@@ -1,6 +1,6 @@
 /** Functions for arrays. */
-import { checkEntries } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { checkEntries } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import {
   arrayOf,

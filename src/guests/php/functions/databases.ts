@@ -1,6 +1,6 @@
 /** What the classes of databases are made of: connections, and what servers answer. */
-import { bytesOfText, textOfBytes } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { bytesOfText, textOfBytes } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { ask, connectTo } from '../../servers/postgres/connection';
 import { open, run } from '../../servers/mysql/connection';
 import { fromBytes, toBytes } from '../texts';

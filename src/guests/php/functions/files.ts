@@ -1,6 +1,6 @@
 /** Files, streams, and pages of other servers. */
-import { bytesOfText, textOfBytes, toRadix } from '../../../base';
-import { sys, SysError, type Sys } from '../../../kernel';
+import { bytesOfText, textOfBytes, toRadix } from '../../../lib/base';
+import { sys, SysError, type Sys } from '../../../linux/kernel';
 import { NotSimulated } from '../errors';
 import { fromBytes, toBytes } from '../texts';
 import {

@@ -1,6 +1,6 @@
 /** `json_encode` and `json_decode`, and texts of `serialize`. */
-import { decodeWholeJson, isJsonFailure } from '../../../go';
-import type { Sys } from '../../../kernel';
+import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
+import type { Sys } from '../../../linux/kernel';
 import { fromBytes, toBytes } from '../texts';
 import {
   Float,

@@ -1,5 +1,5 @@
 /** Mathematics, chance, types and time. */
-import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../base';
+import { arcTangent, checkItems, cosine, fromRadix, sine, squareRoot } from '../../../lib/base';
 import { exp, log, log10, log2 } from '../../interpreter/precise';
 import { dated, timeIn } from '../dates';
 import { arithmetic } from '../operators';

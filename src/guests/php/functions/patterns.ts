@@ -2,8 +2,8 @@
  * `preg_...`: Perl's patterns on an engine that answers in time. Differs: what that engine does not know (atomic
  * groups, recursion) is not simulated.
  */
-import { LinearRegExp, wordTable } from '../../../base';
-import type { Sys } from '../../../kernel';
+import { LinearRegExp, wordTable } from '../../../lib/base';
+import type { Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import { NotSimulated } from '../errors';
 import { fromBytes, toBytes } from '../texts';

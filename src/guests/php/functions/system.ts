@@ -1,6 +1,6 @@
 /** Programs, settings, and the script itself. */
-import { textOfBytes } from '../../../base';
-import { sys, SysError, type Sys } from '../../../kernel';
+import { textOfBytes } from '../../../lib/base';
+import { sys, SysError, type Sys } from '../../../linux/kernel';
 import { ANY_ARGUMENTS } from '../calls';
 import { Exit } from '../errors';
 import { fromBytes, toBytes } from '../texts';

@@ -9,12 +9,12 @@ import {
   textOfBytes,
   toBase64,
   toRadix,
-} from '../../../base';
+} from '../../../lib/base';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import type { CHash } from '@noble/hashes/utils.js';
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { fromBytes, toBytes } from '../texts';
 import {
   arrayOf,

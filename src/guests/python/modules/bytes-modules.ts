@@ -1,6 +1,6 @@
 /** Native halves of struct, zlib and gzip: floats as bytes, and compression. */
 import { deflateSync, gunzipSync, gzipSync, inflateSync, unzlibSync, zlibSync } from 'fflate';
-import { bunzip2, bzip2, unxz, writeFloat32, writeFloat64, xz } from '../../../base';
+import { bunzip2, bzip2, unxz, writeFloat32, writeFloat64, xz } from '../../../lib/base';
 import { natives } from '../builtins';
 import { bytesOf, raised } from '../classes';
 import { NATIVE_MODULES } from '../importing';

@@ -1,9 +1,9 @@
 /** `open()` and the standard streams as file objects (`Modules/_io`). Text is UTF-8. */
-import { checkBuffer, checkText, concatBytes } from '../../../base';
+import { checkBuffer, checkText, concatBytes } from '../../../lib/base';
 import { codecName, decodeText, encodeText } from '../encodings';
 import { BEFORE_LOOKING, settle, NATIVE_MODULES } from '../importing';
 import { pathText } from '../paths';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { natives, readLine } from '../builtins';
 import { collect } from '../iteration';
 import { osError } from '../os-error';

@@ -1,7 +1,7 @@
 /** The module json: CPython's separators, escapes, and words for what cannot be read. */
-import { TextParts, checkText, wordTable } from '../../../base';
-import { compareText } from '../../../go';
-import type { Sys } from '../../../kernel';
+import { TextParts, checkText, wordTable } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import type { Sys } from '../../../linux/kernel';
 import { getAttribute, isWork } from '../attributes';
 import { natives } from '../builtins';
 import { NATIVE_MODULES } from '../importing';

@@ -1,8 +1,8 @@
 /** The modules math and random (the Mersenne Twister of CPython, so that seeds give its numbers). */
 import { sha512 } from '@noble/hashes/sha2.js';
 import { encodeUtf8, hexOf } from '../bytes-text';
-import { arcTangent, cosine, power, sine, wordTable } from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+import { arcTangent, cosine, power, sine, wordTable } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import { arithmetic, root, toFloat, wholeOf } from '../arithmetic';
 import { natives } from '../builtins';
 import * as precise from '../../interpreter/precise';

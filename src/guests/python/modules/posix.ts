@@ -7,7 +7,7 @@ import {
   type Sys,
   type Termios,
   type WaitStatus,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { bytesOf, typeError } from '../classes';

@@ -3,9 +3,9 @@
  * conditional groups that do not ask for an optional one just before them, which are refused. Possessive
  * matches and atomic groups give back what they took.
  */
-import { LinearRegExp, portable, wordTable } from '../../../base';
+import { LinearRegExp, portable, wordTable } from '../../../lib/base';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { natives } from '../builtins';
 import { NATIVE_MODULES } from '../importing';
 import { dictOf } from '../keys';

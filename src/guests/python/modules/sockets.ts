@@ -1,6 +1,6 @@
 /** The module socket over the simulated network: TCP, IPv4. */
-import { wordTable } from '../../../base';
-import { SysError, sys, type Sys, errnoText } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { SysError, sys, type Sys, errnoText } from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { NATIVE_MODULES } from '../importing';

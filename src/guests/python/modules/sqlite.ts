@@ -1,5 +1,5 @@
 /** The native part of sqlite3: databases of the SQL engine that the servers share, by their numbers. */
-import { decodeUtf8, encodeUtf8 } from '../../../base';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { splitStatements, tokensOf } from '../../servers/sql/lexer';
 import {
   EMPTY_SQLITE,

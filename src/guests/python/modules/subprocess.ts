@@ -1,6 +1,6 @@
 /** The modules subprocess and, below it, `_process`: children with pipes (`Modules/_posixsubprocess.c`). */
-import { NO_BYTES, concatBytes } from '../../../base';
-import { SysError, signalNumber, sys, type PollEntry, type Sys } from '../../../kernel';
+import { NO_BYTES, concatBytes } from '../../../lib/base';
+import { SysError, signalNumber, sys, type PollEntry, type Sys } from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { plain } from '../classes';

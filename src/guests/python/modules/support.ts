@@ -1,5 +1,5 @@
 /** Small native modules: traceback, templates, and what our packages lean on. */
-import { type Sys } from '../../../kernel';
+import { type Sys } from '../../../linux/kernel';
 import { natives } from '../builtins';
 import { construct } from '../calling';
 import { Frame } from '../frame';

@@ -2,8 +2,8 @@
 import { tracebackText } from '../traceback';
 import { printTo } from '../output';
 import { getAttribute } from '../attributes';
-import { checkBuffer, wordTable } from '../../../base';
-import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../kernel';
+import { checkBuffer, wordTable } from '../../../lib/base';
+import { SysError, signalNumber, sys, type Signal, type Sys } from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { settle, NATIVE_MODULES, SOURCE_MODULES } from '../importing';

@@ -1,5 +1,5 @@
 /** The native half of threading: beginning threads, and waiting for each other without a gap. */
-import { sys, type Sys } from '../../../kernel';
+import { sys, type Sys } from '../../../linux/kernel';
 import { toFloat } from '../arithmetic';
 import { natives } from '../builtins';
 import { raised } from '../classes';

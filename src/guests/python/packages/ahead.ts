@@ -1,5 +1,5 @@
 /** What is known of packages before Python is loaded. It must not import their files, which are large. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import OWN from './own.json';
 
 export const canonical = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, '-');

@@ -5,7 +5,7 @@
  * Knowingly different: what a package needs is not installed with it, unless we have it. Of a package that
  * only a project's own files name, it is taken for granted that it exists.
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { programsByName } from './ahead';
 import { canonical, PACKAGES, type Package } from './catalogue';
 import NEWEST from './newest.json';

@@ -1,5 +1,5 @@
 /** What arrays and hashes need of the host; the library makes the rest of it (`array.c`, `hash.c`). */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import type { Interpreter } from '../interpreter';
 import type { Hash, Native, Proc, Text, Value } from '../values';
 import { natives } from './table';

@@ -6,7 +6,7 @@ import {
   isHugeInteger,
   squareRoot,
   toRadix,
-} from '../../../base';
+} from '../../../lib/base';
 import { cos, exp, log, log10, log2, realPower, sin, tan } from '../../interpreter/precise';
 import { NotSimulated } from '../errors';
 import type { Interpreter } from '../interpreter';

@@ -1,5 +1,5 @@
 /** What all objects can do, and blocks (`object.c`, `proc.c`, `vm_eval.c`). */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { NotSimulated } from '../errors';
 import type { Interpreter } from '../interpreter';
 import { evalIn } from '../loading';

@@ -1,5 +1,5 @@
 /** Regular expressions: Onigmo's syntax in that of the host (`re.c`). */
-import { LinearRegExp } from '../../../base';
+import { LinearRegExp } from '../../../lib/base';
 import { nestsTooDeeply } from '../../interpreter/pattern-depth';
 import { NotSimulated } from '../errors';
 import type { Interpreter } from '../interpreter';

@@ -1,6 +1,13 @@
 /** System calls, for the library's files, sockets, processes and clocks. A failure is an `Errno::` exception. */
-import { textOfBytes } from '../../../base';
-import { errnoText, isUnresolved, signalByName, sys, SysError, type Sys } from '../../../kernel';
+import { textOfBytes } from '../../../lib/base';
+import {
+  errnoText,
+  isUnresolved,
+  signalByName,
+  sys,
+  SysError,
+  type Sys,
+} from '../../../linux/kernel';
 import { dial } from '../../servers/dial';
 import { bytesOf } from '../encodings';
 import type { Interpreter } from '../interpreter';

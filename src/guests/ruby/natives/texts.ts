@@ -9,7 +9,7 @@ import {
   textOfBytes,
   toBase64,
   toHex,
-} from '../../../base';
+} from '../../../lib/base';
 import { appended, bytesOf, charactersOf, recode } from '../encodings';
 import type { Interpreter } from '../interpreter';
 import { Float, isTrue, Text, type Native, type Value } from '../values';

@@ -1,5 +1,5 @@
 /** Statements, and what begins with a word of the language. */
-import { deepFreeze, refuseDeepTree } from '../../../base';
+import { deepFreeze, refuseDeepTree } from '../../../lib/base';
 import { NotSimulated } from '../errors';
 import { ENDING_WORD, Expressions } from './expressions';
 import { METHOD_NAME } from './literals';

@@ -2,7 +2,7 @@
  * Reads Ruby's text. What a sign means depends on what is expected (`/` divides or begins a pattern), so there are no
  * tokens: the parser asks for what may come.
  */
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import { BadSyntax, NotSimulated } from '../errors';
 import type { Node } from './tree';
 

@@ -2,8 +2,8 @@
  * A request goes through httpd's phases (`server/request.c`): rewrites, proxies and aliases find out what is
  * meant, sections say who may have it, and then a file, a folder or another server answers.
  */
-import { NO_BYTES, encodeUtf8 } from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import {
   findFile,
   targetPath,

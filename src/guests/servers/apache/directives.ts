@@ -1,5 +1,5 @@
 /** Which directives there are, where they may stand, and how many arguments they take (`server/config.c`). */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { ARGUMENTS, KNOWN } from './known-directives';
 import { faultAt, type Directive } from './syntax';
 

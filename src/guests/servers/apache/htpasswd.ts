@@ -1,6 +1,6 @@
 /** The program `htpasswd`: lines with users and hashed passwords (`support/htpasswd.c`). */
-import { decodeUtf8 } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { askSecret } from '../ask-secret';
 import { bcrypt, bcryptDigits } from '../bcrypt';
 import { hashedPassword, passwordFits } from '../password-hashes';

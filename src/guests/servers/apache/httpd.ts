@@ -3,7 +3,7 @@
  * says so. Differs: one process does it all. What a configuration asks for beyond what is simulated
  * stops it with a word about it.
  */
-import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Signal, type Sys } from '../../../linux/kernel';
 import { catchSignals, serveOn, type ServerState } from '../http-server';
 import { answer } from './answer';
 import { nameRemark, openLog, writeRemark } from './logs';

@@ -2,9 +2,9 @@
  * What lies in a folder, as `mod_autoindex.c` writes it: a plain list, with `FancyIndexing` columns, and
  * with `HTMLTable` a table. Differs: there are no icons.
  */
-import { encodeUtf8 } from '../../../base';
-import { compareText } from '../../../go';
-import { sys, type Sys } from '../../../kernel';
+import { encodeUtf8 } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import { sys, type Sys } from '../../../linux/kernel';
 import { refusal } from './access';
 import { doctype, escaped, signature, type Page } from './pages';
 import { localOf } from './routing';

@@ -2,7 +2,7 @@
  * Settings of one request: those of the server and then of each section and `.htaccess` that it comes
  * through, one over the other (`ap_merge_per_dir_configs`).
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { readCondition, readRule } from './rewrite-syntax';
 import { faultAt, type Directive } from './syntax';
 import { readAliasRedirect, readHeader } from './read-words';

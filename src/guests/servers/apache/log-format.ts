@@ -1,5 +1,5 @@
 /** `LogFormat` (`mod_log_config.c`). */
-import { MONTH_NAMES, wordTable } from '../../../base';
+import { MONTH_NAMES, wordTable } from '../../../lib/base';
 import { logTime } from '../http-server';
 import { hostOf, type Visit } from './visit';
 

@@ -1,5 +1,5 @@
 /** Where httpd writes what it has to say, and how its error log looks (`server/log.c`). */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { httpDate } from '../http-server';
 import type { Visit } from './visit';
 

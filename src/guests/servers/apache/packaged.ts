@@ -2,7 +2,7 @@
  * Apache httpd as distributions package it: its own name, its files in other places, and the modules as files that
  * are linked to switch them on. Differs: only what is simulated has a file.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { httpd } from './httpd';
 import { writeRemark } from './logs';
 import { ENVVARS } from './package-files';

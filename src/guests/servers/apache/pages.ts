@@ -1,5 +1,5 @@
 /** Answers as httpd writes them: the order of its headers and its error pages (`http_protocol.c`). */
-import { encodeUtf8, NO_BYTES } from '../../../base';
+import { encodeUtf8, NO_BYTES } from '../../../lib/base';
 import { httpDate, keepsAlive, mediaType, type FoundFile, type HttpResponse } from '../http-server';
 import { hostOf, originOf, portOf, type Running, type Visit } from './visit';
 

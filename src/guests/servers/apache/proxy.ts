@@ -2,8 +2,8 @@
  * `ProxyPass` and `ProxyPassReverse` (`mod_proxy_http.c`, `mod_proxy_fcgi.c`). Names are looked up with each request. Differs: an
  * answer is read whole before it is passed on.
  */
-import { concatBytes, encodeUtf8 } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { concatBytes, encodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import type { Memory } from '../http-server';
 import { fastcgiRequest } from '../nginx/fastcgi';
 import { UpstreamFault, ask, type Answered, type Exchange } from '../upstream';

@@ -1,5 +1,5 @@
 /** Makes settings of a configuration, and refuses what httpd would refuse in its words. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { patternOrFault } from '../patterns';
 import { WITHOUT_EFFECT, checkDirective, type Around } from './directives';
 import { BARE, NO_REWRITING, isLocal, withDirectives } from './local';

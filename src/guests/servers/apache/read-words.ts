@@ -1,5 +1,5 @@
 /** Directives of several words that both servers and sections have. */
-import { LinearRegExp, wordTable } from '../../../base';
+import { LinearRegExp, wordTable } from '../../../lib/base';
 import { patternOrFault } from '../patterns';
 import type { HeaderChange, Redirect } from './settings';
 

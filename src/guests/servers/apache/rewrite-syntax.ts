@@ -1,5 +1,5 @@
 /** `RewriteCond` and `RewriteRule` as `mod_rewrite.c` reads them; a text says what is wrong. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { patternOrFault } from '../patterns';
 import type { RewriteCondition, RewriteRule } from './settings';
 

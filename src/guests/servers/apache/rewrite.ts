@@ -1,5 +1,5 @@
 /** `RewriteRule` at work (`mod_rewrite.c`): in a server on the whole path, in a folder on what lies below it. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { matched } from './read-words';
 import type { RewriteCondition, RewriteRule, Rewriting } from './settings';
 import { hostOf, portOf, type Visit } from './visit';

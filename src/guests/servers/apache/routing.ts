@@ -1,5 +1,5 @@
 /** Which virtual host answers, and which sections count for a path (`server/vhost.c`, `server/request.c`). */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import type { HttpRequest } from '../http-server';
 import { checkDirective } from './directives';
 import { BARE, withDirectives, type Local } from './local';

@@ -1,6 +1,6 @@
 /** `SSLEngine` and its certificate (`mod_ssl`); which port speaks TLS is settled at the start. */
-import { SysError, sys, type Sys } from '../../../kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../pki';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
 import type { Server } from './settings';
 import { ConfigFault, faultAt, type Directive, type Reading } from './syntax';
 

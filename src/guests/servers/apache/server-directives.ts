@@ -1,5 +1,5 @@
 /** Directives of servers, each with what it changes (`server/core.c`, `mod_alias.c`, `mod_proxy.c` and others). */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { patternOrFault } from '../patterns';
 import type { Around } from './directives';
 import { checkFormat } from './log-format';

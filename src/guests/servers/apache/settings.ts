@@ -1,5 +1,5 @@
 /** What a configuration means, as plain data that is made once at the start (`read-settings.ts`). */
-import type { ServerTls } from '../../../pki';
+import type { ServerTls } from '../../../lib/pki';
 import type { Directive } from './syntax';
 
 /** `<Directory>`, `<Files>`, `<Location>` and the like, and what stands in them. */

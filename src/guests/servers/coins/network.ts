@@ -1,7 +1,7 @@
 /** How the programs of DockerCoins reach each other. */
 import { HttpReader } from '../../../api';
-import { concatBytes, encodeUtf8 } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { concatBytes, encodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { dial } from '../dial';
 
 /** Undefined where nobody has the name, or does not answer. */

@@ -3,9 +3,9 @@
  * random bytes, hasher hashes, webui tells how quickly coins are found. rng and hasher take a tenth of a
  * second for an answer and give one at a time, which is what the lesson is about.
  */
-import { encodeUtf8 } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
-import { sha256Hex } from '../../../content';
+import { encodeUtf8 } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { sha256Hex } from '../../../docker/content';
 import { node } from '../../javascript';
 import { python } from '../../python';
 import {

@@ -4,8 +4,8 @@
  *
  * Knowingly different: of a Python traceback its log has only the last line.
  */
-import { decodeUtf8, SECOND_US } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8, SECOND_US } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { python } from '../../python';
 import { askRedis } from '../redis/client';
 import { textOfBytes } from '../socket-server';

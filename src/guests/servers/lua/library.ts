@@ -1,5 +1,5 @@
 /** Lua's own functions, as far as Redis gives them to scripts. */
-import { fromRadix, logarithm, squareRoot } from '../../../base';
+import { fromRadix, logarithm, squareRoot } from '../../../lib/base';
 import { LuaError } from './parser';
 import {
   Table,

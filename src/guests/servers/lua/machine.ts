@@ -1,5 +1,5 @@
 /** Runs Lua 5.1, as far as scripts of Redis go: no metatables and no coroutines. */
-import { Nesting, power } from '../../../base';
+import { Nesting, power } from '../../../lib/base';
 import { LuaError } from './parser';
 import type { Block, Expression, FunctionBody, Statement } from './tree';
 

@@ -1,5 +1,5 @@
 /** Reads Lua 5.1. */
-import { Nesting, refuseDeepTree, wordTable } from '../../../base';
+import { Nesting, refuseDeepTree, wordTable } from '../../../lib/base';
 import type { Block, Expression, FunctionBody, Item, Statement } from './tree';
 
 /** What the interpreter says of a script, with its line. */

@@ -1,5 +1,5 @@
 /** Lua's own patterns: `%d+`, `(%w*)`, `[^,]`. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { LuaError } from './parser';
 
 type Capture = { readonly from: number; to: number };

@@ -1,5 +1,5 @@
 /** The stages of an aggregation. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { evaluate, unique } from './expressions';
 import { matches } from './filters';
 import { projected } from './projections';

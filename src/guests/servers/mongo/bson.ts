@@ -5,7 +5,7 @@
  * Knowingly different: a whole number is an integer, also one that came as a double; decimals of 128 bits and
  * scripts are refused.
  */
-import { concatBytes, decodeUtf8, encodeUtf8, toHex, writeFloat64 } from '../../../base';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex, writeFloat64 } from '../../../lib/base';
 import { isDoc, notSimulated, own, type Doc, type Value } from './values';
 
 export const fromHex = (text: string) =>

@@ -7,7 +7,7 @@ import {
   powerOfTen,
   squareRoot,
   wordTable,
-} from '../../../base';
+} from '../../../lib/base';
 import {
   MongoError,
   badValue,

@@ -1,5 +1,5 @@
 /** Which documents a filter means. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { evaluate } from './expressions';
 import {
   badValue,

@@ -2,8 +2,8 @@
  * mongoimport, with which lessons seed a database: JSON, a document a line or as one array. Models the database
  * tools 100.9 as a script for the shell. Knowingly different: no CSV, and one document that is refused ends it.
  */
-import { decodeUtf8 } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { err, optionsOf, refuse } from '../../builders/stand-in';
 import { mongosh } from './mongosh';
 

@@ -1,5 +1,5 @@
 /** The programs `mongosh` and `mongo`. */
-import { decodeUtf8, wordTable } from '../../../base';
+import { decodeUtf8, wordTable } from '../../../lib/base';
 import {
   SysError,
   onDeepStack,
@@ -7,7 +7,7 @@ import {
   type ProcessStart,
   type Program,
   type Sys,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { Shell } from '../../javascript';
 import { dial } from '../dial';
 import { bytesOfText, packed, textOfBytes, unpacked } from '../socket-server';

@@ -3,8 +3,8 @@
  *
  * Drivers speak the real protocol; to the shell here a request and its answer are a line of JSON each.
  */
-import { decodeGoJson, recordOf } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { decodeGoJson, recordOf } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { packed, textOfBytes, unpacked, type Client, type Turn } from '../socket-server';
 import { EMPTY_STORE, carryOut, type Store } from './store';
 import type { Doc, Value } from './values';

@@ -1,5 +1,5 @@
 /** What mongod keeps, and the commands that read and change it. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { aggregated } from './aggregate';
 import { unique } from './expressions';
 import { matches } from './filters';

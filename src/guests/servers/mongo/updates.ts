@@ -1,5 +1,5 @@
 /** What an update makes of a document. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { fits, matches } from './filters';
 import {
   MongoError,

@@ -1,5 +1,5 @@
 /** The messages that drivers exchange with MongoDB: OP_MSG, and OP_QUERY for the first one. */
-import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../base';
+import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
 import { bytesOfText, textOfBytes } from '../socket-server';
 import { fromHex, int32, readDoc, writeDoc } from './bson';
 import { begin, finish, type Begun } from './scram';

@@ -1,5 +1,5 @@
 /** The program `mysqladmin` (`mariadb-admin`). */
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { say } from '../socket-server';
 import { OPEN_PASSWORD } from './client';
 import { open, receive } from './connection';

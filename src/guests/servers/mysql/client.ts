@@ -1,6 +1,6 @@
 /** The program `mysql` (`mariadb`). */
-import { decodeUtf8 } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { say } from '../socket-server';
 import { splitStatements } from '../sql/lexer';
 import { open, run, type Target } from './connection';

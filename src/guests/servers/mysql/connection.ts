@@ -1,5 +1,5 @@
 /** The client's side of a connection to MySQL, for its programs and for those of images. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { packed, say, textOfBytes } from '../socket-server';
 import type { Options } from './options';
 import { errorLine } from './print';

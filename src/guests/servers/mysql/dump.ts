@@ -3,7 +3,7 @@
  *
  * Knowingly different: triggers, events and routines are not simulated, and left out.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { timeText } from '../time-text';
 import { OPEN_PASSWORD } from './client';
 import { open, run } from './connection';

@@ -2,8 +2,8 @@
  * `docker-entrypoint.sh` of the mysql and mariadb images: the first start makes the databases, runs what
  * lies in /docker-entrypoint-initdb.d by a server that only the container reaches, then starts the real one.
  */
-import { toRadix } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { toRadix } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
 import { findUser } from '../gosu';
 import { timeText } from '../time-text';

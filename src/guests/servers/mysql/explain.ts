@@ -1,5 +1,5 @@
 /** EXPLAIN as MySQL answers it: a line for each table, and how its rows are found. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry, keyOf, type Database, type Table } from '../sql/database';
 import { SqlError } from '../sql/errors';
 import { conjuncts } from '../sql/lookup';

@@ -1,5 +1,5 @@
 /** Lists of SHOW that hardly change: what the server can do, and what it does just now. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { ResultSet } from '../sql/scope';
 import type { SqlValue } from '../sql/statements';
 

@@ -7,7 +7,7 @@
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { sha1 } from '@noble/hashes/legacy.js';
-import { concatBytes, encodeUtf8 } from '../../../base';
+import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { packed, textOfBytes, bytesOfText, unpacked } from '../socket-server';
 import { Fields, int, packet, string } from './packets';
 

@@ -1,6 +1,6 @@
 /** The command line of mysql and mysqladmin. */
-import { wordTable } from '../../../base';
-import type { ProcessStart, Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { askSecret } from '../ask-secret';
 
 export interface Options {

@@ -4,7 +4,7 @@
  *
  * Knowingly different: what columns a statement will have is only told with its rows.
  */
-import { writeFloat32, writeFloat64 } from '../../../base';
+import { writeFloat32, writeFloat64 } from '../../../lib/base';
 import { readLexeme } from '../sql/lexer';
 import { unpacked } from '../socket-server';
 import { Fields, int, packet, string, takePacket } from './packets';

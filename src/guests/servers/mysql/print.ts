@@ -1,5 +1,5 @@
 /** How the program mysql shows results: between tabs, in a frame, or a column a line. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { Reply } from './protocol';
 
 export type Rows = Reply & { readonly kind: 'rows' };

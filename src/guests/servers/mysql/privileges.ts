@@ -1,6 +1,6 @@
 /** Who may do what: GRANT, REVOKE, SHOW GRANTS and what is refused to others. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { encodeUtf8, toHex } from '../../../base';
+import { encodeUtf8, toHex } from '../../../lib/base';
 import type { Access, Cluster } from '../sql/cluster';
 import { entry, withEntry, without } from '../sql/database';
 import { said } from '../sql/errors';

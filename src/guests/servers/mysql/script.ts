@@ -2,7 +2,7 @@
  * How the program mysql cuts what it reads into statements: by the delimiter, outside of quotes and comments.
  * Some words at the beginning of a statement and some letters behind a backslash are its own commands.
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { lexeme, type Lexeme } from '../sql/lexeme';
 import { readLexeme } from '../sql/lexer';
 

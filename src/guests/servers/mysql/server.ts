@@ -4,7 +4,7 @@
  *
  * Knowingly different: clients on the machine come over the loopback, not over a socket of the filesystem.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { timeText } from '../time-text';
 import { converse, type Client, type SocketServer, type Turn, unpacked } from '../socket-server';

@@ -1,5 +1,5 @@
 /** SHOW and DESCRIBE. */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import type { Cluster } from '../sql/cluster';
 import { databaseNamed } from '../sql/cluster';
 import { entry, type Database, type Key, type Table } from '../sql/database';

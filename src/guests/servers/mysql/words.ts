@@ -1,5 +1,5 @@
 /** What MySQL and MariaDB say of a statement that fails. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { SqlError } from '../sql/errors';
 import type { Failure } from './protocol';
 

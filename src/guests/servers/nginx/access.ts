@@ -2,8 +2,8 @@
  * Who may come in and how often: `allow` and `deny`, `auth_basic` (`ngx_http_auth_basic_module.c`) and
  * `limit_req` (`ngx_http_limit_req_module.c`).
  */
-import { decodeUtf8, fromBase64 } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { decodeUtf8, fromBase64 } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { passwordFits } from '../password-hashes';
 import type { AccessRule, Location } from './settings';
 import { fillIn, isInNetwork, type Visit } from './visit';

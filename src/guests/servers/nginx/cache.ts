@@ -2,7 +2,7 @@
  * `proxy_cache` (`ngx_http_file_cache.c`). Differs: a worker keeps the answers in its memory, not in files
  * below `proxy_cache_path`.
  */
-import { parseDate } from '../../../base';
+import { parseDate } from '../../../lib/base';
 import type { Answered } from '../upstream';
 import type { CacheRules } from './settings';
 import { fillIn, type Visit } from './visit';

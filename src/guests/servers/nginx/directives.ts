@@ -1,5 +1,5 @@
 /** Whether directives stand where they may, with as many arguments as they take (`ngx_conf_handler`). */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { KNOWN_DIRECTIVES } from './known-directives';
 import { faultAt, type Directive } from './syntax';
 

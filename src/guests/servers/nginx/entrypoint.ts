@@ -2,8 +2,8 @@
  * `/docker-entrypoint.sh` of the newer nginx images, and what they have in /docker-entrypoint.d: scripts
  * that are run before the server starts. Own ones may lie beside them.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
-import { PACKAGED_SITE } from '../../../hub';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { PACKAGED_SITE } from '../../../docker/hub';
 import { lastExec } from '../last-exec';
 
 const NAME = '/docker-entrypoint.sh';

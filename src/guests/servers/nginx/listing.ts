@@ -1,7 +1,7 @@
 /** `autoindex`: what lies in a folder, as `ngx_http_autoindex_module.c` writes it. */
-import { encodeUtf8, MONTH_NAMES } from '../../../base';
-import { compareText } from '../../../go';
-import { sys, type Sys } from '../../../kernel';
+import { encodeUtf8, MONTH_NAMES } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import { sys, type Sys } from '../../../linux/kernel';
 
 const NAME_WIDTH = 50;
 const escaped = (text: string) =>

@@ -1,5 +1,5 @@
 /** nginx's log files, and times as its error log has them. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 
 export const ERROR_LOG = '/var/log/nginx/error.log';
 

@@ -1,6 +1,6 @@
 /** What nginx 1.22 said of configurations, and how it takes turns. */
 import { expect, test } from 'vitest';
-import { Bench } from '../../../kernel/harness';
+import { Bench } from '../../../linux/kernel/harness';
 import { choosePeer, notePeer, type Balance } from './balance';
 import { fastcgiRequest, fastcgiResponse, readFastcgi, readFastcgiRequest } from './fastcgi';
 import { nginx } from './nginx';

@@ -3,8 +3,8 @@
  * serves files, answers by itself, or passes requests on to others, with nginx's own headers, error
  * pages and logs. What a configuration asks for beyond that stops it with a word about it.
  */
-import { wordTable } from '../../../base';
-import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { checkBlock } from './directives';
 import { readSettings } from './read-settings';

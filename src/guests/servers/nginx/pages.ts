@@ -1,5 +1,5 @@
 /** Answers as nginx writes them: the order of its headers, its error pages, files with their ETags. */
-import { encodeUtf8, NO_BYTES } from '../../../base';
+import { encodeUtf8, NO_BYTES } from '../../../lib/base';
 import { httpDate, keepsAlive, mediaType, type FoundFile, type HttpResponse } from '../http-server';
 import { timeUs } from './settings';
 import { fillIn, type Visit } from './visit';

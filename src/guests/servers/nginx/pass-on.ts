@@ -1,5 +1,5 @@
 /** A request that an upstream or the cache answers, and how nginx passes the answer on. */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { keepsAlive, type HttpResponse } from '../http-server';
 import { keepInCache, lookInCache } from './cache';
 import { errorPage, head, originOf } from './pages';

@@ -4,8 +4,8 @@
  * `ngx_http_upstream.c`). Differs: an answer is read whole before it is passed on, and a worker does one
  * request at a time.
  */
-import { concatBytes, encodeUtf8 } from '../../../base';
-import { sys, type Sys } from '../../../kernel';
+import { concatBytes, encodeUtf8 } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
 import { UpstreamFault, ask, type Answered } from '../upstream';
 import { choosePeer, notePeer, type Balance } from './balance';
 import { fastcgiRequest } from './fastcgi';

@@ -1,5 +1,5 @@
 /** Makes the settings out of the directives (the merge of `ngx_http_core_module.c` and its modules). */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { readProxy, readUpstream, type Here } from './read-upstream';
 import { checkPattern, readSteps } from './rewrite';
 import { readServerTls } from './secure';

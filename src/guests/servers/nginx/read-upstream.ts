@@ -1,5 +1,5 @@
 /** Upstreams and where requests go on to: `proxy_pass`, `fastcgi_pass` and all that belongs to them. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import {
   all,
   isOn,

@@ -2,7 +2,7 @@
  * The rewrite module (`ngx_http_rewrite_module.c`): `set`, `if`, `rewrite`, `break` and `return`, which are
  * done one after the other before nginx looks for a location, and again in the location that it found.
  */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { patternOrFault } from '../patterns';
 import type { Condition, Location, Step } from './settings';
 import { faultAt, type Directive } from './syntax';

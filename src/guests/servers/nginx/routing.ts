@@ -1,9 +1,9 @@
 /** Which server and which location answer a request, and which file (`try_files`). */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import type { HttpRequest } from '../http-server';
 import type { Location, Settings, VirtualServer } from './settings';
 import { fileOf, fillIn, matches, type Visit } from './visit';
-import { LinearRegExp } from '../../../base';
+import { LinearRegExp } from '../../../lib/base';
 
 /** By port and Host header; the port's default server for all other names. */
 export function chooseServer(

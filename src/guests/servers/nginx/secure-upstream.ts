@@ -1,6 +1,6 @@
 /** A TLS connection to an upstream (`ngx_http_upstream.c`, `ngx_event_openssl.c`). */
-import { sys, type Sys } from '../../../kernel';
-import { TlsClient, checkChain, isIssuedBy, type TlsFault } from '../../../pki';
+import { sys, type Sys } from '../../../linux/kernel';
+import { TlsClient, checkChain, isIssuedBy, type TlsFault } from '../../../lib/pki';
 import type { ProxyTls } from './settings';
 
 /** Answers why there is none, for the error log. */

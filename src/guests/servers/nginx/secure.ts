@@ -1,6 +1,6 @@
 /** Certificates: `ssl_certificate` and its key, and whom `proxy_ssl_verify` trusts, read at the start (`ngx_http_ssl_module.c`, `ngx_event_openssl.c`). */
-import { SysError, sys, type Sys } from '../../../kernel';
-import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../pki';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
 import { isOn, valueIn, type ProxyTls, type Scopes } from './settings';
 import { ConfigFault, faultAt, type Directive } from './syntax';
 

@@ -2,8 +2,8 @@
  * What a configuration means, as plain data that is made once at the start (`read-settings.ts`): virtual
  * servers with their locations, upstreams, caches, maps.
  */
-import { wordTable } from '../../../base';
-import type { Certificate, ServerTls } from '../../../pki';
+import { wordTable } from '../../../lib/base';
+import type { Certificate, ServerTls } from '../../../lib/pki';
 import type { Directive } from './syntax';
 
 export interface Peer {

@@ -1,6 +1,6 @@
 /** The words of an nginx configuration (`src/core/ngx_conf_file.c`): directives, blocks, includes. */
-import { Nesting, wordTable } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { Nesting, wordTable } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 
 /** A configuration that nginx refuses; the message ends with the place. */
 export class ConfigFault extends Error {}

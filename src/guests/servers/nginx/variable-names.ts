@@ -1,5 +1,5 @@
 /** Whether every variable of a configuration is one (`ngx_http_variables_init_vars`). */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { ConfigFault, type Directive } from './syntax';
 import { isKnownVariable, variablesIn } from './visit';
 

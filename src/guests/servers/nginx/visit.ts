@@ -1,5 +1,5 @@
 /** A request on its way through nginx (`ngx_http_request_t`), and the variables that tell of it. */
-import { LinearRegExp, wordTable } from '../../../base';
+import { LinearRegExp, wordTable } from '../../../lib/base';
 import { logTime, type HttpRequest } from '../http-server';
 import type { Location, Network, Settings, VariableMap, VirtualServer } from './settings';
 

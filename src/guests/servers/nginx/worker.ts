@@ -2,8 +2,8 @@
  * The worker of nginx: a request goes through its phases (`ngx_http_core_module.c`): rewrites, the search for
  * a location, who may come in, `try_files`, and then a file, an upstream or a text answers.
  */
-import { NO_BYTES } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { NO_BYTES } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   catchSignals,
   findFile,

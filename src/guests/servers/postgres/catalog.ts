@@ -1,6 +1,6 @@
 /** What psql's backslash commands ask of the server. The real one is asked by queries of its catalogue. */
-import { wordTable } from '../../../base';
-import { compareText } from '../../../go';
+import { wordTable } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
 import { databaseNamed, type Cluster } from '../sql/cluster';
 import { entry, type Database, type Routine } from '../sql/database';
 import { quoteName } from '../sql/functions-text';

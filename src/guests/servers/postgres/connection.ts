@@ -1,5 +1,5 @@
 /** The client's side of a connection to PostgreSQL, for psql and for the programs of images. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { packed, say, textOfBytes, unpacked } from '../socket-server';
 import { scriptBytes } from './encoding';
 import {

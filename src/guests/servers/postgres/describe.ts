@@ -1,6 +1,6 @@
 /** `\d NAME`: columns, and lines about keys, references, parts and triggers under them. */
-import { wordTable } from '../../../base';
-import { compareText } from '../../../go';
+import { wordTable } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
 import { deparsed } from '../sql/deparse';
 import { deparsedQuery } from '../sql/deparse-query';
 import {

@@ -4,8 +4,8 @@
  * Knowingly different: the formats that only pg_restore reads (`-Fc`, `-Ft`) hold the text of a dump, too, and
  * pg_restore takes all of it.
  */
-import { decodeUtf8, wordTable } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8, wordTable } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { ask, connectTo, type Target } from './connection';
 import type { DumpOptions } from './dump-text';
 import { splitOptions, targetOf, type Given, type OptionWords } from './psql-options';

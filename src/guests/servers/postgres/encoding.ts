@@ -1,5 +1,5 @@
 /** Texts that are not UTF-8: psql hands their bytes on as they are, and the server converts or refuses them. */
-import { textOfBytes } from '../../../base';
+import { textOfBytes } from '../../../lib/base';
 import { packed, unpacked } from '../socket-server';
 import { SqlError } from '../sql/errors';
 

@@ -2,8 +2,8 @@
  * `docker-entrypoint.sh` of the postgres images: the first start makes a cluster, runs what lies in
  * /docker-entrypoint-initdb.d by a server that only the container reaches, and then starts the real one.
  */
-import { MILLISECOND_US, wordTable } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { MILLISECOND_US, wordTable } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
 import { findUser } from '../gosu';
 import { newCluster } from '../sql/cluster';

@@ -4,7 +4,7 @@
  *
  * Knowingly different: values are put into the text as literals; results come as text only, and all rows at once.
  */
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { without, withEntry } from '../sql/database';
 import { readLexeme } from '../sql/lexer';
 import { unpacked } from '../socket-server';

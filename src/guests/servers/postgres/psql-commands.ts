@@ -1,6 +1,6 @@
 /** psql's own commands, which begin with a backslash. */
-import { wordTable } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { ask, connectTo } from './connection';
 import { psqlHelp } from './psql-help';
 import type { Format } from './psql-options';

@@ -1,6 +1,6 @@
 /** The command line of psql, and of pg_isready, which takes some of it. */
-import { wordTable } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import type { Target } from './connection';
 
 export interface Format {

@@ -1,6 +1,6 @@
 /** Commands of psql that send results somewhere else or do something with them, and those that choose what runs. */
-import { wordTable } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { timeInWords } from '../time-text';
 import { ask } from './connection';
 import { errorText } from './psql-print';

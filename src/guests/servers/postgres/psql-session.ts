@@ -1,6 +1,6 @@
 /** What psql knows while it works, and how it asks the server. */
-import { decodeUtf8 } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { answer, type Answer, type ConnectFailure, type Target } from './connection';
 import type { Format } from './psql-options';
 import { errorText, resultText } from './psql-print';

@@ -1,6 +1,6 @@
 /** The program `psql`: statements of its command line, of files, or of a prompt. */
-import { wordTable } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { wordTable } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { connectTo } from './connection';
 import { scriptText } from './encoding';
 import { command, shellOut, type Verdict } from './psql-commands';

@@ -1,5 +1,5 @@
 /** A query of the simple protocol: its statements, the transactions that they stand in, and COPY. */
-import { sys, type Sys } from '../../../kernel';
+import { sys, type Sys } from '../../../linux/kernel';
 import { databaseNamed, withDatabase, type Cluster } from '../sql/cluster';
 import { saveChange } from '../sql/data-files';
 import { copyIn } from '../sql/copy';

@@ -4,7 +4,7 @@
  * Knowingly different: no processes beside it; local clients come over the loopback, not over a socket
  * of the filesystem.
  */
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { converse, unpacked, type Client, type SocketServer, type Turn } from '../socket-server';
 import { loadCluster } from '../sql/data-files';

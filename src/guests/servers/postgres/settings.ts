@@ -1,5 +1,5 @@
 /** Settings: what the server runs with, and what a session changes for itself. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { said } from '../sql/errors';
 import { offsetOf } from '../sql/time-zones';
 import { SETTINGS_TEXT } from './settings-text';

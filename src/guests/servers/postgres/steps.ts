@@ -1,5 +1,5 @@
 /** One statement of a query, by what it is about: the data, the cluster, or the session. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { changeCluster, databaseNamed, withDatabase, type Cluster } from '../sql/cluster';
 import { copyIn, copyOut } from '../sql/copy';
 import { withEntry, without, type Database } from '../sql/database';

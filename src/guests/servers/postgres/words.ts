@@ -1,5 +1,5 @@
 /** What PostgreSQL says of a statement that fails. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { SqlError, SqlErrorFacts } from '../sql/errors';
 import type { ErrorFields } from './protocol';
 

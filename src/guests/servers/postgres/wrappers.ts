@@ -1,6 +1,6 @@
 /** createdb, dropdb, createuser and dropuser: each sends one statement, as in PostgreSQL's `src/bin/scripts`. */
-import { decodeUtf8, wordTable } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8, wordTable } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { splitOptions, type OptionWords } from './psql-options';
 
 const CONNECTION = { username: 'U', host: 'h', port: 'p' };

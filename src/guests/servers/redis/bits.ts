@@ -1,5 +1,5 @@
 /** Strings as rows of bits. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { NOT_INTEGER, SYNTAX, failure, wholeOf, type Reply } from './replies';
 import { LETTERS_MAX, TOO_LONG } from './strings';
 import type { Table, Work } from './work';

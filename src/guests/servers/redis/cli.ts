@@ -6,7 +6,7 @@ import {
   type Sys,
   isUnresolved,
   errnoText,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { dial } from '../dial';
 import { bytesOfText, packed, textOfBytes } from '../socket-server';
 import { TooDeep, readReply, requestOf } from './protocol';

@@ -1,5 +1,5 @@
 /** Asks a redis-server from another program. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { bytesOfText, textOfBytes } from '../socket-server';
 import { requestOf } from './protocol';
 

@@ -1,5 +1,5 @@
 /** Places on the globe, kept as sorted sets: the score is the place in 52 bits. */
-import { arcTangent, cosine, sine, squareRoot, wordTable } from '../../../base';
+import { arcTangent, cosine, sine, squareRoot, wordTable } from '../../../lib/base';
 import { NOT_FLOAT, NO_LIST, SYNTAX, failure, floatOf, wholeOf, type Reply } from './replies';
 import { add, scoresOf, sorted } from './sorted-sets';
 import type { Table, Work } from './work';

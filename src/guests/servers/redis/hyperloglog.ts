@@ -1,5 +1,5 @@
 /** How many different elements there were, counted as Redis does. Models `hyperloglog.c`. */
-import { squareRoot } from '../../../base';
+import { squareRoot } from '../../../lib/base';
 import { OK, failure, type Reply } from './replies';
 import type { Table, Work } from './work';
 

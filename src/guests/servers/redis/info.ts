@@ -1,5 +1,5 @@
 /** What INFO tells, section by section. What this machine does not count is as in a quiet server. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { settingOf } from './settings';
 import type { Entry, Work, World } from './work';
 

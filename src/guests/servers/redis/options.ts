@@ -1,5 +1,5 @@
 /** The options of redis-server and its configuration file. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { Dict } from './dict';
 import { isSetting, readSetting } from './settings';
 import { splitLine } from './words';

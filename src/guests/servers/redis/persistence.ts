@@ -1,6 +1,6 @@
 /** The files that outlive the server: a snapshot, and the commands since then as Redis writes them. */
-import { bytesOfText, decodeGoJson, textOfBytes } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { bytesOfText, decodeGoJson, textOfBytes } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { execute } from './commands';
 import { Dict } from './dict';
 import { requestOf, parseCommand } from './protocol';

@@ -1,6 +1,6 @@
 /** RESP, the protocol of redis: requests taken apart, replies put together. One character a byte. */
 
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import { NO_LIST, failure, status, type Reply } from './replies';
 
 /** What redis takes at most, and what it says of anything else before it hangs up. */

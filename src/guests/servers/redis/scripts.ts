@@ -1,6 +1,6 @@
 /** EVAL and its relatives: scripts in Lua, which call commands of the server. */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { Nesting, bytesOfText, decodeGoJson, toHex } from '../../../base';
+import { Nesting, bytesOfText, decodeGoJson, toHex } from '../../../lib/base';
 import { addLibrary, listOf, tableOf } from '../lua/library';
 import {
   Machine,

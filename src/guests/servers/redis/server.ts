@@ -1,6 +1,6 @@
 /** redis-server: its log, its clients, and when it writes its files. */
-import { MONTH_NAMES } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { MONTH_NAMES } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { catchSignals } from '../http-server';
 import { converse, type Client, type SocketServer, type Turn } from '../socket-server';
 import { Dict } from './dict';

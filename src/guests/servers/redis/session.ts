@@ -1,5 +1,5 @@
 /** A conversation with one client: transactions, channels, and commands that wait. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { execute, refusalOf } from './commands';
 import { globMatches } from './glob';
 import {

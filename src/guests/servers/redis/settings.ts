@@ -1,5 +1,5 @@
 /** What CONFIG knows: names, values of a new server, and what may be written there. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { globMatches } from './glob';
 import { wrongNumber } from './family';
 import { OK, failure, type Reply } from './replies';

@@ -1,5 +1,5 @@
 /** Answers as redis-cli prints them: numbered and quoted on a terminal, plain elsewhere. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { NO_LIST, type Reply } from './replies';
 
 export type Style = 'terminal' | 'raw' | 'csv';

@@ -1,5 +1,5 @@
 /** Sorted sets: members with scores, of equal score in the order of their bytes. */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import { Dict } from './dict';
 import { drawn } from './hashes';
 import { scanned } from './keys';

@@ -1,5 +1,5 @@
 /** Functions of many rows. Each takes one value after another, so that a window may ask in between. */
-import { power, squareRoot, wordTable } from '../../../base';
+import { power, squareRoot, wordTable } from '../../../lib/base';
 import { isNumber, kindOf } from './kinds';
 import { textOf } from './text-of';
 import { comparerOf, compareNumbers, numberOf } from './comparison';

@@ -1,5 +1,5 @@
 /** What stands between two values, or between a value and a list of them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { coerce } from './coercion';
 import { equalityKey } from './collation';
 import { isTrue } from './comparison';

@@ -1,5 +1,5 @@
 /** Values of a type: how they are read from text. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { instantOf, instantText, dateText, spanOf, spanText } from './dates';
 import { compareDecimals, decimalOf, isDecimal, rounded } from './decimal';
 import { SqlError, said, type SqlErrorFacts } from './errors';

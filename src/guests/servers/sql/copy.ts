@@ -1,5 +1,5 @@
 /** The rows of COPY, as text or as CSV. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { coerce } from './coercion';
 import { familyOf } from './families';
 import { runQuery } from './query';

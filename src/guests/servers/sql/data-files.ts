@@ -2,8 +2,8 @@
  * The files of a database server: all of its data in one, and a log with what has changed since. The log is taken
  * over once it is as long as the data, so that many small changes do not write everything each time.
  */
-import { encodeUtf8 } from '../../../base';
-import { SysError, sys, type Sys } from '../../../kernel';
+import { encodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { EMPTY_DATABASE, type Database } from './database';
 import { changeBetween, changed, type Change } from './changes';
 import type { Cluster } from './cluster';

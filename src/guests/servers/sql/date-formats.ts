@@ -1,5 +1,5 @@
 /** `to_char`, `to_date` and `to_timestamp`: dates and times by a picture of them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { fieldOf, instantOf } from './dates';
 import { notSimulated, said } from './errors';
 import { ordinal, roman } from './number-formats';

@@ -2,7 +2,7 @@
  * Roots, powers and logarithms of exact numbers, with as many digits as PostgreSQL's numeric.c gives.
  * All is done in whole numbers, so every machine comes to the same digits.
  */
-import { logarithm } from '../../../base';
+import { logarithm } from '../../../lib/base';
 import { calculate, compareDecimals, rounded, truncated } from './decimal';
 import { notSimulated, said } from './errors';
 

@@ -2,7 +2,7 @@
  * Expressions as PostgreSQL's ruleutils.c writes them: with the casts that were left to the server. In
  * definitions few parentheses are set, in plans all.
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { compile } from './compile';
 import { SqlError } from './errors';
 import { quoteName } from './functions-text';

@@ -4,7 +4,7 @@
  * Knowingly different: nothing runs by this plan. Joins are taken in the order in which they were written, and
  * costs of joins are near the real ones, not the same.
  */
-import { power } from '../../../base';
+import { power } from '../../../lib/base';
 import { deparsed } from './deparse';
 import { entry, keyOf, type Database } from './database';
 import { compile } from './compile';

@@ -1,5 +1,5 @@
 /** Expressions, by how strongly their operators bind. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { notSimulated } from './errors';
 import { RESERVED } from './keywords';
 import { readPrimary } from './primary-parser';

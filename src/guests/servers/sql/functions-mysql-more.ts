@@ -1,5 +1,5 @@
 /** Functions that MySQL alone has: JSON, numbers in other bases, times, addresses. */
-import { encodeUtf8, fromRadix, toRadix, wordTable } from '../../../base';
+import { encodeUtf8, fromRadix, toRadix, wordTable } from '../../../lib/base';
 import { entry } from './database';
 import { fieldOf, instantOf, instantText } from './dates';
 import { numberOf } from './comparison';

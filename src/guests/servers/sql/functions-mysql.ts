@@ -1,7 +1,7 @@
 /** Functions that MySQL alone has. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
-import { encodeUtf8, toHex, wordTable } from '../../../base';
+import { encodeUtf8, toHex, wordTable } from '../../../lib/base';
 import { textOf } from './text-of';
 import { numberOf } from './comparison';
 import { entry } from './database';

@@ -8,7 +8,7 @@ import {
   powerOfTen,
   sine,
   squareRoot,
-} from '../../../base';
+} from '../../../lib/base';
 import { compareNumbers, numberOf } from './comparison';
 import { calculate, compareDecimals, rounded, truncated } from './decimal';
 import {

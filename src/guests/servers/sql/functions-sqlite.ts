@@ -1,5 +1,12 @@
 /** SQLite's functions of one row (lang_corefunc.html, lang_datefunc.html). */
-import { encodeUtf8, exponential, logarithm, power, squareRoot, wordTable } from '../../../base';
+import {
+  encodeUtf8,
+  exponential,
+  logarithm,
+  power,
+  squareRoot,
+  wordTable,
+} from '../../../lib/base';
 import { cutTo, instantOf, instantText, later, spanOf } from './dates';
 import { rounded } from './decimal';
 import { notSimulated } from './errors';

@@ -1,7 +1,7 @@
 /** PostgreSQL's functions of texts and of bytes. */
 import { md5 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
-import { decodeUtf8, encodeUtf8, toHex } from '../../../base';
+import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
 import { notSimulated, said } from './errors';
 import { ofTexts, type Functions, type SqlFunction } from './function-kinds';
 import { listText } from './lists';

@@ -1,5 +1,5 @@
 /** Functions of one row: what both databases have, and where to find the rest. */
-import { exponential, logarithm, power, squareRoot } from '../../../base';
+import { exponential, logarithm, power, squareRoot } from '../../../lib/base';
 import { textOf } from './text-of';
 import { compareNumbers, comparerOf, numberOf } from './comparison';
 import { rounded, truncated } from './decimal';

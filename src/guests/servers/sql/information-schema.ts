@@ -1,5 +1,5 @@
 /** information_schema of PostgreSQL, and what its catalogue shares with it. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry, type Database, type Key, type Row, type Table } from './database';
 import type { Column, SqlValue } from './statements';
 import type { Work } from './work';

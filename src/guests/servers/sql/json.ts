@@ -2,7 +2,7 @@
  * JSON with its numbers and its order as they were written: PostgreSQL's `json` keeps the text, `jsonb` a form
  * of its own, and parts of both are cut out of the text.
  */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import { textOf } from './text-of';
 import { SqlError, said } from './errors';
 import { flatItems, listItems } from './lists';

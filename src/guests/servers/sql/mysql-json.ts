@@ -1,5 +1,5 @@
 /** JSON as MySQL writes it, and parts of it. */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import { SqlError } from './errors';
 import { readJson } from './json';
 

@@ -1,5 +1,5 @@
 /** The words of MySQL's SQL, as its scanner (sql_lex.cc) reads them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme';
 
 /** A comment of two dashes wants a space; what stands in a comment for this version is read. */

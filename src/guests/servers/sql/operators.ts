@@ -1,5 +1,5 @@
 /** What operators make of two values, by the types of these. Null makes null. */
-import { power, wordTable } from '../../../base';
+import { power, wordTable } from '../../../lib/base';
 import { comparerOf, numberOf } from './comparison';
 import { instantOf, instantText, later, spanOf } from './dates';
 import { calculate, mysqlScale, postgresScale, truncated } from './decimal';

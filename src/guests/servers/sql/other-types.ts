@@ -1,5 +1,5 @@
 /** Types beside the common ones: money, addresses, what somebody made. */
-import { encodeUtf8, toHex, wordTable } from '../../../base';
+import { encodeUtf8, toHex, wordTable } from '../../../lib/base';
 import { entry } from './database';
 import { rounded } from './decimal';
 import { SqlError, notSimulated, said, type SqlErrorFacts } from './errors';

@@ -1,5 +1,5 @@
 /** The columns that SELECT and RETURNING give, and their names. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry } from './database';
 import { said } from './errors';
 import type { Scope } from './scope';

@@ -1,5 +1,5 @@
 /** Reads statements: what lessons and dumps have, as PostgreSQL or MySQL write it. */
-import { refuseDeepTree, wordTable } from '../../../base';
+import { refuseDeepTree, wordTable } from '../../../lib/base';
 import { SqlError, notSimulated, said } from './errors';
 import { readBareOperand, readExpression } from './expression-parser';
 import { STATEMENTS } from './keywords';

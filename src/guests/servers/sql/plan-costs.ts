@@ -1,5 +1,5 @@
 /** What parts of a plan cost, by the formulas of PostgreSQL's costsize.c and its usual settings. */
-import { logarithm, squareRoot, wordTable } from '../../../base';
+import { logarithm, squareRoot, wordTable } from '../../../lib/base';
 import type { Table } from './database';
 import { kindOf } from './kinds';
 import { PAGE, pagesOf } from './relation-size';

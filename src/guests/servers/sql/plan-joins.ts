@@ -1,5 +1,5 @@
 /** How two parts of a plan are joined: by a table of hashes, or each row with each. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { PlanNode } from './explain';
 import { clamped, OPERATOR, TUPLE } from './plan-costs';
 

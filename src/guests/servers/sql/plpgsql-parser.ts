@@ -1,5 +1,5 @@
 /** Reads the bodies of PL/pgSQL functions. Expressions and statements of SQL in them stay texts. */
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import { SqlError, notSimulated, said } from './errors';
 import type { Token } from './lexeme';
 import { tokensOf } from './lexer';

@@ -1,5 +1,5 @@
 /** Runs PL/pgSQL: one statement after the other, with the words that errors in them have. */
-import { Nesting, wordTable } from '../../../base';
+import { Nesting, wordTable } from '../../../lib/base';
 import { errorFields } from '../postgres/words';
 import { isTrue } from './comparison';
 import { compile } from './compile';

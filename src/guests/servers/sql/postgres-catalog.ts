@@ -3,7 +3,7 @@
  *
  * Knowingly different: tables have the columns that are asked for most, numbers of objects are those of a list.
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry, type Database } from './database';
 import { notSimulated } from './errors';
 import {

@@ -1,5 +1,5 @@
 /** The words of PostgreSQL's SQL, as its scanner (scan.l) reads them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { lexeme, matchAt, openLexeme, quoteEnd, type Lexeme } from './lexeme';
 
 const BLANK = /(?:[ \t\n\r\f\v]+|--[^\n\r]*)+/y;

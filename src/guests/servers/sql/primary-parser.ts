@@ -1,5 +1,5 @@
 /** What expressions are made of: values, columns, calls, CASE, queries in parentheses. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { notSimulated } from './errors';
 import { RESERVED } from './keywords';
 import type { Call, Expression } from './statements';

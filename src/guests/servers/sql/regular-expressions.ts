@@ -1,5 +1,5 @@
 /** Regular expressions and patterns of LIKE, in the words that databases refuse them with. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { patternOrFault } from '../patterns';
 import { said } from './errors';
 

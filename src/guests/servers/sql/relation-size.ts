@@ -1,5 +1,5 @@
 /** How much room a table has on the disk, in pages as PostgreSQL fills them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry, type Database, type Row, type Table } from './database';
 import { SqlError } from './errors';
 import { kindOf } from './kinds';

@@ -1,5 +1,5 @@
 /** ALTER VIEW, INDEX, SEQUENCE, TYPE, SCHEMA: another name, owner or schema. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { keyOf, withEntry, withTable, without, type Database } from './database';
 import { isTaken } from './define-table';
 import { SqlError, notSimulated, said } from './errors';

@@ -1,5 +1,5 @@
 /** Users of a PostgreSQL cluster: what they are, what they belong to, and what they may do. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { Cluster, RoleFacts } from './cluster';
 import { entry, withEntry, without, type Grant } from './database';
 import { notSimulated, said } from './errors';

@@ -1,5 +1,5 @@
 /** Functions and procedures that somebody made: found by their arguments, and called. */
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import { castTo } from './conversion';
 import { fieldsOfType } from './compile';
 import { entry, keyOf, withEntry, without, type Row, type Routine } from './database';

@@ -4,7 +4,7 @@
  *
  * Knowingly different: the real server rewrites the statement, and says how many rows its last part has changed.
  */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import {
   entry,
   keyOf,

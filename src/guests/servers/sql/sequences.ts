@@ -1,5 +1,5 @@
 /** Sequences: made, changed, begun again. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { entry, keyOf, withEntry, type Sequence } from './database';
 import { SqlError, said } from './errors';
 import type { SequenceOptions, TableName } from './statements';

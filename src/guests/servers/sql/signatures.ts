@@ -2,7 +2,7 @@
  * What PostgreSQL's functions take. A call that fits none of the lines of its function does not exist for it.
  * One letter an argument; what stands behind `?` may be left out, `*` repeats the last one.
  */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { kindOf } from './kinds';
 
 /** Letters of types, and what may stand in their place without a cast. */

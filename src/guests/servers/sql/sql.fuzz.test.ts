@@ -1,5 +1,5 @@
 /** Whatever is typed, a statement is carried out or refused; nothing else comes of it. */
-import { fc } from '../../../headless/properties';
+import { fc } from '../../../testing/properties';
 import { expect, test } from 'vitest';
 import { EMPTY_DATABASE, type Database } from './database';
 import { SqlError } from './errors';

@@ -1,5 +1,5 @@
 /** What is reckoned with dates, times, spans, money and addresses. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { dateText, instantOf, instantText, later, spanBetween, spanOf, spanText } from './dates';
 import { calculate, postgresScale, rounded } from './decimal';
 import { isNumber, kindOf } from './kinds';

@@ -1,5 +1,5 @@
 /** How far the clocks of well-known places are from UTC, by the rules that have held since 2007. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { said } from './errors';
 
 const HOUR_US = 3_600_000_000;

@@ -1,5 +1,5 @@
 /** Goes along the words of a statement. */
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import { SqlError, notSimulated, type SqlErrorKind } from './errors';
 import { RESERVED, UNREAD, UNREAD_PAIRS } from './keywords';
 import type { Dialect, Token } from './lexeme';

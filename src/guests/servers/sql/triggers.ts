@@ -1,5 +1,5 @@
 /** Triggers: functions that are called when rows change. */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 import { compile } from './compile';
 import { entry, keyOf, tableNamed, withTable, type Row, type Table } from './database';
 import { notSimulated, said } from './errors';

@@ -1,5 +1,5 @@
 /** Names of types, as both databases write them. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { notSimulated } from './errors';
 import { sqliteType } from './sqlite-parser';
 import type { TokenReader } from './token-reader';

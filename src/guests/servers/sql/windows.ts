@@ -1,5 +1,5 @@
 /** Functions that look through a window: OVER, its partitions, its order and its frame. */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import { isAggregate } from './aggregates';
 import { comparerOf } from './comparison';
 import { SqlError, notSimulated, said } from './errors';

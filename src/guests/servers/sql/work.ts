@@ -1,5 +1,5 @@
 /** What a statement works on while it is carried out, and what it may cost. */
-import { Nesting } from '../../../base';
+import { Nesting } from '../../../lib/base';
 import type { Collation } from './collation';
 import type { Database } from './database';
 import { SqlError, notSimulated } from './errors';

@@ -1,7 +1,7 @@
 /** A machine on which a database server runs, for tests of its clients. */
-import { decodeUtf8, encodeUtf8 } from '../../../base';
-import { TestMachine } from '../../../engine/testdata/test-machine';
-import type { Program } from '../../../kernel';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { TestMachine } from '../../../docker/engine/testdata/test-machine';
+import type { Program } from '../../../linux/kernel';
 import { newCluster } from '../sql/cluster';
 
 const SERVER_UID = 999;

@@ -5,9 +5,9 @@
  * Knowingly different: it looks at each request, not every 15 seconds; of several networks it takes the
  * first that is not the ingress one, not any.
  */
-import { decodeGoJson, recordOf } from '../../../base';
+import { decodeGoJson, recordOf } from '../../../lib/base';
 import type { ContainerSummary, Service, Task } from '../../../api';
-import type { Sys } from '../../../kernel';
+import type { Sys } from '../../../linux/kernel';
 import { DOCKER_SOCKET, askDocker } from '../docker-socket';
 import type { Options } from './options';
 

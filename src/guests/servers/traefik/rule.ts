@@ -1,5 +1,5 @@
 /** Rules of routers: "Host(`a.example`) && PathPrefix(`/api`)". */
-import { wordTable } from '../../../base';
+import { wordTable } from '../../../lib/base';
 import type { HttpRequest } from '../http-server';
 
 type Test = (request: HttpRequest) => boolean;

@@ -5,8 +5,8 @@
  * Certificates, files of configuration, other middlewares and the dashboard say that they are not.
  */
 import { HttpReader, parseHead } from '../../../api';
-import { concatBytes, encodeUtf8 } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { concatBytes, encodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import {
   catchSignals,
   keepsAlive,

@@ -2,7 +2,7 @@
  * socat: joins two streams, mostly a port that it listens on and another server. Models socat 1.7 for TCP,
  * sockets of the filesystem as the second address, and the standard streams.
  */
-import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { refuse } from '../../builders/stand-in';
 
 /** Descriptors to read from and to write to. */

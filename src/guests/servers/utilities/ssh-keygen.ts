@@ -4,9 +4,16 @@
  */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { RandomStream, concatBytes, decodeUtf8, encodeUtf8, toBase64, toHex } from '../../../base';
-import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
-import { bytesOf, newKey } from '../../../pki';
+import {
+  RandomStream,
+  concatBytes,
+  decodeUtf8,
+  encodeUtf8,
+  toBase64,
+  toHex,
+} from '../../../lib/base';
+import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
+import { bytesOf, newKey } from '../../../lib/pki';
 import { err, makeFolder, optionsOf, out, refuse } from '../../builders/stand-in';
 import { findUser } from '../gosu';
 

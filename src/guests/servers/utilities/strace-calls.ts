@@ -4,8 +4,14 @@
  *
  * Knowingly different: there are no addresses, and structures show only what the kernel has of them.
  */
-import { encodeUtf8 } from '../../../base';
-import type { FileStat, OpenFlags, SocketAddress, Syscall, WaitStatus } from '../../../kernel';
+import { encodeUtf8 } from '../../../lib/base';
+import type {
+  FileStat,
+  OpenFlags,
+  SocketAddress,
+  Syscall,
+  WaitStatus,
+} from '../../../linux/kernel';
 
 export interface CallText {
   readonly name: string;

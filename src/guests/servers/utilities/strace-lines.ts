@@ -1,5 +1,5 @@
 /** Makes strace's lines of what the kernel tells a tracer, and counts the calls (`syscall.c`). */
-import { errnoText, type Errno, type TraceEvent } from '../../../kernel';
+import { errnoText, type Errno, type TraceEvent } from '../../../linux/kernel';
 import { textsOf, type CallText } from './strace-calls';
 import type { Counts } from './strace-summary';
 

@@ -1,5 +1,5 @@
 /** The table of `strace -c` (`count.c`). */
-import { compareText } from '../../../go';
+import { compareText } from '../../../lib/go-compat';
 
 export interface Count {
   calls: number;

@@ -11,7 +11,7 @@ import {
   sys,
   type ProcessStart,
   type Sys,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { err, refuse } from '../../builders/stand-in';
 import { which } from '../which';
 import { callsNamed } from './strace-calls';

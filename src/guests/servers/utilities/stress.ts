@@ -2,8 +2,8 @@
  * stress: workers that use processors and memory, for lessons about limits. Models stress 1.0.4 `stress.c`.
  * Knowingly different: no load on disks; the lines of `--verbose` are left out.
  */
-import { SECOND_US, wordTable } from '../../../base';
-import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SECOND_US, wordTable } from '../../../lib/base';
+import { signalNumber, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { optionsOf, refuse } from '../../builders/stand-in';
 
 interface Hog {

@@ -1,5 +1,5 @@
 /** supervisord.conf and the files that it includes. Models Supervisor 4.2 `options.py`. */
-import { SysError, sys, type Sys } from '../../../kernel';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
 
 export type Section = Readonly<Record<string, string>>;
 

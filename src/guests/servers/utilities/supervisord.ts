@@ -2,8 +2,8 @@
  * supervisord: several programs in one container, started again when they end. Models Supervisor 4.2 `process.py`.
  * Knowingly different: no supervisorctl, groups, events or several processes of one program; logs are not rotated.
  */
-import { SECOND_US } from '../../../base';
-import { compareText } from '../../../go';
+import { SECOND_US } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
 import {
   SysError,
   sys,
@@ -11,7 +11,7 @@ import {
   type Signal,
   type Sys,
   type WaitStatus,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { optionsOf, refuse } from '../../builders/stand-in';
 import { catchSignals } from '../http-server';
 import { which } from '../which';

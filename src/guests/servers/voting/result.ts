@@ -3,8 +3,8 @@
  *
  * Knowingly different: it counts when it is asked, and the page does not change by itself.
  */
-import { encodeUtf8, SECOND_US } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { encodeUtf8, SECOND_US } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { node } from '../../javascript';
 import {
   catchSignals,

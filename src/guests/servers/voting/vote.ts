@@ -2,7 +2,7 @@
  * The front end of Docker's example voting application: a page with two buttons; a vote goes into a list
  * of redis. It runs under gunicorn, whose words its log has.
  */
-import { decodeUtf8, encodeUtf8 } from '../../../base';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import {
   SysError,
   sys,
@@ -10,7 +10,7 @@ import {
   type Sys,
   isUnresolved,
   errnoText,
-} from '../../../kernel';
+} from '../../../linux/kernel';
 import { dial } from '../dial';
 import {
   catchSignals,

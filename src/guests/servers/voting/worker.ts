@@ -4,8 +4,8 @@
  *
  * Knowingly different: it looks once a second, not ten times.
  */
-import { SECOND_US } from '../../../base';
-import { SysError, sys, type ProcessStart, type Sys } from '../../../kernel';
+import { SECOND_US } from '../../../lib/base';
+import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { ask, connectTo } from '../postgres/connection';
 import { unpacked } from '../socket-server';
 import { askRedis, bulkText } from '../redis/client';

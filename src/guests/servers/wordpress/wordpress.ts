@@ -4,8 +4,8 @@
  *
  * Everything else of WordPress says that it is not simulated.
  */
-import { decodeUtf8, encodeUtf8 } from '../../../base';
-import { sys, type ProcessStart, type Sys } from '../../../kernel';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { fileEnv } from '../file-env';
 import {
   catchSignals,

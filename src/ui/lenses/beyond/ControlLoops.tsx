@@ -1,6 +1,6 @@
 /** One failure and three orchestrators on one axis of time; the failure and each one's patience can be pulled. */
 import { useMemo, useState, type CSSProperties } from 'react';
-import { ORCHESTRATORS, UNTIL_MS, meetFailure, type Failure } from '../../../experiments';
+import { ORCHESTRATORS, UNTIL_MS, meetFailure, type Failure } from '../../../sim/experiments';
 import { Choice, Stepper } from './Controls';
 import { LoopLane, placeOf, spanText } from './LoopLane';
 

@@ -6,7 +6,7 @@ import {
   type Course,
   type Failure,
   type Orchestrator,
-} from '../../../experiments';
+} from '../../../sim/experiments';
 
 const share = (ms: number) => `${(100 * ms) / (UNTIL_MS - FROM_MS)}%`;
 export const placeOf = (atMs: number) => share(atMs - FROM_MS);

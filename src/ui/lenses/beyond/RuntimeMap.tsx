@@ -3,7 +3,7 @@
  * laid out along and across, in hundredths; where there is no width the style turns it upright.
  */
 import type { CSSProperties } from 'react';
-import type { RuntimeStep, Station } from '../../../experiments';
+import type { RuntimeStep, Station } from '../../../sim/experiments';
 
 /** Column, row, name, job. */
 const STATIONS: Readonly<Record<Station, readonly [number, number, string, string]>> = {

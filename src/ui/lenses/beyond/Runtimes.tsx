@@ -1,7 +1,7 @@
 /** The way of a container down to runc, step by step: who asks whom, in which words, and what runs then. */
 import { useState } from 'react';
 import type { ContainerSummary } from '../../../api';
-import { stepsOf, type RuntimeProcess, type Wanted, type WayName } from '../../../experiments';
+import { stepsOf, type RuntimeProcess, type Wanted, type WayName } from '../../../sim/experiments';
 import { useCluster } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import { containerName, imageOf } from '../../state/words';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { readTar, writeTar } from '../../../go';
-import { SystemArchive } from '../../../tools/linuxkit/archive';
+import { readTar, writeTar } from '../../../lib/go-compat';
+import { SystemArchive } from '../../../linux/tools/linuxkit/archive';
 import { locationsOf, partsOf } from './system-parts';
 
 test('an archive falls into the parts that it was built of', () => {

@@ -1,6 +1,6 @@
 /** What an archive of `linuxkit build` is made of: each entry names the place in the YAML file that it comes of. */
-import { decodeUtf8 } from '../../../base';
-import type { ReadEntry } from '../../../go';
+import { decodeUtf8 } from '../../../lib/base';
+import type { ReadEntry } from '../../../lib/go-compat';
 
 export interface SystemPart {
   /** `services[1]` */

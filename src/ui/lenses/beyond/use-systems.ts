@@ -1,8 +1,8 @@
 /** The archives of `linuxkit build` in a machine's home and the folders right below it, while somebody looks. */
 import { useEffect, useState } from 'react';
 import { jsonRequest } from '../../../api';
-import { concatBytes, decodeUtf8 } from '../../../base';
-import { ArchiveError, readTar } from '../../../go';
+import { concatBytes, decodeUtf8 } from '../../../lib/base';
+import { ArchiveError, readTar } from '../../../lib/go-compat';
 import { readFolder } from '../../editor/machine-files';
 import { host } from '../../state/cluster';
 import { onPrinted } from '../../terminal/terminal-session';

@@ -7,7 +7,7 @@ import {
   type ProjectPlace,
   type ProjectsXray,
 } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
 import type { Wanted } from './chosen';
 import { placesOf, projectFilter, viewOf, type ProjectView } from './project-view';

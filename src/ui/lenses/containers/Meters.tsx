@@ -1,6 +1,6 @@
 /** The control group: what the container uses of memory, processor and process numbers, and its limits. */
 import { type ContainerXray } from '../../../api';
-import { bytesSize } from '../../../go';
+import { bytesSize } from '../../../lib/go-compat';
 import type { Sample } from './use-container';
 
 interface Props {

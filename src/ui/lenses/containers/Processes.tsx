@@ -1,6 +1,6 @@
 /** The process tree of a container, each process with its number inside and outside. */
 import type { ContainerXray, XrayProcess } from '../../../api';
-import { bytesSize } from '../../../go';
+import { bytesSize } from '../../../lib/go-compat';
 
 interface Props {
   readonly node: string;

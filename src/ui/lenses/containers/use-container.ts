@@ -7,7 +7,7 @@ import {
   type MountPoint,
   type PortSummary,
 } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
 
 /** What the lens takes of `GET /containers/X/json`. */

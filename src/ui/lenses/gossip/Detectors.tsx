@@ -1,5 +1,5 @@
 /** Three clocks that start when a machine is lost: gossip, the dispatcher, Raft. */
-import { SECOND_US } from '../../../base';
+import { SECOND_US } from '../../../lib/base';
 import type { Loss } from './loss';
 
 interface Mark {

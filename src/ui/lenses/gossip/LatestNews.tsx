@@ -1,6 +1,6 @@
 /** The last thing that went round in this cluster: who heard it when, beside the predicted curve. */
 import type { GossipXray } from '../../../api';
-import { predictSpread } from '../../../experiments';
+import { predictSpread } from '../../../sim/experiments';
 import { joinNames } from '../../state/words';
 import { SpreadChart } from './SpreadChart';
 import { latestNews, type News } from './latest-news';

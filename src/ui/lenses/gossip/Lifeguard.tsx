@@ -1,6 +1,6 @@
 /** What busy members do to the others, without Lifeguard and with it: the same run, both ways. */
 import { useState } from 'react';
-import type { BusyRun } from '../../../experiments';
+import type { BusyRun } from '../../../sim/experiments';
 import { useExperiment } from '../../experiments/use-experiment';
 
 export function Lifeguard() {

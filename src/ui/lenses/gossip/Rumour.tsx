@@ -1,6 +1,6 @@
 /** A rumour among as many members as one likes: the same gossip code, run in the page without machines. */
 import { useEffect, useState } from 'react';
-import type { Rumour as Run } from '../../../experiments';
+import type { Rumour as Run } from '../../../sim/experiments';
 import { useExperiment } from '../../experiments/use-experiment';
 import { useIsStill } from '../../theme/use-is-still';
 import { SpreadChart } from './SpreadChart';

@@ -1,7 +1,7 @@
 /** Asks each machine again and again, while somebody looks, what it believes of the others. */
 import { useEffect, useState } from 'react';
 import { jsonRequest, type GossipXray } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
 
 /** By name of the machine; none for those that are off or in no swarm. */

@@ -2,7 +2,7 @@
  * All files of an image in one tree, each name with what every layer says of it. What shows, what is
  * hidden and what is wasted are questions to this tree; a container's own layer is one layer more.
  */
-import { descend, down, type Descent } from '../../../base';
+import { descend, down, type Descent } from '../../../lib/base';
 import type { TarFile } from './tar';
 
 /** What one layer says of a name. */

@@ -1,5 +1,5 @@
 /** What an image is made of, read out of its `docker save` archive and its history. */
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { addLayer, emptyTree, type FileNode } from './file-tree';
 import { readTar } from './tar';
 

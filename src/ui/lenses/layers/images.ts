@@ -3,7 +3,7 @@
  * never change, so what was read once is kept, for all machines.
  */
 import { jsonRequest } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { host } from '../../state/cluster';
 import { modelOf, type HistoryLine, type ImageModel } from './image-model';
 

@@ -1,5 +1,5 @@
 /** The rows of the file list: the tree as far as folders are open, for a list that draws only what is in sight. */
-import { descend, down, type Descent } from '../../../base';
+import { descend, down, type Descent } from '../../../lib/base';
 import { hiddenBy, markOf, versionAt, type FileNode, type Mark, type Version } from './file-tree';
 
 export interface Row {

@@ -1,5 +1,5 @@
 /** Bytes as Docker prints them, and other small texts of the lens. */
-import { humanSize } from '../../../go';
+import { humanSize } from '../../../lib/go-compat';
 
 export function sizeText(bytes: number): string {
   return humanSize(bytes, 3).replace(/([A-Za-z]+)$/, ' $1');

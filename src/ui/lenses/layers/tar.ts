@@ -2,7 +2,7 @@
  * The files of an archive as the page shows them. It looks only into archives that an engine has made, so
  * what comes after a flaw is left out rather than complained about.
  */
-import { ArchiveError, TarReader, type ReadEntry } from '../../../go';
+import { ArchiveError, TarReader, type ReadEntry } from '../../../lib/go-compat';
 
 export interface TarFile {
   readonly name: string;

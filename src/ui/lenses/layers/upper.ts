@@ -3,7 +3,7 @@
  * endpoint. The image's tree is copied, as others look at it too.
  */
 import { jsonRequest } from '../../../api';
-import { decodeUtf8, descend, down, type Descent } from '../../../base';
+import { decodeUtf8, descend, down, type Descent } from '../../../lib/base';
 import { host } from '../../state/cluster';
 import {
   FileNode,

@@ -1,7 +1,7 @@
 /** Why a task waits: every node against the scheduler's filters, and one thing that would help. */
 import { useEffect, useState } from 'react';
 import { jsonRequest, type FilterName, type PlacementXray, type Task } from '../../../api';
-import { decodeUtf8 } from '../../../base';
+import { decodeUtf8 } from '../../../lib/base';
 import { runCommand } from '../../guide/run-command';
 import { host } from '../../state/cluster';
 import { leaderName } from '../../state/session';

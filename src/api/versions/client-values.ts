@@ -1,0 +1,126 @@
+/** How the client refuses the values of its flags. */
+import { goQuote } from '../../lib/go-compat';
+import type { ByRelease } from './release';
+
+/** Whether `--orchestrator` of `docker stack` chooses one. */
+export const HAS_ORCHESTRATORS: ByRelease<boolean> = { '20.10': true, '28': false };
+
+/** Whether `docker network create --ip-range` refuses an address alone. */
+export const RANGE_HAS_LENGTH: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** `--add-host HOST:IP`, later also `HOST=IP` and `[IP]`. */
+export const EXTRA_HOST: ByRelease<RegExp> = {
+  '20.10': /^([^:]+):(.*)$/s,
+  '28': /^(?=[^:]*=|[^=]*$)([^:=]+)[:=](.*)$/s,
+};
+export const IN_BRACKETS: ByRelease<RegExp> = { '20.10': /(?!)/, '28': /^\[(.+)\]$/ };
+
+/** Whether `docker run` sends an endpoint for the network that nobody named. */
+export const NAMES_DEFAULT_NETWORK: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** `docker run -v ./folder:/data` */
+export const BINDS_RELATIVE_PATHS: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Keys of `--network name=...` that give the endpoint an address and the like. */
+export const NETWORK_KEYS: ByRelease<readonly string[]> = {
+  '20.10': ['ip', 'ip6'],
+  '28': ['ip', 'ip6', 'mac-address', 'link-local-ip', 'gw-priority'],
+};
+
+/** `docker service scale SERVICE=REPLICAS` */
+export const SCALE_SPECIFIER: ByRelease<RegExp> = { '20.10': /=/, '28': /^[^=]+=./s };
+
+/** `docker run --sysctl x=y` */
+export const BAD_SYSCTL: ByRelease<string> = {
+  '20.10': 'is not whitelisted',
+  '28': 'is not allowed',
+};
+
+/** `docker run --dns x` */
+export const BAD_IP: ByRelease<(text: string) => string> = {
+  '20.10': (text) => `${text} is not an ip address`,
+  '28': (text) => `IP address is not correctly formatted: ${text}`,
+};
+
+/** `docker run --memory 4x`: whether a wrong suffix is told from a wrong number. */
+export const TELLS_WRONG_SUFFIX: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** `docker run --gpus x`; `why` as Go says it of the number. */
+export const BAD_GPU_COUNT: ByRelease<(count: string, why: string) => string> = {
+  '20.10': (_count, why) => `count must be an integer: ${why}`,
+  '28': (count, why) =>
+    `invalid count (${count}): value must be either "all" or an integer: ${why.replace(/^.*: /, '')}`,
+};
+
+/** `docker create --pull x`; it was taken for `never`. */
+export const BAD_PULL: ByRelease<((policy: string) => string) | undefined> = {
+  '20.10': undefined,
+  '28': (policy) =>
+    `invalid pull option: '${policy}': must be one of "always", "missing" or "never"`,
+};
+
+/** `--restart POLICY[:COUNT]`: what is wrong with it, if the client sees something. */
+export const BAD_RESTART_POLICY: ByRelease<(policy: string) => string | undefined> = {
+  '20.10': (policy) => {
+    const [, count, more] = policy.split(':');
+    if (more !== undefined) return 'invalid restart policy format';
+    const isCount = count === undefined || /^[+-]?\d+$/.test(count);
+    return isCount ? undefined : 'maximum retry count must be an integer';
+  },
+  '28': (policy) => {
+    const flaw = 'invalid restart policy format: ';
+    if (policy.startsWith(':')) return `${flaw}no policy provided before colon`;
+    const isCount = /^[^:]*(:([+-]?\d+)?)?$/.test(policy);
+    return isCount ? undefined : `${flaw}maximum retry count must be an integer`;
+  },
+};
+
+/** `docker service create --publish protocol=x,mode=y`; `why` as Go says it of the number. */
+export const BAD_PUBLISH: ByRelease<{
+  readonly field: (field: string) => string;
+  readonly key: (key: string) => string;
+  readonly protocol: (protocol: string) => string;
+  readonly mode: (mode: string) => string;
+  readonly port: (which: 'target' | 'published', port: string, why: string) => string;
+  readonly noTarget: string;
+}> = {
+  '20.10': {
+    field: (field) => `invalid field ${field}`,
+    key: (key) => `invalid field key ${key}`,
+    protocol: (protocol) => `invalid protocol value ${protocol}`,
+    mode: (mode) => `invalid publish mode value ${mode}`,
+    port: (_which, _port, why) => why,
+    noTarget: 'missing mandatory field "target"',
+  },
+  '28': {
+    field: (field) => `invalid field: ${field}`,
+    key: (key) => `invalid field key: ${key}`,
+    protocol: (protocol) => `invalid protocol value '${protocol}'`,
+    mode: (mode) => `invalid publish mode value (${mode}): must be either 'ingress' or 'host'`,
+    port: (which, port, why) =>
+      `invalid ${which} port (${port}): value must be an integer: ${why.replace(/^.*: /, '')}`,
+    noTarget: "missing mandatory field 'target'",
+  },
+};
+
+const PRETTY = 'annot supply extra formatting options to the pretty template';
+
+/** `docker node inspect --format prettyx`; of services it is still said with a large letter. */
+export const NO_PRETTY_TEMPLATE: ByRelease<(noun: string) => string> = {
+  '20.10': () => `C${PRETTY}`,
+  '28': (noun) => (noun === 'service' ? 'C' : 'c') + PRETTY,
+};
+
+/** `docker inspect --type x`, with the kinds of objects that it knows. */
+export const BAD_TYPE: ByRelease<(type: string, known: readonly string[]) => string> = {
+  '20.10': (type) => `${goQuote(type)} is not a valid value for --type`,
+  '28': (type, known) => {
+    const what = type === '' ? 'type is empty' : `unknown type: ${goQuote(type)}`;
+    return `${what}: must be one of ${known.map(goQuote).join(', ')}`;
+  },
+};
+export const REFUSES_EMPTY_TYPE: ByRelease<boolean> = { '20.10': false, '28': true };
+export const INSPECTS_CONFIGS: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** Whether `--mount` takes a part of a volume or of an image. */
+export const MOUNTS_PARTS: ByRelease<boolean> = { '20.10': false, '28': true };

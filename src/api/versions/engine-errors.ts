@@ -1,0 +1,253 @@
+/**
+ * How the engine words its errors. They are written down in the words of 20.10 where they arise; a later
+ * release tells some of them otherwise.
+ */
+import { goQuote } from '../../lib/go-compat';
+import { valueIn, type ByRelease, type Release } from './release';
+
+/** Each sentence that fits is told anew; the status stays unless one is given. */
+type Retold = readonly [was: RegExp, is: string, status?: number];
+
+/** A sentence that begins with a small letter now. */
+const small = (words: string): Retold => {
+  const [first = '', ...rest] = words;
+  return [new RegExp(`(^|: )${words}`), `$1${first.toLowerCase()}${rest.join('')}`];
+};
+
+const NOT_A_MANAGER =
+  'This node is not a swarm manager. Use "docker swarm init" or "docker swarm join" to connect ' +
+  'this node to swarm and try again.';
+
+const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
+  '20.10': [],
+  '28': [
+    small('Invalid filter '),
+    // The same words, told as the client's mistake.
+    [/(^|: )invalid filter$/, '$&', 400],
+    [/(\/v2\/": )(x509: )/, '$1tls: failed to verify certificate: $2'],
+    small('Invalid signal: '),
+    small('Range of CPUs '),
+    small('Multiple IDs found with provided prefix: '),
+    small('Requested address is out of range'),
+    small('Invalid address '),
+    small('Unsupported isolation: '),
+    small('Cannot determine region for awslogs driver'),
+    [/^can't join IPC of container (\w+): (?=non-shareable IPC)/, 'container $1: ', 400],
+    [/^can't join IPC of container \w+: /, ''],
+    [/(filter expects a duration \(e\.g\., '24h'\)): /, '$1 or a timestamp: '],
+    [/^(invalid base pool )"([^"]*)"/, '$1$2'],
+    [
+      /could not find an available, non-overlapping IPv\d address pool among the defaults to assign to the network$/,
+      'all predefined address pools have been fully subnetted',
+      400,
+    ],
+    small('Unable to find group '),
+    [
+      /^container cannot be disconnected from host network or connected to host network$/,
+      'cannot connect container to host network - container must be created in host network mode',
+    ],
+    small('No command specified'),
+    [/^Error: Exec command (?=\w+ has already run$)/, 'exec command '],
+    small('Cannot kill container: '),
+    small('The linux daemon does not support signal '),
+    [/(^|: )Container ([0-9a-f]{64}) is not running$/, '$1container $2 is not running'],
+    [/^Config cannot be empty /, 'config cannot be empty '],
+    [/^Limit (\d+) is outside /, 'limit $1 is outside '],
+    [/^Pool overlaps /, 'invalid pool request: Pool overlaps '],
+    [
+      /^Invalid subnet (\S+) : invalid CIDR address: .*/,
+      'invalid network config:\ninvalid subnet $1: invalid CIDR block notation',
+      400,
+    ],
+    [/^invalid name: $/, 'invalid name: name is empty', 400],
+    [
+      /^maximum retry count cannot be used with restart policy .*/,
+      "invalid restart policy: maximum retry count can only be used with 'on-failure'",
+    ],
+    [/^(maximum retry count cannot be negative)$/, 'invalid restart policy: $1'],
+    [/^Unknown runtime specified /, 'unknown or invalid runtime name: '],
+    small('Invalid network mode: '),
+    [
+      /^Invalid isolation: "(.*)" - linux only supports 'default'$/,
+      "invalid isolation ($1): linux only supports 'default'",
+      400,
+    ],
+    [
+      /^invalid restart policy ('.*')$/,
+      "invalid restart policy: unknown policy $1; use one of 'no', 'always', 'on-failure', or 'unless-stopped'",
+    ],
+    [
+      /^Container cannot be connected to network endpoints/,
+      'Container cannot be created with multiple network endpoints',
+    ],
+    [
+      /^image with reference (\S+) was found but does not match the specified platform: wanted (.*), actual: (.*)$/,
+      'image with reference $1 was found but its platform ($3) does not match the specified platform ($2)',
+    ],
+    // The same words, told as the client's mistake.
+    [
+      /^(extraction point is not a directory|container rootfs is marked read-only|invalid tag format)$/,
+      '$1',
+      400,
+    ],
+    [/^(failed to parse value as time or duration: |invalid version )/, '$1', 400],
+    [/^(cannot kill container: .*the linux daemon does not support signal )/, '$1', 400],
+    [/^dockerfile parse error line (?=\d)/, 'dockerfile parse error on line '],
+    [/--retries must be at least 1 \(not (.*)\)$/, '--retries cannot be negative ($1)'],
+    small('Unknown flag: '),
+    small('Duplicate flag specified: '),
+    small('Missing a value on flag: '),
+    [/^failed to reach build target (.*) in Dockerfile$/, 'target stage "$1" could not be found'],
+    [/Error while dialing dial tcp/, 'Error while dialing: dial tcp'],
+    [/^Error processing tar file\(exit status 1\): /, ''],
+    // What runc says of a command that it cannot start.
+    [/^(failed to create shim task: .*): unknown$/s, 'failed to create task for container: $1'],
+    [
+      /(runc create failed: unable to start container process: )(exec: )/,
+      '$1error during container init: $2',
+    ],
+    [/^(OCI runtime exec failed: .*): unknown$/s, '$1'],
+    [/^Cannot create a multi-host network from a worker node\. .*/, NOT_A_MANAGER],
+  ],
+};
+
+/** An error as that release tells it. */
+export function retold<E extends { readonly status: number; readonly message: string }>(
+  release: Release,
+  error: E,
+): E {
+  let { status, message } = error;
+  for (const [was, is, newStatus] of valueIn(release, ENGINE_ERRORS)) {
+    if (!was.test(message)) continue;
+    message = message.replace(was, is);
+    status = newStatus ?? status;
+  }
+  return message === error.message && status === error.status
+    ? error
+    : { ...error, status, message };
+}
+
+/** `GET /images/{name}/json` of an image that is not there. */
+export const IMAGE_NOT_INSPECTED: ByRelease<(name: string, why: string) => string> = {
+  '20.10': (name, why) => `no such image: ${name}: ${why}`,
+  '28': (_name, why) => why,
+};
+
+interface Refusal {
+  readonly status: number;
+  readonly message: string;
+}
+const oneOf = (kind: string, value: string, known: readonly string[]) =>
+  `invalid value for ${kind} (${value}): must be one of ${known.join(', ')}`;
+
+/** What `docker ps --filter` refuses. `bound`: a container that others are said to be older or newer than. */
+export const LIST_FILTER_ERRORS: ByRelease<{
+  readonly exited: (value: string) => Refusal;
+  readonly status: (value: string, known: readonly string[]) => string;
+  readonly health: (value: string, known: readonly string[]) => string;
+  readonly bound: (value: string) => Refusal;
+}> = {
+  '20.10': {
+    exited: (value) => ({
+      status: 500,
+      message: `strconv.Atoi: parsing "${value}": invalid syntax`,
+    }),
+    status: (value) => `Invalid filter 'status=${value}'`,
+    health: (value) => `Unrecognised filter value for health: ${value}`,
+    bound: (value) => ({ status: 500, message: `no such container ${value}` }),
+  },
+  '28': {
+    exited: (value) => ({
+      status: 400,
+      message: `invalid filter 'exited=${value}': strconv.Atoi: parsing "${value}": invalid syntax`,
+    }),
+    status: (value, known) => `invalid filter 'status=${value}': ${oneOf('state', value, known)}`,
+    health: (value, known) => `invalid filter 'health=${value}': ${oneOf('health', value, known)}`,
+    bound: (value) => ({ status: 404, message: `No such container: ${value}` }),
+  },
+};
+
+/** Sharing the network of a container that does not run; `state` is "exited" or "created". */
+export const NETWORK_NOT_SHARED: ByRelease<(id: string, name: string, state: string) => string> = {
+  '20.10': (id) => `cannot join network of a non running container: ${id}`,
+  '28': (_id, name, state) =>
+    `cannot join network namespace of a non running container: container ${name} is ${state}`,
+};
+
+/** Taking a container off the network of the host, where that is told otherwise than the way there. */
+export const STAYS_ON_HOST: ByRelease<Refusal | undefined> = {
+  '20.10': undefined,
+  '28': {
+    status: 400,
+    message:
+      'cannot disconnect container from host network - container was created in host network mode',
+  },
+};
+
+/** A published port that the machine does not give; `outside` and `inside` are addresses with their ports. */
+export const PORT_NOT_BOUND: ByRelease<
+  (protocol: string, outside: string, inside: string, reason: string) => string
+> = {
+  '20.10': (protocol, outside, _inside, reason) =>
+    `Error starting userland proxy: listen ${protocol}4 ${outside}: bind: ${reason}`,
+  '28': (protocol, outside, inside, reason) =>
+    `failed to bind host port for ${outside}:${inside}/${protocol}: ${reason}`,
+};
+
+/** Whether `docker kill` with a signal that there is not names the container. */
+export const KILL_NAMES_CONTAINER: ByRelease<boolean> = { '20.10': false, '28': true };
+
+/** A size of a terminal that is no number; `name` is "height" or "width", `why` Go's word. */
+export const BAD_SIZE: ByRelease<(name: string, value: string, why: string) => string> = {
+  '20.10': (_name, value, why) => `strconv.Atoi: parsing ${goQuote(value)}: ${why}`,
+  '28': (name, value, why) => `invalid resize ${name} ${goQuote(value)}: ${why}`,
+};
+
+/** Resizing the terminal of an exec that has ended. */
+export const EXEC_GONE: ByRelease<(id: string) => string> = {
+  '20.10': () => 'no such exec',
+  '28': (id) => `NotFound: process does not exist ${id}: not found`,
+};
+
+/** Resizing the terminal of an exec whose process could not be started. */
+export const EXEC_NEVER_RAN: ByRelease<{ readonly status: number; readonly message: string }> = {
+  '20.10': { status: 404, message: 'no such exec' },
+  '28': { status: 400, message: 'exec process is not started' },
+};
+
+/** Before whatever was wrong with a container's networks at its start. */
+export const NETWORKING_FAILED: ByRelease<string> = {
+  '20.10': '',
+  '28': 'failed to set up container networking: ',
+};
+
+/** `docker rm` of a container that runs; `state` is "running", "paused" or "restarting". */
+export const RUNNING_CONTAINER_STAYS: ByRelease<
+  (name: string, id: string, state: string) => string
+> = {
+  '20.10': (_name, id, state) => {
+    const stop = 'top the container before attempting removal or force remove';
+    const procedure = state === 'paused' ? `Unpause and then s${stop}` : `S${stop}`;
+    return `You cannot remove a ${state} container ${id}. ${procedure}`;
+  },
+  '28': (name, _id, state) => {
+    const stop = 'stop the container before removing or force remove';
+    const procedure = state === 'paused' ? `unpause and then ${stop}` : stop;
+    return `cannot remove container "${name}": container is ${state}: ${procedure}`;
+  },
+};
+
+/** `docker network rm` while containers are on it: `endpoints` are their names and short ids. */
+export const NETWORK_IN_USE: ByRelease<
+  (name: string, id: string, endpoints: readonly (readonly [string, string])[]) => string
+> = {
+  '20.10': (name, id) =>
+    `error while removing network: network ${name} id ${id} has active endpoints`,
+  '28': (name, _id, endpoints) => {
+    const list = endpoints.map(([container, id]) => `name:"${container}" id:"${id}"`).join(', ');
+    return `error while removing network: network ${name} has active endpoints (${list})`;
+  },
+};
+
+/** What runc says of a folder that is to be run, before "permission denied". */
+export const FOLDER_COMMAND: ByRelease<string> = { '20.10': '', '28': 'is a directory: ' };

@@ -1,0 +1,489 @@
+/**
+ * The cluster of one session: machines on a LAN of their own, each with a watch on its engine, and the same
+ * `chaos` language as the simulator's, carried out on real machines and cables.
+ */
+import { join } from 'node:path';
+import type { Duplex } from 'node:stream';
+import { jsonRequest, type NodeScreen } from '../../api';
+import type { LinkState, NodeState, Refusals } from '../../host';
+import {
+  Chaos,
+  DEFAULT_DISK_DELAY_US,
+  Deliveries,
+  Network,
+  nodeAddress,
+  nodeName,
+  type ChaosEffect,
+  type ChaosMemory,
+  type ChaosNode,
+} from '../../sim/loop';
+import type { ConnectionTables, Talk } from '../engine/cluster';
+import { ask } from '../engine/exchange';
+import { EngineWatch } from '../engine/watch';
+import { logged } from '../faults';
+import { Hub, type HubState } from '../hub/hub';
+import type { Driver, SiteRecord } from './driver';
+import { allotments } from './disk-share';
+import { BRIDGE_ADDRESS, type Lan } from './lan';
+import { NETEM_VERBS, filterRules, shapingLines } from './links';
+import { Machine, type MachineLimits, type MachineRecord } from './machine';
+import { Mesh, leavingOf, type MeshKnowledge } from './mesh';
+import { PacketCounter } from './packets';
+import { PAGE_PORT, PageDoor } from './page-door';
+
+export interface RoomPlan {
+  /** Names its folder and its control group. */
+  readonly id: string;
+  readonly folder: string;
+  /** What all clusters start from (seed.ts). */
+  readonly seed: string;
+  readonly limits: MachineLimits;
+  readonly nodesMax: number;
+  /** Of the host's disk, for all that it writes; none where that is not counted. */
+  readonly diskBytes?: number;
+}
+
+/** What a later backend needs to go on with a cluster. */
+export interface RoomRecord {
+  readonly plan: RoomPlan;
+  readonly site: SiteRecord;
+  readonly lastNumber: number;
+  readonly machines: readonly MachineRecord[];
+  readonly links: ReturnType<Network['changed']>;
+  readonly chaos: ChaosMemory;
+  readonly hub: HubState;
+}
+
+interface Answer {
+  readonly text: string;
+  readonly exitCode: number;
+}
+
+/** Verbs of the simulator that real machines cannot follow, and why. */
+const IMPOSSIBLE: Refusals = {
+  drop: 'real packets are not counted; "loss" and "cut" work',
+  skew: 'all machines share the clock of their host',
+  oom: 'the kernel chooses itself; give a container less --memory than it needs',
+  campaign: 'elections are the engines\' own affair; "crash" the leader',
+  demo: 'it is played in simulated time',
+};
+const NO_NETEM = 'this host\'s kernel has no netem; "loss" and "cut" work';
+const FILL =
+  'rm -f /var/tmp/.full; fallocate -l "$(df --output=avail -B1 /var | tail -1)" /var/tmp/.full';
+const KILL_MS = 10_000;
+const DISK_IS_FULL = "this cluster's disk has no room for one more machine: delete something first";
+/** Of a cluster's disk, for what it pushes. */
+const HUB_PART = 0.25;
+const FULL_PART = 0.9;
+/** A machine with less has no room for its engine's own files. */
+const MACHINE_BYTES = 100 * 2 ** 20;
+/** The machine's own, and that of the sandbox which takes in published ports. */
+const READ_TABLES = `cat /proc/net/nf_conntrack
+echo @
+nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
+
+class Place implements ChaosNode {
+  readonly config: { readonly name: string };
+  readonly watch: EngineWatch;
+  readonly mesh: Mesh;
+  constructor(
+    readonly machine: Machine,
+    changed: () => void,
+    told: () => Omit<MeshKnowledge, 'networks'>,
+  ) {
+    this.config = { name: machine.plan.name };
+    this.watch = new EngineWatch(machine, changed);
+    this.mesh = new Mesh(machine, () => ({ networks: this.watch.overlays, ...told() }));
+  }
+  get power(): 'on' | 'off' {
+    return this.machine.power;
+  }
+  get frozen(): boolean {
+    return this.machine.frozen;
+  }
+  /** Its engine is up. */
+  start(): void {
+    this.watch.start();
+    this.mesh.start().catch(logged(`mesh of ${this.config.name}`));
+  }
+  stop(): void {
+    this.watch.stop();
+    this.mesh.stop();
+  }
+}
+
+export class Room {
+  /** Counts changes of what the page would see. */
+  version = 0;
+  private readonly places: Place[] = [];
+  private readonly network = new Network(0);
+  private readonly chaos = new Chaos(this.network, new Deliveries(), this.places);
+  private readonly hub: Hub;
+  readonly pageDoor = new PageDoor();
+  private readonly counter: PacketCounter;
+  private names: { close(): void } | undefined;
+  private leaving: readonly string[] = [];
+  private hubState: HubState = 'up';
+  private lastNumber = 0;
+  /** Machines being changed at this moment. */
+  private changing = 0;
+  /** Called when its record is another one. */
+  onChange: (() => void) | undefined;
+
+  private constructor(
+    private plan: RoomPlan,
+    private readonly driver: Driver,
+    private readonly lan: Lan,
+  ) {
+    const library = join(plan.seed, 'hub');
+    const hubBytes = plan.diskBytes && plan.diskBytes * HUB_PART;
+    const hub = {
+      maxBytes: hubBytes,
+      folder: join(plan.folder, 'hub'),
+      library,
+      identity: plan.seed,
+    };
+    this.hub = new Hub(hub, (port) => lan.listen(port));
+    this.counter = new PacketCounter(lan);
+  }
+
+  static async create(plan: RoomPlan, driver: Driver, nodes: number): Promise<Room> {
+    const room = new Room(plan, driver, await driver.openLan(plan.id));
+    const machines = Array.from({ length: nodes }, () => room.add());
+    const parts = [room.hub.become('up'), room.openDoors(), ...machines];
+    // Who clears away after a failure finds nothing that is still being made.
+    await Promise.allSettled(parts);
+    await Promise.all(parts);
+    return room;
+  }
+
+  /**
+   * The cluster of an earlier backend: what runs goes on, what ran is switched on again, and broken links stay
+   * broken.
+   */
+  static async resume(record: RoomRecord, driver: Driver): Promise<Room> {
+    const { plan, site, lastNumber, machines, links, chaos, hub } = record;
+    const room = new Room(plan, driver, await driver.openLan(plan.id, site));
+    room.lastNumber = lastNumber;
+    const stopped: Place[] = [];
+    for (const left of machines) {
+      const machine = new Machine(left.plan, driver.body(left.plan, room.lan, left));
+      const runs = await machine.resume(left);
+      const place = room.placeOf(machine);
+      room.places.push(place);
+      room.network.add(left.plan.name);
+      if (runs) place.start();
+      else if (left.process) stopped.push(place);
+    }
+    for (const { from, to, settings } of links) room.network.change(from, to, settings);
+    room.chaos.recall(chaos);
+    const parts = [room.turnHub(hub), room.openDoors(), room.shareDisk()];
+    parts.push(...stopped.map((place) => room.change(() => room.switchOn(place))));
+    await Promise.allSettled(parts);
+    await Promise.all(parts);
+    await room.breakLinks();
+    return room;
+  }
+
+  /** How to go on with it later; undefined in the middle of a change. */
+  get record(): RoomRecord | undefined {
+    const site = this.driver.siteOf(this.plan.id);
+    const machines = this.places.map(({ machine }) => machine.record);
+    if (!site || this.changing > 0) return undefined;
+    return {
+      ...{ plan: this.plan, site, lastNumber: this.lastNumber, machines },
+      ...{ links: this.network.changed(), chaos: this.chaos.memory, hub: this.hubState },
+    };
+  }
+
+  /** Lets go of it, running. */
+  leave(): void {
+    for (const place of this.places) {
+      place.stop();
+      place.machine.leave();
+    }
+    this.hub.close();
+    this.pageDoor.close();
+    this.names?.close();
+    this.names = undefined;
+  }
+
+  /** Switches all off in good order; the disks stay. */
+  async halt(): Promise<void> {
+    this.leave();
+    const running = this.places.filter(({ power, frozen }) => power === 'on' && !frozen);
+    await Promise.allSettled(running.map(({ machine }) => machine.stopEngine()));
+    await this.driver.halt(this.plan.id);
+  }
+
+  private async switchOn(place: Place): Promise<void> {
+    await place.machine.boot();
+    place.start();
+    // Its cable is a new one.
+    await this.breakLinks();
+  }
+
+  private placeOf(machine: Machine): Place {
+    const services = () => this.places.flatMap(({ watch }) => watch.cluster?.services ?? []);
+    const told = () => ({ services: services(), leaving: this.leaving });
+    return new Place(machine, () => this.noteNews(), told);
+  }
+
+  private noteNews(): void {
+    this.version++;
+    const before = this.leaving;
+    this.leaving = this.places.flatMap(({ watch: { cluster } }) =>
+      cluster ? leavingOf(cluster) : [],
+    );
+    if (this.leaving.some((id) => !before.includes(id)))
+      for (const { mesh } of this.places) mesh.hurry();
+  }
+
+  get nodes(): readonly NodeState[] {
+    return this.places.map(({ machine }) => {
+      const { name, address } = machine.plan;
+      const { power, frozen } = machine;
+      return { name, address, power, frozen, faults: this.chaos.faults(name) };
+    });
+  }
+
+  get links(): readonly LinkState[] {
+    return this.network.pairs().map(([from, to]) => {
+      const { cut, delayUs, lossPermille } = this.network.settings(from, to);
+      return { from, to, cut, delayUs, lossPermille };
+    });
+  }
+
+  machine(name: string): Machine | undefined {
+    return this.places.find(({ config }) => config.name === name)?.machine;
+  }
+
+  /** A connection to a port of one of its machines, from the LAN. */
+  dial(name: string, port: number): Duplex {
+    const machine = this.machine(name);
+    if (!machine) throw new Error(`no such node: ${name}`);
+    return this.lan.dial(machine.plan.address, port);
+  }
+
+  screens(): NodeScreen[] {
+    const raftIds = new Map<string, string>();
+    for (const { watch } of this.places) {
+      if (watch.raft && watch.nodeId !== '') raftIds.set(watch.nodeId, watch.raft.raftId);
+    }
+    return this.places.map(({ watch }) => watch.screen(raftIds));
+  }
+
+  add(): Promise<string> {
+    return this.change(() => this.install());
+  }
+
+  private async install(): Promise<string> {
+    if (this.places.length >= this.plan.nodesMax) {
+      throw new Error(`a room holds ${this.plan.nodesMax} machines at most`);
+    }
+    const number = ++this.lastNumber;
+    const name = nodeName(number);
+    const { id, folder, limits } = this.plan;
+    const plan = {
+      ...{ name, number, address: nodeAddress(number), limits },
+      ...{ folder: join(folder, name), group: `${id}/${name}` },
+    };
+    const machine = new Machine(plan, this.driver.body(plan, this.lan));
+    const place = this.placeOf(machine);
+    this.places.push(place);
+    this.places.sort((a, b) => a.machine.plan.number - b.machine.plan.number);
+    this.network.add(name);
+    try {
+      await machine.install();
+      if ((await this.shareDisk()) < MACHINE_BYTES) throw new Error(DISK_IS_FULL);
+      await machine.boot();
+    } catch (error) {
+      await this.remove(name).catch(() => undefined);
+      throw error;
+    }
+    place.start();
+    this.version++;
+    return name;
+  }
+
+  /** Another quota from now on; nothing that is there is taken away. */
+  async allow(quota: Pick<RoomPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
+    const { nodesMax, diskBytes } = this.plan;
+    if (this.changing > 0 || (quota.nodesMax === nodesMax && quota.diskBytes === diskBytes)) return;
+    this.plan = { ...this.plan, ...quota };
+    await this.change(() => this.shareDisk());
+  }
+
+  /** What its machines hold of the host's disk. */
+  get diskBytes(): number {
+    return this.places.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
+  }
+
+  /** Machines whose disks are nearly full, in words. */
+  get fullDisks(): string[] {
+    return this.places.flatMap(({ machine: { plan, diskPart } }) =>
+      diskPart < FULL_PART
+        ? []
+        : [`the disk of ${plan.name} is ${Math.round(diskPart * 100)} % full`],
+    );
+  }
+
+  /** Shares its part of the host's disk among its machines; answers what the last of them may hold. */
+  private async shareDisk(): Promise<number> {
+    if (this.plan.diskBytes === undefined) return Infinity;
+    const machines = this.places.map(({ machine }) => machine);
+    const used = machines.map(({ diskBytes }) => diskBytes);
+    const shares = allotments(this.plan.diskBytes * (1 - HUB_PART), used);
+    await Promise.all(machines.map((machine, i) => machine.limitDisk(shares[i]!)));
+    return shares.at(-1) ?? Infinity;
+  }
+
+  async remove(name: string): Promise<void> {
+    const place = this.places.find(({ config }) => config.name === name);
+    if (!place) throw new Error(`no such node: ${name}`);
+    place.stop();
+    this.places.splice(this.places.indexOf(place), 1);
+    this.network.remove(name);
+    this.chaos.forget(name);
+    this.version++;
+    await this.change(() => place.machine.destroy());
+  }
+
+  /** One line of chaos; answered once it has been carried out. */
+  break(line: string): Promise<Answer> {
+    return this.change(() => this.disturb(line));
+  }
+
+  /** Verbs of chaos that do not work here, and why. */
+  get refuses(): Refusals {
+    const { netem, refuses } = this.driver;
+    const slow = netem ? [] : NETEM_VERBS.map((verb) => [verb, NO_NETEM] as const);
+    return { ...IMPOSSIBLE, ...refuses, ...Object.fromEntries(slow) };
+  }
+
+  private async disturb(line: string): Promise<Answer> {
+    const verb = line.trim().split(/\s+/)[0] ?? '';
+    const reason = this.refuses[verb];
+    if (reason !== undefined) {
+      return {
+        text: `chaos: ${verb} is not possible with real machines: ${reason}\n`,
+        exitCode: 1,
+      };
+    }
+    const { text, exitCode, entries } = this.chaos.apply(line, 0);
+    await this.breakLinks();
+    const hub = hubAfter(entries);
+    if (hub) await this.turnHub(hub);
+    const byNode = new Map<string, ChaosEffect['entries'][number][]>();
+    for (const entry of entries) byNode.set(entry.node, [...(byNode.get(entry.node) ?? []), entry]);
+    await Promise.all(
+      [...byNode.values()].map(async (steps) => {
+        for (const step of steps) await this.carryOut(step);
+      }),
+    );
+    this.version++;
+    return { text, exitCode };
+  }
+
+  private async openDoors(): Promise<void> {
+    this.names = await this.lan.serveNames((name) => this.machine(name)?.plan.address);
+    this.pageDoor.open(await this.lan.listen(PAGE_PORT), `${BRIDGE_ADDRESS}/${PAGE_PORT}`);
+  }
+
+  private turnHub(state: HubState): Promise<void> {
+    this.hubState = state;
+    return this.hub.become(state);
+  }
+
+  /** Ends it: nothing of it is left on the host. */
+  async end(): Promise<void> {
+    this.leave();
+    await this.driver.clear(this.plan.id);
+  }
+
+  private async change<T>(work: () => Promise<T>): Promise<T> {
+    this.changing++;
+    try {
+      return await work();
+    } finally {
+      this.changing--;
+      if (this.changing === 0) this.onChange?.();
+    }
+  }
+
+  private async carryOut({ node, input, control }: ChaosEffect['entries'][number]) {
+    const place = this.places.find(({ config }) => config.name === node)!;
+    const { machine } = place;
+    if (control?.kind === 'freeze' || control?.kind === 'thaw') {
+      await machine.freeze(control.kind === 'freeze');
+    }
+    if (control?.kind === 'disk') {
+      const { delayUs } = control;
+      await machine.slowDisk(delayUs === DEFAULT_DISK_DELAY_US ? 0 : delayUs);
+    }
+    if (input?.kind === 'power-off' || input?.kind === 'shutdown') {
+      place.stop();
+      await (input.kind === 'shutdown' ? machine.shutdown() : machine.powerOff());
+    } else if (input?.kind === 'boot') {
+      await this.switchOn(place);
+    } else if (input?.kind === 'fault' && input.fault.kind === 'disk-full') {
+      await machine.execute(['sh', '-c', input.fault.on ? FILL : 'rm -f /var/tmp/.full']);
+    } else if (input?.kind === 'fault' && input.fault.kind === 'kill-container') {
+      const path = `/containers/${encodeURIComponent(input.fault.container)}/kill`;
+      await ask(machine.socket, jsonRequest('POST', path), KILL_MS);
+    } else if (input?.kind === 'exec') {
+      await machine.execute(['sh', '-c', input.command]);
+    }
+    this.version++;
+  }
+
+  async packets(): Promise<readonly Talk[]> {
+    const counts = await this.counter.read();
+    const managers = new Set(this.screens().flatMap((s) => (s.cluster ? [s.name] : [])));
+    const nameOf = (number: number) =>
+      this.places.find(({ machine }) => machine.plan.number === number)?.config.name;
+    return counts.flatMap(({ from: a, to: b, port, packets }) => {
+      const [from, to] = [nameOf(a), nameOf(b)];
+      if (!from || !to) return [];
+      return [{ from, to, port, packets, ofManagers: managers.has(from) && managers.has(to) }];
+    });
+  }
+
+  async connections(): Promise<ReadonlyMap<string, ConnectionTables>> {
+    const up = this.places.filter(({ power, frozen }) => power === 'on' && !frozen);
+    const tables = up.map(async ({ machine, config: { name } }) => {
+      const { stdout } = await machine.execute(['sh', '-c', READ_TABLES]);
+      const [own = '', ingress = ''] = stdout.toString().split('@');
+      return [name, { own, ingress }] as const;
+    });
+    return new Map(await Promise.all(tables));
+  }
+
+  /** Lets the kernel do to the links what is said of them. */
+  private async breakLinks(): Promise<void> {
+    const numberOf = (name: string) => this.machine(name)!.plan.number;
+    const broken = this.network
+      .changed()
+      .map(({ from, to, settings }) => ({ from: numberOf(from), to: numberOf(to), settings }));
+    await this.lan.change(['nft', '-f', '-'], filterRules(broken));
+    if (!this.driver.netem) return;
+    // A machine in which somebody typed `reboot` has taken its cable with it.
+    const cables = await this.lan.change(['ip', '-oneline', 'link']);
+    const running = this.places.filter(({ power }) => power === 'on');
+    const ports = running
+      .map(({ machine }) => machine.plan.number)
+      .filter((number) => new RegExp(` port${number}[@:]`).test(cables));
+    await this.lan.change(['tc', '-batch', '-'], shapingLines(broken, ports, nodeAddress));
+  }
+}
+
+/** There is one Hub for all machines: each is told the same of it. */
+function hubAfter(entries: ChaosEffect['entries']): HubState | undefined {
+  const faults = entries.flatMap(({ input }) => (input?.kind === 'fault' ? [input.fault] : []));
+  const [down, limit] = (['registry-down', 'registry-limit'] as const).map((kind) =>
+    faults.find((fault) => fault.kind === kind),
+  );
+  if (!down && !limit) return undefined;
+  if (down && 'on' in down && down.on) return 'down';
+  return limit && 'on' in limit && limit.on ? 'limited' : 'up';
+}

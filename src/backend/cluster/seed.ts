@@ -1,0 +1,148 @@
+/**
+ * What every cluster starts from: the disk of its machines with a Debian's settings, and a Hub with the images of
+ * the labs, built once by a real engine. Kept as long as what it is made of stays the same.
+ */
+import { createHash, randomBytes } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { nodeAddress } from '../../sim/loop';
+import { HUB_NAMES } from '../hub/answers';
+import { Hub } from '../hub/hub';
+import { attempt, run } from './command';
+import { foldersIn } from './handover';
+import { createLan } from './host-lan';
+import { HostBody, type Ground } from './host-body';
+import { Machine } from './machine';
+import { NODE_ROOT, UserNamespace } from './user-namespace';
+
+export interface SeedPlan {
+  /** Folder that keeps seeds. */
+  readonly folder: string;
+  /** Largest size that a node's disk can grow to. */
+  readonly diskBytes: number;
+  /** Folder with archives of `docker save`; '' for none. */
+  readonly archives: string;
+  /** Seeds that clusters still read. */
+  readonly inUse: readonly string[];
+}
+
+const IMAGES = fileURLToPath(new URL('../images', import.meta.url));
+const FILES = fileURLToPath(new URL('../disk', import.meta.url));
+/** Programs of the host that the images are made from, as far as it has them. */
+const MADE_OF = [
+  '/usr/sbin/dockerd',
+  '/usr/bin/dockerd',
+  '/usr/bin/busybox',
+  '/usr/bin/python3',
+  '/usr/bin/docker-registry',
+  '/usr/bin/redis-server',
+  '/usr/lib/python3/dist-packages/flask/__init__.py',
+];
+const LIMITS = { memoryBytes: 2 ** 31, pids: 2000, cpus: 0, diskBytesPerSecond: 0 };
+const BUILD_MS = 600_000;
+
+/** Folder of the seed, which is made first if need be. */
+export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: string) => void) {
+  const archives = archivesIn(plan.archives);
+  const folder = join(plan.folder, keyOf(plan, archives));
+  if (!existsSync(folder)) {
+    tell("Building the nodes' disk and images (once) ...");
+    for (const name of foldersIn(plan.folder)) {
+      const old = join(plan.folder, name);
+      if (!plan.inUse.includes(old)) rmSync(old, { recursive: true, force: true });
+    }
+    const fresh = `${folder}.new`;
+    mkdirSync(join(fresh, 'root'), { recursive: true });
+    await makeIdentity(fresh);
+    const script = fileURLToPath(new URL('disk.sh', import.meta.url));
+    const sizes = [String(NODE_ROOT), String(plan.diskBytes)];
+    await run(['unshare', '--mount', 'sh', script, fresh, ...sizes, FILES]);
+    await buildImages(fresh, ground, archives);
+    renameSync(fresh, folder);
+  }
+  tell(readFileSync(join(folder, 'images.txt'), 'utf8').trimEnd());
+  return folder;
+}
+
+/** The Hub's certificate, which the machines of this host trust, and nobody else. */
+async function makeIdentity(folder: string): Promise<void> {
+  const names = HUB_NAMES.map((name) => `DNS:${name}`).join(',');
+  await run([
+    ...['openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256'],
+    ...['-nodes', '-days', '3650', '-subj', '/O=Drydock/CN=Docker Hub of the LAN'],
+    ...['-addext', `subjectAltName=${names}`],
+    ...['-keyout', join(folder, 'hub.key'), '-out', join(folder, 'hub.crt')],
+  ]);
+}
+
+/** Builds images in a machine of its own and puts them on the Hub that all clusters will read. */
+async function buildImages(folder: string, ground: Ground, archives: readonly string[]) {
+  const { groups } = ground;
+  const users = await UserNamespace.create(groups, 'seed/users', NODE_ROOT);
+  const lan = await createLan(groups, 'seed/lan');
+  const librarian = { name: 'librarian', password: randomBytes(16).toString('hex') };
+  const hub = new Hub(
+    { folder: join(folder, 'hub'), library: '', identity: folder, librarian },
+    (port) => lan.listen(port),
+  );
+  const place = { name: 'seed', number: 0, address: nodeAddress(0), limits: LIMITS };
+  const plan = { ...place, group: 'seed/node', folder };
+  const machine = new Machine(plan, new HostBody(plan, ground, { lan, users }, ''));
+  const must = async (command: readonly string[], input?: Buffer) => {
+    const options = { timeoutMs: BUILD_MS, ...(input ? { input } : {}) };
+    const { code, stdout, stderr } = await machine.execute(command, options);
+    if (code !== 0) throw new Error(`${command.join(' ')}: ${stderr}`);
+    return stdout;
+  };
+  try {
+    await hub.become('up');
+    await machine.boot();
+    await must(['mkdir', '/tmp/images']);
+    const { stdout } = await attempt(['tar', '-C', IMAGES, '-c', '.']);
+    await must(['tar', '-C', '/tmp/images', '--no-same-owner', '-x'], stdout);
+    const told = await must(['sh', '-c', 'cd /tmp/images && sh build.sh']);
+    for (const archive of archives) await must(['docker', 'load', '-q'], readFileSync(archive));
+    await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
+    writeFileSync(join(folder, 'images.txt'), told);
+    // Each node makes an identity of its own.
+    await must(['rm', '-rf', '/tmp/images', '/etc/docker/key.json', '/root/.docker']);
+    await machine.shutdown();
+  } finally {
+    hub.close();
+    await machine.powerOff();
+    await groups.remove('seed');
+  }
+}
+
+function archivesIn(folder: string): string[] {
+  if (folder === '') return [];
+  return readdirSync(folder)
+    .filter((name) => /\.tar(\.gz)?$/.test(name))
+    .map((name) => join(folder, name));
+}
+
+/** Changes with whatever goes onto the disk. */
+function keyOf({ diskBytes }: SeedPlan, archives: readonly string[]): string {
+  const hash = createHash('sha256').update(`${diskBytes} ${NODE_ROOT}`);
+  const own = [IMAGES, FILES].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name)),
+  );
+  for (const path of [...own, fileURLToPath(new URL('disk.sh', import.meta.url))]) {
+    if (statSync(path).isFile()) hash.update(path.split('/').at(-1)!).update(readFileSync(path));
+  }
+  for (const path of [...MADE_OF, ...archives]) {
+    const { size = 0, mtimeMs = 0 } = statSync(path, { throwIfNoEntry: false }) ?? {};
+    hash.update(`${path} ${size} ${mtimeMs}`);
+  }
+  return hash.digest('hex').slice(0, 16);
+}

@@ -1,0 +1,189 @@
+/**
+ * `drydock labs PATH...`: reads labs, and plays their solutions on simulated machines to show that each check
+ * fails before its step and holds after it. Ends with exit code 1 if a lab does not, 2 on wrong usage.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { parseRun } from '../../host';
+import { readRun } from '../../ui/share/read-run';
+import { InlineCluster } from '../../host/inline';
+import { LAB_FILE, type LabProblem } from '../../labs/format/problems';
+import { readLab } from '../../labs/format/read-lab';
+import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
+import { shellName, type Lab } from '../../labs/lab';
+import { NEEDS_US, needsScript } from '../../labs/needs';
+import { proveLab, type ProofFailure } from '../../labs/proof';
+import { scriptCommand } from '../../labs/script';
+import { RELEASES, versionNamed } from '../../api/versions';
+import { typeBlocks } from './blocks';
+import { findLabs, type FoundLab } from './find';
+import { inlineMachines } from './inline-machines';
+import { print, printError } from './print';
+
+const usage = (
+  command: string,
+) => `usage: ${command} PATH... [--engine VERSION] [--read] [--type] [--write FOLDER]
+
+Reads labs and proves them: their solutions are typed into simulated machines, and each check has to
+fail before its step and to hold after it. PATH is a Markdown file, the folder of a lab, or a folder
+that holds labs.
+
+  --engine VERSION   play them with this version of Docker only, such as 20.10 or 28
+  --read             only say what is wrong with their texts
+  --type             prove nothing: type every command, and show those that end badly or not at
+                     all. For lessons from elsewhere, which have no checks
+  --write FOLDER     write them there, one file a lab, with a catalogue. Scenarios of Katacoda
+                     and Killercoda, posts of Play with Docker and chapters of container.training
+                     (also in a zip file or a git bundle) become labs by that`;
+
+interface Options {
+  readonly paths: readonly string[];
+  readonly engine?: string | undefined;
+  readonly read: boolean;
+  readonly type: boolean;
+  readonly write?: string | undefined;
+}
+
+export async function proveLabs(args: readonly string[], command: string): Promise<void> {
+  const options = optionsOf(args);
+  if (typeof options === 'string') {
+    const isHelp = options === '';
+    (isHelp ? print : printError)(isHelp ? usage(command) : `${options}\n\n${usage(command)}`);
+    process.exitCode = isHelp ? 0 : 2;
+    return;
+  }
+  const labs: FoundLab[] = [];
+  for (const path of options.paths) {
+    try {
+      labs.push(...findLabs(path));
+    } catch (error) {
+      printError((error as Error).message);
+      process.exitCode = 2;
+      return;
+    }
+  }
+  if (labs.length === 0)
+    printError('no labs are there: a lab is a file NAME.md, or a folder with lab.md');
+  if (options.write !== undefined) writeLabs(options.write, labs);
+  let wrong = 0;
+  for (const found of labs) if (!(await judge(found, options))) wrong++;
+  const told = options.read ? 'read' : options.type ? 'typed' : 'proved';
+  print(`\n${labs.length - wrong} ${told}, ${wrong} failed`);
+  process.exitCode = wrong > 0 || labs.length === 0 ? 1 : 0;
+}
+
+/** A string says what is wrong; '' asks for help. */
+function optionsOf(args: readonly string[]): Options | string {
+  try {
+    const { values, positionals } = parseArgs({
+      args: [...args],
+      allowPositionals: true,
+      options: {
+        engine: { type: 'string' },
+        read: { type: 'boolean', default: false },
+        type: { type: 'boolean', default: false },
+        write: { type: 'string' },
+        help: { type: 'boolean', short: 'h', default: false },
+      },
+    });
+    const { engine, read, type, write, help } = values;
+    if (help) return '';
+    if (engine !== undefined && versionNamed(engine) === undefined)
+      return `"${engine}" is no version of Docker`;
+    return positionals.length === 0
+      ? 'which labs?'
+      : { paths: positionals, engine, read, type, write };
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+function writeLabs(folder: string, labs: readonly FoundLab[]): void {
+  mkdirSync(folder, { recursive: true });
+  const entries = labs
+    .filter(({ fault }) => fault === undefined)
+    .map(({ id, text, beside }) => {
+      const address = `${id}.md`;
+      writeFileSync(join(folder, address), text);
+      const { title = id, path } = readLab(id, text, beside).lab ?? {};
+      return { title, address, ...(path === undefined ? {} : { path }) };
+    });
+  writeFileSync(join(folder, CATALOGUE_FILE), writeCollection('Labs', entries));
+}
+
+async function judge(
+  { path, id, file, text, beside, left, fault }: FoundLab,
+  { engine, read, type }: Options,
+): Promise<boolean> {
+  if (fault !== undefined) {
+    print(`\n${path}\n  WRONG  ${fault}`);
+    return false;
+  }
+  const { lab, problems } = readLab(id, text, beside);
+  print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
+  if (left?.length) print(`  not taken over: ${left.join('; ')}`);
+  for (const problem of problems) print(problemLine(problem, file));
+  if (!lab || problems.some(({ isError }) => isError)) return false;
+  if (read) return true;
+  const engines = engine ?? lab.engine;
+  let isRight = true;
+  for (const name of engines === undefined ? RELEASES : [engines])
+    isRight = (await prove(lab, name, type).catch(failed)) && isRight;
+  return isRight;
+}
+
+/** Node would print an uncaught error raw, and its message may quote the lab. */
+function failed(error: unknown): false {
+  print(`    FAILED ${error instanceof Error ? error.message : String(error)}`);
+  return false;
+}
+
+const problemLine = ({ file, line, text, isError }: LabProblem, main: string) =>
+  `  ${isError ? 'WRONG ' : 'advice'} ${file === LAB_FILE ? main : file}, line ${line}: ${text}`;
+
+async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<boolean> {
+  print(`  Docker ${engine}`);
+  const { seed, nodes } = lab;
+  const shared = lab.run === undefined ? undefined : readRun(lab.run);
+  if (typeof shared === 'string') {
+    print(`    FAILED ${lab.start}: ${shared}`);
+    return false;
+  }
+  const run = shared && parseRun(shared.run);
+  const options = { seed, nodes, hub: 'real', engineVersion: versionNamed(engine)! } as const;
+  const cluster = run ? InlineCluster.replay(run, options) : new InlineCluster(options);
+  const lacks = cluster
+    .clone()
+    .exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US })
+    .stdout.trim();
+  if (lacks !== '') print(`    not here: ${lacks.replaceAll('\n', ', ')}`);
+  if (onlyTypes) return typeAll(lab, cluster);
+  for await (const { title, proved, failures } of proveLab(lab, inlineMachines(cluster))) {
+    const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
+    print(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
+    for (const failure of failures) print(failureText(failure));
+    if (failures.length > 0) return false;
+  }
+  return true;
+}
+
+const LINES_SHOWN = 6;
+
+function typeAll(lab: Lab, cluster: InlineCluster): boolean {
+  const ends = { well: 0, open: 0, failed: 0, setup: 0 };
+  for (const { command, end, printed } of typeBlocks(lab, cluster)) {
+    ends[end]++;
+    const word = { well: 'ok    ', open: 'no end', failed: 'FAILED', setup: 'SETUP ' }[end];
+    print(`    ${word} ${shellName(command)}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
+    const last = end === 'well' ? [] : printed.split('\n').slice(-LINES_SHOWN);
+    for (const line of last) print(`             | ${line}`);
+  }
+  print(`    ${ends.well} ended well, ${ends.open} had no end, ${ends.failed} failed`);
+  return ends.failed === 0;
+}
+
+function failureText({ line, text, shown }: ProofFailure): string {
+  const last = shown === '' ? [] : shown.split('\n').map((own) => `             | ${own}`);
+  return [`           line ${line}: ${text}`, ...last].join('\n');
+}

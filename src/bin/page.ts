@@ -1,0 +1,82 @@
+/** `drydock`: serves the built page, and opens it where somebody sits at the screen. */
+import { spawn } from 'node:child_process';
+import type { AddressInfo } from 'node:net';
+import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
+import files from '@fastify/static';
+import fastify from 'fastify';
+import { reachableName } from '../backend/reachable-name';
+
+/** Folder of the built page. */
+export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
+const PORT = 4173;
+const PORTS_TRIED = 20;
+/** Their names change with their content. */
+const NAMED_BY_CONTENT = /[\\/](assets|machines)[\\/]/;
+
+export async function servePage(args: readonly string[], usage: string): Promise<void> {
+  const { host, port, opens } = optionsOf(args, usage);
+  const wanted = port === undefined ? PORT : Number(port);
+  const tries = port === undefined ? PORTS_TRIED : 1;
+  const own = await listenFrom(host, wanted, tries);
+  const address = `http://${reachableName(host)}:${own}/`;
+  console.log(`Drydock is ready at ${address}`);
+  if (opens) openBrowser(address);
+}
+
+function optionsOf(args: readonly string[], usage: string) {
+  try {
+    const { values } = parseArgs({
+      args: [...args],
+      options: {
+        host: { type: 'string', default: '127.0.0.1' },
+        port: { type: 'string' },
+        'no-open': { type: 'boolean', default: false },
+      },
+    });
+    const { host, port } = values;
+    if (port !== undefined && !/^\d{1,5}$/.test(port)) throw new Error(`"${port}" is no port`);
+    return { host, port, opens: !values['no-open'] && process.stdout.isTTY };
+  } catch (error) {
+    console.error(`${error instanceof Error ? error.message : String(error)}\n\n${usage}`);
+    process.exit(2);
+  }
+}
+
+/** The first free port from that one on. */
+async function listenFrom(host: string, port: number, tries: number): Promise<number> {
+  const server = fastify();
+  await server.register(files, {
+    root: PAGE,
+    cacheControl: false,
+    setHeaders: (reply, path) => {
+      const isLasting = NAMED_BY_CONTENT.test(path);
+      const lasts = isLasting ? 'public, max-age=31536000, immutable' : 'no-cache';
+      void reply.header('Cache-Control', lasts);
+    },
+  });
+  try {
+    await server.listen({ host, port });
+    return (server.server.address() as AddressInfo).port;
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EADDRINUSE' && tries > 1) return listenFrom(host, port + 1, tries - 1);
+    console.error(code === 'EADDRINUSE' ? `Port ${port} is taken by another program.` : message);
+    process.exit(1);
+  }
+}
+
+/** Where that fails, the address stands in the terminal. */
+function openBrowser(address: string): void {
+  const { platform, env } = process;
+  if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;
+  const [command, ...args] =
+    platform === 'darwin'
+      ? ['open']
+      : platform === 'win32'
+        ? ['cmd', '/c', 'start', '""']
+        : ['xdg-open'];
+  const browser = spawn(command!, [...args, address], { stdio: 'ignore', detached: true });
+  browser.on('error', () => undefined);
+  browser.unref();
+}

@@ -1,0 +1,144 @@
+/**
+ * What `serve` answers beside the Engine API, under `/_drydock/`:
+ *
+ *   POST /_drydock/chaos   "crash node2"         or {"line": "crash node2"}
+ *   POST /_drydock/exec    "docker node ls"      or {"command": "cat", "stdin": "text", "node": "node2"}
+ *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2", "seconds": 60}
+ *   POST /_drydock/wait    "10"                  or {"seconds": 10}
+ *   POST /_drydock/clock   {"speed": 10}         0 pauses, "max" is as fast as it goes
+ *   GET  /_drydock/clock
+ *   GET  /_drydock/run     all that has happened so far, for the page, `serve --run` and `npm run replay`
+ *
+ * A command runs on the machine whose port is asked, if none is named. A wait is over at once: it has the time
+ * pass at full speed. So does a command while the clock stands, and then equal steps find equal clusters.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { SimulatedHost } from '../../host';
+import { SECOND_US } from '../../lib/base';
+import { writeRun } from '../../ui/share/write-run';
+import { UnknownWait } from './conditions';
+import { readBody } from './bridge';
+import { namesOf } from './cluster';
+import { waitOn } from './wait';
+
+/** Seconds of the cluster's time, if none are named. */
+const PATIENCE = 90;
+
+interface Answer {
+  readonly status: number;
+  readonly text: string;
+}
+type Route = (host: SimulatedHost, node: string, text: string) => Promise<Answer>;
+
+const told = (status: number, value: unknown): Answer => ({
+  status,
+  text: `${JSON.stringify(value)}\n`,
+});
+const good = (value: unknown) => told(200, value);
+const bad = (message: string, status = 400) => told(status, { message });
+
+const ROUTES: ReadonlyMap<string, Route> = new Map<string, Route>([
+  [
+    'POST /_drydock/chaos',
+    async (host, _node, text) => {
+      const result = await host.chaos(wordsOf(text, 'line')['line'] ?? '');
+      return told(result.exitCode === 0 ? 200 : 400, result);
+    },
+  ],
+  ['POST /_drydock/exec', runCommand],
+  ['POST /_drydock/wait', wait],
+  ['POST /_drydock/clock', setClock],
+  ['GET /_drydock/clock', async (host) => good(await clockOf(host))],
+  ['GET /_drydock/run', saveRun],
+]);
+
+export async function serveControl(
+  host: SimulatedHost,
+  node: string,
+  request: IncomingMessage,
+  response: ServerResponse,
+): Promise<void> {
+  const path = (request.url ?? '').replace(/\?.*/, '');
+  const text = ((await readBody(request)) ?? Buffer.alloc(0)).toString('utf8').trim();
+  const route = ROUTES.get(`${request.method} ${path}`);
+  const answer = route
+    ? await route(host, node, text)
+    : bad(`there are ${[...ROUTES.keys()].join(', ')}`, 404);
+  response.writeHead(answer.status, { 'Content-Type': 'application/json' });
+  response.end(answer.text);
+}
+
+async function saveRun(host: SimulatedHost): Promise<Answer> {
+  const { run } = await host.saveRest(0, 0);
+  try {
+    return { status: 200, text: writeRun(run) };
+  } catch (error) {
+    return bad((error as Error).message, 409);
+  }
+}
+
+async function runCommand(host: SimulatedHost, own: string, text: string): Promise<Answer> {
+  const { command = '', stdin = '', node = own } = wordsOf(text, 'command');
+  if (!(await namesOf(host)).includes(node)) return bad(`there is no machine ${node}`);
+  const { exitCode = null, stdout, stderr } = await host.exec({ node, command, stdin });
+  return good({ exitCode, stdout, stderr });
+}
+
+async function wait(host: SimulatedHost, own: string, text: string): Promise<Answer> {
+  const { for: what, node = own, seconds } = wordsOf(text, 'for');
+  const isTime = what === undefined || /^\d+([.]\d+)?$/.test(what);
+  const time = Number((isTime && what) || (seconds ?? PATIENCE));
+  if (!(time >= 0 && time < Infinity)) return bad(`"${seconds}" is no number of seconds`);
+  if (!(await namesOf(host)).includes(node)) return bad(`there is no machine ${node}`);
+  if (isTime) {
+    const { now } = await host.clock();
+    await host.runTo(now + Math.round(time * SECOND_US));
+    return good(await clockOf(host));
+  }
+  try {
+    if (await waitOn(host, node, what, time)) return good(await clockOf(host));
+    return bad(`"${what}" did not come true within ${time} s`, 409);
+  } catch (error) {
+    if (error instanceof UnknownWait) return bad(error.message);
+    throw error;
+  }
+}
+
+async function setClock(host: SimulatedHost, _node: string, text: string): Promise<Answer> {
+  const speed = speedOf(text);
+  if (speed === undefined) return bad('the body is {"speed": NUMBER}, or {"speed": "max"}');
+  if (speed === 0) host.pause();
+  else {
+    host.setSpeed(speed);
+    host.resume();
+  }
+  return good(await clockOf(host));
+}
+
+/** JSON has no infinity. */
+async function clockOf(host: SimulatedHost): Promise<unknown> {
+  const { now, speed, paused } = await host.clock();
+  return { now, paused, speed: speed === Infinity ? 'max' : speed };
+}
+
+/** A JSON object's values as text; any other text is the value of `key`. */
+function wordsOf(text: string, key: string): Readonly<Record<string, string | undefined>> {
+  const value = parseJson(text);
+  if (typeof value !== 'object' || value === null) return text === '' ? {} : { [key]: text };
+  return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, String(each)]));
+}
+
+function speedOf(text: string): number | undefined {
+  const value = parseJson(text);
+  if (typeof value !== 'object' || value === null || !('speed' in value)) return undefined;
+  if (value.speed === 'max') return Infinity;
+  return typeof value.speed === 'number' && value.speed >= 0 ? value.speed : undefined;
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text) as unknown;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * The doors of a served cluster: one HTTP server a node, on the loopback interface if no other is named.
+ */
+import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
+import { NO_BYTES, decodeUtf8 } from '../../lib/base';
+import type { SimulatedHost } from '../../host';
+import { bridgeRequest, bridgeUpgrade, spokenPath, type Surroundings } from './bridge';
+import { serveControl } from './control';
+import { objection } from './guard';
+
+/** Listens for one node, at a port or at a path of a socket; rejects if the port is taken. */
+export async function listen(
+  host: SimulatedHost,
+  node: string,
+  at: number | string,
+  around?: Surroundings,
+  address = '127.0.0.1',
+): Promise<Server> {
+  const own = await versionOf(host, node);
+  // No browser reaches a socket in the file system.
+  const refusalOf = (headers: IncomingHttpHeaders) =>
+    typeof at === 'string' ? undefined : objection(headers, address);
+  const server = createServer((request, response) => {
+    request.url = spokenPath(request.url ?? '/', own);
+    const refusal = refusalOf(request.headers);
+    if (refusal !== undefined) {
+      response.writeHead(403, { 'Content-Type': 'application/json' });
+      response.end(`${JSON.stringify({ message: refusal })}\n`);
+      return;
+    }
+    const served = (request.url ?? '').startsWith('/_drydock/')
+      ? serveControl(host, node, request, response)
+      : bridgeRequest(host, node, request, response, around);
+    served.catch(() => response.destroy());
+  });
+  server.on('upgrade', (request, socket, first) => {
+    if (refusalOf(request.headers) !== undefined) {
+      socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n');
+      return;
+    }
+    request.url = spokenPath(request.url ?? '/', own);
+    // `tcp` makes a stream of the connection, `websocket` messages; docker clients ask for "h2c" elsewhere.
+    bridgeUpgrade(host, node, request, socket, first, around);
+  });
+  // `docker events` and `logs -f` may say nothing for hours.
+  server.requestTimeout = 0;
+  server.keepAliveTimeout = 60_000;
+  return new Promise((resolve, reject) => {
+    server.once('error', reject);
+    const ready = () => resolve(server);
+    if (typeof at === 'string') server.listen(at, ready);
+    else server.listen(at, address, ready);
+  });
+}
+
+/** Of the Engine API; '' where no engine says. */
+async function versionOf(host: SimulatedHost, node: string): Promise<string> {
+  const request = { method: 'GET', path: '/version', headers: {}, body: NO_BYTES };
+  const { status, body } = await host.look(node, request);
+  if (status !== 200) return '';
+  return (JSON.parse(decodeUtf8(body)) as { ApiVersion: string }).ApiVersion;
+}

@@ -1,0 +1,232 @@
+/**
+ * A folder of this computer on the disks of the machines that mount it. What is new here is given to them, as an
+ * input of the run; what containers make of it is written back where that was asked for, and is else replaced by
+ * what is here when the next container mounts it. Where both sides have changed a file, this computer's stays.
+ */
+import { readFileSync } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
+import type { SharingRequest, TreeEntry } from '../../api';
+import { NO_BYTES, concatBytes } from '../../lib/base';
+import type { SimulatedHost } from '../../host';
+import { LIMIT, readTree, realPlace, removeLocal, writeLocal, type LocalFile } from './local-files';
+
+/** Contents that one request gives to a machine. */
+const GIVEN_BYTES = 8 * 1024 * 1024;
+/** Others do not wait longer for a machine that takes nothing: it may be frozen. */
+const PATIENCE_MS = 10_000;
+
+/** A file as it was when both had the same; undefined: it is not from here, or has to be given anew. */
+interface Pair {
+  readonly ours: string | undefined;
+  /** '' where the machine could not take it, or nobody may read it here. */
+  readonly theirs: string;
+}
+
+interface Copy {
+  /** Of the last look at it; '' before the first. */
+  tag: string;
+  readonly pairs: Map<string, Pair>;
+  /** Until the machine has taken what it was given. */
+  giving?: Promise<void> | undefined;
+}
+
+type Tree = ReadonlyMap<string, TreeEntry>;
+
+export class MountedFolder {
+  /** Its containers do not name the folder. */
+  isVolume = false;
+  private readonly place: string;
+  private readonly copies = new Map<string, Copy>();
+  private last: Promise<unknown> = Promise.resolve();
+  /** Waits for the round under way to end. */
+  private next: { done: Promise<boolean>; looksHere: boolean } | undefined;
+  private isFollowed = false;
+
+  constructor(
+    private readonly host: SimulatedHost,
+    readonly source: string,
+    readonly isWritable: boolean,
+    private readonly say: (line: string) => void,
+  ) {
+    this.place = realPlace(source);
+  }
+
+  /** The machine has a copy from the next round on. */
+  mountOn(node: string): void {
+    if (!this.copies.has(node)) this.copies.set(node, { tag: '', pairs: new Map() });
+  }
+
+  isOn(node: string): boolean {
+    return this.copies.has(node);
+  }
+
+  /**
+   * Both sides get what is new on the other. Without `looksHere` nothing is done unless a container has changed
+   * something. False where the folder is too large.
+   */
+  exchange(looksHere: boolean): Promise<boolean> {
+    if (this.next) this.next.looksHere ||= looksHere;
+    else {
+      const next = { done: Promise.resolve(true), looksHere };
+      this.next = next;
+      next.done = this.last.then(() => {
+        this.next = undefined;
+        return this.round(next.looksHere);
+      });
+      this.last = next.done.catch(() => undefined);
+    }
+    return this.next.done;
+  }
+
+  private async round(looksHere: boolean): Promise<boolean> {
+    const changed: [string, Tree][] = [];
+    const ready = [...this.copies].filter(([, { giving }]) => !giving);
+    for (const [node, copy] of ready) {
+      const tree = await this.treeOf(node, copy);
+      if (tree) changed.push([node, tree]);
+    }
+    if (changed.length === 0 && !looksHere) return true;
+    const here = readTree(this.place);
+    if (!here && this.isFollowed && this.isWritable)
+      this.say(`${this.source} is no longer kept the same in the cluster: ${LIMIT}`);
+    this.isFollowed = here !== undefined;
+    if (!here) return false;
+    for (const [node, tree] of changed) await this.takeBack(node, tree, here);
+    const given = ready.map(([node, copy]) => {
+      copy.giving = this.give(node, here).finally(() => (copy.giving = undefined));
+      return copy.giving;
+    });
+    await Promise.race([Promise.all(given), setTimeout(PATIENCE_MS, undefined, { ref: false })]);
+    return true;
+  }
+
+  /** Undefined where nothing has changed, or nobody answers. */
+  private async treeOf(node: string, copy: Copy): Promise<Tree | undefined> {
+    const path = `/xray/tree?path=${encodeURIComponent(this.source)}`;
+    const headers = { 'if-none-match': copy.tag };
+    const answer = await this.host.look(node, { method: 'GET', path, headers, body: NO_BYTES });
+    const isFirst = copy.tag === '';
+    if (answer.status === 404) copy.tag = 'none';
+    if (answer.status !== 200) return undefined;
+    const entries = JSON.parse(Buffer.from(answer.body).toString('utf8')) as readonly TreeEntry[];
+    const tree = new Map(entries.map((entry) => [entry.path.slice(this.source.length), entry]));
+    // What was there before belongs to the machine.
+    if (isFirst)
+      for (const [path, { stamp }] of tree)
+        copy.pairs.set(path, { ours: undefined, theirs: stamp });
+    copy.tag = answer.headers['ETag'] ?? '';
+    return tree;
+  }
+
+  private async takeBack(node: string, tree: Tree, here: Map<string, LocalFile>): Promise<void> {
+    const { pairs } = this.copies.get(node)!;
+    const gone = [...pairs].filter(([path, { theirs }]) => theirs !== '' && !tree.has(path));
+    // What a folder holds goes first.
+    for (const [path] of gone.sort(([a], [b]) => (a < b ? 1 : -1))) {
+      const { ours } = pairs.get(path)!;
+      pairs.delete(path);
+      if (!this.isWritable || ours === undefined || here.get(path)?.stamp !== ours) continue;
+      if (this.tried(path, () => removeLocal(this.place, path))) here.delete(path);
+    }
+    for (const path of [...tree.keys()].sort()) {
+      const entry = tree.get(path)!;
+      const pair = pairs.get(path);
+      if (pair?.theirs === entry.stamp) continue;
+      const known = here.get(path)?.stamp;
+      const isOurs = !this.isWritable || (known !== undefined && known !== pair?.ours);
+      if (isOurs) {
+        pairs.set(path, { ours: undefined, theirs: entry.stamp });
+        continue;
+      }
+      const data = entry.type === 'file' ? await this.contentOf(node, entry) : NO_BYTES;
+      let made: LocalFile | undefined;
+      const isTaken = this.tried(path, () => {
+        made = writeLocal(this.place, path, known, { ...entry, data });
+      });
+      if (made) here.set(path, made);
+      pairs.set(path, { ours: isTaken ? made?.stamp : known, theirs: entry.stamp });
+    }
+  }
+
+  private async contentOf(node: string, { path, size }: TreeEntry): Promise<Uint8Array> {
+    const parts: Uint8Array[] = [];
+    for (let offset = 0; offset < size; offset += parts.at(-1)!.length) {
+      const asked = `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`;
+      const request = { method: 'GET', path: asked, headers: {}, body: NO_BYTES };
+      const { status, body } = await this.host.look(node, request);
+      // It is shorter by now, which the next round will see.
+      if (status !== 200 || body.length === 0) break;
+      parts.push(body);
+    }
+    return concatBytes(parts);
+  }
+
+  private tried(path: string, work: () => void): boolean {
+    try {
+      work();
+      return true;
+    } catch (error) {
+      this.say(`${this.source}${path} stays as it is: ${(error as Error).message}`);
+      return false;
+    }
+  }
+
+  /** What the machine lacks, and what it has and is gone here. */
+  private async give(node: string, here: ReadonlyMap<string, LocalFile>): Promise<void> {
+    const { pairs } = this.copies.get(node)!;
+    const gone = [...pairs].flatMap(([path, { ours }]) =>
+      ours !== undefined && !here.has(path) ? [path] : [],
+    );
+    const missing = [...here].filter(([path, { stamp }]) => pairs.get(path)?.ours !== stamp);
+    if (gone.length > 0 && (await this.send(node, gone, [], [])))
+      for (const path of gone) pairs.delete(path);
+    for (let at = 0; at < missing.length;) {
+      const given: [string, LocalFile][] = [];
+      const contents: Uint8Array[] = [];
+      for (let bytes = 0; at < missing.length && bytes < GIVEN_BYTES; at++) {
+        const [path, file] = missing[at]!;
+        const data = file.type === 'file' ? contentHere(this.place + path) : NO_BYTES;
+        pairs.set(path, { ours: file.stamp, theirs: '' });
+        if (!data) continue;
+        given.push([path, { ...file, size: data.length }]);
+        contents.push(data);
+        bytes += data.length;
+      }
+      const stamps = await this.send(node, [], given, contents);
+      given.forEach(([path, { stamp }], i) => {
+        if (stamps) pairs.set(path, { ours: stamp, theirs: stamps[i] ?? '' });
+        else pairs.delete(path);
+      });
+      if (!stamps) return;
+    }
+  }
+
+  /** The stamps of what was given; undefined where no daemon takes it, which may be later. */
+  private async send(
+    node: string,
+    gone: readonly string[],
+    given: readonly [string, LocalFile][],
+    contents: readonly Uint8Array[],
+  ): Promise<readonly string[] | undefined> {
+    const whole = (path: string) => this.source + path;
+    const files = given.map(([path, { stamp: _, ...file }]) => ({ ...file, path: whole(path) }));
+    const request: SharingRequest = { gone: gone.map(whole), files };
+    const answer = await this.host.requestApi(node, {
+      method: 'PUT',
+      path: '/_drydock/files',
+      headers: { 'x-files': JSON.stringify(request) },
+      body: concatBytes(contents),
+    });
+    if (answer.status !== 200) return undefined;
+    return JSON.parse(Buffer.from(answer.body).toString('utf8')) as readonly string[];
+  }
+}
+
+/** Undefined where it may not be read. */
+function contentHere(path: string): Uint8Array | undefined {
+  try {
+    return new Uint8Array(readFileSync(path));
+  } catch {
+    return undefined;
+  }
+}

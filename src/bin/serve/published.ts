@@ -1,0 +1,120 @@
+/**
+ * Published ports answer at the address that the cluster is served at, as those of a real engine do. Where several
+ * machines publish the same one, the first machine's answers.
+ */
+import { createServer, type Server, type Socket } from 'node:net';
+import { publishedPorts, type ContainerSummary, type NodeScreen } from '../../api';
+import { NO_BYTES } from '../../lib/base';
+import type { SimulatedHost } from '../../host';
+import type { Folders } from './folders';
+import { portObjection } from './guard';
+
+/** A head that is longer than this is no browser's. */
+const MAX_HEAD = 64 * 1024;
+const REQUEST_LINE = /^[A-Z]{3,10} \S+ HTTP\/1\.[01]\r?\n/;
+
+interface Published {
+  readonly server: Server;
+  node: string;
+  /** The screens, which lag behind, have shown it. */
+  shown: boolean;
+}
+
+export class PublishedPorts {
+  private readonly servers = new Map<number, Published>();
+  /** Taken by others on this computer; said once. */
+  private readonly refused = new Set<number>();
+  private readonly screens = new Map<string, NodeScreen>();
+  private readonly stopListening: () => void;
+
+  constructor(
+    private readonly host: SimulatedHost,
+    private readonly folders: Folders,
+    private readonly say: (line: string) => void,
+    private readonly address = '127.0.0.1',
+  ) {
+    this.stopListening = host.subscribe(({ screens, nodes }) => {
+      for (const [name, screen] of Object.entries(screens)) this.screens.set(name, screen);
+      const all = nodes.flatMap(({ name }) => this.screens.get(name) ?? []);
+      const wanted = new Map<number, string>();
+      for (const { name } of nodes)
+        for (const port of publishedPorts(all, name)) if (!wanted.has(port)) wanted.set(port, name);
+      for (const [port, node] of wanted) void this.open(port, node, true);
+      for (const [port, { shown }] of this.servers)
+        if (shown && !wanted.has(port)) this.close(port);
+    });
+  }
+
+  /** A container has just started: its client may try its ports at once. */
+  async refresh(node: string): Promise<void> {
+    const path = '/containers/json';
+    const answer = await this.host.look(node, { method: 'GET', path, headers: {}, body: NO_BYTES });
+    if (answer.status !== 200) return;
+    const text = Buffer.from(answer.body).toString('utf8');
+    const ports = (JSON.parse(text) as ContainerSummary[]).flatMap(({ Ports }) => Ports ?? []);
+    const open = ports.filter(({ Type, PublicPort }) => Type === 'tcp' && PublicPort);
+    await Promise.all(open.map(({ PublicPort }) => this.open(PublicPort!, node, false)));
+  }
+
+  private open(port: number, node: string, shown: boolean): Promise<void> {
+    const known = this.servers.get(port);
+    if (known && shown) Object.assign(known, { node, shown });
+    if (known || this.refused.has(port)) return Promise.resolve();
+    const server = createServer({ allowHalfOpen: true }, (socket) => {
+      this.connect(socket, port, this.servers.get(port)?.node ?? node);
+    });
+    this.servers.set(port, { server, node, shown });
+    return new Promise((resolve) => {
+      server.once('error', (error: NodeJS.ErrnoException) => {
+        this.servers.delete(port);
+        this.refused.add(port);
+        this.say(`port ${port} of ${node} cannot be had on this computer: ${error.code}`);
+        resolve();
+      });
+      server.listen(port, this.address, resolve);
+    });
+  }
+
+  private close(port: number): void {
+    this.servers.get(port)?.server.close();
+    this.servers.delete(port);
+  }
+
+  private connect(socket: Socket, port: number, node: string): void {
+    const path = `/_drydock/port/${port}`;
+    const headers = { connection: 'Upgrade', upgrade: 'tcp' };
+    const request = { method: 'POST', path, headers, body: NO_BYTES };
+    const [asking, telling] = [this.folders.asking(), this.folders.telling()];
+    const exchange = this.host.openApi(node, request, {
+      head: () => undefined,
+      data: (bytes) => telling.do(() => void socket.write(bytes)),
+      end: () => telling.do(() => void socket.end()),
+    });
+    let held = Buffer.alloc(0);
+    socket.on('data', (chunk) => {
+      held = Buffer.concat([held, chunk]);
+      const text = held.toString('latin1', 0, MAX_HEAD);
+      if (REQUEST_LINE.test(text)) {
+        const end = /\r?\n\r?\n/.exec(text);
+        if (!end && held.length < MAX_HEAD) return;
+        const refusal = portObjection(text.slice(0, end?.index), this.address);
+        if (refusal !== undefined) {
+          socket.end(`HTTP/1.1 403 Forbidden\r\nConnection: close\r\n\r\n${refusal}\n`);
+          exchange.hangUp();
+          return;
+        }
+      }
+      const bytes = new Uint8Array(held);
+      asking.do(() => exchange.send(bytes));
+      held = Buffer.alloc(0);
+    });
+    socket.on('end', () => asking.do(() => exchange.closeInput()));
+    socket.on('error', () => undefined);
+    socket.on('close', () => exchange.hangUp());
+  }
+
+  stop(): void {
+    this.stopListening();
+    for (const port of [...this.servers.keys()]) this.close(port);
+  }
+}

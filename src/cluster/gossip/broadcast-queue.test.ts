@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { RandomStream } from '../../lib/base';
+import { BroadcastQueue } from './broadcast-queue';
+import { retransmitLimit } from './formulas';
+
+const MEMBERS = 30;
+const ROUNDS = 2000;
+
+/** The same by sorting all that waits, each time. */
+function takeBySorting(items: { id: number; bytes: number; told: number }[], room: number) {
+  items.sort((a, b) => a.told - b.told || b.bytes - a.bytes || b.id - a.id);
+  const taken: number[] = [];
+  for (const item of items) {
+    if (item.bytes > room) continue;
+    room -= item.bytes;
+    item.told++;
+    taken.push(item.id);
+  }
+  return taken;
+}
+
+test('tells the least told first, then the largest, then the newest', () => {
+  const random = new RandomStream(1, 'queue');
+  const queue = new BroadcastQueue<number>();
+  let items: { id: number; bytes: number; told: number; subject: string }[] = [];
+  for (let id = 1; id <= ROUNDS; id++) {
+    if (random.chance(2, 3)) {
+      const subject = random.chance(1, 4) ? '' : `about ${random.below(40)}`;
+      const bytes = 20 + random.below(30);
+      items = items.filter((item) => subject === '' || item.subject !== subject);
+      items.push({ id, bytes, told: 0, subject });
+      queue.add(subject, id, bytes);
+    } else {
+      const room = random.below(200);
+      expect(queue.take(MEMBERS, room).messages).toEqual(takeBySorting(items, room));
+      items = items.filter(({ told }) => told < retransmitLimit(MEMBERS));
+    }
+    expect(queue.size).toBe(items.length);
+  }
+});

@@ -1,0 +1,42 @@
+/** The settings of memberlist (`config.go`): Docker leaves them at the defaults for a LAN. */
+import { MILLISECOND_US, SECOND_US } from '../../lib/base';
+
+export interface GossipConfig {
+  readonly probeIntervalUs: number;
+  readonly probeTimeoutUs: number;
+  /** Members that are asked to probe when the direct way fails. */
+  readonly indirectChecks: number;
+  /** A connection is tried beside the indirect probes. */
+  readonly tcpPings: boolean;
+  readonly retransmitMult: number;
+  readonly suspicionMult: number;
+  readonly suspicionMaxMult: number;
+  /** Scores of one's own health: 0 to one less than this. */
+  readonly awarenessMax: number;
+  readonly pushPullIntervalUs: number;
+  readonly gossipIntervalUs: number;
+  readonly gossipNodes: number;
+  readonly gossipToDeadUs: number;
+}
+
+export const LAN_CONFIG: GossipConfig = Object.freeze({
+  probeIntervalUs: SECOND_US,
+  probeTimeoutUs: 500 * MILLISECOND_US,
+  indirectChecks: 3,
+  tcpPings: true,
+  retransmitMult: 4,
+  suspicionMult: 4,
+  suspicionMaxMult: 6,
+  awarenessMax: 8,
+  pushPullIntervalUs: 30 * SECOND_US,
+  gossipIntervalUs: 200 * MILLISECOND_US,
+  gossipNodes: 3,
+  gossipToDeadUs: 30 * SECOND_US,
+});
+
+/** Without Lifeguard: nobody doubts himself, and one accuser is as good as three. */
+export const PLAIN_SWIM: GossipConfig = Object.freeze({
+  ...LAN_CONFIG,
+  suspicionMaxMult: 1,
+  awarenessMax: 1,
+});

@@ -1,0 +1,176 @@
+/**
+ * Many gossiping members on one imagined LAN, with no machines around them: what figures, tests and the
+ * page's experiments run. The members are the real thing (`memberlist.ts`); only the LAN is simple.
+ */
+import { RandomStream, Runtime, type Wakeable } from '../../lib/base';
+import { LAN_CONFIG, type GossipConfig } from './config';
+import { Memberlist, type MemberDelegate } from './memberlist';
+import type { ClusterState, GossipMessage, GossipTransport } from './messages';
+import { memberOf, type Member } from './roster';
+
+export interface CrowdOptions {
+  readonly members: number;
+  readonly seed: number;
+  readonly config?: GossipConfig;
+  /** Share of the datagrams that get lost. */
+  readonly loss?: number;
+  readonly delayUs?: number;
+  /** They know each other from the start; else they have to be brought together. */
+  readonly acquainted?: boolean;
+  /** So many swarms that know nothing of each other; their members take turns, as cards are dealt. */
+  readonly swarms?: number;
+}
+
+/** What one member found out about another. */
+export interface CrowdEvent {
+  readonly at: number;
+  readonly by: string;
+  readonly what: 'join' | 'leave' | 'failed';
+  readonly about: string;
+}
+
+interface Parcel {
+  readonly from: number;
+  readonly to: number;
+  readonly message: GossipMessage;
+}
+
+export class CrowdMember implements GossipTransport, MemberDelegate {
+  readonly list: Memberlist;
+  alive = true;
+  /** Neither hears nor is heard while this is set; its own clocks go on. */
+  held = false;
+  readonly waiting: Parcel[] = [];
+
+  constructor(
+    private readonly crowd: Crowd,
+    readonly index: number,
+    runtime: Runtime,
+    config: GossipConfig,
+  ) {
+    const [name, address] = [`m${index}`, String(index)];
+    this.list = new Memberlist({ runtime, transport: this, name, address, config }, this);
+  }
+
+  send(to: string, label: string, _bytes: number, message: GossipMessage): void {
+    this.crowd.post({ from: this.index, to: Number(to), message }, label);
+  }
+  onMemberJoin(member: Member): void {
+    this.crowd.note(this.list.name, 'join', member.name);
+  }
+  onMemberLeave(member: Member, left: boolean): void {
+    this.crowd.note(this.list.name, left ? 'leave' : 'failed', member.name);
+  }
+  onNews(): void {}
+  localState(): Pick<ClusterState, 'attachments' | 'time'> {
+    return { attachments: [], time: 0 };
+  }
+  mergeState(): void {}
+  onBulkSync(): void {}
+}
+
+export class Crowd implements Wakeable {
+  readonly members: CrowdMember[] = [];
+  readonly events: CrowdEvent[] = [];
+  /** Messages by label since the start, lost ones included; and of them those that arrived. */
+  readonly sent = new Map<string, number>();
+  readonly arrived = new Map<string, number>();
+  private readonly runtime: Runtime;
+  private readonly chance: RandomStream;
+
+  constructor(private readonly options: CrowdOptions) {
+    const { members: count, seed, config = LAN_CONFIG, acquainted = true } = options;
+    const { swarms = 1 } = options;
+    this.runtime = new Runtime(seed, 'crowd');
+    this.chance = new RandomStream(seed, 'crowd/loss');
+    const known: Member[] = [];
+    for (let i = 0; i < count; i++) {
+      this.members.push(new CrowdMember(this, i, this.runtime, config));
+      const record = { name: `m${i}`, address: String(i), incarnation: 1, state: 'alive' } as const;
+      known.push(memberOf(record, 0));
+    }
+    const dealt = Array.from({ length: swarms }, (_, swarm) =>
+      known.filter((_member, i) => i % swarms === swarm),
+    );
+    for (const { list, index } of this.members) list.start(acquainted ? dealt[index % swarms] : []);
+  }
+
+  get now(): number {
+    return this.runtime.now;
+  }
+
+  note(by: string, what: CrowdEvent['what'], about: string): void {
+    this.events.push({ at: this.now, by, what, about });
+  }
+
+  post(parcel: Parcel, label: string): void {
+    count(this.sent, label);
+    const sender = this.members[parcel.from]!;
+    if (sender.held) return void sender.waiting.push(parcel);
+    const { loss = 0, delayUs = 200 } = this.options;
+    if (loss > 0 && this.chance.uint32() / 4294967296 < loss) return;
+    this.runtime.setTimer(delayUs, this, label, parcel);
+  }
+
+  wake(label: string, data: unknown): void {
+    const parcel = data as Parcel;
+    const { from, to, message } = parcel;
+    const receiver = this.members[to];
+    if (!receiver?.alive) return;
+    if (receiver.held) return void receiver.waiting.push(parcel);
+    count(this.arrived, label);
+    receiver.list.receive(String(from), message);
+  }
+
+  run(us: number): void {
+    const end = this.now + us;
+    for (let at = this.runtime.nextAt(); at <= end; at = this.runtime.nextAt()) {
+      this.runtime.now = at;
+      this.runtime.fireOne();
+    }
+    this.runtime.now = end;
+  }
+
+  kill(index: number): void {
+    const member = this.members[index]!;
+    member.alive = false;
+    member.list.stop();
+  }
+
+  /** A machine too busy to read or write its sockets; what waits goes its way at the release. */
+  hold(index: number): void {
+    this.members[index]!.held = true;
+  }
+
+  release(index: number): void {
+    const member = this.members[index]!;
+    member.held = false;
+    for (const parcel of member.waiting.splice(0)) {
+      if (parcel.from === index) this.runtime.setTimer(200, this, 'late', parcel);
+      else member.list.receive(String(parcel.from), parcel.message);
+    }
+  }
+
+  /** A piece of news that starts with one member: it defends itself against a rumour. */
+  startRumour(index: number): number {
+    const { list } = this.members[index]!;
+    const { name } = list;
+    const { incarnation } = list.members.get(name)!;
+    const accusation = { news: 'suspect', node: name, incarnation, from: 'nobody' } as const;
+    list.receive(String(index), { kind: 'news', news: [accusation] });
+    return incarnation + 1;
+  }
+
+  /** How many have heard the news of that number about a member. */
+  countInformed(index: number, incarnation: number): number {
+    const name = `m${index}`;
+    let informed = 0;
+    for (const { alive, list } of this.members)
+      if (alive && list.members.get(name)!.incarnation >= incarnation) informed++;
+    return informed;
+  }
+}
+
+function count(counts: Map<string, number>, label: string): void {
+  counts.set(label, (counts.get(label) ?? 0) + 1);
+}

@@ -1,0 +1,378 @@
+/**
+ * Who is alive: SWIM with suspicion and Lifeguard as hashicorp/memberlist does it (`state.go`). A pure
+ * core: messages come in through `receive`, leave through the transport, time comes by timers.
+ *
+ * Differs: one message stands for a TCP exchange, there are no versions and no metadata, and the
+ * 200 ms gossip timer runs only while there is news.
+ */
+import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import { BroadcastQueue } from './broadcast-queue';
+import { LAN_CONFIG, type GossipConfig } from './config';
+import { PACKET_BYTES_MAX, pushPullIntervalUs } from './formulas';
+import {
+  ACK_BYTES,
+  NO_NEWS,
+  newsBytes,
+  type ClusterNews,
+  type ClusterState,
+  type EntryNews,
+  type GossipMessage,
+  type GossipTransport,
+  type MemberNews,
+  type MemberState,
+  type News,
+} from './messages';
+import { Prober, type PacketMessage, type ProbingNode } from './prober';
+import { Roster, isGone, memberOf, type Member } from './roster';
+import { Suspicions } from './suspicion';
+
+/** What sits on top: networkdb. */
+export interface MemberDelegate {
+  onMemberJoin(member: Member): void;
+  /** `left`: it said so itself. */
+  onMemberLeave(member: Member, left: boolean): void;
+  /** News that is not about members. */
+  onNews(news: ClusterNews | EntryNews, from: string): void;
+  /** Its part of a full exchange. */
+  localState(): Pick<ClusterState, 'attachments' | 'time'>;
+  mergeState(state: ClusterState): void;
+  onBulkSync(from: string, message: GossipMessage & { kind: 'bulk-sync' }): void;
+}
+
+export interface MemberlistOptions {
+  readonly runtime: Runtime;
+  readonly transport: GossipTransport;
+  readonly name: string;
+  readonly address: string;
+  readonly config?: GossipConfig;
+}
+
+type Accusation = MemberNews & { news: 'suspect' | 'dead' };
+type Sign = MemberNews & { news: 'alive' };
+
+export class Memberlist implements Wakeable, ProbingNode {
+  readonly roster: Roster;
+  readonly queue: BroadcastQueue<News>;
+  readonly prober: Prober;
+  readonly suspicions: Suspicions;
+  readonly name: string;
+  private readonly config: GossipConfig;
+  private readonly runtime: Runtime;
+  private readonly transport: GossipTransport;
+  private incarnation = 1;
+  private gossipTimer: TimerHandle | undefined;
+  private startedAt = 0;
+  private running = false;
+  private leaving = false;
+  /** Who told what is being taken in now; '' when it is this node's own finding. */
+  private teller = '';
+
+  constructor(
+    private readonly options: MemberlistOptions,
+    private readonly delegate: MemberDelegate,
+  ) {
+    const { runtime, transport, name, config = LAN_CONFIG } = options;
+    this.name = name;
+    this.config = config;
+    this.runtime = runtime;
+    this.transport = transport;
+    this.roster = new Roster(runtime.random('gossip'), name);
+    this.queue = new BroadcastQueue<News>(config.retransmitMult);
+    this.prober = new Prober(runtime, config, this);
+    this.suspicions = new Suspicions(runtime, config, this);
+  }
+
+  get members(): ReadonlyMap<string, Member> {
+    return this.roster.byName;
+  }
+
+  /** `known` are members that it has heard of before, as after a long time together. */
+  start(known: readonly Member[] = []): void {
+    this.running = true;
+    this.startedAt = this.runtime.now;
+    const { name, address } = this.options;
+    this.takeAlive({ news: 'alive', node: name, address, incarnation: this.incarnation });
+    for (const member of known) if (member.name !== name) this.roster.add(member);
+    this.prober.start();
+    const { pushPullIntervalUs: interval } = this.config;
+    this.schedulePushPull(this.runtime.random('gossip').below(interval));
+  }
+
+  stop(): void {
+    this.running = false;
+    this.prober.stop();
+    this.queue.clear();
+  }
+
+  get isRunning(): boolean {
+    return this.running;
+  }
+
+  /** Exchanges everything with a node at that address, known or not. */
+  contact(address: string): void {
+    if (address !== this.options.address) this.pushPull(address, false);
+  }
+
+  /** Says goodbye; the news goes out by gossip. */
+  leave(): void {
+    this.leaving = true;
+    const { name } = this.options;
+    const { incarnation } = this;
+    this.takeDead({ news: 'dead', node: name, incarnation, from: name });
+  }
+
+  /** Members that are neither dead nor gone, without this one. */
+  living(): Member[] {
+    return [...this.members.values()].filter(
+      (member) => member.name !== this.name && !isGone(member),
+    );
+  }
+
+  wake(tag: string): void {
+    if (!this.running) return;
+    if (tag === 'gossip') this.gossip();
+    else this.pushPullOne();
+  }
+
+  // --- messages
+  receive(from: string, message: GossipMessage): void {
+    if (!this.running) return;
+    this.teller = from;
+    if ('news' in message) for (const news of message.news) this.takeNews(news, from);
+    if (message.kind === 'push-pull') this.mergeState(message.state);
+    this.teller = '';
+    switch (message.kind) {
+      case 'ping': {
+        if (message.node !== this.name) return;
+        const ack: PacketMessage = { kind: 'ack', seq: message.seq, news: NO_NEWS };
+        return this.sendPacket(from, 'ack', ACK_BYTES, ack);
+      }
+      case 'indirect-ping':
+        return this.prober.probeFor(from, message);
+      case 'ack':
+        return this.prober.onAck(message.seq);
+      case 'stream-ack':
+        return this.prober.onConnection(message.seq);
+      case 'nack':
+        return this.prober.onNack(message.seq);
+      case 'stream-ping':
+        if (message.node !== this.name) return;
+        return this.sendAlone(from, 'ack (tcp)', ACK_BYTES, {
+          kind: 'stream-ack',
+          seq: message.seq,
+        });
+      case 'push-pull':
+        if (!message.answer && !this.leaving) this.pushPull(from, true);
+        return;
+      case 'bulk-sync':
+        return this.delegate.onBulkSync(from, message);
+      case 'news':
+        return;
+    }
+  }
+
+  private takeNews(news: News, from: string): void {
+    switch (news.news) {
+      case 'alive':
+        return this.takeAlive(news as Sign);
+      case 'suspect':
+        return this.takeSuspect(news as Accusation);
+      case 'dead':
+        return this.takeDead(news as Accusation);
+      default:
+        return this.delegate.onNews(news as ClusterNews | EntryNews, from);
+    }
+  }
+
+  sendPacket(to: string, label: string, bytes: number, message: PacketMessage): void {
+    const { queue, transport } = this;
+    if (queue.size === 0) return transport.send(to, label, bytes, message);
+    const extra = queue.take(this.members.size, PACKET_BYTES_MAX - bytes);
+    transport.send(to, label, bytes + extra.bytes, {
+      ...message,
+      news: extra.messages,
+    } as PacketMessage);
+  }
+
+  sendAlone(to: string, label: string, bytes: number, message: GossipMessage): void {
+    this.transport.send(to, label, bytes, message);
+  }
+
+  // --- news about members
+  private addMember(name: string, address: string): Member {
+    const member = memberOf({ name, address, incarnation: 0, state: 'dead' }, this.runtime.now);
+    this.roster.add(member);
+    return member;
+  }
+
+  private takeAlive(news: Sign): void {
+    const { node, address, incarnation } = news;
+    const isSelf = node === this.name;
+    if (isSelf && this.leaving) return;
+    let member = this.members.get(node);
+    if (!member) member = this.addMember(node, address);
+    else if (isSelf) {
+      if (incarnation > this.incarnation) this.refute(incarnation);
+      return;
+    } else if (member.address !== address) {
+      // Two that go by one name: the first keeps it, unless it has left.
+      if (member.state !== 'left') return;
+    } else if (incarnation <= member.incarnation) return;
+    const before = member.state;
+    this.suspicions.clear(node);
+    member = this.believe(member, 'alive', incarnation, address);
+    this.tell(node, news);
+    if (!isSelf && (before === 'dead' || before === 'left')) this.delegate.onMemberJoin(member);
+  }
+
+  private takeSuspect(news: Accusation): void {
+    const { node, incarnation, from } = news;
+    const member = this.members.get(node);
+    if (!member || incarnation < member.incarnation) return;
+    const suspicion = this.suspicions.of(node);
+    if (suspicion) {
+      if (this.suspicions.confirm(suspicion, node, from))
+        this.tell(node, { ...news, news: 'suspect' });
+      return;
+    }
+    if (member.state !== 'alive') return;
+    if (node === this.name) return this.refute(incarnation);
+    this.tell(node, { ...news, news: 'suspect' });
+    this.believe(member, 'suspect', incarnation);
+    this.suspicions.begin(node, from, this.members.size);
+  }
+
+  onProbeFailed(node: string, incarnation: number): void {
+    this.takeSuspect({ news: 'suspect', node, incarnation, from: this.name });
+  }
+
+  onSuspicionEnd(node: string): void {
+    const member = this.members.get(node);
+    if (member?.state !== 'suspect') return;
+    const { incarnation } = member;
+    this.takeDead({ news: 'dead', node, incarnation, from: this.name });
+  }
+
+  private takeDead(news: Accusation): void {
+    const { node, incarnation, from } = news;
+    const member = this.members.get(node);
+    if (!member || incarnation < member.incarnation) return;
+    this.suspicions.clear(node);
+    if (isGone(member)) return;
+    if (node === this.name && !this.leaving) return this.refute(incarnation);
+    this.tell(node, news);
+    const lost = this.believe(member, node === from ? 'left' : 'dead', incarnation);
+    if (node !== this.name) this.delegate.onMemberLeave(lost, node === from);
+  }
+
+  /** Somebody says that this node is in trouble: it is not. */
+  private refute(accused: number): void {
+    this.incarnation = Math.max(this.incarnation, accused) + 1;
+    this.prober.adjustAwareness(1);
+    const { name, address } = this.options;
+    const { incarnation } = this;
+    this.teller = '';
+    this.believe(this.members.get(name)!, 'alive', incarnation);
+    this.tell(name, { news: 'alive', node: name, address, incarnation });
+  }
+
+  private believe(
+    before: Member,
+    state: MemberState,
+    incarnation: number,
+    address = before.address,
+  ): Member {
+    const { now } = this.runtime;
+    const record = { name: before.name, address, incarnation, state };
+    const member: Member = {
+      ...record,
+      record,
+      changedAt: before.state === state ? before.changedAt : now,
+      heardAt: now,
+      heardFrom: this.teller,
+      suspectedAt: state === 'suspect' ? now : before.suspectedAt,
+    };
+    this.roster.replace(before, member);
+    return member;
+  }
+
+  // --- gossip
+  private tell(subject: string, news: MemberNews): void {
+    this.broadcast(`member ${subject}`, news);
+  }
+
+  /** Queues news for everyone. */
+  broadcast(subject: string, news: MemberNews | ClusterNews): void {
+    this.queue.add(subject, news, newsBytes(news));
+    if (this.members.size > 1) this.armGossip();
+  }
+
+  /** The next beat of this node's gossip. */
+  untilTick(): number {
+    const { gossipIntervalUs } = this.config;
+    return gossipIntervalUs - ((this.runtime.now - this.startedAt) % gossipIntervalUs);
+  }
+
+  private armGossip(): void {
+    if (this.gossipTimer || !this.running) return;
+    this.gossipTimer = this.runtime.setTimer(this.untilTick(), this, 'gossip');
+  }
+
+  private gossip(): void {
+    this.gossipTimer = undefined;
+    const deadSince = this.runtime.now - this.config.gossipToDeadUs;
+    const listeners = this.roster.pick(
+      this.config.gossipNodes,
+      ({ state, changedAt }) => state !== 'left' && (state !== 'dead' || changedAt >= deadSince),
+    );
+    for (const { address } of listeners) {
+      const { messages, bytes } = this.queue.take(this.members.size, PACKET_BYTES_MAX);
+      if (messages.length === 0) break;
+      const message: GossipMessage = { kind: 'news', news: messages };
+      this.sendAlone(address, labelOf(messages), 40 + bytes, message);
+    }
+    // Alone, it keeps the news for whoever comes.
+    if (this.queue.size > 0 && (listeners.length > 0 || this.living().length > 0)) this.armGossip();
+  }
+
+  // --- push/pull
+  private schedulePushPull(waitUs: number): void {
+    const interval = pushPullIntervalUs(this.members.size, this.config);
+    this.runtime.setTimer(waitUs + interval, this, 'push-pull');
+  }
+
+  private pushPullOne(): void {
+    this.schedulePushPull(0);
+    const [member] = this.roster.pick(1, ({ state }) => state === 'alive');
+    if (member) this.pushPull(member.address, false);
+  }
+
+  private pushPull(to: string, answer: boolean): void {
+    const members = this.roster.records();
+    const state: ClusterState = { members, ...this.delegate.localState() };
+    const bytes = 200 + 70 * members.length + 60 * state.attachments.length;
+    this.sendAlone(to, 'push/pull', bytes, { kind: 'push-pull', answer, state });
+  }
+
+  /** Another node's "dead" is only a suspicion here: the member may still object. */
+  private mergeState(state: ClusterState): void {
+    const from = this.name;
+    for (const { name: node, address, incarnation, state: theirs } of this.roster.newsIn(
+      state.members,
+    )) {
+      if (theirs === 'alive') this.takeAlive({ news: 'alive', node, address, incarnation });
+      else if (theirs === 'left') this.takeDead({ news: 'dead', node, incarnation, from: node });
+      else this.takeSuspect({ news: 'suspect', node, incarnation, from });
+    }
+    this.delegate.mergeState(state);
+  }
+}
+
+function labelOf(news: readonly News[]): string {
+  const first = news[0]!;
+  const what =
+    first.news === 'entry'
+      ? `${first.table === 'endpoint_table' ? 'endpoint' : 'peer'}`
+      : first.news;
+  return news.length === 1 ? what : `${what} +${news.length - 1}`;
+}

@@ -1,0 +1,207 @@
+/**
+ * Failure detection: one member a second is pinged, then asked after through others (memberlist
+ * `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`), and how well this node trusts
+ * itself (`awareness.go`, one of Lifeguard's three parts).
+ */
+import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import type { GossipConfig } from './config';
+import { ACK_BYTES, NO_NEWS, PING_BYTES, type GossipMessage } from './messages';
+import type { Member, Roster } from './roster';
+
+/** What the prober asks of its memberlist. */
+export interface ProbingNode {
+  readonly name: string;
+  readonly roster: Roster;
+  /** A datagram without news; what waits to be told goes with it, as far as there is room. */
+  sendPacket(to: string, label: string, bytes: number, message: PacketMessage): void;
+  /** As it is. */
+  sendAlone(to: string, label: string, bytes: number, message: GossipMessage): void;
+  onProbeFailed(node: string, incarnation: number): void;
+}
+export type PacketMessage = GossipMessage & { readonly news: readonly unknown[] };
+
+export interface Probe {
+  readonly seq: number;
+  readonly node: string;
+  readonly incarnation: number;
+  readonly startedAt: number;
+  readonly endsAt: number;
+  /** Who was asked to try, once the direct way had failed. */
+  helpers: readonly Member[];
+  nacks: number;
+  /** A connection was answered. */
+  connected: boolean;
+  outcome: 'open' | 'answered' | 'failed';
+  timer: TimerHandle;
+}
+
+const NO_HELPERS: readonly Member[] = Object.freeze([]);
+
+/** A probe that is made for somebody else. */
+interface Errand {
+  readonly asker: string;
+  /** The asker's number for it. */
+  readonly seq: number;
+  readonly timer: TimerHandle;
+}
+
+export class Prober implements Wakeable {
+  /** What is being probed now. */
+  current: Probe | undefined;
+  /** That, or what was probed last. */
+  latest: Probe | undefined;
+  /** 0: well. Each point gives the others one more interval to answer. */
+  awareness = 0;
+  /** Since the start. */
+  probes = 0;
+  failures = 0;
+  private readonly errands = new Map<number, Errand>();
+  private nextSeq = 1;
+  /** A turn came while a probe was running. */
+  private late = false;
+  private running = false;
+
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly config: GossipConfig,
+    private readonly node: ProbingNode,
+  ) {}
+
+  start(): void {
+    this.running = true;
+    this.runtime.setTimer(this.config.probeIntervalUs, this, 'turn');
+  }
+
+  stop(): void {
+    this.running = false;
+  }
+
+  adjustAwareness(delta: number): void {
+    const score = Math.min(this.config.awarenessMax - 1, this.awareness + delta);
+    this.awareness = Math.max(0, score);
+  }
+
+  wake(tag: string, data: unknown): void {
+    if (!this.running) return;
+    if (tag === 'turn') {
+      this.runtime.setTimer(this.config.probeIntervalUs, this, 'turn');
+      if (this.current) this.late = true;
+      else this.begin();
+    } else if (tag === 'nack') this.sendNack(data as number);
+    else if (!this.current || this.current.seq !== data) return;
+    else if (tag === 'timeout') this.askOthers(this.current);
+    else this.giveUp(this.current);
+  }
+
+  private begin(): void {
+    const { runtime, config } = this;
+    const member = this.node.roster.nextToProbe(runtime.now, config.gossipToDeadUs);
+    if (!member) return;
+    const { name: node, address, incarnation } = member;
+    const seq = this.nextSeq++;
+    this.probes++;
+    this.current = {
+      seq,
+      node,
+      incarnation,
+      startedAt: runtime.now,
+      endsAt: runtime.now + config.probeIntervalUs * (this.awareness + 1),
+      helpers: NO_HELPERS,
+      nacks: 0,
+      connected: false,
+      outcome: 'open',
+      timer: runtime.setTimer(config.probeTimeoutUs, this, 'timeout', seq),
+    };
+    this.latest = this.current;
+    if (member.state === 'alive')
+      return this.node.sendPacket(address, 'ping', PING_BYTES, {
+        kind: 'ping',
+        seq,
+        node,
+        news: NO_NEWS,
+      });
+    // It is told of the suspicion, so that it can defend itself at once.
+    const accusation = { news: 'suspect', node, incarnation, from: this.node.name } as const;
+    const ping: GossipMessage = { kind: 'ping', seq, node, news: [accusation] };
+    this.node.sendAlone(address, 'ping', 2 * PING_BYTES, ping);
+  }
+
+  /** No direct answer: three others try, and a connection is tried. */
+  private askOthers(probe: Probe): void {
+    const { config, runtime } = this;
+    const { seq, node } = probe;
+    const address = this.node.roster.byName.get(node)?.address;
+    probe.timer = runtime.setTimer(probe.endsAt - runtime.now, this, 'end', seq);
+    if (address === undefined) return;
+    probe.helpers = this.node.roster.pick(
+      config.indirectChecks,
+      (member) => member.name !== node && member.state === 'alive',
+    );
+    for (const helper of probe.helpers) {
+      const request: PacketMessage = { kind: 'indirect-ping', seq, node, address, news: NO_NEWS };
+      this.node.sendPacket(helper.address, 'ping for', PING_BYTES, request);
+    }
+    if (config.tcpPings)
+      this.node.sendAlone(address, 'ping (tcp)', PING_BYTES, { kind: 'stream-ping', seq, node });
+  }
+
+  private giveUp(probe: Probe): void {
+    const { helpers, nacks, node, incarnation } = probe;
+    probe.outcome = probe.connected ? 'answered' : 'failed';
+    if (probe.connected) this.adjustAwareness(-1);
+    else {
+      this.failures++;
+      this.node.onProbeFailed(node, incarnation);
+      // Helpers that say nothing at all speak against this node, not against the probed one.
+      this.adjustAwareness(helpers.length > 0 ? helpers.length - nacks : 1);
+    }
+    this.finish();
+  }
+
+  private finish(): void {
+    this.runtime.cancelTimer(this.current?.timer);
+    this.current = undefined;
+    if (!this.late) return;
+    this.late = false;
+    this.begin();
+  }
+
+  onAck(seq: number): void {
+    if (this.current?.seq === seq) {
+      this.current.outcome = 'answered';
+      this.adjustAwareness(-1);
+      return this.finish();
+    }
+    const errand = this.errands.get(seq);
+    if (!errand) return;
+    this.errands.delete(seq);
+    this.runtime.cancelTimer(errand.timer);
+    const ack: PacketMessage = { kind: 'ack', seq: errand.seq, news: NO_NEWS };
+    this.node.sendPacket(errand.asker, 'ack for', ACK_BYTES, ack);
+  }
+
+  onNack(seq: number): void {
+    if (this.current?.seq === seq) this.current.nacks++;
+  }
+
+  /** Counts only at the end: the usual way would be better. */
+  onConnection(seq: number): void {
+    if (this.current?.seq === seq) this.current.connected = true;
+  }
+
+  probeFor(asker: string, request: GossipMessage & { kind: 'indirect-ping' }): void {
+    const seq = this.nextSeq++;
+    const { node, address } = request;
+    const timer = this.runtime.setTimer(this.config.probeTimeoutUs, this, 'nack', seq);
+    this.errands.set(seq, { asker, seq: request.seq, timer });
+    this.node.sendPacket(address, 'ping', PING_BYTES, { kind: 'ping', seq, node, news: NO_NEWS });
+  }
+
+  private sendNack(seq: number): void {
+    const errand = this.errands.get(seq);
+    if (!errand) return;
+    this.errands.delete(seq);
+    const nack: PacketMessage = { kind: 'nack', seq: errand.seq, news: NO_NEWS };
+    this.node.sendPacket(errand.asker, 'nack', ACK_BYTES, nack);
+  }
+}

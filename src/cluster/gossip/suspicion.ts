@@ -1,0 +1,66 @@
+/**
+ * Running suspicions: a timer that others make shorter by agreeing (memberlist `suspicion.go`, one of
+ * Lifeguard's three parts).
+ */
+import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
+import type { GossipConfig } from './config';
+import { confirmationsNeeded, suspicionTimeoutUs } from './formulas';
+
+export interface Suspicion {
+  readonly startedAt: number;
+  /** When the member is held for dead, as it looks now. */
+  endsAt: number;
+  /** Members when it began. */
+  readonly members: number;
+  /** Who accused, the first accuser included. */
+  readonly accusers: Set<string>;
+  timer: TimerHandle;
+}
+
+export class Suspicions implements Wakeable {
+  private readonly running = new Map<string, Suspicion>();
+
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly config: GossipConfig,
+    private readonly owner: { onSuspicionEnd(node: string): void },
+  ) {}
+
+  of(node: string): Suspicion | undefined {
+    return this.running.get(node);
+  }
+
+  begin(node: string, accuser: string, members: number): void {
+    const startedAt = this.runtime.now;
+    const total = suspicionTimeoutUs(members, 0, this.config);
+    this.running.set(node, {
+      startedAt,
+      endsAt: startedAt + total,
+      members,
+      accusers: new Set([accuser]),
+      timer: this.runtime.setTimer(total, this, 'suspicion', node),
+    });
+  }
+
+  /** Another accuser makes the wait shorter; false where that is no news. */
+  confirm(suspicion: Suspicion, node: string, accuser: string): boolean {
+    const { accusers, members, startedAt } = suspicion;
+    if (accusers.size > confirmationsNeeded(members, this.config)) return false;
+    if (accusers.has(accuser)) return false;
+    accusers.add(accuser);
+    suspicion.endsAt = startedAt + suspicionTimeoutUs(members, accusers.size - 1, this.config);
+    this.runtime.cancelTimer(suspicion.timer);
+    const rest = suspicion.endsAt - this.runtime.now;
+    suspicion.timer = this.runtime.setTimer(rest, this, 'suspicion', node);
+    return true;
+  }
+
+  clear(node: string): void {
+    this.runtime.cancelTimer(this.running.get(node)?.timer);
+    this.running.delete(node);
+  }
+
+  wake(_tag: string, data: unknown): void {
+    if (this.running.has(data as string)) this.owner.onSuspicionEnd(data as string);
+  }
+}

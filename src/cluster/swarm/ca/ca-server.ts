@@ -1,0 +1,155 @@
+/**
+ * The certificate authority of the leader (swarmkit `ca/server.go`): issues a certificate against a
+ * join token, which is what makes a node object, and renews it in the role that the role manager gave.
+ */
+import type { NodeAvailability, NodeRole } from '../../../api';
+import type { RpcResponder } from '../rpc';
+import {
+  rpcError,
+  type RpcError,
+  type StoredNode,
+  type Transaction,
+  type WriteView,
+} from '../store';
+import type { ManagerContext } from '../leader';
+import { signNode } from './certificates';
+import { signerOf } from './root';
+
+/** `DefaultNodeCertExpiration` */
+const DEFAULT_EXPIRY_NS = 90 * 24 * 3_600_000_000_000;
+
+export interface IssueRequest {
+  readonly token: string;
+  readonly availability: NodeAvailability;
+  /** Base64 of the DER of the key that the certificate is for. */
+  readonly publicKey: string;
+}
+export type RenewRequest = Pick<IssueRequest, 'publicKey'> & { readonly nodeId: string };
+export interface IssuedCertificate {
+  readonly nodeId: string;
+  readonly role: NodeRole;
+  /** PEM; `issuer` is the root that signed it. */
+  readonly certificate: string;
+  readonly issuer: string;
+}
+
+export const ERR_TOKEN: RpcError = rpcError(
+  'InvalidArgument',
+  'A valid join token is necessary to join this cluster',
+);
+
+/** `IssueNodeCertificate`. */
+export function issueCertificate(
+  context: ManagerContext,
+  request: IssueRequest,
+  responder: RpcResponder,
+): void {
+  const [cluster] = context.store.all('cluster');
+  const tokens = cluster?.RootCA.JoinTokens;
+  const role: NodeRole | undefined =
+    request.token === tokens?.Manager
+      ? 'manager'
+      : request.token === tokens?.Worker
+        ? 'worker'
+        : undefined;
+  if (!role) return responder.fail(ERR_TOKEN);
+  context.store.update(new CreateNode(context, context.newId(), role, request, responder));
+}
+
+/** Signs for a node that the store knows in that role. */
+export function issueFor(
+  context: Pick<ManagerContext, 'store' | 'runtime' | 'clock'>,
+  nodeId: string,
+  role: NodeRole,
+  publicKey: string,
+): IssuedCertificate {
+  const cluster = context.store.all('cluster')[0]!;
+  const signer = signerOf(cluster);
+  const random = context.runtime.random('ca/serial');
+  const expiry = cluster.Spec.CAConfig.NodeCertExpiry || DEFAULT_EXPIRY_NS;
+  const names = { nodeId, role, clusterId: cluster.ID };
+  const unixUs = context.clock.unixUs();
+  const certificate = signNode(signer, names, publicKey, random, unixUs, expiry);
+  return { nodeId, role, certificate, issuer: signer.CACert };
+}
+
+/** The object of a node that has a certificate and nothing else yet. */
+export function newNode(id: string, role: NodeRole, availability: NodeAvailability): StoredNode {
+  return {
+    ID: id,
+    Version: { Index: 0 },
+    CreatedAt: '',
+    UpdatedAt: '',
+    Spec: { Labels: {}, Role: role, Availability: availability },
+    Description: {
+      Hostname: '',
+      Platform: { Architecture: '', OS: '' },
+      Resources: {},
+      Engine: { EngineVersion: '', Plugins: [] },
+    },
+    Status: { State: 'unknown', Addr: '' },
+    Role: role,
+    Certificate: { Status: 'issued', Role: role },
+  };
+}
+
+class CreateNode implements Transaction {
+  readonly summary: string;
+  constructor(
+    private readonly context: ManagerContext,
+    private readonly id: string,
+    private readonly role: NodeRole,
+    private readonly request: IssueRequest,
+    private readonly responder: RpcResponder,
+  ) {
+    this.summary = `node ${id} joins as ${role}`;
+  }
+  run(tx: WriteView): RpcError | undefined {
+    return tx.create('node', newNode(this.id, this.role, this.request.availability));
+  }
+  committed(): void {
+    const { context, id, role, request } = this;
+    this.responder.answer(issueFor(context, id, role, request.publicKey));
+  }
+  refused(error: RpcError): void {
+    this.responder.fail(error);
+  }
+}
+
+/** A renewal: the certificate comes in the role that the node now has. */
+export function renewCertificate(
+  context: ManagerContext,
+  { nodeId, publicKey }: RenewRequest,
+  responder: RpcResponder,
+): void {
+  if (!context.store.get('node', nodeId))
+    return responder.fail(rpcError('NotFound', `node ${nodeId} not found`));
+  context.store.update(new RenewNode(context, nodeId, publicKey, responder));
+}
+
+class RenewNode implements Transaction {
+  readonly summary: string;
+  private role: NodeRole = 'worker';
+  constructor(
+    private readonly context: ManagerContext,
+    private readonly id: string,
+    private readonly publicKey: string,
+    private readonly responder: RpcResponder,
+  ) {
+    this.summary = `node ${id} renews its certificate`;
+  }
+  run(tx: WriteView): RpcError | undefined {
+    const node = tx.get('node', this.id);
+    if (!node) return rpcError('NotFound', `node ${this.id} not found`);
+    this.role = node.Role;
+    if (node.Certificate.Status === 'issued' && node.Certificate.Role === node.Role)
+      return undefined;
+    return tx.update('node', { ...node, Certificate: { Status: 'issued', Role: node.Role } });
+  }
+  committed(): void {
+    this.responder.answer(issueFor(this.context, this.id, this.role, this.publicKey));
+  }
+  refused(error: RpcError): void {
+    this.responder.fail(error);
+  }
+}

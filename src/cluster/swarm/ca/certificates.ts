@@ -1,0 +1,128 @@
+/**
+ * The certificates of a swarm (swarmkit `ca/certificates.go`, with cfssl's habits): the root, a P-256
+ * certificate of "swarm-ca" for 20 years, and those of its nodes, which name node, role and cluster.
+ */
+import {
+  authorityKeyExtension,
+  certificatePem,
+  constraintsExtension,
+  extendedUsageExtension,
+  keyUsageExtension,
+  makeCertificate,
+  nameBytes,
+  namesExtension,
+  newKey,
+  numberOf,
+  privatePem,
+  publicInfo,
+  readCertificates,
+  readPrivateKey,
+  readPublicInfo,
+  samePublicKey,
+  subjectKeyExtension,
+  type PrivateKey,
+} from '../../../lib/pki';
+import { fromBase64, toBase64, type RandomStream } from '../../../lib/base';
+import type { NodeRole } from '../../../api';
+
+const MINUTE_MS = 60_000;
+const HOUR_MS = 60 * MINUTE_MS;
+const YEAR_MS = 365 * 24 * HOUR_MS;
+/** cfssl dates a root back by this, swarmkit a node's certificate by an hour (`CertBackdate`). */
+const ROOT_BACKDATE_MS = 5 * MINUTE_MS;
+
+/** Who signs: texts as the cluster object holds them. */
+export interface Signer {
+  readonly CACert: string;
+  readonly CAKey: string;
+}
+
+/** Base64 of the DER of subject and public key, as `TLSInfo` has them. */
+export interface Issuer {
+  readonly subject: string;
+  readonly publicKey: string;
+}
+
+const serialOf = (random: RandomStream) => numberOf(random.bytes(20)) >> 1n;
+
+export function makeRoot(random: RandomStream, unixUs: number): Signer {
+  const key = newKey(random, 'ec');
+  const name = nameBytes([['CN', 'swarm-ca']], true);
+  const notBefore = Math.floor(unixUs / 1000 / MINUTE_MS) * MINUTE_MS - ROOT_BACKDATE_MS;
+  const made = {
+    serial: serialOf(random),
+    issuer: name,
+    subject: name,
+    notBefore,
+    notAfter: notBefore + 20 * YEAR_MS,
+    key,
+    extensions: [
+      keyUsageExtension(['keyCertSign', 'cRLSign'], true),
+      constraintsExtension(true, true),
+      subjectKeyExtension(key),
+    ],
+  };
+  return { CACert: certificatePem(makeCertificate(made, key)), CAKey: privatePem(key, true) };
+}
+
+export function issuerOf(caCert: string): Issuer {
+  const [root] = readCertificates(caCert);
+  if (!root) return { subject: '', publicKey: '' };
+  return { subject: toBase64(root.subjectBytes), publicKey: toBase64(publicInfo(root.key)) };
+}
+
+/** A root that a user gave, or why it is none (`ca/config.go`, `manager/controlapi/ca_rotation.go`). */
+export function checkSigner(caCert: string, caKey: string): string | undefined {
+  const [root] = readCertificates(caCert);
+  const key = readPrivateKey(caKey);
+  if (!root) return 'A valid CA certificate is necessary to rotate the root CA';
+  if (typeof key === 'string') return 'A valid CA private key is necessary to rotate the root CA';
+  return samePublicKey(root.key, key) ? undefined : 'certificate key mismatch';
+}
+
+export interface NodeNames {
+  readonly nodeId: string;
+  readonly role: NodeRole;
+  readonly clusterId: string;
+}
+
+/** A node's certificate for the key that it asked with. */
+export function signNode(
+  signer: Signer,
+  names: NodeNames,
+  publicKey: string,
+  random: RandomStream,
+  unixUs: number,
+  expiryNs: number,
+): string {
+  const [root] = readCertificates(signer.CACert);
+  const caKey = readPrivateKey(signer.CAKey) as PrivateKey;
+  const key = readPublicInfo(fromBase64(publicKey)!);
+  const unit = `swarm-${names.role}`;
+  const now = Math.round(unixUs / 1000 / MINUTE_MS) * MINUTE_MS;
+  const dns = [unit, names.nodeId, 'swarm-ca'].map((value) => ({ kind: 'DNS' as const, value }));
+  const made = {
+    serial: serialOf(random),
+    issuer: root!.subjectBytes,
+    subject: nameBytes(
+      [
+        ['O', names.clusterId],
+        ['OU', unit],
+        ['CN', names.nodeId],
+      ],
+      true,
+    ),
+    notBefore: now - HOUR_MS,
+    notAfter: now + Math.floor(expiryNs / 1e6),
+    key,
+    extensions: [
+      keyUsageExtension(['digitalSignature', 'keyEncipherment'], true),
+      extendedUsageExtension(['serverAuth', 'clientAuth']),
+      constraintsExtension(false, true),
+      subjectKeyExtension(key),
+      authorityKeyExtension(caKey),
+      namesExtension(dns),
+    ],
+  };
+  return certificatePem(makeCertificate(made, caKey));
+}

@@ -1,0 +1,56 @@
+/** The certificate authority's part of the cluster object (`ca.CreateRootCA`), and changes of it. */
+import type { TlsInfo } from '../../../api';
+import type { RandomStream } from '../../../lib/base';
+import type { StoredCluster, StoredRootCa } from '../store';
+import { issuerOf, makeRoot, type Signer } from './certificates';
+import { certificateHash, newJoinToken } from './tokens';
+
+export function newRootCa(random: RandomStream, unixUs: number): StoredRootCa {
+  return rootOf(makeRoot(random, unixUs), random, 0);
+}
+
+function rootOf(signer: Signer, random: RandomStream, rotation: number): StoredRootCa {
+  const hash = certificateHash(signer.CACert);
+  const { subject, publicKey } = issuerOf(signer.CACert);
+  return {
+    CACert: signer.CACert,
+    CAKey: signer.CAKey,
+    CACertHash: hash,
+    JoinTokens: { Worker: newJoinToken(random, hash), Manager: newJoinToken(random, hash) },
+    IssuerSubject: subject,
+    IssuerPublicKey: publicKey,
+    LastForcedRotation: rotation,
+  };
+}
+
+/** All nodes have certificates of the new root: it takes the place of the old one, with new tokens. */
+export function finishRotation(root: StoredRootCa, random: RandomStream): StoredRootCa {
+  return root.RootRotation ? rootOf(root.RootRotation, random, root.LastForcedRotation) : root;
+}
+
+/** Who signs now: during a rotation the new root. */
+export function signerOf({ RootCA }: StoredCluster): Signer {
+  return RootCA.RootRotation ?? RootCA;
+}
+
+/** What a node keeps of the root certificate. */
+export type PublicRoot = Pick<
+  StoredRootCa,
+  'CACert' | 'CACertHash' | 'IssuerSubject' | 'IssuerPublicKey'
+>;
+
+export function publicRoot({ RootCA }: StoredCluster): PublicRoot {
+  const { CACert, CACertHash, IssuerSubject, IssuerPublicKey } = RootCA;
+  return { CACert, CACertHash, IssuerSubject, IssuerPublicKey };
+}
+
+export function tlsInfo(root: StoredRootCa): TlsInfo {
+  const { subject, publicKey } = root.RootRotation
+    ? issuerOf(root.RootRotation.CACert)
+    : { subject: root.IssuerSubject, publicKey: root.IssuerPublicKey };
+  return {
+    TrustRoot: root.CACert,
+    CertIssuerSubject: subject,
+    CertIssuerPublicKey: publicKey,
+  };
+}

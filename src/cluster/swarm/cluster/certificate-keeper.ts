@@ -1,0 +1,132 @@
+/**
+ * A node's own certificate: asked for with a fresh key, kept on disk, renewed before it ends (swarmkit
+ * `ca/config.go` calculateRandomExpiry, `ca/renewer.go`). A node that was away for too long finds it
+ * expired, and nobody talks to it any more.
+ */
+import {
+  SECOND_US,
+  toBase64,
+  type Runtime,
+  type TimerHandle,
+  type Wakeable,
+} from '../../../lib/base';
+import {
+  encryptedPem,
+  newKey,
+  privatePem,
+  publicInfo,
+  readCertificates,
+  readPrivateKey,
+  type PrivateKey,
+} from '../../../lib/pki';
+import { issuerOf } from '../ca';
+import type { SwarmClock } from '../store';
+import type { NodeIdentity } from './identity';
+
+const MINUTE_US = 60 * SECOND_US;
+
+export interface KeeperOwner {
+  readonly runtime: Runtime;
+  readonly clock: SwarmClock;
+  readonly identity: NodeIdentity;
+  /** Asks a manager for a new certificate. */
+  renewCertificate(): void;
+  /** Certificate, key or root have changed: the disk and the managers want to know. */
+  certificateChanged(): void;
+  certificateExpired(): void;
+}
+
+export class CertificateKeeper implements Wakeable {
+  private key: PrivateKey | undefined;
+  private renewal: TimerHandle | undefined;
+  private expiry: TimerHandle | undefined;
+  private read: { readonly pem: string; readonly endsAtUs: number } | undefined;
+
+  constructor(private readonly owner: KeeperOwner) {}
+
+  /** Public half of the key that the next certificate is for, as a request carries it. */
+  request(): string {
+    this.key ??= newKey(this.owner.runtime.random('ca/key'), 'ec');
+    return toBase64(publicInfo(this.key));
+  }
+
+  /** A manager has signed. `root` is who did. */
+  take(pem: string, root: string): void {
+    const { identity } = this.owner;
+    const { subject, publicKey } = issuerOf(root);
+    identity.certificate = {
+      pem,
+      keyPem: privatePem(this.key!),
+      issuerSubject: subject,
+      issuerPublicKey: publicKey,
+    };
+    this.key = undefined;
+    this.owner.certificateChanged();
+    this.watch();
+  }
+
+  /** True if the certificate's time is over. */
+  get isExpired(): boolean {
+    const pem = this.owner.identity.certificate?.pem ?? '';
+    // Asked with every message of the dispatcher.
+    if (this.read?.pem !== pem) {
+      const [certificate] = readCertificates(pem);
+      this.read = { pem, endsAtUs: certificate ? certificate.notAfter * 1000 : Infinity };
+    }
+    return this.owner.clock.unixUs() > this.read.endsAtUs;
+  }
+
+  /** What a node says that finds its certificate expired at its start. */
+  expiredText(): string {
+    const { identity, clock } = this.owner;
+    const [certificate] = readCertificates(identity.certificate?.pem ?? '');
+    const time = (ms: number) => new Date(ms).toUTCString().replace('GMT', 'UTC');
+    const now = time(Math.floor(clock.unixUs() / 1000));
+    return (
+      'error while loading TLS certificate in /var/lib/docker/swarm/certificates/swarm-node.crt: ' +
+      `certificate (1 - ${identity.nodeId}) not valid after ${time(certificate?.notAfter ?? 0)}, ` +
+      `and it is currently ${now}: x509: certificate has expired or is not yet valid: `
+    );
+  }
+
+  /** Sets the timers of the certificate that is held. */
+  watch(): void {
+    this.stop();
+    const { runtime, clock, identity } = this.owner;
+    const [certificate] = readCertificates(identity.certificate?.pem ?? '');
+    if (!certificate) return;
+    const { notBefore, notAfter } = certificate;
+    const now = clock.unixUs();
+    const minutes = Math.floor((notAfter - notBefore) / 60_000);
+    const [low, high] = [Math.floor(minutes / 2), Math.floor((minutes * 4) / 5)];
+    const after = high - low < 1 ? low : low + runtime.random('ca/renewal').below(high - low);
+    const renewUs = notBefore * 1000 + after * MINUTE_US - now;
+    this.renewal = runtime.setTimer(Math.max(0, renewUs), this, 'renew');
+    this.expiry = runtime.setTimer(Math.max(0, notAfter * 1000 - now), this, 'expired');
+  }
+
+  stop(): void {
+    const { runtime } = this.owner;
+    runtime.cancelTimer(this.renewal);
+    runtime.cancelTimer(this.expiry);
+  }
+
+  wake(tag: string): void {
+    if (tag === 'renew') this.owner.renewCertificate();
+    else this.owner.certificateExpired();
+  }
+}
+
+/** What stands in /var/lib/docker/swarm/certificates. */
+export function certificateFiles(identity: NodeIdentity): Readonly<Record<string, string>> {
+  const { certificate, root, unlockKey } = identity;
+  const key = readPrivateKey(certificate?.keyPem ?? '');
+  if (!certificate || typeof key === 'string') return {};
+  const text = unlockKey === '' ? certificate.keyPem : encryptedPem(key, unlockKey);
+  return {
+    'swarm-node.crt': certificate.pem,
+    // The header counts the keys that it was locked with.
+    'swarm-node.key': text.replace('\n', '\nkek-version: 0\n\n'),
+    'swarm-root-ca.crt': root.CACert,
+  };
+}

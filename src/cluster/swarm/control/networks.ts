@@ -1,0 +1,92 @@
+/**
+ * Networks of the swarm (swarmkit `manager/controlapi/network.go`). Lists are the engine's, which adds
+ * its own networks.
+ */
+import { wordTable } from '../../../lib/base';
+import type { NetworkSpec } from '../../../api';
+import { rpcError, type StoredNetwork, type WriteView } from '../store';
+import { RUNNING, stateRank } from '../orchestrator/task-state';
+import { write, type ControlMethod, type WriteResult } from './context';
+import { find, isFound } from './find';
+
+const PREDEFINED = 'com.docker.swarm.predefined';
+
+/** Stand-ins for the networks that every engine has are nobody's business. */
+export function isShownNetwork(network: StoredNetwork): boolean {
+  return network.Spec.Labels[PREDEFINED] === undefined;
+}
+
+const NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
+
+const create: ControlMethod = (context, { spec }: { spec: NetworkSpec }, responder) => {
+  if (spec.Name === '') return responder.fail(rpcError('InvalidArgument', 'name must be provided'));
+  if (!NAME.test(spec.Name))
+    return responder.fail(
+      rpcError('InvalidArgument', 'name must be valid as a DNS name component'),
+    );
+  const { store } = context.manager;
+  const ingress = spec.Ingress && store.all('network').find((network) => network.Spec.Ingress);
+  if (ingress) {
+    const desc = `ingress network (${ingress.ID}) is already present`;
+    return responder.fail(rpcError('AlreadyExists', desc));
+  }
+  const id = context.manager.newId();
+  write(context, responder, `network ${spec.Name} created`, createNetwork, { id, spec });
+};
+
+function createNetwork(
+  tx: WriteView,
+  { id, spec }: { readonly id: string; readonly spec: NetworkSpec },
+): WriteResult {
+  const network: StoredNetwork = {
+    ID: id,
+    Version: { Index: 0 },
+    CreatedAt: '',
+    UpdatedAt: '',
+    Spec: spec,
+    DriverState: {},
+  };
+  if (tx.findByName('network', spec.Name)) {
+    const desc = `network ${spec.Name} already exists`;
+    return { failure: rpcError('AlreadyExists', desc) };
+  }
+  const failure = tx.create('network', network);
+  return failure ? { failure } : { value: { ID: id } };
+}
+
+const remove: ControlMethod = (context, { id }: { id: string }, responder) => {
+  const network = find(context.manager.store, 'network', id);
+  if (!isFound(network)) return responder.fail(network);
+  const summary = `network ${network.Spec.Name} removed`;
+  write(context, responder, summary, removeNetwork, { id: network.ID });
+};
+
+function removeNetwork(tx: WriteView, { id }: { readonly id: string }): WriteResult {
+  const network = tx.get('network', id);
+  if (!network) return { failure: rpcError('NotFound', `network ${id} not found`) };
+  for (const service of tx.all('service')) {
+    const { TaskTemplate, Networks } = service.Spec;
+    const uses = [...(TaskTemplate.Networks ?? []), ...(Networks ?? [])];
+    const inMesh =
+      network.Spec.Ingress &&
+      (service.Endpoint.Ports ?? []).some((port) => port.PublishMode !== 'host');
+    if (!inMesh && !uses.some((each) => each.Target === id)) continue;
+    const desc = network.Spec.Ingress
+      ? `ingress network cannot be removed because service ${service.ID} depends on it`
+      : `network ${id} is in use by service ${service.ID}`;
+    return { failure: rpcError('FailedPrecondition', desc) };
+  }
+  for (const task of tx.all('task')) {
+    if (!task.Spec.NetworkAttachmentSpec || stateRank(task.Status.State) > RUNNING) continue;
+    if (!(task.NetworksAttachments ?? []).some(({ Network }) => Network.ID === id)) continue;
+    const desc = `network ${id} is in use by task ${task.ID}`;
+    return { failure: rpcError('FailedPrecondition', desc) };
+  }
+  const failure = tx.remove('network', id);
+  return failure ? { failure } : { value: null };
+}
+
+export const NETWORK_METHODS: Readonly<Record<string, ControlMethod>> = wordTable({
+  'network.create': create,
+  'network.remove': remove,
+});

@@ -1,0 +1,66 @@
+/** Shows a build's status on stderr, at most ten times a second (progressui `DisplaySolveStatus`). */
+import { withNotes, type BuildStatus, type VertexWarning } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { PlainDisplay } from './plain-display';
+import { Trace } from './trace';
+import { TtyDisplay } from './tty-display';
+
+const LIMIT_US = 100_000;
+
+export class BuildProgress {
+  private readonly trace: Trace;
+  private readonly plain: PlainDisplay;
+  private readonly tty: TtyDisplay;
+  private shownUs = -LIMIT_US;
+  private notes: readonly string[] = [];
+
+  constructor(
+    private readonly terminal: boolean,
+    private readonly fd = 2,
+    /** Who builds: in a sentence, and in short. */
+    [sentence, short]: readonly [string, string] = ['', ''],
+  ) {
+    this.plain = new PlainDisplay(sentence);
+    this.tty = new TtyDisplay(short);
+    this.trace = new Trace(terminal);
+  }
+
+  get warnings(): readonly VertexWarning[] {
+    return this.trace.warnings;
+  }
+
+  update(status: BuildStatus, nowUs: number): void {
+    this.trace.update(status, nowUs);
+    for (const { data } of status.logs) this.notes = withNotes(this.notes, decodeUtf8(data));
+  }
+
+  /** For displays that hide the output of steps. */
+  *showNotes(): Sys<void> {
+    if (this.notes.length > 0) yield* sys.write(2, `${this.notes.join('\n')}\n`);
+    this.notes = [];
+  }
+
+  *show(done: boolean): Sys<void> {
+    const { unixUs: now } = yield* sys.clock();
+    if (!done && now - this.shownUs < LIMIT_US) return;
+    this.shownUs = now;
+    if (this.terminal) {
+      const { cols, rows } = yield* size(this.fd);
+      yield* this.write(this.tty.print(this.trace, now, cols, rows, done));
+    } else yield* this.write(this.plain.print(this.trace, now));
+    if (done) yield* this.write(this.trace.errorLogs());
+    if (done && this.terminal) yield* this.showNotes();
+  }
+
+  protected *write(text: string): Sys<void> {
+    if (text !== '') yield* sys.write(this.fd, text);
+  }
+}
+
+function* size(fd: number): Sys<{ cols: number; rows: number }> {
+  const result = yield* sys.attempt(sys.winsize(fd));
+  if (result instanceof SysError) return { cols: 80, rows: 10 };
+  const { cols, rows } = result;
+  return { cols: cols || 80, rows: rows || 10 };
+}

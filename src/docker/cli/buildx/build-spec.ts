@@ -1,0 +1,335 @@
+/**
+ * What is to be built, however it was said: by flags, a bake file or a compose file; and how BuildKit is
+ * asked for it (docker/buildx `build/opt.go`).
+ */
+import { isReferenceError, parseReference, type SourcePlace } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { cleanPath, goQuote, joinPath, splitCsv } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { isArchive } from '../archive';
+import { readSecrets, checkSsh, type SessionOffer } from '../buildkit';
+import { CliError, notSimulated } from '../errors';
+import { errnoText } from '../files';
+import { openOutput, type Output } from './outputs';
+import type { Exporter, SolveRequest } from './solve';
+import { findWorker } from './workers';
+
+export interface BuildSpec {
+  /** A folder, an address, or `-`. */
+  readonly context: string;
+  readonly dockerfile: string;
+  /** Text of a Dockerfile that is in no file. */
+  readonly inline: string | undefined;
+  readonly contexts: ReadonlyMap<string, string>;
+  readonly args: ReadonlyMap<string, string>;
+  readonly labels: ReadonlyMap<string, string>;
+  readonly tags: readonly string[];
+  readonly target: string;
+  readonly platforms: readonly string[];
+  readonly outputs: readonly Output[];
+  readonly cacheFrom: readonly string[];
+  readonly cacheTo: readonly string[];
+  readonly secrets: readonly string[];
+  readonly ssh: readonly string[];
+  readonly attests: readonly string[];
+  readonly noCache: boolean;
+  /** Stages that do without the cache. */
+  readonly uncached: readonly string[];
+  readonly pull: boolean;
+  readonly network: string;
+  readonly extraHosts: readonly string[];
+  readonly ulimits: string;
+  readonly shmSize: number;
+  readonly cgroupParent: string;
+  /** `check`, `outline`, `targets`, `subrequests.describe`; '' builds. */
+  readonly call: string;
+}
+
+export const NO_SPEC: BuildSpec = {
+  ...{ context: '.', dockerfile: '', inline: undefined, contexts: new Map(), args: new Map() },
+  ...{ labels: new Map(), tags: [], target: '', platforms: [], outputs: [], cacheFrom: [] },
+  ...{ cacheTo: [], secrets: [], ssh: [], attests: [], noCache: false, uncached: [], pull: false },
+  ...{ network: '', extraHosts: [], ulimits: '', shmSize: 0, cgroupParent: '', call: '' },
+};
+
+/** BuildKit gets it itself. */
+export const isRemoteContext = (context: string): boolean =>
+  /^(https?|git|ssh):\/\/|^github\.com\/|^git@/.test(context);
+
+/** A request, and what is left behind by making it. */
+export interface PreparedBuild {
+  readonly request: SolveRequest;
+  /** Made for this build alone: files before the folders that they are in. */
+  readonly temporary: readonly string[];
+  /** What people call the Dockerfile; BuildKit knows its last name only. */
+  readonly shownFile: string;
+  /** Files of the build go to standard output. */
+  readonly usesStdout: boolean;
+  /** Names of images to push once it is built. */
+  readonly pushed: readonly string[];
+}
+
+/** What the `docker` driver cannot do with the store of images that this engine has. */
+const unsupported = (what: string, page: string) =>
+  new CliError(`${what} is not supported for the docker driver.
+Switch to a different driver, or turn on the containerd image store, and try again.
+Learn more at https://docs.docker.com/go/${page}/`);
+
+export function* prepareBuild(
+  spec: BuildSpec,
+  env: Readonly<Record<string, string>>,
+): Sys<PreparedBuild> {
+  const secrets = yield* readSecrets(spec.secrets, env, '');
+  yield* checkSsh(spec.ssh, env, '');
+  const output = yield* openOutput(spec.outputs);
+  refuse(spec);
+  const names = spec.tags.map(nameOf);
+  const exporters = exportersOf(spec, names);
+  const attributes = new Map<string, string>();
+  const files = yield* findFiles(spec, attributes);
+  yield* addContexts(spec.contexts, attributes, files.folders);
+  yield* describe(spec, attributes);
+  const cwd = yield* sys.getcwd();
+  const folder = cleanPath(spec.context.startsWith('/') ? spec.context : `${cwd}/${spec.context}`);
+  const { target } = output;
+  return {
+    request: {
+      attributes,
+      exporters,
+      offer: {
+        ...{ folders: files.folders, secrets, target },
+        ...(files.upload ? { upload: files.upload } : {}),
+      },
+      sharedKey: folder.slice(folder.lastIndexOf('/') + 1),
+    },
+    temporary: files.temporary,
+    shownFile: files.shownFile,
+    usesStdout: target !== undefined && 'fd' in target && target.fd === 1,
+    pushed: spec.outputs.some(({ attributes: a }) => a.get('push') === 'true') ? names : [],
+  };
+}
+
+function refuse({ cacheTo, attests, outputs, tags, platforms }: BuildSpec): void {
+  for (const text of cacheTo)
+    if (!/(^|,)type=inline(,|$)/.test(text))
+      throw unsupported('Cache export', 'build-cache-backends');
+  if (attests.some((text) => !/(^|,)disabled=true(,|$)/.test(text)))
+    throw unsupported('Attestation', 'attestations');
+  if (tags.length === 0 && outputs.some(({ attributes }) => attributes.get('push') === 'true'))
+    throw new CliError('tag is needed when pushing to registry');
+  if (outputs.some(({ type }) => type === 'oci'))
+    throw unsupported('OCI exporter', 'build-exporters');
+  if (outputs.some(({ type, dest }) => type === 'docker' && dest !== ''))
+    throw unsupported('Docker exporter', 'build-exporters');
+  if (platforms.flatMap((text) => text.split(',')).length > 1)
+    throw unsupported('Multi-platform build', 'build-multi-platform');
+}
+
+/** A tag as it was given; the daemon makes its name complete. */
+function nameOf(tag: string): string {
+  const reference = parseReference(tag);
+  if (!isReferenceError(reference)) return tag;
+  const why = reference.referenceError.replace(
+    /^invalid reference format: (repository name)/,
+    '$1',
+  );
+  throw new CliError(`invalid tag ${goQuote(tag)}: ${why}`);
+}
+
+function exportersOf({ outputs, call }: BuildSpec, names: readonly string[]): Exporter[] {
+  if (call !== '') return [];
+  const name = new Map(names.length === 0 ? [] : [['name', names.join(',')]]);
+  // The daemon's own images are what is filled where nothing is said.
+  if (outputs.length === 0) return [{ type: 'moby', attributes: name }];
+  return outputs.flatMap(({ type, attributes }): Exporter[] => {
+    if (type === 'cacheonly') return [];
+    if (type === 'local' || type === 'tar') return [{ type, attributes }];
+    if (type !== 'image' && type !== 'docker') return [{ type, attributes }];
+    return [{ type: 'moby', attributes: new Map([...attributes, ...name]) }];
+  });
+}
+
+function* describe(spec: BuildSpec, attributes: Map<string, string>): Sys<void> {
+  for (const [key, value] of spec.args) attributes.set(`build-arg:${key}`, value);
+  for (const [key, value] of spec.labels) attributes.set(`label:${key}`, value);
+  const set = (key: string, value: string) => {
+    if (value !== '') attributes.set(key, value);
+  };
+  attributes.set('image-resolve-mode', spec.pull ? 'pull' : 'local');
+  set('target', spec.target);
+  set('no-cache', spec.uncached.join(','));
+  if (spec.noCache) attributes.set('no-cache', '');
+  set('platform', spec.platforms.join(','));
+  set('cgroup-parent', spec.cgroupParent);
+  set('ulimit', spec.ulimits);
+  if (spec.shmSize > 0) set('shm-size', String(spec.shmSize));
+  const hosts: string[] = [];
+  for (const host of spec.extraHosts) hosts.push(yield* hostOf(host));
+  set('add-hosts', hosts.join(','));
+  set('cache-from', spec.cacheFrom.flatMap(cacheSource).join(','));
+  if (['host', 'none'].includes(spec.network)) set('force-network-mode', spec.network);
+  else if (!['', 'default'].includes(spec.network)) {
+    const words = `network mode ${goQuote(spec.network)} not supported by buildkit`;
+    const advice = 'you can define a custom network for your builder using the network driver-opt';
+    throw new CliError(`${words} - ${advice} in buildx create`);
+  }
+  const request = spec.call === 'check' ? 'lint' : spec.call;
+  if (request !== '') attributes.set('requestid', `frontend.${request}`);
+}
+
+const GATEWAY_LABEL = 'org.mobyproject.buildkit.worker.moby.host-gateway-ip';
+
+function* hostOf(text: string): Sys<string> {
+  const [, host = '', address = ''] = /^([^=:]*)[=:](.*)$/.exec(text) ?? [];
+  const plain = address.replace(/^\[(.+)\]$/, '$1');
+  const isAddress = /^(\d{1,3}(\.\d{1,3}){3}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*)$/.test(plain);
+  if (host === '' || !(isAddress || plain === 'host-gateway'))
+    throw new CliError(`invalid host ${text}`);
+  if (plain !== 'host-gateway') return `${host}=${plain}`;
+  const gateway = new Map((yield* findWorker()).labels).get(GATEWAY_LABEL);
+  if (gateway === undefined) throw new CliError('unable to derive the IP value for host-gateway');
+  return `${host}=${gateway}`;
+}
+
+function cacheSource(text: string): readonly string[] {
+  if (!text.includes('=')) return text.split(',');
+  const fields = splitCsv(text);
+  if (typeof fields === 'string') throw new CliError(fields);
+  const find = (name: string) =>
+    fields.find((field) => field.startsWith(`${name}=`))?.slice(name.length + 1);
+  const type = find('type');
+  if (type === undefined) throw new CliError(`type required form> ${goQuote(text)}`);
+  if (type !== 'registry') throw notSimulated(`caches of the type ${type}`);
+  return [find('ref') ?? ''];
+}
+
+// --- files
+
+interface Files {
+  readonly folders: Map<string, { readonly path: string; readonly resetOwner: boolean }>;
+  readonly upload?: Uint8Array;
+  readonly temporary: readonly string[];
+  readonly shownFile: string;
+}
+
+function* findFiles(spec: BuildSpec, attributes: Map<string, string>): Sys<Files> {
+  const { context, dockerfile, inline } = spec;
+  const folders: Files['folders'] = new Map();
+  let text = inline;
+  let shownFile = inline === undefined ? dockerfile : 'inline';
+  if (context === '') {
+    const example = 'please specify build context (e.g. "." for the current directory)';
+    throw new CliError(example);
+  }
+  const temporary: string[] = [];
+  let upload: Uint8Array | undefined;
+  let folder = context;
+  if (context === '-') {
+    const data = yield* readStdin(dockerfile);
+    if (isArchive(data)) {
+      upload = data;
+      attributes.set('context', 'http://buildkit-session/context');
+      attributes.set('filename', dockerfile === '' ? 'Dockerfile' : dockerfile);
+      return { folders, upload, temporary, shownFile: dockerfile || 'Dockerfile' };
+    }
+    text = decodeUtf8(data);
+    shownFile = '-/Dockerfile';
+    folder = yield* makeFolder('empty-dir', temporary);
+  } else if (isRemoteContext(context)) {
+    attributes.set('context', context);
+    attributes.set('filename', dockerfile === '' ? 'Dockerfile' : dockerfile);
+    return { folders, temporary, shownFile: dockerfile || 'Dockerfile' };
+  } else if (!(yield* isFolder(context)))
+    throw new CliError(`unable to prepare context: path ${goQuote(context)} not found`);
+  else if (dockerfile === '-') {
+    text = decodeUtf8(yield* sys.readAll(0));
+    shownFile = 'stdin';
+  }
+  if (shownFile === '') shownFile = joinPath(context, 'Dockerfile');
+  folders.set('context', { path: folder, resetOwner: true });
+  const clean = cleanPath(dockerfile);
+  let name = dockerfile === '' ? 'Dockerfile' : clean.slice(clean.lastIndexOf('/') + 1);
+  let place = dockerfile === '' ? folder : cleanPath(`${clean}/..`);
+  if (text !== undefined) {
+    place = yield* makeFolder('dockerfile', temporary);
+    name = 'Dockerfile';
+    yield* sys.writeFile(`${place}/${name}`, text, 0o600);
+    temporary.unshift(`${place}/${name}`);
+  }
+  folders.set('dockerfile', { path: place, resetOwner: false });
+  attributes.set('filename', yield* realName(place, name));
+  return { folders, temporary, shownFile };
+}
+
+function* readStdin(dockerfile: string): Sys<Uint8Array> {
+  if (dockerfile === '-') {
+    const what = "can't use stdin for both build context and dockerfile";
+    throw new CliError(`invalid argument: ${what}`);
+  }
+  const data = yield* sys.readAll(0);
+  if (!isArchive(data) && dockerfile !== '')
+    throw new CliError(
+      'ambiguous Dockerfile source: both stdin and flag correspond to Dockerfiles',
+    );
+  return data;
+}
+
+/** A `dockerfile` is one where there is no `Dockerfile`. */
+function* realName(folder: string, name: string): Sys<string> {
+  if (name !== 'Dockerfile') return name;
+  const entries = yield* sys.attempt(sys.readdir(folder));
+  const names = entries instanceof SysError ? [] : entries.map((entry) => entry.name);
+  return !names.includes(name) && names.includes('dockerfile') ? 'dockerfile' : name;
+}
+
+function* isFolder(path: string): Sys<boolean> {
+  const stat = yield* sys.attempt(sys.stat(path));
+  return !(stat instanceof SysError) && stat.type === 'dir';
+}
+
+function* makeFolder(name: string, temporary: string[]): Sys<string> {
+  const random = [...(yield* sys.random(5))].map((byte) => byte % 100).join('');
+  const path = `/tmp/${name}${random}`;
+  yield* sys.mkdir(path, 0o700);
+  temporary.push(path);
+  return path;
+}
+
+export function* removeTemporary({ temporary }: PreparedBuild): Sys<void> {
+  for (const path of temporary)
+    yield* sys.attempt(function* () {
+      if ((yield* sys.stat(path)).type === 'dir') yield* sys.rmdir(path);
+      else yield* sys.unlink(path);
+    });
+}
+
+function* addContexts(
+  contexts: BuildSpec['contexts'],
+  attributes: Map<string, string>,
+  folders: Files['folders'],
+): Sys<void> {
+  for (const [name, value] of contexts) {
+    if (/^(docker-image|target|https?|git|ssh|oci-layout):|^github\.com\/|^git@/.test(value)) {
+      attributes.set(`context:${name}`, value);
+      continue;
+    }
+    const stat = yield* sys.attempt(sys.stat(value));
+    if (stat instanceof SysError) {
+      const why = `stat ${value}: ${errnoText(stat)}`;
+      throw new CliError(`failed to get build context ${name}: ${why}`);
+    }
+    if (stat.type !== 'dir')
+      throw new CliError(`failed to get build context path {${value} <nil>}: not a directory`);
+    const local = ['context', 'dockerfile'].includes(name) ? `_${name}` : name;
+    folders.set(local, { path: value, resetOwner: true });
+    attributes.set(`context:${name}`, `local:${local}`);
+  }
+}
+
+/** A place under the name that people know its file by. */
+export const renamed = (place: SourcePlace, filename: string): SourcePlace => ({
+  ...place,
+  filename,
+});
+
+export type { SessionOffer };

@@ -1,0 +1,96 @@
+/**
+ * Calls of BuildKit's control service, which the daemon has behind `POST /grpc` (docker/buildx `driver/docker`,
+ * buildkit `client`).
+ */
+import {
+  GRPC_OK,
+  GRPC_UNKNOWN,
+  GrpcConnection,
+  readErrorDetails,
+  type GrpcEvent,
+  type GrpcStatus,
+  type Header,
+  type SourcePlace,
+} from '../../../api';
+import { sys, type Sys } from '../../../linux/kernel';
+import { open } from '../client';
+import { CliError } from '../errors';
+
+export const CONTROL = '/moby.buildkit.v1.Control/';
+export const GATEWAY = '/moby.buildkit.v1.frontend.LLBBridge/';
+
+/** `google.golang.org/grpc/codes` by number. */
+const CODES = [
+  ...['OK', 'Canceled', 'Unknown', 'InvalidArgument', 'DeadlineExceeded', 'NotFound'],
+  ...['AlreadyExists', 'PermissionDenied', 'ResourceExhausted', 'FailedPrecondition', 'Aborted'],
+  ...['OutOfRange', 'Unimplemented', 'Internal', 'Unavailable', 'DataLoss', 'Unauthenticated'],
+];
+
+/** What BuildKit refused, and the places in the Dockerfile that it is about. */
+export class ControlError extends CliError {
+  constructor(
+    message: string,
+    readonly places: readonly SourcePlace[],
+  ) {
+    super(message);
+  }
+}
+
+export function errorOf({ code, message, details }: GrpcStatus): ControlError {
+  const words = code === GRPC_UNKNOWN ? message : `${CODES[code] ?? code}: ${message}`;
+  return new ControlError(words, details ? readErrorDetails(details) : []);
+}
+
+export class ControlClient {
+  private readonly grpc = new GrpcConnection('client');
+  constructor(readonly fd: number) {}
+
+  /** Calls with all that there is to say; answers the call's number. */
+  *ask(method: string, message: Uint8Array, metadata: readonly Header[] = []): Sys<number> {
+    const stream = this.grpc.call(method, metadata);
+    this.grpc.message(stream, message);
+    this.grpc.halfClose(stream);
+    yield* this.flush();
+    return stream;
+  }
+
+  /** What has come; nothing more comes after `lost`. */
+  *receive(): Sys<readonly GrpcEvent[]> {
+    const bytes = yield* sys.read(this.fd);
+    if (bytes.length === 0) return [{ kind: 'lost' }];
+    const events = this.grpc.receive(bytes);
+    yield* this.flush();
+    return events;
+  }
+
+  private *flush(): Sys<void> {
+    const bytes = this.grpc.takeOutput();
+    if (bytes.length > 0) yield* sys.attempt(sys.write(this.fd, bytes));
+  }
+}
+
+export function* openControl(): Sys<ControlClient> {
+  const headers = { connection: 'Upgrade', upgrade: 'h2c' };
+  const { fd } = yield* open('POST', '/grpc', { headers, stream: true });
+  return new ControlClient(fd);
+}
+
+/** All messages that one call is answered with. */
+export function* askControl(method: string, message: Uint8Array): Sys<Uint8Array[]> {
+  const client = yield* openControl();
+  const answers: Uint8Array[] = [];
+  try {
+    yield* client.ask(`${CONTROL}${method}`, message);
+    for (;;) {
+      for (const event of yield* client.receive()) {
+        if (event.kind === 'message') answers.push(event.data);
+        if (event.kind === 'lost') throw new CliError('Unavailable: connection closed');
+        if (event.kind !== 'status') continue;
+        if (event.status.code !== GRPC_OK) throw errorOf(event.status);
+        return answers;
+      }
+    }
+  } finally {
+    yield* sys.close(client.fd);
+  }
+}

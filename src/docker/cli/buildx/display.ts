@@ -1,0 +1,154 @@
+/** `--progress` of buildx (buildkit `util/progress/progressui`, docker/buildx `util/progress/printer.go`). */
+import { showPlace, type BuildStatus, type VertexWarning } from '../../../api';
+import { encodeUtf8, toBase64 } from '../../../lib/base';
+import { formatTime } from '../../../lib/go-compat';
+import { sys, type Sys } from '../../../linux/kernel';
+import { BuildProgress, type BuildDisplay } from '../buildkit';
+import { CliError } from '../errors';
+import { err, type Invocation } from '../invocation';
+
+export type DisplayMode = 'auto' | 'plain' | 'tty' | 'quiet' | 'rawjson';
+
+export interface DisplayWishes {
+  readonly mode: DisplayMode;
+  /** Nothing but the image's id. */
+  readonly quiet: boolean;
+  /** `docker --debug`: warnings with all that is known of them. */
+  readonly isDebug: boolean;
+}
+
+/** `quiet` and `none` say nothing; of a quiet build the id remains. */
+export function displayWishes({ flags, env, client, groups }: Invocation): DisplayWishes {
+  const given = flags.text('progress');
+  const wanted = given === 'auto' || given === '' ? env['BUILDKIT_PROGRESS'] || 'auto' : given;
+  const isDebug = [flags, client.flags, ...groups].some((set) => set.bool('debug'));
+  const quiet = flags.bool('quiet') || wanted === 'quiet';
+  const mode = wanted === 'none' ? 'quiet' : wanted;
+  if (quiet) {
+    if (!['auto', 'quiet'].includes(mode))
+      throw new CliError(`progress=${given} and quiet cannot be used together`);
+    return { mode: 'quiet', quiet, isDebug };
+  }
+  if (!isDisplayMode(mode)) throw new CliError(`invalid progress mode ${mode}`);
+  return { mode, quiet, isDebug };
+}
+
+export const isDisplayMode = (text: string): text is DisplayMode =>
+  ['auto', 'plain', 'tty', 'quiet', 'rawjson'].includes(text);
+
+export class BuildxDisplay implements BuildDisplay {
+  /** Which of several builds its steps belong to. */
+  prefix = '';
+  private readonly progress: BuildProgress;
+  private lines = '';
+
+  private constructor(
+    private readonly wishes: DisplayWishes,
+    terminal: boolean,
+    builder: string,
+  ) {
+    const sentence = `building with "${builder}" instance using docker driver`;
+    const about = builder === '' ? undefined : ([sentence, `docker:${builder}`] as const);
+    this.progress = new BuildProgress(terminal, 2, about);
+  }
+
+  /** `builder` is '' where nothing is built. */
+  static *open(wishes: DisplayWishes, builder: string): Sys<BuildxDisplay> {
+    const terminal = yield* sys.isatty(2);
+    if (wishes.mode === 'tty' && !terminal)
+      throw new CliError('failed to get console: provided file is not a console');
+    const draws = terminal && ['auto', 'tty'].includes(wishes.mode);
+    return new BuildxDisplay(wishes, draws, builder);
+  }
+
+  update(own: BuildStatus, nowUs: number): void {
+    const vertexes = own.vertexes.map((vertex) => ({ ...vertex, name: this.named(vertex.name) }));
+    const status = { ...own, vertexes };
+    this.progress.update(status, nowUs);
+    if (this.wishes.mode === 'rawjson') this.lines += `${JSON.stringify(jsonOf(status))}\n`;
+  }
+
+  private named(name: string): string {
+    if (this.prefix === '') return name;
+    return name.startsWith('[') ? `[${this.prefix} ${name.slice(1)}` : `${this.prefix} ${name}`;
+  }
+
+  *show(done: boolean): Sys<void> {
+    const { mode } = this.wishes;
+    if (mode === 'rawjson') {
+      yield* err(this.lines);
+      this.lines = '';
+    }
+    if (mode === 'quiet' && done) yield* this.progress.showNotes();
+    if (mode === 'rawjson' || mode === 'quiet') return;
+    yield* this.progress.show(done);
+    if (done) yield* err(this.summary());
+  }
+
+  /** All warnings once more. */
+  private summary(): string {
+    const { warnings } = this.progress;
+    if (warnings.length === 0) return '';
+    const { isDebug } = this.wishes;
+    const count = warnings.length === 1 ? '1 warning' : `${warnings.length} warnings`;
+    const more = isDebug ? '' : ' (use docker --debug to expand)';
+    const head = `\n \u001b[33m${count} found${more}:\n\u001b[0m`;
+    return head + warnings.map((w) => ` - ${w.short}\n${isDebug ? expanded(w) : ''}`).join('');
+  }
+}
+
+function expanded({ detail, url, source }: VertexWarning): string {
+  const lines = detail.map((text) => `${text}\n`).join('');
+  const page = url === '' ? '' : `More info: ${url}\n`;
+  return `${lines}${page}${source ? showPlace(source) : ''}\n`;
+}
+
+/** `client.SolveStatus` as Go writes it. */
+function jsonOf({ vertexes, statuses, logs, warnings = [] }: BuildStatus): unknown {
+  const time = (name: string, us: number | undefined) =>
+    us === undefined ? {} : { [name]: formatTime(us) };
+  const text = (value: string) => toBase64(encodeUtf8(value));
+  const list = (name: string, items: readonly unknown[]) =>
+    items.length === 0 ? {} : { [name]: items };
+  return {
+    ...list(
+      'vertexes',
+      vertexes.map(({ digest, inputs, name, started, completed, cached, error }) => ({
+        digest,
+        ...list('inputs', inputs),
+        name,
+        ...time('started', started),
+        ...time('completed', completed),
+        ...(cached ? { cached } : {}),
+        ...(error === '' ? {} : { error }),
+      })),
+    ),
+    ...list(
+      'statuses',
+      statuses.map(({ id, vertex, total, current, timestamp, started, completed }) => ({
+        id,
+        vertex,
+        ...(total === 0 ? {} : { total }),
+        current,
+        ...time('timestamp', timestamp),
+        ...time('started', started),
+        ...time('completed', completed),
+      })),
+    ),
+    ...list(
+      'logs',
+      logs.map(({ vertex, stream, data, timestamp }) => ({
+        vertex,
+        stream,
+        data: toBase64(data),
+        ...time('timestamp', timestamp),
+      })),
+    ),
+    ...list(
+      'warnings',
+      warnings.map(({ vertex, short, detail, url }) => ({
+        ...{ vertex, level: 1, short: text(short), detail: detail.map(text), url },
+      })),
+    ),
+  };
+}

@@ -1,0 +1,107 @@
+/**
+ * The builders that a user has (docker/buildx `store`, `builder`): the engine of the context, and those that
+ * `docker buildx create` has written down.
+ *
+ * Differs: only the engine itself builds here; what was created stays inactive.
+ */
+import { encodeUtf8 } from '../../../lib/base';
+import { goQuote } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { configFolder, type Environment } from '../config-file';
+import { CliError, notSimulated } from '../errors';
+import type { Invocation } from '../invocation';
+import { readJson } from '../json';
+
+export interface BuilderNode {
+  readonly Name: string;
+  readonly Endpoint: string;
+  readonly Platforms: readonly { readonly architecture: string; readonly os: string }[] | null;
+  readonly DriverOpts: Readonly<Record<string, string>> | null;
+  readonly Flags: readonly string[] | null;
+  readonly Files: null;
+}
+
+export interface Instance {
+  readonly Name: string;
+  readonly Driver: string;
+  readonly Nodes: readonly BuilderNode[];
+  readonly Dynamic: boolean;
+}
+
+interface Current {
+  readonly Key: string;
+  readonly Name: string;
+  readonly Global: boolean;
+}
+
+export class Instances {
+  private readonly root: string;
+
+  constructor(env: Environment) {
+    this.root = `${configFolder(env)}/buildx`;
+  }
+
+  private path(name: string): string {
+    return `${this.root}/instances/${name.toLowerCase()}`;
+  }
+
+  *list(): Sys<Instance[]> {
+    const entries = yield* sys.attempt(sys.readdir(`${this.root}/instances`), 'ENOENT');
+    const names = entries instanceof SysError ? [] : entries.map(({ name }) => name).sort();
+    const found: Instance[] = [];
+    for (const name of names) found.push((yield* this.find(name))!);
+    return found;
+  }
+
+  *find(name: string): Sys<Instance | undefined> {
+    const text = yield* sys.attempt(sys.readText(this.path(name)), 'ENOENT', 'EISDIR');
+    return text instanceof SysError ? undefined : readJson<Instance>(text);
+  }
+
+  *save(instance: Instance): Sys<void> {
+    yield* this.write(this.path(instance.Name), instance);
+  }
+
+  *remove(name: string): Sys<void> {
+    yield* sys.unlink(this.path(name));
+    if ((yield* this.current()) === name) yield* this.use('');
+  }
+
+  /** Name of the one in use; '' for the engine of the context. */
+  *current(): Sys<string> {
+    const text = yield* sys.attempt(sys.readText(`${this.root}/current`), 'ENOENT');
+    if (text instanceof SysError) return '';
+    const { Name } = readJson<Current>(text);
+    return (yield* this.find(Name)) ? Name : '';
+  }
+
+  *use(name: string): Sys<void> {
+    yield* this.write(`${this.root}/current`, {
+      Key: 'unix:///var/run/docker.sock',
+      Name: name,
+      Global: false,
+    });
+  }
+
+  private *write(path: string, value: object): Sys<void> {
+    const folders = [this.root.replace(/\/buildx$/, ''), this.root, `${this.root}/instances`];
+    for (const folder of folders) yield* sys.attempt(sys.mkdir(folder, 0o700), 'EEXIST');
+    yield* sys.writeFile(path, encodeUtf8(JSON.stringify(value)), 0o600);
+  }
+}
+
+/** `--builder`, the environment's, or the one in use. */
+export function* builderName({ env, flags, groups, client }: Invocation, given = ''): Sys<string> {
+  const asked = [flags, ...groups].map((set) => set.text('builder')).find((name) => name !== '');
+  const name = given || asked || env['BUILDX_BUILDER'] || (yield* new Instances(env).current());
+  return name || client.context;
+}
+
+/** The builder that is meant, which has to be the engine. */
+export function* chooseBuilder(c: Invocation): Sys<string> {
+  const name = yield* builderName(c);
+  if (name === c.client.context) return name;
+  const found = yield* new Instances(c.env).find(name);
+  if (!found) throw new CliError(`no builder ${goQuote(name)} found`);
+  throw notSimulated(`builds by the driver ${found.Driver}; docker buildx use ${c.client.context}`);
+}

@@ -1,0 +1,49 @@
+/** What a client notes of its own builds, as the builder knows no folders (docker/buildx `localstate`). */
+import { encodeUtf8 } from '../../../lib/base';
+import { cleanPath } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { configFolder, type Environment } from '../config-file';
+import { readJson } from '../json';
+import type { BuildSpec } from './build-spec';
+
+interface State {
+  readonly Target: string;
+  readonly LocalPath: string;
+  readonly DockerfilePath: string;
+}
+
+const folders = (env: Environment, builder: string) => {
+  const root = configFolder(env);
+  return [root, `${root}/buildx`, `${root}/buildx/refs`].concat(
+    `${root}/buildx/refs/${builder}`,
+    `${root}/buildx/refs/${builder}/${builder}`,
+  );
+};
+
+export function* rememberContext(
+  env: Environment,
+  builder: string,
+  ref: string,
+  { context, dockerfile, target }: BuildSpec,
+): Sys<void> {
+  const cwd = yield* sys.getcwd();
+  const local = (path: string) =>
+    path === '' || path === '-' || /^\w+:\/\//.test(path) || path.startsWith('/')
+      ? path
+      : cleanPath(`${cwd}/${path}`);
+  const state: State = {
+    Target: target || 'default',
+    LocalPath: local(context),
+    DockerfilePath: local(dockerfile),
+  };
+  const places = folders(env, builder);
+  for (const place of places) yield* sys.attempt(sys.mkdir(place, 0o700), 'EEXIST');
+  yield* sys.writeFile(`${places.at(-1)}/${ref}`, encodeUtf8(JSON.stringify(state)), 0o600);
+}
+
+/** '' where it was another client's build. */
+export function* recallContext(env: Environment, builder: string, ref: string): Sys<string> {
+  const path = `${folders(env, builder).at(-1)}/${ref}`;
+  const text = yield* sys.attempt(sys.readText(path), 'ENOENT', 'ENOTDIR');
+  return text instanceof SysError ? '' : readJson<State>(text).LocalPath;
+}

@@ -1,0 +1,13 @@
+/** `--metadata-file`: what the exporters answered, and the build's name among the builder's records. */
+import { compareText } from '../../../lib/go-compat';
+import type { Solved } from './solve';
+
+export function metadataRecord({ response, ref }: Solved, builder: string): Record<string, string> {
+  const entries = [...response, ['buildx.build.ref', `${builder}/${builder}/${ref}`] as const];
+  return Object.fromEntries(
+    entries.filter(([, value]) => value !== '').toSorted(([a], [b]) => compareText(a, b)),
+  );
+}
+
+export const metadataOf = (solved: Solved, builder: string) =>
+  JSON.stringify(metadataRecord(solved, builder), null, 2);

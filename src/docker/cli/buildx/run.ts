@@ -1,0 +1,113 @@
+/** Builds one thing and tells of it, with the places of its errors (docker/buildx `commands/build.go`). */
+import { showPlace, type VertexStatus } from '../../../api';
+import { sys, type Sys } from '../../../linux/kernel';
+import { JsonStream, open } from '../client';
+import { CliError } from '../errors';
+import { err } from '../invocation';
+import type { WireMessage } from '../message-display';
+import { registryAuth } from '../registry-auth';
+import { prepareBuild, removeTemporary, type BuildSpec, type PreparedBuild } from './build-spec';
+import type { BuildDisplay } from '../buildkit';
+import { newRef, solve, type Solved } from './solve';
+
+export interface Built<D extends BuildDisplay = BuildDisplay> extends Solved<D> {
+  readonly prepared: PreparedBuild;
+}
+
+/** The display shows the end only where `isLast`. */
+export function* build<D extends BuildDisplay>(
+  spec: BuildSpec,
+  env: Readonly<Record<string, string>>,
+  display: D,
+  isLast = true,
+): Sys<Built<D>> {
+  const built = yield* tryToBuild(spec, env, display, isLast);
+  const { failure } = built;
+  if (!failure) return built;
+  for (const place of failure.places) yield* err(showPlace(place));
+  throw new CliError(`failed to solve: ${failure.message}`);
+}
+
+/** Its failure is told, not thrown. */
+export function* tryToBuild<D extends BuildDisplay>(
+  spec: BuildSpec,
+  env: Readonly<Record<string, string>>,
+  display: D,
+  isLast: boolean,
+): Sys<Built<D>> {
+  const prepared = yield* prepareBuild(spec, env);
+  try {
+    const solved = yield* solve(prepared.request, display);
+    let { display: shown } = solved;
+    if (!solved.failure) shown = yield* pushAll(prepared.pushed, env, shown);
+    if (isLast || solved.failure) yield* shown.show(true);
+    return { ...solved, display: shown, prepared };
+  } finally {
+    yield* removeTemporary(prepared);
+  }
+}
+
+/** Puts words before an error. */
+export function* inWords<T>(words: string, work: Sys<T>): Sys<T> {
+  try {
+    return yield* work;
+  } catch (error) {
+    if (!(error instanceof CliError) || words === '') throw error;
+    throw new CliError(`${words}${error.message}`, error.exitCode);
+  }
+}
+
+// --- `--push`: the daemon itself pushes what it has built
+
+function* pushAll<D extends BuildDisplay>(
+  names: readonly string[],
+  env: Readonly<Record<string, string>>,
+  display: D,
+): Sys<D> {
+  for (const name of names) yield* push(name, env, display);
+  return display;
+}
+
+function* push(
+  name: string,
+  env: Readonly<Record<string, string>>,
+  display: BuildDisplay,
+): Sys<void> {
+  const digest = `sha256:${yield* newRef()}`;
+  const { unixUs: started } = yield* sys.clock();
+  const vertex = { digest, inputs: [], name: `pushing ${name} with docker`, cached: false };
+  const tell = function* (error: string | undefined, statuses: readonly VertexStatus[]) {
+    const { unixUs: now } = yield* sys.clock();
+    const end = error === undefined ? {} : { completed: now };
+    const vertexes = [{ ...vertex, started, error: error ?? '', ...end }];
+    display.update({ vertexes, statuses, logs: [] }, now);
+    yield* display.show(false);
+  };
+  yield* tell(undefined, []);
+  const [, repository = name, tag = ''] = /^(.*?)(?::([^:/]+))?$/.exec(name) ?? [];
+  const { fd } = yield* open('POST', `/images/${repository}/push`, {
+    query: { tag: tag === '' ? 'latest' : tag },
+    headers: yield* registryAuth(env, name),
+  });
+  const stream = new JsonStream(fd);
+  let failure = '';
+  for (;;) {
+    const message: WireMessage | undefined = yield* stream.next<WireMessage>();
+    if (!message) break;
+    if (message.errorDetail) failure = message.errorDetail.message ?? '';
+    if (message.id === undefined || message.status === undefined) continue;
+    const { current = 0, total = 0 } = message.progressDetail ?? {};
+    const { unixUs: now } = yield* sys.clock();
+    const isOver = !/^(Pushing|Preparing|Waiting)$/.test(message.status);
+    const status = {
+      ...{ id: `pushing layer ${message.id}`, vertex: digest, current, total },
+      ...{ timestamp: now, started, ...(isOver ? { completed: now } : {}) },
+    };
+    yield* tell(undefined, [status]);
+  }
+  yield* sys.close(fd);
+  yield* tell(failure, []);
+  if (failure === '') return;
+  yield* display.show(true);
+  throw new CliError(failure);
+}

@@ -1,0 +1,198 @@
+/** One build by BuildKit: a session that offers files, the call that asks for it, and what it tells of itself. */
+import {
+  CHECK_AGENT,
+  CREDENTIALS,
+  DIFF_COPY,
+  GET_SECRET,
+  GRPC_OK,
+  HEALTH_CHECK,
+  ProtoWriter,
+  SEND_FILES,
+  UPLOAD,
+  readBuildStatus,
+  readProto,
+  textOf,
+  type BuildStatus,
+  type GrpcStatus,
+} from '../../../api';
+import { toHex, toRadix } from '../../../lib/base';
+import { sys, type Sys } from '../../../linux/kernel';
+import { roundsOfTurn, SessionServer, type BuildDisplay, type SessionOffer } from '../buildkit';
+import { open } from '../client';
+import {
+  CONTROL,
+  GATEWAY,
+  ControlClient,
+  errorOf,
+  openControl,
+  type ControlError,
+} from './control';
+
+const DISPLAY_TICK_US = 150_000;
+
+type Attributes = ReadonlyMap<string, string>;
+
+export interface Exporter {
+  readonly type: string;
+  readonly attributes: Attributes;
+}
+
+export interface SolveRequest {
+  /** Of the Dockerfile frontend. */
+  readonly attributes: Attributes;
+  readonly exporters: readonly Exporter[];
+  readonly offer: SessionOffer;
+  /** What the session is known by, so that only changed files are sent again. */
+  readonly sharedKey: string;
+}
+
+export interface Solved<D extends BuildDisplay = BuildDisplay> {
+  /** As it is now: what a machine does after it was copied, it does to the copy. */
+  readonly display: D;
+  readonly failure: ControlError | undefined;
+  /** Name of the build among the builder's records. */
+  readonly ref: string;
+  /** What the exporters answered, or the frontend, where it was asked something. */
+  readonly response: Attributes;
+}
+
+function writeMap(writer: ProtoWriter, field: number, map: Attributes): ProtoWriter {
+  for (const [key, value] of map)
+    writer.message(field, new ProtoWriter().text(1, key).text(2, value).finish());
+  return writer;
+}
+
+function readMap(data: Uint8Array, field: number): Map<string, string> {
+  const map = new Map<string, string>();
+  for (const entry of readProto(data) ?? []) {
+    if (entry.field !== field) continue;
+    const parts = readProto(entry.bytes) ?? [];
+    const [key, value] = [1, 2].map((n) => parts.find((part) => part.field === n));
+    map.set(key ? textOf(key) : '', value ? textOf(value) : '');
+  }
+  return map;
+}
+
+/** As BuildKit makes its names (`identity.NewID`): 25 letters and digits. */
+export function* newRef(): Sys<string> {
+  const bytes = yield* sys.random(25);
+  return [...bytes].map((byte) => toRadix(byte % 36, 36)).join('');
+}
+
+export function* solve<D extends BuildDisplay>(request: SolveRequest, display: D): Sys<Solved<D>> {
+  const ref = yield* newRef();
+  const session = toHex(yield* sys.random(16)).slice(0, 25);
+  const sessionFd = yield* openSession(session, request);
+  const control = yield* openControl();
+  try {
+    const solving = new Solving(control, new SessionServer(sessionFd, request.offer), display);
+    yield* solving.begin(ref, session, request);
+    const { over, response, display: shown } = yield* follow(solving, sessionFd);
+    const failure = over && over.code !== GRPC_OK ? errorOf(over) : undefined;
+    return { ref, response, failure, display: shown };
+  } finally {
+    yield* sys.close(control.fd);
+    yield* sys.close(sessionFd);
+  }
+}
+
+function* openSession(id: string, { offer, sharedKey }: SolveRequest): Sys<number> {
+  const methods = [CREDENTIALS, HEALTH_CHECK, CHECK_AGENT];
+  if (offer.folders.size > 0) methods.push(DIFF_COPY);
+  if (offer.target) methods.push(SEND_FILES);
+  if (offer.secrets.size > 0) methods.push(GET_SECRET);
+  if (offer.upload) methods.push(UPLOAD);
+  const { fd } = yield* open('POST', '/session', {
+    headers: {
+      connection: 'Upgrade',
+      upgrade: 'h2c',
+      'x-docker-expose-session-uuid': id,
+      'x-docker-expose-session-name': '',
+      'x-docker-expose-session-sharedkey': sharedKey,
+      'x-docker-expose-session-grpc-method': methods.join(', '),
+    },
+    stream: true,
+  });
+  return fd;
+}
+
+/** The calls under way. Plain data, so that the machine can be copied in between. */
+class Solving<D extends BuildDisplay> {
+  response: Attributes = new Map();
+  over: GrpcStatus | undefined;
+  sessionIsOpen = true;
+  stepsTold = 0;
+  private solveCall = 0;
+  private statusCall = 0;
+  private gatewayCall = 0;
+
+  constructor(
+    readonly control: ControlClient,
+    readonly session: SessionServer,
+    readonly display: D,
+  ) {}
+
+  *begin(ref: string, session: string, request: SolveRequest): Sys<void> {
+    const { attributes, exporters } = request;
+    const asks = attributes.has('requestid');
+    const solve = new ProtoWriter().text(1, ref).text(5, session);
+    if (!asks) writeMap(solve.text(6, 'dockerfile.v0'), 7, attributes);
+    for (const exporter of exporters) {
+      const part = new ProtoWriter().text(1, exporter.type);
+      solve.message(13, writeMap(part, 2, exporter.attributes).finish());
+    }
+    this.solveCall = yield* this.control.ask(`${CONTROL}Solve`, solve.finish());
+    const status = new ProtoWriter().text(1, ref).finish();
+    this.statusCall = yield* this.control.ask(`${CONTROL}Status`, status);
+    if (!asks) return;
+    // A question to the frontend goes through the gateway, whose answer is the result.
+    const question = writeMap(new ProtoWriter().text(2, 'dockerfile.v0'), 3, attributes).finish();
+    const build = [['buildkit-controlapi-buildid', ref]] as const;
+    this.gatewayCall = yield* this.control.ask(`${GATEWAY}Solve`, question, build);
+  }
+
+  *take(): Sys<void> {
+    const { unixUs } = yield* sys.clock();
+    for (const event of yield* this.control.receive()) {
+      if (event.kind === 'lost') this.over = { code: 14, message: 'connection closed' };
+      else if (event.kind === 'message') this.takeMessage(event.stream, event.data, unixUs);
+      else if (event.kind === 'status') this.ended(event.stream, event.status);
+    }
+  }
+
+  private takeMessage(stream: number, data: Uint8Array, nowUs: number): void {
+    if (stream === this.statusCall) {
+      const status: BuildStatus | undefined = readBuildStatus(data);
+      this.stepsTold += status?.vertexes.length ?? 0;
+      if (status) this.display.update(status, nowUs);
+    } else if (stream === this.gatewayCall) {
+      const result = (readProto(data) ?? []).find(({ field }) => field === 3);
+      if (result) this.response = readMap(result.bytes, 10);
+    } else if (stream === this.solveCall && this.response.size === 0)
+      this.response = readMap(data, 1);
+  }
+
+  private ended(stream: number, status: GrpcStatus): void {
+    if (stream === this.solveCall || stream === this.gatewayCall) this.over ??= status;
+  }
+}
+
+function* follow<D extends BuildDisplay>(begun: Solving<D>, sessionFd: number): Sys<Solving<D>> {
+  let solving = begun;
+  for (let left = 0; ; left--) {
+    if (left === 0) {
+      solving = yield* sys.turn('buildx', solving);
+      left = roundsOfTurn(solving.stepsTold + solving.session.entries);
+    }
+    const entries = [{ fd: solving.control.fd, read: true }];
+    if (solving.sessionIsOpen) entries.push({ fd: sessionFd, read: true });
+    const ready = yield* sys.poll(entries, DISPLAY_TICK_US);
+    if (solving.sessionIsOpen && ready.some(({ fd }) => fd === sessionFd)) {
+      const bytes = yield* sys.read(sessionFd);
+      solving.sessionIsOpen = bytes.length > 0 && (yield* solving.session.receive(bytes));
+    }
+    if (ready.some(({ fd }) => fd === solving.control.fd)) yield* solving.take();
+    if (solving.over) return solving;
+    yield* solving.display.show(false);
+  }
+}

@@ -1,0 +1,40 @@
+/**
+ * How the commands of `docker compose` are declared (docker/compose: cmd/compose). Their help names what a flag holds
+ * by itself as pflag does it, and all of them take `--dry-run`.
+ */
+import type { Sys } from '../../../../linux/kernel';
+import type { ArgsRule, Command, Flag } from '../../command';
+import { anyArgs } from '../../command';
+import { runCompose, type Session } from '../../compose/converge/session';
+
+const SHOWN_BARE: readonly string[] = ['bool', 'int'];
+
+/** With its preset in the help. */
+export function withPreset(flag: Flag): Flag {
+  const { preset, type, help } = flag;
+  if (preset === undefined || /\(default[^)]*\)$/.test(help)) return flag;
+  const shown = SHOWN_BARE.includes(type) ? preset : JSON.stringify(preset);
+  return { ...flag, help: `${help} (default ${shown})` };
+}
+
+export const DRY_RUN: Flag = {
+  name: 'dry-run',
+  type: 'bool',
+  help: 'Execute command in dry run mode',
+};
+
+interface ComposeCommand extends Omit<Command, 'kind' | 'args' | 'flags' | 'run'> {
+  readonly args?: ArgsRule;
+  readonly flags?: readonly Flag[];
+  readonly run: (session: Session) => Sys<number | void>;
+}
+
+export function composeCommand({ args, flags = [], run, ...rest }: ComposeCommand): Command {
+  return {
+    ...rest,
+    kind: 'command',
+    args: args ?? anyArgs,
+    flags: [...flags.map(withPreset), DRY_RUN],
+    run: (c) => runCompose(c, run),
+  };
+}

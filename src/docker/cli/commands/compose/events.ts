@@ -1,0 +1,34 @@
+/** `docker compose events` (docker/compose: cmd/compose/events.go). */
+import { JsonStream, encodeFilters, open } from '../../client';
+import { projectFilter } from '../../compose/converge/containers';
+import { showEvents } from '../../compose/converge/events';
+import { nowSeconds } from '../../invocation';
+import { parseTime } from '../../times';
+import { composeCommand } from './define';
+
+export const composeEvents = composeCommand({
+  name: 'events',
+  usage: '[OPTIONS] [SERVICE...]',
+  summary: 'Receive real time events from containers',
+  completes: ['compose-service'],
+  flags: [
+    { name: 'json', type: 'bool', help: 'Output events as a stream of json objects' },
+    { name: 'since', type: 'string', help: 'Show all events created since timestamp' },
+    { name: 'until', type: 'string', help: 'Stream events until this timestamp' },
+  ],
+  *run(session) {
+    const { flags, args } = session;
+    const name = yield* session.projectName();
+    const now = yield* nowSeconds();
+    const time = (flag: string) =>
+      flags.text(flag) === '' ? undefined : parseTime(flags.text(flag), now);
+    const { fd } = yield* open('GET', '/events', {
+      query: {
+        since: time('since'),
+        until: time('until'),
+        filters: encodeFilters([projectFilter(name)]),
+      },
+    });
+    session.next = () => showEvents(new JsonStream(fd), args, flags.bool('json'));
+  },
+});

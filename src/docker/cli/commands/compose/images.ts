@@ -1,0 +1,114 @@
+/** `docker compose images` (docker/compose: cmd/compose/images.go). */
+import { compareText, humanDuration, humanSize } from '../../../../lib/go-compat';
+import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
+import { get } from '../../client';
+import {
+  listContainers,
+  nameOf,
+  projectFilter,
+  serviceOf,
+} from '../../compose/converge/containers';
+import { secondsOf, shortId } from '../../format/text';
+import { nowSeconds, out } from '../../invocation';
+import { composeCommand } from './define';
+import { printList } from './print-list';
+
+export const composeImages = composeCommand({
+  name: 'images',
+  usage: '[OPTIONS] [SERVICE...]',
+  summary: 'List images used by the created containers',
+  completes: ['compose-service'],
+  flags: [
+    {
+      name: 'format',
+      type: 'string',
+      help: 'Format the output. Values: [table | json]',
+      preset: 'table',
+    },
+    { name: 'quiet', short: 'q', type: 'bool', help: 'Only display IDs' },
+  ],
+  *run(session) {
+    const { args, flags } = session;
+    const project = yield* session.projectName();
+    const found = yield* listContainers([projectFilter(project)], true);
+    const rows: Row[] = [];
+    for (const container of found) {
+      if (args.length > 0 && !args.includes(serviceOf(container))) continue;
+      const image = yield* get<Inspected>(`/images/${container.Image}/json`);
+      rows.push({ container: nameOf(container), ...splitName(container.Image), image });
+    }
+    rows.sort((a, b) => compareText(a.container, b.container));
+    if (flags.bool('quiet')) {
+      const ids = new Set(rows.map(({ image }) => image.Id.replace(/^.*:/, '')));
+      yield* out([...ids].map((id) => `${id}\n`).join(''));
+      return;
+    }
+    const list = rows.length === 0 ? null : rows.map(asJson);
+    yield* printList(flags.text('format'), list, cellsOf(rows, yield* nowSeconds()));
+  },
+});
+
+interface Inspected {
+  readonly Id: string;
+  readonly Os: string;
+  readonly Architecture: string;
+  readonly Variant?: string;
+  readonly Size: number;
+  readonly Created: string;
+  readonly Metadata?: { readonly LastTagTime?: string };
+}
+
+interface Row {
+  readonly container: string;
+  readonly repository: string;
+  readonly tag: string;
+  readonly image: Inspected;
+}
+
+/** Nothing for an image that has only its id. */
+function splitName(image: string): Pick<Row, 'repository' | 'tag'> {
+  const reference = /^(sha256:)?[0-9a-f]{12,64}$/.test(image) ? undefined : parseReference(image);
+  if (!reference || isReferenceError(reference)) return { repository: '', tag: '' };
+  const name = familiarString(withDefaultTag(reference));
+  const [, repository = name, tag = ''] = /^(.*?)(?::([^/@]*))?(?:@.*)?$/.exec(name) ?? [];
+  return { repository, tag };
+}
+
+const platformOf = ({ Os, Architecture, Variant }: Inspected) =>
+  [Os, Architecture, ...(Variant ? [Variant] : [])].join('/');
+
+const asJson = ({ container, repository, tag, image }: Row) => ({
+  ID: image.Id,
+  ContainerName: container,
+  Repository: repository,
+  Tag: tag,
+  Platform: platformOf(image),
+  Size: image.Size,
+  LastTagTime: tagged(image),
+});
+
+/** A pulled image was never tagged: then it is as old as its making. */
+function tagged({ Metadata, Created }: Inspected): string {
+  const time = Metadata?.LastTagTime ?? '';
+  return time === '' || time.startsWith('0001-') ? Created : time;
+}
+
+/** The longest duration that Go knows, in seconds. */
+const LONGEST = 2 ** 63 / 1e9;
+
+/** What was pulled was never tagged, which is 292 years ago for the real one. */
+function age({ Metadata }: Inspected, now: number): string {
+  const time = Metadata?.LastTagTime ?? '';
+  const isNever = time === '' || time.startsWith('0001-');
+  return `${humanDuration(isNever ? LONGEST : now - secondsOf(time))} ago`;
+}
+
+function cellsOf(rows: readonly Row[], now: number): string[][] {
+  const cells = rows.map(({ container, repository, tag, image }) => [
+    ...[container, repository || '<none>', tag || '<none>', platformOf(image), shortId(image.Id)],
+    humanSize(image.Size, 3),
+    age(image, now),
+  ]);
+  const head = ['CONTAINER', 'REPOSITORY', 'TAG', 'PLATFORM', 'IMAGE ID', 'SIZE', 'CREATED'];
+  return [head, ...cells];
+}

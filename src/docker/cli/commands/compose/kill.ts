@@ -1,0 +1,69 @@
+/** `docker compose kill` (docker/compose: cmd/compose/kill.go). */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project } from '../../compose';
+import type { Session } from '../../compose/converge/session';
+import { post } from '../../client';
+import { isOf, lineOf, projectContainers } from '../../compose/converge/containers';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project';
+import { CliError } from '../../errors';
+import { err } from '../../invocation';
+import { done, failed, working } from '../../progress';
+import { composeCommand } from './define';
+
+export const composeKill = composeCommand({
+  name: 'kill',
+  usage: '[OPTIONS] [SERVICE...]',
+  summary: 'Force stop service containers',
+  completes: ['compose-service'],
+  flags: [
+    {
+      name: 'remove-orphans',
+      type: 'bool',
+      help: 'Remove containers for services not defined in the Compose file',
+    },
+    {
+      name: 'signal',
+      short: 's',
+      type: 'string',
+      help: 'SIGNAL to send to the container',
+      preset: 'SIGKILL',
+    },
+  ],
+  *run(session) {
+    const { args } = session;
+    const { project, name } = yield* session.projectOrName(args);
+    yield* session.shown('Killing', killContainers(session, name, project, args, false));
+  },
+});
+
+/** `all`: also those that do not run, for who has no time to look. */
+export function* killContainers(
+  session: Session,
+  name: string,
+  project: Project | undefined,
+  services: readonly string[],
+  all: boolean,
+): Sys<void> {
+  const { flags } = session;
+  let containers = yield* projectContainers(name, { oneOff: 'include', services, all });
+  if (!session.removesOrphans(session.invocation.env)) {
+    const known = project ?? (yield* resourcesOfProject(name));
+    containers = containers.filter(isOf(Object.keys(known.services)));
+  }
+  if (containers.length === 0) {
+    yield* err('no container to kill');
+    return;
+  }
+  const signal = flags.text('signal') || 'SIGKILL';
+  yield* session.together(containers, function* (container) {
+    const line = lineOf(container);
+    yield* session.event(working(line, 'Killing'));
+    try {
+      yield* post(`/containers/${container.Id}/kill`, { query: { signal } });
+    } catch (error) {
+      if (error instanceof CliError) yield* session.event(failed(line, 'Error while Killing'));
+      throw error;
+    }
+    yield* session.event(done(line, 'Killed'));
+  });
+}

@@ -1,0 +1,27 @@
+/** `docker compose pause` (docker/compose: cmd/compose/pause.go). */
+import { post } from '../../client';
+import { isOf, lineOf, projectContainers } from '../../compose/converge/containers';
+import { done } from '../../progress';
+import { composeCommand } from './define';
+
+export const composePause = composeCommand({
+  name: 'pause',
+  usage: '[SERVICE...]',
+  summary: 'Pause services',
+  completes: ['compose-service'],
+  *run(session) {
+    const { args } = session;
+    const { project, name } = yield* session.projectOrName(args);
+    yield* session.shown(
+      'Pausing',
+      (function* () {
+        const found = yield* projectContainers(name, { services: args });
+        const own = project ? found.filter(isOf(Object.keys(project.services))) : found;
+        yield* session.together(own, function* (container) {
+          yield* post(`/containers/${container.Id}/pause`);
+          yield* session.event(done(lineOf(container), 'Paused'));
+        });
+      })(),
+    );
+  },
+});

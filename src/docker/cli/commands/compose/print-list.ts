@@ -1,0 +1,18 @@
+/** A list as JSON or as a table (docker/compose: cmd/formatter/formatter.go). */
+import { goQuote, tabulate } from '../../../../lib/go-compat';
+import type { Sys } from '../../../../linux/kernel';
+import { CliError } from '../../errors';
+import { line, out } from '../../invocation';
+
+/** The first of the rows is the head of the table. */
+export function* printList(
+  given: string,
+  items: readonly unknown[] | null,
+  rows: readonly (readonly string[])[],
+): Sys<void> {
+  const format = given.toLowerCase();
+  if (format === 'json') yield* line(JSON.stringify(items));
+  else if (['', 'table', 'pretty'].includes(format))
+    yield* out(tabulate(rows.map((row) => `${row.join('\t')}\n`).join(''), 20, 3));
+  else throw new CliError(`format value ${goQuote(given)} could not be parsed: parsing failed`);
+}

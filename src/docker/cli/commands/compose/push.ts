@@ -1,0 +1,32 @@
+/** `docker compose push` (docker/compose: cmd/compose/push.go). */
+import { onlyServices } from '../../compose/converge/order';
+import { pushServices } from '../../compose/converge/push';
+import { composeCommand } from './define';
+
+export const composePush = composeCommand({
+  name: 'push',
+  usage: '[OPTIONS] [SERVICE...]',
+  summary: 'Push service images',
+  completes: ['compose-service'],
+  flags: [
+    {
+      name: 'ignore-push-failures',
+      type: 'bool',
+      help: 'Push what it can and ignores images with push failures',
+    },
+    {
+      name: 'include-deps',
+      type: 'bool',
+      help: 'Also push images of services declared as dependencies',
+    },
+    { name: 'quiet', short: 'q', type: 'bool', help: 'Push without printing progress information' },
+  ],
+  *run(session) {
+    const { flags, args } = session;
+    const whole = yield* session.project(args);
+    const project = flags.bool('include-deps') ? whole : onlyServices(whole, args);
+    const quiet = flags.bool('quiet');
+    const work = pushServices(session, project, quiet, flags.bool('ignore-push-failures'));
+    yield* quiet ? work : session.shown('Pushing', work);
+  },
+});

@@ -1,0 +1,30 @@
+/** `docker compose restart` (docker/compose: cmd/compose/restart.go). */
+import { withServicesEnabled } from '../../compose';
+import { restartServices } from '../../compose/converge/restart';
+import { resourcesOfProject } from '../../compose/converge/resources-of-project';
+import { composeCommand } from './define';
+
+export const composeRestart = composeCommand({
+  name: 'restart',
+  usage: '[OPTIONS] [SERVICE...]',
+  summary: 'Restart service containers',
+  completes: ['compose-service'],
+  flags: [
+    { name: 'no-deps', type: 'bool', help: "Don't restart dependent services" },
+    { name: 'timeout', short: 't', type: 'int', help: 'Specify a shutdown timeout in seconds' },
+  ],
+  *run(session) {
+    const { flags, args } = session;
+    const { project, name } = yield* session.projectOrName();
+    const timeout = flags.changed('timeout') ? flags.number('timeout') : undefined;
+    yield* session.shown(
+      'Restarting',
+      (function* () {
+        const known = project
+          ? withServicesEnabled(project, args)
+          : yield* resourcesOfProject(name);
+        yield* restartServices(session, known, args, timeout, flags.bool('no-deps'));
+      })(),
+    );
+  },
+});

@@ -1,0 +1,286 @@
+/** `docker compose run` (docker/compose: cmd/compose/run.go, pkg/compose/run.go). */
+import { toHex } from '../../../../lib/base';
+import { joinPath } from '../../../../lib/go-compat';
+import { splitCommand } from '../../values/words';
+import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { cobra, atLeast } from '../../command';
+import type { Project, ServiceConfig, ServiceVolumeConfig } from '../../compose';
+import { portsOf, volumeOf } from '../../compose';
+import { BUILD } from '../../compose/converge/build';
+import { CONVERGE, converge, createNamed } from '../../compose/converge/create';
+import { projectContainers, serviceOf, type Container } from '../../compose/converge/containers';
+import { injectFiles } from '../../compose/converge/files';
+import { ensureImages } from '../../compose/converge/images';
+import { LABEL } from '../../compose/converge/labels';
+import { onlyServices, serviceNamed } from '../../compose/converge/order';
+import { withReferences } from '../../compose/converge/references';
+import { labelsFor } from '../../compose/converge/service-labels';
+import type { Session } from '../../compose/converge/session';
+import { startServices } from '../../compose/converge/start';
+import { typed } from '../../compose/converge/typed';
+import { waitForAll } from '../../compose/converge/wait';
+import { envLines } from '../../env-file';
+import { CliError } from '../../errors';
+import { errnoText } from '../../files';
+import { err } from '../../invocation';
+import { containerStart } from '../container/start';
+import { withCreateFlags } from './create-options';
+import { composeCommand } from './define';
+
+export const composeRun = composeCommand({
+  name: 'run',
+  usage: '[OPTIONS] SERVICE [COMMAND] [ARGS...]',
+  summary: 'Run a one-off command on a service',
+  args: cobra(atLeast(1)),
+  flagsEndAtArgs: true,
+  completes: ['compose-service'],
+  flags: [
+    { name: 'build', type: 'bool', help: 'Build image before starting container' },
+    { name: 'cap-add', type: 'list', help: 'Add Linux capabilities' },
+    { name: 'cap-drop', type: 'list', help: 'Drop Linux capabilities' },
+    {
+      name: 'detach',
+      short: 'd',
+      type: 'bool',
+      help: 'Run container in background and print container ID',
+    },
+    { name: 'entrypoint', type: 'string', help: 'Override the entrypoint of the image' },
+    { name: 'env', short: 'e', type: 'stringArray', help: 'Set environment variables' },
+    { name: 'env-from-file', type: 'stringArray', help: 'Set environment variables from file' },
+    {
+      name: 'interactive',
+      short: 'i',
+      type: 'bool',
+      help: 'Keep STDIN open even if not attached',
+      preset: 'true',
+    },
+    { name: 'label', short: 'l', type: 'stringArray', help: 'Add or override a label' },
+    { name: 'name', type: 'string', help: 'Assign a name to the container' },
+    {
+      name: 'no-TTY',
+      short: 'T',
+      type: 'bool',
+      help: 'Disable pseudo-TTY allocation (default: auto-detected) (default true)',
+    },
+    { name: 'no-deps', type: 'bool', help: "Don't start linked services" },
+    {
+      name: 'publish',
+      short: 'p',
+      type: 'stringArray',
+      help: "Publish a container's port(s) to the host",
+    },
+    {
+      name: 'pull',
+      type: 'string',
+      help: 'Pull image before running ("always"|"missing"|"never")',
+      preset: 'policy',
+    },
+    { name: 'quiet', short: 'q', type: 'bool', help: "Don't print anything to STDOUT" },
+    { name: 'quiet-build', type: 'bool', help: 'Suppress progress output from the build process' },
+    { name: 'quiet-pull', type: 'bool', help: 'Pull without printing progress information' },
+    {
+      name: 'remove-orphans',
+      type: 'bool',
+      help: 'Remove containers for services not defined in the Compose file',
+    },
+    { name: 'rm', type: 'bool', help: 'Automatically remove the container when it exits' },
+    {
+      name: 'service-ports',
+      short: 'P',
+      type: 'bool',
+      help: "Run command with all service's ports enabled and mapped to the host",
+    },
+    {
+      name: 'use-aliases',
+      type: 'bool',
+      help: "Use the service's network useAliases in the network(s) the container connects to",
+    },
+    { name: 'user', short: 'u', type: 'string', help: 'Run as specified username or uid' },
+    { name: 'volume', short: 'v', type: 'stringArray', help: 'Bind mount a volume' },
+    { name: 'workdir', short: 'w', type: 'string', help: 'Working directory inside the container' },
+    {
+      name: 'tty',
+      short: 't',
+      type: 'bool',
+      help: 'Allocate a pseudo-TTY',
+      preset: 'true',
+      hidden: true,
+    },
+  ],
+  *run(session) {
+    const { flags, args } = session;
+    const [name = ''] = args;
+    session.isHushed = flags.bool('quiet');
+    if (flags.list('publish').length > 0 && flags.bool('service-ports'))
+      throw new CliError('--service-ports and --publish are incompatible');
+    const hasTty = yield* wantsTty(session);
+    const whole = yield* session.project([name]);
+    const chosen = flags.bool('no-deps') ? onlyServices(whole, [name]) : whole;
+    const project = yield* withCreateFlags(session, chosen);
+    const id = yield* prepare(session, project, name, hasTty);
+    const detach = flags.bool('detach');
+    session.next = function* () {
+      if (detach) {
+        yield* typed(session, containerStart, [id]);
+        return 0;
+      }
+      const words = flags.bool('interactive') ? ['--interactive'] : [];
+      const code = yield* typed(session, containerStart, ['--attach', ...words, id]);
+      // The error of a container that has failed has no words.
+      if (code) yield* err('\n');
+      return code;
+    };
+  },
+});
+
+function* wantsTty({ flags }: Session): Sys<boolean> {
+  if (flags.changed('tty')) {
+    if (flags.changed('no-TTY')) throw new CliError("--tty and --no-TTY can't be used together");
+    return flags.bool('tty');
+  }
+  if (flags.changed('no-TTY')) return !flags.bool('no-TTY');
+  if (!flags.changed('interactive') && !(yield* sys.isatty(0))) return false;
+  return yield* sys.isatty(1);
+}
+
+/** Starts what the service depends on and creates the container; answers its id. */
+function* prepare(session: Session, whole: Project, name: string, hasTty: boolean): Sys<string> {
+  const { flags } = session;
+  const quietPull = flags.bool('quiet-pull');
+  const build = { ...BUILD, quiet: flags.bool('quiet-build') };
+  const others = onlyServices(
+    whole,
+    Object.keys(whole.services).filter((other) => other !== name),
+  );
+  const dependencies = Object.keys(whole.services).length > 1 ? others : { ...whole, services: {} };
+  const options = {
+    ...{ ...CONVERGE, build, quietPull },
+    removeOrphans: flags.bool('remove-orphans'),
+    ignoreOrphans: session.isSet('COMPOSE_IGNORE_ORPHANS'),
+  };
+  const known = {
+    ...dependencies,
+    disabledServices: { ...others.disabledServices, ...whole.services },
+  };
+  yield* session.shown('Creating', converge(session, known, options));
+  if (Object.keys(known.services).length > 0)
+    yield* session.shown('Running', startServices(session, known));
+  const service = yield* changedService(session, whole, serviceNamed(whole, name), hasTty);
+  const project = { ...whole, services: { ...whole.services, [name]: service } };
+  const images = yield* ensureImages(session, project, { ...build, services: [name] }, quietPull);
+  const containers = yield* projectContainers(project.name, { all: true, oneOff: 'include' });
+  if (!flags.bool('no-deps')) {
+    const wanted = Object.entries(service.depends_on ?? {});
+    yield* waitForAll(session, project, name, wanted, containers, 0);
+  }
+  const slug = toHex(yield* sys.random(32));
+  const own =
+    flags.text('name') || [project.name, name, 'run', slug.slice(0, 12)].join(session.separator);
+  const labels = {
+    ...labelsFor(session, project, service, images),
+    [LABEL.slug]: slug,
+    [LABEL.oneOff]: 'True',
+  };
+  const observed = new Map<string, Container[]>();
+  for (const container of containers)
+    observed.set(serviceOf(container), [...(observed.get(serviceOf(container)) ?? []), container]);
+  const created = yield* createNamed(
+    session,
+    project,
+    { ...withReferences(service, observed), container_name: own },
+    own,
+    -1,
+    {
+      labels,
+      autoRemove: flags.bool('rm'),
+      attachStdin: flags.bool('interactive'),
+      useAliases: flags.bool('use-aliases'),
+    },
+  );
+  yield* injectFiles('secret', project, service, created.Id);
+  yield* injectFiles('config', project, service, created.Id);
+  return created.Id;
+}
+
+/** The service with what the flags say. */
+function* changedService(
+  session: Session,
+  project: Project,
+  service: ServiceConfig,
+  hasTty: boolean,
+): Sys<ServiceConfig> {
+  const { flags, args } = session;
+  const folder = yield* sys.getcwd();
+  const command = args.slice(1);
+  const added = flags.list('cap-add');
+  const dropped = flags.list('cap-drop');
+  const ports = flags.bool('service-ports')
+    ? service.ports
+    : flags.list('publish').flatMap((text) => portsOf(text));
+  const { restart: _restart, deploy, ...rest } = service;
+  const { restart_policy: _policy, ...deployed } = deploy ?? {};
+  const entrypoint = flags.changed('entrypoint')
+    ? wordsOf(flags.text('entrypoint'))
+    : service.entrypoint;
+  return {
+    ...rest,
+    ...(deploy ? { deploy: deployed } : {}),
+    scale: 1,
+    tty: hasTty,
+    stdin_open: flags.bool('interactive'),
+    ...(ports ? { ports } : {}),
+    volumes: [
+      ...(service.volumes ?? []),
+      ...flags.list('volume').map((text) => absolute(volumeOf(text), folder)),
+    ],
+    ...(command.length > 0 ? { command } : flags.changed('entrypoint') ? { command: [] } : {}),
+    ...(entrypoint ? { entrypoint } : {}),
+    ...(flags.text('user') === '' ? {} : { user: flags.text('user') }),
+    ...(flags.text('workdir') === '' ? {} : { working_dir: flags.text('workdir') }),
+    cap_add: [...(service.cap_add ?? []), ...added].filter((one) => !dropped.includes(one)),
+    cap_drop: [...(service.cap_drop ?? []).filter((one) => !added.includes(one)), ...dropped],
+    environment: { ...service.environment, ...(yield* environmentOf(session, project)) },
+    labels: { ...service.labels, ...labelsOf(flags.list('label')) },
+  };
+}
+
+/** Relative paths begin where one is, not at the file. */
+function absolute(volume: ServiceVolumeConfig, folder: string): ServiceVolumeConfig {
+  const { type, source = '' } = volume;
+  if (type !== 'bind' || source.startsWith('/')) return volume;
+  return { ...volume, source: joinPath(folder, source) };
+}
+
+function wordsOf(text: string): readonly string[] {
+  const words = splitCommand(text);
+  if (typeof words === 'string') throw new CliError(words);
+  return words;
+}
+
+function labelsOf(items: readonly string[]): Record<string, string> {
+  return Object.fromEntries(
+    items.map((text) => {
+      const mark = text.indexOf('=');
+      if (mark < 0) throw new CliError('label must be set as KEY=VALUE');
+      return [text.slice(0, mark), text.slice(mark + 1)];
+    }),
+  );
+}
+
+/** `-e` counts more than files; a name alone takes the project's value. */
+function* environmentOf({ flags }: Session, { environment }: Project): Sys<Record<string, string>> {
+  const found: Record<string, string> = {};
+  const add = (text: string) => {
+    const mark = text.indexOf('=');
+    const name = mark < 0 ? text : text.slice(0, mark);
+    const value = mark < 0 ? environment[name] : text.slice(mark + 1);
+    if (value !== undefined) found[name] ??= value;
+  };
+  for (const text of flags.list('env').toReversed()) add(text);
+  for (const file of flags.list('env-from-file')) {
+    const data = yield* sys.attempt(sys.readFile(file));
+    if (data instanceof SysError) throw new CliError(`open ${file}: ${errnoText(data)}`);
+    for (const text of envLines(data, environment)) add(text);
+  }
+  return found;
+}

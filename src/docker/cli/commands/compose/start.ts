@@ -1,0 +1,23 @@
+/** `docker compose start` (docker/compose: cmd/compose/start.go). */
+import { startServices } from '../../compose/converge/start';
+import { onlyServices } from '../../compose/converge/order';
+import { projectFromContainers } from '../../compose/converge/resources-of-project';
+import { composeCommand } from './define';
+
+export const composeStart = composeCommand({
+  name: 'start',
+  usage: '[SERVICE...]',
+  summary: 'Start services',
+  completes: ['compose-service'],
+  *run(session) {
+    const { args } = session;
+    const { project, name } = yield* session.projectOrName(args);
+    yield* session.shown(
+      'Running',
+      (function* () {
+        const known = project ?? onlyServices(yield* projectFromContainers(name), args);
+        yield* startServices(session, known);
+      })(),
+    );
+  },
+});

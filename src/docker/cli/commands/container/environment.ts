@@ -1,0 +1,54 @@
+/**
+ * `--env` and `--env-file` (docker/cli: opts/file.go): a name alone takes the client's own
+ * value.
+ */
+import type { Sys } from '../../../../linux/kernel';
+import { BAD_ENV_FILE } from '../../../../api/versions';
+import { envLines, valueOf } from '../../env-file';
+import { CliError } from '../../errors';
+import { readUserBytes } from '../../files';
+import { inRelease } from '../../release';
+
+export function* readEnvironment(
+  files: readonly string[],
+  items: readonly string[],
+  own: Readonly<Record<string, string>>,
+): Sys<string[]> {
+  const result: string[] = [];
+  for (const file of files) result.push(...linesOf(file, yield* readUserBytes(file), own));
+  for (const item of items) result.push(passedOn(item, own));
+  return result;
+}
+
+/** Of a file that was read. */
+export function linesOf(
+  file: string,
+  bytes: Uint8Array,
+  own: Readonly<Record<string, string>>,
+): string[] {
+  try {
+    return envLines(bytes, own);
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    throw new CliError(inRelease(BAD_ENV_FILE)(file, error.message));
+  }
+}
+
+/** A name alone with the client's own value, if there is one. */
+function passedOn(item: string, own: Readonly<Record<string, string>>): string {
+  const value = item.includes('=') ? undefined : valueOf(own, item);
+  return value === undefined ? item : `${item}=${value}`;
+}
+
+/** Lines of label files, then labels. */
+export function* readLabels(
+  files: readonly string[],
+  items: readonly string[],
+): Sys<Record<string, string>> {
+  const labels: Record<string, string> = {};
+  for (const text of [...(yield* readEnvironment(files, [], {})), ...items]) {
+    const mark = text.indexOf('=');
+    labels[mark < 0 ? text : text.slice(0, mark)] = mark < 0 ? '' : text.slice(mark + 1);
+  }
+  return labels;
+}

@@ -1,0 +1,48 @@
+/** `docker port`. */
+import { BAD_PORT, HOST_PORT, UNPUBLISHED_PORT } from '../../../../api/versions';
+import { inRelease } from '../../release';
+import { compareText, parseUnsigned } from '../../../../lib/go-compat';
+import type { Command } from '../../command';
+import { between } from '../../command';
+import { get } from '../../client';
+import { CliError } from '../../errors';
+import { out } from '../../invocation';
+
+type Bindings = Record<string, { HostIp: string; HostPort: string }[] | null>;
+
+export const containerPort: Command = {
+  kind: 'command',
+  name: 'port',
+  usage: 'CONTAINER [PRIVATE_PORT[/PROTO]]',
+  summary: 'List port mappings or a specific mapping for the container',
+  flags: [],
+  args: between(1, 2),
+  completes: ['container', 'none'],
+  *run({ name, args }) {
+    const container = yield* get<{ NetworkSettings: { Ports: Bindings } }>(
+      `/containers/${name}/json`,
+      { missing: ['container', name] },
+    );
+    const ports = container.NetworkSettings.Ports ?? {};
+    const hostPort = inRelease(HOST_PORT);
+    const wanted = args[1];
+    if (wanted === undefined) {
+      const lines = Object.keys(ports)
+        .sort(compareText)
+        .flatMap((port) =>
+          (ports[port] ?? []).map((item) => `${port} -> ${hostPort(item.HostIp, item.HostPort)}\n`),
+        );
+      yield* out(lines.join(''));
+      return;
+    }
+    const [number = '', protocol = 'tcp'] = wanted.split('/');
+    const port = parseUnsigned(number, 10, 16);
+    if (typeof port !== 'number') throw new CliError(inRelease(BAD_PORT)(number, port.message));
+    const bindings = ports[`${number}/${protocol}`];
+    if (!bindings) {
+      const shown = inRelease(UNPUBLISHED_PORT)(`${number}/${protocol}`, wanted);
+      throw new CliError(`Error: No public port '${shown}' published for ${name}`);
+    }
+    yield* out(bindings.map((item) => `${hostPort(item.HostIp, item.HostPort)}\n`).join(''));
+  },
+};

@@ -1,0 +1,182 @@
+/**
+ * A folder as build context (docker/cli `command/image/build/context.go`, `dockerignore.go`): where
+ * the Dockerfile is, what `.dockerignore` leaves out, and the files that are sent.
+ */
+import { type TarEntry, cleanPath } from '../../../../lib/go-compat';
+import { decodeUtf8, NO_BYTES } from '../../../../lib/base';
+import {
+  ignoreRules,
+  isPatternFailure,
+  readIgnoreFile,
+  type IgnoreRules,
+  type PatternFailure,
+} from '../../../../api';
+import {
+  SysError,
+  deeper,
+  onDeepStack,
+  sys,
+  type FileStat,
+  type Sys,
+} from '../../../../linux/kernel';
+import { CliError } from '../../errors';
+import { errnoText } from '../../files';
+import { readEntries, type ListedEntry } from '../../read-entries';
+
+export interface FolderContext {
+  readonly folder: string;
+  /** Relative to the folder; may begin with `..`. */
+  readonly dockerfile: string;
+}
+
+/** `GetContextFromLocalDir` */
+export function* findFolder(path: string, dockerfile: string): Sys<FolderContext> {
+  const cwd = yield* sys.getcwd();
+  const folder = yield* realPath(absolute(cwd, path), 'context path');
+  if ((yield* sys.stat(folder)).type !== 'dir')
+    throw new CliError(`context must be a directory: ${folder}`);
+  if (dockerfile === '-') return { folder, dockerfile };
+  let file = dockerfile === '' ? `${folder}/Dockerfile` : absolute(cwd, dockerfile);
+  if (
+    dockerfile === '' &&
+    !(yield* sys.exists(file, false)) &&
+    (yield* sys.exists(`${folder}/dockerfile`, false))
+  )
+    file = `${folder}/dockerfile`;
+  file = yield* realPath(file, 'Dockerfile path');
+  return { folder, dockerfile: relative(folder, file) };
+}
+
+function absolute(cwd: string, path: string): string {
+  return cleanPath(path.startsWith('/') ? path : `${cwd}/${path}`);
+}
+
+function relative(base: string, path: string): string {
+  const from = base.split('/').filter((part) => part !== '');
+  const to = path.split('/').filter((part) => part !== '');
+  let same = 0;
+  while (same < from.length && from[same] === to[same]) same++;
+  return [...from.slice(same).map(() => '..'), ...to.slice(same)].join('/');
+}
+
+const LINKS_MAX = 255;
+
+/** `filepath.EvalSymlinks`, with Go's words for what is missing. */
+function* realPath(path: string, what: string): Sys<string> {
+  const pending = path.split('/').filter((part) => part !== '');
+  let known = '';
+  for (let links = 0; pending.length > 0;) {
+    const name = pending.shift()!;
+    if (name === '..') {
+      known = known.slice(0, known.lastIndexOf('/'));
+      continue;
+    }
+    const next = `${known}/${name}`;
+    const stat = yield* sys.attempt(sys.lstat(next));
+    if (stat instanceof SysError) {
+      const reason = `lstat ${next}: ${errnoText(stat)}`;
+      throw new CliError(`unable to evaluate symlinks in ${what}: ${reason}`);
+    }
+    if (stat.type !== 'symlink') {
+      known = next;
+      continue;
+    }
+    if (links++ > LINKS_MAX)
+      throw new CliError(`unable to evaluate symlinks in ${what}: EvalSymlinks: too many links`);
+    const target = yield* sys.readlink(next);
+    if (target.startsWith('/')) known = '';
+    pending.unshift(...target.split('/').filter((part) => part !== '' && part !== '.'));
+  }
+  return known === '' ? '/' : known;
+}
+
+/** Patterns of the folder's `.dockerignore`, so changed that the builder still gets its two files. */
+export function* readIgnored(context: FolderContext, dockerfileInside: boolean): Sys<IgnoreRules> {
+  let patterns: string[] = [];
+  const text = yield* sys.attempt(sys.readFile(`${context.folder}/.dockerignore`));
+  if (text instanceof SysError) {
+    if (text.errno !== 'ENOENT') {
+      const path = `${context.folder}/.dockerignore`;
+      const call = text.errno === 'EISDIR' ? 'read' : 'open';
+      const reason = `${call} ${path}: ${errnoText(text)}`;
+      throw new CliError(`Error reading .dockerignore: ${reason}`);
+    }
+  } else {
+    patterns = readIgnoreFile(decodeUtf8(text));
+  }
+  const rules = ignoreRules(patterns);
+  check(rules);
+  const extra: string[] = [];
+  if (decide(rules, '.dockerignore')) extra.push('!.dockerignore');
+  const withIgnore = ignoreRules([...patterns, ...extra]) as IgnoreRules;
+  if (dockerfileInside && decide(withIgnore, context.dockerfile))
+    extra.push(`!${context.dockerfile}`);
+  return ignoreRules([...patterns, ...extra]) as IgnoreRules;
+}
+
+function check(rules: IgnoreRules | PatternFailure): asserts rules is IgnoreRules {
+  if (isPatternFailure(rules)) throw new CliError(`error checking context: ${rules.patternError}`);
+}
+
+function decide(rules: IgnoreRules, path: string): boolean {
+  const left = rules.matches(path);
+  if (typeof left !== 'boolean') throw new CliError(`error checking context: ${left.patternError}`);
+  return left;
+}
+
+/** Everything that is sent, in the order of a walk. */
+export function* collectEntries(folder: string, rules: IgnoreRules): Sys<TarEntry[]> {
+  const entries: ListedEntry[] = [];
+  const seen = new Map<string, string>();
+  const walk = function* (dir: string): Sys<void> {
+    const path = dir === '' ? folder : `${folder}/${dir}`;
+    const names = (yield* sys.readdir(path)).map((entry) => entry.name);
+    for (const name of names.sort()) {
+      const inside = dir === '' ? name : `${dir}/${name}`;
+      const stat = yield* sys.lstat(`${folder}/${inside}`);
+      const isDir = stat.type === 'dir';
+      if (decide(rules, inside)) {
+        if (isDir && rules.hasExceptions && rules.mayHaveExceptionBelow(inside))
+          yield* deeper(walk(inside));
+        continue;
+      }
+      const entry = yield* entryOf(folder, inside, stat, seen);
+      if (entry) entries.push({ entry, path: `${folder}/${inside}`, stat });
+      if (isDir) yield* deeper(walk(inside));
+    }
+  };
+  yield* onDeepStack(walk(''));
+  return yield* readEntries(entries);
+}
+
+function* entryOf(
+  folder: string,
+  name: string,
+  stat: FileStat,
+  seen: Map<string, string>,
+): Sys<TarEntry | undefined> {
+  const base = {
+    name,
+    mode: stat.mode,
+    mtimeSeconds: Math.floor(stat.mtimeUs / 1e6),
+    uid: 0,
+    gid: 0,
+    data: NO_BYTES,
+  };
+  switch (stat.type) {
+    case 'dir':
+      return { ...base, type: 'dir', name: `${name}/` };
+    case 'symlink':
+      return { ...base, type: 'symlink', linkname: yield* sys.readlink(`${folder}/${name}`) };
+    case 'fifo':
+      return { ...base, type: 'fifo' };
+    case 'file': {
+      const first = seen.get(`${stat.dev}:${stat.ino}`);
+      if (stat.nlink > 1 && first !== undefined) return { ...base, type: 'link', linkname: first };
+      if (stat.nlink > 1) seen.set(`${stat.dev}:${stat.ino}`, name);
+      return { ...base, type: 'file' };
+    }
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,51 @@
+/** `docker image import` (docker/cli: cli/command/image/import.go). */
+import { NO_BYTES } from '../../../../lib/base';
+import type { Command } from '../../command';
+import { atLeast } from '../../command';
+import { sys } from '../../../../linux/kernel';
+import { open } from '../../client';
+import { readUserBytes } from '../../files';
+import { MessageDisplay, showMessages } from '../../message-display';
+import { checkReference } from './names';
+
+export const imageImport: Command = {
+  kind: 'command',
+  name: 'import',
+  usage: '[OPTIONS] file|URL|- [REPOSITORY[:TAG]]',
+  summary: 'Import the contents from a tarball to create a filesystem image',
+  flags: [
+    {
+      name: 'change',
+      short: 'c',
+      type: 'list',
+      help: 'Apply Dockerfile instruction to the created image',
+    },
+    { name: 'message', short: 'm', type: 'string', help: 'Set commit message for imported image' },
+    { name: 'platform', type: 'string', help: 'Set platform if server is multi-platform capable' },
+  ],
+  args: atLeast(1),
+  completes: ['file'],
+  *run({ args, flags }) {
+    const [source = '', reference = ''] = args;
+    // An address is the daemon's to fetch.
+    const isUrl = /^https?:\/\//.test(source);
+    const readSource = source === '-' ? sys.readAll(0) : readUserBytes(source);
+    const archive = isUrl ? NO_BYTES : yield* readSource;
+    if (reference !== '') checkReference(reference);
+    const platform = flags.text('platform').toLowerCase();
+    const { fd } = yield* open('POST', '/images/create', {
+      query: {
+        fromSrc: isUrl ? source : '-',
+        repo: reference,
+        tag: '',
+        message: flags.text('message'),
+        platform: platform === '' ? undefined : platform,
+        changes: flags.list('change'),
+      },
+      body: archive,
+      headers: { 'content-type': 'text/plain' },
+    });
+    yield* showMessages(fd, yield* MessageDisplay.onStdout());
+    yield* sys.close(fd);
+  },
+};

@@ -1,0 +1,26 @@
+/** Image references as the client checks them before it asks the engine (docker/distribution). */
+import { fullName as fullNameOf, isReferenceError, parseReference } from '../../../../api';
+import { CliError } from '../../errors';
+import { inRelease } from '../../release';
+
+/** The sentence about a name that is none, or undefined. */
+export function referenceComplaint(name: string): string | undefined {
+  const reference = parseReference(name, { inRelease });
+  return isReferenceError(reference) ? reference.referenceError : undefined;
+}
+
+export function checkReference(name: string): void {
+  const complaint = referenceComplaint(name);
+  if (complaint !== undefined) throw new CliError(complaint);
+}
+
+export const hasTag = (name: string) => /:[^/:]*$/.test(name) || name.includes('@');
+
+/** `nginx` is `docker.io/library/nginx`; tag and digest stay. */
+export function fullName(name: string): string {
+  const reference = parseReference(name, { inRelease });
+  if (isReferenceError(reference)) return name;
+  const { tag, digest } = reference;
+  const end = `${tag === undefined ? '' : `:${tag}`}${digest === undefined ? '' : `@${digest}`}`;
+  return `${fullNameOf(reference)}${end}`;
+}

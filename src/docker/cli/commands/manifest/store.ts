@@ -1,0 +1,100 @@
+/**
+ * Manifest lists that are being put together, in the client's own folder: `~/.docker/manifests/LIST/IMAGE`
+ * (docker/cli cli/manifest/store).
+ */
+import { readJson } from '../../json';
+import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
+import type { ImageReference } from '../../../../api';
+import { encodeUtf8 } from '../../../../lib/base';
+import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { configFolder, type Environment } from '../../config-file';
+import { CliError } from '../../errors';
+
+export interface Platform {
+  architecture: string;
+  os: string;
+  'os.version'?: string;
+  'os.features'?: string[];
+  variant?: string;
+}
+
+export interface ImageManifest {
+  readonly Ref: string;
+  readonly Descriptor: {
+    readonly mediaType: string;
+    readonly digest: string;
+    readonly size: number;
+    readonly platform: Platform;
+  };
+  readonly SchemaV2Manifest: {
+    readonly config: { readonly digest: string };
+    readonly layers: readonly { readonly digest: string }[];
+  };
+}
+
+export function parseName(text: string): ImageReference {
+  const reference = parseReference(text);
+  if (isReferenceError(reference)) throw new CliError(reference.referenceError);
+  return withDefaultTag(reference);
+}
+
+/** The whole name, with tag and digest. */
+export function nameOf(reference: ImageReference): string {
+  const { tag, digest } = reference;
+  const tagged = tag === undefined ? '' : `:${tag}`;
+  return `${fullName(reference)}${tagged}${digest === undefined ? '' : `@${digest}`}`;
+}
+
+const missing = (name: string) => new CliError(`No such manifest: ${name}`);
+const fileOf = (name: string) => name.replaceAll(':', '-').replaceAll('/', '_');
+
+export class ManifestStore {
+  constructor(private readonly env: Environment) {}
+
+  private path(list: string): string {
+    return `${configFolder(this.env)}/manifests/${fileOf(list)}`;
+  }
+
+  *find(list: string, image: string): Sys<ImageManifest | undefined> {
+    const text = yield* sys.attempt(sys.readText(`${this.path(list)}/${fileOf(image)}`));
+    if (text instanceof SysError) return undefined;
+    return readJson<ImageManifest>(text);
+  }
+
+  *get(list: string, image: string): Sys<ImageManifest> {
+    const found = yield* this.find(list, image);
+    if (!found) throw missing(image);
+    return found;
+  }
+
+  *findList(list: string): Sys<ImageManifest[] | undefined> {
+    const folder = this.path(list);
+    const manifests: ImageManifest[] = [];
+    yield* sys.attempt(function* () {
+      const entries = yield* sys.readdir(folder);
+      for (const name of entries.map((entry) => entry.name).sort())
+        manifests.push(readJson<ImageManifest>(yield* sys.readText(`${folder}/${name}`)));
+    });
+    return manifests.length > 0 ? manifests : undefined;
+  }
+
+  *getList(list: string): Sys<ImageManifest[]> {
+    const found = yield* this.findList(list);
+    if (!found) throw missing(list);
+    return found;
+  }
+
+  *save(list: string, image: string, manifest: ImageManifest): Sys<void> {
+    const folder = configFolder(this.env);
+    for (const path of [folder, `${folder}/manifests`, this.path(list)])
+      yield* sys.attempt(sys.mkdir(path, 0o755), 'EEXIST');
+    const text = encodeUtf8(JSON.stringify(manifest));
+    yield* sys.writeFile(`${this.path(list)}/${fileOf(image)}`, text, 0o644);
+  }
+
+  *remove(list: string): Sys<void> {
+    const path = this.path(list);
+    for (const { name } of yield* sys.readdir(path)) yield* sys.unlink(`${path}/${name}`);
+    yield* sys.rmdir(path);
+  }
+}

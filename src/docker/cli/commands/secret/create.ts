@@ -1,0 +1,44 @@
+/** `docker secret create`. */
+import { SECRET_NEEDS_FILE } from '../../../../api/versions';
+import { inRelease } from '../../release';
+import { toBase64 } from '../../../../lib/base';
+import type { Command } from '../../command';
+import { between } from '../../command';
+import { post } from '../../client';
+import { CliError } from '../../errors';
+import { line } from '../../invocation';
+import { readContent } from '../payloads';
+
+export const secretCreate: Command = {
+  kind: 'command',
+  name: 'create',
+  usage: '[OPTIONS] SECRET [file|-]',
+  summary: 'Create a secret from a file or STDIN as content',
+  flags: [
+    { name: 'driver', short: 'd', type: 'string', help: 'Secret driver' },
+    { name: 'label', short: 'l', type: 'list', check: 'label', help: 'Secret labels' },
+    { name: 'template-driver', type: 'string', help: 'Template driver' },
+  ],
+  args: between(1, 2),
+  completes: ['none', 'file'],
+  *run({ flags, args, name }) {
+    const file = args[1];
+    const driver = flags.text('driver');
+    if (driver !== '' && file !== undefined)
+      throw new CliError('When using secret driver secret data must be empty');
+    const complaint = inRelease(SECRET_NEEDS_FILE);
+    if (driver === '' && file === undefined && complaint !== '') throw new CliError(complaint);
+    const data = file === undefined ? undefined : yield* readContent('secret', file);
+    const template = flags.text('template-driver');
+    const answer = yield* post<{ ID: string }>('/secrets/create', {
+      body: {
+        Name: name,
+        Labels: flags.map('label'),
+        ...(data && data.length > 0 ? { Data: toBase64(data) } : {}),
+        ...(driver === '' ? {} : { Driver: { Name: driver } }),
+        ...(template === '' ? {} : { Templating: { Name: template } }),
+      },
+    });
+    yield* line(answer.ID);
+  },
+};

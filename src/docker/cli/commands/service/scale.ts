@@ -1,0 +1,73 @@
+/** `docker service scale`. */
+import { NO_SCALE, SCALE_SPECIFIER } from '../../../../api/versions';
+import { inRelease } from '../../release';
+import { parseUnsigned } from '../../../../lib/go-compat';
+import type { Sys } from '../../../../linux/kernel';
+import type { Command } from '../../command';
+import { atLeast } from '../../command';
+import { CliError, failAll, messageOf } from '../../errors';
+import { line } from '../../invocation';
+import { called } from '../../usage';
+import { waitOnService } from './progress';
+import { inspectService, sendSpec } from './update';
+
+export const serviceScale: Command = {
+  kind: 'command',
+  name: 'scale',
+  usage: 'SERVICE=REPLICAS [SERVICE=REPLICAS...]',
+  summary: 'Scale one or multiple replicated services',
+  flags: [
+    {
+      name: 'detach',
+      short: 'd',
+      type: 'bool',
+      help: 'Exit immediately instead of waiting for the service to converge',
+    },
+  ],
+  args: atLeast(1),
+  completes: ['service'],
+  *run({ flags, args, path, command }) {
+    for (const arg of args) {
+      if (!inRelease(SCALE_SPECIFIER).test(arg))
+        throw new CliError(inRelease(NO_SCALE)(called(path, command), arg));
+    }
+    const failures: string[] = [];
+    const scaled: (readonly [string, string])[] = [];
+    for (const arg of args) {
+      const name = arg.slice(0, arg.indexOf('='));
+      const value = arg.slice(arg.indexOf('=') + 1);
+      const replicas = parseUnsigned(value, 10);
+      if (typeof replicas !== 'number') {
+        failures.push(`${name}: invalid replicas value ${value}: ${replicas.message}`);
+        continue;
+      }
+      try {
+        scaled.push([name, yield* scale(name, replicas)]);
+      } catch (error) {
+        failures.push(`${name}: ${messageOf(error)}`);
+      }
+    }
+    if (!flags.bool('detach')) {
+      for (const [name, id] of scaled) {
+        try {
+          yield* waitOnService(id, false, name);
+        } catch (error) {
+          failures.push(`${name}: ${messageOf(error)}`);
+        }
+      }
+    }
+    failAll(failures);
+  },
+};
+
+/** Answers the id to wait for. */
+function* scale(name: string, replicas: number): Sys<string> {
+  const service = yield* inspectService(name);
+  const { Mode } = service.Spec;
+  if (Mode.Replicated) Mode.Replicated.Replicas = replicas;
+  else if (Mode.ReplicatedJob) Mode.ReplicatedJob.TotalCompletions = replicas;
+  else throw new CliError('scale can only be used with replicated or replicated-job mode');
+  yield* sendSpec(service, service.Spec, {});
+  yield* line(`${name} scaled to ${replicas}`);
+  return service.ID;
+}

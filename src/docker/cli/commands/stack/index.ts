@@ -1,0 +1,48 @@
+/** `docker stack`. */
+import { HAS_ORCHESTRATORS } from '../../../../api/versions';
+import { inRelease } from '../../release';
+import type { Command, Group } from '../../command';
+import { CliError } from '../../errors';
+import { stackConfig } from './config';
+import { checkOrchestrator, stackDeploy } from './deploy';
+import { stackLs } from './ls';
+import { stackPs } from './ps';
+import { stackRm } from './rm';
+import { stackServicesCommand } from './services';
+
+/** What a client that knows Kubernetes looks at before any command of stacks. */
+function withOrchestrator(command: Command): Command {
+  return {
+    ...command,
+    *run(call) {
+      if (inRelease(HAS_ORCHESTRATORS)) {
+        // The last one that was typed counts.
+        const given =
+          [call.flags, ...call.groups].find((flags) => flags.changed('orchestrator')) ?? call.flags;
+        checkOrchestrator(given.text('orchestrator'));
+        if (call.groups.some((flags) => flags.changed('kubeconfig')))
+          throw new CliError(
+            '"--kubeconfig" is only supported on a Docker cli with kubernetes features enabled',
+          );
+      }
+      return yield* command.run(call);
+    },
+  };
+}
+
+export const stackGroup: Group = {
+  kind: 'group',
+  name: 'stack',
+  summary: 'Manage Docker stacks',
+  flags: [
+    { name: 'kubeconfig', type: 'string', help: 'Kubernetes config file', hidden: true },
+    {
+      name: 'orchestrator',
+      type: 'string',
+      help: 'Orchestrator to use (swarm|kubernetes|all)',
+    },
+  ],
+  commands: [stackConfig, stackDeploy, stackLs, stackPs, stackRm, stackServicesCommand].map(
+    withOrchestrator,
+  ),
+};

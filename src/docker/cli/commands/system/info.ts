@@ -1,0 +1,144 @@
+/** `docker info`. */
+import { inRelease } from '../../release';
+import {
+  API,
+  BUILDS,
+  CLIENT_INFO_START,
+  CLIENT_PLUGINS,
+  INFO_TYPE,
+} from '../../../../api/versions';
+import { templateOf } from '../../format/list-format';
+import {
+  type GoObject,
+  NIL_LIST,
+  NO_FIELD,
+  Template,
+  TemplateError,
+} from '../../../../lib/go-compat';
+import type { Command } from '../../command';
+import { noArgs } from '../../command';
+import { fetchJson } from '../../client';
+import { CliError } from '../../errors';
+import { err, out } from '../../invocation';
+import { LooseStruct } from '../../typed';
+import { swarmObject } from '../../swarm-shapes';
+import { serverInfoText, type Info } from './info-text';
+
+/** Lists that may be nil, or left out of the answer. */
+const LISTS = ['Warnings', 'DefaultAddressPools'];
+type ClientInfo = ReturnType<typeof clientInfo>;
+
+/** Since it has plugins of its own, the client tells of its build, too. */
+function clientInfo(isDebug: boolean, context: string) {
+  const Plugins = inRelease(CLIENT_PLUGINS);
+  const { platform, client, clientCommit, clientBuilt, go } = inRelease(BUILDS);
+  const about = {
+    Platform: { Name: platform },
+    Version: client,
+    DefaultAPIVersion: inRelease(API).version,
+    GitCommit: clientCommit,
+    GoVersion: go,
+    Os: 'linux',
+    Arch: 'amd64',
+    BuildTime: clientBuilt,
+  };
+  const own = Plugins.length > 0 ? about : {};
+  return { Debug: isDebug, ...own, Context: context, Plugins, Warnings: null };
+}
+
+/** What templates see: the engine's fields, those of the client, and the swarm as its Go type. */
+class InfoObject implements GoObject {
+  readonly isGoObject = true;
+  readonly goType = inRelease(INFO_TYPE);
+  private readonly loose: LooseStruct;
+  constructor(
+    private readonly info: Info,
+    private readonly client: ClientInfo,
+  ) {
+    this.loose = new LooseStruct(this.goType, info as unknown as Record<string, unknown>);
+  }
+  get(name: string): unknown {
+    if (name === 'Swarm') return swarmObject('Info', this.info.Swarm ?? {});
+    if (name === 'ID') return this.info.ID;
+    if (name === 'ClientInfo') return new LooseStruct('system.clientInfo', this.client);
+    if (name === 'ServerErrors') return [];
+    if (LISTS.includes(name)) return this.info[name as keyof Info] ?? NIL_LIST;
+    const found = this.loose.get(name);
+    return found === NO_FIELD && name in this.client
+      ? this.client[name as keyof ClientInfo]
+      : found;
+  }
+  toJson(): unknown {
+    // Fields of structs keep their order.
+    return { ...(this.loose.toJson() as object), ClientInfo: this.client };
+  }
+  values(): readonly unknown[] {
+    return this.loose.values();
+  }
+}
+
+export const systemInfo: Command = {
+  kind: 'command',
+  name: 'info',
+  usage: '[OPTIONS]',
+  summary: 'Display system-wide information',
+  flags: [
+    {
+      name: 'format',
+      short: 'f',
+      type: 'string',
+      help: 'Format the output using the given Go template',
+    },
+  ],
+  args: noArgs,
+  *run({ flags, client: { context, flags: globals } }) {
+    const debug = globals.bool('debug');
+    const format = flags.text('format');
+    let info: Info | undefined;
+    let failure = '';
+    try {
+      info = yield* fetchJson<Info>('GET', '/info');
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+      failure = error.message;
+      if (format !== '') throw error;
+    }
+    if (format !== '') {
+      let text: string;
+      try {
+        text = new Template(templateOf(format)).run(
+          new InfoObject(info!, clientInfo(debug, context)),
+        );
+      } catch (error) {
+        if (!(error instanceof TemplateError)) throw error;
+        const parsing = !error.message.includes('executing');
+        if (!parsing) {
+          yield* out('\n');
+          throw new CliError(error.message);
+        }
+        throw new CliError(`template parsing error: ${error.message}`, 64);
+      }
+      yield* out(`${text}\n`);
+      return;
+    }
+    const about = inRelease(CLIENT_INFO_START)(inRelease(BUILDS).client);
+    const { platform } = inRelease(BUILDS);
+    const head = `Client:${platform === '' ? '' : ` ${platform}`}\n${about}`;
+    yield* out(`${head} Context:    ${context}\n Debug Mode: ${debug}\n${pluginsText()}`);
+    yield* out('\nServer:\n');
+    if (!info) {
+      yield* out(`ERROR: ${failure}\n`);
+      throw new CliError('errors pretty printing info');
+    }
+    yield* out(serverInfoText(info));
+    for (const warning of info.Warnings ?? []) yield* err(`${warning}\n`);
+  },
+};
+
+function pluginsText(): string {
+  const lines = inRelease(CLIENT_PLUGINS).map(
+    ({ Name, ShortDescription, Vendor, Version, Path }) =>
+      `  ${Name}: ${ShortDescription} (${Vendor})\n    Version:  ${Version}\n    Path:     ${Path}\n`,
+  );
+  return lines.length === 0 ? '' : ` Plugins:\n${lines.join('')}`;
+}

@@ -1,0 +1,34 @@
+/** `docker volume inspect`. */
+import type { Sys } from '../../../../linux/kernel';
+import type { Command } from '../../command';
+import { atLeast } from '../../command';
+import { get } from '../../client';
+import { inspectAll, type Inspected } from '../../inspect';
+import { engineObject } from '../../engine-shapes';
+
+export function* findVolume(name: string): Sys<Inspected> {
+  const raw = yield* get<Record<string, unknown>>(`/volumes/${name}`, {
+    missing: ['volume', name],
+  });
+  return { raw, typed: engineObject('Volume', raw), keepsRaw: false };
+}
+
+export const volumeInspect: Command = {
+  kind: 'command',
+  name: 'inspect',
+  usage: '[OPTIONS] VOLUME [VOLUME...]',
+  summary: 'Display detailed information on one or more volumes',
+  flags: [
+    {
+      name: 'format',
+      short: 'f',
+      type: 'string',
+      help: 'Format the output using the given Go template',
+    },
+  ],
+  args: atLeast(1),
+  completes: ['volume'],
+  *run({ flags, args }) {
+    yield* inspectAll(args, flags.text('format'), findVolume);
+  },
+};

@@ -1,0 +1,80 @@
+/** `docker volume ls`. */
+import type { Command } from '../../command';
+import { noArgs } from '../../command';
+import { encodeFilters, get } from '../../client';
+import { printRows, type Columns } from '../../format/formatter';
+import { listFormat, type ListFormats } from '../../format/list-format';
+import { naturalCompare } from '../../format/text';
+import { humanSize } from '../../../../lib/go-compat';
+import { labelText } from '../network/format';
+
+export interface VolumeRow {
+  readonly Name: string;
+  readonly Driver: string;
+  readonly Mountpoint: string;
+  readonly Scope: string;
+  readonly Labels: Readonly<Record<string, string>> | null;
+  readonly UsageData?: { readonly Size: number; readonly RefCount: number } | null;
+}
+
+export const volumeColumns: Columns<VolumeRow> = {
+  type: '*formatter.volumeContext',
+  newer: ['Group', 'Availability', 'Status'],
+  columns: {
+    Name: ['VOLUME NAME', (volume) => volume.Name],
+    Driver: ['DRIVER', (volume) => volume.Driver],
+    Scope: ['SCOPE', (volume) => volume.Scope],
+    Mountpoint: ['MOUNTPOINT', (volume) => volume.Mountpoint],
+    Labels: ['LABELS', (volume) => labelText(volume.Labels)],
+    Label: [undefined, (volume) => (key: string) => volume.Labels?.[key] ?? ''],
+    Links: ['LINKS', ({ UsageData }) => (UsageData ? String(UsageData.RefCount) : 'N/A')],
+    // Only volumes of a whole cluster have these.
+    Group: ['GROUP', () => 'N/A'],
+    Availability: ['AVAILABILITY', () => 'N/A'],
+    Status: ['STATUS', () => 'N/A'],
+    Size: ['SIZE', ({ UsageData }) => (UsageData ? humanSize(UsageData.Size) : 'N/A')],
+  },
+};
+
+export const VOLUME_FORMATS: ListFormats = {
+  table: 'table {{.Driver}}\t{{.Name}}',
+  quiet: '{{.Name}}',
+  raw: 'name: {{.Name}}\ndriver: {{.Driver}}\n',
+  rawQuiet: 'name: {{.Name}}',
+  setting: 'volumesFormat',
+};
+
+const CLUSTER_TABLE = 'table {{.Name}}\t{{.Group}}\t{{.Driver}}\t{{.Availability}}\t{{.Status}}';
+
+export const volumeLs: Command = {
+  kind: 'command',
+  name: 'ls',
+  usage: '[OPTIONS]',
+  summary: 'List volumes',
+  aliases: ['list'],
+  flags: [
+    {
+      name: 'filter',
+      short: 'f',
+      type: 'filter',
+      help: "Provide filter values (e.g. 'dangling=true')",
+    },
+    { name: 'format', type: 'string', help: 'Pretty-print volumes using a Go template' },
+    { name: 'quiet', short: 'q', type: 'bool', help: 'Only display volume names' },
+  ],
+  args: noArgs,
+  *run(c) {
+    const { flags } = c;
+    const answer = yield* get<{ Volumes: VolumeRow[] | null }>('/volumes', {
+      query: { filters: encodeFilters(flags.list<[string, string]>('filter')) },
+    });
+    // No volume here is one of a whole cluster.
+    const all = flags.bool('cluster') ? [] : (answer.Volumes ?? []);
+    const rows = all.toSorted((a, b) => naturalCompare(a.Name, b.Name));
+    const format =
+      flags.bool('cluster') && !flags.bool('quiet')
+        ? CLUSTER_TABLE
+        : yield* listFormat(c, VOLUME_FORMATS);
+    yield* printRows(volumeColumns, rows, format);
+  },
+};

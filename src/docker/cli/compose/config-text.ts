@@ -1,0 +1,212 @@
+/** What `docker compose config` prints (docker/compose: cmd/compose/config.go). */
+import {
+  marshalJson,
+  marshalYaml,
+  sortedAsYaml,
+  sortedByBytes,
+  tabulate,
+  compareText,
+  goQuote,
+  type GoOutput,
+} from '../../../lib/go-compat';
+import type { Sys } from '../../../linux/kernel';
+import { CliError } from '../errors';
+import { loadModel, loadProject, sortedServices, type LoadSteps } from './load-project';
+import { variablesOf, type NamedVariable } from './model/template';
+import { isDict, type Tree, type TreeDict } from './model/tree';
+import type { Project, ProjectOptions, ServiceConfig } from './project';
+import { anyOutput } from './typed/collections';
+import { checkContainerNames } from './typed/consistency';
+import { withPlatforms } from './typed/platforms';
+import { projectJson, projectYaml, serviceHash } from './typed/project-codec';
+
+/** What is printed instead of the project, the first that is asked for. */
+export const CONFIG_LISTS = [
+  'services',
+  'volumes',
+  'networks',
+  'models',
+  'hash',
+  'profiles',
+  'images',
+  'variables',
+  'environment',
+] as const;
+export type ConfigList = (typeof CONFIG_LISTS)[number];
+
+export interface ConfigWish {
+  readonly list?: ConfigList | undefined;
+  /** Services of `--hash`; "*" are all. */
+  readonly hash?: string;
+  /** '' if not given. */
+  readonly format: string;
+  readonly steps: LoadSteps;
+  readonly locksDigests?: boolean;
+  /** Between project and service in the name of an image that is built; `_` as in version 1, or `-`. */
+  readonly separator?: string;
+  /** `--resolve-image-digests`: an image's name with its digest. */
+  readonly pin?: ((image: string) => Sys<string>) | undefined;
+}
+
+const lines = (words: readonly string[]) => words.map((word) => `${word}\n`).join('');
+
+export function* configText(options: ProjectOptions, wish: ConfigWish): Sys<string> {
+  const { list, steps, format } = wish;
+  if (list === 'variables') return yield* variablesText(options, wish);
+  if (list !== undefined) {
+    const chosen = ['services', 'volumes', 'networks', 'models', 'hash'].includes(list)
+      ? { ...options, services: [] }
+      : options;
+    if (list === 'services' && steps.interpolates === false) {
+      const { services } = yield* loadModel(chosen, steps);
+      return lines(isDict(services) ? Object.keys(services).toSorted(compareText) : []);
+    }
+    const readsEnvFiles = list === 'environment' ? 'of all' : 'never';
+    const project = yield* loadProject(chosen, { ...steps, readsEnvFiles });
+    return listText(list, project, wish);
+  }
+  if (steps.interpolates === false) return yield* modelText(options, wish);
+  let project = yield* loadProject(options, { ...steps, readsEnvFiles: 'of all' });
+  if (wish.pin) project = yield* pinned(project, wish.pin);
+  if (steps.checks ?? true) checkContainerNames(project);
+  if (wish.locksDigests) project = imagesOnly(project);
+  const text = formatted(format, {
+    yaml: () => projectYaml(project),
+    json: () => projectJson(project),
+  });
+  // What is printed can be read again, so a dollar must not begin a variable.
+  return text.replaceAll('$', '$$$$');
+}
+
+function formatted(
+  format: string,
+  writers: Readonly<Record<'yaml' | 'json', () => string>>,
+): string {
+  if (format === '' || format === 'yaml') return writers.yaml();
+  if (format === 'json') return writers.json();
+  throw new CliError(`unsupported format ${goQuote(format)}`);
+}
+
+function* pinned(project: Project, pin: (image: string) => Sys<string>): Sys<Project> {
+  const services: Record<string, ServiceConfig> = {};
+  for (const [name, service] of Object.entries(project.services))
+    services[name] = service.image ? { ...service, image: yield* pin(service.image) } : service;
+  return { ...project, services };
+}
+
+function imagesOnly(project: Project): Project {
+  const services = Object.fromEntries(
+    Object.entries(project.services).map(([name, { image }]) => [
+      name,
+      { name, ...(image === undefined ? {} : { image }) },
+    ]),
+  );
+  const none = { networks: {}, volumes: {}, secrets: {}, configs: {}, models: {} };
+  const { extensions: _extensions, ...rest } = project;
+  return { ...rest, ...none, name: '', services };
+}
+
+/** The tree as it is, since variables may stand anywhere in it. */
+function* modelText(options: ProjectOptions, wish: ConfigWish): Sys<string> {
+  const tree = yield* loadModel(options, wish.steps);
+  const services = isDict(tree['services']) ? Object.values(tree['services']).filter(isDict) : [];
+  if (wish.pin)
+    for (const service of services)
+      if (typeof service['image'] === 'string')
+        service['image'] = yield* wish.pin(service['image']);
+  if (wish.locksDigests) {
+    keepOnly(tree, 'services');
+    for (const service of services) keepOnly(service, 'image');
+  }
+  return formatted(wish.format, {
+    yaml: () => marshalYaml(anyOutput(tree, sortedAsYaml)),
+    json: () => marshalJson(anyOutput(tree, sortedByBytes), '  '),
+  });
+}
+
+function keepOnly(dict: TreeDict, kept: string): void {
+  for (const key of Object.keys(dict)) if (key !== kept) delete dict[key];
+}
+
+function listText(
+  list: Exclude<ConfigList, 'variables'>,
+  project: Project,
+  { hash = '', separator = '-' }: ConfigWish,
+): string {
+  const services = sortedServices(project);
+  const names = (section: Readonly<Record<string, unknown>>) =>
+    Object.keys(section).toSorted(compareText);
+  switch (list) {
+    case 'services':
+      return lines(services.map(({ name }) => name));
+    case 'volumes':
+    case 'networks':
+      return lines(names(project[list]));
+    case 'models':
+      return lines(Object.values(project.models).flatMap(({ model }) => model || []));
+    case 'profiles': {
+      const all = Object.values({ ...project.services, ...project.disabledServices });
+      return lines(
+        [...new Set(all.flatMap(({ profiles = [] }) => profiles))].toSorted(compareText),
+      );
+    }
+    case 'images':
+      return lines(
+        services.map((service) => service.image || project.name + separator + service.name),
+      );
+    case 'environment':
+      return lines(
+        Object.entries(project.environment)
+          .map(([name, value]) => `${name}=${value}`)
+          .toSorted(compareText),
+      );
+    case 'hash':
+      return hashes(project, hash);
+  }
+}
+
+function hashes(declared: Project, wanted: string): string {
+  const project = withPlatforms(declared, true);
+  const names = wanted === '*' ? Object.keys(project.services) : wanted.split(',');
+  return lines(
+    names.toSorted(compareText).map((name) => {
+      if (Object.hasOwn(project.services, name))
+        return `${name} ${serviceHash(project.services[name]!)}`;
+      const why = name in project.disabledServices ? 'disabled' : 'not found';
+      throw new CliError(`no such service: ${name}: ${why}`);
+    }),
+  );
+}
+
+function* variablesText(options: ProjectOptions, { steps, format }: ConfigWish): Sys<string> {
+  const found = new Map<string, NamedVariable>();
+  const walk = (value: Tree): void => {
+    if (typeof value === 'string')
+      for (const variable of variablesOf(value)) found.set(variable.name, variable);
+    else if (Array.isArray(value)) for (const item of value) walk(item);
+    else if (isDict(value)) for (const item of Object.values(value)) walk(item);
+  };
+  walk(yield* loadModel(options, { ...steps, interpolates: false }));
+  const variables = [...found.values()].toSorted((a, b) => compareText(a.name, b.name));
+  const structs = (names: readonly [string, string, string, string]) =>
+    variables.map((each): [string, GoOutput] => {
+      const values = [each.name, each.defaultValue, each.presenceValue, each.isRequired];
+      return [each.name, new Map(names.map((name, at) => [name, values[at]!]))];
+    });
+  if (format === 'yaml')
+    return marshalYaml(
+      sortedAsYaml(structs(['name', 'defaultvalue', 'presencevalue', 'required'])),
+      4,
+    );
+  if (format.toLowerCase() === 'json') {
+    const fields = structs(['Name', 'DefaultValue', 'PresenceValue', 'Required']);
+    return `${marshalJson(new Map(fields), '    ')}\n\n`;
+  }
+  if (!['', 'table', 'pretty'].includes(format.toLowerCase()))
+    throw new CliError(`format value ${goQuote(format)} could not be parsed: parsing failed`);
+  const rows = variables.map(({ name, defaultValue, presenceValue, isRequired }) =>
+    [name, String(isRequired), defaultValue, presenceValue].join('\t'),
+  );
+  const table = ['NAME\tREQUIRED\tDEFAULT VALUE\tALTERNATE VALUE', ...rows];
+  return tabulate(lines(table), 20);
+}

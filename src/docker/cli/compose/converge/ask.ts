@@ -1,0 +1,16 @@
+/** A question with yes or no (docker/compose: cmd/prompt). */
+import { sys, type Sys } from '../../../../linux/kernel';
+import { out, readLine } from '../../invocation';
+import { isTrue } from './is-true';
+
+/** "No" where nothing is answered. */
+export function* ask(question: string): Sys<boolean> {
+  if (!(yield* sys.isatty(0))) {
+    yield* out(question);
+    const [word] = (yield* readLine(0)).trim().split(/\s/);
+    return isTrue(word);
+  }
+  // AlecAivazis/survey's `Confirm`.
+  yield* out(`? ${question} (y/N) `);
+  return /^y(es)?$/i.test((yield* readLine(0)).trim());
+}

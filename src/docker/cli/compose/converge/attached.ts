@@ -1,0 +1,292 @@
+/**
+ * `up` in the foreground: the services' logs, ^C that stops them, a second one that kills them, and the end of all when
+ * one ends (docker/compose: pkg/compose/up.go).
+ */
+import { SysError, sys, type PollEntry, type Sys, type Termios } from '../../../../linux/kernel';
+import type { Project } from '..';
+import { post } from '../../client';
+import { CliError } from '../../errors';
+import { err, out } from '../../invocation';
+import { PlainWriter, type Writer } from '../../progress';
+import { join, type Thread, type Threads } from '../../threads';
+import { byName, projectContainers, shortName } from './containers';
+import { Follower, type Happening } from './follower';
+import { LogPrinter } from './log-printer';
+import { Menu } from './menu';
+import { interrupted, type Session } from './session';
+import { startServices } from './start';
+import { stopServices } from './stop';
+import { Watcher } from './watch';
+import { doBatch } from './watch-actions';
+
+export interface AttachOptions {
+  /** Whose logs are shown. */
+  readonly attachTo: readonly string[];
+  /** Those that were named. */
+  readonly services: readonly string[];
+  readonly exitCodeFrom: string;
+  /** What the end of one container means for the others. */
+  readonly cascade: 'ignore' | 'stop' | 'fail';
+  readonly hasColors: boolean;
+  readonly hasPrefix: boolean;
+  readonly hasTimes: boolean;
+  readonly hasMenu: boolean;
+  readonly watch: boolean;
+}
+
+const CTRL_C = 3;
+
+/** All that changes while it runs; plain data. */
+interface Board {
+  readonly follower: Follower;
+  readonly menu: Menu | undefined;
+  readonly watcher: Watcher | undefined;
+  exitCode: number;
+  /** The exit code is settled. */
+  hasCode: boolean;
+  /** Why all is to be stopped. */
+  stop: 'no' | 'asked' | 'cascade';
+  /** A real signal came, not a key. */
+  isKilled: boolean;
+}
+
+export function* runAttached(
+  session: Session,
+  project: Project,
+  options: AttachOptions,
+): Sys<number> {
+  const menu = options.hasMenu ? new Menu() : undefined;
+  const printer = new LogPrinter(options.hasColors, options.hasPrefix, options.hasTimes, menu);
+  const { name } = project;
+  const watched = options.services.length > 0 ? options.services : options.attachTo;
+  const follower = new Follower(printer, name, watched, session.separator, { follow: 1 });
+  const watcher = Watcher.of(project);
+  if (options.watch && !watcher)
+    throw new CliError(
+      'none of the selected services is configured for watch, see https://docs.docker.com/compose/how-tos/file-watch/',
+    );
+  if (options.watch && watcher) yield* watcher.start(project, printer);
+  if (menu && watcher) menu.isWatching = options.watch;
+  let board: Board = {
+    ...{ follower, menu, watcher, exitCode: 0, hasCode: false },
+    ...{ stop: 'no', isKilled: false },
+  };
+  const terminal = menu ? yield* takeKeys() : undefined;
+  try {
+    yield* begin(session, project, options, board);
+    for (const signal of ['INT', 'TERM'] as const) yield* sys.sigaction(signal, 'catch');
+    while (board.stop === 'no' && !board.follower.isDone) {
+      board = yield* sys.turn('compose-up', board);
+      const ready = yield* sys.attempt(sys.poll(entriesOf(board), board.watcher?.waitUs), 'EINTR');
+      if (ready instanceof SysError) {
+        yield* sys.sigpending();
+        Object.assign(board, { stop: 'asked', isKilled: true });
+        continue;
+      }
+      yield* heed(session, project, options, board, ready);
+      const { watcher: files } = board;
+      const changes = files?.isOn ? yield* files.look() : [];
+      if (changes.length > 0) {
+        const { printer: log } = board.follower;
+        const work = () => doBatch(session, project, log, changes, files!.prune);
+        yield* session.concurrently((threads) =>
+          beside(threads, new Pump(session, project, options, board), work),
+        );
+      }
+    }
+  } finally {
+    if (terminal) yield* sys.tcsetattr(0, terminal);
+  }
+  if (board.stop !== 'no') yield* tearDown(session, project, options, board);
+  return board.isKilled ? yield* interrupted() : board.exitCode;
+}
+
+/** Keys come one by one, and ^C is one of them. */
+function* takeKeys(): Sys<Termios> {
+  const before = yield* sys.tcgetattr(0);
+  const raw = { icanon: false, echo: false, isig: false, icrnl: false };
+  yield* sys.tcsetattr(0, { ...before, ...raw });
+  return before;
+}
+
+function entriesOf({ follower, menu }: Board): PollEntry[] {
+  return [...follower.entries(), ...(menu ? [{ fd: 0, read: true }] : [])];
+}
+
+/** Attaches to the containers and starts them; their logs are shown meanwhile. */
+function* begin(
+  session: Session,
+  project: Project,
+  options: AttachOptions,
+  board: Board,
+): Sys<void> {
+  yield* session.concurrently(function* (threads) {
+    const { attachTo: services } = options;
+    const found = yield* projectContainers(project.name, { all: true, services });
+    const containers = found.toSorted(byName);
+    const names = containers.map((container) => shortName(container, session.separator));
+    if (names.length > 0) yield* out(`Attaching to ${names.join(', ')}\n`);
+    for (const container of containers) yield* board.follower.attach(container);
+    yield* board.follower.watch();
+    const pump = new Pump(session, project, options, board);
+    const pumping = threads.go(pump.run());
+    const { printer } = board.follower;
+    const log = (source: string, line: string) => printer.log(source, line);
+    const starting = threads.go(startServices(session, project, { log }));
+    threads.onSignal = () => {
+      Object.assign(board, { stop: 'asked', isKilled: true });
+      starting.cancel();
+    };
+    pump.onStop = () => starting.cancel();
+    try {
+      yield* join(starting);
+    } catch (error) {
+      if (board.stop === 'no') throw error;
+    }
+    yield* pump.end(pumping);
+  });
+}
+
+/** Shows logs in a thread, beside other work. */
+class Pump {
+  private isIdle = false;
+  private isEnding = false;
+  onStop: (() => void) | undefined;
+
+  constructor(
+    private readonly session: Session,
+    private readonly project: Project,
+    private readonly options: AttachOptions,
+    private readonly board: Board,
+  ) {}
+
+  *run(): Sys<void> {
+    const { board } = this;
+    while (!this.isEnding && !board.follower.isOver) {
+      this.isIdle = true;
+      const ready = yield* sys.poll(entriesOf(board));
+      this.isIdle = false;
+      const before = board.stop;
+      yield* heed(this.session, this.project, this.options, board, ready);
+      if (before === 'no' && board.stop !== 'no') this.onStop?.();
+    }
+  }
+
+  /** Lets it finish what it does. */
+  *end(thread: Thread<void>): Sys<void> {
+    this.isEnding = true;
+    if (this.isIdle) thread.cancel(new CliError(''));
+    try {
+      yield* join(thread);
+    } catch (error) {
+      if (!(error instanceof CliError && error.message === '')) throw error;
+    }
+  }
+}
+
+/** Does work while logs are shown. */
+function* beside(threads: Threads, pump: Pump, work: () => Sys<void>): Sys<void> {
+  const pumping = threads.go(pump.run());
+  yield* work();
+  yield* pump.end(pumping);
+}
+
+function* heed(
+  session: Session,
+  project: Project,
+  options: AttachOptions,
+  board: Board,
+  ready: readonly PollEntry[],
+): Sys<void> {
+  for (const happening of yield* board.follower.take(ready))
+    yield* settle(session, options, board, happening);
+  if (board.menu && ready.some(({ fd }) => fd === 0)) yield* takeKey(project, board);
+}
+
+function* settle(
+  session: Session,
+  { cascade, exitCodeFrom }: AttachOptions,
+  board: Board,
+  { kind, service, exitCode }: Happening,
+): Sys<void> {
+  if (kind !== 'exited') return;
+  const isEnd = cascade === 'stop' || (cascade === 'fail' && exitCode !== 0);
+  if (isEnd && board.stop === 'no') {
+    board.stop = 'cascade';
+    if (!board.hasCode) board.exitCode = exitCode;
+    yield* err(`${session.progress.colors.error('Aborting on container exit...')}\n`);
+  }
+  if (service !== exitCodeFrom || board.hasCode) return;
+  board.exitCode = exitCode;
+  board.hasCode = true;
+}
+
+function* takeKey(project: Project, board: Board): Sys<void> {
+  const menu = board.menu!;
+  for (const key of yield* sys.read(0)) {
+    if (key === CTRL_C) {
+      yield* menu.end();
+      board.stop = 'asked';
+    } else if (key === 13 || key === 10) {
+      yield* out('\n');
+      yield* menu.draw();
+    } else if (String.fromCharCode(key) === 'w') {
+      if (!board.watcher) yield* menu.refuseWatch();
+      else {
+        yield* board.watcher.toggle(project, board.follower.printer);
+        menu.isWatching = board.watcher.isOn;
+      }
+    }
+  }
+}
+
+/** Stops the services; their last words are shown. */
+function* tearDown(
+  session: Session,
+  project: Project,
+  options: AttachOptions,
+  board: Board,
+): Sys<void> {
+  const isAsked = board.stop === 'asked';
+  if (isAsked) yield* out('Gracefully Stopping... press Ctrl+C again to force\n');
+  const { printer } = board.follower;
+  const { services } = options;
+  const writer = yield* writerBeside(session, printer);
+  yield* session.concurrently(function* (threads) {
+    const pump = new Pump(session, project, options, { ...board, menu: undefined });
+    // Who was told by a signal has no ears for the services any more.
+    const pumping = board.isKilled ? undefined : threads.go(pump.run());
+    let isForced = false;
+    threads.onSignal = () => {
+      board.isKilled = true;
+      if (isForced) return;
+      isForced = true;
+      threads.go(killAll(project.name, services));
+    };
+    const log = (source: string, line: string) => printer.log(source, line);
+    yield* session.shownBy(writer, stopServices(session, project, { services, log }));
+    if (!pumping) return;
+    while (!pumping.outcome && !board.follower.isDone) yield* sys.sleep(10_000);
+    yield* pump.end(pumping);
+  });
+}
+
+function* killAll(project: string, services: readonly string[]): Sys<void> {
+  for (const { Id } of yield* projectContainers(project, { oneOff: 'include', services }))
+    try {
+      yield* post(`/containers/${Id}/kill`, { query: { signal: 'SIGKILL' } });
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+    }
+}
+
+/** Progress among the logs: lines of its own on a terminal. */
+function* writerBeside(session: Session, printer: LogPrinter): Sys<Writer> {
+  const { mode, fd, colors } = session.progress;
+  if (mode !== 'auto' || !(yield* sys.isatty(fd))) return new PlainWriter(fd, '');
+  return {
+    event: ({ id, text = '', statusText = '' }) =>
+      printer.status('', `${id} ${text} ${colors.success(statusText)}`),
+    say: (message) => printer.status('', colors.warning(message)),
+  };
+}

@@ -1,0 +1,87 @@
+/**
+ * How several builds go on, in one display: `buildx bake` numbers the steps of all its targets together and says of
+ * which one each is (docker/buildx: util/progress/multiwriter.go).
+ */
+import type { BuildStatus, BuildVertex } from '../../../../api';
+import { sys, type Sys } from '../../../../linux/kernel';
+import { BuildProgress, unitBytes, type BuildDisplay } from '../../buildkit';
+
+const LOCAL = 'bake:definitions';
+const METADATA = 'bake:metadata';
+
+function ended(digest: string, name: string, atUs: number): BuildVertex {
+  return { digest, name, inputs: [], cached: false, started: atUs, completed: atUs, error: '' };
+}
+
+/** Line by line, to somebody who puts them among others. */
+class LoggedProgress extends BuildProgress {
+  constructor(private readonly log: (line: string) => Sys<void>) {
+    super(false);
+  }
+
+  protected override *write(text: string): Sys<void> {
+    for (const line of text.replace(/\n$/, '').split('\n')) if (text !== '') yield* this.log(line);
+  }
+}
+
+export class BakeDisplay {
+  private readonly progress: BuildProgress;
+
+  constructor(
+    terminal: boolean,
+    /** More than one target: each step says whose it is. */
+    private readonly isNamed: boolean,
+    private readonly isQuiet: boolean,
+    log?: (line: string) => Sys<void>,
+  ) {
+    this.progress = log ? new LoggedProgress(log) : new BuildProgress(terminal, 1);
+  }
+
+  /** The file of so many bytes has been read. */
+  *begin(bytes: number): Sys<void> {
+    const { unixUs } = yield* sys.clock();
+    const id = `reading from stdin ${unitBytes(bytes)}`;
+    const status = {
+      ...{ id, vertex: LOCAL, current: 0, total: 0 },
+      ...{ timestamp: unixUs, started: unixUs, completed: unixUs },
+    };
+    const vertexes = [ended(LOCAL, '[internal] load local bake definitions', unixUs)];
+    this.progress.update({ vertexes, statuses: [status], logs: [] }, unixUs);
+    yield* this.show(false);
+  }
+
+  *end(): Sys<void> {
+    const { unixUs } = yield* sys.clock();
+    const vertexes = [ended(METADATA, 'resolving provenance for metadata file', unixUs)];
+    this.progress.update({ vertexes, statuses: [], logs: [] }, unixUs);
+    yield* this.show(true);
+  }
+
+  /** The last picture after an error. */
+  *fail(): Sys<void> {
+    yield* this.show(true);
+  }
+
+  private *show(done: boolean): Sys<void> {
+    if (!this.isQuiet) yield* this.progress.show(done);
+    else if (done) yield* this.progress.showNotes();
+  }
+
+  /** For the build of one target. */
+  of(target: string): BuildDisplay {
+    return {
+      update: (status, nowUs) => this.progress.update(this.named(status, target), nowUs),
+      show: () => this.show(false),
+    };
+  }
+
+  private named(status: BuildStatus, target: string): BuildStatus {
+    if (!this.isNamed) return status;
+    const vertexes = status.vertexes.map((vertex) => {
+      const { name } = vertex;
+      const own = name.startsWith('[') ? `[${target} ${name.slice(1)}` : `[${target}] ${name}`;
+      return { ...vertex, name: own };
+    });
+    return { ...status, vertexes };
+  }
+}

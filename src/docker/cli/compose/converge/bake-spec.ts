@@ -1,0 +1,48 @@
+/** One target of `bake` as buildx builds it (docker/compose: pkg/compose/build_bake.go). */
+import { joinPath } from '../../../../lib/go-compat';
+import { NO_SPEC, parseOutput, type BuildSpec } from '../../buildx';
+import type { Project } from '..';
+import { outputOf, type BakeTarget } from './bake-file';
+import { imageOf } from './names';
+import type { Session } from './session';
+
+const SERVICE = 'service:';
+
+/** Services whose images the build of another uses. */
+export const buildsBefore = ({ service }: BakeTarget): string[] =>
+  Object.values(service.build.additional_contexts ?? {}).flatMap((place) =>
+    place.startsWith(SERVICE) ? [place.slice(SERVICE.length)] : [],
+  );
+
+export function specOfTarget(session: Session, project: Project, target: BakeTarget): BuildSpec {
+  const { build } = target.service;
+  const { context = '.', platforms = [] } = build;
+  // What was built just now, the engine knows by its name.
+  const place = (path: string) =>
+    path.startsWith(SERVICE)
+      ? `docker-image://${imageOf(project.services[path.slice(SERVICE.length)]!, project, session)}`
+      : path;
+  return {
+    ...NO_SPEC,
+    ...{ context, platforms, args: new Map(Object.entries(target.args)) },
+    dockerfile: target.dockerfile || joinPath(context, 'Dockerfile'),
+    inline: build.dockerfile_inline || undefined,
+    contexts: new Map(
+      Object.entries(build.additional_contexts ?? {}).map(([name, path]) => [name, place(path)]),
+    ),
+    labels: new Map(Object.entries(target.labels)),
+    tags: target.tags,
+    target: build.target ?? '',
+    outputs: [parseOutput(outputOf(target))],
+    cacheFrom: build.cache_from ?? [],
+    cacheTo: build.cache_to ?? [],
+    secrets: target.secrets,
+    ssh: target.ssh.map((text) => text.replace(/=$/, '')),
+    noCache: target.noCache,
+    pull: target.pull,
+    network: build.network ?? '',
+    extraHosts: Object.entries(target.extraHosts).map((pair) => pair.join('=')),
+    ulimits: target.ulimits.join(','),
+    shmSize: Number(build.shm_size ?? 0),
+  };
+}

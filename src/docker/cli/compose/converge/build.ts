@@ -1,0 +1,142 @@
+/** Builds the images of services as `buildx bake` does (docker/compose: pkg/compose/build.go, build_bake.go). */
+import { sha1 } from '@noble/hashes/legacy.js';
+import { showPlace } from '../../../../api';
+import { encodeUtf8, toHex } from '../../../../lib/base';
+import { sys, type Sys } from '../../../../linux/kernel';
+import {
+  withSelectedServices,
+  withServicesEnabled,
+  type MappingWithEquals,
+  type Project,
+} from '..';
+import { tryToBuild } from '../../buildx';
+import { CliError } from '../../errors';
+import { line } from '../../invocation';
+import { done } from '../../progress';
+import { buildsBefore, specOfTarget } from './bake-spec';
+import { BakeDisplay } from './bake-display';
+import { bakeFile, bakeTargets, type BakeTarget } from './bake-file';
+import type { ImageIds, LocalImages } from './images';
+import { imageOf } from './names';
+import type { Session } from './session';
+
+export interface BuildOptions {
+  readonly services: readonly string[];
+  /** Also what they depend on. */
+  readonly deps: boolean;
+  readonly pull: boolean;
+  readonly push: boolean;
+  readonly noCache: boolean;
+  readonly quiet: boolean;
+  readonly print: boolean;
+  readonly args: MappingWithEquals;
+  readonly ssh?: string;
+  /** Takes the lines of the progress instead of the screen. */
+  readonly log?: (line: string) => Sys<void>;
+}
+
+export const BUILD: BuildOptions = {
+  ...{ services: [], deps: false, pull: false, push: false, noCache: false },
+  ...{ quiet: false, print: false, args: {} },
+};
+
+/** Answers the ids of what was built, by name. Local images are not built again unless the policy says so. */
+export function* buildServices(
+  session: Session,
+  whole: Project,
+  options: BuildOptions,
+  local: LocalImages = {},
+): Sys<ImageIds> {
+  const wanted = wantedOf(whole, options.services);
+  const named = [...wanted];
+  const project = withSelectedServices(withServicesEnabled(whole, named), named);
+  const built = Object.values(project.services)
+    .filter(({ name, build }) => build && (options.deps || wanted.has(name)))
+    .filter(
+      (service) => service.pull_policy === 'build' || !local[imageOf(service, project, session)],
+    )
+    .map(({ name }) => name);
+  if (built.length === 0) return {};
+  const targets = bakeTargets(session, project, options);
+  const file = bakeFile(targets, built);
+  if (options.print) {
+    yield* line(file);
+    return {};
+  }
+  if (session.isDryRun) return yield* bakeNothing(session, targets, built);
+  return yield* bake(session, project, options, targets, built, file);
+}
+
+/** The services, or all, and those whose images their builds use. */
+function wantedOf({ services }: Project, named: readonly string[]): Set<string> {
+  const all = new Set(named.length > 0 ? named : Object.keys(services));
+  for (const name of all)
+    for (const path of Object.values(services[name]?.build?.additional_contexts ?? {})) {
+      const other = /^service:(.*)$/.exec(path)?.[1];
+      if (other !== undefined) all.add(other);
+    }
+  return all;
+}
+
+/** What `--dry-run` says instead. */
+function* bakeNothing(
+  session: Session,
+  targets: ReadonlyMap<string, BakeTarget>,
+  built: readonly string[],
+): Sys<ImageIds> {
+  const told = (id: string, text: string) => ({ id, status: 'done', text }) as const;
+  const ids: Record<string, string> = {};
+  for (const name of built) {
+    const { image } = targets.get(name)!;
+    const id = `dryRun-${toHex(sha1(encodeUtf8(name)))}`;
+    ids[image] = id;
+    yield* session.event(told(`${name} ==>`, `==> writing image ${id}`));
+    yield* session.event(told(`${name} ==> ==>`, `naming to ${image}`));
+  }
+  for (const name of built) yield* session.event(done(name, 'Built'));
+  return ids;
+}
+
+function* bake(
+  session: Session,
+  project: Project,
+  options: BuildOptions,
+  targets: ReadonlyMap<string, BakeTarget>,
+  built: readonly string[],
+  file: string,
+): Sys<ImageIds> {
+  const { mode } = session.progress;
+  const terminal = mode === 'tty' || (mode === 'auto' && (yield* sys.isatty(1)));
+  const isQuiet = options.quiet || mode === 'quiet';
+  const display = new BakeDisplay(terminal && !options.log, built.length > 1, isQuiet, options.log);
+  yield* display.begin(encodeUtf8(file).length);
+  const ids: Record<string, string> = {};
+  const finished = new Set<string>();
+  const env = { ...project.environment, ...session.env };
+  try {
+    if (built.some((name) => buildsBefore(targets.get(name)!).some((other) => !targets.has(other))))
+      throw new CliError('failed to find target');
+    yield* session.together(built, function* (name) {
+      const target = targets.get(name)!;
+      while (buildsBefore(target).some((other) => built.includes(other) && !finished.has(other)))
+        yield* sys.poll([]);
+      const spec = specOfTarget(session, project, target);
+      const one = yield* tryToBuild(spec, env, display.of(target.name), false);
+      if (one.failure) {
+        const words = built.length > 1 ? `target ${target.name}: ` : '';
+        const places = one.failure.places.map(showPlace).join('');
+        throw new CliError(`${places}${words}failed to solve: ${one.failure.message}`);
+      }
+      ids[target.image] = one.response.get('containerimage.digest') ?? '';
+      finished.add(name);
+    });
+  } catch (error) {
+    yield* display.fail();
+    // Compose joins the lines of its plugin, which have their ends.
+    if (!(error instanceof CliError)) throw error;
+    throw new CliError(`${error.message.replace(/\n$/, '').replaceAll('\n', '\n\n')}\n`);
+  }
+  yield* display.end();
+  for (const name of built) yield* session.event(done(targets.get(name)!.image, 'Built'));
+  return ids;
+}

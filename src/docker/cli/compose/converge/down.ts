@@ -1,0 +1,116 @@
+/** `docker compose down` (docker/compose: pkg/compose/down.go, image_pruner.go). */
+import type { ImageSummary } from '../../../../api';
+import { goQuote } from '../../../../lib/go-compat';
+import type { Sys } from '../../../../linux/kernel';
+import type { Project } from '..';
+import { encodeFilters, get } from '../../client';
+import { inform, warn } from '../../invocation';
+import { working } from '../../progress';
+import { isOf, projectContainers, projectFilter } from './containers';
+import { isOrphan } from './create';
+import { inspectImage } from './images';
+import { LABEL } from './labels';
+import { imageOf } from './names';
+import { removeNetwork } from './networks';
+import { inReverseOrder, serviceNamed } from './order';
+import { runProvider } from './provider';
+import { resourcesOfProject } from './resources-of-project';
+import type { Session } from './session';
+import { stopAndRemove } from './stop';
+import { removed, removeVolume } from './volumes';
+
+export interface DownOptions {
+  readonly removeOrphans: boolean;
+  readonly volumes: boolean;
+  /** '' keeps them; `local` takes those without a name of their own. */
+  readonly images: string;
+  readonly services: readonly string[];
+  readonly timeout?: number | undefined;
+}
+
+export function* takeDown(
+  session: Session,
+  name: string,
+  declared: Project | undefined,
+  options: DownOptions,
+): Sys<void> {
+  const { removeOrphans, volumes, images, services: asked, timeout } = options;
+  const oneOff = removeOrphans ? 'include' : 'exclude';
+  const containers = yield* projectContainers(name, { all: true, oneOff });
+  const project = declared ?? (yield* resourcesOfProject(name));
+  if (declared) for (const service of asked) serviceNamed(project, service);
+  const services = asked.filter((service) => project.services[service]);
+  if (asked.length > 0 && services.length === 0) {
+    const names = `[${asked.join(' ')}]`;
+    return yield* inform(`Any of the services ${names} not running in project ${goQuote(name)}`);
+  }
+  yield* inReverseOrder(
+    session,
+    project,
+    function* (service) {
+      const known = project.services[service];
+      if (known?.provider) {
+        yield* runProvider(session, project, known, 'down');
+        return;
+      }
+      yield* session.together(
+        containers.filter(isOf([service])),
+        (container) => stopAndRemove(session, container, known, timeout, volumes),
+        false,
+      );
+    },
+    services,
+  );
+  if (removeOrphans)
+    yield* session.together(
+      containers.filter(isOrphan(project)),
+      (container) => stopAndRemove(session, container, undefined, timeout, false),
+      false,
+    );
+  const work: Sys<void>[] = [];
+  for (const [key, network] of Object.entries(project.networks))
+    if (!network.external) work.push(removeNetwork(session, name, key, network.name ?? key));
+  if (images !== '')
+    for (const image of yield* imagesToRemove(session, project, images, removeOrphans))
+      work.push(removeImage(session, image));
+  if (volumes)
+    for (const [key, volume] of Object.entries(project.volumes))
+      if (!volume.external) work.push(removeVolume(session, volume.name ?? key));
+  if (containers.length === 0 && work.length === 0)
+    yield* warn(`Warning: No resource found to remove for project "${name}".`);
+  yield* session.together(work, (one) => one, false);
+}
+
+function* removeImage(session: Session, image: string): Sys<void> {
+  const line = `Image ${image}`;
+  yield* session.event(working(line, 'Removing'));
+  yield* session.event(yield* removed(line, `/images/${image}`));
+}
+
+/** With tag, as the events name them. */
+const tagged = (image: string) => (/:[^/]*$/.test(image) ? image : `${image}:latest`);
+
+function* imagesToRemove(
+  session: Session,
+  project: Project,
+  mode: string,
+  removeOrphans: boolean,
+): Sys<string[]> {
+  const services = Object.values(project.services);
+  const found = new Set<string>();
+  const local = yield* get<ImageSummary[]>('/images/json', {
+    query: { filters: encodeFilters([projectFilter(project.name), ['dangling', 'false']]) },
+  });
+  for (const { RepoTags, Labels } of local) {
+    const service = services.find(({ name }) => name === Labels?.[LABEL.service]);
+    if (!service && !removeOrphans) continue;
+    const [name] = RepoTags ?? [];
+    if (name !== undefined) found.add(name);
+  }
+  for (const service of services) {
+    if (mode === 'local' && service.image) continue;
+    const image = tagged(imageOf(service, project, session));
+    if (yield* inspectImage(image)) found.add(image);
+  }
+  return [...found].sort();
+}

@@ -1,0 +1,128 @@
+/** The images of services: pulled where they are missing, or built (docker/compose: pkg/compose/pull.go, build.go). */
+import { parseDate, wordTable } from '../../../../lib/base';
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { get } from '../../client';
+import { CliError } from '../../errors';
+import { buildServices, type BuildOptions } from './build';
+import { imageOf } from './names';
+import { pullImage } from './pull-image';
+import type { Session } from './session';
+
+/** Ids by the name that the file gives. */
+export type ImageIds = Readonly<Record<string, string>>;
+
+interface Inspected {
+  readonly Id: string;
+  readonly Metadata?: { readonly LastTagTime?: string };
+}
+
+/** A local image, and when it got its name. */
+export interface LocalImage {
+  readonly id: string;
+  readonly taggedUs: number;
+}
+
+export type LocalImages = Readonly<Record<string, LocalImage>>;
+
+export function* inspectImage(name: string): Sys<Inspected | undefined> {
+  try {
+    return yield* get<Inspected>(`/images/${name}/json`);
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    if (error.status === 404) return undefined;
+    throw new CliError(`unable to get image '${name}': ${error.message}`);
+  }
+}
+
+/** Volumes can be images, too. */
+const volumeImages = ({ volumes = [] }: ServiceConfig) =>
+  volumes.flatMap(({ type, source }) => (type === 'image' && source ? [source] : []));
+
+export function* localImages(session: Session, project: Project): Sys<Record<string, LocalImage>> {
+  const names = new Set(
+    Object.values(project.services).flatMap((service) => [
+      imageOf(service, project, session),
+      ...volumeImages(service),
+    ]),
+  );
+  const found: Record<string, LocalImage> = {};
+  yield* session.together([...names], function* (name) {
+    const image = yield* inspectImage(name);
+    if (!image) return;
+    const taggedUs = parseDate(image.Metadata?.LastTagTime ?? '') * 1000 || 0;
+    found[name] = { id: image.Id, taggedUs };
+  });
+  return found;
+}
+
+export function* ensureImages(
+  session: Session,
+  project: Project,
+  build: BuildOptions | undefined,
+  quietPull: boolean,
+): Sys<ImageIds> {
+  for (const { name, image, build: recipe, provider } of Object.values(project.services))
+    if (!provider && !image && !recipe)
+      throw new CliError(`invalid service "${name}". Must specify either image or build`);
+  const images = yield* localImages(session, project);
+  yield* pullMissing(session, project, images, quietPull);
+  const ids = Object.fromEntries(Object.entries(images).map(([name, { id }]) => [name, id]));
+  if (build) Object.assign(ids, yield* buildServices(session, project, build, images));
+  // These machines do not have that plugin.
+  if (Object.keys(project.models).length > 0)
+    throw new CliError("'models' support requires Docker Model plugin");
+  return ids;
+}
+
+const UNIT_US: Readonly<Record<string, number>> = wordTable({
+  ...{ w: 604_800e6, d: 86_400e6, h: 3_600e6, m: 60e6, s: 1e6 },
+});
+
+/** After how long an image is fetched again; undefined where it is not. */
+function refreshUs(policy: string): number | undefined {
+  if (policy === 'daily') return UNIT_US['d'];
+  if (policy === 'weekly') return UNIT_US['w'];
+  if (!policy.startsWith('every_')) return undefined;
+  const parts = [...policy.slice('every_'.length).matchAll(/(\d+)([wdhms])/g)];
+  return parts.reduce((sum, [, count, unit]) => sum + Number(count) * UNIT_US[unit!]!, 0);
+}
+
+function isPulled(service: ServiceConfig, images: LocalImages, nowUs: number): boolean {
+  const { provider, image, pull_policy: policy = '' } = service;
+  if (provider || !image || policy === 'never' || policy === 'build') return false;
+  const local = images[image];
+  if (policy === 'always' || !local) return true;
+  const refresh = refreshUs(policy);
+  return refresh !== undefined && nowUs > local.taggedUs + refresh;
+}
+
+function* pullMissing(
+  session: Session,
+  project: Project,
+  images: Record<string, LocalImage>,
+  quiet: boolean,
+): Sys<void> {
+  const { unixUs } = yield* sys.clock();
+  const wanted: ServiceConfig[] = [];
+  for (const service of Object.values(project.services)) {
+    if (isPulled(service, images, unixUs)) wanted.push(service);
+    for (const [at, image] of volumeImages(service).entries())
+      if (!images[image]) wanted.push({ name: `${service.name}:volume ${at}`, image });
+  }
+  if (wanted.length === 0) return;
+  const isBuilt = ({ image, build }: ServiceConfig) =>
+    build !== undefined ||
+    Object.values(project.services).some((other) => other.image === image && other.build);
+  yield* session.shown(
+    'Running',
+    session.together(wanted, function* (service) {
+      try {
+        const id = yield* pullImage(session, project, service, quiet);
+        images[service.image!] = { id, taggedUs: unixUs };
+      } catch (error) {
+        if (!(error instanceof CliError) || !isBuilt(service)) throw error;
+      }
+    }),
+  );
+}

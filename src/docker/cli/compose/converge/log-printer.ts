@@ -1,0 +1,90 @@
+/**
+ * Lines of several containers on one screen, each behind its name in a colour of its own (docker/compose:
+ * cmd/formatter/logs.go, colors.go). Plain data: a program keeps it for long.
+ */
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Menu } from './menu';
+
+/** Cyan, yellow, green, magenta, blue, and the same bright. */
+const RAINBOW = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];
+export const WATCH_LOGGER = '#watch';
+const WATCH_COLOR = '92';
+
+interface Presenter {
+  readonly name: string;
+  /** '' is plain. */
+  readonly code: string;
+  prefix: string;
+}
+
+const colored = (code: string, text: string) =>
+  code === '' ? text : `\x1b[${code}m${text}\x1b[0m`;
+
+export class LogPrinter {
+  private readonly presenters = new Map<string, Presenter>();
+  private nextColor = 0;
+
+  constructor(
+    private readonly hasColors: boolean,
+    private readonly hasPrefix: boolean,
+    private readonly hasTimes: boolean,
+    /** Stands below the logs, and makes room for them. */
+    private readonly menu?: Menu,
+  ) {}
+
+  *log(source: string, line: string, fd = 1): Sys<void> {
+    const { prefix } = this.of(source);
+    const time = this.hasTimes ? `${yield* timestamp()} ` : '';
+    const lines = line.split('\n').map((part) => `${prefix}${time}${part}\n`);
+    yield* this.write(fd, lines.join(''));
+  }
+
+  /** Something about a container, not from it. */
+  *status(source: string, message: string): Sys<void> {
+    const { code } = this.of(source);
+    yield* this.write(1, colored(code, `\r\x1b[K${source} ${message}\n`));
+  }
+
+  private *write(fd: number, text: string): Sys<void> {
+    if (this.menu) yield* this.menu.clear();
+    yield* sys.write(fd, text);
+    if (this.menu) yield* this.menu.draw();
+  }
+
+  private of(name: string): Presenter {
+    return this.presenters.get(name) ?? this.register(name);
+  }
+
+  private register(name: string): Presenter {
+    const blank = name.indexOf(' ');
+    const parent = blank < 0 ? undefined : this.of(name.slice(0, blank));
+    const presenter = parent
+      ? { name, code: parent.code, prefix: parent.prefix }
+      : { name, code: this.codeFor(name), prefix: '' };
+    this.presenters.set(name, presenter);
+    if (this.hasPrefix) this.align();
+    return presenter;
+  }
+
+  private codeFor(name: string): string {
+    if (!this.hasColors || name === '') return '';
+    if (name === WATCH_LOGGER) return WATCH_COLOR;
+    return RAINBOW[this.nextColor++ % RAINBOW.length]!;
+  }
+
+  private align(): void {
+    const all = [...this.presenters.values()];
+    const width = Math.max(...all.map(({ name }) => name.length)) + 1;
+    for (const presenter of all) {
+      const { name, code } = presenter;
+      const text = name === WATCH_LOGGER ? `${' '.repeat(width)} ⦿ ` : `${name.padEnd(width)} | `;
+      presenter.prefix = colored(code, text);
+    }
+  }
+}
+
+function* timestamp(): Sys<string> {
+  const { unixUs } = yield* sys.clock();
+  const whole = new Date(unixUs / 1000).toISOString().slice(0, 19);
+  return `${whole}.${String((unixUs % 1e6) * 1000).padStart(9, '0')}Z`;
+}

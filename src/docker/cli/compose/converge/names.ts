@@ -1,0 +1,28 @@
+/** Names of what belongs to a service, and the version that the engine speaks. */
+import { compareVersions } from '../../../../api';
+import type { Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { get } from '../../client';
+import type { Session } from './session';
+
+export const imageOf = (
+  { image, name }: ServiceConfig,
+  project: Project,
+  { separator }: Pick<Session, 'separator'>,
+) => image || `${project.name}${separator}${name}`;
+
+export function containerName(
+  session: Session,
+  project: Project,
+  service: ServiceConfig,
+  number: number,
+): string {
+  return service.container_name || [project.name, service.name, number].join(session.separator);
+}
+
+/** Version of the API that the engine speaks. */
+export function* apiVersion(): Sys<string> {
+  return (yield* get<{ ApiVersion: string }>('/version')).ApiVersion;
+}
+
+export const isAtLeast = (version: string, wanted: string) => compareVersions(version, wanted) >= 0;

@@ -1,0 +1,161 @@
+/** Services one after the other as they depend on each other, the others side by side (pkg/compose/dependencies.go). */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { CliError } from '../../errors';
+import type { Session } from './session';
+
+type Services = Readonly<Record<string, ServiceConfig>>;
+
+/** Of each service, the others that have to be there before. */
+function edgesOf({ services, disabledServices }: Project): Map<string, readonly string[]> {
+  const edges = new Map<string, readonly string[]>();
+  for (const [name, { depends_on = {} }] of Object.entries(services)) {
+    const wanted = Object.entries(depends_on).flatMap(([other, { required }]) => {
+      if (services[other]) return [other];
+      if (!required) return [];
+      const disabled = disabledServices[other];
+      if (!disabled) throw new CliError(`could not find ${other}: not found`);
+      const profiles = (disabled.profiles ?? []).join(' ');
+      throw new CliError(
+        `service ${other} is required by ${name} but is disabled. Can be enabled by profiles [${profiles}]`,
+      );
+    });
+    edges.set(name, wanted);
+  }
+  refuseCycles(edges);
+  return edges;
+}
+
+function refuseCycles(edges: ReadonlyMap<string, readonly string[]>): void {
+  const finished = new Set<string>();
+  for (const start of edges.keys()) {
+    const path = [{ name: start, next: 0 }];
+    while (path.length > 0 && !finished.has(start)) {
+      const top = path[path.length - 1]!;
+      const other = edges.get(top.name)![top.next++];
+      if (other === undefined) {
+        finished.add(top.name);
+        path.pop();
+        continue;
+      }
+      if (path.some(({ name }) => name === other)) {
+        const names = [...path.map(({ name }) => name), other];
+        throw new CliError(`cycle found: ${names.join(' -> ')}`);
+      }
+      if (!finished.has(other)) path.push({ name: other, next: 0 });
+    }
+  }
+}
+
+function reversed(edges: ReadonlyMap<string, readonly string[]>): Map<string, string[]> {
+  const turned = new Map<string, string[]>([...edges.keys()].map((name) => [name, []]));
+  for (const [name, others] of edges) for (const other of others) turned.get(other)!.push(name);
+  return turned;
+}
+
+type Visit = (service: string) => Sys<unknown>;
+
+/** Each as soon as all before it are done; the first error ends all. */
+function* visitAll(
+  session: Session,
+  before: ReadonlyMap<string, readonly string[]>,
+  visit: Visit,
+): Sys<void> {
+  const finished = new Set<string>();
+  const begun = new Set<string>();
+  const group = session.group();
+  const begin = () => {
+    for (const [name, others] of before) {
+      if (begun.has(name) || !others.every((other) => finished.has(other))) continue;
+      begun.add(name);
+      group.go(one(name));
+    }
+  };
+  function* one(name: string): Sys<void> {
+    yield* visit(name);
+    finished.add(name);
+    begin();
+  }
+  begin();
+  yield* group.wait();
+}
+
+export function* inOrder(session: Session, project: Project, visit: Visit): Sys<void> {
+  yield* visitAll(session, edgesOf(project), visit);
+}
+
+/** With `roots` only those and what depends on them. */
+export function* inReverseOrder(
+  session: Session,
+  project: Project,
+  visit: Visit,
+  roots: readonly string[] = [],
+): Sys<void> {
+  const dependents = reversed(edgesOf(project));
+  const wanted = new Set(roots.length > 0 ? roots : dependents.keys());
+  for (const name of wanted) for (const other of dependents.get(name) ?? []) wanted.add(other);
+  yield* visitAll(session, dependents, function* (name) {
+    if (wanted.has(name)) yield* visit(name);
+  });
+}
+
+/** Only these services, without what they need (`types.IgnoreDependencies`). */
+export function onlyServices(project: Project, names: readonly string[]): Project {
+  if (names.length === 0) return project;
+  return withServices(project, (name) => names.includes(name));
+}
+
+/** These services and all that depend on them (`types.IncludeDependents`). */
+export function withDependents(project: Project, names: readonly string[]): Project {
+  const dependents = reversed(edgesOf(project));
+  const wanted = new Set(names);
+  for (const name of wanted) for (const other of dependents.get(name) ?? []) wanted.add(other);
+  return withServices(project, (name) => wanted.has(name));
+}
+
+/** The others become disabled, and nobody waits for them. */
+function withServices(project: Project, isWanted: (name: string) => boolean): Project {
+  const services: Record<string, ServiceConfig> = {};
+  const disabled: Record<string, ServiceConfig> = { ...project.disabledServices };
+  for (const [name, service] of Object.entries(project.services)) {
+    if (!isWanted(name)) disabled[name] = service;
+    else
+      services[name] = {
+        ...service,
+        ...(service.depends_on ? { depends_on: only(service.depends_on, isWanted) } : {}),
+      };
+  }
+  return { ...project, services, disabledServices: disabled };
+}
+
+const only = <T>(record: Readonly<Record<string, T>>, isWanted: (key: string) => boolean) =>
+  Object.fromEntries(Object.entries(record).filter(([key]) => isWanted(key)));
+
+export function mapServices(
+  project: Project,
+  change: (service: ServiceConfig) => ServiceConfig,
+): Project {
+  const services: Services = Object.fromEntries(
+    Object.entries(project.services).map(([name, service]) => [name, change(service)]),
+  );
+  return { ...project, services };
+}
+
+/** A service of the project, or the error of those who ask for another. */
+export function serviceNamed(project: Project, name: string): ServiceConfig {
+  const service = project.services[name];
+  if (service) return service;
+  const why = project.disabledServices[name] ? 'disabled' : 'not found';
+  throw new CliError(`no such service: ${name}: ${why}`);
+}
+
+/** The same where the real one does not say why. */
+export function checkServices({ services }: Project, names: readonly string[]): void {
+  const other = names.find((name) => !services[name]);
+  if (other !== undefined) throw new CliError(`no such service: ${other}`);
+}
+
+export function scaled(service: ServiceConfig, scale: number): ServiceConfig {
+  const { deploy } = service;
+  return { ...service, scale, ...(deploy ? { deploy: { ...deploy, replicas: scale } } : {}) };
+}

@@ -1,0 +1,76 @@
+/** Pulls the image of a service; its layers are lines below the service's own (pkg/compose/pull.go). */
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { get, JsonStream, open } from '../../client';
+import { CliError } from '../../errors';
+import { progressText, type WireMessage } from '../../message-display';
+import { registryAuth } from '../../registry-auth';
+import type { Event } from '../../progress';
+import { withTag } from '../../commands/service/image';
+import type { Session } from './session';
+
+const FINISHED: readonly string[] = ['Download complete', 'Already exists', 'Pull complete'];
+const COUNTED: readonly string[] = ['Downloading', 'Extracting', 'Verifying Checksum'];
+
+/** Answers the id of the image. */
+export function* pullImage(
+  session: Session,
+  project: Project,
+  { name, image = '', platform, build }: ServiceConfig,
+  quiet: boolean,
+): Sys<string> {
+  yield* session.event({ id: name, status: 'working', text: 'Pulling' });
+  const reference = withTag(image);
+  const mark = reference.includes('@') ? reference.indexOf('@') : reference.lastIndexOf(':');
+  let fd: number;
+  try {
+    ({ fd } = yield* open('POST', '/images/create', {
+      query: {
+        fromImage: reference.slice(0, mark),
+        tag: reference.slice(mark + 1),
+        platform: (platform ?? project.environment['DOCKER_DEFAULT_PLATFORM']) || undefined,
+      },
+      headers: yield* registryAuth(session.env, image),
+    }));
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    const statusText = error.message.replace(/^Error response from daemon: /, '');
+    const [status, text] = build
+      ? (['warning', 'Warning'] as const)
+      : (['error', 'Error'] as const);
+    yield* session.event({ id: name, status, text, statusText });
+    throw error;
+  }
+  const messages = new JsonStream(fd);
+  for (let next = yield* messages.next<WireMessage>(); next; next = yield* messages.next()) {
+    if (next.error !== undefined || next.errorDetail)
+      throw new CliError(next.errorDetail?.message ?? next.error ?? '');
+    const event = quiet ? undefined : layerEvent(name, next);
+    if (event) yield* session.event(event);
+  }
+  yield* sys.close(fd);
+  yield* session.event({ id: name, status: 'done', text: 'Pulled' });
+  return (yield* get<{ Id: string }>(`/images/${image}/json`)).Id;
+}
+
+function layerEvent(
+  parent: string,
+  { id, status = '', progressDetail }: WireMessage,
+): Event | undefined {
+  if (!id || !progressDetail) return undefined;
+  const { current = 0, total = 0 } = progressDetail;
+  const isFinished = FINISHED.includes(status);
+  const isCounted = COUNTED.includes(status);
+  return {
+    id,
+    parent,
+    text: status,
+    status: isFinished ? 'done' : 'working',
+    statusText: progressText({ ...progressDetail, current, total }, BAR_WIDTH),
+    ...(isCounted ? { current, total } : {}),
+    percent: isFinished ? 100 : isCounted && total > 0 ? Math.trunc((current * 100) / total) : 0,
+  };
+}
+
+/** Where nobody has said how wide the terminal is, there is room for a bar. */
+const BAR_WIDTH = 200;

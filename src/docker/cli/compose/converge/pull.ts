@@ -1,0 +1,66 @@
+/** `docker compose pull` (docker/compose: pkg/compose/pull.go). */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project } from '..';
+import { CliError } from '../../errors';
+import { localImages } from './images';
+import { pullImage } from './pull-image';
+import type { Session } from './session';
+
+export interface PullOptions {
+  readonly quiet: boolean;
+  readonly ignoreFailures: boolean;
+  readonly ignoreBuildable: boolean;
+}
+
+export function* pullServices(
+  session: Session,
+  project: Project,
+  { quiet, ignoreFailures, ignoreBuildable }: PullOptions,
+): Sys<void> {
+  const images = yield* localImages(session, project);
+  const pulled = new Map<string, string>();
+  const mustBuild: string[] = [];
+  const errors: string[] = [];
+  const group = session.group();
+  for (const service of Object.values(project.services)) {
+    const { name, image, build, pull_policy: policy = '' } = service;
+    let why: string | undefined;
+    if (!image) why = 'Skipped - No image to be pulled';
+    else if (policy === 'never' || policy === 'build') why = 'Skipped';
+    else if (['missing', 'if_not_present'].includes(policy) && images[image] && !isLatest(image))
+      why = 'Skipped - Image is already present locally';
+    else if (build && ignoreBuildable) why = 'Skipped - Image can be built';
+    else if (pulled.has(image))
+      why = `Skipped - Image is already being pulled by ${pulled.get(image)!}`;
+    if (why !== undefined) {
+      yield* session.event({ id: name, status: 'done', text: why });
+      continue;
+    }
+    pulled.set(image!, name);
+    group.go(
+      (function* () {
+        try {
+          yield* pullImage(session, project, service, quiet);
+        } catch (error) {
+          if (!(error instanceof CliError)) throw error;
+          errors.push(error.message);
+          if (build) mustBuild.push(name);
+          else if (!ignoreFailures) throw error;
+        }
+      })(),
+    );
+  }
+  try {
+    yield* group.wait();
+  } finally {
+    if (mustBuild.length > 0)
+      yield* session.say(
+        'WARNING: Some service image(s) must be built from source by running:\n' +
+          `    docker compose build ${mustBuild.join(' ')}`,
+      );
+  }
+  if (!ignoreFailures && errors.length > 0) throw new CliError(errors.join('\n'));
+}
+
+/** That may have changed meanwhile. */
+const isLatest = (image: string) => image.endsWith(':latest') || !/[:@][^/]*$/.test(image);

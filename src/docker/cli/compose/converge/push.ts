@@ -1,0 +1,64 @@
+/** `docker compose push` (docker/compose: pkg/compose/push.go). */
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Project } from '..';
+import { JsonStream, open } from '../../client';
+import { CliError } from '../../errors';
+import { progressText, type WireMessage } from '../../message-display';
+import { registryAuth } from '../../registry-auth';
+import { withTag } from '../../commands/service/image';
+import type { Session } from './session';
+
+const FINISHED: readonly string[] = ['Pushed', 'Layer already exists'];
+
+export function* pushServices(
+  session: Session,
+  { services }: Project,
+  quiet: boolean,
+  ignoreFailures: boolean,
+): Sys<void> {
+  const group = session.group();
+  for (const { name, build, image } of Object.values(services)) {
+    if (!build || !image) {
+      yield* session.event({ id: name, status: 'done', text: 'Skipped' });
+      continue;
+    }
+    for (const tag of [image, ...(build.tags ?? [])])
+      group.go(
+        (function* () {
+          try {
+            yield* pushImage(session, tag, quiet);
+          } catch (error) {
+            if (!ignoreFailures || !(error instanceof CliError)) throw error;
+            yield* session.say(`Pushing ${name}: ${error.message}`);
+          }
+        })(),
+      );
+  }
+  yield* group.wait();
+}
+
+function* pushImage(session: Session, image: string, quiet: boolean): Sys<void> {
+  const reference = withTag(image);
+  const mark = reference.lastIndexOf(':');
+  const { fd } = yield* open('POST', `/images/${reference.slice(0, mark)}/push`, {
+    query: { tag: reference.slice(mark + 1) },
+    headers: yield* registryAuth(session.env, image),
+  });
+  const messages = new JsonStream(fd);
+  for (let next = yield* messages.next<WireMessage>(); next; next = yield* messages.next()) {
+    if (next.error !== undefined || next.errorDetail)
+      throw new CliError(next.errorDetail?.message ?? next.error ?? '');
+    const { id, status = '', progressDetail } = next;
+    if (!id || quiet) continue;
+    const { current = 0, total = 0 } = progressDetail ?? {};
+    const isFinished = FINISHED.some((word) => status.startsWith(word));
+    yield* session.event({
+      id: `Pushing ${image}: ${id}`,
+      text: status,
+      status: isFinished ? 'done' : 'working',
+      ...{ current, total, percent: isFinished ? 100 : 0 },
+      statusText: total > 0 ? progressText({ current, total }, 200) : '',
+    });
+  }
+  yield* sys.close(fd);
+}

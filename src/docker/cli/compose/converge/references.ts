@@ -1,0 +1,28 @@
+/** `service:NAME` in a service's settings as the container that it stands for (resolveServiceReferences). */
+import type { ServiceConfig } from '..';
+import { CliError } from '../../errors';
+import { byName, type Container } from './containers';
+
+type Observed = ReadonlyMap<string, readonly Container[]>;
+
+function firstOf(observed: Observed, name: string, what: string): string {
+  const [first] = (observed.get(name) ?? []).toSorted(byName);
+  if (!first) throw new CliError(`cannot share ${what} with service ${name}: container missing`);
+  return first.Id;
+}
+
+const NAMESPACES = { network_mode: 'network', ipc: 'IPC', pid: 'PID' } as const;
+
+export function withReferences(service: ServiceConfig, observed: Observed): ServiceConfig {
+  const changed: { -readonly [K in keyof ServiceConfig]: ServiceConfig[K] } = { ...service };
+  for (const key of ['network_mode', 'ipc', 'pid'] as const) {
+    const name = /^service:(.*)$/.exec(service[key] ?? '')?.[1];
+    if (name) changed[key] = `container:${firstOf(observed, name, `${NAMESPACES[key]} namespace`)}`;
+  }
+  if (service.volumes_from)
+    changed.volumes_from = service.volumes_from.map((text) => {
+      const [kind = '', container = ''] = text.split(':');
+      return kind === 'container' ? container : firstOf(observed, kind, 'volume');
+    });
+  return changed;
+}

@@ -1,0 +1,19 @@
+/** Removes containers that have stopped (pkg/compose/remove.go). */
+import type { Sys } from '../../../../linux/kernel';
+import { remove } from '../../client';
+import { done, working } from '../../progress';
+import { lineOf, type Container } from './containers';
+import type { Session } from './session';
+
+export function* removeStopped(
+  session: Session,
+  containers: readonly Container[],
+  { volumes = false, force = false }: { readonly volumes?: boolean; readonly force?: boolean },
+): Sys<void> {
+  const query = { v: volumes ? 1 : undefined, force: force ? 1 : undefined };
+  yield* session.together(containers, function* (container) {
+    yield* session.event(working(lineOf(container), 'Removing'));
+    yield* remove(`/containers/${container.Id}`, { query });
+    yield* session.event(done(lineOf(container), 'Removed'));
+  });
+}

@@ -1,0 +1,27 @@
+/** The labels that a container of a service gets besides its own. */
+import type { Mapping, Project, ServiceConfig } from '..';
+import type { ImageIds } from './images';
+import { COMPOSE_VERSION, LABEL } from './labels';
+import { imageOf } from './names';
+import type { Session } from './session';
+
+export function labelsFor(
+  session: Session,
+  project: Project,
+  service: ServiceConfig,
+  images: ImageIds,
+): Mapping {
+  const envFiles = session.root.list('env-file');
+  const image = images[imageOf(service, project, session)];
+  return {
+    ...service.labels,
+    [LABEL.project]: project.name,
+    [LABEL.service]: service.name,
+    [LABEL.version]: COMPOSE_VERSION,
+    [LABEL.workingDir]: project.workingDir,
+    [LABEL.configFiles]: project.composeFiles.join(','),
+    [LABEL.oneOff]: 'False',
+    ...(envFiles.length > 0 ? { [LABEL.environmentFile]: envFiles.join(',') } : {}),
+    ...(image === undefined ? {} : { [LABEL.image]: image }),
+  };
+}

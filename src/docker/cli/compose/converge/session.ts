@@ -1,0 +1,288 @@
+/**
+ * One run of a command of `docker compose`: what its flags and its environment say for all of them, its threads, and
+ * where its progress goes (docker/compose: cmd/compose/compose.go).
+ */
+import { goJson, goQuote } from '../../../../lib/go-compat';
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Project, ProjectOptions } from '..';
+import { composeVariables, loadProject } from '..';
+import { CliError } from '../../errors';
+import { FlagSet } from '../../flags';
+import { err, type Invocation } from '../../invocation';
+import {
+  COLORS,
+  JsonWriter,
+  MONOCHROME,
+  PlainWriter,
+  SILENT,
+  ScreenWriter,
+  DRY_RUN_PREFIX,
+  type Event,
+  type ProgressMode,
+  type ProgressOptions,
+  type Writer,
+} from '../../progress';
+import { Cancelled, Group, withThreads, type Threads } from '../../threads';
+import { rehearse } from './dry-run';
+import { isTrue } from './is-true';
+
+const TICK_US = 100_000;
+const NOTHING = new FlagSet([]);
+
+export class Session {
+  readonly flags: FlagSet;
+  readonly args: readonly string[];
+  /** With what `.env` says to Compose. */
+  readonly env: Readonly<Record<string, string>>;
+  /** The flags of `docker compose` itself. */
+  readonly root: FlagSet;
+  readonly isDryRun: boolean;
+  /** Between the parts of names: `_` as in version 1, or `-`. */
+  readonly separator: '-' | '_';
+  private writer: Writer = SILENT;
+  /** `run --quiet` tells nothing of what it prepares. */
+  isHushed = false;
+  readonly progress: ProgressOptions;
+  private threads: Threads | undefined;
+  /** What comes when all threads have ended: what may run for long, and takes signals itself. */
+  next: (() => Sys<number | void>) | undefined;
+
+  constructor(
+    readonly invocation: Invocation,
+    more: Readonly<Record<string, string>>,
+    progress: Omit<ProgressOptions, 'isDryRun'>,
+    /** Log prefixes have colours. */
+    readonly hasColors: boolean,
+  ) {
+    const { flags, args, groups } = invocation;
+    const env = { ...invocation.env, ...more };
+    this.flags = flags;
+    this.args = args;
+    this.env = env;
+    this.root = groups[0] ?? NOTHING;
+    this.isDryRun = flags.bool('dry-run') || groups.some((group) => group.bool('dry-run'));
+    const isCompatible = this.root.bool('compatibility') || isTrue(env['COMPOSE_COMPATIBILITY']);
+    this.separator = isCompatible ? '_' : '-';
+    this.progress = { ...progress, isDryRun: this.isDryRun };
+  }
+
+  /** Runs work that may begin threads. */
+  *concurrently<T>(work: (threads: Threads) => Sys<T>): Sys<T> {
+    if (this.threads) return yield* work(this.threads);
+    try {
+      return yield* withThreads((threads) => {
+        this.threads = threads;
+        return work(threads);
+      });
+    } finally {
+      this.threads = undefined;
+    }
+  }
+
+  isSet(variable: string): boolean {
+    return isTrue(this.env[variable]);
+  }
+
+  /** `--remove-orphans`, or its variable; some commands read that before they know of `.env`. */
+  removesOrphans(env = this.env): boolean {
+    const { flags } = this;
+    return flags.changed('remove-orphans')
+      ? flags.bool('remove-orphans')
+      : isTrue(env['COMPOSE_REMOVE_ORPHANS']);
+  }
+
+  // --- the project
+
+  /** What the reader of files is told. */
+  projectOptions(services: readonly string[]): ProjectOptions {
+    return projectOptions(this.root, this.env, services);
+  }
+
+  /** The project with these services, and what they depend on. */
+  *project(services: readonly string[] = [], all = false): Sys<Project> {
+    const options = this.projectOptions(services);
+    return yield* loadProject(all ? { ...options, all } : options);
+  }
+
+  /** `-p` alone is enough where the files are not needed; in small letters for all but the commands that forget it. */
+  *projectOrName(
+    services: readonly string[] = [],
+    asTyped = false,
+  ): Sys<{ readonly project?: Project; readonly name: string }> {
+    const given = this.root.text('project-name');
+    const name = asTyped ? given : given.toLowerCase();
+    if (name !== '' && this.root.list('file').length === 0) return { name };
+    try {
+      const project = yield* this.project(services);
+      return { project, name: project.name };
+    } catch (error) {
+      const named = this.env['COMPOSE_PROJECT_NAME'] ?? '';
+      if (named === '' || !(error instanceof CliError)) throw error;
+      return { name: named };
+    }
+  }
+
+  *projectName(): Sys<string> {
+    const given = this.root.text('project-name') || this.env['COMPOSE_PROJECT_NAME'];
+    return given?.toLowerCase() || (yield* this.project()).name;
+  }
+
+  // --- the progress
+
+  *event(event: Event): Sys<void> {
+    yield* this.writer.event(event);
+  }
+
+  *say(message: string): Sys<void> {
+    yield* this.writer.say(message);
+  }
+
+  /** Threads with one aim. */
+  group(isBound = true): Group {
+    return new Group(this.threads!, isBound);
+  }
+
+  /** Does all at once; ends with the first error. */
+  *together<T>(items: readonly T[], work: (item: T) => Sys<unknown>, isBound = true): Sys<void> {
+    const group = this.group(isBound);
+    for (const item of items) group.go(work(item));
+    yield* group.wait();
+  }
+
+  /** Work whose events are shown below `[+] TITLE`. */
+  *shown<T>(title: string, work: Sys<T>): Sys<T> {
+    const before = this.writer;
+    const writer = yield* this.newWriter(title);
+    this.writer = writer;
+    const ticker = writer instanceof ScreenWriter ? this.threads!.go(redraw(writer)) : undefined;
+    try {
+      return yield* work;
+    } finally {
+      ticker?.cancel();
+      if (writer instanceof ScreenWriter) yield* writer.end();
+      this.writer = before;
+    }
+  }
+
+  /** Work whose events go where somebody wants them. */
+  *shownBy<T>(writer: Writer, work: Sys<T>): Sys<T> {
+    const before = this.writer;
+    this.writer = writer;
+    try {
+      return yield* work;
+    } finally {
+      this.writer = before;
+    }
+  }
+
+  private *newWriter(title: string): Sys<Writer> {
+    const { mode, fd, isDryRun } = this.progress;
+    if (mode === 'quiet' || this.isHushed) return SILENT;
+    if (mode === 'json') return new JsonWriter(fd, isDryRun);
+    if (mode === 'tty' || (mode === 'auto' && (yield* sys.isatty(fd))))
+      return new ScreenWriter(title, this.progress);
+    return new PlainWriter(fd, isDryRun ? DRY_RUN_PREFIX : '');
+  }
+}
+
+function* redraw(writer: ScreenWriter): Sys<void> {
+  for (;;) {
+    yield* sys.sleep(TICK_US);
+    yield* writer.draw();
+  }
+}
+
+/** What the flags of `docker compose` say of the project. */
+export function projectOptions(
+  root: FlagSet,
+  env: Readonly<Record<string, string>>,
+  services: readonly string[],
+): ProjectOptions {
+  const envFiles = root.list('env-file');
+  const directory = root.text('project-directory') || root.text('workdir');
+  return {
+    files: root.list('file'),
+    ...(root.text('project-name') === '' ? {} : { name: root.text('project-name') }),
+    ...(directory === '' ? {} : { directory }),
+    envFiles: envFiles.length > 0 ? envFiles : splitList(env['COMPOSE_ENV_FILES']),
+    profiles: root.list('profile'),
+    env,
+    all: root.bool('all-resources'),
+    services,
+  };
+}
+
+const splitList = (text = '') => text.split(',').filter((part) => part !== '');
+
+/** The end of a command by ^C: the client prints the error, which has no words. */
+export function* interrupted(): Sys<number> {
+  yield* err('\n');
+  return 130;
+}
+
+/** Runs a command; what it throws ends it as the plugin ends. */
+export function* runCompose(
+  c: Invocation,
+  run: (session: Session) => Sys<number | void>,
+): Sys<number | void> {
+  const root = c.groups[0] ?? NOTHING;
+  const more = yield* composeVariables(projectOptions(root, c.env, []));
+  const env = { ...c.env, ...more };
+  const { mode, ansi } = yield* displayOf(root, c.flags, env);
+  const fd = isTrue(env['COMPOSE_STATUS_STDOUT']) ? 1 : 2;
+  const isBare = (c.env['NO_COLOR'] ?? '') !== '';
+  const hasColors = !isBare && (ansi === 'always' || (ansi === 'auto' && (yield* sys.isatty(1))));
+  const progress = { mode, fd, colors: isBare ? MONOCHROME : COLORS };
+  try {
+    const session = new Session(c, more, progress, hasColors);
+    const work = wholeOf(session, run);
+    return session.isDryRun ? yield* rehearse(work) : yield* work;
+  } catch (error) {
+    if (error instanceof Cancelled) return yield* interrupted();
+    if (mode === 'json' && error instanceof CliError)
+      throw new CliError(goJson({ error: true, message: error.message }), error.exitCode);
+    throw error;
+  }
+}
+
+function* wholeOf(
+  session: Session,
+  run: (session: Session) => Sys<number | void>,
+): Sys<number | void> {
+  const code = yield* session.concurrently(() => run(session));
+  return session.next ? yield* session.next() : code;
+}
+
+const MODES: readonly string[] = ['auto', 'tty', 'plain', 'json', 'quiet'];
+
+/** How progress is shown, by `--ansi`, `--progress` and their variables. */
+function* displayOf(
+  root: FlagSet,
+  own: FlagSet,
+  env: Readonly<Record<string, string>>,
+): Sys<{ readonly mode: ProgressMode; readonly ansi: string }> {
+  let ansi = root.text('ansi') || 'auto';
+  if (root.bool('no-ansi')) {
+    if (ansi !== 'auto')
+      throw new CliError(
+        'cannot specify DEPRECATED "--no-ansi" and "--ansi". Please use only "--ansi"',
+      );
+    ansi = 'never';
+    yield* err("option '--no-ansi' is DEPRECATED ! Please use '--ansi' instead.\n");
+  }
+  if (env['COMPOSE_ANSI'] !== undefined && !root.changed('ansi')) ansi = env['COMPOSE_ANSI'];
+  // `build` has one of its own, which counts as if it stood in front.
+  const teller = own.changed('progress') ? own : root;
+  const given = teller.changed('progress')
+    ? teller.text('progress')
+    : (env['COMPOSE_PROGRESS'] ?? '');
+  const wanted = given === 'none' ? 'quiet' : given;
+  if (wanted !== '' && !MODES.includes(wanted))
+    throw new CliError(`unsupported --progress value ${goQuote(given)}`);
+  if (wanted === 'tty' && ansi === 'never')
+    throw new CliError("can't use --progress tty while ANSI support is disabled");
+  if (wanted === 'plain' && ansi === 'always')
+    throw new CliError("can't use --progress plain while ANSI support is forced");
+  if (wanted !== '' && wanted !== 'auto') return { mode: wanted as ProgressMode, ansi };
+  return { mode: ansi === 'never' ? 'plain' : ansi === 'always' ? 'tty' : 'auto', ansi };
+}

@@ -1,0 +1,82 @@
+/** Starts the containers of services, each when what it depends on is as far as it wants (pkg/compose/start.go). */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { post } from '../../client';
+import { CliError } from '../../errors';
+import { done, working } from '../../progress';
+import { injectFiles } from './files';
+import { runHooks, type HookLog } from './hooks';
+import { isOf, lineOf, listContainers, projectFilter, type Container } from './containers';
+import { LABEL } from './labels';
+import { inOrder } from './order';
+import { scaleOf } from '..';
+import type { Session } from './session';
+import { waitForAll, type Condition } from './wait';
+
+export interface StartOptions {
+  /** Until all run or are healthy. */
+  readonly wait?: boolean;
+  /** Seconds. */
+  readonly waitTimeout?: number;
+  readonly log?: HookLog | undefined;
+}
+
+export function* startServices(
+  session: Session,
+  project: Project,
+  options: StartOptions = {},
+): Sys<void> {
+  const { wait, waitTimeout = 0, log } = options;
+  const filters = [projectFilter(project.name), ['label', `${LABEL.oneOff}=False`] as const];
+  const containers = yield* listContainers(filters, true);
+  yield* inOrder(session, project, (name) =>
+    startService(session, project, project.services[name]!, containers, waitTimeout, log),
+  );
+  if (!wait) return;
+  const wanted = Object.keys(project.services).map(
+    (name) => [name, { condition: conditionFor(project, name), required: true }] as const,
+  );
+  const isLate = yield* waitForAll(session, project, project.name, wanted, containers, waitTimeout);
+  if (isLate) throw new CliError(`application not healthy after ${durationText(waitTimeout)}`);
+}
+
+/** Who is waited for until it has done its work will not go on running. */
+function conditionFor({ services }: Project, name: string): Condition {
+  const isJob = Object.values(services).some(
+    ({ depends_on = {} }) => depends_on[name]?.condition === 'service_completed_successfully',
+  );
+  return isJob ? 'service_completed_successfully' : 'running_or_healthy';
+}
+
+/** As Go prints it: `1m30s`. */
+function durationText(seconds: number): string {
+  const hours = Math.floor(seconds / 3600);
+  const minutes = Math.floor((seconds % 3600) / 60);
+  return `${hours > 0 ? `${hours}h` : ''}${seconds >= 60 ? `${minutes}m` : ''}${seconds % 60}s`;
+}
+
+function* startService(
+  session: Session,
+  project: Project,
+  service: ServiceConfig,
+  containers: readonly Container[],
+  waitTimeout: number,
+  log: HookLog | undefined,
+): Sys<void> {
+  if (service.deploy?.replicas === 0) return;
+  const wanted = Object.entries(service.depends_on ?? {});
+  if (yield* waitForAll(session, project, service.name, wanted, containers, waitTimeout)) return;
+  if (containers.length === 0) {
+    if (scaleOf(service) === 0) return;
+    throw new CliError(`service "${service.name}" has no container to start`);
+  }
+  for (const container of containers.filter(isOf([service.name]))) {
+    if (container.State === 'running') continue;
+    yield* injectFiles('secret', project, service, container.Id);
+    yield* injectFiles('config', project, service, container.Id);
+    yield* session.event(working(lineOf(container), 'Starting'));
+    yield* post(`/containers/${container.Id}/start`);
+    yield* runHooks(session, container, service, service.post_start, log);
+    yield* session.event(done(lineOf(container), 'Started'));
+  }
+}

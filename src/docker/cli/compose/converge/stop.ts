@@ -1,0 +1,86 @@
+/** Stops and removes the containers of services: those first on which nothing depends (pkg/compose/stop.go, down.go). */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project, ServiceConfig } from '..';
+import { post, remove } from '../../client';
+import { CliError } from '../../errors';
+import { done, failed, working } from '../../progress';
+import { isOf, lineOf, projectContainers, type Container } from './containers';
+import { runHooks, type HookLog } from './hooks';
+import { inReverseOrder } from './order';
+import type { Session } from './session';
+
+export interface StopOptions {
+  readonly services?: readonly string[];
+  /** Seconds; the container's own where there is none. */
+  readonly timeout?: number | undefined;
+  /** Who wants to know what hooks print. */
+  readonly log?: HookLog | undefined;
+}
+
+const isGone = (error: unknown) =>
+  error instanceof CliError && (error.status === 404 || error.status === 409);
+
+export function* stopServices(
+  session: Session,
+  project: Project,
+  { services = [], timeout, log }: StopOptions,
+): Sys<void> {
+  const containers = yield* projectContainers(project.name, { all: true });
+  yield* inReverseOrder(session, project, function* (name) {
+    if (services.length > 0 && !services.includes(name)) return;
+    yield* session.together(containers.filter(isOf([name])), (container) =>
+      stopContainer(session, container, project.services[name], timeout, log),
+    );
+  });
+}
+
+export function* stopContainer(
+  session: Session,
+  container: Container,
+  service: ServiceConfig | undefined,
+  timeout: number | undefined,
+  log?: HookLog,
+): Sys<void> {
+  const line = lineOf(container);
+  yield* session.event(working(line, 'Stopping'));
+  try {
+    yield* runHooks(session, container, service, service?.pre_stop, log);
+  } catch (error) {
+    if (isGone(error)) return;
+    throw error;
+  }
+  try {
+    yield* post(`/containers/${container.Id}/stop`, { query: { t: timeout } });
+  } catch (error) {
+    if (error instanceof CliError) yield* session.event(failed(line, 'Error while Stopping'));
+    throw error;
+  }
+  yield* session.event(done(line, 'Stopped'));
+}
+
+export function* stopAndRemove(
+  session: Session,
+  container: Container,
+  service: ServiceConfig | undefined,
+  timeout: number | undefined,
+  volumes: boolean,
+): Sys<void> {
+  const line = lineOf(container);
+  try {
+    yield* stopContainer(session, container, service, timeout);
+  } catch (error) {
+    if (!(error instanceof CliError && error.status === 404)) throw error;
+    return yield* session.event(done(line, 'Removed'));
+  }
+  yield* session.event(working(line, 'Removing'));
+  try {
+    const query = { force: 1, v: volumes ? 1 : undefined };
+    yield* remove(`/containers/${container.Id}`, { query });
+  } catch (error) {
+    if (!isGone(error)) {
+      if (error instanceof CliError) yield* session.event(failed(line, 'Error while Removing'));
+      throw error;
+    }
+  }
+  yield* session.event(done(line, 'Removed'));
+}

@@ -1,0 +1,135 @@
+/** The volumes of a project: found by name, created, or made anew where the file has changed them. */
+import type { Sys } from '../../../../linux/kernel';
+import type { Project, VolumeConfig } from '..';
+import { get, post, remove } from '../../client';
+import { CliError } from '../../errors';
+import { warn } from '../../invocation';
+import { done, failed, working } from '../../progress';
+import { projectContainers } from './containers';
+import { volumeHash } from '..';
+import { COMPOSE_VERSION, LABEL } from './labels';
+import { ask } from './ask';
+import { removeStopped } from './remove';
+import type { Session } from './session';
+import { stopServices } from './stop';
+
+interface Volume {
+  readonly Name: string;
+  readonly Labels: Readonly<Record<string, string>> | null;
+}
+
+/** Names in the engine by key. */
+export type VolumeNames = Readonly<Record<string, string>>;
+
+export function* ensureVolumes(
+  session: Session,
+  project: Project,
+  assumeYes: boolean,
+): Sys<VolumeNames> {
+  const names: Record<string, string> = {};
+  for (const [key, volume] of Object.entries(project.volumes)) {
+    yield* ensureVolume(session, project, key, volume, assumeYes);
+    names[key] = volume.name ?? key;
+  }
+  return names;
+}
+
+export function* inspectVolume(name: string): Sys<Volume | undefined> {
+  try {
+    return yield* get<Volume>(`/volumes/${name}`);
+  } catch (error) {
+    if (error instanceof CliError && error.status === 404) return undefined;
+    throw error;
+  }
+}
+
+function* ensureVolume(
+  session: Session,
+  project: Project,
+  key: string,
+  volume: VolumeConfig,
+  assumeYes: boolean,
+): Sys<void> {
+  const name = volume.name ?? key;
+  const found = yield* inspectVolume(name);
+  if (!found) {
+    if (volume.external) throw new CliError(`external volume "${name}" not found`);
+    return yield* createVolume(session, project, key, volume);
+  }
+  if (volume.external) return;
+  const owner = found.Labels?.[LABEL.project];
+  const exists = `volume "${name}" already exists but was`;
+  const advice = 'Use `external: true` to use an existing volume';
+  if (owner === undefined) yield* warn(`${exists} not created by Docker Compose. ${advice}`);
+  else if (owner !== project.name)
+    yield* warn(`${exists} created for project "${owner}" (expected "${project.name}"). ${advice}`);
+  const before = found.Labels?.[LABEL.configHash];
+  if (before === undefined || before === volumeHash(volume)) return;
+  const question = `Volume "${name}" exists but doesn't match configuration in compose file. Recreate (data will be lost)?`;
+  if (!assumeYes && !(yield* ask(question))) return;
+  yield* removeChanged(session, project, key, name);
+  yield* createVolume(session, project, key, volume);
+}
+
+function* createVolume(
+  session: Session,
+  project: Project,
+  key: string,
+  volume: VolumeConfig,
+): Sys<void> {
+  const name = volume.name ?? key;
+  const line = `Volume ${name}`;
+  yield* session.event(working(line, 'Creating'));
+  const body = {
+    Name: name,
+    Driver: volume.driver ?? '',
+    DriverOpts: volume.driver_opts ?? null,
+    Labels: {
+      ...volume.labels,
+      [LABEL.volume]: key,
+      [LABEL.project]: project.name,
+      [LABEL.version]: COMPOSE_VERSION,
+      [LABEL.configHash]: volumeHash(volume),
+    },
+  };
+  try {
+    yield* post('/volumes/create', { body });
+  } catch (error) {
+    if (error instanceof CliError) yield* session.event(failed(line));
+    throw error;
+  }
+  yield* session.event(done(line, 'Created'));
+}
+
+/** Its containers go with it: they hold it. */
+function* removeChanged(session: Session, project: Project, key: string, name: string): Sys<void> {
+  const services = Object.values(project.services)
+    .filter(({ volumes = [] }) => volumes.some(({ source }) => source === key))
+    .map((service) => service.name);
+  yield* stopServices(session, project, { services });
+  const containers = yield* projectContainers(project.name, { all: true, services });
+  yield* removeStopped(session, containers, {});
+  yield* remove(`/volumes/${name}`, { query: { force: 1 } });
+}
+
+/** As `down -v` does it: one that somebody else uses stays. */
+export function* removeVolume(session: Session, name: string): Sys<void> {
+  if (!(yield* inspectVolume(name))) return;
+  const line = `Volume ${name}`;
+  yield* session.event(working(line, 'Removing'));
+  yield* session.event(yield* removed(line, `/volumes/${name}`));
+}
+
+/** Removes an object; what is in use or gone is no error. */
+export function* removed(line: string, path: string) {
+  try {
+    yield* remove(path, path.startsWith('/volumes') ? { query: { force: 1 } } : {});
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    if (error.status === 409)
+      return { id: line, status: 'warning' as const, statusText: 'Resource is still in use' };
+    if (error.status === 404) return done(line, 'Warning: No resource found to remove');
+    throw error;
+  }
+  return done(line, 'Removed');
+}

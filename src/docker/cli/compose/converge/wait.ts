@@ -1,0 +1,155 @@
+/** Waits until dependencies run, are healthy, or have done their work (pkg/compose/convergence.go, waitDependencies). */
+import { sys, type Sys } from '../../../../linux/kernel';
+import type { Project, ServiceDependency } from '..';
+import { get } from '../../client';
+import { CliError } from '../../errors';
+import { warn } from '../../invocation';
+import { done, failed, warning, working, type Event } from '../../progress';
+import { isOf, isOneOff, lineOf, type Container } from './containers';
+import { serviceNamed } from './order';
+import { scaleOf } from '..';
+import type { Session } from './session';
+
+export type Condition = ServiceDependency['condition'] | 'running_or_healthy';
+
+interface Dependency {
+  readonly condition: Condition;
+  readonly required: boolean;
+}
+
+interface Inspected {
+  readonly Name: string;
+  readonly Config: { readonly Healthcheck?: object | null };
+  readonly State: {
+    readonly Status: string;
+    readonly ExitCode: number;
+    readonly Health?: { readonly Status: string } | null;
+  };
+}
+
+const TICK_US = 500_000;
+
+/** Nobody is waited for who is disabled, or has no containers. */
+function isWaitedFor(project: Project, name: string, condition: Condition): boolean {
+  if (condition === 'service_started') return false;
+  if (!project.services[name] && project.disabledServices[name]) return false;
+  const service = serviceNamed(project, name);
+  return scaleOf(service) > 0 && !service.provider;
+}
+
+/** True where the time (in seconds, 0 for ever) was over before. */
+export function* waitForAll(
+  session: Session,
+  project: Project,
+  dependent: string,
+  dependencies: readonly (readonly [string, Dependency])[],
+  containers: readonly Container[],
+  timeout: number,
+): Sys<boolean> {
+  const group = session.group();
+  const startUs = (yield* sys.clock()).monotonicUs;
+  const endUs = timeout > 0 ? startUs + timeout * 1e6 : Infinity;
+  let isLate = false;
+  for (const [name, dependency] of dependencies) {
+    if (!isWaitedFor(project, name, dependency.condition)) continue;
+    const awaited = containers.filter(isOf([name])).filter((c) => !isOneOff(c));
+    yield* tell(session, awaited, (id) => working(id, 'Waiting'));
+    if (awaited.length === 0) {
+      const what = `${dependent} is missing dependency ${name}`;
+      if (dependency.required) throw new CliError(what);
+      yield* warn(what);
+      continue;
+    }
+    group.go(
+      (function* () {
+        for (;;) {
+          yield* sys.sleep(TICK_US);
+          if ((yield* sys.clock()).monotonicUs >= endUs) {
+            isLate = true;
+            return;
+          }
+          if (yield* isReached(session, name, dependency, awaited)) return;
+        }
+      })(),
+    );
+  }
+  yield* group.wait();
+  return isLate;
+}
+
+function* tell(
+  session: Session,
+  containers: readonly Container[],
+  event: (id: string) => Event,
+): Sys<void> {
+  for (const container of containers) yield* session.event(event(lineOf(container)));
+}
+
+function* isReached(
+  session: Session,
+  name: string,
+  { condition, required }: Dependency,
+  awaited: readonly Container[],
+): Sys<boolean> {
+  if (condition === 'service_completed_successfully')
+    return yield* isCompleted(session, name, required, awaited);
+  const mayJustRun = condition === 'running_or_healthy';
+  const state = yield* healthOf(awaited, mayJustRun);
+  if (typeof state === 'boolean') {
+    if (state) yield* tell(session, awaited, (id) => done(id, 'Healthy'));
+    return state;
+  }
+  if (!required) {
+    const what = mayJustRun ? 'is not running or is unhealthy' : 'failed to start';
+    const why = `optional dependency "${name}" ${what}`;
+    yield* tell(session, awaited, (id) => warning(id, `Skipped: ${why}`));
+    yield* warn(`${why}: ${state.message}`);
+    return true;
+  }
+  if (mayJustRun) throw state;
+  yield* tell(session, awaited, (id) => failed(id));
+  throw new CliError(`dependency failed to start: ${state.message}`);
+}
+
+function* isCompleted(
+  session: Session,
+  name: string,
+  required: boolean,
+  awaited: readonly Container[],
+): Sys<boolean> {
+  for (const { Id } of awaited) {
+    const { State } = yield* get<Inspected>(`/containers/${Id}/json`);
+    if (State.Status !== 'exited') continue;
+    if (State.ExitCode === 0) {
+      yield* tell(session, awaited, (id) => done(id, 'Exited'));
+      return true;
+    }
+    const what = `"${name}" didn't complete successfully: exit ${State.ExitCode}`;
+    if (!required) {
+      const why = `optional dependency ${what}`;
+      yield* tell(session, awaited, (id) => warning(id, `Skipped: ${why}`));
+      yield* warn(why);
+      return true;
+    }
+    yield* tell(session, awaited, (id) => failed(id, `service ${what}`));
+    throw new CliError(`service ${what}`);
+  }
+  return false;
+}
+
+/** An error where it will not become healthy any more. */
+function* healthOf(containers: readonly Container[], mayJustRun: boolean): Sys<boolean | CliError> {
+  for (const { Id } of containers) {
+    const { Name, Config, State } = yield* get<Inspected>(`/containers/${Id}/json`);
+    const container = `container ${Name.slice(1)}`;
+    if (State.Status === 'exited') return new CliError(`${container} exited (${State.ExitCode})`);
+    if (!Config.Healthcheck && mayJustRun) return State.Status === 'running';
+    const health = State.Health?.Status;
+    if (health === undefined) return new CliError(`${container} has no healthcheck configured`);
+    if (health === 'starting') return false;
+    if (health === 'unhealthy') return new CliError(`${container} is unhealthy`);
+    if (health !== 'healthy')
+      return new CliError(`${container} had unexpected health status "${health}"`);
+  }
+  return true;
+}

@@ -1,0 +1,150 @@
+/** What `develop.watch` does with changed files (docker/compose: pkg/compose/watch.go, internal/sync). */
+import type { ImageSummary } from '../../../../api';
+import { writeTar, type TarEntry } from '../../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import type { Project } from '..';
+import { encodeFilters, get, open, remove } from '../../client';
+import { CliError, ifPossible } from '../../errors';
+import { warn } from '../../invocation';
+import { BUILD, buildServices } from './build';
+import { projectContainers, projectFilter } from './containers';
+import { CONVERGE, converge } from './create';
+import { runHooks } from './hooks';
+import { WATCH_LOGGER, type LogPrinter } from './log-printer';
+import { mapServices, withDependents } from './order';
+import { restartServices } from './restart';
+import type { Session } from './session';
+import { startServices } from './start';
+import type { Change } from './watch';
+
+/** A list as Go's `%q` prints it. */
+const quoted = (names: readonly string[]) => `[${names.map((name) => `"${name}"`).join(' ')}]`;
+
+export function* doBatch(
+  session: Session,
+  project: Project,
+  printer: LogPrinter,
+  changes: readonly Change[],
+  prune: boolean,
+): Sys<void> {
+  const of = (isMeant: (action: string) => boolean) => {
+    const own = changes.filter(({ rule }) => isMeant(rule.trigger.action));
+    return [...new Set(own.map(({ rule }) => rule.service))];
+  };
+  const say = (text: string) => printer.log(WATCH_LOGGER, text);
+  try {
+    const rebuilt = of((action) => action === 'rebuild');
+    if (rebuilt.length > 0) yield* rebuild(session, project, say, rebuilt, prune);
+    for (const service of of((action) => action.startsWith('sync'))) {
+      const own = changes.filter(
+        ({ rule }) => rule.service === service && rule.trigger.action.startsWith('sync'),
+      );
+      yield* say(`Syncing service "${service}" after ${own.length} changes were detected`);
+      yield* sync(session, project, service, own);
+    }
+    const restarted = of((action) => action.endsWith('restart'));
+    if (restarted.length > 0) {
+      yield* session.concurrently(() =>
+        restartServices(session, project, restarted, undefined, false),
+      );
+      yield* say(`service(s) ${quoted(restarted)} restarted`);
+    }
+    yield* execute(session, project, changes);
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    yield* warn(`Error handling changed files: ${error.message}`);
+  }
+}
+
+/** Once for each rule, after its files are there. */
+function* execute(session: Session, project: Project, changes: readonly Change[]): Sys<void> {
+  const rules = new Set(changes.map(({ rule }) => rule));
+  for (const { service, trigger } of rules) {
+    if (trigger.action !== 'sync+exec' || !trigger.exec) continue;
+    for (const container of yield* projectContainers(project.name, { services: [service] }))
+      yield* runHooks(session, container, project.services[service], [trigger.exec]);
+  }
+}
+
+function* sync(
+  session: Session,
+  project: Project,
+  service: string,
+  changes: readonly Change[],
+): Sys<void> {
+  const entries: TarEntry[] = [];
+  const gone: string[] = [];
+  for (const { path, target } of changes) {
+    const entry = yield* entryOf(path, target);
+    if (entry) entries.push(entry);
+    else gone.push(target);
+  }
+  for (const container of yield* projectContainers(project.name, {
+    all: true,
+    services: [service],
+  })) {
+    if (gone.length > 0)
+      yield* runHooks(session, container, project.services[service], [
+        { command: ['rm', '-rf', ...gone] },
+      ]);
+    const opened = yield* open('PUT', `/containers/${container.Id}/archive`, {
+      query: { path: '/', copyUIDGID: 'true', noOverwriteDirNonDir: 'true' },
+      body: writeTar(entries),
+    });
+    yield* sys.close(opened.fd);
+  }
+}
+
+/** Nothing for a file that is gone. */
+function* entryOf(path: string, name: string): Sys<TarEntry | undefined> {
+  const stat = yield* sys.attempt(sys.stat(path));
+  if (stat instanceof SysError || stat.type !== 'file') return undefined;
+  const { mode, uid, gid, mtimeUs } = stat;
+  const mtimeSeconds = Math.floor(mtimeUs / 1e6);
+  const data = yield* sys.readFile(path);
+  return { name, type: 'file', mode, uid, gid, mtimeSeconds, data };
+}
+
+function* rebuild(
+  session: Session,
+  whole: Project,
+  say: (text: string) => Sys<void>,
+  services: readonly string[],
+  prune: boolean,
+): Sys<void> {
+  yield* say(`Rebuilding service(s) ${quoted(services)} after changes were detected...`);
+  const project = mapServices(whole, (service) =>
+    services.includes(service.name) ? { ...service, pull_policy: 'build' } : service,
+  );
+  yield* session.concurrently(function* () {
+    let built: Readonly<Record<string, string>>;
+    try {
+      const build = { ...BUILD, services, log: say };
+      built = yield* buildServices(session, project, build);
+    } catch (error) {
+      if (error instanceof CliError) yield* say(`Build failed. Error: ${error.message}`);
+      throw error;
+    }
+    if (prune) yield* pruneOld(project.name, Object.values(built));
+    yield* say(`service(s) ${quoted(services)} successfully built`);
+    try {
+      yield* converge(session, whole, { ...CONVERGE, services, recreate: 'force' });
+    } catch (error) {
+      if (error instanceof CliError)
+        yield* say(`Failed to recreate services after update. Error: ${error.message}`);
+      throw error;
+    }
+    try {
+      yield* startServices(session, withDependents(whole, services));
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+      yield* say(`Application failed to start after update. Error: ${error.message}`);
+    }
+  });
+}
+
+function* pruneOld(project: string, built: readonly string[]): Sys<void> {
+  const filters = encodeFilters([['dangling', 'true'], projectFilter(project)]);
+  for (const { Id } of yield* get<ImageSummary[]>('/images/json', { query: { filters } }))
+    if (!built.includes(Id)) yield* ifPossible(remove(`/images/${Id}`));
+}

@@ -1,0 +1,58 @@
+/**
+ * The characters of a YAML file (go-yaml, readerc.go): UTF-8, or UTF-16 with its mark in front, as PowerShell
+ * writes it. What is neither is refused in the reader's words.
+ */
+import { decodeUtf8 } from '../../../lib/base';
+import { CliError } from '../errors';
+
+const refuse = (words: string) => new CliError(`yaml: ${words}`);
+const CONTROLS = 'control characters are not allowed';
+/** libyaml's: the page's surrogates are no characters, nor are the controls but for a few. */
+const UNPRINTED = /[^\t\n\r -~\u0085\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]/u;
+
+export function yamlText(bytes: Uint8Array): string {
+  const [first, second] = bytes;
+  const isLittle = first === 0xff && second === 0xfe;
+  const isWide = isLittle || (first === 0xfe && second === 0xff);
+  if (!isWide) checkUtf8(bytes);
+  const text = isWide ? wideText(bytes, isLittle) : decodeUtf8(bytes).replace(/^\ufeff/, '');
+  if (UNPRINTED.test(text)) throw refuse(CONTROLS);
+  // Lines may end in any way, also within texts, where each end counts as one line feed.
+  return text.replace(/\r\n?/g, '\n');
+}
+
+function wideText(bytes: Uint8Array, isLittle: boolean): string {
+  if (bytes.length % 2 === 1) throw refuse('incomplete UTF-16 character');
+  let text = '';
+  for (let i = 2; i < bytes.length; i += 2) {
+    const [low, high] = isLittle ? [bytes[i]!, bytes[i + 1]!] : [bytes[i + 1]!, bytes[i]!];
+    text += String.fromCharCode(high * 256 + low);
+  }
+  return text;
+}
+
+function checkUtf8(bytes: Uint8Array): void {
+  for (let at = 0; at < bytes.length;) {
+    const byte = bytes[at]!;
+    // Most are plain letters.
+    if (byte >= 0x20 && byte < 0x7f) {
+      at++;
+      continue;
+    }
+    const width = byte < 0x80 ? 1 : byte < 0xc0 ? 0 : byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4;
+    if (width === 0 || byte >= 0xf8) throw refuse('invalid leading UTF-8 octet');
+    if (at + width > bytes.length) throw refuse('incomplete UTF-8 octet sequence');
+    let value = width === 1 ? byte : byte & (0x7f >> width);
+    for (let i = 1; i < width; i++) {
+      const next = bytes[at + i]!;
+      if ((next & 0xc0) !== 0x80) throw refuse('invalid trailing UTF-8 octet');
+      value = value * 64 + (next & 0x3f);
+    }
+    if (value < [0, 0, 0x80, 0x800, 0x10000][width]!)
+      throw refuse('invalid length of a UTF-8 sequence');
+    if ((value >= 0xd800 && value < 0xe000) || value > 0x10ffff)
+      throw refuse('invalid Unicode character');
+    if (UNPRINTED.test(String.fromCodePoint(value)) && value !== 0xfeff) throw refuse(CONTROLS);
+    at += width;
+  }
+}

@@ -1,0 +1,132 @@
+/** Loads the project that a `docker compose` command is about (docker/compose: cmd/compose, compose-go: loader). */
+import { compareText } from '../../../lib/go-compat';
+import { onDeepStack, type Sys } from '../../../linux/kernel';
+import { CliError } from '../errors';
+import { warn as printWarning } from '../invocation';
+import { loadTree } from './model/load';
+import { normalize } from './model/normalize';
+import type { TreeDict } from './model/tree';
+import type { Project, ProjectOptions, ServiceConfig } from './project';
+import { findProject, type ProjectFiles } from './project-files';
+import { checkConsistency } from './typed/consistency';
+import { withServicesEnvironment, withServicesLabels } from './typed/env-files';
+import { projectOf } from './typed/project-codec';
+import {
+  withProfiles,
+  withSelectedServices,
+  withServicesEnabled,
+  withoutUnusedResources,
+} from './typed/select';
+
+/** Steps that `config` can leave out. */
+export interface LoadSteps {
+  readonly interpolates?: boolean;
+  readonly normalizes?: boolean;
+  readonly resolvesPaths?: boolean;
+  readonly checks?: boolean;
+  /**
+   * When `env_file` becomes variables: of all services of the enabled profiles, or only of those that are asked for,
+   * which is usual.
+   */
+  readonly readsEnvFiles?: 'of all' | 'never';
+}
+
+/** Warnings are printed once the loading is over, also if it failed. */
+function* withWarnings<T>(work: (warn: (text: string) => void) => Sys<T>): Sys<T> {
+  const texts: string[] = [];
+  try {
+    return yield* work((text) => void texts.push(text));
+  } finally {
+    for (const text of texts) yield* printWarning(text);
+  }
+}
+
+function* loadWith(
+  options: ProjectOptions,
+  steps: LoadSteps,
+  warn: (text: string) => void,
+  /** Only the tree is wanted, for which nothing is looked up. */
+  isPlain = false,
+): Sys<{ readonly dict: TreeDict; readonly files: ProjectFiles }> {
+  const { interpolates = true, normalizes = true, resolvesPaths = true } = steps;
+  const files = yield* findProject(options, warn, { interpolates, normalizes });
+  const environment = isPlain ? { COMPOSE_PROJECT_NAME: files.name } : files.environment;
+  const loading = loadTree(files, {
+    environment,
+    home: options.env['HOME'] ?? '',
+    warn,
+    interpolates,
+    resolvesPaths,
+    isExtended: false,
+    folder: files.folder,
+  });
+  const dict = yield* onDeepStack(loading);
+  if (Object.keys(dict).length === 0) throw new CliError('empty compose file');
+  if (files.name === '') throw new CliError('project name must not be empty');
+  if (normalizes) {
+    dict['name'] = files.name;
+    normalize(dict, (name) => (Object.hasOwn(environment, name) ? environment[name] : undefined));
+  }
+  return { dict, files };
+}
+
+/** The files as one tree, for `config --no-interpolate`. */
+export function* loadModel(options: ProjectOptions, steps: LoadSteps): Sys<TreeDict> {
+  return yield* withWarnings(function* (warn) {
+    return (yield* loadWith(options, steps, warn, true)).dict;
+  });
+}
+
+export function* loadProject(options: ProjectOptions, steps: LoadSteps = {}): Sys<Project> {
+  return yield* withWarnings((warn) => load(options, steps, warn));
+}
+
+/** The same for who is no command: warnings are handed over instead of printed. */
+export function* readProject(options: ProjectOptions, warn: (text: string) => void): Sys<Project> {
+  return yield* load(options, {}, warn);
+}
+
+function* load(
+  options: ProjectOptions,
+  steps: LoadSteps,
+  warn: (text: string) => void,
+): Sys<Project> {
+  const { dict, files } = yield* loadWith(options, steps, warn);
+  const { name, folder: workingDir, environment, paths, profiles } = files;
+  delete dict['name'];
+  const loaded: Project = {
+    ...projectOf(dict, { name, workingDir, environment }, warn),
+    composeFiles: paths,
+    profiles: [],
+    disabledServices: {},
+  };
+  let project = withProfiles(loaded, profiles);
+  if (steps.checks ?? true) {
+    checkConsistency(project);
+    project = withEqualScales(project);
+  }
+  const { readsEnvFiles } = steps;
+  if (readsEnvFiles === 'of all') project = yield* withServicesEnvironment(project, warn);
+  project = yield* withServicesLabels(project, warn, readsEnvFiles !== undefined);
+  const services = options.services ?? [];
+  project = withSelectedServices(withServicesEnabled(project, services), services);
+  if (!options.all) project = withoutUnusedResources(project);
+  return readsEnvFiles === undefined ? yield* withServicesEnvironment(project, warn) : project;
+}
+
+/** `scale` is what `deploy` says, too. */
+function withEqualScales(project: Project): Project {
+  const align = (service: ServiceConfig): ServiceConfig =>
+    service.scale === undefined || !service.deploy
+      ? service
+      : { ...service, deploy: { ...service.deploy, replicas: service.scale } };
+  const services = Object.fromEntries(
+    Object.entries(project.services).map(([name, service]) => [name, align(service)]),
+  );
+  return { ...project, services };
+}
+
+/** The services by name. */
+export function sortedServices({ services }: Project): readonly ServiceConfig[] {
+  return Object.values(services).toSorted((one, other) => compareText(one.name, other.name));
+}

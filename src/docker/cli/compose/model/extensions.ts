@@ -1,0 +1,36 @@
+/** `x-` keys are put aside, so that what remains fits the project's structs (compose-go: loader). */
+import { newDict } from '../../../../lib/go-compat';
+import { isDict, placesOf, type Place, type Tree, type TreeDict } from './tree';
+
+/** The key under which they wait. */
+export const EXTENSIONS = '#extensions';
+
+/** Here the keys are the user's own, whatever they begin with. */
+const NAMES = placesOf<true>({
+  services: true,
+  'services.*.depends_on': true,
+  volumes: true,
+  networks: true,
+  secrets: true,
+  configs: true,
+});
+
+function walk(value: Tree, path: Place<true>): void {
+  if (Array.isArray(value))
+    for (const [at, item] of value.entries()) {
+      if (isDict(item)) walk(item, path.at(String(at)));
+    }
+  if (!isDict(value)) return;
+  const found = newDict();
+  for (const [key, item] of Object.entries(value)) {
+    if (key.startsWith('x-') && !path.item) {
+      found[key] = item;
+      delete value[key];
+    } else walk(item, path.at(key));
+  }
+  if (Object.keys(found).length > 0) value[EXTENSIONS] = found;
+}
+
+export function separateExtensions(dict: TreeDict): void {
+  walk(dict, NAMES);
+}

@@ -1,0 +1,118 @@
+/** Files and folders as the loader of Compose files asks for them, with Go's words where something is missing. */
+import { decodeUtf8 } from '../../../../lib/base';
+import { joinPath } from '../../../../lib/go-compat';
+import { SysError, sys, type FileStat, type Sys } from '../../../../linux/kernel';
+import { CliError, notSimulated } from '../../errors';
+import { errnoText, readUserBytes } from '../../files';
+import { yamlText } from '../encoding';
+import { readDotEnv } from './dotenv';
+import type { Variables } from './template';
+import { ValueError } from '../../value-error';
+
+/** What the real client gets from a registry or by git; other addresses are paths to it, too (buildkit: gitutil). */
+const REMOTE =
+  /^(?:(?:oci|git|ssh):\/\/|github\.com\/|https?:\/\/[^?#]+\.git(?:[?#]|$)|[\w-]+@[\w.-]+:)/;
+
+export const isRemote = (path: string): boolean => REMOTE.test(path);
+
+export function refuseRemote(path: string): void {
+  if (isRemote(path)) throw notSimulated(`Compose files from elsewhere: ${path}`);
+}
+
+/** How many links may lead on from one place. */
+const LINKS_MAX = 40;
+
+export function* statIfAny(path: string): Sys<FileStat | undefined> {
+  const found = yield* sys.attempt(sys.stat(path));
+  if (!(found instanceof SysError)) return found;
+  if (found.errno === 'ENOENT' || found.errno === 'ENOTDIR') return undefined;
+  throw new CliError(`stat ${path}: ${errnoText(found)}`);
+}
+
+export function* isFolder(path: string): Sys<boolean> {
+  const found = yield* sys.attempt(sys.stat(path));
+  return !(found instanceof SysError) && found.type === 'dir';
+}
+
+export function* readYaml(path: string): Sys<string> {
+  return yamlText(path === '-' ? yield* sys.readAll(0) : yield* readUserBytes(path));
+}
+
+/** Variables of `.env` files, later ones over earlier ones; those that are given come first when others are filled in. */
+export function* readEnvFiles(
+  paths: readonly string[],
+  variables: Variables,
+): Sys<Map<string, string>> {
+  const found = new Map<string, string>();
+  for (const path of paths) {
+    const stat = yield* statIfAny(path);
+    if (!stat) throw new CliError(`couldn't find env file: ${path}`);
+    if (stat.type === 'dir') throw new CliError(`${path} is a directory`);
+    const text = decodeUtf8(yield* readUserBytes(path));
+    try {
+      readDotEnv(text, found, {
+        get: (name) => variables.get(name) ?? found.get(name),
+        warn: (words) => variables.warn(words),
+      });
+    } catch (error) {
+      if (!(error instanceof ValueError)) throw error;
+      throw new CliError(`failed to read ${path}: ${error.message}`);
+    }
+  }
+  return found;
+}
+
+/** `filepath.EvalSymlinks`: where an absolute path leads in the end. */
+export function* realPath(path: string): Sys<string> {
+  const rest = path.split('/').toReversed();
+  let own = '/';
+  let links = 0;
+  for (let part = rest.pop(); part !== undefined; part = rest.pop()) {
+    const next = joinPath(own, part);
+    const found = yield* sys.attempt(sys.lstat(next));
+    if (found instanceof SysError) throw new CliError(`lstat ${next}: ${errnoText(found)}`);
+    if (found.type !== 'symlink') {
+      own = next;
+      continue;
+    }
+    if (++links > LINKS_MAX) throw new CliError('EvalSymlinks: too many links');
+    const target = yield* sys.readlink(next);
+    if (target.startsWith('/')) own = '/';
+    rest.push(...target.split('/').toReversed());
+  }
+  return own;
+}
+
+/** An absolute path whose first part that is a link is replaced by where that leads. */
+export function* throughLink(path: string): Sys<string> {
+  let own = '/';
+  for (const part of path.split('/')) {
+    own = joinPath(own, part);
+    const found = yield* sys.attempt(sys.lstat(own));
+    if (found instanceof SysError) return path;
+    if (found.type === 'symlink') return path.replace(own, yield* realPath(own));
+  }
+  return path;
+}
+
+/** `os.Getwd`: the way that the shell came, links and all, if that still leads here. */
+export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): Sys<string> {
+  if (PWD.startsWith('/')) {
+    const [given, here] = [yield* sys.attempt(sys.stat(PWD)), yield* sys.attempt(sys.stat('.'))];
+    const isSame =
+      !(given instanceof SysError || here instanceof SysError) &&
+      given.dev === here.dev &&
+      given.ino === here.ino;
+    if (isSame) return PWD;
+  }
+  return yield* sys.getcwd();
+}
+
+/** `filepath.Rel` of two clean paths that are both absolute or both relative. */
+export function relativePath(base: string, target: string): string {
+  const split = (path: string) => path.split('/').filter((part) => part !== '' && part !== '.');
+  const [from, to] = [split(base), split(target)];
+  let same = 0;
+  while (same < from.length && from[same] === to[same]) same++;
+  return [...from.slice(same).map(() => '..'), ...to.slice(same)].join('/') || '.';
+}

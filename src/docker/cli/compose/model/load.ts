@@ -1,0 +1,143 @@
+/**
+ * Compose files as one tree (compose-go: loader): each is read, filled in, extended, joined with what it includes
+ * and laid over the ones before; the whole is checked and its paths made absolute.
+ */
+import { NodeDecoder, YamlError, newDict } from '../../../../lib/go-compat';
+import type { Sys } from '../../../../linux/kernel';
+import { CliError } from '../../errors';
+import { ValueError } from '../../value-error';
+import { canonical, omitEmpty } from './canonical';
+import { checkTree, setDefaults } from './checks';
+import { resolveEnvironment } from './environment';
+import { Extension } from './extends';
+import { readYaml, throughLink } from './files';
+import { Inclusion } from './include';
+import { interpolate } from './interpolate';
+import { mergeDicts } from './merge';
+import { variablesOf, type FilesToLoad, type LoadOptions, type LoadedFile } from './options';
+import { resolvePaths } from './relative-paths';
+import { Resets } from './reset';
+import { SourceText } from './source';
+import { isDict, type Tree, type TreeDict } from './tree';
+import { enforceUnicity } from './unique';
+import { validateTree } from './validate';
+
+/** Keys of the schema are texts; `1:` or `true:` is another thing. */
+function checkKeys(value: Tree, path: string): void {
+  if (Array.isArray(value))
+    for (const [at, item] of value.entries()) checkKeys(item, `${path}[${at}]`);
+  else if (value instanceof Map) {
+    const key = [...value.keys()].find((name) => typeof name !== 'string');
+    const place = path === '' ? 'at top level' : `in ${path}`;
+    throw new CliError(`non-string key ${place}: ${key === null ? '<nil>' : String(key)}`);
+  } else if (isDict(value))
+    for (const [key, item] of Object.entries(value))
+      checkKeys(item, path === '' ? key : `${path}.${key}`);
+}
+
+interface Part {
+  readonly raw: Tree;
+  readonly resets: Resets;
+}
+
+/** The documents of a file, one after the other. */
+function* partsOf(path: string, source: SourceText): Iterable<Part> {
+  try {
+    for (const node of source.take()) {
+      const resets = new Resets();
+      const resolved = resets.resolve(node);
+      const decoder = new NodeDecoder();
+      const raw = resolved ? decoder.value(resolved) : null;
+      decoder.finish();
+      yield { raw, resets };
+    }
+  } catch (error) {
+    const failed = `failed to parse ${path}: `;
+    if (error instanceof ValueError) throw new CliError(failed + error.message);
+    throw error instanceof YamlError ? new CliError(failed + error.text) : error;
+  }
+}
+
+class FileLoader {
+  constructor(
+    private readonly path: string,
+    /** Relative paths within the file begin here. */
+    private readonly folder: string,
+    private readonly options: LoadOptions,
+    /** The files that led to this one by `include`. */
+    private readonly trail: readonly string[],
+  ) {}
+
+  /** Lays the file over `before`. */
+  *load(source: SourceText, before: TreeDict): Sys<LoadedFile> {
+    let dict = before;
+    let last = new Resets();
+    for (const { raw, resets } of partsOf(this.path, source)) {
+      dict = yield* this.lay(raw, resets, dict);
+      last = resets;
+    }
+    return { dict, resets: last };
+  }
+
+  private *lay(raw: Tree, resets: Resets, before: TreeDict): Sys<TreeDict> {
+    const { options, path } = this;
+    checkKeys(raw, '');
+    if (!isDict(raw)) throw new CliError('top-level object must be a mapping');
+    const own = options.interpolates ? interpolate(raw, variablesOf(options)) : raw;
+    if (!options.isExtended) yield* new Extension(path, options, loadExtended).apply(own, resets);
+    resets.apply(before);
+    if (!options.isExtended)
+      yield* new Inclusion(this.folder, [...this.trail, path], options, loadTree).apply(own);
+    const dict = enforceUnicity(mergeDicts(before, own)) as TreeDict;
+    if (!options.isExtended) this.check(dict);
+    const context = { isLenient: !options.interpolates, warn: options.warn };
+    return enforceUnicity(omitEmpty(canonical(dict, context))) as TreeDict;
+  }
+
+  private check(dict: TreeDict): void {
+    const complaint = validateTree(dict);
+    if (complaint !== undefined) throw new CliError(`validating ${this.path}: ${complaint}`);
+    if (!('version' in dict)) return;
+    this.options.warn(
+      `${this.path}: the attribute \`version\` is obsolete, it will be ignored, please remove it ` +
+        'to avoid potential confusion',
+    );
+    delete dict['version'];
+  }
+}
+
+function* loadExtended(path: string, folder: string, options: LoadOptions): Sys<LoadedFile> {
+  const source = new SourceText(yield* readYaml(path));
+  return yield* new FileLoader(path, folder, options, []).load(source, newDict());
+}
+
+export function* loadTree(
+  files: FilesToLoad,
+  options: LoadOptions,
+  trail: readonly string[] = [],
+): Sys<TreeDict> {
+  let dict = newDict();
+  for (const path of files.paths) {
+    const source = files.sources.get(path) ?? new SourceText(yield* readYaml(path));
+    ({ dict } = yield* new FileLoader(path, files.folder, options, trail).load(source, dict));
+  }
+  setDefaults(dict);
+  checkTree(dict);
+  if (options.resolvesPaths) {
+    resolvePaths(dict, { folder: files.folder, home: options.home });
+    yield* followWatched(dict);
+  }
+  resolveEnvironment(dict, variablesOf(options).get);
+  return dict;
+}
+
+/** Watched folders are looked at where they really are. */
+function* followWatched({ services }: TreeDict): Sys<void> {
+  for (const service of isDict(services) ? Object.values(services) : []) {
+    const develop = isDict(service) && service['develop'];
+    const watch = isDict(develop) && develop['watch'];
+    for (const trigger of Array.isArray(watch) ? watch : [])
+      if (isDict(trigger) && typeof trigger['path'] === 'string' && trigger['path'].startsWith('/'))
+        trigger['path'] = yield* throughLink(trigger['path']);
+  }
+}

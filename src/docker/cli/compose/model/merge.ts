@@ -1,0 +1,145 @@
+/** How one Compose file is laid over another (compose-go: override): most is merged, some replaced, some joined. */
+import { compareText, newDict } from '../../../../lib/go-compat';
+import { CliError } from '../../errors';
+import {
+  type Place,
+  dictOf,
+  goText,
+  goType,
+  isDict,
+  placesOf,
+  type Tree,
+  type TreeDict,
+} from './tree';
+
+type Merge = (base: Tree, over: Tree, path: Place<Merge>) => Tree;
+
+const replace: Merge = (_base, over) => over;
+
+/** `KEY=VALUE` each; a mapping's in the order of their names. */
+function asList(value: Tree): Tree[] {
+  if (typeof value === 'string') return [value];
+  if (Array.isArray(value)) return value;
+  if (!isDict(value)) return [];
+  return Object.entries(value)
+    .flatMap(([key, item]) => {
+      if (item === null) return [key];
+      return Array.isArray(item)
+        ? item.map((each) => `${key}=${goText(each)}`)
+        : [`${key}=${goText(item)}`];
+    })
+    .toSorted(compareText);
+}
+
+const join: Merge = (base, over) => [...asList(base), ...asList(over)];
+
+const joinHosts: Merge = (base, over) => {
+  const own = asList(base);
+  return [...own, ...asList(over).filter((host) => !own.includes(host))];
+};
+
+function asDict(value: Tree, fresh: () => Tree): TreeDict {
+  if (isDict(value)) return value;
+  const dict = newDict();
+  if (Array.isArray(value)) for (const name of value) dict[goText(name)] = fresh();
+  return dict;
+}
+
+const mergeNames =
+  (fresh: () => Tree): Merge =>
+  (base, over, path) =>
+    mergeDicts(asDict(base, fresh), asDict(over, fresh), path);
+
+const mergeBuild: Merge = (base, over, path) => {
+  const toBuild = (value: Tree) =>
+    typeof value === 'string' ? dictOf({ context: value }) : asDict(value, () => null);
+  return mergeDicts(toBuild(base), toBuild(over), path);
+};
+
+/** Options belong to their driver, so another driver takes all of them away. */
+const mergeLogging: Merge = (base, over, path) => {
+  const [own, other] = [asDict(base, () => null), asDict(over, () => null)];
+  const isSame = own['driver'] === other['driver'];
+  return isSame || !('driver' in own) || !('driver' in other)
+    ? mergeDicts(own, other, path)
+    : other;
+};
+
+const mergePools: Merge = (base, over, path) => {
+  for (const value of [base, over])
+    if (!Array.isArray(value)) throw new CliError(`${path.text}: unexpected type ${goType(base)}`);
+  const pools: TreeDict[] = [];
+  const subnetOf = (pool: TreeDict) => pool['subnet'] ?? null;
+  for (const own of (base as Tree[]).filter(isDict)) {
+    for (const other of (over as Tree[]).filter(isDict)) {
+      const isKnown = pools.some((pool) => subnetOf(pool) === subnetOf(other));
+      if (subnetOf(own) !== subnetOf(other) && !isKnown) {
+        pools.push(other);
+        continue;
+      }
+      const merged = mergeDicts(own, other, path);
+      const at = pools.findIndex((pool) => subnetOf(pool) === subnetOf(merged));
+      if (at < 0) pools.push(merged);
+      else pools[at] = merged;
+    }
+  }
+  return pools;
+};
+
+const SPECIAL = placesOf<Merge>({
+  'networks.*.ipam.config': mergePools,
+  'networks.*.labels': join,
+  'volumes.*.labels': join,
+  'services.*.annotations': join,
+  'services.*.build': mergeBuild,
+  'services.*.build.args': join,
+  'services.*.build.additional_contexts': join,
+  'services.*.build.extra_hosts': joinHosts,
+  'services.*.build.labels': join,
+  'services.*.command': replace,
+  'services.*.depends_on': mergeNames(() =>
+    dictOf({ condition: 'service_started', required: true }),
+  ),
+  'services.*.deploy.labels': join,
+  'services.*.dns': join,
+  'services.*.dns_opt': join,
+  'services.*.dns_search': join,
+  'services.*.entrypoint': replace,
+  'services.*.env_file': join,
+  'services.*.label_file': join,
+  'services.*.environment': join,
+  'services.*.extra_hosts': joinHosts,
+  'services.*.healthcheck.test': replace,
+  'services.*.labels': join,
+  'services.*.volumes.*.volume.labels': join,
+  'services.*.logging': mergeLogging,
+  'services.*.models': mergeNames(() => null),
+  'services.*.networks': mergeNames(() => null),
+  'services.*.sysctls': join,
+  'services.*.tmpfs': join,
+  'services.*.ulimits.*': replace,
+});
+
+function mergeTrees(base: Tree, over: Tree, path: Place<Merge>): Tree {
+  const special = path.item;
+  if (special) return special(base, over, path);
+  if (over === null) return base;
+  if (isDict(base)) {
+    if (!isDict(over)) throw new CliError(`cannot override ${path.text}`);
+    return mergeDicts(base, over, path);
+  }
+  if (!Array.isArray(base)) return over;
+  if (!Array.isArray(over)) throw new CliError(`cannot override ${path.text}`);
+  return [...base, ...over];
+}
+
+/** Into `base` itself. */
+export function mergeDicts(base: TreeDict, over: TreeDict, path: Place<Merge> = SPECIAL): TreeDict {
+  for (const [key, value] of Object.entries(over))
+    base[key] = key in base ? mergeTrees(base[key]!, value, path.at(key)) : value;
+  return base;
+}
+
+export function extendService(base: TreeDict, over: TreeDict): TreeDict {
+  return mergeDicts(base, over, SPECIAL.at('services').at('x'));
+}

@@ -1,0 +1,121 @@
+/** The tree of a Compose file before it becomes a project, and places in it (compose-go: tree). */
+import { GoFloat, newDict, type YamlData, type YamlDict } from '../../../../lib/go-compat';
+
+export type Tree = YamlData;
+export type TreeDict = YamlDict;
+
+export const isDict = (value: unknown): value is TreeDict =>
+  typeof value === 'object' &&
+  value !== null &&
+  (Object.getPrototypeOf(value) === null || Object.getPrototypeOf(value) === Object.prototype);
+
+interface Step<T> {
+  item?: T;
+  readonly keys: Map<string, Step<T>>;
+}
+
+/** A place in a tree, and what a table has for it. */
+export class Place<T = unknown> {
+  constructor(
+    private readonly step: Step<T> | undefined,
+    private readonly above?: Place<T>,
+    private readonly key = '',
+  ) {}
+
+  get item(): T | undefined {
+    return this.step?.item;
+  }
+
+  /** Whether the table has something for places further down. */
+  get leadsOn(): boolean {
+    return this.step !== undefined && this.step.keys.size > 0;
+  }
+
+  get depth(): number {
+    return this.above ? this.above.depth + 1 : 0;
+  }
+
+  at(key: string): Place<T> {
+    const keys = this.step?.keys;
+    return new Place(keys?.get(key) ?? keys?.get('*'), this, key);
+  }
+
+  /** `services.web.ports` */
+  get text(): string {
+    const { above } = this;
+    if (!above) return '';
+    return above.above ? `${above.text}.${this.key}` : this.key;
+  }
+}
+
+/** What is to be done at places such as `services.*.ports`; the top of a tree. */
+export function placesOf<T>(items: Readonly<Record<string, T>>): Place<T> {
+  const top: Step<T> = { keys: new Map() };
+  for (const [pattern, item] of Object.entries(items)) {
+    let step = top;
+    for (const part of pattern.split('.')) {
+      const next = step.keys.get(part) ?? { keys: new Map<string, Step<T>>() };
+      step.keys.set(part, next);
+      step = next;
+    }
+    step.item = item;
+  }
+  return new Place(top);
+}
+
+/** Depth of files is limited where they are read, so these may call themselves. */
+export function cloneTree(value: Tree): Tree {
+  if (Array.isArray(value)) return value.map(cloneTree);
+  if (!isDict(value)) return value;
+  const copy = newDict();
+  for (const [key, item] of Object.entries(value)) copy[key] = cloneTree(item);
+  return copy;
+}
+
+export function dictOf(fields: Readonly<Record<string, Tree>>): TreeDict {
+  return Object.assign(newDict(), fields);
+}
+
+/** `%T` */
+export function goType(value: Tree | undefined): string {
+  if (value === null || value === undefined) return '<nil>';
+  if (Array.isArray(value)) return '[]interface {}';
+  if (typeof value === 'string') return 'string';
+  if (typeof value === 'boolean') return 'bool';
+  if (typeof value === 'number' || typeof value === 'bigint') return 'int';
+  if (value instanceof GoFloat) return value.bits === 32 ? 'float32' : 'float64';
+  return isDict(value) ? 'map[string]interface {}' : 'time.Time';
+}
+
+/** `%v` */
+export function goText(value: Tree | undefined): string {
+  if (value === null || value === undefined) return '<nil>';
+  if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
+  if (value instanceof Map) return 'map[]';
+  if (!isDict(value)) return String(value);
+  const parts = Object.keys(value)
+    .toSorted()
+    .map((key) => `${key}:${goText(value[key])}`);
+  return `map[${parts.join(' ')}]`;
+}
+
+/** `%s`, which is made for texts and says so of all else. */
+export function goWord(value: Tree | undefined): string {
+  if (typeof value === 'string') return value;
+  if (value === null || value === undefined) return '%!s(<nil>)';
+  if (Array.isArray(value)) return `[${value.map(goWord).join(' ')}]`;
+  if (!isDict(value)) return `%!s(${goType(value)}=${goText(value)})`;
+  const parts = Object.keys(value)
+    .toSorted()
+    .map((key) => `${key}:${goWord(value[key])}`);
+  return `map[${parts.join(' ')}]`;
+}
+
+/** The mapping under a key, made if there is none. */
+export function newSection(dict: TreeDict, key: string): TreeDict {
+  const known = dict[key];
+  if (isDict(known)) return known;
+  const made = newDict();
+  dict[key] = made;
+  return made;
+}

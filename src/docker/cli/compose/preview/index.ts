@@ -1,0 +1,35 @@
+/** What the page shows of a machine's Compose projects: programs that only read, for who runs them from outside. */
+import type { ContainerStateRecord, ProjectPlace, ProjectsXray } from '../../../../api';
+import type { Sys } from '../../../../linux/kernel';
+import { get } from '../../client';
+import { projectContainers } from '../converge/containers';
+import { ifPossible } from '../../errors';
+import { allProjects } from './place';
+import { previewProject, type Origins } from './project';
+
+export type { Origins };
+
+export interface Wanted {
+  readonly name: string | undefined;
+  readonly folder: string | undefined;
+}
+
+export function* lookAtProjects(
+  { name, folder }: Wanted,
+  origins: Origins,
+  isWorkedOn: (project: ProjectPlace) => boolean,
+): Sys<ProjectsXray> {
+  const projects = yield* allProjects();
+  const place =
+    projects.find((project) => project.name === name && project.folder === folder) ??
+    // Once it has containers, they tell its own name.
+    projects.find((project) => project.folder === folder) ??
+    projects[0];
+  if (!place) return { projects };
+  const shown = yield* previewProject(place, origins);
+  const containers = (yield* ifPossible(projectContainers(shown.name, { all: true }))) ?? [];
+  const records: ContainerStateRecord[] = [];
+  for (const { Id } of containers)
+    records.push(yield* get<ContainerStateRecord>(`/containers/${Id}/json`));
+  return { projects, shown: { ...shown, isWorking: isWorkedOn(place), containers, records } };
+}

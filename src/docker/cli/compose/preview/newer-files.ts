@@ -1,0 +1,41 @@
+/**
+ * Files of a build context that have changed since the image was built. Compose does not look: `up` goes on with
+ * the image that is there, which surprises everybody once. What counts is when a file came here or was changed
+ * here: its own time may be of another clock, out of an archive.
+ */
+import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
+import { decodeUtf8 } from '../../../../lib/base';
+import { joinPath } from '../../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../../linux/kernel';
+
+/** Of a larger folder only a part is looked through. */
+const ENTRIES_MAX = 3000;
+
+export function* newerFiles(
+  context: string,
+  sinceUs: number,
+  isLeftOut: (path: string) => boolean,
+): Sys<string[]> {
+  const ignored = yield* sys.attempt(sys.readFile(joinPath(context, '.dockerignore')));
+  const patterns = ignored instanceof SysError ? [] : readIgnoreFile(decodeUtf8(ignored));
+  const rules = ignoreRules(patterns);
+  const isIgnored = (path: string) => !isPatternFailure(rules) && rules.matches(path) === true;
+  const newer: string[] = [];
+  const pending = [''];
+  let seen = 0;
+  for (let folder = pending.pop(); folder !== undefined; folder = pending.pop()) {
+    const entries = yield* sys.attempt(sys.readdir(joinPath(context, folder)));
+    if (entries instanceof SysError) continue;
+    for (const { name, type } of entries) {
+      if (++seen > ENTRIES_MAX) return newer.sort();
+      const path = folder === '' ? name : `${folder}/${name}`;
+      if (name === '.git' || isIgnored(path)) continue;
+      if (type === 'dir') pending.push(path);
+      else if (type === 'file' && !isLeftOut(joinPath(context, path))) {
+        const stat = yield* sys.attempt(sys.lstat(joinPath(context, path)));
+        if (!(stat instanceof SysError) && stat.ctimeUs > sinceUs) newer.push(path);
+      }
+    }
+  }
+  return newer.sort();
+}

@@ -1,0 +1,61 @@
+/** The Compose projects of a machine: those that have containers, and folders that hold a project's file. */
+import type { ProjectPlace } from '../../../../api';
+import { baseOf, compareText, joinPath } from '../../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { PROJECT_FILES, projectName } from '..';
+import { listContainers } from '../converge/containers';
+import { LABEL } from '../converge/labels';
+import { ifPossible } from '../../errors';
+
+/** Where people keep what they work on, and how far below that. */
+const HOMES = ['/root', '/home', '/srv', '/opt'];
+const DEPTH_MAX = 3;
+const FOLDERS_MAX = 300;
+const isSkipped = (name: string) => name.startsWith('.') || name === 'node_modules';
+
+const listOf = (text = '') => text.split(',').filter((part) => part !== '');
+
+export function* allProjects(): Sys<ProjectPlace[]> {
+  // Without a daemon there are folders only.
+  const containers = (yield* ifPossible(listContainers([['label', LABEL.project]], true))) ?? [];
+  const known = new Map<string, ProjectPlace>();
+  // The newest comes first in the list, and its labels say where the files are now.
+  for (const { Labels } of containers) {
+    const name = Labels[LABEL.project]!;
+    const before = known.get(name);
+    known.set(name, {
+      name,
+      folder: before?.folder ?? Labels[LABEL.workingDir] ?? '',
+      files: before?.files ?? listOf(Labels[LABEL.configFiles]),
+      envFiles: before?.envFiles ?? listOf(Labels[LABEL.environmentFile]),
+      containers: (before?.containers ?? 0) + 1,
+    });
+  }
+  const started = [...known.values()];
+  const folders = (yield* projectFolders()).filter(
+    (folder) => !started.some((project) => project.folder === folder),
+  );
+  const others = folders.map((folder) => ({
+    ...{ name: projectName(baseOf(folder)), folder, files: [], envFiles: [], containers: 0 },
+  }));
+  return [...started, ...others];
+}
+
+function* projectFolders(): Sys<string[]> {
+  const found: string[] = [];
+  let level = HOMES;
+  let looked = 0;
+  for (let depth = 0; depth <= DEPTH_MAX; depth++) {
+    const next: string[] = [];
+    for (const folder of level) {
+      if (++looked > FOLDERS_MAX) return found;
+      const entries = yield* sys.attempt(sys.readdir(folder));
+      if (entries instanceof SysError) continue;
+      if (entries.some(({ name }) => PROJECT_FILES.includes(name))) found.push(folder);
+      for (const { name, type } of entries)
+        if (type === 'dir' && !isSkipped(name)) next.push(joinPath(folder, name));
+    }
+    level = next.sort(compareText);
+  }
+  return found;
+}

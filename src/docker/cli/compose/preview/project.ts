@@ -1,0 +1,321 @@
+/**
+ * What `up` would change now: a project's files beside what runs. It decides as `up` does, by the same digests
+ * (converge/divergence.ts), and does nothing.
+ */
+import type {
+  ContainerPreview,
+  ProjectPlace,
+  ProjectXray,
+  ServicePreview,
+  SettingChange,
+} from '../../../../api';
+import { parseDate } from '../../../../lib/base';
+import { joinPath } from '../../../../lib/go-compat';
+import type { Sys } from '../../../../linux/kernel';
+import {
+  networkHash,
+  readProject,
+  scaleOf,
+  volumeHash,
+  type Project,
+  type ServiceConfig,
+} from '..';
+import { divergence } from '../converge/divergence';
+import {
+  isOneOff,
+  numberOf,
+  projectContainers,
+  serviceOf,
+  type Container,
+} from '../converge/containers';
+import { inspectImage } from '../converge/images';
+import { LABEL } from '../converge/labels';
+import { imageOf } from '../converge/names';
+import { inspectNetwork } from '../converge/networks';
+import { readOrigin, settingsOf, type Settings } from '../converge/origin';
+import { withReferences } from '../converge/references';
+import { inspectVolume } from '../converge/volumes';
+import { CliError } from '../../errors';
+import { newerFiles } from './newer-files';
+import { Places } from './places';
+import { differences } from './settings';
+
+/** What the engine remembers of a container beyond its API. */
+export interface Origin {
+  readonly settings: string | undefined;
+  /** Of the container whose place it took. */
+  readonly settingsBefore: string | undefined;
+  /** Outside input that led to its making. */
+  readonly cause: number;
+}
+
+export type Origins = (container: string) => Origin | undefined;
+
+/** Of a shell that was just opened. */
+const ENVIRONMENT = { HOME: '/root' };
+const UNSET = /^The "(.*)" variable is not set/;
+const HYPHEN = { separator: '-' } as const;
+const SHARED = ['network_mode', 'ipc', 'pid'] as const;
+
+export function* previewProject(
+  place: ProjectPlace,
+  origins: Origins,
+): Sys<Omit<ProjectXray, 'isWorking' | 'containers' | 'records'>> {
+  const unset = new Set<string>();
+  const about = { name: place.name, folder: place.folder, files: place.files };
+  try {
+    const all = yield* projectContainers(place.name, { all: true });
+    const project = yield* load(place, all, (text) => {
+      const name = UNSET.exec(text)?.[1];
+      if (name !== undefined) unset.add(name);
+    });
+    // A folder's project may have a name of its own in its file.
+    const containers =
+      project.name === place.name ? all : yield* projectContainers(project.name, { all: true });
+    const preview = yield* new Preview(project, containers, origins, place.envFiles).run();
+    const { name, composeFiles: files } = project;
+    return { ...about, name, files, unset: [...unset], ...preview };
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    return { ...about, error: error.message, unset: [...unset], services: [], resources: [] };
+  }
+}
+
+function* load(
+  { name, folder, files, envFiles, containers }: ProjectPlace,
+  present: readonly Container[],
+  warn: (text: string) => void,
+): Sys<Project> {
+  const options = {
+    ...(containers > 0 ? { name } : {}),
+    ...{ files, envFiles, directory: folder, env: { ...ENVIRONMENT, PWD: folder } },
+  };
+  const project = yield* readProject({ ...options, profiles: [] }, warn);
+  // Who has started a service of a profile will name that profile again.
+  const profiles = present.flatMap(
+    (container) => project.disabledServices[serviceOf(container)]?.profiles ?? [],
+  );
+  if (profiles.length === 0) return project;
+  return yield* readProject({ ...options, profiles: [...project.profiles, ...profiles] }, warn);
+}
+
+type Found = Pick<ProjectXray, 'services' | 'resources'>;
+
+class Preview {
+  private readonly byService = new Map<string, Container[]>();
+  private readonly networks: Record<string, string> = {};
+  private readonly volumes: Record<string, string> = {};
+  private readonly resources: ProjectXray['resources'][number][] = [];
+  /** Networks that are made anew: who is in them is stopped before, and started again. */
+  private readonly changedNetworks = new Set<string>();
+  private readonly recreated = new Set<string>();
+  private readonly places: Places;
+
+  constructor(
+    private readonly project: Project,
+    containers: readonly Container[],
+    private readonly origins: Origins,
+    envFiles: readonly string[],
+  ) {
+    for (const container of containers.filter((c) => !isOneOff(c))) {
+      const service = serviceOf(container);
+      this.byService.set(service, [...(this.byService.get(service) ?? []), container]);
+    }
+    const usual = [joinPath(project.workingDir, '.env')];
+    this.places = new Places(envFiles.length > 0 ? envFiles : usual);
+  }
+
+  *run(): Sys<Found> {
+    const { services } = this.project;
+    yield* this.places.read(this.project.composeFiles);
+    yield* this.findNetworks();
+    yield* this.findVolumes();
+    const previews: ServicePreview[] = [];
+    for (const name of inOrder(services)) previews.push(yield* this.service(services[name]!));
+    const gone = [...this.byService.keys()].filter((name) => !services[name]);
+    return {
+      services: [...this.withRestarts(previews), ...gone.map((name) => this.orphan(name))],
+      resources: this.resources,
+    };
+  }
+
+  private *findNetworks(): Sys<void> {
+    for (const [key, network] of Object.entries(this.project.networks)) {
+      const name = network.name ?? key;
+      const found = yield* inspectNetwork(name);
+      this.networks[key] = found?.Id ?? 'none';
+      if (network.external) continue;
+      const before = found?.Labels?.[LABEL.configHash] ?? '';
+      if (!found) this.resources.push({ kind: 'network', name, step: 'create' });
+      else if (before !== '' && before !== networkHash(network)) {
+        this.resources.push({ kind: 'network', name, step: 'recreate' });
+        this.changedNetworks.add(key);
+      }
+    }
+  }
+
+  private *findVolumes(): Sys<void> {
+    for (const [key, volume] of Object.entries(this.project.volumes)) {
+      const name = volume.name ?? key;
+      this.volumes[key] = name;
+      if (volume.external) continue;
+      const found = yield* inspectVolume(name);
+      const before = found?.Labels?.[LABEL.configHash];
+      if (!found) this.resources.push({ kind: 'volume', name, step: 'create' });
+      else if (before !== undefined && before !== volumeHash(volume))
+        this.resources.push({ kind: 'volume', name, step: 'recreate' });
+    }
+  }
+
+  private orphan(name: string): ServicePreview {
+    const containers = this.byService.get(name)!;
+    return {
+      ...{ name, image: containers[0]!.Image, needs: [], newer: [], missing: 0, isGone: true },
+      containers: containers.map(({ Id: id }) => ({ id, step: 'keep', changes: [] })),
+    };
+  }
+
+  private *service(declared: ServiceConfig): Sys<ServicePreview> {
+    const { name, build, depends_on: needs = {} } = declared;
+    const image = imageOf(declared, this.project, HYPHEN);
+    const local = yield* inspectImage(image);
+    const containers = yield* this.containers(declared, local?.Id);
+    const place = yield* this.places.find(name, []);
+    const kept = containers.filter(({ step }) => step !== 'remove').length;
+    return {
+      ...{ name, image, containers, missing: Math.max(0, scaleOf(declared) - kept) },
+      ...(place ? { place: { file: place.file, line: place.line } } : {}),
+      needs: Object.entries(needs).map(([service, { condition, required }]) => ({
+        ...{ service, condition, required },
+      })),
+      ...(local ? {} : { fetches: build ? 'build' : 'pull' }),
+      newer: yield* this.newer(declared, local?.Metadata?.LastTagTime),
+    };
+  }
+
+  private *newer({ build }: ServiceConfig, taggedAt: string | undefined): Sys<readonly string[]> {
+    const taggedMs = parseDate(taggedAt ?? '');
+    if (!build?.context?.startsWith('/') || Number.isNaN(taggedMs)) return [];
+    const { composeFiles } = this.project;
+    return yield* newerFiles(build.context, taggedMs * 1000, (path) => composeFiles.includes(path));
+  }
+
+  private *containers(
+    declared: ServiceConfig,
+    image: string | undefined,
+  ): Sys<readonly ContainerPreview[]> {
+    const found = this.byService.get(declared.name) ?? [];
+    if (found.length === 0) return [];
+    const service = this.resolved(declared);
+    const present = { image, networks: this.networks, volumes: this.volumes };
+    const isShared = SHARED.some((key) => {
+      const other = /^service:(.*)$/.exec(declared[key] ?? '')?.[1];
+      return other !== undefined && this.recreated.has(other);
+    });
+    const whyOf = (c: Container) =>
+      divergence(service, c, present) ?? (isShared ? 'shared' : undefined);
+    const ranked = found
+      .map((container) => ({ container, why: whyOf(container) }))
+      .toSorted(
+        (a, b) =>
+          Number(a.why !== undefined) - Number(b.why !== undefined) ||
+          numberOf(a.container) - numberOf(b.container),
+      );
+    const previews: ContainerPreview[] = [];
+    for (const [at, { container, why }] of ranked.entries()) {
+      const { Id: id, State } = container;
+      const made = yield* this.madeOf(declared.name, id);
+      const base = { id, changes: [], ...(made ? { made } : {}) };
+      if (at >= scaleOf(declared)) previews.push({ ...base, step: 'remove' });
+      else if (why === undefined || (why === 'network' && this.isMoved(declared)))
+        previews.push({ ...base, step: this.stepOf(declared, State) });
+      else {
+        this.recreated.add(declared.name);
+        const before = readOrigin(this.origins(id)?.settings);
+        const now = { image: '', service: settingsOf(service) };
+        const changes =
+          why === 'settings' ? yield* this.changes(declared.name, before, now) : base.changes;
+        previews.push({ ...base, step: 'recreate', why, changes });
+      }
+    }
+    return previews;
+  }
+
+  /** With the containers that it shares namespaces with, as far as they are there. */
+  private resolved(declared: ServiceConfig): ServiceConfig {
+    try {
+      return withReferences(declared, this.byService);
+    } catch (error) {
+      if (error instanceof CliError) return declared;
+      throw error;
+    }
+  }
+
+  private isMoved({ networks = {} }: ServiceConfig): boolean {
+    return Object.keys(networks).some((key) => this.changedNetworks.has(key));
+  }
+
+  private stepOf(service: ServiceConfig, state: string): ContainerPreview['step'] {
+    if (state !== 'running') return 'start';
+    return this.isMoved(service) ? 'restart' : 'keep';
+  }
+
+  /** How it came to take another one's place. */
+  private *madeOf(service: string, id: string): Sys<ContainerPreview['made']> {
+    const origin = this.origins(id);
+    const before = readOrigin(origin?.settingsBefore);
+    const now = readOrigin(origin?.settings);
+    if (!origin || !before || !now) return undefined;
+    const changes = yield* this.changes(service, before, now);
+    const newImage = changes.length === 0 && before.image !== now.image;
+    return { changes, newImage, cause: origin.cause };
+  }
+
+  private *changes(
+    service: string,
+    before: Settings | undefined,
+    now: Settings,
+  ): Sys<SettingChange[]> {
+    if (!before) return [];
+    const changes: SettingChange[] = [];
+    for (const { path, ...texts } of differences(before.service, now.service)) {
+      const found = yield* this.places.find(service, path);
+      const variables = found ? yield* this.places.variablesIn(found) : [];
+      const key = path.filter((part) => !part.startsWith('#')).join('.');
+      changes.push({
+        ...{ key, ...texts },
+        ...(found ? { place: { file: found.file, line: found.line } } : {}),
+        ...(variables.length > 0 ? { variables } : {}),
+      });
+    }
+    return changes;
+  }
+
+  /** Who wants to be started again with a service that is made anew. */
+  private withRestarts(previews: readonly ServicePreview[]): ServicePreview[] {
+    const restarts = ({ name }: ServicePreview) =>
+      Object.entries(this.project.services[name]!.depends_on ?? {}).some(
+        ([other, { restart }]) => restart && this.recreated.has(other),
+      );
+    const restarted = (container: ContainerPreview): ContainerPreview =>
+      container.step === 'keep' ? { ...container, step: 'restart' } : container;
+    return previews.map((preview) =>
+      restarts(preview) ? { ...preview, containers: preview.containers.map(restarted) } : preview,
+    );
+  }
+}
+
+/** Each behind what it depends on. Circles were refused when the files were read. */
+function inOrder(services: Project['services']): readonly string[] {
+  const names = new Set<string>();
+  const pending = Object.keys(services).reverse();
+  while (pending.length > 0) {
+    const name = pending.at(-1)!;
+    const missing = Object.keys(services[name]!.depends_on ?? {}).filter(
+      (other) => services[other] && !names.has(other),
+    );
+    if (missing.length > 0 && !names.has(name)) pending.push(...missing);
+    else names.add(pending.pop()!);
+  }
+  return [...names];
+}

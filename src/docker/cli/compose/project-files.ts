@@ -1,0 +1,255 @@
+/**
+ * Where a project begins: its files, its folder, its variables and its name, from the flags, the environment and
+ * `.env` (compose-go: cli).
+ */
+import { YamlError, baseOf, dirOf, goQuote, joinPath, parseBoolean } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { CliError, ifPossible } from '../errors';
+import {
+  readEnvFiles,
+  readYaml,
+  realPath,
+  refuseRemote,
+  statIfAny,
+  workingFolder,
+} from './model/files';
+import { SourceText } from './model/source';
+import { substitute } from './model/template';
+import type { ProjectOptions } from './project';
+
+/** Names under which Compose finds a project, in its order. */
+export const PROJECT_FILES = [
+  'compose.yaml',
+  'compose.yml',
+  'docker-compose.yml',
+  'docker-compose.yaml',
+];
+const OVERRIDES = [
+  'compose.override.yml',
+  'compose.override.yaml',
+  'docker-compose.override.yml',
+  'docker-compose.override.yaml',
+];
+
+export interface ProjectFiles {
+  readonly name: string;
+  readonly folder: string;
+  /** "-" is stdin. */
+  readonly paths: readonly string[];
+  readonly sources: ReadonlyMap<string, SourceText>;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly profiles: readonly string[];
+}
+
+/** What is done to a name out of a file. */
+interface NameSteps {
+  readonly interpolates: boolean;
+  readonly normalizes: boolean;
+}
+
+class Search {
+  paths: readonly string[];
+  private environment: Record<string, string>;
+  private envFiles: readonly string[] = [];
+
+  constructor(
+    private readonly options: ProjectOptions,
+    private readonly cwd: string,
+    private readonly warn: (text: string) => void,
+  ) {
+    this.environment = { PWD: cwd, ...options.env };
+    this.paths = options.files;
+  }
+
+  private absolute(path: string): string {
+    return path.startsWith('/') ? joinPath(path) : joinPath(this.cwd, path);
+  }
+
+  /** Of a Compose file. */
+  private located(path: string): string {
+    refuseRemote(path);
+    return path === '-' ? path : this.absolute(path);
+  }
+
+  private value(name: string): string | undefined {
+    return Object.hasOwn(this.environment, name) ? this.environment[name] : undefined;
+  }
+
+  get folder(): string {
+    const { directory } = this.options;
+    if (directory) return this.absolute(directory);
+    const first = this.paths.find((path) => path !== '-');
+    return first === undefined ? this.cwd : dirOf(this.absolute(first));
+  }
+
+  /** Done twice, since the files that are found may stand in another folder. */
+  *readDotEnv(): Sys<void> {
+    yield* this.findDotEnv();
+    const variables = { get: (name: string) => this.value(name), warn: this.warn };
+    const found = yield* readEnvFiles(
+      this.envFiles.map((path) => this.absolute(path)),
+      variables,
+    );
+    this.environment = { ...Object.fromEntries(found), ...this.environment };
+  }
+
+  private *findDotEnv(): Sys<void> {
+    if (this.options.envFiles.length > 0) {
+      this.envFiles = this.options.envFiles;
+      return;
+    }
+    const isOff = this.options.env['COMPOSE_DISABLE_ENV_FILE'];
+    if (isOff !== undefined) {
+      const value = parseBoolean(isOff);
+      if (typeof value !== 'boolean') throw new CliError(value.message);
+      if (value) return;
+    }
+    const usual = joinPath(this.folder, '.env');
+    const stat = yield* statIfAny(usual);
+    if (stat && stat.type !== 'dir') this.envFiles = [usual];
+  }
+
+  /** What `.env` says to the client itself. */
+  get composeVariables(): Readonly<Record<string, string>> {
+    const isNew = (name: string) =>
+      name.startsWith('COMPOSE_') && !Object.hasOwn(this.options.env, name);
+    return Object.fromEntries(Object.entries(this.environment).filter(([name]) => isNew(name)));
+  }
+
+  *findFiles(): Sys<void> {
+    const named = this.value('COMPOSE_FILE');
+    if (this.paths.length > 0) return;
+    if (named !== undefined) {
+      const paths = named.split(this.value('COMPOSE_PATH_SEPARATOR') || ':');
+      this.paths = paths.map((path) => this.located(path));
+      for (const path of this.paths)
+        if (path !== '-' && !(yield* statIfAny(path)))
+          throw new CliError(`stat ${path}: no such file or directory`);
+      return;
+    }
+    for (let folder = this.folder; ; folder = dirOf(folder)) {
+      const files = yield* this.among(PROJECT_FILES, folder);
+      if (files.length > 0) {
+        const overrides = yield* this.among(OVERRIDES, folder);
+        this.paths = [
+          this.winner(files, 'config'),
+          ...(overrides.length > 0 ? [this.winner(overrides, 'override')] : []),
+        ];
+        return;
+      }
+      if (folder === dirOf(folder)) return;
+    }
+  }
+
+  private *among(names: readonly string[], folder: string): Sys<string[]> {
+    const found: string[] = [];
+    for (const name of names) {
+      const path = joinPath(folder, name);
+      if (!((yield* sys.attempt(sys.stat(path))) instanceof SysError)) found.push(path);
+    }
+    return found;
+  }
+
+  private winner(paths: readonly string[], kind: string): string {
+    const [first] = paths;
+    if (paths.length > 1) {
+      this.warn(`Found multiple ${kind} files with supported names: ${paths.join(', ')}`);
+      this.warn(`Using ${first!}`);
+    }
+    return first!;
+  }
+
+  *result(steps: NameSteps): Sys<ProjectFiles> {
+    if (this.paths.length === 0) throw new CliError('no configuration file provided: not found');
+    const sources = new Map<string, SourceText>();
+    const paths = this.paths.map((path) => this.located(path));
+    for (const path of paths)
+      if (!sources.has(path)) sources.set(path, new SourceText(yield* readYaml(path)));
+    const { folder } = this;
+    const name = yield* this.nameFor([...sources.values()], folder, steps);
+    return {
+      name,
+      folder,
+      paths,
+      sources,
+      environment: { ...this.environment, COMPOSE_PROJECT_NAME: name },
+      profiles: this.profiles(),
+    };
+  }
+
+  private profiles(): readonly string[] {
+    if (this.options.profiles.length > 0) return this.options.profiles;
+    return (this.value('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
+  }
+
+  /** `-p`, the environment, the files' own, or the folder's. */
+  private *nameFor(sources: readonly SourceText[], folder: string, steps: NameSteps): Sys<string> {
+    const given = this.options.name || this.value('COMPOSE_PROJECT_NAME');
+    const isNamed = !this.options.name && sources.some((source) => nameIn(source) !== '');
+    if (given) {
+      if (given !== projectName(given)) throw badName(given);
+      return given;
+    }
+    if (!isNamed) {
+      const name = baseOf(folder);
+      const real = yield* ifPossible(realPath(folder));
+      if (real !== undefined && baseOf(real) !== name)
+        this.warn(
+          `project has been loaded without an explicit name from a symlink. Using name ${goQuote(name)}`,
+        );
+      return projectName(name);
+    }
+    const own = sources.flatMap((source) => source.names()).findLast((name) => name !== '') ?? '';
+    const filled = steps.interpolates
+      ? substitute(own, { get: (name) => this.value(name), warn: this.warn })
+      : own;
+    return steps.normalizes ? projectName(filled) : filled;
+  }
+}
+
+/** Here a text that is no YAML is refused first. */
+function nameIn(source: SourceText): string {
+  try {
+    return source.firstName();
+  } catch (error) {
+    throw error instanceof YamlError ? new CliError(error.text) : error;
+  }
+}
+
+function badName(name: string): CliError {
+  return new CliError(
+    `invalid project name ${goQuote(name)}: must consist only of lowercase alphanumeric characters, ` +
+      'hyphens, and underscores as well as start with a letter or number',
+  );
+}
+
+export function projectName(text: string): string {
+  return text
+    .toLowerCase()
+    .replace(/[^a-z0-9_-]/g, '')
+    .replace(/^[_-]+/, '');
+}
+
+/** `COMPOSE_...` of `.env`, which count for the client as if they were in its environment; faults show up later. */
+export function* composeVariables(options: ProjectOptions): Sys<Readonly<Record<string, string>>> {
+  const search = new Search(options, yield* workingFolder(options.env), () => undefined);
+  try {
+    yield* search.readDotEnv();
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+  }
+  return search.composeVariables;
+}
+
+export function* findProject(
+  options: ProjectOptions,
+  warn: (text: string) => void,
+  steps: NameSteps,
+): Sys<ProjectFiles> {
+  const search = new Search(options, yield* workingFolder(options.env), warn);
+  yield* search.readDotEnv();
+  yield* search.findFiles();
+  yield* search.readDotEnv();
+  if (options.name && options.name !== projectName(options.name)) throw badName(options.name);
+  return yield* search.result(steps);
+}

@@ -1,0 +1,128 @@
+/**
+ * How one kind of value of a project is read out of the tree (go-viper/mapstructure under compose-go's types) and
+ * printed again as YAML and JSON.
+ */
+import { GoFloat, parseAtoi, type GoOutput } from '../../../../lib/go-compat';
+import { ValueError } from '../../value-error';
+import { toBoolean } from '../model/interpolate';
+import { goText, goType, type Tree } from '../model/tree';
+
+/** What could not be read, "'PLACE' WORDS" each. */
+export interface Flaws {
+  readonly found: string[];
+  warn(text: string): void;
+}
+
+export interface Codec<T = unknown> {
+  /** What a value is that the tree does not give; undefined: it stays away. */
+  readonly zero?: T;
+  decode(value: Tree, place: string, flaws: Flaws): T | undefined;
+  /** Go leaves such a value out of YAML where it may; JSON is asked only about what is no struct. */
+  isZero(value: T): boolean;
+  yaml(value: T): GoOutput;
+  json(value: T): GoOutput;
+}
+
+/** A codec of whatever value. */
+export interface AnyCodec {
+  readonly zero?: unknown;
+  decode(value: Tree, place: string, flaws: Flaws): unknown;
+  isZero(value: never): boolean;
+  yaml(value: never): GoOutput;
+  json(value: never): GoOutput;
+}
+
+/** Of values that are printed alike. */
+export function plain<T extends GoOutput>(
+  decode: Codec<T>['decode'],
+  zero: T,
+  isZero: (value: T) => boolean = (value) => value === zero,
+): Codec<T> {
+  return { decode, isZero, zero, yaml: (value) => value, json: (value) => value };
+}
+
+/** Of values that are printed alike, but otherwise than they are kept. */
+export function printed<T>(
+  decode: Codec<T>['decode'],
+  isZero: (value: T) => boolean,
+  print: (value: T) => GoOutput,
+): Codec<T> {
+  return { decode, isZero, yaml: print, json: print };
+}
+
+export function unconvertible(flaws: Flaws, place: string, type: string, value: Tree): undefined {
+  flaws.found.push(`'${place}' expected type '${type}', got unconvertible type '${goType(value)}'`);
+  return undefined;
+}
+
+/** Does `read` and keeps what it refuses. */
+export function attempt<T>(flaws: Flaws, place: string, read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof ValueError)) throw error;
+    flaws.found.push(`'${place}' ${error.message}`);
+    return undefined;
+  }
+}
+
+export const refused = (words: string): ValueError => new ValueError(words);
+
+export const text: Codec<string> = plain((value, place, flaws) => {
+  if (typeof value === 'string') return value;
+  if (typeof value === 'number' || typeof value === 'bigint') return String(value);
+  return unconvertible(flaws, place, 'string', value);
+}, '');
+
+export const bool: Codec<boolean> = plain((value, place, flaws) => {
+  if (typeof value === 'boolean') return value;
+  if (typeof value === 'string')
+    return attempt(flaws, place, () => toBoolean(value, (words) => flaws.warn(words)));
+  return unconvertible(flaws, place, 'bool', value);
+}, false);
+
+/** Texts are read for signed ones only. */
+export function integer(type: string): Codec<number> {
+  return plain((value, place, flaws) => {
+    if (typeof value === 'string' && !type.startsWith('u'))
+      return attempt(flaws, place, () => {
+        const number = parseAtoi(value);
+        if (typeof number !== 'number') throw refused(number.message);
+        return number;
+      });
+    if (typeof value !== 'number' && typeof value !== 'bigint' && !(value instanceof GoFloat))
+      return unconvertible(flaws, place, type, value);
+    const number = value instanceof GoFloat ? Math.trunc(value.value) : Number(value);
+    if (number >= 0 || !type.startsWith('u')) return number;
+    const shown = value instanceof GoFloat ? value.value.toFixed(6) : goText(value);
+    flaws.found.push(`'${place}' cannot parse value as '${type}': ${shown} overflows uint`);
+    return undefined;
+  }, 0);
+}
+
+/** The shortest decimal that is the same float32, so that 0.1 stays 0.1. */
+export function shortFloat(value: number): number {
+  const rounded = Math.fround(value);
+  for (let digits = 1; digits < 10; digits++) {
+    const short = Number(rounded.toPrecision(digits));
+    if (Math.fround(short) === rounded) return short;
+  }
+  return rounded;
+}
+
+export const float32: Codec<number> = printed(
+  (value, place, flaws) => {
+    const number = typeof value === 'string' ? Number(value) : value;
+    if (number instanceof GoFloat) return shortFloat(number.value);
+    if (typeof number === 'number' && !Number.isNaN(number)) return shortFloat(number);
+    if (typeof value === 'string') {
+      flaws.found.push(
+        `'${place}' strconv.ParseFloat: parsing ${JSON.stringify(value)}: invalid syntax`,
+      );
+      return undefined;
+    }
+    return unconvertible(flaws, place, 'float32', value);
+  },
+  (value) => value === 0,
+  (value) => new GoFloat(value),
+);

@@ -1,0 +1,116 @@
+/** A whole project out of its tree, and printed again; the digests by which containers are known to be out of date. */
+import { sha256 } from '@noble/hashes/sha2.js';
+import { encodeUtf8, toHex } from '../../../../lib/base';
+import {
+  marshalJson,
+  marshalYaml,
+  newDict,
+  sortedAsYaml,
+  sortedByBytes,
+  type GoOutput,
+} from '../../../../lib/go-compat';
+import { CliError } from '../../errors';
+import { SECRET_VALUE } from '../model/environment';
+import { EXTENSIONS, separateExtensions } from '../model/extensions';
+import { dictOf, isDict, type TreeDict } from '../model/tree';
+import type { NetworkConfig, Project, ServiceConfig, VolumeConfig } from '../project';
+import type { Flaws } from './codec';
+import { anyOutput } from './collections';
+import { SECTIONS, network, service, volume } from './structs';
+
+type Loaded = Omit<Project, 'profiles' | 'disabledServices' | 'composeFiles'>;
+
+/** A secret's text was kept where nobody prints it. */
+function revealSecrets({ secrets }: TreeDict): void {
+  for (const secret of isDict(secrets) ? Object.values(secrets) : []) {
+    const extensions = isDict(secret) && secret[EXTENSIONS];
+    if (!isDict(secret) || !isDict(extensions) || !(SECRET_VALUE in extensions)) continue;
+    secret['content'] = extensions[SECRET_VALUE]!;
+    delete extensions[SECRET_VALUE];
+    if (Object.keys(extensions).length === 0) delete secret[EXTENSIONS];
+  }
+}
+
+export function projectOf(
+  dict: TreeDict,
+  about: Pick<Project, 'name' | 'workingDir' | 'environment'>,
+  warn: Flaws['warn'],
+): Loaded {
+  separateExtensions(dict);
+  revealSecrets(dict);
+  const flaws: Flaws = { found: [], warn };
+  const sections = Object.fromEntries(
+    Object.entries(SECTIONS).map(([key, codec]) => {
+      const value = dict[key] ?? null;
+      return [key, value === null ? newDict() : (codec.decode(value, key, flaws) ?? newDict())];
+    }),
+  ) as unknown as Pick<Project, keyof typeof SECTIONS>;
+  if (flaws.found.length > 0)
+    throw new CliError(
+      `decoding failed due to the following error(s):\n\n${flaws.found.join('\n')}`,
+    );
+  const services = Object.fromEntries(
+    Object.entries(sections.services).map(([name, own]) => [name, { ...own, name }]),
+  );
+  const extensions = dict[EXTENSIONS];
+  return {
+    ...about,
+    ...sections,
+    services,
+    ...(isDict(extensions) ? { extensions } : {}),
+  };
+}
+
+const extensionsOf = ({ extensions }: Project) =>
+  dictOf((extensions ?? {}) as Parameters<typeof dictOf>[0]);
+
+export function projectYaml(project: Project): string {
+  const out = new Map<string, GoOutput>();
+  if (project.name !== '') out.set('name', project.name);
+  for (const [key, codec] of Object.entries(SECTIONS)) {
+    const value = project[key as keyof typeof SECTIONS];
+    if (key === 'services' || Object.keys(value).length > 0)
+      out.set(key, codec.yaml(value as never));
+  }
+  const extensions = anyOutput(extensionsOf(project), sortedAsYaml);
+  for (const [key, item] of extensions as ReadonlyMap<string, GoOutput>) out.set(key, item);
+  return marshalYaml(out);
+}
+
+/** Without a line feed at its end. */
+export function projectJson(project: Project): string {
+  const entries: [string, GoOutput][] = [['name', project.name]];
+  for (const [key, codec] of Object.entries(SECTIONS)) {
+    const value = project[key as keyof typeof SECTIONS];
+    const isShown = key === 'services' || (key !== 'models' && Object.keys(value).length > 0);
+    if (isShown) entries.push([key, codec.json(value as never)]);
+  }
+  for (const [key, item] of Object.entries(extensionsOf(project)))
+    entries.push([key, anyOutput(item, sortedByBytes)]);
+  return marshalJson(sortedByBytes(entries), '  ');
+}
+
+const digestOf = (text: string): string => toHex(sha256(encodeUtf8(text)));
+const digest = (value: GoOutput): string => digestOf(marshalJson(value));
+
+/** What makes it necessary to create a service's containers anew when it changes, as JSON. */
+export function serviceSettings(config: ServiceConfig): string {
+  const {
+    build: _build,
+    pull_policy: _policy,
+    scale: _scale,
+    depends_on: _needs,
+    profiles: _profiles,
+    deploy,
+    ...rest
+  } = config;
+  if (!deploy) return marshalJson(service.json(rest));
+  const { replicas: _replicas, ...other } = deploy;
+  return marshalJson(service.json({ ...rest, deploy: other }));
+}
+
+export const serviceHash = (config: ServiceConfig): string => digestOf(serviceSettings(config));
+
+export const networkHash = (config: NetworkConfig): string => digest(network.json(config));
+export const volumeHash = (config: VolumeConfig): string =>
+  digest(volume.json({ ...config, driver: config.driver || 'local' }));

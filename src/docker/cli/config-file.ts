@@ -1,0 +1,59 @@
+/** The client's own configuration, `~/.docker/config.json` (docker/cli: cli/config). */
+import { decodeFirstJson, isJsonFailure } from '../../lib/go-compat';
+import { encodeUtf8 } from '../../lib/base';
+import { errnoText, SysError, sys, type Sys } from '../../linux/kernel';
+import { err } from './invocation';
+
+export type Environment = Readonly<Record<string, string>>;
+
+export interface ConfigFile {
+  auths?: Record<string, { auth?: string }>;
+  currentContext?: string;
+  [key: string]: unknown;
+}
+
+export function configFolder(env: Environment): string {
+  return env['DOCKER_CONFIG'] ?? `${env['HOME'] ?? '/root'}/.docker`;
+}
+
+export function configPath(env: Environment): string {
+  return `${configFolder(env)}/config.json`;
+}
+
+function* load(env: Environment): Sys<ConfigFile | { readonly complaint: string }> {
+  const text = yield* sys.attempt(sys.readText(configPath(env)));
+  if (text instanceof SysError) {
+    if (text.errno === 'ENOENT') return {};
+    return { complaint: `open ${configPath(env)}: ${errnoText(text.errno).toLowerCase()}` };
+  }
+  const parsed = decodeFirstJson(text);
+  if (isJsonFailure(parsed)) return { complaint: parsed.message };
+  const { value } = parsed;
+  if (typeof value === 'object' && !Array.isArray(value)) return (value ?? {}) as ConfigFile;
+  const kind = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
+  return {
+    complaint: `json: cannot unmarshal ${kind} into Go value of type configfile.ConfigFile`,
+  };
+}
+
+/** What it holds; nothing where it cannot be read, which was said when the client started. */
+export function* readConfig(env: Environment): Sys<ConfigFile> {
+  const loaded = yield* load(env);
+  return 'complaint' in loaded ? {} : loaded;
+}
+
+/** The first read of a command: complains of a file that is no configuration, and goes on. */
+export function* loadConfig(env: Environment): Sys<ConfigFile> {
+  const loaded = yield* load(env);
+  if (!('complaint' in loaded)) return loaded;
+  const why = `${configPath(env)}: ${String(loaded.complaint)}`;
+  yield* err(`WARNING: Error loading config file: ${why}\n`);
+  return {};
+}
+
+export function* writeConfig(env: Environment, config: ConfigFile): Sys<void> {
+  yield* sys.attempt(sys.mkdir(configFolder(env), 0o700), 'EEXIST');
+  const whole = { auths: {}, ...config };
+  const text = JSON.stringify(whole, undefined, '\t');
+  yield* sys.writeFile(configPath(env), encodeUtf8(text), 0o600);
+}

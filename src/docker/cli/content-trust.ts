@@ -1,0 +1,46 @@
+/**
+ * DOCKER_CONTENT_TRUST and `docker trust` (docker/cli: cli/trust, cli/command/trust). Signatures are kept by
+ * a notary server, and nobody runs one: the cluster's network does not know the Hub's, and a registry that
+ * stands in for its own speaks no TLS. So signing and everything that insists on signatures fail, in the
+ * real client's words.
+ */
+import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../../api';
+import { sys, SysError, type Sys } from '../../linux/kernel';
+import { CliError } from './errors';
+
+const NOTARY = 'notary.docker.io';
+
+/** Why the notary server of an image's registry cannot be asked. */
+export function* notaryReason(image: string): Sys<string> {
+  const reference = parseReference(image);
+  if (!isReferenceError(reference) && reference.domain !== DEFAULT_DOMAIN)
+    return 'tls: first record does not look like a TLS handshake';
+  let server = '127.0.0.1';
+  const text = yield* sys.attempt(sys.readText('/etc/resolv.conf'));
+  if (!(text instanceof SysError)) {
+    server = /^nameserver\s+(\S+)/m.exec(text)?.[1] ?? server;
+  }
+  return `dial tcp: lookup ${NOTARY} on ${server}:53: no such host`;
+}
+
+export function* notaryFailure(image: string): Sys<CliError> {
+  return new CliError(`Error: error contacting notary server: ${yield* notaryReason(image)}`);
+}
+
+type TrustFlags = { changed(name: string): boolean; bool(name: string): boolean };
+
+/** Whether the environment asks for signatures and the command line does not say otherwise. */
+export function isTrustAsked(env: Readonly<Record<string, string>>, flags: TrustFlags): boolean {
+  const asked = /^(1|t|true)$/i.test(env['DOCKER_CONTENT_TRUST'] ?? '');
+  const isOff = flags.changed('disable-content-trust') && flags.bool('disable-content-trust');
+  const isOn = flags.changed('disable-content-trust') && !flags.bool('disable-content-trust');
+  return isOn || (asked && !isOff);
+}
+
+export function* requireTrust(
+  env: Readonly<Record<string, string>>,
+  flags: TrustFlags,
+  image: string,
+): Sys<void> {
+  if (isTrustAsked(env, flags)) throw yield* notaryFailure(image);
+}

@@ -1,0 +1,47 @@
+/** Files of variables, a line each (docker/cli: opts/file.go), as `--env-file`, `--label-file` and compose files name them. */
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { trimLeft, trimSpace } from '../../lib/go-compat';
+import { CliError } from './errors';
+
+type Environment = Readonly<Record<string, string>>;
+
+/** What Go's `bufio.Scanner` takes for one line. */
+const LINE_BYTES_MAX = 64 * 1024;
+
+/**
+ * `KEY=VALUE` each; what is wrong is thrown without the name of the file. A name alone takes the client's own value,
+ * and is left out where there is none.
+ */
+export function envLines(bytes: Uint8Array, own: Environment): string[] {
+  const found: string[] = [];
+  let from = 0;
+  for (let number = 1; from < bytes.length; number++) {
+    const end = bytes.indexOf(10, from);
+    const line = bytes.subarray(from, end < 0 ? bytes.length : end);
+    from = end < 0 ? bytes.length : end + 1;
+    if (line.length >= LINE_BYTES_MAX) throw new CliError('bufio.Scanner: token too long');
+    const entry = entryOf(line.at(-1) === 13 ? line.subarray(0, -1) : line, number, own);
+    if (entry !== undefined) found.push(entry);
+  }
+  return found;
+}
+
+function entryOf(bytes: Uint8Array, number: number, own: Environment): string | undefined {
+  const raw = decodeUtf8(bytes);
+  if (raw.includes('\ufffd') && encodeUtf8(raw).join() !== bytes.join())
+    throw new CliError(`invalid utf8 bytes at line ${number}: [${bytes.join(' ')}]`);
+  const line = trimLeft(number === 1 ? raw.replace(/^\ufeff/, '') : raw);
+  if (line === '' || line.startsWith('#')) return undefined;
+  const mark = line.indexOf('=');
+  const name = mark < 0 ? line : line.slice(0, mark);
+  if (/[ \t]/.test(name)) throw new CliError(`variable '${name}' contains whitespaces`);
+  if (name === '') throw new CliError(`no variable name on line '${line}'`);
+  if (mark >= 0) return line;
+  const value = valueOf(own, line);
+  return value === undefined ? undefined : `${trimSpace(line)}=${value}`;
+}
+
+/** A variable of that name, which may be any word that a user typed. */
+export function valueOf(env: Environment, name: string): string | undefined {
+  return Object.hasOwn(env, name) ? env[name] : undefined;
+}

@@ -1,0 +1,192 @@
+/**
+ * The value types of flags: what they accept and the words in which they refuse (pflag's own
+ * types and those of docker/cli `opts`). Each type says how a text becomes a value and how
+ * repeated flags add up.
+ */
+import {
+  goQuote,
+  parseBoolean,
+  parseDuration,
+  parseFloat64,
+  parseInteger,
+  parseRamSize,
+  parseUnsigned,
+  readRamSize,
+} from '../../lib/go-compat';
+import { TELLS_WRONG_SUFFIX } from '../../api/versions';
+import { inRelease } from './release';
+import { parseGpus } from './values/gpu';
+import { parseMount, type MountFlag } from './values/mount';
+import { parseNetworkAttachment, type NetworkFlag } from './values/network';
+import { parseCpus } from './values/cpus';
+import { parsePorts } from './values/port';
+import { parseFileReference } from './values/file-reference';
+import { parseUlimit } from './values/ulimit';
+import { csvFields, splitCommand } from './values/words';
+import { ValueError, checked } from './value-error';
+
+export { ValueError };
+
+export const parseBool = (text: string): boolean => checked(parseBoolean(text));
+
+const signed = (bits: number) => (text: string) => checked(parseInteger(text, 0, bits));
+const unsigned = (bits: number) => (text: string) => checked(parseUnsigned(text, 0, bits));
+
+function duration(text: string): number {
+  const value = parseDuration(text);
+  if (typeof value !== 'number') throw new ValueError(value.error);
+  return value;
+}
+
+function bytes(text: string): number {
+  if (text === '-1') return -1;
+  if (inRelease(TELLS_WRONG_SUFFIX)) return checked(readRamSize(text));
+  const value = parseRamSize(text);
+  if (value === undefined) throw new ValueError(`invalid size: '${text}'`);
+  return value;
+}
+
+/** `name=value` filters; the value's case is kept (opts.FilterOpt). */
+function filter(text: string): readonly [string, string] {
+  if (!text.includes('=')) throw new ValueError('bad format of filter (expected name=value)');
+  const mark = text.indexOf('=');
+  return [text.slice(0, mark).trim().toLowerCase(), text.slice(mark + 1).trim()];
+}
+
+function map(text: string): readonly [string, string] {
+  const mark = text.indexOf('=');
+  return mark < 0 ? [text, ''] : [text.slice(0, mark), text.slice(mark + 1)];
+}
+
+/** pflag's `stringToString`: pairs with commas between them, of which a lone one may have some. */
+function pairs(text: string): readonly (readonly [string, string])[] {
+  const isLone = text.indexOf('=') === text.lastIndexOf('=');
+  const parts = isLone ? [text.replace(/^"+|"+$/g, '')] : csvFields(text);
+  return parts.map((part) => {
+    if (!part.includes('=')) throw new ValueError(`${part} must be formatted as key=value`);
+    return map(part);
+  });
+}
+
+function preference(text: string): string {
+  const mark = text.indexOf('=');
+  if (mark < 0)
+    throw new ValueError('placement preference must be of the format "<strategy>=<arg>"');
+  if (text.slice(0, mark) !== 'spread')
+    throw new ValueError(
+      `unsupported placement preference ${text.slice(0, mark)} (only spread is supported)`,
+    );
+  return text.slice(mark + 1);
+}
+
+function nodeAddress(text: string): string {
+  if (text === '') throw new ValueError('invalid address');
+  const port = /:[^:\]]*$/.exec(text)?.[0];
+  if (port === undefined) return `${text}:2377`;
+  if (/^:\d*$/.test(port)) return port === ':' ? `${text}2377` : text;
+  throw new ValueError(`parse ${goQuote(`tcp://${text}`)}: invalid port "${port}" after host`);
+}
+
+function ipNet(text: string): string {
+  const match = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(text.trim());
+  if (!match || match.slice(1, 5).some((part) => Number(part) > 255) || Number(match[5]) > 32)
+    throw new ValueError(`invalid string being converted to CIDR: ${text}`);
+  return text.trim();
+}
+
+/** Name with a value list, `protocol=cfssl,url=...` (swarm's external CA). */
+function externalCa(text: string): Readonly<Record<string, unknown>> {
+  const ca: { Protocol: string; URL: string; Options: Record<string, string>; CACert: string } = {
+    Protocol: '',
+    URL: '',
+    Options: {},
+    CACert: '',
+  };
+  for (const field of csvFields(text)) {
+    const mark = field.indexOf('=');
+    if (mark < 0) throw new ValueError(`invalid field '${field}' must be a key=value pair`);
+    const key = field.slice(0, mark).toLowerCase();
+    const value = field.slice(mark + 1);
+    if (key === 'protocol') {
+      if (value.toLowerCase() !== 'cfssl')
+        throw new ValueError(`unrecognized external CA protocol ${value}`);
+      ca.Protocol = 'cfssl';
+    } else if (key === 'url') ca.URL = value;
+    else ca.Options[key] = value;
+  }
+  if (ca.Protocol === '')
+    throw new ValueError('the external-ca option needs a protocol= parameter');
+  if (ca.URL === '') throw new ValueError('the external-ca option needs a url= parameter');
+  return ca;
+}
+
+function credentialSpec(text: string): string {
+  if (text !== '' && !/^(config|file|registry):\/\//.test(text))
+    throw new ValueError(
+      'invalid credential spec: value must be prefixed with "config://", "file://", or "registry://"',
+    );
+  return text;
+}
+
+interface ValueType {
+  readonly parse: (text: string) => unknown;
+  /** Repeats append; otherwise the last one counts. */
+  readonly list: boolean;
+}
+
+const one = (parse: (text: string) => unknown): ValueType => ({ parse, list: false });
+const many = (parse: (text: string) => unknown): ValueType => ({ parse, list: true });
+const same = (text: string) => text;
+
+/** By the name that `--help` shows. */
+export const VALUE_TYPES = {
+  bool: one(parseBool),
+  string: one(same),
+  int: one(signed(64)),
+  uint: one(unsigned(64)),
+  uint16: one(unsigned(16)),
+  uint32: one(unsigned(32)),
+  float: one((text) => checked(parseFloat64(text))),
+  duration: one(duration),
+  bytes: one(bytes),
+  decimal: one(parseCpus),
+  command: one((text) => {
+    const words = splitCommand(text);
+    if (typeof words === 'string') throw new ValueError(words);
+    return words;
+  }),
+  'node-addr': one(nodeAddress),
+  'pem-file': one(same),
+  'credential-spec': one(credentialSpec),
+  'gpu-request': many(parseGpus),
+  list: many(same),
+  stringArray: many(same),
+  scale: many(same),
+  strings: many((text) => (text === '' ? [] : csvFields(text))),
+  filter: many(filter),
+  map: many(map),
+  stringToString: many(pairs),
+  mount: many((text): MountFlag => parseMount(text)),
+  network: many((text): NetworkFlag => parseNetworkAttachment(text)),
+  port: many((text) => parsePorts(text)),
+  pref: many(preference),
+  secret: many((text) => parseFileReference(text, 'secret')),
+  config: many((text) => parseFileReference(text, 'config')),
+  ulimit: many((text) => parseUlimit(text)),
+  'external-ca': many(externalCa),
+  ipNetSlice: many((text) => (text === '' ? [] : text.split(',').map(ipNet))),
+} as const satisfies Record<string, ValueType>;
+
+export type FlagType = keyof typeof VALUE_TYPES;
+
+export function valueType(type: FlagType): ValueType {
+  return VALUE_TYPES[type];
+}
+
+/** What a flag holds that nobody gave and that has no preset. */
+export function zeroValue(type: FlagType): unknown {
+  if (valueType(type).list) return [];
+  if (type === 'bool') return false;
+  if (type === 'command') return [];
+  return ['string', 'node-addr', 'pem-file', 'credential-spec'].includes(type) ? '' : 0;
+}

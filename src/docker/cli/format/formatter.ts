@@ -1,0 +1,144 @@
+/**
+ * `--format`: tables, templates and JSON of lists (docker/cli:
+ * cli/command/formatter/formatter.go). A list is described once, by its columns; a row in a
+ * template is an object with a method for each column.
+ */
+import { type GoObject, NO_FIELD, Template, TemplateError, tabulate } from '../../../lib/go-compat';
+import type { Sys } from '../../../linux/kernel';
+import { HAS_NEWER_COLUMNS } from '../../../api/versions';
+import { CliError } from '../errors';
+import { out } from '../invocation';
+import { inRelease } from '../release';
+
+export interface Columns<T> {
+  /** Go's name of the row's type, for error messages. */
+  readonly type: string;
+  /** Header and value of each column, by its name in templates. */
+  readonly columns: Readonly<
+    Record<string, readonly [header: string | undefined, value: (row: T) => unknown]>
+  >;
+  /** Those that 20.10 did not have. */
+  readonly newer?: readonly string[];
+  /** Those that only 20.10 had. */
+  readonly older?: readonly string[];
+  /** What JSON tells otherwise than the list. */
+  readonly inJson?: Readonly<Record<string, (row: T) => unknown>>;
+}
+
+/** Without the columns that the running client does not know. */
+function columnsHere<T>({ columns, newer = [], older = [], ...rest }: Columns<T>): Columns<T> {
+  const unknown = inRelease(HAS_NEWER_COLUMNS) ? older : newer;
+  if (unknown.length === 0) return { ...rest, columns };
+  const kept = Object.entries(columns).filter(([name]) => !unknown.includes(name));
+  return { ...rest, columns: Object.fromEntries(kept) };
+}
+
+class Row<T> implements GoObject {
+  readonly isGoObject = true;
+  readonly escapesHtml = true;
+  constructor(
+    private readonly spec: Columns<T>,
+    private readonly row: T,
+  ) {}
+  get goType(): string {
+    return this.spec.type;
+  }
+  get(name: string): unknown {
+    const column = this.spec.columns[name];
+    return column && Object.hasOwn(this.spec.columns, name) ? column[1](this.row) : NO_FIELD;
+  }
+  toJson(): unknown {
+    const json: Record<string, unknown> = {};
+    for (const name of Object.keys(this.spec.columns).sort()) {
+      const value = (this.spec.inJson?.[name] ?? this.spec.columns[name]![1])(this.row);
+      if (typeof value !== 'function') json[name] = value;
+    }
+    return json;
+  }
+  values(): readonly unknown[] {
+    return [];
+  }
+}
+
+/** The rows as objects for a template that shows all of them. */
+export function goRows<T>(spec: Columns<T>, rows: readonly T[]): readonly GoObject[] {
+  const known = columnsHere(spec);
+  return rows.map((row) => new Row(known, row));
+}
+
+/** One object in a template, with no line feed at its end; here Go's error stands alone. */
+export function renderOne(object: GoObject, format: string): string {
+  const template = parse(sourceOf(format));
+  try {
+    return template.run(object);
+  } catch (error) {
+    throw error instanceof TemplateError ? new CliError(error.message) : error;
+  }
+}
+
+const isTable = (format: string) => format.startsWith('table');
+
+/** The template without what makes a table of it. */
+function sourceOf(format: string): string {
+  return (isTable(format) ? format.slice('table'.length) : format)
+    .replace(/^ +| +$/g, '')
+    .replaceAll('\\t', '\t')
+    .replaceAll('\\n', '\n');
+}
+
+/** Titles of the columns; `.Label "com.example.my-label"` is "my label" (`HeaderContext.Label`). */
+class Header<T> implements GoObject {
+  readonly isGoObject = true;
+  readonly goType = 'formatter.SubHeaderContext';
+  /** The functions of headers take titles only: of all of them at once they make nothing. */
+  readonly text = '';
+  constructor(private readonly spec: Columns<T>) {}
+  get(name: string): unknown {
+    const column = Object.hasOwn(this.spec.columns, name) ? this.spec.columns[name] : undefined;
+    if (!column) return '<no value>';
+    return column[0] ?? ((key: string) => key.split('.').at(-1)!.replace(/[-_]/g, ' '));
+  }
+  toJson(): unknown {
+    return Object.fromEntries(
+      Object.entries(this.spec.columns).flatMap(([name, [title]]) =>
+        title === undefined ? [] : [[name, title]],
+      ),
+    );
+  }
+  values(): readonly unknown[] {
+    return [];
+  }
+}
+
+function parse(text: string): Template {
+  try {
+    return new Template(text);
+  } catch (error) {
+    throw templateFailure(error);
+  }
+}
+
+function templateFailure(error: unknown): unknown {
+  if (!(error instanceof TemplateError)) return error;
+  return new CliError(`template parsing error: ${error.message}`);
+}
+
+/** The list as text. `format` is a table (`table {{...}}`) or a template for each row. */
+export function renderRows<T>(all: Columns<T>, rows: readonly T[], format: string): string {
+  const spec = columnsHere(all);
+  const clean = format.replace(/^ +| +$/g, '');
+  const table = isTable(clean);
+  const template = parse(sourceOf(clean));
+  let text = '';
+  try {
+    for (const row of rows) text += `${template.run(new Row(spec, row))}\n`;
+    if (!table) return text;
+    return tabulate(`${template.runHeader(new Header(spec))}\n${text}`);
+  } catch (error) {
+    throw templateFailure(error);
+  }
+}
+
+export function* printRows<T>(spec: Columns<T>, rows: readonly T[], format: string): Sys<void> {
+  yield* out(renderRows(spec, rows, format));
+}

@@ -1,0 +1,105 @@
+/**
+ * `inspect` of any kind of object (docker/cli: cli/command/inspect/inspector.go): a JSON array,
+ * or a template run first on the Go struct and, where that fails and the raw answer is kept, on
+ * the raw JSON.
+ */
+import { inRelease } from './release';
+import { JSON_IS_A_FORMAT, NO_PRETTY_TEMPLATE } from '../../api/versions';
+import { toBase64 } from '../../lib/base';
+import {
+  GoDuration,
+  GoFileMode,
+  type GoObject,
+  GoTime,
+  Template,
+  TemplateError,
+  escapeHtml,
+  isGoObject,
+} from '../../lib/go-compat';
+import { sys, type Sys } from '../../linux/kernel';
+import { CliError } from './errors';
+import type { FlagSet } from './flags';
+import { out } from './invocation';
+import { TypedStruct } from './typed';
+
+export interface Inspected {
+  readonly raw: object;
+  readonly typed: GoObject;
+  /** The client kept the raw answer: it is what is printed, and the fallback of templates. */
+  readonly keepsRaw: boolean;
+}
+
+/** Whether `--pretty` or `--format pretty` asks for words; the former silently wins over a template. */
+export function wantsPretty(noun: string, flags: FlagSet): boolean {
+  const format = flags.text('format');
+  if (flags.bool('pretty') || format === 'pretty') return true;
+  if (format.startsWith('pretty')) throw new CliError(inRelease(NO_PRETTY_TEMPLATE)(noun));
+  return false;
+}
+
+/** Prints all; failures are joined and thrown with exit code 1. */
+export function* inspectAll(
+  names: readonly string[],
+  format: string,
+  find: (name: string) => Sys<Inspected>,
+): Sys<void> {
+  const compact = format === 'json' && inRelease(JSON_IS_A_FORMAT);
+  let template: Template | undefined;
+  try {
+    template = format === '' || compact ? undefined : new Template(format);
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error;
+    throw new CliError(`template parsing error: ${error.message}`, 64);
+  }
+  const failures: string[] = [];
+  const found: Inspected[] = [];
+  let text = '';
+  for (const name of names) {
+    try {
+      const item = yield* find(name);
+      if (item.typed instanceof TypedStruct) item.typed.moveTo(yield* sys.getpid());
+      found.push(item);
+      if (template) text += `${runOn(template, item)}\n`;
+    } catch (error) {
+      if (!(error instanceof CliError)) throw error;
+      failures.push(error.message);
+    }
+  }
+  if (template) yield* out(text === '' ? '\n' : text);
+  else yield* out(`${jsonText(found, compact ? 0 : 4)}\n`);
+  if (failures.length > 0) throw new CliError(failures.join('\n'));
+}
+
+function runOn(template: Template, item: Inspected): string {
+  try {
+    return template.run(item.typed);
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error;
+    if (!item.keepsRaw) throw new CliError(`template parsing error: ${error.message}`);
+  }
+  try {
+    return template.run(item.raw, true);
+  } catch (error) {
+    if (!(error instanceof TemplateError)) throw error;
+    throw new CliError(`template parsing error: ${error.message}`);
+  }
+}
+
+function jsonText(items: readonly Inspected[], indent: number): string {
+  const text = JSON.stringify(
+    items.map((item) => (item.keepsRaw ? item.raw : item.typed.toJson())),
+    (_key, value: unknown) => plain(value),
+    indent,
+  );
+  // What the client encodes itself has Go's HTML escapes.
+  return items.some((item) => !item.keepsRaw) ? escapeHtml(text) : text;
+}
+
+/** Structs, durations and times as JSON has them. */
+function plain(value: unknown): unknown {
+  if (isGoObject(value)) return value.toJson();
+  if (value instanceof GoDuration) return value.nanoseconds;
+  if (value instanceof GoFileMode) return value.bits;
+  if (value instanceof Uint8Array) return toBase64(value);
+  return value instanceof GoTime ? value.text : value;
+}

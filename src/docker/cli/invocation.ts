@@ -1,0 +1,102 @@
+/**
+ * One run of one command: its flags and arguments, and how it prints. Handed to every command's
+ * `run`.
+ */
+import { goQuote } from '../../lib/go-compat';
+import { sys, type Sys } from '../../linux/kernel';
+import type { Command } from './command';
+import type { FlagSet } from './flags';
+
+export class Invocation {
+  constructor(
+    /** "docker service create" */
+    readonly path: string,
+    readonly command: Command,
+    readonly flags: FlagSet,
+    readonly args: readonly string[],
+    readonly env: Readonly<Record<string, string>>,
+    /** Flags of `docker` itself, and the context and host that they and the environment chose. */
+    readonly client: {
+      readonly flags: FlagSet;
+      readonly context: string;
+      readonly host: string;
+    },
+    /** Flags of the groups that it stands in, the outermost first. */
+    readonly groups: readonly FlagSet[] = [],
+  ) {}
+
+  /** First argument; commands that need it have said so in their rule. */
+  get name(): string {
+    return this.args[0] ?? '';
+  }
+}
+
+/** Prints on stdout. */
+export function* out(text: string | Uint8Array): Sys<void> {
+  if (text.length > 0) yield* sys.write(1, text);
+}
+
+/** Prints on stderr. */
+export function* err(text: string | Uint8Array): Sys<void> {
+  if (text.length > 0) yield* sys.write(2, text);
+}
+
+/** A line on stdout. */
+export function* line(text: string): Sys<void> {
+  yield* sys.write(1, `${text}\n`);
+}
+
+const LEVELS = {
+  warning: '\x1b[33mWARN\x1b[0m',
+  info: '\x1b[36mINFO\x1b[0m',
+} as const;
+
+/** A line of the client's own log (logrus), coloured on a terminal. */
+function* log(level: keyof typeof LEVELS, text: string): Sys<void> {
+  const { unixUs } = yield* sys.clock();
+  const time = new Date(unixUs / 1000).toISOString().replace(/\.\d+Z$/, 'Z');
+  const plain = `time="${time}" level=${level} msg=${goQuote(text)}`;
+  const coloured = `${LEVELS[level]}[0000] ${text.padEnd(44)} `;
+  yield* err(`${(yield* sys.isatty(2)) ? coloured : plain}\n`);
+}
+export const warn = (text: string) => log('warning', text);
+export const inform = (text: string) => log('info', text);
+
+/** Unix time in seconds, with its fraction. */
+export function* nowSeconds(): Sys<number> {
+  const { unixUs } = yield* sys.clock();
+  return unixUs / 1e6;
+}
+
+/** Asks `[y/N]` on stdout and reads a line of stdin (docker/cli: PromptForConfirmation). */
+export function* confirm(message: string): Sys<boolean> {
+  yield* out(`${message} [y/N] `);
+  const answer = yield* readLine(0);
+  return answer.toLowerCase() === 'y';
+}
+
+/** Asks for a line that the terminal does not show. */
+export function* askHidden(prompt: string): Sys<string> {
+  const terminal = yield* sys.isatty(0);
+  const before = terminal ? yield* sys.tcgetattr(0) : undefined;
+  if (before) yield* sys.tcsetattr(0, { ...before, echo: false });
+  yield* out(prompt);
+  try {
+    return yield* readLine(0);
+  } finally {
+    if (before) yield* sys.tcsetattr(0, before);
+    yield* out('\n');
+  }
+}
+
+/** One line from a descriptor, byte for byte so that nothing behind it is taken. */
+export function* readLine(fd: number): Sys<string> {
+  let text = '';
+  for (;;) {
+    const piece = yield* sys.read(fd, 1);
+    if (piece.length === 0) return text;
+    const ch = String.fromCharCode(piece[0]!);
+    if (ch === '\n') return text.replace(/\r$/, '');
+    text += ch;
+  }
+}

@@ -1,0 +1,66 @@
+/** Asks the daemon, before a build, what of a Dockerfile will not work here; only Drydock's own daemon answers that. */
+import { BUILD_LIMITS, type BuildLimit, type BuildLimitsQuestion } from '../../../api';
+import { joinPath } from '../../../lib/go-compat';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { post } from '../client';
+import { ifPossible } from '../errors';
+
+export interface PlannedBuild {
+  /** A folder of this machine. */
+  readonly context: string;
+  /** '' for the one in the context. */
+  readonly dockerfile: string;
+  readonly args: ReadonlyMap<string, string>;
+  readonly target: string;
+}
+
+/** Files that decide what is installed and started. */
+const TELLING = /^package\.json$|requirements[\w.-]*\.txt$|\.sh$/;
+const SKIPPED = /^(\.git|node_modules|vendor|\.venv|__pycache__)$/;
+const LEVELS_MAX = 4;
+const FOLDERS_MAX = 200;
+const FILES_MAX = 100;
+const BYTES_MAX = 65_536;
+
+/** Undefined where there is no such file, or nobody who knows. */
+export function* askBuildLimits({
+  context,
+  dockerfile,
+  args,
+  target,
+}: PlannedBuild): Sys<readonly BuildLimit[] | undefined> {
+  const text = yield* textOf(dockerfile || joinPath(context, 'Dockerfile'));
+  if (text === undefined) return undefined;
+  const question: BuildLimitsQuestion = {
+    ...{ dockerfile: text, target, args: Object.fromEntries(args) },
+    files: Object.fromEntries(yield* tellingFiles(context)),
+  };
+  return yield* ifPossible(post<readonly BuildLimit[]>(BUILD_LIMITS, { body: question }));
+}
+
+function* textOf(path: string): Sys<string | undefined> {
+  const text = yield* sys.attemptExcept(sys.readText(path), 'EINTR');
+  return text instanceof SysError ? undefined : text;
+}
+
+/** By their paths in the context, those above before those below. */
+function* tellingFiles(context: string): Sys<Map<string, string>> {
+  const found = new Map<string, string>();
+  const folders = [''];
+  for (let i = 0; i < folders.length && i < FOLDERS_MAX; i++) {
+    const folder = folders[i]!;
+    const entries = yield* sys.attemptExcept(sys.readdir(joinPath(context, folder)), 'EINTR');
+    if (entries instanceof SysError) continue;
+    for (const { name, type } of entries) {
+      const path = folder === '' ? name : `${folder}/${name}`;
+      if (type === 'dir' && !SKIPPED.test(name) && path.split('/').length < LEVELS_MAX)
+        folders.push(path);
+      if (type !== 'file' || !TELLING.test(name) || found.size >= FILES_MAX) continue;
+      const stat = yield* sys.attempt(sys.stat(joinPath(context, path)));
+      if (stat instanceof SysError || stat.size > BYTES_MAX) continue;
+      const text = yield* textOf(joinPath(context, path));
+      if (text !== undefined) found.set(path, text);
+    }
+  }
+  return found;
+}

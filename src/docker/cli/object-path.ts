@@ -1,0 +1,75 @@
+/** Names of objects as they go into the paths of requests (moby client/utils.go: `trimID`). */
+import { DECODED_TYPES, NAMES_ARE_TRIMMED } from '../../api/versions';
+import { wordTable } from '../../lib/base';
+import { CliError } from './errors';
+import { inRelease } from './release';
+
+const KINDS: Readonly<Record<string, string>> = wordTable({
+  configs: 'config',
+  containers: 'container',
+  images: 'image',
+  networks: 'network',
+  nodes: 'node',
+  plugins: 'plugin',
+  secrets: 'secret',
+  services: 'service',
+  tasks: 'task',
+  volumes: 'volume',
+});
+/** Even who only reads these says what of them. */
+const WITH_ACTION = ['containers', 'images', 'plugins'];
+
+interface ObjectPath {
+  readonly kind: string;
+  readonly name: string;
+  /** `/stop`, or nothing. */
+  readonly action: string;
+}
+
+/** Undefined for paths of no single object. */
+function partsOf(method: string, path: string): ObjectPath | undefined {
+  const [, plural = '', rest = ''] = /^\/(\w+)\/(.*)$/s.exec(path) ?? [];
+  const kind = KINDS[plural];
+  if (kind === undefined) return undefined;
+  const hasAction =
+    method !== 'DELETE' &&
+    (WITH_ACTION.includes(plural) || method === 'POST' || path.endsWith('/logs'));
+  if (!hasAction) return { kind, name: rest, action: '' };
+  const end = rest.lastIndexOf('/');
+  return end < 0 ? undefined : { kind, name: rest.slice(0, end), action: rest.slice(end) };
+}
+
+const blank = (kind: string) => new CliError(`invalid ${kind} name or ID: value is empty`);
+
+/** A name that stands elsewhere in a request. */
+export function checkedName(kind: string, name: string): string {
+  if (!inRelease(NAMES_ARE_TRIMMED)) return name;
+  const trimmed = name.trim();
+  if (trimmed === '') throw blank(kind);
+  return trimmed;
+}
+
+/** Throws where no object is named. */
+export function checkedPath(method: string, path: string): string {
+  const parts = partsOf(method, path);
+  if (!parts) return path;
+  const { kind, name, action } = parts;
+  const isInspect = method === 'GET' && (action === '' || action === '/json');
+  if (kind === 'image' || !inRelease(NAMES_ARE_TRIMMED)) {
+    if (isInspect && name === '') throw new CliError(`Error: No such ${kind}: `);
+    return path;
+  }
+  // A slip of the real client.
+  return `/${kind}s/${checkedName(kind === 'config' && isInspect ? 'contig' : kind, name)}${action}`;
+}
+
+/** A name like `.` leads to the list of all, which is no object. */
+export function checkedAnswer<T>(method: string, path: string, answer: T): T {
+  if (!Array.isArray(answer) || method !== 'GET') return answer;
+  const parts = partsOf(method, path);
+  if (!parts || !['', '/json'].includes(parts.action)) return answer;
+  const type = inRelease(DECODED_TYPES)[parts.kind] ?? `swarm.${goName(parts.kind)}`;
+  throw new CliError(`json: cannot unmarshal array into Go value of type ${type}`);
+}
+
+const goName = (kind: string) => kind[0]!.toUpperCase() + kind.slice(1);

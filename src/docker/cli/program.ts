@@ -1,0 +1,331 @@
+/**
+ * `docker`: finds the command, parses its flags, checks its arguments and runs it (docker/cli:
+ * cmd/docker/docker.go and cli/cobra.go over spf13/cobra). Errors end here and become text and
+ * exit code.
+ */
+import { pingDaemon } from './client';
+import {
+  HELP_LAYOUT,
+  UNKNOWN_COMMAND,
+  WRONG_FLAG,
+  type Release,
+  BUILDS,
+  LISTED_IN_SWARM,
+  inWordsOf,
+} from '../../api/versions';
+import { goQuote } from '../../lib/go-compat';
+import { SysError, sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
+import { leadToBuildx, withBuilder } from './buildx-alias';
+import { complete } from './completion';
+import type { Command, Group } from './command';
+import { loadConfig, type Environment } from './config-file';
+import { CliError } from './errors';
+import { placeMounts } from './values/mount';
+import { readPemFile } from './values/pem-file';
+import { FlagError, FlagSet, parseFlags, type ParsedLine } from './flags';
+import { globalFlags } from './global-flags';
+import { deepest, find } from './find';
+import { commandUsage, groupUsage, useLine } from './help';
+import { Invocation, err, out } from './invocation';
+import { chooseEndpoint, type Connection } from './remote/endpoint';
+import { through } from './remote/through';
+import { asRelease, inRelease } from './release';
+import { commandTree } from './tree';
+import { checkArguments } from './usage';
+
+/** The plugin that a path leads into. */
+function pluginOf(path: string): Group | undefined {
+  const item = find(path.split(' ').slice(1, 2))?.[1];
+  return item?.kind === 'group' && item.isPlugin ? item : undefined;
+}
+
+/** `logrus.ParseLevel` */
+const LOG_LEVELS = ['panic', 'fatal', 'error', 'warn', 'warning', 'info', 'debug', 'trace'];
+
+/** Width for help: the terminal on stdin, or 80. */
+function* helpWidth(): Sys<number> {
+  const size = yield* sys.attempt(sys.winsize(0));
+  if (size instanceof SysError) return 80;
+  const { cols } = size;
+  return cols > 0 ? cols : 80;
+}
+
+const isRoot = (item: Command | Group) => item.name === 'docker';
+
+function helpText(path: string, item: Command | Group, home: string, width: number): string {
+  const { start } = inRelease(HELP_LAYOUT);
+  if (item.kind === 'command') return start + commandUsage(path, item, width);
+  return start + groupUsage(path, item, isRoot(item) ? globalFlags(home) : item.flags, width);
+}
+
+/** What follows "Usage:  " where a flag was wrong. */
+function lineOf(path: string, item: Command | Group): string {
+  if (item.kind === 'command') return useLine(path, item);
+  return isRoot(item) ? 'docker [OPTIONS] COMMAND [ARG...]' : path;
+}
+
+/** The command at the end reads the flags of its groups too, and speaks of them all. */
+const noticesOf = (sets: readonly FlagSet[]) => sets.flatMap(({ notices }) => notices).join('');
+
+/** What does not fit the orchestrator is hidden only after the flags were read. */
+function unhidden(group: Group): Group {
+  if (!group.flags) return group;
+  return {
+    ...group,
+    flags: group.flags.map(({ hidden: _hidden, ...flag }) => flag),
+  };
+}
+
+/** A command that answers no code has done its work. */
+function* finish(run: Sys<number | void>): Sys<number> {
+  return (yield* run) ?? 0;
+}
+
+class Run {
+  private readonly home: string;
+  private env: Environment;
+  private globals = new FlagSet([]);
+  private connection: Connection | undefined;
+
+  constructor(private readonly start: ProcessStart) {
+    this.home = start.env['HOME'] ?? '';
+    this.env = start.env;
+  }
+
+  *main(): Sys<number> {
+    const words = this.start.argv.slice(1);
+    if (words[0] === '__complete') return yield* complete(words.slice(1), this.env);
+    const line = yield* this.parse('docker', globalFlags(this.home), words, true);
+    const { flags, args } = line;
+    if (flags.changed('config')) this.env = { ...this.env, DOCKER_CONFIG: flags.text('config') };
+    this.globals = flags;
+    const level = flags.text('log-level');
+    if (flags.changed('log-level') && !LOG_LEVELS.includes(level.toLowerCase()))
+      throw new CliError(`Unable to parse logging level: ${level}`);
+    this.connection = yield* chooseEndpoint(flags, this.env, yield* loadConfig(this.env));
+    const led = leadToBuildx(args, this.env, this.connection.context);
+    if (led.warning !== '') yield* err(led.warning);
+    this.env = led.env;
+    return yield* this.choose(line, led.args);
+  }
+
+  private *choose(line: ParsedLine, args: readonly string[]): Sys<number> {
+    const { flags } = line;
+    if (line.help) {
+      yield* err(flags.notices.join(''));
+      const [path, item] = deepest(args);
+      return yield* this.help(path, item, false);
+    }
+    if (flags.bool('version') && (args.length === 0 || !find(args.slice(0, 1)))) {
+      const { client, clientCommit } = inRelease(BUILDS);
+      yield* out(`Docker version ${client}, build ${clientCommit}\n`);
+      return 0;
+    }
+    if (args.length === 0) return yield* this.help('docker', commandTree(), true);
+    if (args[0] === 'help') return yield* this.helpFor(args.slice(1));
+    return yield* this.descend('docker', commandTree(), args);
+  }
+
+  private *parse(
+    path: string,
+    flags: Command['flags'],
+    words: readonly string[],
+    flagsEndAtArgs: boolean,
+  ): Sys<ParsedLine> {
+    try {
+      return parseFlags(flags, words, flagsEndAtArgs);
+    } catch (error) {
+      if (!(error instanceof FlagError)) throw error;
+      // Files before the wrong flag have been read by then.
+      for (const [name, file] of error.flags?.pemFiles ?? []) yield* readPemFile(path, name, file);
+      const refusal = error.flags?.needsExperiments();
+      if (refusal !== undefined) throw new CliError(refusal);
+      const plugin = pluginOf(path);
+      if (plugin && plugin.errorMark === undefined) throw new CliError(error.message);
+      let usage = '';
+      const found = find(path.split(' ').slice(1));
+      // The real client adds its `completion` group only after the flags were read.
+      if (found?.[1].kind === 'group')
+        usage = helpText(path, unhidden(found[1]), this.home, 80).replace(
+          /\n {2}completion .*/,
+          '',
+        );
+      throw new CliError(
+        inRelease(WRONG_FLAG)(
+          error.message,
+          path,
+          lineOf(path, found?.[1] ?? commandTree()),
+          usage,
+        ),
+        125,
+      );
+    }
+  }
+
+  private *help(path: string, item: Command | Group, onStderr: boolean): Sys<number> {
+    const listed =
+      item.kind === 'group' ? yield* this.usable(path, item) : yield* this.withUsableFlags(item);
+    const shown = withBuilder(path, listed, this.env['BUILDX_BUILDER'] ?? '');
+    const text = helpText(path, shown, this.home, yield* helpWidth());
+    if (onStderr) yield* err(text);
+    else yield* out(text);
+    return 0;
+  }
+
+  /** Without what the node cannot do as long as it is what it is in its swarm. */
+  private *usable(path: string, group: Group): Sys<Group> {
+    const { managers, members } = inRelease(LISTED_IN_SWARM);
+    const words = path === 'docker' ? '' : `${path.slice('docker '.length)} `;
+    const depends = (list: readonly string[]) => (item: Command | Group) =>
+      list.includes(words + item.name);
+    if (!group.commands.some(depends([...managers, ...members]))) return group;
+    const state = yield* this.stateInSwarm();
+    if (state === 'active/manager') return group;
+    const unusable = depends(state === 'inactive' ? [...managers, ...members] : managers);
+    return { ...group, commands: group.commands.filter((item) => !unusable(item)) };
+  }
+
+  private *withUsableFlags(command: Command): Sys<Command> {
+    if (!command.flags.some(({ onManagers }) => onManagers)) return command;
+    if ((yield* this.stateInSwarm()) === 'active/manager') return command;
+    return { ...command, flags: command.flags.filter(({ onManagers }) => !onManagers) };
+  }
+
+  /** As the daemon tells it; where none answers, nothing is left out. */
+  private *stateInSwarm(): Sys<string> {
+    const headers = yield* through(this.connection!, undefined, this.env, pingDaemon());
+    return headers['Swarm'] ?? 'active/manager';
+  }
+
+  private *helpFor(words: readonly string[]): Sys<number> {
+    const [path, item, rest] = deepest(words);
+    if (rest.length > 0) throw new CliError(`unknown help topic: ${rest.join(' ')}`);
+    return yield* this.help(path, item, false);
+  }
+
+  private *descend(
+    path: string,
+    group: Group,
+    words: readonly string[],
+    above: readonly FlagSet[] = [],
+  ): Sys<number> {
+    let groups = above;
+    const plugin = pluginOf(path);
+    if (!isRoot(group)) {
+      const line = yield* this.parse(path, group.flags ?? [], words, true);
+      groups = [...above, line.flags];
+      if (line.help) return yield* this.groupHelp(path, group, groups);
+      if (group.run && !find([...path.split(' ').slice(1), line.args[0] ?? '']))
+        return yield* this.marked(path, this.runGroup(path, group, words));
+      if (line.args.length === 0) {
+        yield* out(noticesOf(groups));
+        return yield* this.help(path, group, !plugin);
+      }
+      if (!find([...path.split(' ').slice(1), line.args[0]!])) {
+        // No subcommand takes the rest: the group reads all flags itself.
+        const whole = yield* this.parse(path, group.flags ?? [], words, false);
+        if (whole.help) return yield* this.groupHelp(path, group, [...above, whole.flags]);
+        yield* out(noticesOf([...above, whole.flags]));
+      }
+      words = line.args;
+    }
+    const found = find([...path.split(' ').slice(1), words[0]!]);
+    if (!found) {
+      if (isRoot(group)) {
+        // `docker compose up -d` without the plugin: docker reads the flags itself.
+        const whole = yield* this.parse('docker', globalFlags(this.home), words, false);
+        if (whole.help) return yield* this.help('docker', commandTree(), false);
+      }
+      if (plugin) {
+        yield* this.help(path, group, false);
+        if (plugin.errorMark !== undefined)
+          throw new CliError(`${plugin.errorMark}unknown command: ${goQuote(words[0]!)}`);
+        if (above.length > 0) return 0;
+        throw new CliError(`unknown docker command: ${goQuote(`${group.name} ${words[0]!}`)}`);
+      }
+      const help = helpText(path, unhidden(group), this.home, yield* helpWidth()).replace(
+        /\n+$/,
+        '',
+      );
+      throw new CliError(inRelease(UNKNOWN_COMMAND)(path, words[0]!, help));
+    }
+    const [innerPath, item] = found;
+    const rest = words.slice(1);
+    if (item.kind === 'group') return yield* this.descend(innerPath, item, rest, groups);
+    return yield* this.execute(innerPath, item, rest, groups);
+  }
+
+  private *groupHelp(path: string, group: Group, sets: readonly FlagSet[]): Sys<number> {
+    yield* out(noticesOf(sets));
+    return yield* this.help(path, group, false);
+  }
+
+  private *execute(
+    path: string,
+    command: Command,
+    words: readonly string[],
+    groups: readonly FlagSet[],
+  ): Sys<number> {
+    const line = yield* this.parse(path, command.flags, words, command.flagsEndAtArgs ?? false);
+    const needs = line.help ? undefined : line.flags.needsExperiments();
+    if (needs !== undefined) throw new CliError(needs);
+    if (command.refusal) {
+      const refusal = command.refusal(line.args);
+      if (!line.help && !words.includes('--help')) throw new CliError(refusal);
+      yield* out(`${refusal}\n`);
+      return 0;
+    }
+    yield* out(noticesOf([...groups, line.flags]));
+    if (line.help) return yield* this.help(path, command, false);
+    yield* placeMounts(line.flags);
+    return yield* this.marked(path, this.perform(path, command, line, groups));
+  }
+
+  private *runGroup(path: string, group: Group, words: readonly string[]): Sys<number> {
+    const line = yield* this.parse(path, group.flags ?? [], words, false);
+    const run = group.run!(line.args, line.flags, this.env);
+    return yield* through(this.connection!, undefined, this.env, finish(run));
+  }
+
+  /** A plugin may begin its errors in its own way. */
+  private *marked(path: string, work: Sys<number>): Sys<number> {
+    try {
+      return yield* work;
+    } catch (error) {
+      const mark = pluginOf(path)?.errorMark;
+      if (!(error instanceof CliError) || mark === undefined || error.message === '') throw error;
+      throw new CliError(mark + error.message, error.exitCode);
+    }
+  }
+
+  private *perform(
+    path: string,
+    command: Command,
+    line: ParsedLine,
+    groups: readonly FlagSet[],
+  ): Sys<number> {
+    checkArguments(path, command, line.args);
+    const { context, host } = this.connection!;
+    const client = { flags: this.globals, context, host };
+    const c = new Invocation(path, command, line.flags, line.args, this.env, client, groups);
+    const version = this.env['DOCKER_API_VERSION'] || undefined;
+    return yield* through(this.connection!, version, this.env, finish(command.run(c)));
+  }
+}
+
+/** The program that the executable `docker` of a release is. */
+export const dockerOf =
+  (release: Release): Program =>
+  (start) =>
+    asRelease(release, runDocker(release, start));
+
+function* runDocker(release: Release, start: ProcessStart): Sys<number> {
+  try {
+    const code = yield* sys.attempt(new Run(start).main(), 'EPIPE');
+    return code instanceof SysError ? 141 : code;
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    if (error.message !== '') yield* err(`${inWordsOf(release, error.message)}\n`);
+    return error.exitCode;
+  }
+}

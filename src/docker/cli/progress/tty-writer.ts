@@ -1,0 +1,167 @@
+/** Progress on a terminal: a line for each event, redrawn ten times a second (docker/compose: pkg/progress/tty.go). */
+import { encodeUtf8 } from '../../../lib/base';
+import { humanSize } from '../../../lib/go-compat';
+import type { Palette } from './colors';
+import type { Event, Status } from './event';
+
+const SPINNER = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
+/** How much of a layer is there, from none to all. */
+const PERCENT = ['⠀', '⡀', '⣀', '⣄', '⣤', '⣦', '⣶', '⣷', '⣿'];
+const SPIN_US = 100_000;
+
+interface Line {
+  readonly id: string;
+  parent: string;
+  text: string;
+  status: Status;
+  statusText: string;
+  current: number;
+  total: number;
+  percent: number;
+  readonly startUs: number;
+  endUs: number | undefined;
+  /** Which picture of the spinner is next. */
+  spin: number;
+}
+
+export class TtyWriter {
+  private readonly lines = new Map<string, Line>();
+  private isRepeated = false;
+  private lineCount = 0;
+  private hidesChildren = false;
+  private readonly tail: string[] = [];
+
+  constructor(
+    private readonly title: string,
+    private readonly colors: Palette,
+    /** Stands before each event of a dry run. */
+    private readonly prefix: string,
+  ) {}
+
+  event(event: Event, nowUs: number): void {
+    const { id, parent = '', text = '', status, statusText = '' } = event;
+    const { current = 0, total = 0, percent = 0 } = event;
+    const last = this.lines.get(id);
+    if (!last) {
+      const endUs = status === 'done' || status === 'error' ? nowUs : undefined;
+      const values = { id, parent, text, status, statusText, current, total, percent };
+      this.lines.set(id, { ...values, startUs: nowUs, endUs, spin: 0 });
+      return;
+    }
+    if (status !== 'working' && last.status !== status) last.endUs = nowUs;
+    last.status = status;
+    last.text = text;
+    last.statusText = statusText;
+    last.total = Math.max(last.total, total);
+    last.current = Math.max(last.current, current);
+    last.percent = Math.max(last.percent, percent);
+    if (last.parent === '' || parent === '') last.parent = parent;
+  }
+
+  say(message: string): void {
+    this.tail.push(message);
+  }
+
+  /** What was said, after the last drawing. */
+  ending(): string {
+    return this.tail.map((text) => `${text}\n`).join('');
+  }
+
+  draw(nowUs: number, width: number, height: number): string {
+    const lines = [...this.lines.values()];
+    if (lines.length === 0) return '';
+    let text = '\x1b[1A'.repeat(this.lineCount + 1);
+    if (!this.isRepeated) text += '\x1b[1B';
+    this.isRepeated = true;
+    text += '\x1b[0G\x1b[?25l';
+    const finished = lines.filter(({ status }) => status !== 'working').length;
+    const head = `[+] ${this.title} ${finished}/${lines.length}`;
+    const isAll = this.lineCount !== 0 && finished === this.lineCount;
+    text += `${isAll ? this.colors.done(head) : head}\n`;
+    const padding = paddingOf(lines);
+    if (lines.length > height - 2) this.hidesChildren = true;
+    let count = 0;
+    for (const line of lines) {
+      if (line.parent !== '') continue;
+      text += this.lineText(line, '', width, padding, nowUs);
+      count++;
+      if (this.hidesChildren) continue;
+      for (const child of lines) {
+        if (child.parent !== line.id) continue;
+        text += this.lineText(child, '  ', width, padding, nowUs);
+        count++;
+      }
+    }
+    for (let i = count; i < this.lineCount && count < height - 2; i++, count++)
+      text += `${' '.repeat(width)}\n`;
+    this.lineCount = count;
+    return `${text}\x1b[?25h`;
+  }
+
+  private lineText(line: Line, pad: string, width: number, padding: number, nowUs: number): string {
+    const { colors } = this;
+    const { startUs, status } = line;
+    const endUs = status === 'working' ? nowUs : (line.endUs ?? startUs);
+    const text = `${line.id} ${this.childrenOf(line)}${line.text}`;
+    // The real one counts bytes here.
+    const length = byteLength(text);
+    const longest = width - length - padding - 15;
+    const { statusText } = line;
+    const shown =
+      longest > 0 && statusText.length > longest
+        ? `${statusText.slice(0, longest)}...`
+        : statusText;
+    const left =
+      `${pad} ${this.spinner(line, nowUs)}${this.prefix} ${text}` +
+      `${' '.repeat(Math.max(0, padding - length))} ${this.colored(status, shown)}`;
+    const timer = colors.done(`${((endUs - startUs) / 1e6).toFixed(1)}s `);
+    const room = width - visibleLength(left) - visibleLength(timer);
+    return `${left}${' '.repeat(Math.max(0, room))}${timer}\n`;
+  }
+
+  /** How far the parts of a step under way are, `[⣿⣿⠀]  1.2MB / 3MB   `. */
+  private childrenOf({ id, status }: Line): string {
+    if (status !== 'working') return '';
+    const children = [...this.lines.values()].filter(({ parent }) => parent === id);
+    if (children.length === 0) return '';
+    const sum = (of: (line: Line) => number) => children.reduce((all, line) => all + of(line), 0);
+    const total = sum((line) => line.total);
+    const isKnown =
+      total > 0 && !children.some((one) => one.status === 'working' && one.total === 0);
+    const bars = children.map(({ percent }) => PERCENT[Math.trunc((8 * percent) / 100)]!).join('');
+    const sizes = isKnown
+      ? ` ${humanSize(sum((line) => line.current)).padStart(7)} / ${humanSize(total).padEnd(7)}`
+      : '';
+    return `[${this.colors.success(bars)}]${sizes} `;
+  }
+
+  private spinner(line: Line, nowUs: number): string {
+    const { count, success, warning, error } = this.colors;
+    if (line.status === 'done') return success('✔');
+    if (line.status === 'warning') return warning('!');
+    if (line.status === 'error') return error('✘');
+    if (nowUs - line.startUs > SPIN_US) line.spin = (line.spin + 1) % SPINNER.length;
+    return count(SPINNER[line.spin]!);
+  }
+
+  private colored(status: Status, text: string): string {
+    const { success, warning, error } = this.colors;
+    if (status === 'done') return success(text);
+    if (status === 'warning') return warning(text);
+    return status === 'error' ? error(text) : text;
+  }
+}
+
+/** Up to where ids and texts reach; one that stands below another takes two away. */
+function paddingOf(lines: readonly Line[]): number {
+  let padding = 0;
+  for (const { id, text, parent } of lines) {
+    padding = Math.max(padding, byteLength(`${id} ${text}`));
+    if (parent !== '') padding -= 2;
+  }
+  return padding;
+}
+
+const byteLength = (text: string) => encodeUtf8(text).length;
+// oxlint-disable-next-line no-control-regex
+const visibleLength = (text: string) => [...text.replace(/\x1b[^m]*m/g, '')].length;

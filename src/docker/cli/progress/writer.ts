@@ -1,0 +1,104 @@
+/**
+ * Where the progress of Compose goes: redrawn lines, a line for each event, JSON, or nowhere (docker/compose:
+ * pkg/progress/writer.go).
+ */
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import type { Palette } from './colors';
+import type { Event } from './event';
+import { TtyWriter } from './tty-writer';
+
+export type ProgressMode = 'auto' | 'tty' | 'plain' | 'json' | 'quiet';
+
+export const DRY_RUN_PREFIX = ' DRY-RUN MODE - ';
+
+export interface ProgressOptions {
+  readonly mode: ProgressMode;
+  readonly colors: Palette;
+  readonly isDryRun: boolean;
+  /** 2, or 1 by COMPOSE_STATUS_STDOUT. */
+  readonly fd: number;
+}
+
+export interface Writer {
+  event(event: Event): Sys<void>;
+  /** Said behind everything. */
+  say(message: string): Sys<void>;
+}
+
+export const SILENT: Writer = { *event() {}, *say() {} };
+
+/** A line for each event. */
+export class PlainWriter implements Writer {
+  constructor(
+    private readonly fd: number,
+    private readonly prefix: string,
+  ) {}
+
+  *event({ id, text = '', statusText = '' }: Event): Sys<void> {
+    yield* sys.write(this.fd, `${[this.prefix, id, text, statusText].join(' ')}\n`);
+  }
+
+  *say(message: string): Sys<void> {
+    yield* sys.write(this.fd, `${this.prefix}${message}\n`);
+  }
+}
+
+export class JsonWriter implements Writer {
+  constructor(
+    private readonly fd: number,
+    private readonly isDryRun: boolean,
+  ) {}
+
+  *event(event: Event): Sys<void> {
+    const { id, parent, text, statusText, current, total, percent } = event;
+    yield* this.write({ id, parent_id: parent, text, status: statusText, current, total, percent });
+  }
+
+  *say(message: string): Sys<void> {
+    yield* this.write({ tail: true, text: message });
+  }
+
+  private *write(fields: Readonly<Record<string, unknown>>): Sys<void> {
+    const all = { 'dry-run': this.isDryRun, ...fields };
+    const given = Object.entries(all).filter(([, value]) => Boolean(value));
+    yield* sys.write(this.fd, `${JSON.stringify(Object.fromEntries(given))}\n`);
+  }
+}
+
+/** Draws when it is told to. */
+export class ScreenWriter implements Writer {
+  private readonly screen: TtyWriter;
+
+  constructor(
+    title: string,
+    private readonly options: ProgressOptions,
+  ) {
+    const prefix = options.isDryRun ? options.colors.prefix(DRY_RUN_PREFIX) : '';
+    this.screen = new TtyWriter(title, options.colors, prefix);
+  }
+
+  *event(event: Event): Sys<void> {
+    this.screen.event(event, yield* nowUs());
+  }
+
+  *say(message: string): Sys<void> {
+    this.screen.say(this.options.isDryRun ? (DRY_RUN_PREFIX + message).trim() : message);
+  }
+
+  *draw(): Sys<void> {
+    const size = yield* sys.attempt(sys.winsize(1));
+    const { cols, rows } = size instanceof SysError ? { cols: 0, rows: 0 } : size;
+    const text = this.screen.draw(yield* nowUs(), cols, rows);
+    if (text !== '') yield* sys.write(this.options.fd, text);
+  }
+
+  *end(): Sys<void> {
+    yield* this.draw();
+    const text = this.screen.ending();
+    if (text !== '') yield* sys.write(this.options.fd, text);
+  }
+}
+
+function* nowUs(): Sys<number> {
+  return (yield* sys.clock()).monotonicUs;
+}

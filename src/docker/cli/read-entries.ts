@@ -1,0 +1,41 @@
+/** File contents for an archive that the client sends. */
+import { concatBytes } from '../../lib/base';
+import type { TarEntry } from '../../lib/go-compat';
+import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel';
+import { CliError } from './errors';
+import { errnoText } from './files';
+import { sizeRefusal } from './size-limit';
+
+/** An entry whose content has not been read yet. */
+export interface ListedEntry {
+  readonly entry: TarEntry;
+  readonly path: string;
+  readonly stat: FileStat;
+}
+
+/** Reads the files, unless their sizes add up to more than the limit. */
+export function* readEntries(listed: readonly ListedEntry[]): Sys<TarEntry[]> {
+  const bytes = listed.reduce(
+    (sum, { entry, stat }) => sum + (entry.type === 'file' ? stat.size : 0),
+    0,
+  );
+  const refusal = sizeRefusal(bytes);
+  if (refusal !== undefined) throw new CliError(refusal);
+  const entries: TarEntry[] = [];
+  for (const { entry, path } of listed) {
+    const data = entry.type === 'file' ? yield* sys.attempt(readStreamed(path)) : undefined;
+    if (data instanceof SysError) throw new CliError(`open ${path}: ${errnoText(data)}`);
+    entries.push(data ? { ...entry, data } : entry);
+  }
+  return entries;
+}
+
+/** The real client streams the file, so unlike `sys.readFile` this does not count as its memory. */
+function* readStreamed(path: string): Sys<Uint8Array> {
+  const fd = yield* sys.open(path, { read: true });
+  const parts: Uint8Array[] = [];
+  for (let part = yield* sys.read(fd); part.length > 0; part = yield* sys.read(fd))
+    parts.push(part);
+  yield* sys.close(fd);
+  return concatBytes(parts);
+}

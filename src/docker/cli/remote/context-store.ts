@@ -1,0 +1,140 @@
+/**
+ * Contexts on the client's disk: `~/.docker/contexts/meta/ID/meta.json` and `tls/ID/ENDPOINT/FILE`, where
+ * ID is the sha256 of the name (docker/cli: cli/context/store).
+ */
+import { CONTEXT_MISSING } from '../../../api/versions';
+import { inRelease } from '../release';
+import { readJson } from '../json';
+import { goQuote } from '../../../lib/go-compat';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { configFolder, type Environment } from '../config-file';
+import { CliError } from '../errors';
+
+/** PEM texts by file name: ca.pem, cert.pem, key.pem. */
+export type TlsMaterial = Readonly<Record<string, string>>;
+
+export interface EndpointMeta {
+  readonly Host?: string;
+  readonly SkipTLSVerify: boolean;
+}
+
+export interface ContextMeta {
+  readonly Name: string;
+  readonly Metadata: { readonly Description?: string; readonly StackOrchestrator?: string };
+  readonly Endpoints: Readonly<Record<string, EndpointMeta>>;
+}
+
+const NAME = '^[a-zA-Z0-9][a-zA-Z0-9_.+-]+$';
+
+/** `store.ValidateContextName` */
+export function checkContextName(name: string): void {
+  if (name === '') throw new CliError('context name cannot be empty');
+  if (name === 'default') throw new CliError('"default" is a reserved context name');
+  if (!new RegExp(NAME).test(name))
+    throw new CliError(
+      `context name ${goQuote(name)} is invalid, ` +
+        `names are validated against regexp ${goQuote(NAME)}`,
+    );
+}
+
+function* namesIn(path: string): Sys<string[]> {
+  const entries = yield* sys.attempt(sys.readdir(path));
+  return entries instanceof SysError ? [] : entries.map(({ name }) => name).sort();
+}
+
+function* makeFolders(path: string, mode: number): Sys<void> {
+  let at = '';
+  for (const part of path.split('/').filter((name) => name !== '')) {
+    at += `/${part}`;
+    yield* sys.attempt(sys.mkdir(at, mode), 'EEXIST');
+  }
+}
+
+function* removeTree(path: string): Sys<void> {
+  const entries = yield* sys.attempt(sys.readdir(path));
+  if (entries instanceof SysError) return;
+  for (const { name, type } of entries)
+    if (type === 'dir') yield* removeTree(`${path}/${name}`);
+    else yield* sys.unlink(`${path}/${name}`);
+  yield* sys.rmdir(path);
+}
+
+export class ContextStore {
+  private readonly folder: string;
+
+  constructor(env: Environment) {
+    this.folder = `${configFolder(env)}/contexts`;
+  }
+
+  place(name: string, part: 'meta' | 'tls'): string {
+    return `${this.folder}/${part}/${toHex(sha256(encodeUtf8(name)))}`;
+  }
+
+  *find(name: string): Sys<ContextMeta | undefined> {
+    return yield* this.read(this.place(name, 'meta'));
+  }
+
+  *get(name: string): Sys<ContextMeta> {
+    const found = yield* this.find(name);
+    if (found) return found;
+    throw new CliError(inRelease(CONTEXT_MISSING)(goQuote(name), this.place(name, 'meta')));
+  }
+
+  private *read(folder: string): Sys<ContextMeta | undefined> {
+    const bytes = yield* sys.attempt(sys.readFile(`${folder}/meta.json`));
+    if (bytes instanceof SysError) return undefined;
+    const text = decodeUtf8(bytes);
+    return parseMeta(text);
+  }
+
+  *all(): Sys<ContextMeta[]> {
+    const found: ContextMeta[] = [];
+    for (const id of yield* namesIn(`${this.folder}/meta`)) {
+      const meta = yield* this.read(`${this.folder}/meta/${id}`);
+      if (meta) found.push(meta);
+    }
+    return found;
+  }
+
+  *put(meta: ContextMeta): Sys<void> {
+    const folder = this.place(meta.Name, 'meta');
+    yield* makeFolders(folder, 0o755);
+    yield* sys.writeFile(`${folder}/meta.json`, encodeUtf8(JSON.stringify(meta)), 0o644);
+  }
+
+  /** PEM texts of one endpoint. */
+  *tls(name: string, endpoint: string): Sys<TlsMaterial | undefined> {
+    const folder = `${this.place(name, 'tls')}/${endpoint}`;
+    const material: Record<string, string> = {};
+    for (const file of yield* namesIn(folder))
+      material[file] = decodeUtf8(yield* sys.readFile(`${folder}/${file}`));
+    return Object.keys(material).length === 0 ? undefined : material;
+  }
+
+  /** Replaces what was there for the endpoint. */
+  *putTls(name: string, endpoint: string, material: TlsMaterial | undefined): Sys<void> {
+    const folder = `${this.place(name, 'tls')}/${endpoint}`;
+    yield* removeTree(folder);
+    if (!material) return;
+    yield* makeFolders(folder, 0o700);
+    for (const [file, text] of Object.entries(material))
+      yield* sys.writeFile(`${folder}/${file}`, encodeUtf8(text), 0o600);
+  }
+
+  *remove(name: string): Sys<void> {
+    yield* removeTree(this.place(name, 'meta'));
+    yield* removeTree(this.place(name, 'tls'));
+  }
+}
+
+/** A meta.json; complaints are Go's. */
+export function parseMeta(text: string): ContextMeta {
+  const value = readJson<Partial<ContextMeta> | null>(text);
+  return {
+    Name: value?.Name ?? '',
+    Metadata: value?.Metadata ?? {},
+    Endpoints: value?.Endpoints ?? {},
+  };
+}

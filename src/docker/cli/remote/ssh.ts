@@ -1,0 +1,66 @@
+/**
+ * `ssh://` hosts (docker/cli cli/connhelper): each connection is an `ssh` of its own, at whose other end
+ * `docker system dial-stdio` hands everything to the daemon there.
+ */
+import { decodeUtf8 } from '../../../lib/base';
+import { SSH_HELPER } from '../../../api/versions';
+import { SysError, sys, type Signal, type Sys, type WaitStatus } from '../../../linux/kernel';
+import type { Environment } from '../config-file';
+import { inRelease } from '../release';
+import { parseSsh } from './host';
+
+const SSH = '/usr/bin/ssh';
+const REMOTE = 'docker system dial-stdio';
+
+const SIGNALLED: Partial<Record<Signal, string>> = {
+  HUP: 'hangup',
+  INT: 'interrupt',
+  KILL: 'killed',
+  TERM: 'terminated',
+};
+
+/** Go's words for how a process ended; undefined where it did well. */
+function endOf({ exitCode, termSignal }: WaitStatus): string | undefined {
+  if (termSignal) return `signal: ${SIGNALLED[termSignal] ?? termSignal}`;
+  return exitCode === 0 ? undefined : `exit status ${exitCode}`;
+}
+
+export class SshConnection {
+  private constructor(
+    readonly fd: number,
+    private readonly pid: number,
+    private readonly errors: number,
+    private readonly words: readonly string[],
+  ) {}
+
+  /** Undefined where there is no ssh. */
+  static *open(url: string, env: Environment): Sys<SshConnection | undefined> {
+    const { user, host, port } = parseSsh(url);
+    const place = [...(user === '' ? [] : ['-l', user]), ...(port === '' ? [] : ['-p', port])];
+    const words = ['ssh', ...place, ...inRelease(SSH_HELPER).flags, '--', host, REMOTE];
+    const [near, far] = yield* sys.socketpair();
+    const [errors, told] = yield* sys.pipe();
+    const fds = [
+      [0, far],
+      [1, far],
+      [2, told],
+    ] as const;
+    const pid = yield* sys.attempt(sys.spawn({ path: SSH, argv: words, env, fds, setsid: true }));
+    yield* sys.close(far);
+    yield* sys.close(told);
+    if (!(pid instanceof SysError)) return new SshConnection(near, pid, errors, words);
+    yield* sys.close(near);
+    yield* sys.close(errors);
+    return undefined;
+  }
+
+  /** Why it ended before there was an answer. */
+  *failure(): Sys<string> {
+    const stderr = decodeUtf8(yield* sys.readAll(this.errors));
+    const end = endOf(yield* sys.waitpid(this.pid));
+    return end === undefined
+      ? 'EOF'
+      : `command [${this.words.join(' ')}] has exited with ${end}, ${inRelease(SSH_HELPER).advice}, ` +
+          `and Docker 18.09 or later is installed on the remote host: stderr=${stderr}`;
+  }
+}

@@ -1,0 +1,248 @@
+/**
+ * Runs a command against an engine that is not the one of this machine's socket: its API calls go over
+ * connections of their own (moby client/request.go, docker/cli cli/context/docker/load.go). The command
+ * does not know; only its failures speak of the host.
+ */
+import { inRelease } from '../release';
+import { goQuote } from '../../../lib/go-compat';
+import { compareVersions, type ApiRequest } from '../../../api';
+import { API } from '../../../api/versions';
+import { NO_BYTES } from '../../../lib/base';
+import {
+  SysError,
+  sys,
+  type ApiOpened,
+  type Errno,
+  type Sys,
+  type Syscall,
+  isUnresolved,
+} from '../../../linux/kernel';
+import type { Environment } from '../config-file';
+import { CliError } from '../errors';
+import type { Connection } from './endpoint';
+import { LOCAL_HOST } from './host';
+import { SshConnection } from './ssh';
+import { openTls, tlsSettings, type TlsSettings } from './tls';
+
+/** `defaultTimeout` of docker/go-connections, and the client's own where TLS is used. */
+const DIAL_US = 32_000_000;
+const TLS_DIAL_US = 30_000_000;
+/** What the first ping may take (`initTimeout`); a second one, as long as any request, follows it. */
+const PING_US = 2_000_000;
+/** How ssh connections are named in URLs. */
+const SSH_NAME = 'docker.example.com';
+
+type ApiSyscall = Extract<Syscall, { call: 'api' }>;
+
+/** A connection that failed: the words of Go's `net` package. */
+export class DialError extends Error {
+  constructor(
+    message: string,
+    /** Told as "Cannot connect to the Docker daemon". */
+    readonly isNobody: boolean,
+  ) {
+    super(message);
+  }
+}
+
+export function isLocal({ host, tls, skipTlsVerify }: Connection): boolean {
+  return !tls && !skipTlsVerify && [LOCAL_HOST, 'unix:///run/docker.sock'].includes(host);
+}
+
+/**
+ * The command with its API calls led to `connection`. With `version` (DOCKER_API_VERSION) they name that
+ * one, and nobody asks the daemon for its own.
+ */
+export function* through<T>(
+  connection: Connection,
+  version: string | undefined,
+  env: Environment,
+  command: Sys<T>,
+): Sys<T> {
+  const local = isLocal(connection);
+  if (local && version === undefined) return yield* command;
+  const client = local ? new VersionedClient(version!) : new RemoteClient(connection, version, env);
+  let step = command.next();
+  while (!step.done) {
+    let result: unknown;
+    try {
+      const { value } = step;
+      if (value.call === 'api') result = yield* client.request(value);
+      else if (value.call === 'apis') result = yield* client.requestAll(value.requests);
+      else result = yield value;
+    } catch (error) {
+      step = command.throw(error);
+      continue;
+    }
+    step = command.next(result);
+  }
+  return step.value;
+}
+
+function atVersion(request: ApiRequest, version: string): ApiRequest {
+  return { ...request, path: request.path.replace(/^\/v[\d.]+/, `/v${version}`) };
+}
+
+/** This machine's daemon, asked in another version than the client's own. */
+class VersionedClient {
+  constructor(private readonly version: string) {}
+
+  *request({ request, stream, soon }: ApiSyscall): Sys<ApiOpened> {
+    const made = atVersion(request, this.version);
+    return soon ? yield* sys.apiSoon(made, stream) : yield* sys.api(made, stream);
+  }
+
+  *requestAll(requests: readonly ApiRequest[]): Sys<readonly ApiOpened[]> {
+    return yield* sys.apis(requests.map((request) => atVersion(request, this.version)));
+  }
+}
+
+class RemoteClient {
+  private readonly secure: boolean;
+  private readonly tls: TlsSettings;
+  /** As it stands in URLs. */
+  private readonly address: string;
+
+  constructor(
+    private readonly connection: Connection,
+    /** Version that the daemon agreed to, or the oldest that is left where nobody answered. */
+    private version: string | undefined,
+    private readonly env: Environment,
+  ) {
+    const { host, tls, skipTlsVerify } = connection;
+    this.secure = tls !== undefined || skipTlsVerify;
+    this.tls = tlsSettings(tls ?? {}, skipTlsVerify);
+    const [, protocol = '', rest = ''] = /^(\w+):\/\/(.*)$/.exec(host) ?? [];
+    this.address =
+      protocol === 'unix' ? encodeURIComponent(rest) : protocol === 'ssh' ? SSH_NAME : rest;
+  }
+
+  *request(call: ApiSyscall): Sys<ApiOpened> {
+    if (call.request.path === '/_ping') return yield* this.greet(call.request);
+    const limit = this.secure ? TLS_DIAL_US : DIAL_US;
+    this.version ??= (yield* this.ping(PING_US)) ?? (yield* this.ping(limit)) ?? '1.24';
+    const request = atVersion(call.request, this.version);
+    const { path } = request;
+    const { host } = this.connection;
+    try {
+      return yield* this.exchange(request, call.stream, limit);
+    } catch (error) {
+      if (!(error instanceof DialError)) throw error;
+      if (error.isNobody)
+        throw new CliError(
+          `Cannot connect to the Docker daemon at ${host}. Is the docker daemon running?`,
+        );
+      const verb = request.method[0] + request.method.slice(1).toLowerCase();
+      const url = `${this.secure ? 'https' : 'http'}://${this.address}${path}`;
+      const what = `${verb} ${goQuote(url)}: ${error.message}`;
+      if (this.secure && /bad certificate/.test(error.message))
+        throw new CliError(
+          'the server probably has client authentication (--tlsverify) enabled; ' +
+            `check your TLS client certification settings: ${what}`,
+        );
+      throw new CliError(`error during connect: ${what}`);
+    }
+  }
+
+  /** One after the other: differs from the real client, which sends them at the same time. */
+  *requestAll(requests: readonly ApiRequest[]): Sys<ApiOpened[]> {
+    const answers: ApiOpened[] = [];
+    for (const request of requests)
+      answers.push(yield* this.request({ call: 'api', request, stream: false }));
+    return answers;
+  }
+
+  /** Asks for the daemon's version, in a request of its own; undefined when nobody answers. */
+  private *ping(limitUs: number): Sys<string | undefined> {
+    const request = { method: 'HEAD', path: '/_ping', headers: {}, body: NO_BYTES };
+    try {
+      const opened = yield* this.exchange(request, false, limitUs);
+      yield* sys.close(opened.fd);
+      const theirs = opened.headers['Api-Version'];
+      const { version } = inRelease(API);
+      return theirs === undefined || compareVersions(theirs, version) > 0
+        ? theirs && version
+        : theirs;
+    } catch (error) {
+      if (error instanceof DialError) return undefined;
+      throw error;
+    }
+  }
+
+  /** Before anything else, and in a hurry; who does not answer is told of by the next request. */
+  private *greet(request: ApiRequest): Sys<ApiOpened> {
+    try {
+      return yield* this.exchange(request, false, PING_US);
+    } catch (error) {
+      if (error instanceof DialError) throw new SysError('ECONNREFUSED');
+      throw error;
+    }
+  }
+
+  private *exchange(request: ApiRequest, stream: boolean, limitUs: number): Sys<ApiOpened> {
+    const { host } = this.connection;
+    const ssh = host.startsWith('ssh:') ? yield* SshConnection.open(host, this.env) : undefined;
+    const fd = ssh ? ssh.fd : yield* this.dial(limitUs);
+    const headers = { host: this.address, ...request.headers };
+    const result = yield* sys.attempt(sys.api({ ...request, headers }, stream, fd));
+    if (!(result instanceof SysError)) return result;
+    if (result.errno === 'EINTR') throw result;
+    throw new DialError(ssh ? yield* ssh.failure() : 'EOF', false);
+  }
+
+  private *dial(limitUs: number): Sys<number> {
+    const { host } = this.connection;
+    const [, protocol = '', rest = ''] = /^(\w+):\/\/([^/]*)/.exec(host) ?? [];
+    if (protocol === 'unix') return yield* dialUnix(host.slice('unix://'.length));
+    if (protocol === 'ssh')
+      throw new DialError('exec: "ssh": executable file not found in $PATH', false);
+    if (protocol === 'npipe') throw new CliError('protocol not available');
+    if (rest === '') throw new DialError('http: no Host in request URL', false);
+    if (protocol !== 'tcp')
+      throw new DialError(`dial ${protocol}: unknown network ${protocol}`, false);
+    const [, name = rest, port = this.secure ? '443' : '80'] =
+      /^\[?([^\]]*?)\]?(?::(\d+))?$/.exec(rest) ?? [];
+    if (Number(port) > 65535) throw new DialError(`dial tcp: address ${port}: invalid port`, false);
+    const fd = yield* dialTcp(name, Number(port), limitUs);
+    if (!this.secure) return fd;
+    const failure = yield* openTls(fd, name, this.tls);
+    if (failure === undefined) return fd;
+    yield* sys.close(fd);
+    throw new DialError(failure, false);
+  }
+}
+
+const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {
+  EHOSTUNREACH: 'no route to host',
+  ENETUNREACH: 'network is unreachable',
+};
+
+/** Throws DialError, in Go's words. */
+export function* dialTcp(name: string, port: number, limitUs: number): Sys<number> {
+  let address = name;
+  const fd = yield* sys.attemptExcept(function* () {
+    address = (yield* sys.resolve(name)).addresses[0] ?? name;
+    return yield* sys.connect(address, port, limitUs);
+  }, 'EINTR');
+  if (!(fd instanceof SysError)) return fd;
+  const { errno } = fd;
+  if (isUnresolved(errno)) {
+    const server = /^nameserver\s+(\S+)/m.exec(yield* textOf('/etc/resolv.conf'))?.[1];
+    const where = `on ${server ?? '127.0.0.1'}:53`;
+    throw new DialError(`dial tcp: lookup ${name} ${where}: no such host`, false);
+  }
+  const text = ERRNO_TEXT[errno];
+  throw new DialError(`dial tcp ${address}:${port}: connect: ${text ?? errno}`, text === undefined);
+}
+
+function* textOf(path: string): Sys<string> {
+  const found = yield* sys.attempt(sys.readText(path));
+  if (found instanceof SysError) return '';
+  return found;
+}
+
+function* dialUnix(path: string): Sys<number> {
+  const found = yield* sys.attempt(sys.connectUnix(path));
+  if (found instanceof SysError) throw new DialError(`dial unix ${path}`, true);
+  return found;
+}

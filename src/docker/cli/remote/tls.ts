@@ -1,0 +1,57 @@
+/** TLS to an engine: what the client shows and trusts, and Go's words when it does not come about. */
+import {
+  TlsClient,
+  goFaultText,
+  readCertificates,
+  readPrivateKey,
+  samePublicKey,
+  type Certificate,
+} from '../../../lib/pki';
+import { SysError, sys, type Sys } from '../../../linux/kernel';
+import { CliError } from '../errors';
+import type { TlsMaterial } from './context-store';
+
+export interface TlsSettings {
+  readonly roots: readonly Certificate[];
+  readonly certificate: string;
+  readonly skipVerify: boolean;
+}
+
+/** `Endpoint.tlsConfig`: complains of files that are no certificates. */
+export function tlsSettings(material: TlsMaterial, skipVerify: boolean): TlsSettings {
+  const blame = 'failed to retrieve context tls info: ';
+  const ca = material['ca.pem'];
+  const roots = readCertificates(ca ?? '');
+  if (ca !== undefined && roots.length === 0) throw new CliError(`${blame}ca.pem seems invalid`);
+  const certificate = material['cert.pem'];
+  const keyText = material['key.pem'];
+  if (certificate === undefined || keyText === undefined)
+    return { roots, certificate: '', skipVerify };
+  const key = readPrivateKey(keyText);
+  if (key === 'encrypted')
+    throw new CliError(
+      'private key is encrypted - support for encrypted private keys has been removed, see ' +
+        'https://docs.docker.com/go/deprecated/',
+    );
+  if (typeof key === 'string') throw new CliError('no valid private key found');
+  const [own] = readCertificates(certificate);
+  if (!own) throw new CliError(`${blame}tls: failed to find any PEM data in certificate input`);
+  if (!samePublicKey(own.key, key))
+    throw new CliError(`${blame}tls: private key does not match public key`);
+  return { roots, certificate, skipVerify };
+}
+
+/** Opens TLS on a connection; answers what went wrong, in Go's words. */
+export function* openTls(fd: number, host: string, settings: TlsSettings): Sys<string | undefined> {
+  const client = new TlsClient({ ...settings, host });
+  yield* sys.write(fd, client.greeting());
+  for (;;) {
+    const bytes = yield* sys.attempt(sys.read(fd), 'ECONNRESET');
+    if (bytes instanceof SysError) return 'EOF';
+    const nowMs = Math.floor((yield* sys.clock()).unixUs / 1000);
+    const { send, fault, open } = client.receive(bytes, nowMs);
+    if (send.length > 0) yield* sys.write(fd, send);
+    if (fault) return goFaultText(fault, host, nowMs);
+    if (open) return undefined;
+  }
+}

@@ -1,0 +1,98 @@
+/** What `docker stack config` prints (docker/cli: cli/command/stack/config.go, cli/compose/loader). */
+import { marshalYaml, newDict, type GoOutput } from '../../../lib/go-compat';
+import { valueOf } from '../env-file';
+import { CliError } from '../errors';
+import { isDict, type Dict } from './document';
+import { absolute, pairs, strings, type Compose, type Environment } from './load';
+import { EXTENSIONS } from '../compose/model/extensions';
+import type { Tree, TreeDict } from '../compose/model/tree';
+import { STACK_SECTIONS } from './stack-structs';
+import type { Flaws } from '../compose/typed/codec';
+
+export interface StackConfigWish {
+  readonly version: string;
+  readonly env: Environment;
+  /** The variables of all `env_file`, by path. */
+  readonly envFiles: ReadonlyMap<string, readonly string[]>;
+}
+
+export function stackConfigText(compose: Compose, wish: StackConfigWish): string {
+  const out = new Map<string, GoOutput>([['version', wish.version]]);
+  const flaws: Flaws = { found: [], warn: () => undefined };
+  for (const [name, codec] of Object.entries(STACK_SECTIONS)) {
+    const entries = Object.entries(compose[name as Exclude<keyof Compose, 'folder'>]);
+    if (entries.length === 0 && name !== 'services') continue;
+    const section = newDict();
+    for (const [key, entry] of entries)
+      section[key] = withExtensions(
+        name === 'services'
+          ? completeService(entry, compose, wish)
+          : complete(name, key, entry, compose, wish),
+      );
+    const value = codec.decode(section, name, flaws);
+    out.set(name, value === undefined ? new Map() : codec.yaml(value as never));
+  }
+  if (flaws.found.length > 0) throw new CliError(flaws.found.join('\n'));
+  return marshalYaml(out);
+}
+
+/** What begins with `x-` is printed last. */
+function withExtensions(entry: Dict): TreeDict {
+  const tree = newDict();
+  const extensions = newDict();
+  for (const [key, value] of Object.entries(entry))
+    (key.startsWith('x-') ? extensions : tree)[key] = value as Tree;
+  if (Object.keys(extensions).length > 0) tree[EXTENSIONS] = extensions;
+  return tree;
+}
+
+/** Variables of files are variables of the service; the client's own fill what has no value. */
+function completeService(
+  service: Dict,
+  compose: Compose,
+  { env, envFiles }: StackConfigWish,
+): Dict {
+  const home = env['HOME'] ?? '';
+  const environment: Record<string, string | null> = {};
+  const add = (given: Readonly<Record<string, string | null>>) => {
+    for (const [key, value] of Object.entries(given))
+      environment[key] = value || (valueOf(env, key) ?? value);
+  };
+  for (const file of strings(service['env_file']))
+    add(pairs(envFiles.get(absolute(compose.folder, file, home)) ?? []));
+  add(pairs(service['environment']));
+  const volumes = service['volumes'];
+  return {
+    ...service,
+    environment,
+    ...(Array.isArray(volumes)
+      ? { volumes: volumes.map((volume: unknown) => withPath(volume, compose.folder, home)) }
+      : {}),
+  };
+}
+
+function withPath(volume: unknown, folder: string, home: string): unknown {
+  if (typeof volume === 'string') {
+    const [, source = '', rest = ''] = /^([./~][^:]*)(:.*)$/.exec(volume) ?? [];
+    return source === '' ? volume : absolute(folder, source, home) + rest;
+  }
+  if (!isDict(volume) || volume['type'] !== 'bind') return volume;
+  return { ...volume, source: absolute(folder, String(volume['source']), home) };
+}
+
+/** What is external has a name, and a file its whole path. */
+function complete(
+  section: string,
+  key: string,
+  entry: Dict,
+  { folder }: Compose,
+  { env }: StackConfigWish,
+): Dict {
+  const { external, name, driver, file = '' } = entry;
+  if (external) {
+    const given = isDict(external) ? external['name'] : undefined;
+    return { ...entry, external: true, name: given ?? name ?? key };
+  }
+  if (!['secrets', 'configs'].includes(section) || driver) return entry;
+  return { ...entry, file: absolute(folder, String(file), env['HOME'] ?? '') };
+}

@@ -1,0 +1,147 @@
+/**
+ * Checks a compose file against the rules of its version, and says what is wrong as docker/cli's
+ * `schema.Validate` does: the most specific complaint, one line.
+ */
+import { wordTable } from '../../../lib/base';
+import { inRelease } from '../release';
+import { COMPOSE_VERSIONS } from '../../../api/versions';
+import { parseDuration } from '../../../lib/go-compat';
+import { CliError } from '../errors';
+import { isDict, type Dict } from './document';
+import { COMPOSE, type Rule } from './rules';
+
+interface Complaint {
+  readonly path: readonly string[];
+  readonly isType: boolean;
+  readonly text: string;
+}
+
+const HUMAN: Readonly<Record<string, string>> = wordTable({ object: 'mapping', array: 'list' });
+
+/** The version as the file gives it; without one it was a version 1 file. */
+export function versionOf(config: Dict): string {
+  const { version } = config;
+  if (version === undefined) return inRelease(COMPOSE_VERSIONS).unnamed;
+  const text = typeof version === 'string' ? version : JSON.stringify(version);
+  return text === '3' ? '3.0' : text;
+}
+
+function typeOf(value: unknown): string {
+  if (value === null || value === undefined) return 'null';
+  if (Array.isArray(value)) return 'array';
+  if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number';
+  return typeof value;
+}
+
+function hasType(rule: Rule, value: unknown): boolean {
+  const type = typeOf(value);
+  if (rule.types.length === 0) return true;
+  return rule.types.includes(type) || (type === 'integer' && rule.types.includes('number'));
+}
+
+function typeText(types: readonly string[]): string {
+  const names = types.map((type) => HUMAN[type] ?? type);
+  if (names.length < 2) return `must be a ${names[0] ?? ''}`;
+  return `must be a ${names.slice(0, -1).join(', ')} or ${names.at(-1)!}`;
+}
+
+/** Points of gojsonschema, by which the closest of several forms is found: a complaint costs two. */
+const FITS = 3;
+const COMPLAINT = -2;
+const NAME = /^[a-zA-Z0-9._-]+$/;
+
+class Check {
+  readonly complaints: Complaint[] = [];
+  private score = 0;
+
+  constructor(private readonly version: number) {}
+
+  value(rule: Rule, value: unknown, path: readonly string[]): void {
+    if (rule.oneOf) return this.oneOf(rule.oneOf, value, path);
+    if (!hasType(rule, value)) return this.add(path, typeText(rule.types), true);
+    this.score += FITS;
+    if (rule.format) this.format(rule.format, value, path);
+    if (rule.values && !rule.values.includes(String(value))) {
+      const allowed = rule.values.map((each) => JSON.stringify(each)).join(', ');
+      this.add(path, `${path.join('.')} must be one of the following: ${allowed}`, false);
+    }
+    if (Array.isArray(value)) this.list(rule, value, path);
+    else if (isDict(value)) this.mapping(rule, value, path);
+  }
+
+  private list(rule: Rule, value: readonly unknown[], path: readonly string[]): void {
+    if (rule.items)
+      for (const [i, item] of value.entries()) this.value(rule.items, item, [...path, String(i)]);
+    if (!rule.unique) return;
+    const seen = new Map<string, number>();
+    for (const [i, item] of value.entries()) {
+      const text = JSON.stringify(item);
+      const before = seen.get(text);
+      if (before !== undefined) this.add(path, `array items[${before},${i}] must be unique`, false);
+      seen.set(text, i);
+    }
+  }
+
+  private mapping(rule: Rule, value: Dict, path: readonly string[]): void {
+    for (const name of rule.required ?? [])
+      if (value[name] === undefined) this.add(path, `${name} is required`, false);
+    for (const [name, item] of Object.entries(value)) {
+      const next = [...path, name];
+      if (name.startsWith('x-') && (path.length === 0 || this.version >= 37)) continue;
+      const field = rule.fields ? rule.fields[name] : rule.items;
+      if (rule.open && !field) continue;
+      if (rule.types.length === 0) continue;
+      const isKnown =
+        field &&
+        (!rule.fields || Object.hasOwn(rule.fields, name)) &&
+        (!rule.named || NAME.test(name)) &&
+        (field.since ?? 0) <= this.version;
+      if (!isKnown) this.add(path, `Additional property ${name} is not allowed`, false);
+      else this.value(field, item, next);
+    }
+  }
+
+  /** Where no form fits, the complaints are those of the closest one. */
+  private oneOf(rules: readonly Rule[], value: unknown, path: readonly string[]): void {
+    let closest: Check | undefined;
+    for (const rule of rules) {
+      const check = new Check(this.version);
+      check.value(rule, value, path);
+      if (check.complaints.length === 0) {
+        this.score += FITS;
+        return;
+      }
+      if (!closest || check.score > closest.score) closest = check;
+    }
+    this.complaints.push(...closest!.complaints);
+    this.score += closest!.score + COMPLAINT;
+  }
+
+  /** The original's other formats accept all. */
+  private format(format: string, value: unknown, path: readonly string[]): void {
+    if (typeof parseDuration(String(value)) === 'number') return;
+    this.add(path, `Does not match format '${format}'`, false);
+  }
+
+  private add(path: readonly string[], text: string, isType: boolean): void {
+    this.complaints.push({ path, text, isType });
+    this.score += COMPLAINT;
+  }
+}
+
+export function validate(config: Dict, version: string): void {
+  const match = /^3\.(\d\d?)$/.exec(version);
+  const number = match ? 30 + Number(match[1]) : 0;
+  if (number === 0 || number > 30 + inRelease(COMPOSE_VERSIONS).newest)
+    throw new CliError(`unsupported Compose file version: ${version}`);
+  const check = new Check(number);
+  check.value(COMPOSE, config, []);
+  let worst: Complaint | undefined;
+  for (const complaint of check.complaints) {
+    const deeper = complaint.path.length - (worst?.path.length ?? -1);
+    if (deeper > 0 || (deeper === 0 && complaint.isType && !worst!.isType)) worst = complaint;
+  }
+  if (!worst) return;
+  const field = worst.path.length === 0 ? '(root)' : worst.path.join('.');
+  throw new CliError(`${field} ${worst.text}`);
+}

@@ -1,0 +1,48 @@
+/**
+ * Whatever stands in a compose file or a template is refused in the real client's words: no error of the host
+ * comes through. `SEEDS=1-500 npx vitest run src/docker/cli/stack/words.fuzz.test.ts` tries many more.
+ */
+import { expect, test } from 'vitest';
+import { RandomStream } from '../../../lib/base';
+import { Template, TemplateError } from '../../../lib/go-compat';
+import { CliError } from '../errors';
+import { oddComposeFile, oddTemplate } from '../testdata/odd-files';
+import { loadCompose, parseCompose, yamlText } from '../compose';
+
+const [FIRST = 1, LAST = 20] = (process.env['SEEDS'] ?? '1-20').split('-').map(Number);
+const ROUNDS = 10;
+const DATA = {
+  ID: 'x',
+  Name: 'web',
+  Names: ['a', 'b'],
+  Labels: { a: 'b' },
+  State: null,
+  Spec: { N: 5 },
+};
+
+/** What came through that is no refusal. */
+function fault(work: () => unknown): string {
+  try {
+    work();
+  } catch (error) {
+    if (!(error instanceof CliError) && !(error instanceof TemplateError))
+      return error instanceof Error ? (error.stack ?? '') : String(error);
+  }
+  return '';
+}
+
+test('compose files and templates are refused in words', () => {
+  for (let seed = FIRST; seed <= LAST; seed++) {
+    const random = new RandomStream(seed, 'client');
+    for (let round = 0; round < ROUNDS; round++) {
+      const file = oddComposeFile(random);
+      const load = () => loadCompose([{ folder: '/', config: parseCompose(yamlText(file)) }], {});
+      expect(fault(load), `seed ${seed}: ${Buffer.from(file).toString()}`).toBe('');
+      const format = oddTemplate(random);
+      expect(
+        fault(() => new Template(format).run(DATA)),
+        `seed ${seed}: ${format}`,
+      ).toBe('');
+    }
+  }
+});

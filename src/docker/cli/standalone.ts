@@ -1,0 +1,43 @@
+/** `docker-compose`: the plugin as a program by itself (docker/compose: cmd/compatibility/convert.go). */
+import type { Program, Sys } from '../../linux/kernel';
+import type { Release } from '../../api/versions';
+import { err } from './invocation';
+import { dockerOf } from './program';
+
+const BARE = ['--debug', '-D', '--tls', '--tlsverify'];
+const WITH_VALUE = [
+  ...['--tlscacert', '--tlscert', '--tlskey', '--host', '-H', '--context', '--log-level'],
+];
+
+/** What `docker` takes itself goes before `compose`; a lone flag without its value is answered. */
+function converted(words: readonly string[]): readonly string[] | { readonly lacks: string } {
+  const client: string[] = [];
+  const command = ['compose'];
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at]!;
+    if (!word.startsWith('-')) return [...client, ...command, ...words.slice(at)];
+    const known = WITH_VALUE.find((flag) => word === flag || word.startsWith(`${flag}=`));
+    if (word === '--verbose') client.push('--debug');
+    else if (BARE.includes(word)) client.push(word);
+    else if (known === word) {
+      const value = words[++at];
+      if (value === undefined) return { lacks: word };
+      client.push(word, value);
+    } else if (known !== undefined) client.push(known, word.slice(known.length + 1));
+    else if (word === '--version' || word === '-v') command.push('version');
+    else command.push(word === '-h' ? '--help' : word);
+  }
+  return [...client, ...command];
+}
+
+export const composeOf = (release: Release): Program => {
+  const docker = dockerOf(release);
+  return function* (start): Sys<number> {
+    const words = converted(start.argv.slice(1));
+    if ('lacks' in words) {
+      yield* err(`flag needs an argument: '${words.lacks}'\n`);
+      return 1;
+    }
+    return yield* docker({ ...start, argv: ['docker', ...words] });
+  };
+};

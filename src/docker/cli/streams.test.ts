@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import { show, type Frame } from './streams';
+
+const frame = (stream: number, text: string): Frame => ({ stream, data: encodeUtf8(text) });
+
+test('lines of a log that came together take a call for each change of the stream', () => {
+  const lines = Array.from({ length: 1000 }, (_, i) => frame(1, `${i}\n`));
+  const calls = [...show([...lines, frame(2, 'oops\n'), frame(1, 'end\n')])];
+  const written = calls.map((call) =>
+    call.call === 'write' ? [call.fd, decodeUtf8(call.data), call.parts?.length] : call.call,
+  );
+  expect(written).toEqual([
+    [1, lines.map(({ data }) => decodeUtf8(data)).join(''), 1000],
+    [2, 'oops\n', 1],
+    [1, 'end\n', 1],
+  ]);
+});

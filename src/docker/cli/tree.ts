@@ -1,0 +1,125 @@
+/**
+ * The commands of the running client: those of 20.10, which are declared beside what they do, with what its
+ * release has changed about them.
+ */
+import { COMMAND_CHANGES, HELP_LAYOUT, type CommandChange, type Release } from '../../api/versions';
+import type { Sys } from '../../linux/kernel';
+import type { Command, Flag, Group } from './command';
+import { root } from './commands';
+import { asRelease, inRelease } from './release';
+
+type Changes = Readonly<Record<string, CommandChange>>;
+const trees = new Map<Changes, Group>();
+
+export function commandTree(): Group {
+  const changes = inRelease(COMMAND_CHANGES);
+  let tree = trees.get(changes);
+  if (!tree) trees.set(changes, (tree = changedGroup(root, '', changes)));
+  return tree;
+}
+
+/** All commands of a release. */
+export function commandsOf(release: Release): Group {
+  // eslint-disable-next-line require-yield
+  const tree = function* (): Sys<Group> {
+    return commandTree();
+  };
+  return asRelease(release, tree()).next().value as Group;
+}
+
+/** The change of a short name at the top is that of the command in its group. */
+const LONG_NAMES = new Map(
+  root.commands.flatMap((group) =>
+    group.kind === 'group'
+      ? group.commands.flatMap((item) =>
+          item.kind === 'command' ? [[item.run, `${group.name} ${item.name}`] as const] : [],
+        )
+      : [],
+  ),
+);
+
+/** All ways to type a command: in its group, by its other words, and by its short name at the top. */
+function waysToType(words: string, changes: Changes): readonly string[] {
+  const group = words.replace(/ ?[^ ]+$/, '');
+  let item: Command | Group | undefined = root;
+  for (const word of words.split(' '))
+    item = item?.kind === 'group' ? item.commands.find(({ name }) => name === word) : undefined;
+  if (item?.kind !== 'command') return [];
+  const { run, aliases: declared = [] } = item;
+  const { aliases = declared, listedAliases = aliases } = changes[words] ?? {};
+  const isSame = (other: Command | Group) => other.kind === 'command' && other.run === run;
+  const short = root.commands.find(isSame);
+  const elsewhere = root.commands.flatMap((other) =>
+    other.kind === 'group' && group !== '' && other.name !== group && !other.isPlugin
+      ? other.commands.filter(isSame).map(({ name }) => `docker ${other.name} ${name}`)
+      : [],
+  );
+  return [
+    ...[item.name, ...listedAliases].map(
+      (name) => `docker ${group === '' ? '' : `${group} `}${name}`,
+    ),
+    ...(group !== '' && short ? [`docker ${short.name}`] : []),
+    ...elsewhere,
+  ];
+}
+
+function changedGroup(group: Group, words: string, changes: Changes): Group {
+  const commands: (Command | Group)[] = [];
+  const listsWays = inRelease(HELP_LAYOUT).aliases === 'commands';
+  for (const item of group.commands) {
+    const own = words === '' ? item.name : `${words} ${item.name}`;
+    if (item.kind === 'group') {
+      if (!changes[own]?.isMissing) commands.push(changedGroup(item, own, changes));
+    } else {
+      const long = (words === '' && LONG_NAMES.get(item.run)) || own;
+      const change = changes[long];
+      if (change?.isMissing) continue;
+      const here = change ? changed(item, change) : item;
+      commands.push(listsWays ? withWays(here, long, changes) : here);
+    }
+  }
+  return { ...changed(group, changes[words] ?? {}), commands };
+}
+
+/** They are reckoned when help asks for them. */
+const withWays = (command: Command, words: string, changes: Changes): Command => ({
+  ...command,
+  get ways() {
+    return command.ways ?? waysToType(words, changes);
+  },
+});
+
+function changed<T extends Command | Group>(item: T, change: CommandChange): T {
+  const { summary = item.summary, long = item.long, aliases, isHidden } = change;
+  return {
+    ...item,
+    ...(change.dropsExamples ? { examples: undefined } : {}),
+    summary,
+    ...(long === undefined ? {} : { long }),
+    ...(aliases && 'aliases' in item ? { aliases } : {}),
+    ...(isHidden ? { hidden: true } : {}),
+    ...(item.flags ? { flags: changedFlags(item.flags, change) } : {}),
+  };
+}
+
+export function changedFlags(flags: readonly Flag[], change: CommandChange): readonly Flag[] {
+  const { help = {}, takes = {}, hidden = [], deprecated = {}, gone = [], added = [] } = change;
+  const kept = flags
+    .filter(({ name }) => !gone.includes(name))
+    .map((flag): Flag => {
+      const word = takes[flag.name];
+      const text = {
+        ...flag,
+        help: help[flag.name] ?? flag.help,
+        ...(word === undefined ? {} : { takes: word }),
+      };
+      const advice = deprecated[flag.name];
+      if (advice === undefined && !hidden.includes(flag.name)) return text;
+      const { short: _short, ...rest } = text;
+      return { ...rest, hidden: true, ...(advice === undefined ? {} : { deprecated: advice }) };
+    });
+  const fresh = added.map((flag): Flag =>
+    flag.deprecated === undefined ? flag : { ...flag, hidden: true },
+  );
+  return [...kept, ...fresh];
+}

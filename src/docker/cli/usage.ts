@@ -1,0 +1,33 @@
+/** Errors about how a command was called (docker/cli: cli/required.go). */
+import { WRONG_NUMBER_OF_ARGUMENTS } from '../../api/versions';
+import { goQuote } from '../../lib/go-compat';
+import type { Command } from './command';
+import { CliError } from './errors';
+import { useLine } from './help';
+import { inRelease } from './release';
+
+/** Throws when the number of arguments is wrong. */
+export function checkArguments(path: string, command: Command, args: readonly string[]): void {
+  const { min, max } = command.args;
+  if (args.length >= min && args.length <= max) return;
+  if (command.args.isCobra) throw new CliError(cobraWords(path, command, args));
+  throw new CliError(inRelease(WRONG_NUMBER_OF_ARGUMENTS)(called(path, command), min, max));
+}
+
+/** How errors name a command. */
+export function called(path: string, command: Command) {
+  return { path, usage: useLine(path, command), summary: command.summary };
+}
+
+function cobraWords(
+  path: string,
+  { args: { min, max } }: Command,
+  args: readonly string[],
+): string {
+  const { length } = args;
+  if (max === 0) return `unknown command ${goQuote(args[0]!)} for ${goQuote(path)}`;
+  if (max === Infinity) return `requires at least ${min} arg(s), only received ${length}`;
+  if (min === max) return `accepts ${min} arg(s), received ${length}`;
+  if (min === 0) return `accepts at most ${max} arg(s), received ${length}`;
+  return `accepts between ${min} and ${max} arg(s), received ${length}`;
+}

@@ -1,0 +1,62 @@
+/**
+ * `--network NAME` or `--network name=NAME,alias=A,driver-opt=K=V` (docker/cli:
+ * opts/network.go).
+ */
+import { parseInteger } from '../../../lib/go-compat';
+import { NETWORK_KEYS } from '../../../api/versions';
+import { inRelease } from '../release';
+import { ValueError } from '../value-error';
+import { csvFields } from './words';
+
+export interface NetworkFlag {
+  readonly target: string;
+  readonly aliases: readonly string[];
+  readonly driverOpts: Readonly<Record<string, string>>;
+  /** What else the endpoint is to have, by its keys. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+export const plainNetwork = (target: string): NetworkFlag => ({
+  target,
+  aliases: [],
+  driverOpts: {},
+  settings: {},
+});
+
+export function parseNetworkAttachment(text: string): NetworkFlag {
+  if (!/\w=\w/.test(text)) return plainNetwork(text);
+  let target = '';
+  const aliases: string[] = [];
+  const driverOpts: Record<string, string> = {};
+  const settings: Record<string, string> = {};
+  for (const field of csvFields(text)) {
+    const [key, value] = pair(field) ?? [];
+    if (key === undefined || value === undefined) throw new ValueError(`invalid field ${field}`);
+    if (key === 'name') target = value;
+    else if (key === 'alias') aliases.push(value);
+    else if (key === 'driver-opt') {
+      const option = pair(value);
+      if (!option) throw new ValueError('invalid key value pair format in driver options');
+      driverOpts[option[0]] = option[1];
+    } else if (inRelease(NETWORK_KEYS).includes(key)) {
+      if (key === 'gw-priority') checkPriority(value);
+      settings[key] = value;
+    } else throw new ValueError(`invalid field key ${key}`);
+  }
+  if (target === '') throw new ValueError('network name/id is not specified');
+  return { target, aliases, driverOpts, settings };
+}
+
+/** Both in small letters. */
+function pair(text: string): readonly [key: string, value: string] | undefined {
+  const mark = text.indexOf('=');
+  if (mark <= 0) return undefined;
+  const lower = text.toLowerCase();
+  return [lower.slice(0, mark).trim(), lower.slice(mark + 1).trim()];
+}
+
+function checkPriority(text: string): void {
+  const value = parseInteger(text, 10, 64);
+  if (typeof value !== 'number')
+    throw new ValueError(`invalid gw-priority (${text}): ${value.message.replace(/^.*: /, '')}`);
+}

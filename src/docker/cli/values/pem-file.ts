@@ -1,0 +1,23 @@
+/** `--ca-cert FILE` */
+import { goQuote } from '../../../lib/go-compat';
+import type { Sys } from '../../../linux/kernel';
+import { WRONG_FLAG } from '../../../api/versions';
+import { CliError, messageOf } from '../errors';
+import { readUserFile } from '../files';
+import { inRelease } from '../release';
+
+/** The flag is read where it is parsed: a bad file is a bad argument (`swarm/opts.go` PEMFile). */
+export function* readPemFile(path: string, name: string, file: string): Sys<string> {
+  const bad = (why: string) => {
+    const complaint = `invalid argument ${goQuote(file)} for "--${name}" flag: ${why}`;
+    return new CliError(inRelease(WRONG_FLAG)(complaint, path, `${path} [OPTIONS]`, ''), 125);
+  };
+  let text: string;
+  try {
+    text = yield* readUserFile(file);
+  } catch (error) {
+    throw bad(messageOf(error));
+  }
+  if (!/-----BEGIN [A-Z0-9 ]+-----/.test(text)) throw bad('file contents must be in PEM format');
+  return text;
+}

@@ -1,0 +1,126 @@
+/**
+ * Published ports of services: `80:8080/udp`, `8000-8002:80-82` and
+ * `published=80,target=8080,protocol=tcp,mode=host` (docker/cli: opts/port.go,
+ * go-connections/nat).
+ */
+import { inRelease } from '../release';
+import { BAD_PUBLISH } from '../../../api/versions';
+import { parseUnsigned } from '../../../lib/go-compat';
+import type { PortConfig, PortProtocol } from '../../../api';
+import { ValueError } from '../value-error';
+import { isIp } from './ip';
+import { csvFields } from './words';
+
+export function parsePorts(text: string): readonly PortConfig[] {
+  return /\w+=\w+(,\w+=\w+)*/.test(text) && text.includes('=') ? longPort(text) : shortPort(text);
+}
+
+function number(which: 'target' | 'published', value: string): number {
+  const port = parseUnsigned(value, 10, 16);
+  if (typeof port === 'number') return port;
+  throw new ValueError(inRelease(BAD_PUBLISH).port(which, value, port.message));
+}
+
+function longPort(text: string): PortConfig[] {
+  const port: PortConfig = {};
+  const refusal = inRelease(BAD_PUBLISH);
+  for (const field of csvFields(text)) {
+    const mark = field.indexOf('=');
+    if (mark < 0) throw new ValueError(refusal.field(field));
+    const key = field.slice(0, mark).toLowerCase();
+    const value = field.slice(mark + 1).toLowerCase();
+    if (key === 'protocol') {
+      if (!['tcp', 'udp', 'sctp'].includes(value)) throw new ValueError(refusal.protocol(value));
+      port.Protocol = value as PortProtocol;
+    } else if (key === 'mode') {
+      if (value !== 'host' && value !== 'ingress') throw new ValueError(refusal.mode(value));
+      port.PublishMode = value;
+    } else if (key === 'target') {
+      port.TargetPort = number('target', value);
+    } else if (key === 'published') {
+      port.PublishedPort = number('published', value);
+    } else throw new ValueError(refusal.key(key));
+  }
+  if (!port.TargetPort) throw new ValueError(refusal.noTarget);
+  return [
+    ordered({
+      ...port,
+      PublishMode: port.PublishMode ?? 'ingress',
+      Protocol: port.Protocol ?? 'tcp',
+    }),
+  ];
+}
+
+function ordered(port: PortConfig): PortConfig {
+  return {
+    ...(port.Protocol === undefined ? {} : { Protocol: port.Protocol }),
+    ...(port.TargetPort ? { TargetPort: port.TargetPort } : {}),
+    ...(port.PublishedPort ? { PublishedPort: port.PublishedPort } : {}),
+    ...(port.PublishMode === undefined ? {} : { PublishMode: port.PublishMode }),
+  };
+}
+
+/** First and last port of `80` or `80-90`, or undefined. */
+export function portRange(text: string): readonly [number, number] | undefined {
+  const match = /^(\d+)(?:-(\d+))?$/.exec(text);
+  if (!match) return undefined;
+  const first = Number(match[1]);
+  const last = match[2] === undefined ? first : Number(match[2]);
+  if (first > 65535 || last > 65535 || last < first) return undefined;
+  return [first, last];
+}
+
+export interface PublishedPort {
+  readonly ip: string;
+  /** '' where the engine is to choose. */
+  readonly host: string;
+  readonly container: number;
+  readonly protocol: string;
+}
+
+/** `[[IP:]HOST:]CONTAINER[/PROTO]` with ranges (nat.ParsePortSpec). Throws ValueError. */
+export function parsePortSpec(spec: string): PublishedPort[] {
+  const parts = spec.split(':');
+  const rest = parts.pop()!;
+  const host = parts.pop() ?? '';
+  const address = parts.join(':');
+  const ip = address.replace(/^\[(.*)\]$/, '$1');
+  if (ip === address && ip.includes(':'))
+    throw new ValueError(`Invalid ip address ${ip}: address ${ip}:: too many colons in address`);
+  const slash = rest.indexOf('/');
+  const protocol = (slash < 0 ? '' : rest.slice(slash + 1)) || 'tcp';
+  const container = slash < 0 ? rest : rest.slice(0, slash);
+  if (ip !== '' && !isIp(ip)) throw new ValueError(`Invalid ip address: ${ip}`);
+  if (container === '') throw new ValueError(`No port specified: ${spec}<empty>`);
+  const target = portRange(container);
+  if (!target) throw new ValueError(`Invalid containerPort: ${container}`);
+  const published = host === '' ? undefined : portRange(host);
+  if (host !== '' && !published) throw new ValueError(`Invalid hostPort: ${host}`);
+  const count = target[1] - target[0];
+  if (published && published[1] - published[0] !== count && count !== 0)
+    throw new ValueError(
+      `Invalid ranges specified for container and host Ports: ${container} and ${host}`,
+    );
+  const lower = protocol.toLowerCase();
+  if (!['tcp', 'udp', 'sctp'].includes(lower)) throw new ValueError(`Invalid proto: ${protocol}`);
+  const ports: PublishedPort[] = [];
+  for (let i = 0; i <= count; i++) {
+    let hostPort = published ? String(published[0] + i) : '';
+    // One container port and a range on the host: the engine takes a free one of the range.
+    if (published && count === 0 && published[1] !== published[0]) hostPort = host;
+    ports.push({ ip, host: hostPort, container: target[0] + i, protocol: lower });
+  }
+  return ports;
+}
+
+function shortPort(text: string): PortConfig[] {
+  return parsePortSpec(text).map((port) => {
+    if (port.ip !== '') throw new ValueError('hostip is not supported');
+    return ordered({
+      Protocol: port.protocol as PortProtocol,
+      TargetPort: port.container,
+      ...(port.host === '' ? {} : { PublishedPort: Number(port.host.split('-')[0]) }),
+      PublishMode: 'ingress',
+    });
+  });
+}

@@ -1,0 +1,11 @@
+/** Archives as moby's `pkg/archive` takes them: all that Go reads, but only entries that it can make a file of. */
+import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat';
+
+/** All entries; throws ArchiveError. */
+export function readTar(archive: Uint8Array): ReadEntry[] {
+  const entries = readAnyTar(archive);
+  for (const { unusual } of entries)
+    if (unusual !== undefined)
+      throw new ArchiveError(`unhandled tar header type ${unusual.charCodeAt(0)}`);
+  return entries;
+}

@@ -1,0 +1,48 @@
+/** The one door of content/. */
+export { blobOf, layerFromBlob, statementOf, withStatement } from './blob';
+export { chainIdOf, digestOf, sha256Hex } from './digest';
+export { plainArchive } from './gunzip';
+export { namer, withNames } from './host-names';
+export { type ReadConfig, configInOrder, configTextOf, readConfig } from './image-config';
+export {
+  type ContainerConfig,
+  type HistoryEntry,
+  type Image,
+  LIST_TYPE,
+  type Layer,
+  MANIFEST_TYPE,
+  type Manifest,
+  emptyConfig,
+  configIdOf,
+  imageSize,
+  hasTooManyLayers,
+  TOO_MANY_LAYERS,
+} from './image';
+export { type HashesTaker, type LayersTaker, hashSoon, sealSoon } from './large-hashes';
+export { entryOf, layerEntries } from './layer-tar';
+export { LayerBuilder, type LayerNode } from './layer';
+export {
+  STAND_IN_GROUP,
+  STAND_IN_PASSWD,
+  alpineRoot,
+  busyboxRoot,
+  standInTree,
+} from './rootfs/busybox';
+export { debianRoot, redhatRoot } from './rootfs/gnu';
+export { type DebianPackage, debianPackages, dpkgEntry } from './rootfs/debian-packages';
+export { initScript } from './rootfs/debian-scripts';
+export { zoneFiles } from './rootfs/zones';
+export { type Distribution, groupOf, passwdOf } from './rootfs/users';
+export {
+  layerFromTar,
+  layerTar,
+  sealImage,
+  sealLayer,
+  treeBytes,
+  treeParts,
+  treeTar,
+} from './seal';
+export { ArchiveError, type ReadEntry, type TarEntry, writeTar } from '../../lib/go-compat';
+export { readTar } from './archive';
+export { refuseLongName, safePath, unpackLayer } from './unpack';
+export { hashHere, hashLargeWith } from './digest';

@@ -1,0 +1,71 @@
+/**
+ * Digests of large contents, made by the host: it can use the processor's own instructions, but answers later.
+ * The machine stands still meanwhile and goes on at the same virtual instant. What is small is hashed at once.
+ */
+import type { HashJob } from '../../api';
+import { computeOutside, type Computed, type Kernel } from '../../linux/kernel';
+import { noteHash } from './digest';
+import type { Layer } from './image';
+import type { LayerNode } from './layer';
+import { layerOfHash, looksHiding, sealLayer, treeBytes, treeParts } from './seal';
+
+/** Below this the way to the host takes longer than it saves. */
+const WORTH_ASKING_BYTES = 1 << 20;
+
+export interface LayersTaker {
+  layersSealed(layers: readonly Layer[]): void;
+}
+
+class Sealing implements Computed {
+  constructor(
+    private readonly trees: readonly LayerNode[],
+    private readonly large: readonly LayerNode[],
+    private readonly taker: LayersTaker,
+  ) {}
+
+  computed(result: unknown): void {
+    const hashes = result as readonly Uint8Array[];
+    const layers = this.trees.map((tree) => {
+      const hash = hashes[this.large.indexOf(tree)];
+      return hash ? layerOfHash(tree, hash) : sealLayer(tree);
+    });
+    this.taker.layersSealed(layers);
+  }
+}
+
+/** `sealLayer` for trees that become layers together. */
+export function sealSoon(kernel: Kernel, trees: readonly LayerNode[], taker: LayersTaker): void {
+  const large = trees.filter((tree) => treeBytes(tree) >= WORTH_ASKING_BYTES && !looksHiding(tree));
+  if (large.length === 0) return taker.layersSealed(trees.map(sealLayer));
+  const job: HashJob = { contents: large.map(treeParts) };
+  computeOutside(kernel, job, new Sealing(trees, large, taker));
+}
+
+export interface HashesTaker {
+  hashesKnown(): void;
+}
+
+class Noting implements Computed {
+  constructor(
+    private readonly contents: readonly Uint8Array[],
+    private readonly taker: HashesTaker,
+  ) {}
+
+  computed(result: unknown): void {
+    const hashes = result as readonly Uint8Array[];
+    for (const [i, content] of this.contents.entries()) noteHash(content, hashes[i]!);
+    this.taker.hashesKnown();
+  }
+}
+
+/** Has the digests of what is large among the contents ready when they are asked for. */
+export function hashSoon(
+  kernel: Kernel,
+  contents: readonly Uint8Array[],
+  taker: HashesTaker,
+): void {
+  const large = contents.filter(({ length }) => length >= WORTH_ASKING_BYTES);
+  if (large.length === 0) return taker.hashesKnown();
+  const job: HashJob = { contents: large.map((content) => [content]) };
+  computeOutside(kernel, job, new Noting(large, taker));
+}

@@ -1,0 +1,73 @@
+/**
+ * What the Dockerfile frontend says besides doing its work: warnings, names that were perhaps meant, and errors in
+ * the words of its release.
+ */
+import type { SourcePlace } from '../../../../api';
+import { DOCKERFILE_ERRORS, DOCKERFILE_FRONTEND } from '../../../../api/versions';
+import type { ParsedDockerfile } from '../dockerfile/dockerfile';
+import type { LineRange } from '../dockerfile/failure';
+import type { Stages } from '../dockerfile/instructions';
+import { withSuggestion } from '../dockerfile/suggest';
+import { checkBases, checkFile } from '../lint/file-checks';
+import { Linter, checkDirective, shortWarning } from '../lint/linter';
+import type { RunningBuild } from './running-build';
+import { environmentOf, metaArgsOf } from './stages';
+
+export class Advice {
+  /** Undefined for a frontend that has no advice. */
+  readonly linter: Linter | undefined;
+  private stages: Stages | undefined;
+
+  constructor(
+    private readonly job: RunningBuild,
+    private readonly filename: string,
+    private readonly text: string,
+    private readonly buildArgs: ReadonlyMap<string, string>,
+  ) {
+    if (!job.core.inRelease(DOCKERFILE_FRONTEND).advises) return;
+    this.linter = new Linter(buildArgs.get('BUILDKIT_DOCKERFILE_CHECK') ?? checkDirective(text));
+  }
+
+  get stageNames(): string[] {
+    return (this.stages?.stages ?? []).map(({ name }, i) => name || `stage-${i}`);
+  }
+
+  checkFile(parsed: ParsedDockerfile, stages: Stages): void {
+    this.stages = stages;
+    if (this.linter) checkFile(this.linter, parsed, stages);
+  }
+
+  checkBases({ escape }: ParsedDockerfile, stages: Stages): void {
+    if (!this.linter) return;
+    const own = stages.metaArgs.flatMap(({ args }) => args.map(({ key }) => key));
+    const presets = environmentOf(metaArgsOf(stages, { buildArgs: new Map(), escape }));
+    const values = environmentOf(metaArgsOf(stages, { buildArgs: this.buildArgs, escape }));
+    const names = values.map((entry) => entry.slice(0, entry.indexOf('=')));
+    const declared = [...own, ...names];
+    checkBases(this.linter, stages.stages, { escape, presets, values, declared });
+  }
+
+  /** An error as this release's frontend says it. */
+  reworded(message: string): string {
+    let text = message;
+    for (const [was, is] of this.job.core.inRelease(DOCKERFILE_ERRORS))
+      text = text.replace(was, is);
+    return this.linter ? withSuggestion(text, this.stageNames) : text;
+  }
+
+  placeOf(lines: LineRange): SourcePlace {
+    return { filename: this.filename, text: this.text, lines };
+  }
+
+  /** Tells the client of all warnings, beside the step that has read the Dockerfile. */
+  tell(vertex: string): void {
+    for (const warning of this.linter?.warnings.splice(0) ?? [])
+      this.job.warn({
+        vertex,
+        short: shortWarning(warning),
+        detail: [warning.why],
+        url: warning.url,
+        ...(warning.lines ? { source: this.placeOf(warning.lines) } : {}),
+      });
+  }
+}

@@ -1,0 +1,104 @@
+/** Looks up the images that a build stands on, all at once (buildkit `dockerfile2llb/convert.go`). */
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
+import { IMAGE_NOT_RESOLVED } from '../../../../api/versions';
+import { BuildFailure } from '../dockerfile/failure';
+import { COMMON_IMAGES, suggestion } from '../dockerfile/suggest';
+import type { Advice } from './advice';
+import { findImage, type FoundImage } from './image-source';
+import type { Pseudo, RunningBuild } from './running-build';
+import type { StagePlan, StagesPlan } from './stages';
+
+const METADATA_US = 4 * MILLISECOND_US;
+const REMOTE_METADATA_US = 620 * MILLISECOND_US;
+
+export interface BaseWaiter {
+  basesFound(images: ReadonlyMap<string, FoundImage>): void;
+  baseMissing(failure: BuildFailure): void;
+}
+
+interface LookUp {
+  readonly name: string;
+  readonly pseudo: Pseudo;
+  readonly found: FoundImage | BuildFailure;
+  readonly state: StagePlan;
+}
+
+export class BaseLookup implements Wakeable {
+  private readonly images = new Map<string, FoundImage>();
+  private pending = 0;
+  private isOver = false;
+
+  constructor(
+    private readonly job: RunningBuild,
+    private readonly advice: Advice,
+    private readonly waiter: BaseWaiter,
+  ) {}
+
+  /** `withSources`: also those that only a COPY or a mount names. */
+  begin(plan: StagesPlan, withSources: boolean): void {
+    const names = new Map<string, StagePlan>();
+    for (const state of plan.reachable) {
+      if (!state.isOnImage || (state.index === undefined && !withSources)) continue;
+      const name = nameOrNone(state);
+      if (name !== undefined) names.set(name, state);
+    }
+    this.pending = names.size;
+    if (names.size === 0) return this.waiter.basesFound(this.images);
+    const { core } = this.job;
+    for (const [name, state] of names) {
+      const from = state.context ? `context ${state.context.name}` : 'internal';
+      const pseudo = this.job.beginPseudo(`[${from}] load metadata for ${name}`);
+      const found = this.lookUp(name, state);
+      const here = !(found instanceof BuildFailure) && !found.manifest;
+      const us = here ? METADATA_US : REMOTE_METADATA_US;
+      const data: LookUp = { name, pseudo, found, state };
+      core.runtime.setTimer(us, this, 'metadata', data);
+    }
+  }
+
+  private lookUp(name: string, stage: StagePlan): FoundImage | BuildFailure {
+    const { core, options } = this.job;
+    const platform = stage.platform || options.platform;
+    const foreign = platform !== '' && !['linux', 'linux/amd64', 'amd64'].includes(platform);
+    return findImage(core, name, options.pull || foreign);
+  }
+
+  wake(_tag: string, data: unknown): void {
+    if (this.isOver || this.job.isOver) return;
+    const { name, pseudo, found, state } = data as LookUp;
+    if (found instanceof BuildFailure) {
+      this.isOver = true;
+      this.job.endPseudo(pseudo, found.message);
+      return this.waiter.baseMissing(this.missing(name, state, found));
+    }
+    this.job.endPseudo(pseudo);
+    this.images.set(name, found);
+    this.checkPlatform(state, found);
+    if (--this.pending === 0) this.waiter.basesFound(this.images);
+  }
+
+  private missing(name: string, { baseName, stage }: StagePlan, why: BuildFailure): BuildFailure {
+    const words = this.job.core.inRelease(IMAGE_NOT_RESOLVED)(baseName, name, why.message);
+    const { linter, stageNames } = this.advice;
+    const near = linter ? suggestion(baseName, [...stageNames, ...COMMON_IMAGES], true) : '';
+    return why.retold(`${words}${near}`).at(stage.lines);
+  }
+
+  private checkPlatform({ platform, baseName, stage }: StagePlan, { image }: FoundImage): void {
+    const wanted = platform || this.job.options.platform || 'linux/amd64';
+    const expected = wanted.includes('/') ? wanted : `linux/${wanted.replace('linux', 'amd64')}`;
+    const actual = `${image.os}/${image.architecture}`;
+    const { linter } = this.advice;
+    if (!expected.startsWith(actual))
+      linter?.warn('InvalidBaseImagePlatform', stage.lines, baseName, expected, actual);
+  }
+}
+
+function nameOrNone(state: StagePlan): string | undefined {
+  try {
+    return state.imageName;
+  } catch (error) {
+    if (error instanceof BuildFailure) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,130 @@
+/** BuildKit inside the daemon (moby `builder/builder-next`): its builds, its cache, its sessions. */
+import { isApiError, type ApiCall } from '../../../../api';
+import type { BuildOptions } from '../dockerfile/options';
+import { refusePlatform } from '../dockerfile/platform';
+import type { EngineCore } from '../../core';
+import { BuildJob } from './job';
+import { LateBuild, type BuildBeginner } from './late-build';
+import { cacheUsage, pruneCache, pruneRecords } from './prune';
+import type { CacheUsage } from './prune-filters';
+import { readBuildKitOptions, UPLOAD_REQUEST } from './request';
+import { Sessions } from './client-sessions';
+import { BUILDKIT_VERSION } from '../../../../api/versions';
+import { BuildHistory } from '../control/history';
+import { writeVersion } from '../control/messages';
+import { Solve, type BuildOutcome } from '../control/solve';
+import { writeWorkers } from '../control/workers';
+import { readPrune } from '../control/usage';
+import { Solver } from './solver';
+
+/** A body that waits for its build, or the other way round. */
+interface Waiting {
+  readonly call: ApiCall;
+  readonly options: BuildOptions;
+}
+
+export class BuildKit implements BuildBeginner {
+  readonly sessions = new Sessions();
+  readonly solver: Solver;
+  readonly history = new BuildHistory();
+  private readonly jobs = new Map<string, BuildJob>();
+  private readonly uploads = new Map<string, Uint8Array>();
+  private readonly waiting = new Map<string, Waiting>();
+  /** Builds of the control service, by the name that the client gave them. */
+  private readonly solves = new Map<string, Solve>();
+
+  constructor(private readonly core: EngineCore) {
+    this.solver = new Solver(core, this.sessions);
+  }
+
+  build(call: ApiCall, options: BuildOptions): void {
+    const id = call.query.get('buildid') ?? '';
+    if (id.startsWith(`${UPLOAD_REQUEST}:`)) return this.upload(call, id.slice(15));
+    if (options.remote === UPLOAD_REQUEST && !this.uploads.has(id)) {
+      this.waiting.set(id, { call, options });
+      return;
+    }
+    const session = call.query.get('session') ?? '';
+    if (session === '' || this.sessions.find(session)) return this.begin(call, options, id);
+    new LateBuild(this, call, options, id).await(session, this.sessions, this.core.runtime);
+  }
+
+  /** The context, on a connection of its own. */
+  private upload(call: ApiCall, id: string): void {
+    this.uploads.set(id, call.body);
+    call.begin(200, { 'Content-Type': 'application/json' });
+    call.end();
+    const waiting = this.waiting.get(id);
+    this.waiting.delete(id);
+    if (waiting) this.begin(waiting.call, waiting.options, id);
+  }
+
+  begin(call: ApiCall, options: BuildOptions, id: string): void {
+    const more = readBuildKitOptions(call, options);
+    if (isApiError(more)) return call.fail(more);
+    const platform = call.query.get('platform') ?? '';
+    const refused = platform === '' ? undefined : refusePlatform(platform);
+    if (refused !== undefined) return call.fail({ status: 500, message: refused });
+    const job = new BuildJob(this.core, this.solver, options, more, call);
+    call.receiver = job;
+    if (id !== '') this.jobs.set(id, job);
+    const own = options.remote === '' ? call.body : undefined;
+    job.begin(options.remote === UPLOAD_REQUEST ? this.uploads.get(id) : own);
+    this.uploads.delete(id);
+  }
+
+  /** `POST /build/cancel` */
+  cancel(call: ApiCall): void {
+    const id = call.query.get('id') ?? '';
+    if (id === '') return call.fail({ status: 400, message: 'build ID not provided' });
+    this.jobs.get(id)?.cancel();
+    this.jobs.delete(id);
+    call.empty(200);
+  }
+
+  get unixUs(): number {
+    return this.core.unixUs;
+  }
+
+  describeWorkers(): Uint8Array {
+    const { disk, kernel } = this.core;
+    return writeWorkers(disk.engineId, kernel.disk.totalBytes, this.describeVersion());
+  }
+
+  describeVersion(): Uint8Array {
+    const { version, revision } = this.core.inRelease(BUILDKIT_VERSION);
+    return writeVersion(version, revision);
+  }
+
+  usage(): CacheUsage[] {
+    return cacheUsage(this.core);
+  }
+
+  /** `Control.Prune`; answers what is gone. */
+  pruneAs(message: Uint8Array): readonly CacheUsage[] {
+    const { rule, all, limits } = readPrune(message, this.core.unixUs);
+    return pruneRecords(this.core, rule, all, limits).deleted;
+  }
+
+  /** A build of the control service; whoever asks for it first brings it about. */
+  solveOf(ref: string): Solve {
+    const known = this.solves.get(ref);
+    if (known) return known;
+    const solve = new Solve(this, ref);
+    this.solves.set(ref, solve);
+    return solve;
+  }
+
+  outcomeOf(ref: string): BuildOutcome | undefined {
+    return this.jobs.get(ref);
+  }
+
+  forgetSolve(ref: string): void {
+    this.solves.delete(ref);
+    this.jobs.delete(ref);
+  }
+
+  prune(call: ApiCall): void {
+    pruneCache(this.core, call);
+  }
+}

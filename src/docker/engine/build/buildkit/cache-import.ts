@@ -1,0 +1,40 @@
+/** `--cache-from`: what earlier images say of their own steps, one image after the other. */
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
+import { BuildFailure } from '../dockerfile/failure';
+import { findImage } from './image-source';
+import { importInlineCache } from './inline-cache';
+import type { Pseudo, RunningBuild } from './running-build';
+
+const IMPORT_US = 8 * MILLISECOND_US;
+
+export interface ImportWaiter {
+  cacheImported(): void;
+}
+
+export class CacheImport implements Wakeable {
+  private index = 0;
+
+  constructor(
+    private readonly job: RunningBuild,
+    private readonly waiter: ImportWaiter,
+  ) {}
+
+  begin(): void {
+    const name = this.job.options.cacheFrom[this.index];
+    if (name === undefined) return this.waiter.cacheImported();
+    const pseudo = this.job.beginPseudo(`importing cache manifest from ${name}`);
+    this.job.core.runtime.setTimer(IMPORT_US, this, 'import', pseudo);
+  }
+
+  wake(_tag: string, data: unknown): void {
+    const { job } = this;
+    if (job.isOver) return;
+    const found = findImage(job.core, job.options.cacheFrom[this.index++]!, false);
+    if (found instanceof BuildFailure) job.endPseudo(data as Pseudo, found.message);
+    else {
+      importInlineCache(job.solver, found.image);
+      job.endPseudo(data as Pseudo);
+    }
+    this.begin();
+  }
+}

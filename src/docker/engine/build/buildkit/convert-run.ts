@@ -1,0 +1,177 @@
+/** RUN with its mounts as an operation (buildkit `dispatchRun`, `dispatchRunMounts`). */
+import { BuildFailure } from '../dockerfile/failure';
+import { cleanPath, joinPath } from '../../../../lib/go-compat';
+import type { Instruction } from '../dockerfile/instructions';
+import { normalised } from '../dockerfile/platform';
+import type { Heredoc } from '../dockerfile/heredocs';
+import type { MountSpec } from '../dockerfile/mount-flags';
+import { commandWords, commit, stepOf, type ConvertOptions } from './convert-state';
+import { llbNode, type ExecMount, type LlbNode } from './llb';
+import { shownName } from './shown-name';
+import type { StagePlan } from './stages';
+
+type Run = Extract<Instruction, { kind: 'run' }>;
+
+/** Their capitals do not matter; `all_proxy` is none of them. */
+const PROXIES = ['http_proxy', 'https_proxy', 'ftp_proxy', 'no_proxy'];
+
+export function dispatchRun(state: StagePlan, instruction: Run, options: ConvertOptions): void {
+  const { document } = instruction;
+  const inputs: (LlbNode | undefined)[] = [state.node];
+  const hasOwnShell = document?.content.startsWith('#!') ?? false;
+  const args = hasOwnShell
+    ? [`${PIPES}/${document!.name}`]
+    : commandWords(state, instruction.command);
+  if (instruction.security === 'insecure')
+    throw new BuildFailure('security.insecure is not allowed');
+  const mounts = instruction.mounts.map((mount, i) => {
+    const source = state.sources.get(instruction)?.[i];
+    return makeMount(state, mount, source, inputs, options);
+  });
+  if (hasOwnShell) mounts.push(scriptMount(document!, inputs));
+  const { env, dir, user } = state;
+  const shown = document
+    ? `${instruction.original} (${summaryOf(document.content)})`
+    : instruction.original;
+  const node = llbNode(
+    {
+      kind: 'exec',
+      args,
+      env: [...env],
+      cwd: dir === '' ? '/' : dir,
+      user,
+      network: instruction.network || options.network,
+      extraHosts: options.extraHosts,
+      mounts,
+      ...foreignPlatform(options.platform),
+      proxy: proxyVariables(options.buildArgs),
+    },
+    inputs,
+    {
+      name: shownName(state, shown, { env, escape: options.escape, raw: true }),
+      ignoreCache: state.ignoreCache,
+      step: stepOf(state, instruction),
+      lines: instruction.lines,
+    },
+  );
+  state.node = node;
+  commit(state, `RUN ${historyWords(state, args).join(' ')} # buildkit`, true);
+}
+
+/** The same command for another machine is another step. */
+function foreignPlatform(platform: string): { readonly platform?: string } {
+  const target = platform === '' ? HERE : normalised(platform);
+  return target === HERE ? {} : { platform: target };
+}
+const HERE = 'linux/amd64';
+
+/** Where a script lies that says itself who reads it. */
+const PIPES = '/dev/pipes';
+
+function scriptMount({ name, content }: Heredoc, inputs: (LlbNode | undefined)[]): ExecMount {
+  const file = { kind: 'mkfile', path: name, mode: 0o755, text: content, owner: '' } as const;
+  const node = llbNode({ kind: 'file', actions: [file] }, [undefined], {
+    name: '[internal] preparing inline document',
+  });
+  return {
+    ...{ kind: 'bind', target: PIPES, from: inputs.push(node) - 1, source: '/', readOnly: true },
+    ...{ id: '', sharing: 'shared', required: false, uid: 0, gid: 0, mode: 0o755 },
+  };
+}
+
+/** `summarizeHeredoc` */
+function summaryOf(content: string): string {
+  const [first = '', ...more] = content.trim().split('\n');
+  return more.length === 0 ? first : `${first}...`;
+}
+
+/** `runCommandString`: arguments in the order of their declaration. */
+function historyWords({ buildArgs, env }: StagePlan, args: readonly string[]): string[] {
+  if (buildArgs.length === 0) return [...args];
+  const shown = buildArgs.map(([name, value]) => {
+    const set = env.find((entry) => entry.split('=')[0] === name);
+    return set ?? `${name}=${value ?? ''}`;
+  });
+  return [`|${shown.length}`, ...shown, ...args];
+}
+
+function proxyVariables(buildArgs: ReadonlyMap<string, string>): string[] {
+  const out: string[] = [];
+  for (const name of PROXIES) {
+    const given = [...buildArgs].findLast(([key]) => key.toLowerCase() === name)?.[1];
+    if (given !== undefined && given !== '')
+      out.push(`${name.toUpperCase()}=${given}`, `${name}=${given}`);
+  }
+  return out;
+}
+
+function makeMount(
+  state: StagePlan,
+  spec: MountSpec,
+  source: StagePlan | undefined,
+  inputs: (LlbNode | undefined)[],
+  options: ConvertOptions,
+): ExecMount {
+  if (spec.type === 'secret' || spec.type === 'ssh') return secretMount(spec);
+  const clean = cleanPath(spec.target);
+  const target = clean.startsWith('/') ? spec.target : joinPath('/', state.dir, spec.target);
+  if (target === '/') throw new BuildFailure(`invalid mount target ${JSON.stringify(target)}`);
+  let path = joinPath('/', spec.source);
+  if (spec.from === '' && spec.type === 'bind') state.contextPaths.add(path);
+  let node = spec.type === 'tmpfs' ? undefined : source?.node;
+  if (spec.from === '' && spec.type === 'bind') node = options.context;
+  const { uid, gid, mode } = spec;
+  if (path === '/' && [uid, gid, mode].some((value) => value !== undefined)) {
+    node = ownedFolder(node, spec);
+    path = OWNED_FOLDER;
+  }
+  return {
+    kind: spec.type,
+    target,
+    from: node ? inputs.push(node) - 1 : -1,
+    source: path,
+    readOnly: spec.readOnly,
+    id: spec.type === 'cache' ? spec.id || cleanPath(spec.target) : '',
+    sharing: spec.sharing,
+    required: false,
+    ...{ uid: 0, gid: 0, mode: 0o755 },
+  };
+}
+
+const OWNED_FOLDER = '/cache';
+
+/** `setCacheUIDGID`: the files of a cache begin with a folder that is as the mount asks for. */
+function ownedFolder(below: LlbNode | undefined, spec: MountSpec): LlbNode {
+  const { uid = 0, gid = 0, mode = 0o755 } = spec;
+  const folder = { kind: 'mkdir', path: OWNED_FOLDER, mode, owner: `${uid}:${gid}` } as const;
+  const name = '[internal] settings cache mount permissions';
+  return llbNode({ kind: 'file', actions: [folder] }, [below], { name });
+}
+
+function secretMount(spec: MountSpec): ExecMount {
+  const secret = spec.type === 'secret';
+  let { id, target } = spec;
+  if (secret) {
+    if (id === '' && spec.source !== '') id = baseName(spec.source);
+    if (target === '') target = `/run/secrets/${baseName(id)}`;
+    if (id === '') id = baseName(target);
+  }
+  return {
+    kind: secret ? 'secret' : 'ssh',
+    target,
+    from: -1,
+    source: '/',
+    readOnly: true,
+    id,
+    sharing: 'shared',
+    required: spec.required,
+    uid: spec.uid ?? 0,
+    gid: spec.gid ?? 0,
+    mode: spec.mode ?? (secret ? 0o400 : 0o600),
+  };
+}
+
+function baseName(path: string): string {
+  const clean = cleanPath(path);
+  return clean.slice(clean.lastIndexOf('/') + 1);
+}

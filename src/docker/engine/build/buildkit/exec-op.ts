@@ -1,0 +1,235 @@
+/**
+ * RUN as it is carried out: a process with namespaces of its own, but no container that `docker ps` would
+ * show (moby/buildkit `executor/runcexecutor`, `solver/llbsolver/ops/exec.go`).
+ *
+ * Differs: a cache mount that is locked or private is shared like the others.
+ */
+import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
+import { isApiError } from '../../../../api';
+import { RUN_FAILED } from '../../../../api/versions';
+import {
+  SysError,
+  type Cgroup,
+  type MountNamespace,
+  type Namespaces,
+  type TerminalRegistry,
+} from '../../../../linux/kernel';
+import { startAsRunc } from '../../background';
+import { environmentOf, findCommand } from '../../containers/command';
+import { errnoWords } from '../../errno-words';
+import { defaultHostConfig } from '../../containers/host-config';
+import { privilegesOf } from '../../containers/privileges';
+import { Stdio, type StdioOwner } from '../../containers/stdio';
+import { makeWorkingDir } from '../../containers/working-dir';
+import type { UnionFs } from '../../files/union-fs';
+import { freezeUpper } from '../../files/upper-tree';
+import { newId } from '../../ids';
+import { BuildFailure } from '../dockerfile/failure';
+import { execUser, type ExecUser } from './exec-user';
+import type { ExecOperation } from './llb';
+import { BUILD_INIT_LAYER, Mounter, type MountedStep } from './mounter';
+import { SecretFetch, type FetchedSecret, type SecretTaker } from './secret-fetch';
+import { Snapshot } from './snapshot';
+import type { StepHost } from './step-host';
+import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+
+/** Sandbox, mounts, runc. */
+const START_US = 260 * MILLISECOND_US;
+/** From the end of the process until its layer is there. */
+const COMMIT_US = 60 * MILLISECOND_US;
+const HOSTNAME = 'buildkitsandbox';
+
+/** `makeHostsFile`: the same for all networks. */
+function hostsFile(extra: readonly string[]): string {
+  const own = `127.0.0.1\tlocalhost ${HOSTNAME}\n::1\tlocalhost ip6-localhost ip6-loopback\n`;
+  return own + extra.map((line) => `${line.replace(/^([^:]*):(.*)$/, '$2\t$1')}\n`).join('');
+}
+
+export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner, Wakeable {
+  readonly id: string;
+  private fs: UnionFs | undefined;
+  private pid: number | undefined;
+  readonly cgroup: Cgroup;
+  private exitCode = 0;
+  private networked = false;
+  private secrets: readonly FetchedSecret[] = [];
+
+  constructor(
+    readonly solver: StepHost,
+    readonly vertex: Vertex,
+    readonly op: ExecOperation,
+  ) {
+    this.id = newId(solver.core.ids);
+    const { rootCgroup } = solver.core.kernel;
+    this.cgroup = rootCgroup.child('docker').child('buildkit').child(this.id);
+  }
+
+  begin(): void {
+    this.vertex.work = this;
+    new SecretFetch(this).begin();
+  }
+
+  /** All secrets have come, or one that must be there has not. */
+  secretsFetched(secrets: readonly FetchedSecret[] | string): void {
+    if (this.vertex.work !== this) return;
+    if (typeof secrets === 'string') return this.solver.fail(this.vertex, secrets);
+    this.secrets = secrets;
+    this.solver.core.runtime.setTimer(START_US, this, 'start');
+  }
+
+  wake(tag: string, data: unknown): void {
+    if (this.vertex.work !== this) return;
+    if (tag === 'start') this.start();
+    else if (tag === 'ended') this.finish();
+    else this.solver.completeWritten(this.vertex, data as Snapshot);
+  }
+
+  // --- start
+
+  private start(): void {
+    const { solver, op } = this;
+    const fs = solver.open(this.vertex.inputs[0]?.result ?? EMPTY_RESULT, BUILD_INIT_LAYER);
+    this.fs = fs;
+    const user = execUser(fs, op.user);
+    if (typeof user === 'string') return this.failed(user);
+    try {
+      this.startProcess(fs, user);
+    } catch (error) {
+      if (error instanceof BuildFailure) return this.failed(error.message);
+      if (!(error instanceof SysError)) throw error;
+      this.runcFailed(errnoWords(error.errno));
+    }
+  }
+
+  private failed(reason: string): void {
+    this.cgroup.remove();
+    this.leaveNetwork();
+    const words = this.solver.core.inRelease(RUN_FAILED);
+    this.solver.fail(this.vertex, words(this.op.args, reason));
+  }
+
+  /** What runc says goes to the step's output. */
+  private runcFailed(reason: string): void {
+    this.say(`runc run failed: unable to start container process: ${reason}\n`);
+    this.failed('exit code: 1');
+  }
+
+  private say(text: string): void {
+    this.solver.log(this.vertex, 2, encodeUtf8(text));
+  }
+
+  private startProcess(fs: UnionFs, user: ExecUser): void {
+    const { solver, op } = this;
+    const { kernel } = solver.core;
+    const pids = kernel.newPidNamespace();
+    const mounter = new Mounter(this, fs, pids, this.secrets);
+    const net = this.joinNetwork(mounter);
+    const { namespace, terminals } = mounter.mountAll();
+    makeWorkingDir(fs, op.cwd);
+    const env = this.environment(user.home);
+    const zero = op.args.some((word) => word.includes('\0'));
+    if (zero) {
+      this.say(`exec ${op.args[0]!}: invalid argument\n`);
+      return this.failed('exit code: 1');
+    }
+    const path = findCommand(kernel, namespace, op.args[0]!, env, op.cwd);
+    if (typeof path !== 'string') return this.runcFailed(path.reason);
+    const own = kernel.namespaces;
+    const namespaces: Namespaces = {
+      mnt: namespace,
+      pid: pids,
+      net,
+      uts: kernel.newUtsNamespace(HOSTNAME),
+      ipc: kernel.newIpcNamespace(),
+      user: own.user,
+      cgroup: own.cgroup,
+    };
+    this.launch(fs, path, env, user, namespaces, terminals);
+  }
+
+  private launch(
+    fs: UnionFs,
+    path: string,
+    env: Record<string, string>,
+    user: ExecUser,
+    namespaces: Namespaces & { mnt: MountNamespace },
+    terminals: TerminalRegistry,
+  ): void {
+    const { kernel } = this.solver.core;
+    const stdio = new Stdio(this);
+    const options = { tty: false, stdin: false, cols: 80, rows: 24, terminals };
+    this.pid = startAsRunc(kernel, {
+      path,
+      argv: [...this.op.args],
+      env,
+      cwd: this.op.cwd,
+      ...privilegesOf(fs, defaultHostConfig(), user),
+      namespaces,
+      stdio: stdio.open(kernel, options),
+      cgroup: this.cgroup,
+      listener: stdio,
+    });
+  }
+
+  private environment(home: string): Record<string, string> {
+    const env = environmentOf([...this.op.env, ...this.op.proxy]);
+    return { ...env, HOME: env['HOME'] ?? home };
+  }
+
+  private joinNetwork(mounter: Mounter): Namespaces['net'] {
+    const { core } = this.solver;
+    const { network, extraHosts } = this.op;
+    mounter.hosts = hostsFile(extraHosts);
+    if (network === 'host') return core.kernel.namespaces.net;
+    const refused = core.networks.addContainer({
+      containerId: this.id,
+      quiet: true,
+      ...{ name: this.id, hostname: HOSTNAME, domainname: '', endpoints: {} },
+      networkMode: network === 'none' ? 'none' : 'default',
+      ...{ exposedPorts: [], portBindings: {}, publishAllPorts: false, links: [] },
+      ...{ dns: [], dnsSearch: [], dnsOptions: [], extraHosts },
+    });
+    if (refused) throw new BuildFailure(refused.message);
+    this.networked = true;
+    const sandbox = core.networks.startContainer(this.id);
+    if (isApiError(sandbox)) throw new BuildFailure(sandbox.message);
+    mounter.resolvConf = sandbox.resolvConf ?? mounter.resolvConf;
+    return core.stack.namespaceOf(sandbox.namespace);
+  }
+
+  private leaveNetwork(): void {
+    if (!this.networked) return;
+    this.networked = false;
+    this.solver.core.networks.stopContainer(this.id);
+    this.solver.core.networks.removeContainer(this.id);
+  }
+
+  // --- the process
+
+  streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    this.solver.log(this.vertex, stream === 'stdout' ? 1 : 2, data);
+  }
+
+  processEnded(exitCode: number): void {
+    this.exitCode = exitCode;
+  }
+
+  streamsEnded(): void {
+    this.cgroup.remove();
+    this.pid = undefined;
+    this.leaveNetwork();
+    this.solver.core.runtime.setTimer(0, this, 'ended');
+  }
+
+  private finish(): void {
+    if (this.exitCode !== 0) return this.failed(`exit code: ${this.exitCode}`);
+    const snapshot = new Snapshot(freezeUpper(this.fs!.root.upper!));
+    this.fs!.release();
+    this.solver.core.runtime.setTimer(COMMIT_US, this, 'written', snapshot);
+  }
+
+  cancel(): void {
+    if (this.pid !== undefined) this.solver.core.kernel.signal(this.pid, 'KILL');
+    else this.leaveNetwork();
+  }
+}

@@ -1,0 +1,25 @@
+/** The user of a RUN (moby/buildkit `executor/oci/user.go`), with the words for one that is not there. */
+import { isApiError } from '../../../../api';
+import { resolveUser, type ContainerUser } from '../../containers/users';
+import { findIn } from '../dockerfile/source';
+import type { UnionFs } from '../../files/union-fs';
+
+export type ExecUser = ContainerUser;
+
+/** A sentence where there is none. */
+export function execUser(fs: UnionFs, spec: string): ExecUser | string {
+  if (spec === '') return { uid: 0, gid: 0, home: homeOf(fs, 0), groups: [] };
+  const name = spec.split(':')[0]!;
+  const numeric = /^-?\d+$/.test(name);
+  if (!numeric && !findIn(fs, '/etc/passwd'))
+    return `unable to find user ${name}: invalid argument`;
+  const user = resolveUser(fs, spec);
+  if (isApiError(user)) return user.message;
+  // Unlike a container's, its own group is not among the further ones.
+  return { ...user, groups: user.groups.slice(1) };
+}
+
+function homeOf(fs: UnionFs, uid: number): string {
+  const user = resolveUser(fs, String(uid));
+  return isApiError(user) ? '/' : user.home;
+}

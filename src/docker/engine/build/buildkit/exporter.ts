@@ -1,0 +1,219 @@
+/**
+ * What is done with a build's result (moby `builder/builder-next/exporter`, buildkit `exporter/local` and
+ * `exporter/tar`): an image among the others, or files for the client.
+ */
+import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
+import {
+  fullName,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  type ImageReference,
+} from '../../../../api';
+import { type HistoryEntry, type Image, type Layer, type LayersTaker } from '../../../content';
+import { formatTime } from '../../../../lib/go-compat';
+import { INLINE_CACHE_WORDS } from '../../../../api/versions';
+import { BuildFailure } from '../dockerfile/failure';
+import { newId } from '../../ids';
+import { ambiguousName } from '../../images/store';
+import { FilesSender, TarSender } from './client-export';
+import { imageOf, type ImageSpec } from './image-spec';
+import { inlineCache } from './inline-cache';
+import type { Definition, Pseudo, RunningBuild } from './running-build';
+import { listImage } from './manifest-list';
+import { sealSnapshots } from './snapshot';
+import type { StepResult } from './vertex';
+
+const LAYERS_US = 9 * MILLISECOND_US;
+const WRITE_US = 2 * MILLISECOND_US;
+
+export class Exporter implements Wakeable, LayersTaker {
+  private pseudo: Pseudo | undefined;
+  private imageId = '';
+  private tags: ImageReference[] = [];
+
+  constructor(
+    private readonly job: RunningBuild,
+    private readonly definition: Definition,
+    private readonly result: StepResult,
+  ) {}
+
+  begin(): void {
+    const { job } = this;
+    const { type } = job.more.output;
+    if (type === 'local' || type === 'tar') {
+      this.pseudo = job.beginPseudo('exporting to client');
+      return (job.core.runtime.setTimer(WRITE_US, this, 'client'), undefined);
+    }
+    if (type === 'cacheonly') return job.finish('');
+    this.pseudo = job.beginPseudo('exporting to image');
+    if (this.result.layers.length > 0)
+      job.status(this.pseudo.digest, 'exporting layers', 0, 0, job.core.unixUs, false);
+    job.core.runtime.setTimer(LAYERS_US, this, 'layers');
+  }
+
+  wake(tag: string): void {
+    if (this.job.isOver) return;
+    if (tag === 'client') this.exportToClient();
+    else if (tag === 'layers') sealSnapshots(this.job.core.kernel, this.result.layers, this);
+    else this.nameNext();
+  }
+
+  private exportToClient(): void {
+    const { job, result, pseudo } = this;
+    const { type } = job.more.output;
+    const sender = type === 'local' ? new FilesSender(job, result) : new TarSender(job, result);
+    sender.begin(pseudo!);
+  }
+
+  // --- image
+
+  private done(id: string, beganUs: number): void {
+    this.job.status(this.pseudo!.digest, id, 0, 0, this.job.core.unixUs - beganUs, true);
+  }
+
+  layersSealed(layers: readonly Layer[]): void {
+    const { job, result, definition } = this;
+    const { core } = job;
+    if (layers.length > 0) this.done('exporting layers', LAYERS_US);
+    const spec = this.datedSpec();
+    const cache = this.isInline() ? inlineCache(job, definition, result) : '';
+    const words = core.inRelease(INLINE_CACHE_WORDS);
+    if (this.isInline() && words.step === '') this.done(words.status, 0);
+    const image = imageOf(spec, layers, cache);
+    this.imageId = core.disk.images.keepsManifests
+      ? this.writeList(image)
+      : core.disk.images.add(image).id;
+    if (!core.disk.images.keepsManifests) this.done(`writing image ${image.id}`, 0);
+    this.tags = job.options.tags.flatMap((text) => {
+      const reference = parseReference(text);
+      return isReferenceError(reference) ? [] : [reference];
+    });
+    core.runtime.setTimer(WRITE_US, this, 'tag');
+  }
+
+  /** All that containerd gets; the image is known by the list. */
+  private writeList(image: Image): string {
+    const { manifest, config, attestation, list, sizes } = listImage(
+      image,
+      newId(this.job.core.ids),
+    );
+    this.done(`exporting manifest ${manifest}`, 0);
+    this.done(`exporting config ${config}`, 0);
+    this.done(`exporting attestation manifest ${attestation}`, 0);
+    this.done(`exporting manifest list ${list}`, 0);
+    return this.job.core.disk.images.add(image, list, sizes).id;
+  }
+
+  /** containerd has no image without a name: what is replaced is gone, and its containers do not miss it. */
+  private replace(reference: ImageReference): void {
+    const { images } = this.job.core.disk;
+    const before = images.keepsManifests ? images.resolveName(reference) : undefined;
+    images.setName(withDefaultTag(reference), this.imageId);
+    if (before === undefined || images.namesOf(before).length > 0) return;
+    if (before !== this.imageId) images.remove(before);
+  }
+
+  private sayNamed(name: string): void {
+    this.done(`naming to ${name}`, 0);
+    // Only what this machine can run is unpacked.
+    const { os, architecture } = this.definition.image;
+    const isOwn = `${os}/${architecture}` === 'linux/amd64';
+    if (isOwn && this.job.core.disk.usesSnapshots) this.done(`unpacking to ${name}`, 0);
+  }
+
+  private nameNext(): void {
+    const { job } = this;
+    const isListed = job.core.disk.usesSnapshots;
+    if (isListed && this.tags.length === 0) this.sayNamed(`moby-dangling@${this.imageId}`);
+    for (const given of this.tags.splice(0)) {
+      const reference = isListed ? withDefaultTag(given) : given;
+      this.sayNamed(`${fullName(reference)}${reference.tag ? `:${reference.tag}` : ''}`);
+      const refused = ambiguousName(reference);
+      if (refused !== undefined) {
+        job.endPseudo(this.pseudo!, refused);
+        return job.fail(new BuildFailure(refused));
+      }
+      this.replace(reference);
+      job.core.disk.images.noteTagged(this.imageId, job.core.unixUs);
+    }
+    job.endPseudo(this.pseudo!);
+    const words = job.core.inRelease(INLINE_CACHE_WORDS);
+    if (this.isInline() && words.step !== '') {
+      this.pseudo = job.beginPseudo(words.step);
+      this.done(words.status, 0);
+      job.endPseudo(this.pseudo);
+    }
+    job.finish(this.imageId);
+  }
+
+  private isInline(): boolean {
+    const wanted = this.job.options.buildArgs.get('BUILDKIT_INLINE_CACHE') ?? '';
+    return ['1', 't', 'T', 'true', 'TRUE', 'True'].includes(wanted);
+  }
+
+  /** `normalizeLayersAndHistory` */
+  private datedSpec(): ImageSpec {
+    const { image } = this.definition;
+    return { ...image, history: datedHistory(image.history, this.result.layers, this.madeAt()) };
+  }
+
+  /** When each layer was made, as far as the cache knows. */
+  private madeAt(): (string | undefined)[] {
+    const { cache } = this.job.solver;
+    const made: (string | undefined)[] = this.result.layers.map(() => undefined);
+    let record = cache.records.get(this.result.record);
+    while (record) {
+      made[record.layers.length - 1] = formatTime(record.createdAt);
+      record = cache.records.get(record.parent);
+    }
+    return made;
+  }
+}
+
+const NEVER = '0001-01-01T00:00:00Z';
+
+function datedHistory(
+  given: readonly HistoryEntry[],
+  layers: readonly unknown[],
+  made: readonly (string | undefined)[],
+): HistoryEntry[] {
+  const history = given.map((entry) => ({ ...entry }));
+  let counted = history.filter((entry) => !entry.emptyLayer).length;
+  for (; counted < layers.length; counted++)
+    history.push({
+      created: made[counted] ?? NEVER,
+      createdBy: '',
+      comment: 'buildkit.exporter.image.v0',
+      emptyLayer: false,
+    });
+  let at = 0;
+  for (const entry of history) {
+    if (entry.emptyLayer) continue;
+    if (entry.created === '') entry.created = made[at] ?? NEVER;
+    at++;
+  }
+  return fillTimes(history);
+}
+
+/** What changes no files was done with the first new layer, or else with what came before. */
+function fillTimes(history: HistoryEntry[]): HistoryEntry[] {
+  let created = '';
+  let gap = false;
+  for (const entry of history) {
+    if (entry.created === '') gap = true;
+    else {
+      created = entry.created;
+      if (gap) break;
+    }
+  }
+  gap = false;
+  return history.map((entry) => {
+    if (entry.created !== '') {
+      if (gap) ({ created } = entry);
+      return entry;
+    }
+    gap = true;
+    return { ...entry, created: created === '' ? NEVER : created };
+  });
+}

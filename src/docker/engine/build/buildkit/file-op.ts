@@ -1,0 +1,187 @@
+/** COPY, ADD and WORKDIR as they are carried out (moby/buildkit `solver/llbsolver/file`, fsutil `copy`). */
+import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
+import { ignoreRules, isPatternFailure } from '../../../../api';
+import {
+  attempt,
+  removeTree,
+  SysError,
+  type FileSystem,
+  type Inode,
+} from '../../../../linux/kernel';
+import { archiveIn, readTree } from '../dockerfile/context-tar';
+import { BuildFailure } from '../dockerfile/failure';
+import { joinPath } from '../../../../lib/go-compat';
+import { findIn, readAll, resolveIn } from '../dockerfile/source';
+import type { UnionFs } from '../../files/union-fs';
+import { freezeUpper } from '../../files/upper-tree';
+import { newId } from '../../ids';
+import { wildcardMatches, hasWildcards } from './content-digest';
+import { Target, type FileOwner } from './file-target';
+import type { CopyAction, FileAction, MkdirAction, MkfileAction, Operation } from './llb';
+import { ownerNamed } from './owners';
+import { Snapshot } from './snapshot';
+import type { StepHost } from './step-host';
+import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+
+const STEP_US = 24 * MILLISECOND_US;
+const BYTES_PER_US = 180;
+
+export class FileWork implements StepWork, Wakeable {
+  constructor(
+    private readonly solver: StepHost,
+    private readonly vertex: Vertex,
+    private readonly op: Extract<Operation, { kind: 'file' }>,
+  ) {}
+
+  begin(): void {
+    const { solver, vertex } = this;
+    vertex.work = this;
+    const fs = solver.open(vertex.inputs[0]?.result ?? EMPTY_RESULT);
+    const root = `/var/lib/docker/overlay2/${newId(solver.core.ids)}/merged`;
+    try {
+      for (const action of this.op.actions) this.perform(fs, action, root);
+    } catch (error) {
+      if (!(error instanceof BuildFailure)) throw error;
+      solver.core.runtime.setTimer(STEP_US, this, 'failed', error.message);
+      return;
+    }
+    const snapshot = new Snapshot(freezeUpper(fs.root.upper!));
+    fs.release();
+    const us = STEP_US + Math.ceil(snapshot.size / BYTES_PER_US);
+    solver.core.runtime.setTimer(us, this, 'done', snapshot);
+  }
+
+  wake(tag: string, data: unknown): void {
+    const { solver, vertex } = this;
+    if (vertex.work !== this) return;
+    if (tag === 'failed') solver.fail(vertex, data as string);
+    else solver.completeWritten(vertex, data as Snapshot);
+  }
+
+  cancel(): void {}
+
+  private perform(fs: UnionFs, action: FileAction, root: string): void {
+    const owner = ownerNamed(fs, action.owner);
+    const excludes = action.kind === 'copy' ? (action.excludes ?? []) : [];
+    const rules = excludes.length === 0 ? undefined : ignoreRules(excludes);
+    const target = new Target(
+      fs,
+      root,
+      owner,
+      rules && isPatternFailure(rules) ? undefined : rules,
+    );
+    if (action.kind === 'mkdir') makeFolder(target, action);
+    else if (action.kind === 'mkfile') makeFile(fs, action);
+    else this.copy(target, action);
+  }
+
+  private copy(target: Target, action: CopyAction): void {
+    const result = this.vertex.inputs[action.from]?.result ?? EMPTY_RESULT;
+    const source = this.solver.open(result);
+    const paths =
+      action.wildcard && hasWildcards(action.src) ? this.matches(source, action.src) : [action.src];
+    for (const path of paths) {
+      if (target.excludes?.matches(joinPath('/', path).slice(1)) === true) continue;
+      if (action.unpack && this.unpack(target, action, source, path)) continue;
+      copyOne(target, action, source, path);
+    }
+  }
+
+  /** fsutil's `ResolveWildcards` walks the folder before the first wildcard, which has to be there. */
+  private matches(source: FileSystem, pattern: string): string[] {
+    const folder = joinPath('/', pattern).replace(/\/[^/]*[*?[].*/s, '');
+    if (folder !== '' && !findIn(source, folder)) {
+      const mount = '/var/lib/docker/tmp/buildkit-mount000000000';
+      throw new BuildFailure(`lstat ${mount}${folder}: no such file or directory`);
+    }
+    return wildcardMatches(source, pattern).map(({ path }) => path);
+  }
+
+  /** ADD of an archive; false for what is none. */
+  private unpack(target: Target, action: CopyAction, source: FileSystem, path: string): boolean {
+    const found = findIn(source, path);
+    if (found?.inode.type !== 'file') return false;
+    const packed = archiveIn(readAll(source, found.inode));
+    if (!packed) return false;
+    const archive = this.solver.open({ ...EMPTY_RESULT, tree: readTree(packed) });
+    const into = target.makeFolder(action.dest);
+    target.fillFolder(archive, archive.root, into, undefined, undefined);
+    return true;
+  }
+}
+
+function makeFolder(target: Target, { path, mode }: MkdirAction): void {
+  target.makeFolder(path, mode);
+}
+
+function makeFile(fs: UnionFs, { path, mode, text }: MkfileAction): void {
+  const made = fs.create(fs.root, path, { type: 'file', mode, uid: 0, gid: 0 });
+  fs.write(made, 0, encodeUtf8(text));
+}
+
+/** `copy.Copy` of one source. */
+function copyOne(target: Target, action: CopyAction, source: FileSystem, path: string): void {
+  const found = findIn(source, path);
+  const { dest, mode } = action;
+  const slash = dest.lastIndexOf('/');
+  const folder = dest.slice(0, slash);
+  // The part before the last slash is made whatever comes.
+  if (folder !== '') target.makeFolder(folder);
+  if (!found) {
+    const shown = `${target.rootName}${joinPath('/', path)}`;
+    throw new BuildFailure(`lstat ${shown}: no such file or directory`);
+  }
+  const owner: FileOwner | undefined = action.owner === '' ? undefined : target.owner;
+  if (found.inode.type === 'dir') {
+    const place = resolveIn(target.fs, dest);
+    if (place.rest.length === 0 && place.known.inode.type !== 'dir')
+      throw new BuildFailure(
+        `cannot copy to non-directory: ${target.rootName}${joinPath('/', dest)}`,
+      );
+    const into = target.makeFolder(dest, undefined, true);
+    target.fillFolder(source, found.inode, into, owner, mode);
+    return;
+  }
+  copyFile(target, source, found.inode, dest, baseName(path), owner, mode);
+}
+
+function copyFile(
+  target: Target,
+  source: FileSystem,
+  inode: Inode,
+  dest: string,
+  name: string,
+  owner: FileOwner | undefined,
+  mode: number | undefined,
+): void {
+  const place = resolveIn(target.fs, dest);
+  const isDir = place.rest.length === 0 && place.known.inode.type === 'dir';
+  const path = isDir || dest.endsWith('/') ? joinPath(dest, name) : joinPath('/', dest);
+  const slash = path.lastIndexOf('/');
+  const parent = target.makeFolder(path.slice(0, slash));
+  const last = path.slice(slash + 1);
+  const old = target.fs.lookup(parent, last);
+  if (old?.type === 'symlink') {
+    const { known, rest } = resolveIn(target.fs, path);
+    const resolved = joinPath('/', known.path, ...rest);
+    if (resolved !== path) {
+      copyFile(target, source, inode, resolved, name, owner, mode);
+      return;
+    }
+  }
+  if (old?.type === 'dir') {
+    const shown = `${target.rootName}${path}`;
+    throw new BuildFailure(`cannot replace to directory ${shown} with file`);
+  }
+  const failed = attempt(() => {
+    if (old) removeTree(parent, last);
+    target.putFile(source, inode, parent, last, owner, mode);
+  });
+  if (failed instanceof SysError)
+    throw new BuildFailure(`open ${target.rootName}${path}: ${failed.errno}`);
+}
+
+function baseName(path: string): string {
+  const clean = joinPath('/', path);
+  return clean.slice(clean.lastIndexOf('/') + 1);
+}

@@ -1,0 +1,114 @@
+/** Where files are copied to: a filesystem, and who owns what is made on the way. */
+import type { IgnoreRules } from '../../../../api';
+import { descend, down, type Descent } from '../../../../lib/base';
+import type { FileSystem, Inode } from '../../../../linux/kernel';
+import { BuildFailure } from '../dockerfile/failure';
+import { joinPath } from '../../../../lib/go-compat';
+import { readAll, resolveIn } from '../dockerfile/source';
+import type { UnionFs } from '../../files/union-fs';
+
+export interface FileOwner {
+  readonly uid: number;
+  readonly gid: number;
+}
+
+export class Target {
+  constructor(
+    readonly fs: UnionFs,
+    /** As messages show the place of the root. */
+    readonly rootName: string,
+    readonly owner: FileOwner,
+    /** What is not copied, by its path in the folder that is. */
+    readonly excludes?: IgnoreRules,
+  ) {}
+
+  /** `MkdirAll`: what is missing is made, and is the owner's. */
+  makeFolder(path: string, mode = 0o755, _contents = false): Inode {
+    const { known, rest } = resolveIn(this.fs, path);
+    let at: Inode = known.inode;
+    if (at.type !== 'dir') {
+      const shown = `${this.rootName}/${known.path}`;
+      const [next] = rest;
+      throw new BuildFailure(
+        next === undefined
+          ? `mkdir ${shown}: not a directory`
+          : `lstat ${shown}/${next}: not a directory`,
+      );
+    }
+    for (const name of rest) {
+      const next = at.type === 'dir' ? this.fs.lookup(at, name) : undefined;
+      if (next && next.type !== 'dir') {
+        const shown = `${this.rootName}${joinPath('/', path)}`;
+        throw new BuildFailure(`mkdir ${shown}: not a directory`);
+      }
+      at = next ?? this.fs.create(at, name, { type: 'dir', mode, ...this.owner });
+    }
+    return at;
+  }
+
+  /** All that a directory holds, into another one. */
+  fillFolder(
+    from: FileSystem,
+    source: Inode,
+    into: Inode,
+    owner: FileOwner | undefined,
+    mode: number | undefined,
+  ): void {
+    descend(this.fill(from, source, into, owner, mode, ''));
+  }
+
+  private *fill(
+    from: FileSystem,
+    source: Inode,
+    into: Inode,
+    owner: FileOwner | undefined,
+    mode: number | undefined,
+    below: string,
+  ): Descent<void> {
+    for (const { name } of from.entries(source)) {
+      const child = from.lookup(source, name);
+      if (!child || this.excludes?.matches(`${below}${name}`) === true) continue;
+      const old = this.fs.lookup(into, name);
+      if (child.type === 'dir') {
+        if (old && old.type !== 'dir')
+          throw new BuildFailure(`cannot copy to non-directory: ${this.shown(old, name)}`);
+        const stat = from.stat(child);
+        const who = owner ?? { uid: stat.uid, gid: stat.gid };
+        const own = { type: 'dir', mode: mode ?? stat.mode, ...who } as const;
+        const made = old ?? this.fs.create(into, name, own);
+        yield* down(this.fill(from, child, made, owner, mode, `${below}${name}/`));
+        this.fs.setAttributes(made, { mode: own.mode, ...who, mtimeUs: stat.mtimeUs });
+        continue;
+      }
+      if (old?.type === 'dir')
+        throw new BuildFailure(`cannot replace to directory ${this.shown(old, name)} with file`);
+      if (old) this.fs.unlink(into, name);
+      this.putFile(from, child, into, name, owner, mode);
+    }
+  }
+
+  private shown(inode: Inode, _name: string): string {
+    return `${this.rootName}${this.fs.pathOf(inode as never)}`;
+  }
+
+  /** Anything but a directory, under a name that is free. */
+  putFile(
+    from: FileSystem,
+    source: Inode,
+    parent: Inode,
+    name: string,
+    owner: FileOwner | undefined,
+    given: number | undefined,
+  ): void {
+    const { type, mode, uid, gid, rdev, mtimeUs } = from.stat(source);
+    const who = owner ?? { uid, gid };
+    const link = type === 'symlink' ? { target: from.readlink(source) } : {};
+    const bits = type === 'symlink' ? mode : (given ?? mode);
+    const made = this.fs.create(parent, name, { type, mode: bits, rdev, ...who, ...link });
+    if (type === 'file') {
+      const data = readAll(from, source);
+      if (data.length > 0) this.fs.write(made, 0, data);
+    }
+    this.fs.setAttributes(made, { ...who, mtimeUs, ...(type === 'symlink' ? {} : { mode: bits }) });
+  }
+}

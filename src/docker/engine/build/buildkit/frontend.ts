@@ -1,0 +1,487 @@
+/**
+ * The Dockerfile frontend (buildkit `frontend/dockerfile/builder/build.go`): fetches the Dockerfile and the
+ * patterns of what is ignored, looks the base images up, and hands a definition to the solver.
+ */
+import { decodeUtf8 } from '../../../../lib/base';
+import {
+  ignoreRules,
+  isPatternFailure,
+  readIgnoreFile,
+  type IgnoreRules,
+  type SourcePlace,
+} from '../../../../api';
+import { DOCKERFILE_FRONTEND } from '../../../../api/versions';
+import { archiveIn } from '../dockerfile/context-tar';
+import { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';
+import { BuildFailure, type LineRange } from '../dockerfile/failure';
+import { joinPath } from '../../../../lib/go-compat';
+import { parseStages, type Stages } from '../dockerfile/instructions';
+import type { Linter } from '../lint/linter';
+import { findIn, readAll } from '../dockerfile/source';
+import { Advice } from './advice';
+import { BaseLookup, type BaseWaiter } from './base-lookup';
+import { convert } from './convert';
+import { CacheImport, type ImportWaiter } from './cache-import';
+import {
+  detectSyntax,
+  fetchFrontend,
+  knownFrontend,
+  type FrontendWaiter,
+  type SyntaxFrontend,
+} from './syntax';
+import type { EngineCore } from '../../core';
+import type { FoundImage } from './image-source';
+import { specOf } from './image-spec';
+import { llbNode, nodesOf, type LlbNode } from './llb';
+import {
+  describeRequests,
+  lintResult,
+  listTargets,
+  outlineTarget,
+  type Answer,
+  type RequestName,
+} from './requests';
+import { planStages, type StagesPlan } from './stages';
+import { CLIENT_SESSION } from './request';
+import type { Definition, RunningBuild } from './running-build';
+import type { Vertex } from './vertex';
+
+export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
+  private dockerfileVertex: Vertex | undefined;
+  private ignoreVertex: Vertex | undefined;
+  private remoteVertex: Vertex | undefined;
+  private dockerfile: Uint8Array | undefined;
+  private ignore: Uint8Array | undefined;
+  private ignoreDone = false;
+  /** Where the files of a remote context are; undefined for the client's folder. */
+  private context: LlbNode | undefined;
+  private filename: string;
+  private parsed: ParsedDockerfile | undefined;
+  private excludes: readonly string[] = [];
+  private images: ReadonlyMap<string, FoundImage> = new Map();
+  /** Set by a `# syntax=` line that was followed. */
+  private frontend: SyntaxFrontend | undefined;
+  private finished = false;
+  private readonly ways;
+  private advice: Advice | undefined;
+  private parsedStages: Stages | undefined;
+
+  constructor(private readonly job: RunningBuild) {
+    const { dockerfile } = job.options;
+    this.ways = job.core.inRelease(DOCKERFILE_FRONTEND);
+    this.filename = dockerfile === '' ? 'Dockerfile' : dockerfile;
+  }
+
+  begin(): void {
+    if (this.request === 'frontend.subrequests.describe') return this.answer(describeRequests());
+    const { remote } = this.job.options;
+    if (this.job.uploaded) return this.fetchRemote({ kind: 'upload', url: this.uploadUrl() });
+    if (remote === CLIENT_SESSION || remote === '') return this.fetchLocal();
+    if (isGitContext(remote)) return this.fetchGit(remote);
+    this.fetchRemote({ kind: 'http', url: remote, filename: 'context' });
+  }
+
+  private uploadUrl(): string {
+    return `http://buildkit-session/${this.job.more.buildId}`;
+  }
+
+  private fetchRemote(
+    op: { kind: 'upload'; url: string } | { kind: 'http'; url: string; filename: string },
+  ): void {
+    const node = llbNode(op, [], { name: '[internal] load remote build context' });
+    this.remoteVertex = this.job.solver.request(this.job, node);
+    if (this.remoteVertex.phase === 'done') this.solved(this.remoteVertex);
+  }
+
+  private fetchGit(url: string): void {
+    const name = `[internal] load git source ${url}`;
+    const node = llbNode({ kind: 'git', url }, [], { name });
+    this.dockerfileVertex = this.job.solver.request(this.job, node);
+  }
+
+  private fetchLocal(): void {
+    const { filename, job } = this;
+    const dockerfile = this.localNode('dockerfile', `load build definition from ${filename}`, [
+      filename,
+      `${filename}.dockerignore`,
+      ...(filename === 'Dockerfile' ? ['dockerfile'] : []),
+    ]);
+    this.dockerfileVertex = job.solver.request(job, dockerfile);
+    if (job.isOver) return;
+    if (this.dockerfileVertex.phase === 'done') this.solved(this.dockerfileVertex);
+    if (!this.ways.ignoresLate) this.fetchIgnore();
+  }
+
+  private fetchIgnore(): void {
+    const { job } = this;
+    const ignore = this.localNode('context', 'load .dockerignore', ['.dockerignore']);
+    this.ignoreVertex = job.solver.request(job, ignore);
+    if (this.ignoreVertex.phase === 'done') this.solved(this.ignoreVertex);
+  }
+
+  private localNode(
+    name: string,
+    shown: string,
+    followPaths: readonly string[] | undefined,
+    excludes: readonly string[] = [],
+  ): LlbNode {
+    return this.sessionNode(name, `[internal] ${shown}`, followPaths, excludes);
+  }
+
+  private sessionNode(
+    name: string,
+    shown: string,
+    followPaths: readonly string[] | undefined,
+    excludes: readonly string[],
+  ): LlbNode {
+    const { session } = this.job.more;
+    const sharedKeyHint = followPaths?.[0] === '.dockerignore' ? 'context-.dockerignore' : name;
+    const op = { kind: 'local', name, session, sharedKeyHint, followPaths, excludes } as const;
+    return llbNode(op, [], { name: shown });
+  }
+
+  /** Words before an error of a step that the frontend itself asked for; undefined for others. */
+  wordsOf(vertex: Vertex): string | undefined {
+    const { words } = this.ways;
+    if (vertex === this.remoteVertex) return `${words}failed to read downloaded context: `;
+    if (vertex === this.dockerfileVertex) return `${words}failed to read dockerfile: `;
+    return vertex === this.ignoreVertex ? words : undefined;
+  }
+
+  /** The place that an error is about. */
+  placeOf(lines: LineRange): SourcePlace | undefined {
+    return this.advice?.placeOf(lines);
+  }
+
+  solved(vertex: Vertex): void {
+    if (this.finished) return;
+    if (vertex === this.syntaxVertex) return this.syntaxSolved();
+    try {
+      if (vertex === this.remoteVertex) this.remoteSolved(vertex);
+      else if (vertex === this.ignoreVertex) {
+        this.ignore ??= this.read(vertex, '.dockerignore');
+        this.ignoreDone = true;
+      } else if (vertex !== this.dockerfileVertex) return;
+      const dockerfile = this.dockerfileVertex;
+      if ((this.ignoreDone || this.ways.ignoresLate) && dockerfile?.phase === 'done')
+        this.dockerfileSolved(dockerfile);
+      if (this.parsed && vertex === this.ignoreVertex) return this.finish();
+      this.afterFetch();
+    } catch (error) {
+      this.failWith(error);
+    }
+  }
+
+  private failWith(error: unknown): void {
+    if (!(error instanceof BuildFailure)) throw error;
+    this.finished = true;
+    this.job.fail(error);
+  }
+
+  /** An archive is unpacked, anything else is the Dockerfile itself. */
+  private remoteSolved(vertex: Vertex): void {
+    const { solver } = this.job;
+    const data = this.read(vertex, 'context')!;
+    this.remoteVertex = undefined;
+    if (!archiveIn(data)) {
+      this.filename = 'context';
+      this.context = vertex.node;
+      this.dockerfile = data;
+      this.ignoreDone = true;
+      return;
+    }
+    const copy = { kind: 'copy', from: 1, src: '/context', dest: '/', owner: '' } as const;
+    const actions = [{ ...copy, mode: undefined, wildcard: false, unpack: true }];
+    const node = llbNode({ kind: 'file', actions }, [undefined, vertex.node], {
+      name: 'copy /context /',
+    });
+    this.context = node;
+    this.ignoreDone = true;
+    this.dockerfileVertex = solver.request(this.job, node);
+    if (this.dockerfileVertex.phase === 'done') this.dockerfileSolved(this.dockerfileVertex);
+  }
+
+  private dockerfileSolved(vertex: Vertex): void {
+    if (this.dockerfile) return;
+    const own = `${this.ways.words}failed to read dockerfile: `;
+    const fallback = this.filename === 'Dockerfile' ? this.read(vertex, 'dockerfile') : undefined;
+    const data = this.read(vertex, this.filename, own) ?? fallback;
+    if (!data) {
+      const folder = this.ways.ignoresLate ? '' : '/var/lib/docker/tmp/buildkit-mount000000000/';
+      const shown = `${folder}${this.missingName(vertex)}`;
+      throw new BuildFailure(`${own}open ${shown}: no such file or directory`);
+    }
+    this.dockerfile = data;
+    const beside = this.read(vertex, `${this.filename}.dockerignore`);
+    if (!beside) return;
+    this.ignore = beside;
+    this.ignoreDone = true;
+  }
+
+  /** Of a link that leads nowhere the place that it means. */
+  private missingName(vertex: Vertex): string {
+    const fs = this.job.solver.open(vertex.result!);
+    const entry = fs.lookup(fs.root, this.filename);
+    return entry?.type === 'symlink' ? joinPath('/', fs.readlink(entry)).slice(1) : this.filename;
+  }
+
+  private read(vertex: Vertex, path: string, words?: string): Uint8Array | undefined {
+    const fs = this.job.solver.open(vertex.result!);
+    const found = findIn(fs, path);
+    if (found?.inode.type === 'dir' && words !== undefined) {
+      const shown = `/var/lib/docker/tmp/buildkit-mount000000000/${path}`;
+      throw new BuildFailure(`${words}read ${shown}: is a directory`);
+    }
+    return found?.inode.type === 'file' ? readAll(fs, found.inode) : undefined;
+  }
+
+  private afterFetch(): void {
+    if (!this.dockerfile || this.parsed) return;
+    if (!this.ignoreDone && !this.ways.ignoresLate) return;
+    const syntax = this.frontend ? undefined : detectSyntax(this.dockerfile);
+    if (syntax !== undefined) {
+      fetchFrontend(this.job, syntax, this);
+      return;
+    }
+    this.readDefinition();
+  }
+
+  private syntaxVertex: Vertex | undefined;
+  private syntaxText = '';
+
+  /** Its image is being fetched. */
+  awaitFrontend(vertex: Vertex, text: string): void {
+    this.syntaxVertex = vertex;
+    this.syntaxText = text;
+    if (vertex.phase === 'done') this.solved(vertex);
+  }
+
+  private syntaxSolved(): void {
+    this.syntaxVertex = undefined;
+    const known = knownFrontend(this.syntaxText);
+    const words = `not simulated: the frontend ${this.syntaxText}`;
+    this.frontendFetched(known ?? new BuildFailure(words));
+  }
+
+  /** The frontend of a `# syntax=` line is here, or is not. */
+  frontendFetched(result: SyntaxFrontend | BuildFailure): void {
+    if (result instanceof BuildFailure) {
+      const words = `${this.ways.words}${this.gatewayWords}`;
+      return this.failWith(new BuildFailure(`${words}${result.message}`));
+    }
+    this.frontend = result;
+    try {
+      this.readDefinition();
+    } catch (error) {
+      this.failWith(error);
+    }
+  }
+
+  /** Frontends of images were once told of. */
+  private get gatewayWords(): string {
+    return this.ways.definitionWords === '' ? '' : 'failed to solve with frontend gateway.v0: ';
+  }
+
+  private readDefinition(): void {
+    const data = this.dockerfile!;
+    this.inDefinition(() => {
+      if (data.length === 0) throw new BuildFailure('the Dockerfile cannot be empty');
+      const { isModern, advises } = this.ways;
+      const heredocs = this.frontend?.heredocs ?? isModern;
+      const text = decodeUtf8(data);
+      const advice = new Advice(this.job, this.filename, text, this.buildArgs);
+      this.advice = advice;
+      this.parsed = parseDockerfile(text, { heredocs });
+      if (!advises && !this.parsed.lines.some(({ command }) => command === 'from'))
+        if (this.parsed.lines.every(({ command }) => command === 'arg')) throw new DaemonDied();
+      const stages = parseStages(this.parsed.lines);
+      this.parsedStages = stages;
+      advice.checkFile(this.parsed, stages);
+      if (this.request === 'frontend.targets') return this.answer(listTargets(stages, text));
+      const plan = this.plan();
+      advice.checkBases(this.parsed, stages);
+      new BaseLookup(this.job, advice, this).begin(plan, this.ways.ignoresLate);
+    });
+  }
+
+  private get request(): RequestName | undefined {
+    return this.job.options.frontend?.request;
+  }
+
+  private answer(answer: Answer): void {
+    this.finished = true;
+    this.job.answer(answer);
+  }
+
+  private answerLint(error?: BuildFailure): void {
+    const why = error && { message: this.reworded(error), lines: error.lines };
+    const warnings = this.advice?.linter?.warnings ?? [];
+    this.answer(lintResult(warnings, why, this.filename, decodeUtf8(this.dockerfile!)));
+  }
+
+  private inDefinition(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      if (error instanceof DaemonDied) return this.failWith(new BuildFailure('unexpected EOF'));
+      if (!(error instanceof BuildFailure)) throw error;
+      if (this.request === 'frontend.lint') return this.answerLint(error);
+      const { words, definitionWords } = this.ways;
+      const before = `${words}${this.frontend ? this.gatewayWords : definitionWords}`;
+      const marshal = error.message.startsWith(MARSHAL);
+      this.tellWarnings();
+      this.failWith(error.retold(`${marshal ? words : before}${this.reworded(error)}`));
+    }
+  }
+
+  private reworded({ message }: BuildFailure): string {
+    return this.advice?.reworded(message) ?? message;
+  }
+
+  private tellWarnings(): void {
+    this.advice?.tell(this.dockerfileVertex?.node.digest ?? '');
+  }
+
+  private plan(): StagesPlan {
+    const { options } = this.job;
+    return planStages(this.parsedStages!, {
+      buildArgs: this.buildArgs,
+      target: options.target,
+      platform: options.platform,
+      wantsAll: this.request === 'frontend.lint' && options.target === '',
+      noCache: options.noCache,
+      uncached: options.frontend?.uncached ?? [],
+      contexts: options.frontend?.contexts ?? new Map(),
+      escape: this.parsed!.escape,
+    });
+  }
+
+  private get buildArgs(): ReadonlyMap<string, string> {
+    const args = new Map<string, string>();
+    for (const [key, value] of this.job.options.buildArgs) if (value !== null) args.set(key, value);
+    return args;
+  }
+
+  // --- base images
+
+  basesFound(images: ReadonlyMap<string, FoundImage>): void {
+    this.images = images;
+    this.imagesKnown();
+  }
+
+  baseMissing(failure: BuildFailure): void {
+    if (this.finished) return;
+    this.inDefinition(() => {
+      throw failure;
+    });
+  }
+
+  /** Then the patterns of what is ignored, where that has not been read before. */
+  private imagesKnown(): void {
+    if (this.ignoreDone) this.finish();
+    else this.fetchIgnore();
+  }
+
+  // --- the definition
+
+  private finish(): void {
+    if (this.ignore) this.excludes = readIgnoreFile(decodeUtf8(this.ignore));
+    this.inDefinition(() => {
+      const { badName } = this.plan();
+      if (badName) throw badName;
+      const first = this.converted(this.contextNode(undefined), this.advice?.linter);
+      if (this.request === 'frontend.lint') return this.answerLint();
+      if (this.request === 'frontend.outline') {
+        const text = decodeUtf8(this.dockerfile!);
+        const { target, reachable } = first;
+        const stages = this.parsedStages!;
+        return this.answer(outlineTarget(target, reachable, stages, this.buildArgs, text));
+      }
+      this.advice?.linter?.refuse();
+      const paths = new Set<string>();
+      for (const state of first.reachable) for (const path of state.contextPaths) paths.add(path);
+      const plan = this.converted(this.contextNode(paths));
+      const { target } = plan;
+      refuseEmpty(plan.reachable.flatMap(({ node }) => node ?? []));
+      const { cacheFrom } = this.job.options;
+      this.definition = { target: target.node, image: target.image, plan, cacheFrom };
+    });
+    if (this.finished) return;
+    this.tellWarnings();
+    new CacheImport(this.job, this).begin();
+  }
+
+  private definition: Definition | undefined;
+
+  private contextNode(paths: ReadonlySet<string> | undefined): LlbNode {
+    if (this.context) return this.context;
+    const wanted = [...(paths ?? [])];
+    const follow = wanted.includes('/') ? undefined : narrowed(wanted);
+    return this.localNode('context', 'load build context', follow, this.excludes);
+  }
+
+  private converted(context: LlbNode, linter?: Linter): StagesPlan {
+    const plan = this.plan();
+    for (const state of plan.reachable) {
+      if (!state.isOnImage) continue;
+      const found = this.images.get(state.imageName);
+      if (found) state.image = specOf(found.image);
+      state.digest = found?.manifest?.digest ?? storedDigest(this.job.core, found);
+    }
+    const { options } = this.job;
+    convert({
+      buildArgs: this.buildArgs,
+      labels: options.labels,
+      platform: options.platform,
+      escape: this.parsed!.escape,
+      forcePull: options.pull,
+      network: ['', 'default'].includes(options.networkMode) ? '' : options.networkMode,
+      extraHosts: options.extraHosts,
+      plan,
+      context,
+      folder: ({ name, folder = '' }) =>
+        this.sessionNode(folder, `[context ${name}] load from client`, undefined, []),
+      linter,
+      ignored: this.ignored,
+      inRelease: (difference) => this.job.core.inRelease(difference),
+    });
+    return plan;
+  }
+
+  private get ignored(): IgnoreRules | undefined {
+    const rules = this.excludes.length === 0 ? undefined : ignoreRules(this.excludes);
+    return rules && isPatternFailure(rules) ? undefined : rules;
+  }
+
+  cacheImported(): void {
+    this.finished = true;
+    this.job.solve(this.definition!);
+  }
+}
+
+/** A Dockerfile of nothing but ARG: the real daemon of 20.10 dies of it. */
+class DaemonDied extends Error {}
+
+const MARSHAL = 'failed to marshal LLB definition: ';
+
+function refuseEmpty(nodes: readonly LlbNode[]): void {
+  for (const { op } of nodesOf(...nodes))
+    if (op.kind === 'exec' && op.args.length === 0)
+      throw new BuildFailure(`${MARSHAL}arguments are required`);
+}
+
+/** `normalizeContextPaths`: what lies below another one is not named. */
+function narrowed(paths: readonly string[]): string[] {
+  const names = paths.map((path) => joinPath('.', path.replace(/^\/+/, ''))).sort();
+  return names.filter((name) => !names.some((other) => name.startsWith(`${other}/`)));
+}
+
+function isGitContext(text: string): boolean {
+  if (/^(git:\/\/|github\.com\/|git@)/.test(text)) return true;
+  return /^https?:\/\/.*\.git(#.*)?$/.test(text);
+}
+
+/** containerd knows the digest of what is here, too. */
+function storedDigest({ disk }: EngineCore, found: FoundImage | undefined): string {
+  return disk.usesSnapshots ? (found?.image.id ?? '') : '';
+}

@@ -1,0 +1,96 @@
+/**
+ * Sources that are no files of the client: what came with the request, and addresses (moby/buildkit
+ * `source/http`). Of git repositories this world has none, which is told as the real one tells it.
+ */
+import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
+import { refuseGitFetch, type ApiError } from '../../../../api';
+import { digestOf, LayerBuilder } from '../../../content';
+import { newId } from '../../ids';
+import { Download, type DownloadEnd } from '../../registry/download';
+import type { HttpAnswer } from '../../registry/http-exchange';
+import type { Operation } from './llb';
+import type { StepHost } from './step-host';
+import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
+
+const REFUSED_US = 3 * MILLISECOND_US;
+const READ_US = 6 * MILLISECOND_US;
+
+type Remote = Extract<Operation, { kind: 'http' | 'git' | 'upload' }>;
+
+export class HttpWork implements StepWork, Wakeable, DownloadEnd {
+  private download: Download | undefined;
+
+  constructor(
+    private readonly solver: StepHost,
+    private readonly vertex: Vertex,
+    private readonly op: Remote,
+  ) {}
+
+  begin(): void {
+    const { solver, vertex, op } = this;
+    vertex.phase = 'running';
+    vertex.work = this;
+    solver.started(vertex);
+    if (op.kind === 'http') {
+      this.download = new Download(solver.core, op.url, this);
+      return this.download.begin();
+    }
+    solver.core.runtime.setTimer(op.kind === 'upload' ? READ_US : REFUSED_US, this, 'end');
+  }
+
+  wake(): void {
+    const { vertex, op } = this;
+    if (vertex.work !== this) return;
+    if (op.kind === 'upload') return this.finishUpload(op.url);
+    this.refuseGit(op.url);
+  }
+
+  downloaded(answer: HttpAnswer | ApiError): void {
+    const { solver, vertex, op } = this;
+    if (vertex.work !== this || op.kind !== 'http') return;
+    if (!('message' in answer)) {
+      const digest = digestOf(answer.body);
+      const { checksum = '' } = op;
+      if (checksum === '' || checksum === digest)
+        return this.finish(digest, op.filename, answer.body);
+      const words = `digest mismatch ${digest}: ${checksum}`;
+      return solver.fail(vertex, words, 'failed to load cache key: ');
+    }
+    const status = / with status (\d+) /.exec(answer.message)?.[1];
+    const message = status === undefined ? answer.message : `invalid response status ${status}`;
+    solver.fail(vertex, message, 'failed to load cache key: ');
+  }
+
+  /** The body as the one file "context". */
+  private finishUpload(url: string): void {
+    const body = [...this.vertex.jobs].map((job) => job.uploaded).find((data) => data);
+    this.finish(digestOf(url), 'context', body ?? new Uint8Array(0));
+  }
+
+  /** The result is a folder with that one file. */
+  private finish(key: string, name: string, data: Uint8Array): void {
+    const tree = new LayerBuilder(0).build();
+    const file = { type: 'file', mode: 0o600, uid: 0, gid: 0, mtimeUs: 0, data } as const;
+    const children = new Map([[name, Object.freeze(file)]]);
+    this.vertex.key = key;
+    const root = Object.freeze({ ...tree, children });
+    this.solver.completeSource(this.vertex, { ...EMPTY_RESULT, tree: root });
+  }
+
+  private refuseGit(url: string): void {
+    const { solver, vertex } = this;
+    const fail = (message: string) => solver.fail(vertex, message, 'failed to load cache key: ');
+    if (/#[^:]*:./.test(url)) return fail('subdir not supported yet');
+    const folder = `/var/lib/docker/overlay2/${newId(solver.core.ids).slice(0, 25)}/diff/`;
+    solver.log(vertex, 1, encodeUtf8(`Initialized empty Git repository in ${folder}\n`));
+    if (url.startsWith('git@'))
+      return fail('rpc error: code = Unimplemented desc = unknown service moby.sshforward.v1.SSH');
+    const { remote, words } = refuseGitFetch(url);
+    solver.log(vertex, 2, encodeUtf8(words));
+    fail(`failed to fetch remote ${remote}: exit status 128`);
+  }
+
+  cancel(): void {
+    this.download?.abandon();
+  }
+}

@@ -1,0 +1,44 @@
+/**
+ * A build whose client's session is not there yet: the client opens both connections at once, and either
+ * may come first (buildkit `session/manager.go`: `Get`).
+ */
+import type { ApiCall } from '../../../../api';
+import { SECOND_US, type Runtime, type Wakeable } from '../../../../lib/base';
+import type { BuildOptions } from '../dockerfile/options';
+import type { SessionWaiter, Sessions } from './client-sessions';
+
+const PATIENCE_US = 5 * SECOND_US;
+
+export interface BuildBeginner {
+  begin(call: ApiCall, options: BuildOptions, id: string): void;
+}
+
+export class LateBuild implements Wakeable, SessionWaiter {
+  private begun = false;
+
+  constructor(
+    private readonly beginner: BuildBeginner,
+    private readonly call: ApiCall,
+    private readonly options: BuildOptions,
+    private readonly id: string,
+  ) {}
+
+  await(session: string, sessions: Sessions, runtime: Runtime): void {
+    sessions.await(session, this);
+    runtime.setTimer(PATIENCE_US, this, 'no session');
+  }
+
+  sessionOpened(): void {
+    this.begin();
+  }
+
+  wake(): void {
+    this.begin();
+  }
+
+  private begin(): void {
+    if (this.begun || this.call.ended) return;
+    this.begun = true;
+    this.beginner.begin(this.call, this.options, this.id);
+  }
+}

@@ -1,0 +1,51 @@
+/**
+ * What BuildKit gives to the store of containerd: a list of the image's manifest and of a statement about how it was
+ * made. Differs: the statement itself is not written, so its digest is that of what it is about, and of the build:
+ * no two builds give the same image.
+ */
+import { configIdOf, digestOf, type Image } from '../../../content';
+import { encodeUtf8 } from '../../../../lib/base';
+import { manifestText } from '../../../hub';
+import type { ImageList } from '../../images/store';
+
+const OCI = 'application/vnd.oci.image';
+
+export interface ListedImage {
+  readonly manifest: string;
+  readonly config: string;
+  readonly attestation: string;
+  readonly list: string;
+  readonly sizes: ImageList;
+}
+
+export function listImage(image: Image, build: string): ListedImage {
+  const text = manifestText(image);
+  const manifest = digestOf(text);
+  const config = configIdOf(image);
+  const annotations = {
+    'vnd.docker.reference.digest': manifest,
+    'vnd.docker.reference.type': 'attestation-manifest',
+  };
+  const statement = JSON.stringify({ mediaType: `${OCI}.manifest.v1+json`, annotations, build });
+  const entry = (of: string) => ({
+    mediaType: `${OCI}.manifest.v1+json`,
+    digest: digestOf(of),
+    size: encodeUtf8(of).length,
+  });
+  const { architecture, os } = image;
+  const none = { architecture: 'unknown', os: 'unknown' };
+  const list = JSON.stringify({
+    schemaVersion: 2,
+    mediaType: `${OCI}.index.v1+json`,
+    manifests: [
+      { ...entry(text), platform: { architecture, os } },
+      { ...entry(statement), annotations, platform: none },
+    ],
+  });
+  const attestation = digestOf(statement);
+  const sizes = {
+    bytes: encodeUtf8(list).length,
+    attestation: { digest: attestation, bytes: encodeUtf8(statement).length },
+  };
+  return { manifest, config, attestation, list: digestOf(list), sizes };
+}

@@ -1,0 +1,9 @@
+/** `POST /session` and `POST /grpc`: connections on which BuildKit and its clients call each other. */
+import { route, type Router } from '../../../../api';
+import type { EngineParts } from '../../parts';
+import { openControl } from '../control/connection';
+
+export const SESSION_ROUTES: Router<EngineParts> = [
+  route('POST /session', (engine, call) => engine.buildKit.sessions.open(call)),
+  route('POST /grpc', (engine, call) => openControl(engine.buildKit, call)),
+];

@@ -1,0 +1,332 @@
+/**
+ * The stages of a Dockerfile and what they need of each other (buildkit `dockerfile2llb/convert.go`, its
+ * first half): bases, sources of COPY and mounts, which of them the target reaches.
+ */
+import { isReferenceError, parseReference, withDefaultTag, fullName } from '../../../../api';
+import { BuildFailure, type LineRange } from '../dockerfile/failure';
+import type { Instruction, Stage, Stages } from '../dockerfile/instructions';
+import { expandWord } from '../dockerfile/expansion';
+import { normalised, refusePlatform } from '../dockerfile/platform';
+import { emptySpec, type ImageSpec } from './image-spec';
+import type { LlbNode } from './llb';
+
+/** `NAME` and its value, undefined where it has none. */
+export type BuildArg = readonly [name: string, value: string | undefined];
+
+/** One stage, or an image that a COPY or a mount names (`dispatchState`). */
+export class StagePlan {
+  base: StagePlan | undefined;
+  /** For the shown names; '' for a lone stage and for what is no stage. */
+  shownName: string;
+  /** Steps that are shown, and how many of them have been. */
+  total = 0;
+  shown = 0;
+  /** Stages that it takes files from, by instruction and mount. */
+  readonly sources = new Map<Instruction, readonly (StagePlan | undefined)[]>();
+  readonly needs = new Set<StagePlan>();
+  image: ImageSpec = emptySpec();
+  // What is built up (`llb.State`).
+  node: LlbNode | undefined;
+  env: string[] = [];
+  dir = '';
+  user = '';
+  buildArgs: BuildArg[] = [];
+  commandSet = false;
+  /** It, or the stage that it stands on, has had a WORKDIR. */
+  workdirSet = false;
+  /** Steps are those that the base image left behind, and say so. */
+  isTriggered = false;
+  readonly contextPaths = new Set<string>();
+  /** Of its image in the registry; '' for one that is here. */
+  digest = '';
+  /** What the client put in place of its base, or of all of it. */
+  context: NamedContext | undefined;
+
+  constructor(
+    readonly stage: Stage,
+    /** Expanded. */
+    readonly baseName: string,
+    /** Undefined for what is no stage of the file. */
+    readonly index: number | undefined,
+    readonly ignoreCache: boolean,
+    /** As given behind `--platform`; '' for none. */
+    readonly platform: string,
+  ) {
+    this.shownName = index === undefined ? '' : stage.name || `stage-${index}`;
+  }
+
+  /** It stands on an image that has to be looked up. */
+  get isOnImage(): boolean {
+    return !this.base && !this.isScratch && this.context?.folder === undefined;
+  }
+
+  get isScratch(): boolean {
+    return this.baseName === 'scratch';
+  }
+
+  /** Complete name of the base image. */
+  get imageName(): string {
+    const reference = parseReference(this.context?.image ?? this.baseName);
+    if (isReferenceError(reference)) {
+      const quoted = JSON.stringify(this.baseName);
+      const message = `failed to parse stage name ${quoted}: ${reference.referenceError}`;
+      throw new BuildFailure(message);
+    }
+    const { tag, digest } = withDefaultTag(reference);
+    const name = fullName(reference);
+    return `${name}${tag === undefined ? '' : `:${tag}`}${digest === undefined ? '' : `@${digest}`}`;
+  }
+}
+
+/** `--build-context NAME=...`: an image, or a folder by the name that the client offers it by. */
+export interface NamedContext {
+  readonly name: string;
+  readonly image?: string;
+  readonly folder?: string;
+}
+
+function namedContext(
+  given: string,
+  contexts: ReadonlyMap<string, string>,
+): NamedContext | undefined {
+  if (contexts.size === 0 || given === 'scratch') return undefined;
+  const name = given.replace(/^docker\.io\/(library\/)?/, '').replace(/:latest$/, '');
+  const value = contexts.get(name);
+  if (value === undefined) return undefined;
+  if (value.startsWith('local:')) return { name, folder: value.slice('local:'.length) };
+  return { name, image: value.replace('docker-image://', '') };
+}
+
+export interface PlanOptions {
+  readonly buildArgs: ReadonlyMap<string, string>;
+  readonly target: string;
+  /** '' for that of this machine. */
+  readonly platform?: string;
+  /** What nobody needs is looked at, too. */
+  readonly wantsAll?: boolean;
+  readonly noCache: boolean;
+  /** Stages that do without the cache. */
+  readonly uncached?: readonly string[];
+  readonly contexts?: ReadonlyMap<string, string>;
+  readonly escape: string;
+}
+
+export interface StagesPlan {
+  readonly states: readonly StagePlan[];
+  readonly target: StagePlan;
+  /** Those that the target reaches, in the file's order. */
+  readonly reachable: readonly StagePlan[];
+  readonly metaArgs: readonly BuildArg[];
+  /** A name of an image that is none; found out while the others are being looked up. */
+  readonly badName: BuildFailure | undefined;
+}
+
+const PLATFORM_ARGS: readonly BuildArg[] = [
+  ['BUILDPLATFORM', 'linux/amd64'],
+  ['BUILDOS', 'linux'],
+  ['BUILDARCH', 'amd64'],
+  ['BUILDVARIANT', ''],
+];
+
+function targetArgs(platform: string): readonly BuildArg[] {
+  const target = platform === '' ? 'linux/amd64' : normalised(platform);
+  const [system = '', machine = '', variant = ''] = target.split('/');
+  return [
+    ['TARGETPLATFORM', target],
+    ['TARGETOS', system],
+    ['TARGETARCH', machine],
+    ['TARGETVARIANT', variant],
+  ];
+}
+
+export function planStages(parsed: Stages, options: PlanOptions): StagesPlan {
+  const { contexts = new Map<string, string>() } = options;
+  const metaArgs = metaArgsOf(parsed, options);
+  const env = environmentOf(metaArgs);
+  const states: StagePlan[] = [];
+  const byName = new Map<string, StagePlan>();
+  parsed.stages.forEach((written, index) => {
+    const whole = namedContext(written.name, contexts);
+    const stage = whole ? { ...written, instructions: [] } : written;
+    const state = planStage(stage, index, env, options);
+    state.base = whole ? undefined : byName.get(state.baseName);
+    if (!state.base) state.context = whole ?? namedContext(state.baseName, contexts);
+    states.push(state);
+    if (stage.name !== '') byName.set(stage.name, state);
+    state.total = countSteps(state);
+  });
+  const last = states.at(-1);
+  if (!last) throw new BuildFailure('dockerfile contains no stages to build');
+  const target = options.target === '' ? last : byName.get(options.target.toLowerCase());
+  if (!target) throw new BuildFailure(`target stage ${options.target} could not be found`);
+  for (const state of [...states])
+    for (const instruction of state.stage.instructions)
+      addSources(state, instruction, states, byName);
+  for (const state of states)
+    if (state.index === undefined) state.context = namedContext(state.baseName, contexts);
+  refuseCircles(states);
+  if (states.length === 1) states[0]!.shownName = '';
+  const reached = new Set<StagePlan>();
+  reach(target, reached);
+  const reachable = states.filter((state) => options.wantsAll || reached.has(state));
+  return { states, target, metaArgs, reachable, badName: firstBadName(states) };
+}
+
+/** Refused even where nobody needs it. */
+function firstBadName(states: readonly StagePlan[]): BuildFailure | undefined {
+  for (const state of states) {
+    if (!state.isOnImage) continue;
+    try {
+      void state.imageName;
+    } catch (error) {
+      if (error instanceof BuildFailure) return error;
+      throw error;
+    }
+  }
+  return undefined;
+}
+
+/** Arguments before the first FROM, and those that are always there. */
+export function metaArgsOf(
+  parsed: Stages,
+  { buildArgs, escape, platform = '' }: Pick<PlanOptions, 'buildArgs' | 'escape' | 'platform'>,
+): BuildArg[] {
+  const out: BuildArg[] = [...PLATFORM_ARGS, ...targetArgs(platform)].map(([name, value]) => [
+    name,
+    buildArgs.get(name) ?? value,
+  ]);
+  for (const { args } of parsed.metaArgs) {
+    for (const { key, value } of args) {
+      const preset = value === undefined ? undefined : tryExpand(value, environmentOf(out), escape);
+      out.push([key, buildArgs.get(key) ?? preset]);
+    }
+  }
+  return out;
+}
+
+/** Errors of these expansions are dropped there, and the value with them. */
+function tryExpand(value: string, env: readonly string[], escape: string): string {
+  try {
+    return expandWord(value, env, escape);
+  } catch (error) {
+    if (error instanceof BuildFailure) return '';
+    throw error;
+  }
+}
+
+/** The last of a name counts. */
+export function environmentOf(args: readonly BuildArg[]): string[] {
+  const values = new Map<string, string>();
+  for (const [name, value] of args) values.set(name, value ?? '');
+  return [...values].map(([name, value]) => `${name}=${value}`);
+}
+
+function planStage(
+  stage: Stage,
+  index: number,
+  env: readonly string[],
+  { escape, noCache, uncached = [] }: PlanOptions,
+): StagePlan {
+  const baseName = expandWord(stage.base, env, escape);
+  if (baseName === '') throw new BuildFailure(`base name (${stage.base}) should not be blank`);
+  const isUncached = noCache || uncached.some((name) => name.toLowerCase() === stage.name);
+  let platform = '';
+  if (stage.platform !== '') {
+    platform = expandWord(stage.platform, env, escape);
+    const refused = refusePlatform(platform);
+    if (refused !== undefined)
+      throw new BuildFailure(`failed to parse platform ${platform}: ${refused}`);
+  }
+  return new StagePlan(stage, baseName, index, isUncached, platform);
+}
+
+function countSteps({ stage, isScratch, base }: StagePlan): number {
+  const steps = stage.instructions.filter(({ kind }) =>
+    ['add', 'copy', 'run', 'workdir'].includes(kind),
+  );
+  return steps.length + (isScratch || base ? 0 : 1);
+}
+
+/** `toCommand`: finds the stages that an instruction names; others become images. */
+export function addSources(
+  state: StagePlan,
+  instruction: Instruction,
+  states: StagePlan[],
+  byName: ReadonlyMap<string, StagePlan>,
+): void {
+  const names = sourceNames(instruction);
+  if (!names) return;
+  const { lines } = instruction;
+  const found = names.map((name) =>
+    name === '' ? undefined : findSource(name, states, byName, lines),
+  );
+  state.sources.set(instruction, found);
+  for (const source of found) if (source) state.needs.add(source);
+}
+
+function sourceNames(instruction: Instruction): string[] | undefined {
+  if (instruction.kind === 'copy') return instruction.from === '' ? undefined : [instruction.from];
+  if (instruction.kind !== 'run' || instruction.mounts.length === 0) return undefined;
+  return instruction.mounts.map(({ from, type }) =>
+    from === '' && type === 'cache' ? 'scratch' : from,
+  );
+}
+
+function findSource(
+  name: string,
+  states: StagePlan[],
+  byName: ReadonlyMap<string, StagePlan>,
+  lines: LineRange | undefined,
+): StagePlan {
+  if (/^[+-]?\d+$/.test(name)) {
+    const found = states[Number(name)];
+    if (!found) throw new BuildFailure(`invalid stage index ${Number(name)}`);
+    return found;
+  }
+  const known = byName.get(name.toLowerCase());
+  if (known) return known;
+  const stage: Stage = {
+    ...{ original: '', base: name, platform: '', name: '', instructions: [] },
+    ...(lines ? { lines } : {}),
+  };
+  const image = new StagePlan(stage, name, undefined, false, '');
+  states.push(image);
+  return image;
+}
+
+/** What a stage is made from: its base last, as the daemon looks there last. */
+function madeFrom({ needs, base }: StagePlan): StagePlan[] {
+  return base ? [...needs, base] : [...needs];
+}
+
+/** Stages may stand on one another thousands deep, so the way down is a list and no recursion. */
+function refuseCircles(states: readonly StagePlan[]): void {
+  const done = new Set<StagePlan>();
+  for (const first of states) {
+    const way = done.has(first) ? [] : [{ state: first, left: madeFrom(first) }];
+    const onWay = new Set([first]);
+    for (let at = way.at(-1); at; at = way.at(-1)) {
+      const next = at.left.shift();
+      if (!next) {
+        way.pop();
+        onWay.delete(at.state);
+        done.add(at.state);
+      } else if (onWay.has(next))
+        throw new BuildFailure(`circular dependency detected on stage: ${next.shownName}`);
+      else if (!done.has(next)) {
+        way.push({ state: next, left: madeFrom(next) });
+        onWay.add(next);
+      }
+    }
+  }
+}
+
+/** Adds the stage and all that it is made from. */
+export function reach(state: StagePlan, reached: Set<StagePlan>): void {
+  const pending = [state];
+  for (let at = pending.pop(); at; at = pending.pop()) {
+    if (reached.has(at)) continue;
+    reached.add(at);
+    pending.push(...madeFrom(at));
+  }
+}

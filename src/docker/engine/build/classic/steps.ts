@@ -1,0 +1,438 @@
+/**
+ * What the instructions of a stage do: look into the cache, make a container or a layer, commit (moby
+ * `builder/dockerfile/dispatchers.go`, `internals.go`, `containerbackend.go`).
+ */
+import { isApiError, type ApiError, type ImageReference } from '../../../../api';
+import { parseDate } from '../../../../lib/base';
+import type { StreamReader } from '../../containers/attach';
+import type { Container } from '../../containers/container';
+import { createContainer } from '../../containers/create';
+import { defaultHostConfig, type HostConfig } from '../../containers/host-config';
+import type { Lifecycle } from '../../containers/lifecycle';
+import { readContainerFile } from '../../containers/users';
+import { makeWorkingDir } from '../../containers/working-dir';
+import {
+  type ContainerConfig,
+  type Image,
+  type Layer,
+  LayerBuilder,
+  type LayerNode,
+  TOO_MANY_LAYERS,
+  hasTooManyLayers,
+} from '../../../content';
+import type { EngineCore } from '../../core';
+import { INTERMEDIATE_REMOVED } from '../../../../api/versions';
+import { formatTime } from '../../../../lib/go-compat';
+import { UnionFs } from '../../files/union-fs';
+import { writtenIn } from '../../files/upper-tree';
+import { newId, shortId } from '../../ids';
+import type { HttpAnswer } from '../../registry/http-exchange';
+import { findBase } from './base-image';
+import type { CacheProbe } from './cache';
+import { childImage } from './child-image';
+import {
+  applyConfigStep,
+  Expander,
+  normalizeWorkdir,
+  resolveCommand,
+} from '../dockerfile/config-steps';
+import {
+  collectSources,
+  copyInto,
+  hashOfSources,
+  UNNAMED,
+  type CopySource,
+  type Owner,
+} from './copying';
+import { BuildFailure, wrapFailure } from '../dockerfile/failure';
+import type { Instruction } from '../dockerfile/instructions';
+import type { BuildOptions } from '../dockerfile/options';
+import type { BuildOutput } from './output';
+import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
+
+/** An image whose layer is not there yet. */
+interface Commit {
+  readonly containerId: string;
+  readonly config: ContainerConfig;
+}
+
+type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
+/** What a step needs before it can go on; the build sees to it and calls the method named there. */
+export type StepNeed =
+  /** The image of a `COPY --from`: `sourcePulled`. */
+  | { readonly kind: 'pull'; readonly reference: ImageReference }
+  /** A file that an ADD names: `sourceDownloaded`. */
+  | { readonly kind: 'download'; readonly url: string }
+  /** The end of a RUN: `runEnded`. */
+  | { readonly kind: 'run'; readonly container: Container }
+  /** The digest of what was written: `layerSealed`. */
+  | { readonly kind: 'layer'; readonly tree: LayerNode };
+export type StepResult = 'done' | 'cached' | StepNeed;
+
+/** The build that the steps belong to, where it stands. */
+export interface StepBuild {
+  readonly core: EngineCore;
+  readonly lifecycle: Lifecycle;
+  readonly options: BuildOptions;
+  readonly output: BuildOutput;
+  readonly context: UnionFs;
+  readonly owners: ReadonlyMap<string, string>;
+  readonly cache: CacheProbe;
+  readonly finished: FinishedStages;
+  readonly state: StageState;
+  readonly escape: string;
+  /** What a build has made is for this machine, whatever it was asked for. */
+  ownImage(id: string, platform: string): Image | undefined;
+}
+
+const NEEDS_BUILDKIT =
+  'option requires BuildKit. Refer to https://docs.docker.com/go/buildkit/ to learn how to build ' +
+  'images with BuildKit enabled';
+
+const NO_OWNERS: ReadonlyMap<string, string> = new Map();
+
+/** Hands what a RUN writes to the client. */
+export class RunReader implements StreamReader {
+  constructor(private readonly target: BuildOutput) {}
+  output(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    this.target.runOutput(stream, data);
+  }
+  end(): void {}
+}
+
+export class StepRunner {
+  /** Made by the steps and not removed yet. */
+  private readonly containers: Container[] = [];
+  /** Settings that the image of the RUN under way keeps of its container. */
+  private runConfig: ContainerConfig | undefined;
+  private pendingCopy: Copy | undefined;
+  /** The image under way, whose layer is being hashed. */
+  private pendingCommit: Commit | undefined;
+  /** Of the ADD under way, by address. */
+  private downloads = new Map<string, UnionFs>();
+  /** Files that the step looks at, with digests of what counts of them. */
+  private looked = new Map<string, string>();
+
+  /** For the story of the cache; asked once a step. */
+  takeLooked(): ReadonlyMap<string, string> {
+    const { looked } = this;
+    this.looked = new Map();
+    return looked;
+  }
+
+  constructor(private readonly build: StepBuild) {}
+
+  perform(instruction: Instruction): StepResult {
+    switch (instruction.kind) {
+      case 'run':
+        return this.run(instruction);
+      case 'add':
+      case 'copy':
+        return this.copy(instruction);
+      case 'workdir':
+        return this.workdir(instruction.text);
+      default: {
+        const { state, output } = this.build;
+        const message = applyConfigStep(state, instruction, this.expander(), output);
+        return this.commitSettings(['#(nop) ', message], undefined);
+      }
+    }
+  }
+
+  private expander(): Expander {
+    return new Expander(this.build.state.environment, this.build.escape);
+  }
+
+  private get image(): Image | undefined {
+    return imageById(this.build.core.disk.images, this.build.state.imageId);
+  }
+
+  /** True if an image of this step is there already. */
+  private probe(config: ContainerConfig): boolean {
+    const { build } = this;
+    const found = build.cache.probe(build.core.disk.images, build.state.imageId, config);
+    if (!found) return false;
+    build.output.stdout(' ---> Using cache\n');
+    build.state.imageId = found.id;
+    return true;
+  }
+
+  // --- settings
+
+  private commitSettings(words: readonly string[], folder: string | undefined): StepResult {
+    const { state } = this.build;
+    const config = copyConfig(state.config);
+    config.Cmd = [...state.shell, ...words];
+    if (this.probe(config)) return 'cached';
+    const container = this.create(config);
+    // The container's settings are the stage's own object there: health is filled up from the parent.
+    if (container.config.Healthcheck) state.config.Healthcheck = container.config.Healthcheck;
+    if (folder !== undefined) makeWorkingDir(container.fs, folder);
+    const merged = { ...container.config, Volumes: config.Volumes };
+    return this.commit(container.id, merged, container.fs);
+  }
+
+  private workdir(text: string): StepResult {
+    const { state } = this.build;
+    const path = normalizeWorkdir(state.config.WorkingDir, this.expander().word(text));
+    state.config.WorkingDir = path;
+    return this.commitSettings([`#(nop) WORKDIR ${path}`], path);
+  }
+
+  // --- RUN
+
+  private run(instruction: Extract<Instruction, { kind: 'run' }>): StepResult {
+    const { state } = this.build;
+    if (instruction.flags.length > 0)
+      throw new BuildFailure(`the --${instruction.flags[0]!} ${NEEDS_BUILDKIT}`);
+    const command = resolveCommand(instruction.command, state);
+    const env = state.config.Env ?? [];
+    const args = state.buildArgs.filterAllowed(env);
+    const saved = args.length > 0 ? [...this.argumentPrefix(args), ...command] : command;
+    const probe = copyConfig(state.config);
+    probe.Cmd = saved;
+    if (saved.length > 0) probe.Entrypoint = null;
+    if (this.probe(probe)) return 'cached';
+    const config = copyConfig(state.config);
+    config.Cmd = command;
+    config.Env = [...env, ...args];
+    if (saved.length > 0) config.Entrypoint = [];
+    config.Healthcheck = { Test: ['NONE'] };
+    this.runConfig = probe;
+    const container = this.create(config);
+    if (command.some((word) => word.includes('\0'))) throw this.refuseZero(command);
+    return { kind: 'run', container };
+  }
+
+  /** No argument of a program can hold a zero byte: runc's init says so and exits with 1. */
+  private refuseZero(command: readonly string[]): BuildFailure {
+    this.build.output.stderr(`exec ${command[0]!}: invalid argument\n`);
+    return runFailure(command, 1);
+  }
+
+  /** `prependEnvOnCmd`: the arguments are part of the cache's key. */
+  private argumentPrefix(args: readonly string[]): string[] {
+    const { buildArgs } = this.build.state;
+    const counted = args
+      .filter((entry) => buildArgs.isReferencedOrNotPredefined(entry.split('=')[0]!))
+      .sort();
+    return [`|${counted.length}`, ...counted];
+  }
+
+  runEnded(container: Container): StepResult {
+    const { exitCode } = container;
+    if (exitCode !== 0) throw runFailure(container.config.Cmd ?? [], exitCode);
+    const config = this.runConfig!;
+    this.runConfig = undefined;
+    return this.commit(container.id, config, container.fs);
+  }
+
+  // --- COPY and ADD
+
+  private copy(instruction: Copy): StepResult {
+    if (instruction.chmod !== '') throw new BuildFailure(`the --chmod ${NEEDS_BUILDKIT}`);
+    if (instruction.from === '') return this.copyContext(instruction);
+    const { build } = this;
+    const source = wrapFailure(`invalid from flag value ${instruction.from}`, () => {
+      const stage = build.finished.get(instruction.from);
+      if (stage !== undefined) return { image: imageById(build.core.disk.images, stage) };
+      return findBase(build.core, instruction.from, build.options.pull);
+    });
+    if ('image' in source) return this.copyFrom(instruction, this.imageSource(source.image));
+    this.pendingCopy = instruction;
+    return { kind: 'pull', reference: source.reference };
+  }
+
+  /** ADD may name addresses: each is fetched before anything is copied. */
+  private copyContext(instruction: Copy): StepResult {
+    const expander = this.expander();
+    const sources = instruction.paths.slice(0, -1).map((path) => expander.word(path));
+    const url = sources.find((path) => /^https?:\/\//.test(path) && !this.downloads.has(path));
+    if (instruction.kind === 'add' && url !== undefined) {
+      this.pendingCopy = instruction;
+      return { kind: 'download', url };
+    }
+    const { context: fs, owners } = this.build;
+    const { downloads } = this;
+    this.downloads = new Map();
+    return this.copyFrom(instruction, { fs, isContext: true, owners, downloads });
+  }
+
+  sourceDownloaded(url: string, answer: HttpAnswer | ApiError): StepResult {
+    if ('message' in answer) throw new BuildFailure(`ADD failed: ${answer.message}`);
+    const name = /^https?:\/\/[^/?#]*([^?#]*)/.exec(url)![1]!.split('/').at(-1)!;
+    const modified = parseDate(answer.headers['last-modified'] ?? '');
+    const file = {
+      ...({ type: 'file', mode: 0o600, uid: 0, gid: 0, data: answer.body } as const),
+      mtimeUs: Number.isNaN(modified) ? 0 : modified * 1000,
+    };
+    const root = new LayerBuilder(0).build();
+    const children = new Map([[name === '' ? UNNAMED : name, Object.freeze(file)]]);
+    this.downloads.set(url, this.openLayers([Object.freeze({ ...root, children })]));
+    this.build.output.stdout('\n');
+    return this.copyContext(this.pendingCopy!);
+  }
+
+  /** The image of `--from` has come, or not. */
+  sourcePulled(error: ApiError | undefined): StepResult {
+    const instruction = this.pendingCopy!;
+    this.pendingCopy = undefined;
+    const source = wrapFailure(`invalid from flag value ${instruction.from}`, () => {
+      if (error) throw new BuildFailure(error.message);
+      return findBase(this.build.core, instruction.from, false);
+    });
+    // One that has just been pulled is there.
+    const image = 'image' in source ? source.image : undefined;
+    return this.copyFrom(instruction, this.imageSource(image));
+  }
+
+  private imageSource(image: Image | undefined): CopySource {
+    return { fs: this.openImage(image), isContext: false, owners: NO_OWNERS };
+  }
+
+  private openImage(image: Image | undefined): UnionFs {
+    return this.openLayers((image?.layers ?? []).map((layer) => layer.tree).reverse());
+  }
+
+  private openLayers(layers: readonly LayerNode[]): UnionFs {
+    const { kernel } = this.build.core;
+    return new UnionFs(kernel.nextDevice(), layers, kernel.wallClock, kernel.disk);
+  }
+
+  private copyFrom(instruction: Copy, source: CopySource): StepResult {
+    const { state, core } = this.build;
+    const expander = this.expander();
+    const chown = expander.word(instruction.chown);
+    const paths = instruction.paths.map((path) => expander.word(path));
+    const command = instruction.kind === 'add' ? 'ADD' : 'COPY';
+    const infos = collectSources({ ...source, looked: this.looked }, paths, command);
+    const destination = paths.at(-1)!;
+    const who = chown === '' ? '' : `--chown=${chown}`;
+    const config = copyConfig(state.config);
+    const comment = `${command} ${who}${hashOfSources(infos)} in ${destination} `;
+    config.Cmd = [...state.shell, `#(nop) ${comment}`];
+    if (this.probe(config)) return 'cached';
+    const { imageId } = state;
+    const image =
+      imageId === ''
+        ? undefined
+        : wrapFailure(`failed to get destination image "${imageId}"`, () =>
+            this.build.ownImage(imageId, ''),
+          );
+    const fs = this.openImage(image);
+    const owner = chown === '' ? { uid: 0, gid: 0 } : ownerOf(fs, chown);
+    copyInto(fs, {
+      source,
+      infos,
+      destination,
+      workingDir: state.config.WorkingDir,
+      owner: instruction.from !== '' && chown === '' ? undefined : owner,
+      unpack: instruction.kind === 'add',
+      rootName: `/var/lib/docker/overlay2/${newId(core.ids)}/merged`,
+    });
+    return this.commit('', config, fs);
+  }
+
+  // --- containers and images
+
+  private create(config: ContainerConfig): Container {
+    const { core, state, output } = this.build;
+    const request = {
+      ...config,
+      Image: state.imageId,
+      HostConfig: this.hostConfig(),
+    };
+    const created = createContainer(core, request, { name: '', platform: '' });
+    if (isApiError(created)) throw new BuildFailure(created.message);
+    const { container, warnings } = created;
+    this.containers.push(container);
+    for (const warning of warnings) output.stdout(` ---> [Warning] ${warning}\n`);
+    output.stdout(` ---> Running in ${shortId(container.id)}\n`);
+    return container;
+  }
+
+  private hostConfig(): HostConfig {
+    const { networkMode, shmSize, extraHosts, limits } = this.build.options;
+    const host = defaultHostConfig();
+    return {
+      ...host,
+      NetworkMode: networkMode === '' ? 'default' : networkMode,
+      ...limits,
+      ShmSize: shmSize === 0 ? host.ShmSize : shmSize,
+      ExtraHosts: extraHosts.length > 0 ? [...extraHosts] : null,
+    };
+  }
+
+  /** What the step has written becomes a layer; with a large one the build waits for its digest. */
+  private commit(containerId: string, config: ContainerConfig, fs: UnionFs): StepResult {
+    const tree = writtenIn(fs.root.upper);
+    const commit = { containerId, config };
+    if (!tree) return this.addImage(commit, undefined);
+    this.pendingCommit = commit;
+    return { kind: 'layer', tree };
+  }
+
+  layerSealed(layer: Layer): StepResult {
+    const commit = this.pendingCommit!;
+    this.pendingCommit = undefined;
+    return this.addImage(commit, layer);
+  }
+
+  private addImage({ containerId, config }: Commit, layer: Layer | undefined): StepResult {
+    const { core, state } = this.build;
+    const child = childImage(this.image, {
+      created: formatTime(core.unixUs),
+      author: state.maintainer,
+      containerId,
+      config: state.config,
+      containerConfig: config,
+      layer,
+      dockerVersion: core.engineVersion,
+    });
+    if (hasTooManyLayers(child.layers)) throw new BuildFailure(TOO_MANY_LAYERS);
+    const image = core.disk.images.add(child);
+    state.imageId = image.id;
+    const { remove, forceRemove } = this.build.options;
+    if (remove || forceRemove) this.removeContainers();
+    return 'done';
+  }
+
+  removeContainers(): void {
+    const { core, lifecycle, output } = this.build;
+    for (const container of this.containers.splice(0)) {
+      container.removeVolumes = true;
+      lifecycle.removeNow(container, undefined);
+      output.stdout(core.inRelease(INTERMEDIATE_REMOVED)(shortId(container.id)));
+    }
+  }
+}
+
+function runFailure(command: readonly string[], exitCode: number): BuildFailure {
+  const shown = command.join(' ');
+  return new BuildFailure(`The command '${shown}' returned a non-zero code: ${exitCode}`, exitCode);
+}
+
+/** `parseChownFlag` */
+function ownerOf(fs: UnionFs, chown: string): Owner {
+  const [user = '', group = user, ...more] = chown.split(':');
+  return wrapFailure('unable to convert uid/gid chown string to host mapping', () => {
+    if (more.length > 0) throw new BuildFailure(`invalid chown string format: ${chown}`);
+    const uid = lookUp(fs, '/etc/passwd', user);
+    if (uid === undefined)
+      throw new BuildFailure(`can't find uid for user ${user}: no such user: ${user}`);
+    const gid = lookUp(fs, '/etc/group', group);
+    if (gid === undefined)
+      throw new BuildFailure(`can't find gid for group ${group}: no such group: ${group}`);
+    return { uid, gid };
+  });
+}
+
+function lookUp(fs: UnionFs, file: string, name: string): number | undefined {
+  // To chown(2), -1 means no change.
+  if (/^[+-]?\d+$/.test(name)) return Number(name) === -1 ? 0 : Number(name) >>> 0;
+  for (const line of readContainerFile(fs, file).split('\n')) {
+    const fields = line.split(':');
+    if (name !== '' && fields[0] === name) return Number(fields[2]);
+  }
+  return undefined;
+}

@@ -1,0 +1,112 @@
+/**
+ * A solve as the query of `POST /build`: buildx writes as attributes of the Dockerfile frontend
+ * (`frontend/dockerui/config.go`) what older clients put into that query.
+ */
+import { wordTable } from '../../../../lib/base';
+import { CLIENT_SESSION } from '../buildkit/request';
+import { isRequest } from '../buildkit/requests';
+import type { FrontendOptions } from '../dockerfile/options';
+import type { ExporterMessage, SolveMessage } from './messages';
+
+/** What the classic query has the same value for. */
+const SAME: Readonly<Record<string, string>> = wordTable({
+  filename: 'dockerfile',
+  target: 'target',
+  platform: 'platform',
+  'force-network-mode': 'networkmode',
+  'shm-size': 'shmsize',
+  'cgroup-parent': 'cgroupparent',
+});
+
+/** Undefined, or why this cannot be built. */
+export function refuseSolve(message: SolveMessage): string | undefined {
+  const { attributes, frontend, hasDefinition, exporters } = message;
+  if (hasDefinition || frontend === '') return 'not simulated: solving a definition of the client';
+  if (frontend !== 'dockerfile.v0') return `not simulated: frontend ${frontend}`;
+  if (exporters.length > 1) return 'multiple exporters are not supported';
+  const request = attributes.get('requestid');
+  if (request !== undefined && !isRequest(request)) return `unsupported request ${request}`;
+  for (const [key, value] of attributes) {
+    const isContext = key.startsWith('context:');
+    if (key.startsWith('input:') || (isContext && !/^(docker-image:\/\/|local:)/.test(value)))
+      return `not simulated: additional build context ${key.slice(key.indexOf(':') + 1)}`;
+  }
+  return undefined;
+}
+
+export function frontendOptions(attributes: ReadonlyMap<string, string>): FrontendOptions {
+  const request = attributes.get('requestid') ?? '';
+  const contexts = new Map(Object.entries(withPrefix(attributes, 'context:')));
+  const uncached = listed(attributes.get('no-cache'));
+  return { request: isRequest(request) ? request : undefined, contexts, uncached };
+}
+
+export function buildQuery(message: SolveMessage): string {
+  const { attributes, session, ref, exporters } = message;
+  const query: [string, string][] = [
+    ['version', '2'],
+    ['session', session],
+    ['buildid', ref],
+    ['remote', attributes.get('context') ?? CLIENT_SESSION],
+    ['rm', '1'],
+  ];
+  for (const [key, name] of Object.entries(SAME)) {
+    const value = attributes.get(key);
+    if (value !== undefined) query.push([name, value]);
+  }
+  if (attributes.get('no-cache') === '') query.push(['nocache', '1']);
+  if (attributes.get('image-resolve-mode') === 'pull') query.push(['pull', '1']);
+  for (const host of listed(attributes.get('add-hosts')))
+    query.push(['extrahosts', host.replace('=', ':')]);
+  query.push(['buildargs', JSON.stringify(withPrefix(attributes, 'build-arg:'))]);
+  query.push(['labels', JSON.stringify(withPrefix(attributes, 'label:'))]);
+  query.push(['ulimits', JSON.stringify(ulimits(attributes.get('ulimit')))]);
+  query.push(['cachefrom', JSON.stringify(cacheSources(attributes))]);
+  query.push(...output(exporters[0]));
+  return query.map(([key, value]) => `${key}=${encodeURIComponent(value)}`).join('&');
+}
+
+function output(exporter: ExporterMessage | undefined): [string, string][] {
+  if (!exporter) return [['outputs', JSON.stringify([{ Type: 'cacheonly', Attrs: {} }])]];
+  const { type, attributes } = exporter;
+  const tags = listed(attributes.get('name')).map((name): [string, string] => ['t', name]);
+  // The daemon's own store is what `/build` fills where nothing is said.
+  if (type === 'moby' || type === 'image') return tags;
+  return [['outputs', JSON.stringify([{ Type: type, Attrs: Object.fromEntries(attributes) }])]];
+}
+
+function listed(text: string | undefined): string[] {
+  return (text ?? '').split(',').filter((part) => part !== '');
+}
+
+function withPrefix(
+  attributes: ReadonlyMap<string, string>,
+  prefix: string,
+): Record<string, string> {
+  const found = [...attributes].filter(([key]) => key.startsWith(prefix));
+  return Object.fromEntries(found.map(([key, value]) => [key.slice(prefix.length), value]));
+}
+
+/** "nofile=1024:2048,nproc=10" */
+function ulimits(text: string | undefined): { Name: string; Soft: number; Hard: number }[] {
+  return listed(text).map((part) => {
+    const [name = '', values = ''] = part.split('=');
+    const [soft = '', hard = soft] = values.split(':');
+    return { Name: name, Soft: Number(soft), Hard: Number(hard) };
+  });
+}
+
+/** `cache-imports` is JSON of today's clients, `cache-from` a list of older ones. */
+function cacheSources(attributes: ReadonlyMap<string, string>): string[] {
+  const names = listed(attributes.get('cache-from'));
+  try {
+    const imports = JSON.parse(attributes.get('cache-imports') ?? '[]') as unknown;
+    for (const entry of Array.isArray(imports) ? (imports as unknown[]) : []) {
+      const { Type, Attrs } = entry as { Type?: string; Attrs?: { ref?: string } };
+      if (Type === 'registry' && Attrs?.ref !== undefined) names.push(Attrs.ref);
+    }
+  } catch {
+    // A cache that cannot be read is no cache.
+  }
+  return [...new Set(names)];
+}

@@ -1,0 +1,87 @@
+/** Builds of the past (buildkit `solver/llbsolver/history.go`): what they were asked, how they ended, what they told. */
+import { ProtoWriter, readBuildStatus, readProto, textOf } from '../../../../api';
+import { timestamp, writeEntry } from './messages';
+
+/** Later ones push the oldest out. */
+const RECORDS_MAX = 50;
+
+export interface BuildRecord {
+  readonly ref: string;
+  readonly attributes: ReadonlyMap<string, string>;
+  readonly exporters: readonly string[];
+  /** Unix microseconds, here and below. */
+  readonly createdAt: number;
+  completedAt: number | undefined;
+  /** '' for none. */
+  error: string;
+  /** Parts of its status, as they were told. */
+  readonly told: Uint8Array[];
+}
+
+export class BuildHistory {
+  private readonly records = new Map<string, BuildRecord>();
+
+  add(record: BuildRecord): void {
+    this.records.set(record.ref, record);
+    const [oldest] = this.records.keys();
+    if (this.records.size > RECORDS_MAX && oldest !== undefined) this.records.delete(oldest);
+  }
+
+  find(ref: string): BuildRecord | undefined {
+    return this.records.get(ref);
+  }
+
+  remove(ref: string): boolean {
+    return this.records.delete(ref);
+  }
+
+  /** `BuildHistoryEvent` for each, or for the one that is asked for. */
+  events(request: Uint8Array): Uint8Array[] {
+    const field = (readProto(request) ?? []).find((each) => each.field === 2);
+    const ref = field ? textOf(field) : '';
+    return [...this.records.values()]
+      .filter((record) => ref === '' || record.ref === ref)
+      .map((record) =>
+        new ProtoWriter()
+          .number(1, record.completedAt === undefined ? 0 : 1)
+          .message(2, writeRecord(record))
+          .finish(),
+      );
+  }
+}
+
+/** `BuildHistoryRecord` */
+function writeRecord(record: BuildRecord): Uint8Array {
+  const writer = new ProtoWriter().text(1, record.ref).text(2, 'dockerfile.v0');
+  for (const [key, value] of record.attributes) writer.message(3, writeEntry(key, value));
+  for (const type of record.exporters) writer.message(4, new ProtoWriter().text(1, type).finish());
+  if (record.error !== '')
+    writer.message(5, new ProtoWriter().number(1, 2).text(2, record.error).finish());
+  writer.message(6, timestamp(record.createdAt));
+  if (record.completedAt !== undefined) writer.message(7, timestamp(record.completedAt));
+  const steps = countSteps(record);
+  return writer
+    .number(15, steps.cached)
+    .number(16, steps.total)
+    .number(17, steps.completed)
+    .number(19, steps.warnings)
+    .finish();
+}
+
+function countSteps({ told }: BuildRecord) {
+  const steps = new Map<string, { readonly cached: boolean; readonly completed: boolean }>();
+  let warnings = 0;
+  for (const part of told) {
+    const status = readBuildStatus(part);
+    warnings += status?.warnings?.length ?? 0;
+    for (const { digest, cached, completed } of status?.vertexes ?? [])
+      steps.set(digest, { cached, completed: completed !== undefined });
+  }
+  const all = [...steps.values()];
+  return {
+    total: all.length,
+    cached: all.filter(({ cached }) => cached).length,
+    completed: all.filter(({ completed }) => completed).length,
+    warnings,
+  };
+}

@@ -1,0 +1,49 @@
+/** Who builds, and what stays in the cache (moby `builder/builder-next/worker`): the daemon is the only worker. */
+import { ProtoWriter } from '../../../../api';
+import { writeEntry } from './messages';
+
+/** Where `--add-host NAME:host-gateway` leads: the default bridge. */
+const LABELS = { 'org.mobyproject.buildkit.worker.moby.host-gateway-ip': '172.17.0.1' };
+
+/** What this machine's processor runs. */
+const PLATFORMS = [
+  ['amd64', ''],
+  ['amd64', 'v2'],
+  ['amd64', 'v3'],
+  ['386', ''],
+] as const;
+
+const HOUR_NS = 3_600_000_000_000;
+const TEMPORARY = 'type==source.local,type==exec.cachemount,type==source.git.checkout';
+
+/** `ListWorkersResponse` */
+export function writeWorkers(id: string, diskBytes: number, version: Uint8Array): Uint8Array {
+  const worker = new ProtoWriter().text(1, id);
+  for (const [key, value] of Object.entries(LABELS)) worker.message(2, writeEntry(key, value));
+  for (const [architecture, variant] of PLATFORMS) {
+    const platform = new ProtoWriter().text(1, architecture).text(2, 'linux').text(3, variant);
+    worker.message(3, platform.finish());
+  }
+  for (const rule of rulesFor(diskBytes)) worker.message(4, rule);
+  return new ProtoWriter().message(1, worker.message(5, version).finish()).finish();
+}
+
+/** `DefaultGCPolicy`: shares of the disk, in whole gigabytes. */
+function rulesFor(diskBytes: number): Uint8Array[] {
+  const share = (percent: number) =>
+    (Math.floor((diskBytes * percent) / 100 / 2 ** 30) + 1) * 1_000_000_000;
+  const reserved = share(10);
+  const limits = (writer: ProtoWriter) =>
+    writer.number(3, reserved).number(5, share(80)).number(6, share(20)).finish();
+  const temporary = Math.max(512_000_000, Math.round(reserved * 0.1382));
+  return [
+    new ProtoWriter()
+      .number(2, 48 * HOUR_NS)
+      .text(4, TEMPORARY)
+      .number(5, temporary)
+      .finish(),
+    limits(new ProtoWriter().number(2, 60 * 24 * HOUR_NS)),
+    limits(new ProtoWriter()),
+    limits(new ProtoWriter().number(1, 1)),
+  ];
+}

@@ -1,0 +1,9 @@
+/** `%q` of a `*HealthConfig`, which the builders' messages and cache keys have in them. */
+import type { HealthConfig } from '../../../../api';
+import { formatDuration, goQuote, goQuoteList, goQuoteRune } from '../../../../lib/go-compat';
+
+export function goQuoteHealth(health: HealthConfig): string {
+  const time = (value: number | undefined) => goQuote(formatDuration(value ?? 0));
+  const times = [health.Interval, health.Timeout, health.StartPeriod].map(time).join(' ');
+  return `&{${goQuoteList(health.Test ?? [])} ${times} ${goQuoteRune(health.Retries ?? 0)}}`;
+}

@@ -1,0 +1,328 @@
+/**
+ * The instructions of a Dockerfile as data, each checked as far as it can be without running it
+ * (buildkit `frontend/dockerfile/instructions/parse.go`, 20.10). Nothing is expanded yet.
+ */
+import type { HealthConfig } from '../../../../api';
+import { BuildFailure, type LineRange } from './failure';
+import { parseFlags } from './flags';
+import type { Line } from './dockerfile';
+import { goQuote, trimSpace } from '../../../../lib/go-compat';
+import { parseHealthcheck } from './healthcheck';
+import type { Heredoc } from './heredocs';
+import { parseMount, type MountSpec } from './mount-flags';
+
+export interface Pair {
+  readonly key: string;
+  readonly value: string;
+}
+export interface Argument {
+  readonly key: string;
+  readonly value: string | undefined;
+  /** What the comment above says of it. */
+  readonly description?: string;
+}
+/** A command in exec form or in shell form (`ShellDependantCmdLine`). */
+export interface CommandLine {
+  readonly words: readonly string[];
+  readonly shell: boolean;
+}
+
+export type Instruction = { readonly original: string; readonly lines?: LineRange } & (
+  | { readonly kind: 'env'; readonly pairs: readonly Pair[] }
+  | { readonly kind: 'label'; readonly pairs: readonly Pair[]; readonly literal: boolean }
+  | { readonly kind: 'maintainer'; readonly text: string }
+  | {
+      readonly kind: 'add' | 'copy';
+      /** Sources, then the destination. */
+      readonly paths: readonly string[];
+      readonly chown: string;
+      readonly chmod: string;
+      readonly from: string;
+      /** Digest that an address must have; '' for any. */
+      readonly checksum: string;
+      /** Patterns of what stays behind. */
+      readonly excludes: readonly string[];
+      /** Files that the Dockerfile itself has (`COPY <<EOF /file`); they go behind the other sources. */
+      readonly documents: readonly Heredoc[];
+    }
+  | { readonly kind: 'onbuild'; readonly expression: string }
+  | { readonly kind: 'workdir'; readonly text: string }
+  | { readonly kind: 'user' | 'stopsignal'; readonly text: string }
+  | {
+      readonly kind: 'run';
+      readonly command: CommandLine;
+      readonly flags: readonly string[];
+      /** Values of `--mount`, which only BuildKit has. */
+      readonly mounts: readonly MountSpec[];
+      /** '' for that of the build. */
+      readonly network: string;
+      readonly security: string;
+      /** The script, where it is all that there is. */
+      readonly document?: Heredoc;
+    }
+  | { readonly kind: 'cmd' | 'entrypoint'; readonly command: CommandLine }
+  | { readonly kind: 'healthcheck'; readonly health: HealthConfig }
+  | { readonly kind: 'expose' | 'volume'; readonly words: readonly string[] }
+  | { readonly kind: 'arg'; readonly args: readonly Argument[] }
+  | { readonly kind: 'shell'; readonly words: readonly string[] }
+);
+
+export interface Stage {
+  readonly original: string;
+  readonly lines?: LineRange;
+  /** What the comment above says of it: "NAME what it is". */
+  readonly description?: string;
+  readonly base: string;
+  readonly platform: string;
+  /** '' for a stage without a name. */
+  readonly name: string;
+  readonly instructions: readonly Instruction[];
+}
+
+export interface Stages {
+  readonly stages: readonly Stage[];
+  /** ARGs before the first FROM. */
+  readonly metaArgs: readonly Extract<Instruction, { kind: 'arg' }>[];
+}
+
+/** `instructions.Parse` */
+export function parseStages(lines: readonly Line[]): Stages {
+  const metaArgs: Extract<Instruction, { kind: 'arg' }>[] = [];
+  const stages: { head: Omit<Stage, 'instructions'>; instructions: Instruction[] }[] = [];
+  for (const line of lines) {
+    const lines = [line.startLine, line.endLine] as const;
+    if (line.command === 'from') {
+      const head = located(line, parseFrom);
+      const description = describedAs(line, head.name);
+      stages.push({ head: { ...head, lines, description }, instructions: [] });
+      continue;
+    }
+    const instruction = { ...located(line, parseInstruction), lines };
+    const stage = stages.at(-1);
+    if (stage) stage.instructions.push(instruction);
+    else if (instruction.kind === 'arg') metaArgs.push(instruction);
+    else throw new BuildFailure('no build stage in current context', undefined, 400, lines);
+  }
+  return { metaArgs, stages: stages.map(({ head, instructions }) => ({ ...head, instructions })) };
+}
+
+function located<T>(line: Line, parse: (line: Line) => T): T {
+  try {
+    return parse(line);
+  } catch (error) {
+    if (!(error instanceof BuildFailure)) throw error;
+    const where = `dockerfile parse error line ${line.startLine}`;
+    const lines = [line.startLine, line.endLine] as const;
+    throw new BuildFailure(`${where}: ${error.message}`, undefined, 400, lines);
+  }
+}
+
+function describedAs({ comments = [] }: Line, name: string): string {
+  const found = name === '' ? undefined : comments.find((text) => text.startsWith(`${name} `));
+  return found?.slice(name.length + 1) ?? '';
+}
+
+const STAGE_NAME = /^[a-z][a-z0-9-_.]*$/;
+
+function parseFrom(line: Line): Omit<Stage, 'instructions'> {
+  const { args } = line;
+  let name = '';
+  if (args.length === 3 && args[1]!.toLowerCase() === 'as') {
+    name = args[2]!.toLowerCase();
+    if (!STAGE_NAME.test(name)) {
+      const rule = "name can't start with a number or contain symbols";
+      throw new BuildFailure(`invalid name for build stage: ${goQuote(args[2]!)}, ${rule}`);
+    }
+  } else if (args.length !== 1)
+    throw new BuildFailure('FROM requires either one or three arguments');
+  const flags = parseFlags(line, { text: ['platform'] });
+  const platform = flags.text.get('platform') ?? '';
+  return { original: trimSpace(line.original), base: args[0]!, platform, name };
+}
+
+/** The instruction in the letters of the file. */
+export function writtenWord({ original }: Line): string {
+  return /^\s*(\S*)/.exec(original)![1]!;
+}
+
+/** `ParseInstruction` */
+export function parseInstruction(line: Line): Instruction {
+  const original = trimSpace(line.original);
+  switch (line.command) {
+    case 'env':
+      return { original, kind: 'env', pairs: pairsOf(line) };
+    case 'label':
+      return { original, kind: 'label', pairs: pairsOf(line), literal: false };
+    case 'maintainer':
+      return { original, kind: 'maintainer', text: oneArgument(line) };
+    case 'workdir':
+      return { original, kind: 'workdir', text: oneArgument(line) };
+    case 'user':
+    case 'stopsignal':
+      return { original, kind: line.command, text: oneArgument(line) };
+    case 'add':
+    case 'copy':
+      return parseCopy(line, line.command, original);
+    case 'onbuild':
+      return parseOnbuild(line, original);
+    case 'run':
+      return parseRun(line, original);
+    case 'cmd':
+    case 'entrypoint':
+      parseFlags(line);
+      return { original, kind: line.command, command: commandOf(line) };
+    case 'healthcheck':
+      return { original, kind: 'healthcheck', health: parseHealthcheck(line) };
+    case 'expose':
+    case 'volume':
+      return { original, kind: line.command, words: wordsOf(line, line.command) };
+    case 'arg':
+      return { original, kind: 'arg', args: parseArgs(line) };
+    case 'shell':
+      return { original, kind: 'shell', words: parseShell(line) };
+    default:
+      throw new BuildFailure(`unknown instruction: ${line.command.toUpperCase()}`);
+  }
+}
+
+function atLeastOne(line: Line): void {
+  if (line.args.length === 0)
+    throw new BuildFailure(`${line.command.toUpperCase()} requires at least one argument`);
+}
+
+function pairsOf(line: Line): Pair[] {
+  parseFlags(line);
+  atLeastOne(line);
+  const pairs: Pair[] = [];
+  for (let i = 0; i + 1 < line.args.length; i += 2) {
+    if (line.args[i] === '')
+      throw new BuildFailure(`${line.command.toUpperCase()} names can not be blank`);
+    pairs.push({ key: line.args[i]!, value: line.args[i + 1]! });
+  }
+  return pairs;
+}
+
+function oneArgument(line: Line): string {
+  if (line.args.length !== 1)
+    throw new BuildFailure(`${line.command.toUpperCase()} requires exactly one argument`);
+  // STOPSIGNAL passes over flags, whatever they are.
+  if (line.command !== 'stopsignal') parseFlags(line);
+  return line.args[0]!;
+}
+
+function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruction {
+  const { args, heredocs: documents = [] } = line;
+  if (args.length < 2) {
+    const what = 'requires at least two arguments, but only one was provided';
+    throw new BuildFailure(`${kind.toUpperCase()} ${what}. Destination could not be determined`);
+  }
+  const names = kind === 'add' ? ['chown', 'chmod'] : ['chown', 'from', 'chmod'];
+  // A link changes no file, only what the cache may keep.
+  const { text, list } = parseFlags(line, {
+    text: names,
+    modern: {
+      text: kind === 'add' ? ['checksum'] : [],
+      list: ['exclude'],
+      switches: kind === 'add' ? ['link', 'keep-git-dir', 'unpack'] : ['link'],
+    },
+  });
+  return {
+    original,
+    kind,
+    paths: args.filter((arg) => !documents.some(({ word }) => word === arg)),
+    documents,
+    chown: text.get('chown') ?? '',
+    chmod: text.get('chmod') ?? '',
+    from: text.get('from') ?? '',
+    checksum: text.get('checksum') ?? '',
+    excludes: list.get('exclude') ?? [],
+  };
+}
+
+function parseOnbuild(line: Line, original: string): Instruction {
+  atLeastOne(line);
+  parseFlags(line);
+  const trigger = trimSpace(line.args[0]!).toUpperCase();
+  if (trigger === 'ONBUILD')
+    throw new BuildFailure("Chaining ONBUILD via `ONBUILD ONBUILD` isn't allowed");
+  if (trigger === 'MAINTAINER' || trigger === 'FROM')
+    throw new BuildFailure(`${trigger} isn't allowed as an ONBUILD trigger`);
+  const expression = line.original.replace(/^\s*ONBUILD\s*/i, '');
+  return { original, kind: 'onbuild', expression };
+}
+
+function commandOf(line: Line): CommandLine {
+  const heredocs = line.heredocs ?? [];
+  if (heredocs.length > 0) {
+    const text = line.args.join(' ');
+    const [first] = heredocs;
+    // Alone it is the script; behind a command the shell reads it.
+    if (heredocs.length === 1 && text === first!.word)
+      return { words: [first!.content], shell: true };
+    const bodies = heredocs.map(({ content, name }) => `${content}${name}\n`).join('');
+    return { words: [`${text}\n${bodies}`], shell: true };
+  }
+  if (line.json) return { words: line.args, shell: false };
+  return { words: line.args.length === 0 ? [] : [line.args.join(' ')], shell: true };
+}
+
+function parseRun(line: Line, original: string): Instruction {
+  const modern = { text: ['network', 'security'] };
+  const { list, text, used } = parseFlags(line, { list: ['mount'], modern });
+  const mounts = (list.get('mount') ?? []).map(parseMount);
+  const [document, ...others] = line.heredocs ?? [];
+  const isScript = document && others.length === 0 && line.args.join(' ') === document.word;
+  return {
+    ...{ original, kind: 'run', command: commandOf(line), flags: used, mounts },
+    network: runNetwork(text.get('network') ?? ''),
+    security: runSecurity(text.get('security') ?? ''),
+    ...(isScript ? { document } : {}),
+  };
+}
+
+function runNetwork(text: string): string {
+  if (['', 'default', 'none', 'host'].includes(text)) return text === 'default' ? '' : text;
+  throw new BuildFailure(`invalid network mode: ${goQuote(text)}`);
+}
+
+function runSecurity(text: string): string {
+  if (['', 'sandbox', 'insecure'].includes(text)) return text;
+  throw new BuildFailure(`security ${goQuote(text)} is not valid`);
+}
+
+function wordsOf(line: Line, kind: 'expose' | 'volume'): string[] {
+  atLeastOne(line);
+  parseFlags(line);
+  if (kind === 'expose') return [...line.args].sort();
+  const words = line.args.map(trimSpace);
+  if (words.includes('')) throw new BuildFailure('VOLUME specified can not be an empty string');
+  return words;
+}
+
+function parseArgs(line: Line): Argument[] {
+  atLeastOne(line);
+  return line.args.map((text) => {
+    const mark = text.indexOf('=');
+    if (mark === 0) throw new BuildFailure('ARG names can not be blank');
+    const key = mark < 0 ? text : text.slice(0, mark);
+    const value = mark < 0 ? undefined : text.slice(mark + 1);
+    return { key, value, description: describedAs(line, key) };
+  });
+}
+
+function parseShell(line: Line): readonly string[] {
+  parseFlags(line);
+  atLeastOne(line);
+  if (!line.json) throw new BuildFailure('SHELL requires the arguments to be in JSON form');
+  return line.args;
+}
+
+/** `LABEL` of `docker build --label`: nothing in it is expanded. */
+export function labelInstruction(key: string, value: string): Instruction {
+  return {
+    original: `LABEL ${key}=${value}`,
+    kind: 'label',
+    pairs: [{ key, value }],
+    literal: true,
+  };
+}

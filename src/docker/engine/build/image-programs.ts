@@ -1,0 +1,39 @@
+/** What the files of an image start, looked up without a container. */
+import { decodeUtf8 } from '../../../lib/base';
+import type { ContainerConfig, Image } from '../../content';
+import { ELF_HEADER_BYTES, elfKind, programNames, type Kernel } from '../../../linux/kernel';
+import { UnionFs } from '../files/union-fs';
+import { findIn } from './dockerfile/source';
+
+const HEAD_BYTES = 256;
+const USUAL_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+/** Devices are numbered from 1; this filesystem is never mounted. */
+const NO_DEVICE = 0;
+
+export class ImagePrograms {
+  readonly config: ContainerConfig;
+  private readonly fs: UnionFs;
+
+  constructor({ config, layers }: Image, { wallClock, disk }: Kernel) {
+    this.config = config;
+    const trees = layers.map(({ tree }) => tree).toReversed();
+    this.fs = new UnionFs(NO_DEVICE, trees, wallClock, disk);
+  }
+
+  /** Names under which the simulator may know a command's program, best first; none for scripts and unknown files. */
+  namesOf(command: string): readonly string[] {
+    const path = (this.config.Env ?? []).findLast((line) => line.startsWith('PATH=')) ?? USUAL_PATH;
+    const folders = command.includes('/') ? [''] : path.slice('PATH='.length).split(':');
+    for (const folder of folders) {
+      const found = findIn(this.fs, folder === '' ? command : `${folder}/${command}`);
+      if (found?.inode.type !== 'file') continue;
+      const bytes = this.fs.read(found.inode, 0, HEAD_BYTES);
+      const isNative = elfKind(bytes) === 'native';
+      const head = decodeUtf8(isNative ? bytes.subarray(ELF_HEADER_BYTES) : bytes);
+      const own = /^#!drydock (\S+)/.exec(head)?.[1];
+      if (own !== undefined) return [own];
+      return isNative ? programNames(found.path) : [];
+    }
+    return [];
+  }
+}

@@ -1,0 +1,112 @@
+/** What a Dockerfile is warned of before anything in it is carried out (buildkit `dockerfile2llb/convert.go`). */
+import { isReferenceError, parseReference } from '../../../../api';
+import type { ParsedDockerfile } from '../dockerfile/dockerfile';
+import { expandWord, namesIn } from '../dockerfile/expansion';
+import { BuildFailure, type LineRange } from '../dockerfile/failure';
+import type { Stage, Stages } from '../dockerfile/instructions';
+import { nearestName } from '../dockerfile/suggest';
+import type { Linter } from './linter';
+
+const RESERVED = ['context', 'scratch'];
+
+const commandOf = ({ original }: { readonly original: string }) => /^\S*/.exec(original)![0];
+const isLower = (text: string) => text === text.toLowerCase();
+const isUpper = (text: string) => text === text.toUpperCase();
+
+export function checkFile(linter: Linter, parsed: ParsedDockerfile, { stages }: Stages): void {
+  for (const line of parsed.emptyContinuations) linter.warn('NoEmptyContinuation', [line, line]);
+  for (const line of parsed.lines) {
+    const lines = [line.startLine, line.endLine] as const;
+    if (line.command === 'maintainer') linter.warn('MaintainerDeprecated', lines);
+    if (line.command === 'from') checkFrom(linter, commandOf(line), line.args, lines);
+  }
+  checkNames(linter, stages);
+  checkCasing(linter, stages);
+}
+
+function checkFrom(
+  linter: Linter,
+  from: string,
+  [, as = '', name = '']: readonly string[],
+  lines: LineRange,
+): void {
+  if (!isLower(name)) linter.warn('StageNameCasing', lines, name);
+  if (name === '' || (!isLower(from) && !isUpper(from))) return;
+  if (!(isLower(from) ? isLower(as) : isUpper(as))) linter.warn('FromAsCasing', lines, from, as);
+}
+
+function checkNames(linter: Linter, stages: readonly Stage[]): void {
+  const seen = new Set<string>();
+  for (const { name, lines } of stages) {
+    if (name === '') continue;
+    if (RESERVED.includes(name)) linter.warn('ReservedStageName', lines, name);
+    if (seen.has(name)) linter.warn('DuplicateStageName', lines, name);
+    seen.add(name);
+  }
+}
+
+/** Each instruction as most of them are written. */
+function checkCasing(linter: Linter, stages: readonly Stage[]): void {
+  const all = stages.flatMap((stage) => [stage, ...stage.instructions]);
+  const words = all.map(commandOf);
+  const lower =
+    words.filter(isLower).length > words.filter((w) => !isLower(w) && isUpper(w)).length;
+  all.forEach(({ lines }, i) => {
+    const word = words[i]!;
+    if (lower ? !isLower(word) : !isUpper(word))
+      linter.warn('ConsistentInstructionCasing', lines, word, lower ? 'lowercase' : 'uppercase');
+  });
+}
+
+export interface BaseWords {
+  readonly escape: string;
+  /** Arguments before the first FROM as they are without and with those of the build. */
+  readonly presets: readonly string[];
+  readonly values: readonly string[];
+  /** All that are declared. */
+  readonly declared: readonly string[];
+}
+
+/** The arguments of FROM. */
+export function checkBases(linter: Linter, stages: readonly Stage[], words: BaseWords): void {
+  const { escape, presets, values } = words;
+  for (const { base, lines } of stages) {
+    const name = expandedOrNone(base, presets, escape);
+    if (name === undefined) break;
+    if (name === '' || isReferenceError(parseReference(name)))
+      linter.warn('InvalidDefaultArgInFrom', lines, base);
+  }
+  for (const stage of stages) {
+    const { base, platform, name, lines } = stage;
+    warnUndeclared(linter, base, words, lines);
+    if (platform === '') continue;
+    warnUndeclared(linter, platform, words, lines);
+    const { known, unknown } = namesIn(platform, values, escape);
+    if (known.length === 1 && unknown.length === 0 && known[0] === 'TARGETPLATFORM')
+      linter.warn('RedundantTargetPlatform', lines, platform);
+    if (known.length > 0 || unknown.length > 0) continue;
+    const parts = platform.split('/').slice(0, 2);
+    if (!parts.some((part) => name.includes(part)))
+      linter.warn('FromPlatformFlagConstDisallowed', lines, platform);
+  }
+}
+
+function warnUndeclared(
+  linter: Linter,
+  word: string,
+  { values, declared, escape }: BaseWords,
+  lines: LineRange | undefined,
+): void {
+  for (const name of namesIn(word, values, escape).unknown)
+    if (!declared.includes(name))
+      linter.warn('UndefinedArgInFrom', lines, name, nearestName(name, declared, true) ?? '');
+}
+
+function expandedOrNone(word: string, env: readonly string[], escape: string): string | undefined {
+  try {
+    return expandWord(word, env, escape);
+  } catch (error) {
+    if (error instanceof BuildFailure) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,83 @@
+/** Collects what a Dockerfile is warned of, but for rules that it sets aside (buildkit `linter.go`). */
+import { BuildFailure, type LineRange } from '../dockerfile/failure';
+import { goQuote, parseBoolean } from '../../../../lib/go-compat';
+import { RULES, pageOf, type RuleName } from './rules';
+
+export interface Warning {
+  readonly rule: RuleName;
+  readonly why: string;
+  /** '' without one. */
+  readonly url: string;
+  readonly text: string;
+  readonly lines: LineRange | undefined;
+}
+
+interface Wishes {
+  /** Rules that do not count, or all. */
+  readonly skipped: readonly string[] | 'all';
+  /** A warning fails the build. */
+  readonly fails: boolean;
+}
+
+export class Linter {
+  readonly warnings: Warning[] = [];
+  private readonly wishes: Wishes;
+
+  /** Wishes as a `# check=` line or `BUILDKIT_DOCKERFILE_CHECK` has them. */
+  constructor(wishes: string) {
+    this.wishes = readWishes(wishes);
+  }
+
+  warn(rule: RuleName, lines: LineRange | undefined, ...names: string[]): void {
+    const { skipped } = this.wishes;
+    if (skipped === 'all' || skipped.includes(rule)) return;
+    const { why, tell } = RULES[rule] as { why: string; tell: (...given: string[]) => string };
+    this.warnings.push({ rule, why, url: pageOf(rule), text: tell(...names), lines });
+  }
+
+  /** Where it is wished so, there must be nothing to warn of. */
+  refuse(): void {
+    if (!this.wishes.fails || this.warnings.length === 0) return;
+    const rules = [...new Set(this.warnings.map(({ rule }) => rule))];
+    throw new BuildFailure(`lint violation found for rules: ${rules.join(', ')}`);
+  }
+}
+
+/** As a build shows it: "JSONArgsRecommended: ... (line 3)". */
+export function shortWarning({ rule, text, lines }: Warning): string {
+  return `${rule}: ${text}${lines ? ` (line ${lines[0]})` : ''}`;
+}
+
+function readWishes(text: string): Wishes {
+  let skipped: Wishes['skipped'] = [];
+  let fails = false;
+  const parts = text.trim() === '' ? [] : text.trim().split(';');
+  for (const part of parts) {
+    const mark = part.indexOf('=');
+    if (mark < 0) throw refused(`invalid check option ${goQuote(part)}`);
+    const name = part.slice(0, mark).trim();
+    const value = part.slice(mark + 1).trim();
+    if (name === 'skip')
+      skipped = value === 'all' ? 'all' : value.split(',').map((rule) => rule.trim());
+    else if (name === 'error') {
+      const wanted = parseBoolean(value);
+      if (typeof wanted !== 'boolean')
+        throw refused(`failed to parse check option ${goQuote(part)}: ${wanted.message}`);
+      fails = wanted;
+    } else if (name !== 'experimental') throw refused(`invalid check option ${goQuote(name)}`);
+  }
+  return { skipped, fails };
+}
+
+const refused = (why: string) => new BuildFailure(`failed to parse check options: ${why}`);
+
+/** What a `# check=` line among the first ones wishes. */
+export function checkDirective(dockerfile: string): string {
+  for (const line of dockerfile.replace(/^\ufeff/, '').split('\n')) {
+    const [, name = '', value = ''] =
+      /^#\s*([a-zA-Z][a-zA-Z0-9]*)\s*=\s*(.+?)\s*$/.exec(line) ?? [];
+    if (name.toLowerCase() === 'check') return value;
+    if (!['syntax', 'escape'].includes(name.toLowerCase())) return '';
+  }
+  return '';
+}

@@ -1,0 +1,135 @@
+/** `POST /commit` (moby daemon/commit.go): a container's upper directory as the top layer of an image. */
+import {
+  familiarString,
+  isApiError,
+  isReferenceError,
+  isTag,
+  parseReference,
+  withDefaultTag,
+  type ApiCall,
+  type ApiError,
+  type ImageReference,
+  type ReferenceReader,
+} from '../../../api';
+import {
+  TOO_MANY_LAYERS,
+  hasTooManyLayers,
+  type Image,
+  type Layer,
+  sealSoon,
+  type LayersTaker,
+  sealImage,
+} from '../../content';
+import { formatTime } from '../../../lib/go-compat';
+import { TAGS_STRICTLY } from '../../../api/versions';
+import type { EngineCore } from '../core';
+import { writtenIn } from '../files/upper-tree';
+import type { Container } from './container';
+
+interface CommitOptions {
+  /** Read before, unless the release looks at it when the image is there. */
+  readonly reference: ImageReference | ApiError | undefined;
+  readonly author: string;
+  readonly comment: string;
+  /** Settings of the image: the container's, with the changes asked for. */
+  readonly config: Image['config'];
+}
+
+/** A commit under way: the answer follows when the layer has its digest. */
+export class Commit implements LayersTaker {
+  constructor(
+    private readonly core: EngineCore,
+    private readonly call: ApiCall,
+    private readonly container: Container,
+    private readonly options: CommitOptions,
+    private readonly pauses: boolean,
+  ) {}
+
+  begin(): void {
+    const tree = writtenIn(this.container.fs.root.upper);
+    sealSoon(this.core.kernel, tree ? [tree] : [], this);
+  }
+
+  layersSealed([layer]: readonly Layer[]): void {
+    const { core, call, container } = this;
+    const image = commitContainer(core, container, this.options, layer);
+    if (this.pauses) core.containerEvent(container, 'unpause');
+    if (isApiError(image)) call.fail(image);
+    else call.json(201, { Id: image.id });
+  }
+}
+
+function commitContainer(
+  core: EngineCore,
+  container: Container,
+  options: CommitOptions,
+  layer: Layer | undefined,
+): Image | ApiError {
+  const { reference } = options;
+  const { images } = core.disk;
+  const parent = images.images.get(container.imageId);
+  const created = formatTime(core.unixUs);
+  const { author, comment } = options;
+  const { config } = container;
+  const entry = {
+    created,
+    createdBy: (config.Cmd ?? []).join(' '),
+    comment,
+    emptyLayer: layer === undefined,
+    ...(author === '' ? {} : { author }),
+  };
+  const sealed = sealImage({
+    created,
+    author,
+    architecture: parent?.architecture ?? 'amd64',
+    os: parent?.os ?? 'linux',
+    dockerVersion: core.engineVersion,
+    comment,
+    container: container.id,
+    config: structuredConfig(options.config),
+    containerConfig: structuredConfig(config),
+    history: [...(parent?.history ?? []), entry],
+    layers: [...(parent?.layers ?? []), ...(layer ? [layer] : [])],
+    parent: parent?.id ?? '',
+  });
+  if (hasTooManyLayers(sealed.layers)) return { status: 500, message: TOO_MANY_LAYERS };
+  const image = images.add(sealed);
+  // The image is there when its name is refused; an error of Go's that nobody gave a status.
+  if (reference && 'message' in reference) return { ...reference, status: 500 };
+  if (reference) giveName(core, image, reference);
+  core.containerEvent(container, 'commit', {
+    comment,
+    imageID: image.id,
+    ...(reference ? { imageRef: familiarString(reference) } : {}),
+  });
+  return image;
+}
+
+/** A copy: an image is frozen, a container's settings are not. */
+function structuredConfig(config: Container['config']): Image['config'] {
+  return JSON.parse(JSON.stringify(config)) as Image['config'];
+}
+
+/** The name that an image is to have; undefined for none. */
+export function nameOf(
+  repository: string,
+  tag: string,
+  reader: ReferenceReader,
+): ImageReference | ApiError | undefined {
+  if (repository === '') return undefined;
+  const refuse = (message: string) => ({ status: 400, message });
+  const reference = parseReference(repository, reader);
+  if (isReferenceError(reference)) return refuse(reference.referenceError);
+  if (!reader.inRelease(TAGS_STRICTLY)) return tag === '' ? reference : { ...reference, tag };
+  if (reference.digest !== undefined) return refuse('cannot import digest reference');
+  if (tag !== '' && !isTag(tag)) return refuse('invalid tag format');
+  return withDefaultTag(tag === '' ? reference : { ...reference, tag });
+}
+
+export function giveName(core: EngineCore, image: Image, reference: ImageReference): void {
+  const { images } = core.disk;
+  images.setName(withDefaultTag(reference), image.id);
+  images.noteTagged(image.id, core.unixUs);
+  const attributes = { ...image.config.Labels, name: familiarString(reference) };
+  core.events.publish('image', 'tag', image.id, attributes);
+}

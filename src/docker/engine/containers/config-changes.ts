@@ -1,0 +1,64 @@
+/** `--change` of commit and import (moby builder/dockerfile `BuildFromConfig`): a few instructions. */
+import type { ApiError, ReferenceReader } from '../../../api';
+import { CHANGE_WORD } from '../../../api/versions';
+import { BuildArgs } from '../build/dockerfile/build-args';
+import { applyConfigStep, Expander, normalizeWorkdir } from '../build/dockerfile/config-steps';
+import { parseDockerfile, type Line } from '../build/dockerfile/dockerfile';
+import { BuildFailure } from '../build/dockerfile/failure';
+import { parseInstruction, writtenWord } from '../build/dockerfile/instructions';
+import { StageState, copyConfig } from '../build/dockerfile/state';
+import type { ContainerConfig } from '../../content';
+
+const SILENT = { stdout: () => undefined };
+
+/** `validCommitCommands` of moby's dispatcher. */
+const CHANGES: ReadonlySet<string> = new Set(
+  'cmd entrypoint healthcheck env expose label onbuild user volume workdir'.split(' '),
+);
+
+/** The settings with the changes applied. */
+export function changedConfig(
+  config: ContainerConfig,
+  changes: readonly string[],
+  reader: ReferenceReader,
+): ContainerConfig | ApiError {
+  const state = new StageState('', new BuildArgs(new Map()));
+  state.config = copyConfig(config);
+  if (changes.length === 0) return state.config;
+  const refuse = (line: Line) => {
+    const word = reader.inRelease(CHANGE_WORD)(writtenWord(line));
+    return new BuildFailure(`${word} is not a valid change command`);
+  };
+  try {
+    const parsed = parseDockerfile(changes.join('\n'));
+    for (const line of parsed.lines) {
+      if (!CHANGES.has(line.command)) throw refuse(line);
+      const instruction = parseInstruction(line);
+      const expander = new Expander(state.environment, parsed.escape);
+      switch (instruction.kind) {
+        case 'cmd':
+        case 'entrypoint':
+        case 'env':
+        case 'expose':
+        case 'label':
+        case 'onbuild':
+        case 'user':
+        case 'volume':
+        case 'healthcheck':
+          applyConfigStep(state, instruction, expander, SILENT);
+          break;
+        case 'workdir': {
+          const { text } = instruction;
+          state.config.WorkingDir = normalizeWorkdir(state.config.WorkingDir, expander.word(text));
+          break;
+        }
+        default:
+          throw refuse(line);
+      }
+    }
+    return state.config;
+  } catch (error) {
+    if (error instanceof BuildFailure) return { status: 400, message: error.message };
+    throw error;
+  }
+}

@@ -1,0 +1,79 @@
+/** Devices that a container gets besides the usual ones (moby `oci/devices_linux.go`). */
+import { isApiError, type ApiError } from '../../../api';
+import {
+  attempt,
+  SysError,
+  type FileStat,
+  type Kernel,
+  type MemoryFileSystem,
+} from '../../../linux/kernel';
+import { errnoWords } from '../errno-words';
+import type { HostConfig } from './host-config';
+
+interface DeviceRequest {
+  readonly Driver?: string;
+  readonly Capabilities?: readonly (readonly string[])[] | null;
+}
+
+interface DeviceMapping {
+  readonly PathOnHost: string;
+  readonly PathInContainer: string;
+}
+
+const ROOT = { uid: 0, gid: 0 };
+
+/** `--device` makes nodes like those of the machine; a privileged container has them all. */
+export function addDevices(
+  kernel: Kernel,
+  dev: MemoryFileSystem,
+  host: HostConfig,
+): ApiError | undefined {
+  const [request] = (host.DeviceRequests ?? []) as DeviceRequest[];
+  if (request) return noDriver(request);
+  const mappings = (host.Devices ?? []) as DeviceMapping[];
+  const all = host.Privileged ? deviceNames(kernel) : [];
+  const wanted = [...all.map((path) => ({ PathOnHost: path, PathInContainer: path })), ...mappings];
+  for (const { PathOnHost: path, PathInContainer: target } of wanted) {
+    const stat = statDevice(kernel, path);
+    if (isApiError(stat)) return stat;
+    addNode(dev, target || path, stat);
+  }
+  return undefined;
+}
+
+/** `--gpus`: no node has the hook of a vendor that would hand them over. */
+function noDriver({ Driver = '', Capabilities }: DeviceRequest): ApiError {
+  const sets = (Capabilities ?? []).map((set) => `[${set.join(' ')}]`).join(' ');
+  const message = `could not select device driver "${Driver}" with capabilities: [${sets}]`;
+  return { status: 500, message };
+}
+
+function deviceNames(kernel: Kernel): string[] {
+  const { inode } = kernel.find('/dev');
+  const nodes = inode.fs.entries(inode).filter(({ type }) => type === 'char' || type === 'block');
+  return nodes.map(({ name }) => `/dev/${name}`);
+}
+
+function statDevice(kernel: Kernel, path: string): FileStat | ApiError {
+  const refuse = (reason: string): ApiError => {
+    const what = `error gathering device information while adding custom device "${path}"`;
+    return { status: 500, message: `${what}: ${reason}` };
+  };
+  const found = attempt(() => kernel.find(path));
+  if (found instanceof SysError) return refuse(errnoWords(found.errno));
+  const { inode } = found;
+  const isDevice = inode.type === 'char' || inode.type === 'block';
+  return isDevice ? inode.fs.stat(inode) : refuse('not a device node');
+}
+
+/** Only below /dev: elsewhere the node would have to be in the container's own layer. */
+function addNode(dev: MemoryFileSystem, path: string, { type, mode, rdev }: FileStat): void {
+  const parts = path.split('/').filter((part) => part !== '');
+  if (parts.shift() !== 'dev') return;
+  const name = parts.pop();
+  if (name === undefined) return;
+  let at = dev.root;
+  for (const part of parts)
+    at = dev.lookup(at, part) ?? dev.create(at, part, { type: 'dir', mode: 0o755, ...ROOT });
+  if (!dev.lookup(at, name)) dev.create(at, name, { type, mode, rdev, ...ROOT });
+}

@@ -1,0 +1,261 @@
+/**
+ * `docker exec`: one more process in a running container's namespaces (moby `daemon/exec.go`,
+ * `daemon/exec`). Health checks use it too.
+ */
+import { EXEC_NOT_FOUND_CODE, FOLDER_COMMAND, releaseOf, retold } from '../../../api/versions';
+import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
+import { isApiError, type ApiError } from '../../../api';
+import { attempt, SysError, type Kernel, type MountNamespace } from '../../../linux/kernel';
+import type { EngineCore } from '../core';
+import { errnoWords } from '../errno-words';
+import { newId } from '../ids';
+import type { Attachment } from './attach';
+import { environmentOf, execFailure, findCommand, type CommandFailure } from './command';
+import type { Container, ContainerExec } from './container';
+import { containerEnvironment, leaveRoomForThreads } from './launch';
+import { linkEnvironment } from './links';
+import { privilegesOf } from './privileges';
+import { Stdio, type StdioOwner } from './stdio';
+import { resolveUser } from './users';
+
+/** runc exec: joining the namespaces. */
+const EXEC_START_US = 60 * MILLISECOND_US;
+
+export interface ExecConfig {
+  readonly user: string;
+  readonly privileged: boolean;
+  readonly tty: boolean;
+  readonly stdin: boolean;
+  readonly stdout: boolean;
+  readonly stderr: boolean;
+  readonly detachKeys: string;
+  readonly env: readonly string[];
+  readonly workingDir: string;
+  readonly command: readonly string[];
+}
+
+/** Told of a start that was asked for, and of the end. */
+export interface ExecListener {
+  /** The process runs, or there is none. */
+  execStarted(exec: Exec, error: ApiError | undefined): void;
+  execEnded(exec: Exec): void;
+}
+
+/** Waits until the process runs, or could not be made to. */
+export interface ExecWaiter {
+  execReady(exec: Exec): void;
+}
+
+export class Exec implements ContainerExec, StdioOwner {
+  pid = 0;
+  running = false;
+  exitCode: number | undefined;
+  /** It was started once; it cannot be again. */
+  begun = false;
+  /** The start is over, well or badly. */
+  ready = false;
+  readonly waiters = new Set<ExecWaiter>();
+  stdio: Stdio | undefined;
+  attachment: Attachment | undefined;
+  listener: ExecListener | undefined;
+  /** Output of a health check. */
+  captured: Uint8Array[] | undefined;
+  /** What the client typed before the process ran. */
+  readonly heldInput: Uint8Array[] = [];
+  inputEnded = false;
+  cols = 80;
+  rows = 24;
+  private endedCode = 0;
+
+  constructor(
+    private readonly core: EngineCore,
+    readonly id: string,
+    readonly container: Container,
+    readonly config: ExecConfig,
+  ) {}
+
+  streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void {
+    this.attachment?.output(stream, data);
+    this.captured?.push(data);
+  }
+
+  processEnded(exitCode: number): void {
+    this.endedCode = exitCode;
+  }
+
+  streamsEnded(): void {
+    this.finish(this.endedCode);
+  }
+
+  /** The container's first process ended, and with it all others. */
+  containerEnded(): void {
+    if (this.running) this.finish(137);
+  }
+
+  finish(exitCode: number): void {
+    if (!this.running) return;
+    this.running = false;
+    this.exitCode = exitCode;
+    const more = { execID: this.id, exitCode: String(exitCode) };
+    this.core.containerEvent(this.container, 'exec_die', more);
+    this.attachment?.end();
+    this.listener?.execEnded(this);
+  }
+
+  get commandLine(): string {
+    return this.config.command.join(' ');
+  }
+}
+
+/** The container's variables and those of the command line; a name alone takes one away. */
+function execEnvironment(
+  container: Container,
+  { env: given, tty }: ExecConfig,
+  links: Readonly<Record<string, string>>,
+  home: string,
+): Record<string, string> {
+  const env = containerEnvironment(container, home, links);
+  if (tty) env['TERM'] = 'xterm';
+  // The runtime adds it, after all others.
+  if (environmentOf(container.config.Env ?? [])['HOME'] === undefined) delete env['HOME'];
+  for (const name of given) if (!name.includes('=')) delete env[name];
+  Object.assign(env, environmentOf(given));
+  env['HOME'] ??= home;
+  return env;
+}
+
+export class Execs implements Wakeable {
+  /** All that can still be asked for, by id. */
+  private readonly execs = new Map<string, Exec>();
+
+  constructor(private readonly core: EngineCore) {}
+
+  find(id: string): Exec | ApiError {
+    const exec = this.execs.get(id);
+    const known = exec !== undefined && this.core.disk.containers.has(exec.container.id);
+    return known ? exec : { status: 404, message: `No such exec instance: ${id}` };
+  }
+
+  /** One whose container runs (moby `getExecConfig`). */
+  findUsable(id: string): Exec | ApiError {
+    const exec = this.execs.get(id);
+    if (exec && !this.core.disk.containers.has(exec.container.id))
+      return { status: 404, message: `No such container: ${id}` };
+    const found = this.find(id);
+    return isApiError(found) ? found : (refuseExec(found.container) ?? found);
+  }
+
+  create(container: Container, config: ExecConfig, reference?: string): Exec | ApiError {
+    const refusal = refuseExec(container, reference);
+    if (refusal) return refusal;
+    const exec = new Exec(this.core, newId(this.core.ids), container, config);
+    this.execs.set(exec.id, exec);
+    container.execs.set(exec.id, exec);
+    const action = `exec_create: ${config.command[0]} ${config.command.slice(1).join(' ')}`;
+    this.core.containerEvent(container, action, { execID: exec.id });
+    return exec;
+  }
+
+  /** Ends in `execStarted`. */
+  start(exec: Exec): void {
+    exec.begun = true;
+    const { command } = exec.config;
+    const action = `exec_start: ${command[0]} ${command.slice(1).join(' ')}`;
+    this.core.containerEvent(exec.container, action, { execID: exec.id });
+    this.core.runtime.setTimer(EXEC_START_US, this, 'start', exec);
+  }
+
+  wake(_tag: string, data: unknown): void {
+    const exec = data as Exec;
+    const refusal = this.startNow(exec);
+    const failure = refusal && retold(releaseOf(this.core.engineVersion), refusal);
+    if (failure) {
+      exec.exitCode ??= 126;
+      exec.container.execs.delete(exec.id);
+    }
+    exec.ready = true;
+    exec.listener?.execStarted(exec, failure);
+    for (const waiter of exec.waiters) waiter.execReady(exec);
+    exec.waiters.clear();
+  }
+
+  private startNow(exec: Exec): ApiError | undefined {
+    const { container, config } = exec;
+    const privileged = config.privileged || container.hostConfig.Privileged;
+    const running = container.running;
+    if (!running) return { status: 409, message: `Container ${container.id} is not running` };
+    const user = resolveUser(container.fs, config.user || container.config.User);
+    if (isApiError(user)) return user;
+    const links = linkEnvironment(this.core, container);
+    const env = execEnvironment(container, config, links, user.home);
+    const cwd = config.workingDir || container.config.WorkingDir || '/';
+    const { kernel } = this.core;
+    const [command = '', ...args] = config.command;
+    const folderWords = this.core.inRelease(FOLDER_COMMAND);
+    const path = findCommand(kernel, running.namespaces.mnt, command, env, cwd, folderWords);
+    if (typeof path !== 'string') {
+      if (path.exitCode === 127) exec.exitCode = this.core.inRelease(EXEC_NOT_FOUND_CODE);
+      return refused(path);
+    }
+    const stdio = new Stdio(exec);
+    const files = stdio.open(kernel, {
+      tty: config.tty,
+      stdin: config.stdin,
+      cols: exec.cols,
+      rows: exec.rows,
+      terminals: running.terminals,
+    });
+    exec.running = true;
+    exec.stdio = stdio;
+    const pid = attempt(() =>
+      kernel.startProcess({
+        parentPid: running.shimPid,
+        path,
+        argv: [command, ...args],
+        env,
+        cwd,
+        ...privilegesOf(container.fs, container.hostConfig, user, privileged),
+        namespaces: running.namespaces,
+        stdio: files,
+        cgroup: running.cgroup,
+        listener: stdio,
+      }),
+    );
+    if (pid instanceof SysError) {
+      exec.running = false;
+      const isFolder = isDirectory(kernel, running.namespaces.mnt, cwd);
+      const chdir = `chdir to cwd (${JSON.stringify(cwd)}) set in config.json failed`;
+      const reason = isFolder ? `exec ${path}` : chdir;
+      return refused({ reason: `${reason}: ${errnoWords(pid.errno)}`, exitCode: 126 });
+    }
+    exec.pid = pid;
+    leaveRoomForThreads(kernel, pid);
+    for (const bytes of exec.heldInput.splice(0)) stdio.type(bytes);
+    if (exec.inputEnded) stdio.endInput();
+    return undefined;
+  }
+}
+
+function isDirectory(kernel: Kernel, namespace: MountNamespace, path: string): boolean {
+  const place = attempt(() => kernel.find(path, namespace));
+  return !(place instanceof SysError) && place.inode.type === 'dir';
+}
+
+function refused(failure: CommandFailure): ApiError {
+  return { status: 400, message: execFailure(failure) };
+}
+
+/** `reference`: what the request called it; only one of the sentences repeats that. */
+export function refuseExec(container: Container, reference?: string): ApiError | undefined {
+  const { id } = container;
+  if (container.restarting) {
+    const message = `Container ${id} is restarting, wait until the container is running`;
+    return { status: 409, message };
+  }
+  if (!container.isRunning) return { status: 409, message: `Container ${id} is not running` };
+  if (container.paused) {
+    const message = `Container ${reference ?? id} is paused, unpause the container before exec`;
+    return { status: 409, message };
+  }
+  return undefined;
+}

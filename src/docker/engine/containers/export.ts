@@ -1,0 +1,50 @@
+/** What shows in a directory of any filesystem as a frozen tree: for `docker export` and `docker cp`. */
+import { descend, down, type Descent } from '../../../lib/base';
+import type { Inode } from '../../../linux/kernel';
+import { namer, type LayerNode, layerEntries, writeTar } from '../../content';
+import type { UnionFs } from '../files/union-fs';
+import { readContainerFile } from './users';
+
+/** `docker export`: without mounts, as the daemon sees the container's directory. */
+export function exportArchive(fs: UnionFs): Uint8Array {
+  return writeTar(layerEntries(treeOf(fs.root)).map(ownNames(fs)));
+}
+
+/** Names as the container's own files have them. */
+export function ownNames(fs: UnionFs): ReturnType<typeof namer> {
+  return namer(readContainerFile(fs, '/etc/passwd'), readContainerFile(fs, '/etc/group'));
+}
+
+/** What is mounted on a name of a directory, or what is there. */
+export type Cover = (dir: Inode, name: string, inode: Inode) => Inode;
+
+/** Hard links within the tree are one node. */
+export function treeOf(top: Inode, cover: Cover = (_dir, _name, inode) => inode): LayerNode {
+  const linked = new Map<number, LayerNode>();
+  function* visit(inode: Inode): Descent<LayerNode> {
+    const { fs } = inode;
+    const { type, mode, uid, gid, mtimeUs, rdev, size, nlink, ino } = fs.stat(inode);
+    const known = nlink > 1 && type !== 'dir' ? linked.get(ino) : undefined;
+    if (known) return known;
+    const node: LayerNode = Object.freeze({
+      ...{ type, mode, uid, gid, mtimeUs },
+      ...(type === 'file' ? { data: fs.read(inode, 0, size) } : {}),
+      ...(type === 'symlink' ? { target: fs.readlink(inode) } : {}),
+      ...(rdev === 0 ? {} : { rdev }),
+      ...(type === 'dir' ? { children: yield* childrenOf(inode) } : {}),
+      ...(type !== 'dir' && nlink > 1 ? { nlink } : {}),
+    });
+    if (nlink > 1 && type !== 'dir') linked.set(ino, node);
+    return node;
+  }
+  function* childrenOf(dir: Inode): Descent<ReadonlyMap<string, LayerNode>> {
+    const children = new Map<string, LayerNode>();
+    const names = dir.fs.entries(dir).map((entry) => entry.name);
+    for (const name of names.sort()) {
+      const child = dir.fs.lookup(dir, name);
+      if (child) children.set(name, yield* down(visit(cover(dir, name, child))));
+    }
+    return Object.freeze(children);
+  }
+  return descend(visit(top));
+}

@@ -1,0 +1,130 @@
+/**
+ * /proc, /dev and /sys of a container, and what of them it may not see or change: the part of Docker's
+ * default spec that is the same for all images (moby `oci/defaults.go`, runc `rootfs_linux.go`).
+ */
+import type { ApiError } from '../../../api';
+import {
+  attempt,
+  DEVICE_LINKS,
+  DEVICE_NODES,
+  DevPts,
+  MemoryFileSystem,
+  SysError,
+  TerminalRegistry,
+  mountCgroups,
+  type Cgroup,
+  type IpcNamespace,
+  type Kernel,
+  type MountNamespace,
+  type PidNamespace,
+} from '../../../linux/kernel';
+import { addDevices } from './devices';
+import type { HostConfig } from './host-config';
+
+const NODEV = 'nosuid,nodev,noexec,relatime';
+const DEV_BYTES = 65536 * 1024;
+const ROOT = { uid: 0, gid: 0 };
+
+/** The daemon's words for a mount or a device that cannot be. */
+export class MountFailure extends Error {
+  constructor(
+    readonly error: ApiError,
+    readonly exitCode: 127 | 128 = 128,
+  ) {
+    super(error.message);
+  }
+}
+
+/** What the files of the kernel tell about. */
+export interface SeenNamespaces {
+  readonly pid: PidNamespace;
+  readonly ipc: IpcNamespace;
+  readonly cgroup: Cgroup;
+}
+
+export function mountKernelFiles(
+  kernel: Kernel,
+  namespace: MountNamespace,
+  seen: SeenNamespaces,
+  host: HostConfig,
+): TerminalRegistry {
+  const proc = { source: 'proc', options: NODEV };
+  kernel.mount(namespace, '/proc', kernel.newProcfs(seen.pid), proc);
+  const terminals = mountDev(kernel, namespace, host);
+  kernel.mount(namespace, '/sys', kernel.newSysfs(), {
+    source: 'sysfs',
+    options: NODEV,
+    readOnly: !host.Privileged,
+  });
+  mountCgroups(kernel, namespace, seen.cgroup);
+  mountIpc(kernel, namespace, seen.ipc, host);
+  return terminals;
+}
+
+function mountDev(kernel: Kernel, namespace: MountNamespace, host: HostConfig): TerminalRegistry {
+  const dev = kernel.newTmpfs(0o755, DEV_BYTES);
+  for (const { name, rdev } of DEVICE_NODES)
+    dev.create(dev.root, name, { type: 'char', mode: 0o666, rdev, ...ROOT });
+  for (const [name, target] of [...DEVICE_LINKS, ['ptmx', 'pts/ptmx'] as const])
+    dev.create(dev.root, name, { type: 'symlink', mode: 0o777, target, ...ROOT });
+  const folders = host.IpcMode === 'none' ? ['pts', 'mqueue'] : ['pts', 'mqueue', 'shm'];
+  for (const name of folders) dev.create(dev.root, name, { type: 'dir', mode: 0o755, ...ROOT });
+  const missing = addDevices(kernel, dev, host);
+  if (missing) throw new MountFailure(missing);
+  const options = 'nosuid,size=65536k,mode=755';
+  kernel.mount(namespace, '/dev', dev, { source: 'tmpfs', options });
+  const terminals = new TerminalRegistry();
+  const pts = new DevPts(kernel.nextDevice(), terminals, kernel.wallClock.now());
+  kernel.mount(namespace, '/dev/pts', pts, {
+    source: 'devpts',
+    options: 'nosuid,noexec,relatime,gid=5,mode=620,ptmxmode=666',
+  });
+  return terminals;
+}
+
+/** Message queues and shared memory; containers of one IPC namespace share the latter. */
+function mountIpc(
+  kernel: Kernel,
+  namespace: MountNamespace,
+  ipc: IpcNamespace,
+  host: HostConfig,
+): void {
+  const { wallClock: clock } = kernel;
+  const options = { type: 'mqueue', dev: kernel.nextDevice(), clock, rootMode: 0o1777 };
+  const queues = new MemoryFileSystem(options);
+  kernel.mount(namespace, '/dev/mqueue', queues, { source: 'mqueue', options: NODEV });
+  if (host.IpcMode === 'none') return;
+  ipc.sharedMemory ??= kernel.newTmpfs(0o1777, host.ShmSize);
+  kernel.mount(namespace, '/dev/shm', ipc.sharedMemory, {
+    source: 'shm',
+    options: `${NODEV},size=${Math.floor(ipc.sharedMemory.usage().totalBytes / 1024)}k`,
+  });
+}
+
+/** `ReadonlyPaths` and `MaskedPaths`, as far as the kernel has them; a privileged container has none. */
+export function protectKernelFiles(
+  kernel: Kernel,
+  namespace: MountNamespace,
+  host: HostConfig,
+): void {
+  if (host.Privileged) return;
+  for (const path of host.ReadonlyPaths ?? []) {
+    const place = placeOf(kernel, namespace, path);
+    if (place) kernel.bindMount(namespace, place, path, { readOnly: true, from: path });
+  }
+  for (const path of host.MaskedPaths ?? []) {
+    const place = placeOf(kernel, namespace, path);
+    if (!place) continue;
+    const isFolder = place.inode.type === 'dir';
+    if (isFolder) {
+      const empty = { source: 'tmpfs', options: 'relatime', readOnly: true };
+      kernel.mount(namespace, path, kernel.newTmpfs(0o755), empty);
+    } else
+      kernel.bindMount(namespace, kernel.find('/dev/null', namespace), path, { from: '/dev/null' });
+  }
+}
+
+function placeOf(kernel: Kernel, namespace: MountNamespace, path: string) {
+  const place = attempt(() => kernel.find(path, namespace));
+  return place instanceof SysError ? undefined : place;
+}

@@ -1,0 +1,306 @@
+/**
+ * Starting a container's first process: sandbox, mounts, user, command, in the order in which dockerd
+ * and runc find what is wrong (moby `daemon/start.go`, `daemon/oci_linux.go`).
+ */
+import { FOLDER_COMMAND, JOINS_NETWORKS_LAST, NETWORKING_FAILED } from '../../../api/versions';
+import { isApiError, type ApiError } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { cleanPath } from '../../../lib/go-compat';
+import { attempt, SysError, type Kernel, type NetworkNamespace } from '../../../linux/kernel';
+import { startWithShim } from '../background';
+import { writeContainerFile, type EngineCore } from '../core';
+import { errnoWords } from '../errno-words';
+import { findCommand, environmentOf, startFailure } from './command';
+import type { Container, RunningPart } from './container';
+import { linkEnvironment, linkFlaw } from './links';
+import type { StartedSandbox } from '../network/contract';
+import { logDriverFlaw } from './log-drivers';
+import { logFlaw } from './log-file';
+import { ipcNamespaceOf, namespacesOf, pidNamespaceOf } from './namespaces';
+import { privilegesOf } from './privileges';
+import { MountFailure } from './kernel-mounts';
+import { CONTAINER_INIT, mountContainer } from './rootfs';
+import { profileFlaw } from './seccomp';
+import { Stdio, type StdioOwner } from './stdio';
+import { resolveGroup, resolveUser } from './users';
+import { applySysctls, checkSysctls } from './sysctls';
+import { mountVolumes, unmountVolumes } from './volume-use';
+import { makeWorkingDir } from './working-dir';
+
+/** What `--init` puts before the command; the file is bound into the container. */
+const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];
+
+/** Size of a terminal before the client says more. */
+const DEFAULT_SIZE = { cols: 80, rows: 24 };
+
+/** Of what the kernel takes for a path, and for one name in it. */
+const PATH_MAX = 4096;
+const NAME_MAX = 255;
+
+const CREATE =
+  'failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process';
+
+/** `__NEW_UTS_LEN` */
+const HOSTNAME_MAX = 64;
+const LONG_HOSTNAME = startFailure({
+  reason: 'error during container init: sethostname: invalid argument',
+  exitCode: 128,
+});
+
+export interface Launched {
+  readonly running: RunningPart;
+  readonly stdio: Stdio;
+}
+export interface LaunchFailure {
+  readonly error: ApiError;
+  readonly exitCode: number;
+}
+
+export function isLaunchFailure(result: Launched | LaunchFailure): result is LaunchFailure {
+  return 'error' in result;
+}
+
+export function launch(
+  core: EngineCore,
+  container: Container,
+  owner: StdioOwner,
+): Launched | LaunchFailure {
+  container.hasBeenStarted = true;
+  const flaw = logFlaw(container) ?? logDriverFlaw(core, container) ?? linkFlaw(container);
+  if (flaw) return { error: flaw, exitCode: 128 };
+  const { networks } = core;
+  const sandbox = core.inRelease(JOINS_NETWORKS_LAST)
+    ? networks.openContainer(container.id)
+    : networks.startContainer(container.id);
+  if (isApiError(sandbox)) {
+    // Somebody else's network is no part of what is set up.
+    const isShared = container.networkMode.startsWith('container:');
+    return { error: isShared ? sandbox : networkFailure(core, sandbox), exitCode: 128 };
+  }
+  container.hostPorts = sandbox.ports;
+  container.hasHostname = true;
+  const network = core.stack.namespaceOf(sandbox.namespace);
+  const unmountable = mountVolumes(core, container);
+  if (unmountable) return { error: unmountable, exitCode: 128 };
+  const result = launchIn(core, container, owner, network, sandbox);
+  if (isLaunchFailure(result)) unmountVolumes(core, container);
+  return result;
+}
+
+/** A start that failed for its networks. */
+export function networkFailure(core: EngineCore, { status, message }: ApiError): ApiError {
+  return { status, message: core.inRelease(NETWORKING_FAILED) + message };
+}
+
+/** The process stands ready: its networks come to it, where they did not before. */
+function joinNetworks(core: EngineCore, container: Container): LaunchFailure | undefined {
+  const mode = container.networkMode;
+  const hasOwn = mode !== 'host' && !mode.startsWith('container:');
+  if (!hasOwn || !core.inRelease(JOINS_NETWORKS_LAST)) return undefined;
+  const joined = core.networks.startContainer(container.id);
+  if (isApiError(joined)) return { error: networkFailure(core, joined), exitCode: 128 };
+  container.hostPorts = joined.ports;
+  core.filesChanged(container.id, joined.hosts ?? '', joined.resolvConf);
+  return undefined;
+}
+
+function launchIn(
+  core: EngineCore,
+  container: Container,
+  owner: StdioOwner,
+  network: NetworkNamespace | undefined,
+  sandbox: StartedSandbox,
+): Launched | LaunchFailure {
+  const refused = writeFiles(core, container, sandbox.hosts, sandbox.resolvConf);
+  if (refused) return { error: refused, exitCode: 128 };
+  try {
+    return startProcess(core, container, owner, network);
+  } catch (error) {
+    if (error instanceof MountFailure) return error;
+    if (!(error instanceof SysError)) throw error;
+    const failure = { reason: errnoWords(error.errno), exitCode: 128 } as const;
+    return { error: startFailure(failure), exitCode: 128 };
+  }
+}
+
+function writeFiles(
+  core: EngineCore,
+  container: Container,
+  hosts: string | undefined,
+  resolvConf: string | undefined,
+): ApiError | undefined {
+  const { kernel } = core;
+  if (container.networkMode.startsWith('container:')) return shareFiles(core, container);
+  const ofHost = container.networkMode === 'host';
+  container.hostsText = hosts ?? (ofHost ? machineFile(kernel, '/etc/hosts') : '');
+  container.resolvConfText = resolvConf ?? (ofHost ? machineFile(kernel, '/etc/resolv.conf') : '');
+  const files = {
+    hostname: `${container.config.Hostname}\n`,
+    hosts: container.hostsText,
+    'resolv.conf': container.resolvConfText,
+  };
+  for (const [file, text] of Object.entries(files)) {
+    const written = attempt(() => writeContainerFile(kernel, container.id, file, text));
+    if (!(written instanceof SysError)) continue;
+    const path = `/var/lib/docker/containers/${container.id}/${file}`;
+    return { status: 500, message: `open ${path}: ${errnoWords(written.errno)}` };
+  }
+  return undefined;
+}
+
+/** Who shares a container's network has its host name and files too. */
+function shareFiles(core: EngineCore, container: Container): ApiError | undefined {
+  const other = core.container(container.networkMode.slice('container:'.length));
+  if (isApiError(other)) return other;
+  container.filesOf = other.filesOf;
+  container.config.Hostname = other.config.Hostname;
+  container.config.Domainname = other.config.Domainname;
+  return undefined;
+}
+
+function machineFile(kernel: Kernel, path: string): string {
+  const text = attempt(() => {
+    const { inode } = kernel.find(path);
+    return decodeUtf8(inode.fs.read(inode, 0, inode.fs.stat(inode).size));
+  });
+  return text instanceof SysError ? '' : text;
+}
+
+function startProcess(
+  core: EngineCore,
+  container: Container,
+  owner: StdioOwner,
+  network: NetworkNamespace | undefined,
+): Launched | LaunchFailure {
+  const { kernel } = core;
+  const { config, hostConfig } = container;
+  const user = resolveUser(container.fs, config.User);
+  if (isApiError(user)) return { error: user, exitCode: 128 };
+  const flaw =
+    checkGroups(container) ??
+    checkSysctls(container) ??
+    checkShares(container) ??
+    profileFlaw(hostConfig.SecurityOpt);
+  if (flaw) return { error: flaw, exitCode: 128 };
+  const pids = pidNamespaceOf(core, container);
+  if (isApiError(pids)) return { error: pids, exitCode: 128 };
+  const ipc = ipcNamespaceOf(core, container);
+  if (isApiError(ipc)) return { error: ipc, exitCode: 128 };
+  const cgroup = cgroupNames(container).reduce((at, name) => at.child(name), kernel.rootCgroup);
+  const { namespace, terminals } = mountContainer(kernel, container, { pid: pids, ipc, cgroup });
+  const namespaces = namespacesOf(core, container, { mnt: namespace, pid: pids, ipc }, network);
+  if (config.Hostname.length > HOSTNAME_MAX) return { error: LONG_HOSTNAME, exitCode: 128 };
+  const unset = applySysctls(container, namespaces);
+  if (unset) return unset;
+  const cwd = config.WorkingDir === '' ? '/' : config.WorkingDir;
+  makeWorkingDir(container.fs, cwd);
+  const env = containerEnvironment(container, user.home, linkEnvironment(core, container));
+  container.hasRunLog = true;
+  const command = [container.path, ...container.args];
+  if (hostConfig.Init === true) command.unshift(...INIT_COMMAND);
+  const folderWords = core.inRelease(FOLDER_COMMAND);
+  const path = findCommand(kernel, namespace, command[0]!, env, cwd, folderWords);
+  if (typeof path !== 'string') return { error: startFailure(path), exitCode: path.exitCode };
+  const unjoined = joinNetworks(core, container);
+  if (unjoined) return unjoined;
+  setLimits(container, cgroup);
+  const stdio = new Stdio(owner);
+  const files = stdio.open(kernel, {
+    tty: config.Tty,
+    stdin: config.OpenStdin,
+    ...(container.consoleSize ?? DEFAULT_SIZE),
+    terminals,
+  });
+  const { pid, shimPid } = startWithShim(kernel, container.id, {
+    path,
+    argv: command,
+    env,
+    cwd,
+    ...privilegesOf(container.fs, hostConfig, user),
+    namespaces,
+    stdio: files,
+    cgroup,
+    listener: stdio,
+  });
+  leaveRoomForThreads(kernel, pid);
+  const { terminal, input } = stdio;
+  const startedAt = core.runtime.now;
+  const running = { pid, shimPid, namespaces, terminals, cgroup, terminal, input, startedAt };
+  return { running, stdio };
+}
+
+/** runc became the command; its threads had taken the next numbers of the container's namespace. */
+const RUNC_THREADS = 5;
+
+export function leaveRoomForThreads(kernel: Kernel, pid: number): void {
+  const process = kernel.process(pid);
+  const inner = process?.pid.namespace;
+  if (process && inner?.parent) inner.skipTo(process.pid.in(inner) + RUNC_THREADS);
+}
+
+/** Limits of memory, processor and processes. */
+export function setLimits(container: Container, cgroup: RunningPart['cgroup']): void {
+  const { hostConfig: host } = container;
+  const quota = host.NanoCpus > 0 ? Math.round(host.NanoCpus / 10_000) : host.CpuQuota;
+  const swap = host.MemorySwap > 0 ? host.MemorySwap : 2 * host.Memory;
+  cgroup.limits = {
+    ...(host.Memory > 0 ? { memoryBytes: host.Memory, memorySwapBytes: swap } : {}),
+    ...(host.MemoryReservation > 0 ? { memoryReservationBytes: host.MemoryReservation } : {}),
+    ...(quota > 0 ? { cpuQuotaUs: quota } : {}),
+    ...(host.CpuPeriod > 0 ? { cpuPeriodUs: host.CpuPeriod } : {}),
+    ...(host.CpuShares > 0 ? { cpuShares: host.CpuShares } : {}),
+    ...(host.CpusetCpus === '' ? {} : { cpuSet: host.CpusetCpus }),
+    ...(host.PidsLimit !== null && host.PidsLimit > 0 ? { pids: host.PidsLimit } : {}),
+  };
+}
+
+/** PATH, HOSTNAME, TERM and HOME stand before what the config says (moby `CreateDaemonEnvironment`). */
+export function containerEnvironment(
+  container: Container,
+  home: string,
+  links: Readonly<Record<string, string>> = {},
+): Record<string, string> {
+  const { config } = container;
+  return {
+    PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
+    HOSTNAME: config.Hostname,
+    ...(config.Tty ? { TERM: 'xterm' } : {}),
+    ...links,
+    ...environmentOf(config.Env ?? []),
+    HOME: environmentOf(config.Env ?? [])['HOME'] ?? home,
+  };
+}
+
+function checkGroups(container: Container): ApiError | undefined {
+  for (const group of container.hostConfig.GroupAdd ?? []) {
+    if (resolveGroup(container.fs, group) !== undefined) continue;
+    const message = `Unable to find group ${group}: no matching entries in group file`;
+    return { status: 500, message };
+  }
+  return undefined;
+}
+
+/** From the root of the hierarchies down to the container's own group. */
+function cgroupNames({ id, hostConfig }: Container): string[] {
+  const parent = hostConfig.CgroupParent === '' ? 'docker' : hostConfig.CgroupParent;
+  return [...cleanPath(`/${parent}`).split('/'), id].filter((name) => name !== '');
+}
+
+/** What the kernel refuses only when the group is made and the limits are written. */
+function checkShares(container: Container): ApiError | undefined {
+  const { hostConfig } = container;
+  const where = `${CREATE}: error during container init: error setting cgroup config for procHooks process`;
+  const quota = Math.floor(hostConfig.NanoCpus / 10_000);
+  const folder = `/sys/fs/cgroup/cpu/${cgroupNames(container).join('/')}`;
+  if (folder.length >= PATH_MAX || cgroupNames(container).some((name) => name.length > NAME_MAX)) {
+    const message = `${CREATE}: unable to apply cgroup configuration: mkdir ${folder}: file name too long: unknown`;
+    return { status: 500, message };
+  }
+  const file = `${folder}/cpu.cfs_quota_us`;
+  if (hostConfig.NanoCpus > 0 && quota < 1000) {
+    const message = `${where}: failed to write "${quota}": write ${file}: invalid argument: unknown`;
+    return { status: 500, message };
+  }
+  if (hostConfig.CpuShares !== 1) return undefined;
+  return { status: 500, message: `${where}: the minimum allowed cpu-shares is 2: unknown` };
+}

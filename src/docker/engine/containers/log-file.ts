@@ -1,0 +1,228 @@
+/**
+ * The file behind `docker inspect -f '{{.LogPath}}'`: a JSON object a line, cut and renamed as `max-size`
+ * and `max-file` say (moby `daemon/logger/jsonfilelog`, `loggerutils/logfile.go`). Differs: without
+ * `max-size` the file begins anew after 8 MiB, or less beside many others, for the memory of a page has an end.
+ */
+import { isApiError, type ApiError, type Labels } from '../../../api';
+import type { Wakeable } from '../../../lib/base';
+import { power } from '../../../lib/base';
+import { compareText } from '../../../lib/go-compat';
+import { attempt, type Inode, type Kernel } from '../../../linux/kernel';
+import { containerFolder, type EngineCore } from '../core';
+import type { Container } from './container';
+import { missingLines } from './log';
+import { JsonLines } from './log-json';
+import type { LineVisitor, LogEntry } from './log-lines';
+
+interface Rotation {
+  /** Undefined: one file without end. */
+  readonly maxBytes: number | undefined;
+  readonly maxFiles: number;
+}
+
+const FILE_BYTES_MAX = 8 << 20;
+/** What the files of a machine may take, in equal shares, where it has many containers. */
+const FILES_BYTES_MAX = 16 << 20;
+/** The least that a line takes there: its time, its stream and the marks around them. */
+const LINE_BYTES_MIN = 70;
+const UNITS = ['', 'k', 'm', 'g', 't', 'p'];
+
+/** `units.FromHumanSize`: in thousands. */
+function bytesOf(text: string): number | undefined {
+  const match = /^(\d+(?:\.\d+)?)\s?([kmgtp]?)i?b?$/i.exec(text);
+  if (!match) return undefined;
+  return Math.floor(Number(match[1]) * power(1000, UNITS.indexOf(match[2]!.toLowerCase())));
+}
+
+function refuse(reason: string): ApiError {
+  return { status: 500, message: `failed to initialize logging driver: ${reason}` };
+}
+
+/** `local` names the option that it could not read. */
+function rotationOf(options: Labels, driver = 'json-file'): Rotation | ApiError {
+  const about = (words: string) => (driver === 'local' ? `${words}: ` : '');
+  const size = options['max-size'];
+  const unlimited = size === undefined || (size === '-1' && driver !== 'local');
+  const maxBytes = unlimited ? undefined : bytesOf(size);
+  if (!unlimited && maxBytes === undefined)
+    return refuse(`${about(`invalid value for max-size: ${size}`)}invalid size: '${size}'`);
+  const files = options['max-file'] ?? (driver === 'local' ? '5' : '1');
+  if (!/^[+-]?\d+$/.test(files)) {
+    const reason = `strconv.Atoi: parsing ${JSON.stringify(files)}: invalid syntax`;
+    return refuse(`${about(`invalid value for max-file: ${files}`)}${reason}`);
+  }
+  if (Number(files) < 1) return refuse('max-file cannot be less than 1');
+  const compress = options['compress'] ?? 'false';
+  if (!/^(1|t|T|true|TRUE|True|0|f|F|false|FALSE|False)$/.test(compress)) {
+    const reason = `strconv.ParseBool: parsing ${JSON.stringify(compress)}: invalid syntax`;
+    return refuse(`${about('error reading compress log option')}${reason}`);
+  }
+  if (/^[1tT]/.test(compress) && driver !== 'local' && (Number(files) < 2 || unlimited))
+    return refuse('compress cannot be true when max-file is less than 2 or max-size is not set');
+  return { maxBytes, maxFiles: Number(files) };
+}
+
+/** What is wrong with the options of the log, found when the container starts. */
+export function logFlaw(container: Container): ApiError | undefined {
+  const { Type, Config } = container.hostConfig.LogConfig;
+  const rotation = Type === 'json-file' || Type === 'local' ? rotationOf(Config, Type) : undefined;
+  return isApiError(rotation) ? rotation : undefined;
+}
+
+/** Labels, variables and the tag that `--log-opt` asks for, by name. */
+export function logAttributes(container: Container): Labels {
+  const { labels = '', env = '', tag } = container.hostConfig.LogConfig.Config;
+  const found: Record<string, string> = {};
+  for (const name of labels.split(',')) {
+    const { Labels: labels } = container.config;
+    if (labels && Object.hasOwn(labels, name)) found[name] = labels[name]!;
+  }
+  for (const entry of container.config.Env ?? []) {
+    const mark = entry.indexOf('=');
+    if (env.split(',').includes(entry.slice(0, mark)))
+      found[entry.slice(0, mark)] = entry.slice(mark + 1);
+  }
+  if (tag !== undefined) found['tag'] = tagOf(container, tag);
+  return Object.fromEntries(Object.entries(found).sort(([a], [b]) => compareText(a, b)));
+}
+
+/** The fields that the documentation of the log tags names. */
+function tagOf({ id, name, imageId, config }: Container, template: string): string {
+  const fields: Readonly<Record<string, string>> = {
+    ID: id.slice(0, 12),
+    FullID: id,
+    Name: name,
+    ImageID: imageId.replace('sha256:', '').slice(0, 12),
+    ImageFullID: imageId,
+    ImageName: config.Image,
+    DaemonName: 'docker',
+  };
+  return template.replace(/\{\{\s*\.(\w+)\s*\}\}/g, (all, field: string) => fields[field] ?? all);
+}
+
+/** Adds what was logged to the file on the machine's disk; a full disk loses it. */
+export function writeLogFile(core: EngineCore, container: Container): void {
+  const lines = container.log.takeNew();
+  const { Type, Config } = container.hostConfig.LogConfig;
+  if (lines.count === 0 || Type !== 'json-file') return;
+  const rotation = rotationOf(Config);
+  if (isApiError(rotation)) return;
+  attempt(() => {
+    const { inode: folder } = core.kernel.find(containerFolder(container.id));
+    const room = fileRoom(core);
+    const writer = new LogFileWriter(folder, container, rotation, room);
+    // Lines that would be gone at once are not written first.
+    const most = rotation.maxBytes === undefined ? Math.ceil(room / LINE_BYTES_MIN) : Infinity;
+    writer.isCut = lines.count > most;
+    lines.visit(writer, most);
+    writer.flush();
+  });
+}
+
+/** How long lines of a container may wait until its file gets them together. */
+const GATHERED_US = 1000;
+
+/** Writes the files of those that log, which takes as long for one line as for a hundred. */
+export class LogFiles implements Wakeable {
+  private readonly waiting = new Set<Container>();
+
+  constructor(private readonly core: EngineCore) {}
+
+  /** It has logged something. */
+  note(container: Container): void {
+    if (this.waiting.has(container)) return;
+    this.waiting.add(container);
+    this.core.runtime.setTimer(GATHERED_US, this, 'write', container);
+  }
+
+  wake(_tag: string, data: unknown): void {
+    const container = data as Container;
+    this.waiting.delete(container);
+    writeLogFile(this.core, container);
+  }
+}
+
+function fileRoom({ disk: { containers } }: EngineCore): number {
+  return Math.min(FILE_BYTES_MAX, Math.floor(FILES_BYTES_MAX / Math.max(1, containers.size)));
+}
+
+/** Gathers lines for the file, and begins the next one where it is full. */
+class LogFileWriter implements LineVisitor {
+  private readonly json: JsonLines;
+  private readonly name: string;
+  private size: number;
+  /** Lines are missing before the next one. */
+  isCut = false;
+
+  constructor(
+    private readonly folder: Inode,
+    private readonly container: Container,
+    private readonly rotation: Rotation,
+    private readonly room: number,
+  ) {
+    this.json = new JsonLines(logAttributes(container));
+    this.name = `${container.id}-json.log`;
+    const known = folder.fs.lookup(folder, this.name);
+    this.size = known ? folder.fs.stat(known).size : 0;
+  }
+
+  line(stream: LogEntry['stream'], at: number, data: Uint8Array, from: number, to: number): void {
+    const { json, rotation } = this;
+    const size = this.size + json.size;
+    if (size > 0 && rotation.maxBytes !== undefined && size >= rotation.maxBytes) {
+      this.flush();
+      rotate(this.folder, this.container, this.name, rotation.maxFiles);
+      this.size = 0;
+    } else if (this.isCut || size >= this.room) {
+      this.beginAnew(at);
+    }
+    json.line(stream, at, data, from, to);
+  }
+
+  /** Without what was there, which the file then says. */
+  private beginAnew(at: number): void {
+    this.isCut = false;
+    const { folder, json } = this;
+    const known = folder.fs.lookup(folder, this.name);
+    if (known) folder.fs.truncate(known, 0);
+    this.size = 0;
+    this.container.log.countLines(json.count);
+    json.clear();
+    const { stream, line } = missingLines(at);
+    json.line(stream, at, line, 0, line.length);
+  }
+
+  flush(): void {
+    const { folder, json, name } = this;
+    if (json.size === 0) return;
+    const { fs } = folder;
+    const made = { type: 'file', mode: 0o640, uid: 0, gid: 0 } as const;
+    const file = fs.lookup(folder, name) ?? fs.create(folder, name, made);
+    this.container.log.countLines(json.count);
+    const bytes = json.take();
+    fs.write(file, this.size, bytes);
+    this.size += bytes.length;
+  }
+}
+
+/** NAME becomes NAME.1 and so on; what was in the last one is forgotten. */
+function rotate(folder: Inode, container: Container, name: string, maxFiles: number): void {
+  const { fs } = folder;
+  for (let i = maxFiles - 1; i >= 1; i--) {
+    const from = i === 1 ? name : `${name}.${i - 1}`;
+    if (fs.lookup(folder, from)) fs.rename(folder, from, folder, `${name}.${i}`);
+  }
+  if (maxFiles === 1) fs.unlink(folder, name);
+  container.log.rotate(maxFiles);
+}
+
+/** Everything that the machine's disk has of a container that is gone. */
+export function removeContainerFolder(kernel: Kernel, id: string): void {
+  attempt(() => {
+    const { inode: parent } = kernel.find('/var/lib/docker/containers');
+    const folder = parent.fs.lookup(parent, id);
+    if (!folder) return;
+    for (const { name } of folder.fs.entries(folder)) folder.fs.unlink(folder, name);
+    parent.fs.rmdir(parent, id);
+  });
+}

@@ -1,0 +1,91 @@
+/** Lines of a log as the json-file driver writes them: an object a line (moby `jsonfilelog/jsonlog`). */
+import type { Labels } from '../../../api';
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { formatFixedTime } from '../../../lib/go-compat';
+import type { LineVisitor, LogEntry } from './log-lines';
+
+const BEGIN = encodeUtf8('{"log":"');
+const [QUOTE, BACKSLASH, LINE_FEED, SMALL_N] = [34, 92, 10, 110];
+/** Of printable ASCII, what Go's encoder escapes: `"`, `&`, `<`, `>` and the backslash. */
+const ESCAPED: ReadonlySet<number> = new Set([QUOTE, 38, 60, 62, BACKSLASH]);
+const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
+  byte >= 32 && byte < 127 && !ESCAPED.has(byte) ? 1 : 0,
+);
+
+/** Go's encoder writes these three as escapes. */
+function jsonText(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[<>&]/g,
+    (c) => `\\u00${c.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
+}
+
+export class JsonLines implements LineVisitor {
+  private buffer = new Uint8Array(256);
+  size = 0;
+  count = 0;
+  /** What follows the text, which is the same for lines that were written together. */
+  private end: Uint8Array = new Uint8Array(0);
+  private endOf: { readonly stream: string; readonly at: number } | undefined;
+
+  constructor(private readonly attributes: Labels) {}
+
+  /** What was written since it was last asked. */
+  take(): Uint8Array {
+    const taken = this.buffer.slice(0, this.size);
+    this.clear();
+    return taken;
+  }
+
+  clear(): void {
+    this.size = 0;
+    this.count = 0;
+  }
+
+  line(stream: LogEntry['stream'], at: number, data: Uint8Array, from: number, to: number): void {
+    if (this.endOf?.at !== at || this.endOf.stream !== stream) {
+      const attrs = Object.keys(this.attributes).length > 0 ? { attrs: this.attributes } : {};
+      const rest = jsonText({ stream, ...attrs, time: formatFixedTime(at) });
+      this.end = encodeUtf8(`,${rest.slice(1)}\n`);
+      this.endOf = { stream, at };
+    }
+    if (!this.plain(data, from, to)) {
+      const text = encodeUtf8(`{"log":${jsonText(decodeUtf8(data.subarray(from, to)))}`);
+      this.reserve(text.length + this.end.length);
+      this.buffer.set(text, this.size);
+      this.size += text.length;
+    }
+    this.buffer.set(this.end, this.size);
+    this.size += this.end.length;
+    this.count++;
+  }
+
+  /** Most lines need no escape but that of their line feed. False, and nothing done, for others. */
+  private plain(data: Uint8Array, from: number, to: number): boolean {
+    this.reserve(BEGIN.length + to - from + 2 + this.end.length);
+    const { buffer } = this;
+    const hasEnd = to > from && data[to - 1] === LINE_FEED;
+    const last = hasEnd ? to - 1 : to;
+    let at = this.size;
+    for (let i = 0; i < BEGIN.length; i++) buffer[at++] = BEGIN[i]!;
+    for (let i = from; i < last; i++) {
+      const byte = data[i]!;
+      if (PLAIN[byte] === 0) return false;
+      buffer[at++] = byte;
+    }
+    if (hasEnd) {
+      buffer[at++] = BACKSLASH;
+      buffer[at++] = SMALL_N;
+    }
+    buffer[at++] = QUOTE;
+    this.size = at;
+    return true;
+  }
+
+  private reserve(bytes: number): void {
+    if (this.size + bytes <= this.buffer.length) return;
+    const larger = new Uint8Array(2 * (this.size + bytes));
+    larger.set(this.buffer.subarray(0, this.size));
+    this.buffer = larger;
+  }
+}

@@ -1,0 +1,203 @@
+/**
+ * What a create request says of mounts: binds, `Mounts`, image volumes, tmpfs (moby
+ * `volume/mounts/linux_parser.go`, `daemon/volumes_unix.go`). Answers descriptions; nothing is made.
+ */
+import { cleanPath } from '../../../lib/go-compat';
+import type { ApiError, Labels, Mount } from '../../../api';
+
+export interface MountSpec {
+  readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
+  /** Volume name ('' is anonymous), absolute path on the machine, or an image. */
+  readonly source: string;
+  /** Of a volume or an image: what is mounted of it, if not all. */
+  readonly subpath: string;
+  readonly target: string;
+  /** As the API shows it: "ro", "z", ... */
+  readonly mode: string;
+  readonly readOnly: boolean;
+  readonly noCopy: boolean;
+  /** A missing bind source is made (old `-v`), or refused (`--mount`). */
+  readonly makeSource: boolean;
+  readonly propagation: string;
+  readonly labels: Labels | null;
+  readonly driver: string;
+  readonly driverOptions: Labels | null;
+  readonly tmpfsOptions: string;
+}
+
+const PROPAGATIONS = ['private', 'rprivate', 'slave', 'rslave', 'shared', 'rshared'];
+const PLAIN = {
+  subpath: '',
+  noCopy: false,
+  makeSource: false,
+  propagation: '',
+  labels: null,
+  driver: '',
+  driverOptions: null,
+  tmpfsOptions: '',
+} as const;
+
+/** One of `HostConfig.Binds`. */
+export function parseBind(text: string): MountSpec | ApiError {
+  const parts = text.split(':');
+  const invalid: ApiError = { status: 500, message: `invalid volume specification: '${text}'` };
+  if (parts.length > 3 || parts[0] === '') return invalid;
+  const [first, second, mode = ''] = parts as [string, string?, string?];
+  const source = second === undefined ? '' : first;
+  const target = second ?? first;
+  if (!isMode(mode)) return { status: 500, message: `invalid mode: ${mode}` };
+  const kind = source.startsWith('/') ? 'bind' : 'volume';
+  const flaw = mountFlaw({
+    Type: kind,
+    Source: source,
+    Target: target,
+    ReadOnly: mode.split(',').includes('ro'),
+    ...(mode.split(',').some((word) => PROPAGATIONS.includes(word)) ? { BindOptions: {} } : {}),
+    ...(mode.split(',').includes('nocopy') ? { VolumeOptions: {} } : {}),
+  });
+  if (flaw !== undefined) {
+    const reason = `invalid mount config for type "${kind}": ${flaw}`;
+    return { status: 500, message: `invalid volume specification: '${text}': ${reason}` };
+  }
+  const words = mode.split(',');
+  const propagation = words.find((word) => PROPAGATIONS.includes(word));
+  return {
+    ...PLAIN,
+    kind,
+    source: kind === 'bind' ? cleanPath(source) : source,
+    target: cleanPath(target),
+    mode: kind === 'volume' && mode === '' ? 'z' : mode,
+    readOnly: words.includes('ro'),
+    noCopy: words.includes('nocopy'),
+    makeSource: true,
+    propagation: kind === 'bind' ? (propagation ?? 'rprivate') : '',
+  };
+}
+
+function isMode(mode: string): boolean {
+  const known = ['', 'ro', 'rw', 'z', 'Z', 'nocopy', 'consistent', 'cached', 'delegated'];
+  const words = mode.split(',');
+  // At most one of each kind (linux_parser.go: isModeValid).
+  const kinds: readonly (readonly string[])[] = [
+    ['ro', 'rw'],
+    ['z', 'Z'],
+    ['nocopy'],
+    ['consistent', 'cached', 'delegated'],
+    PROPAGATIONS,
+  ];
+  return (
+    words.every((word) => known.includes(word) || PROPAGATIONS.includes(word)) &&
+    kinds.every((kind) => words.filter((word) => kind.includes(word)).length <= 1)
+  );
+}
+
+/** `validateMountConfigImpl`, but for whether a bind's source is there. */
+function mountFlaw(mount: Mount): string | undefined {
+  const { Source: source = '', Target: target = '' } = mount;
+  const extra = (name: string) => `field ${name} must not be specified`;
+  const relative = (path: string) => `invalid mount path: '${path}' mount path must be absolute`;
+  if (target === '') return 'field Target must not be empty';
+  if (target.startsWith('/') && cleanPath(target) === '/')
+    return "invalid specification: destination can't be '/'";
+  if (!target.startsWith('/')) return relative(target);
+  if (mount.Type === 'bind') {
+    const propagation = mount.BindOptions?.Propagation ?? '';
+    if (source === '') return 'field Source must not be empty';
+    if (propagation !== '' && !PROPAGATIONS.includes(propagation))
+      return `invalid propagation mode: ${propagation}`;
+    if (mount.VolumeOptions) return extra('VolumeOptions');
+    return source.startsWith('/') ? undefined : relative(source);
+  }
+  if (!['volume', 'tmpfs', 'image'].includes(mount.Type)) return 'mount type unknown';
+  if (mount.BindOptions) return extra('BindOptions');
+  if (mount.Type !== 'image' && mount.ImageOptions) return extra('ImageOptions');
+  const subpath = mount.VolumeOptions?.Subpath ?? mount.ImageOptions?.Subpath ?? '';
+  if (mount.Type === 'image') {
+    if (mount.VolumeOptions) return extra('VolumeOptions');
+    if (source === '') return 'field Source must not be empty';
+  }
+  if (mount.Type === 'volume' && subpath !== '' && source === '')
+    return 'must not set Subpath when using anonymous volumes';
+  if (!isLocalPath(subpath)) return 'subpath must be a relative path within the volume';
+  if (mount.Type === 'tmpfs') return source === '' ? undefined : extra('Source');
+  if (source !== '' || mount.ReadOnly !== true) return undefined;
+  return 'must not set ReadOnly mode when using anonymous volumes';
+}
+
+/** Go's `filepath.IsLocal`, but that an empty one is none at all. */
+function isLocalPath(path: string): boolean {
+  const clean = cleanPath(path);
+  return !clean.startsWith('/') && clean !== '..' && !clean.startsWith('../');
+}
+
+/**
+ * One of `HostConfig.Mounts`. Whether a bind's source is there is the caller's question. An engine that does not know
+ * parts of volumes knows no images as mounts either.
+ */
+export function parseMount(mount: Mount, knowsParts = true): MountSpec | ApiError {
+  const type = mount.Type ?? '';
+  const refuse = (reason: string): ApiError => ({
+    status: 400,
+    message: `invalid mount config for type "${type}": ${reason}`,
+  });
+  const target = mount.Target ?? '';
+  const source = mount.Source ?? '';
+  const flaw = mountFlaw(mount);
+  if (flaw !== undefined) return refuse(flaw);
+  if (type === 'image' && !knowsParts) return refuse('mount type unknown');
+  const readOnly = mount.ReadOnly ?? false;
+  const base = { ...PLAIN, target: cleanPath(target), readOnly };
+  if (type === 'tmpfs') {
+    const { SizeBytes: size, Mode: bits } = mount.TmpfsOptions ?? {};
+    const options = [
+      ...(size === undefined ? [] : [`size=${size}`]),
+      ...(bits === undefined ? [] : [`mode=${bits.toString(8)}`]),
+    ];
+    return { ...base, kind: 'tmpfs', source: '', mode: '', tmpfsOptions: options.join(',') };
+  }
+  if (type === 'volume') {
+    const { VolumeOptions: options } = mount;
+    return {
+      ...base,
+      kind: 'volume',
+      source,
+      mode: 'z',
+      subpath: (knowsParts && options?.Subpath) || '',
+      noCopy: options?.NoCopy ?? false,
+      labels: options?.Labels ?? null,
+      driver: options?.DriverConfig?.Name ?? '',
+      driverOptions: options?.DriverConfig?.Options ?? null,
+    };
+  }
+  if (type === 'image') {
+    const { Subpath: subpath = '' } = mount.ImageOptions ?? {};
+    return { ...base, kind: 'image', source, mode: '', subpath, propagation: 'rprivate' };
+  }
+  const propagation = mount.BindOptions?.Propagation ?? '';
+  return {
+    ...base,
+    kind: 'bind',
+    source: cleanPath(source),
+    mode: '',
+    makeSource: mount.BindOptions?.CreateMountpoint ?? false,
+    propagation: propagation === '' ? 'rprivate' : propagation,
+  };
+}
+
+/** The error of a bind whose source is not there (`--mount`). */
+export function missingSource(path: string): ApiError {
+  const reason = `bind source path does not exist: ${path}`;
+  return { status: 400, message: `invalid mount config for type "bind": ${reason}` };
+}
+
+/** An anonymous volume that the image or `Config.Volumes` asks for; its place may be relative, to the root. */
+export function anonymousVolume(target: string): MountSpec {
+  return {
+    ...PLAIN,
+    kind: 'volume',
+    source: '',
+    target: cleanPath(target),
+    mode: '',
+    readOnly: false,
+  };
+}

@@ -1,0 +1,92 @@
+/**
+ * What a container's processes may do: capabilities, supplementary groups, resource limits, seccomp
+ * (moby `oci/caps/utils.go: TweakCapabilities`, `daemon/oci_linux.go`, `daemon/exec_linux.go`).
+ */
+import {
+  CAPABILITIES,
+  type Capability,
+  type Confinement,
+  type ResourceLimit,
+  type ResourceName,
+  type StartOptions,
+} from '../../../linux/kernel';
+import type { UnionFs } from '../files/union-fs';
+import type { HostConfig } from './host-config';
+import { refusedCalls } from './seccomp';
+import { resolveGroup, type ContainerUser } from './users';
+
+/** What Docker leaves to root in a container (`oci/caps/defaults.go`). */
+export const DEFAULT_CAPABILITIES: readonly Capability[] = Object.freeze([
+  'CHOWN',
+  'DAC_OVERRIDE',
+  'FSETID',
+  'FOWNER',
+  'MKNOD',
+  'NET_RAW',
+  'SETGID',
+  'SETUID',
+  'SETFCAP',
+  'SETPCAP',
+  'NET_BIND_SERVICE',
+  'SYS_CHROOT',
+  'KILL',
+  'AUDIT_WRITE',
+]);
+
+/** dockerd's own limits, which its containers inherit: systemd's LimitNOFILE and LimitCORE. */
+const DAEMON_LIMITS: Readonly<Partial<Record<ResourceName, ResourceLimit>>> = Object.freeze({
+  core: Object.freeze([Infinity, Infinity] as const),
+  nofile: Object.freeze([1_048_576, 1_048_576] as const),
+});
+
+type Privileges = Required<
+  Pick<StartOptions, 'uid' | 'gid' | 'groups' | 'capabilities' | 'confinement'>
+>;
+
+/** For a process of a container; `privileged` is the option of `docker exec`. */
+export function privilegesOf(
+  fs: UnionFs,
+  host: HostConfig,
+  user: ContainerUser,
+  privileged = host.Privileged,
+): Privileges {
+  const added = (host.GroupAdd ?? []).map((group) => resolveGroup(fs, group) ?? 0);
+  const groups = [...new Set([...user.groups, ...added])].sort((a, b) => a - b);
+  return {
+    uid: user.uid,
+    gid: user.gid,
+    groups: Object.freeze(groups),
+    capabilities: privileged ? CAPABILITIES : capabilitiesOf(host),
+    confinement: confinementOf(host, privileged),
+  };
+}
+
+function capabilitiesOf(host: HostConfig): readonly Capability[] {
+  const add = namesOf(host.CapAdd);
+  const drop = namesOf(host.CapDrop);
+  const isKept = (capability: Capability) => !drop.has(capability);
+  if (add.has('ALL')) return CAPABILITIES.filter(isKept);
+  const wanted = CAPABILITIES.filter((capability) => add.has(capability));
+  if (drop.has('ALL')) return wanted;
+  return [...new Set([...DEFAULT_CAPABILITIES.filter(isKept), ...wanted])];
+}
+
+function namesOf(list: readonly string[] | null): ReadonlySet<string> {
+  return new Set((list ?? []).map((name) => name.toUpperCase().replace(/^CAP_/, '')));
+}
+
+function confinementOf(host: HostConfig, privileged: boolean): Confinement {
+  const options = (host.SecurityOpt ?? []).map((option) => option.replace(':', '='));
+  const limits: Partial<Record<ResourceName, ResourceLimit>> = { ...DAEMON_LIMITS };
+  const bound = (value: number) => (value < 0 ? Infinity : value);
+  for (const { Name, Soft, Hard } of host.Ulimits ?? [])
+    limits[Name as ResourceName] = [bound(Soft), bound(Hard)];
+  const refused = privileged ? undefined : refusedCalls(host.SecurityOpt);
+  return Object.freeze({
+    ...(refused ? { refused } : {}),
+    limits: Object.freeze(limits),
+    noNewPrivileges: options.some((o) => /^no-new-privileges(=(1|t|true))?$/i.test(o)),
+    filtered: !privileged && !options.includes('seccomp=unconfined'),
+    oomScoreAdjust: host.OomScoreAdj,
+  });
+}

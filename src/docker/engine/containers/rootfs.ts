@@ -1,0 +1,325 @@
+/**
+ * The mount namespace of a container, as runc sets it up from Docker's default spec: the union
+ * filesystem, proc, dev, sys, the three files of /etc, then the container's own mounts.
+ */
+import { isApiError } from '../../../api';
+import { SECOND_US, descend, down, type Descent } from '../../../lib/base';
+import {
+  attempt,
+  find,
+  SysError,
+  type FileSystem,
+  type Inode,
+  type Kernel,
+  type MountNamespace,
+  type Place,
+  type TerminalRegistry,
+} from '../../../linux/kernel';
+import { LayerBuilder, type LayerNode } from '../../content';
+import { findIn } from '../build/dockerfile/source';
+import { containerFolder } from '../core';
+import { shortLink } from '../files/short-link';
+import type { UnionFs } from '../files/union-fs';
+import { SSHFS } from '../plugins/sshfs-files';
+import { mountpointOf } from '../volumes/volumes';
+import { errnoWords } from '../errno-words';
+import type { Container, ContainerMount } from './container';
+import {
+  MountFailure,
+  mountKernelFiles,
+  protectKernelFiles,
+  type SeenNamespaces,
+} from './kernel-mounts';
+import {
+  MS_BIND_REC,
+  MS_RDONLY,
+  MS_TMPFS,
+  makePointIn,
+  mountCall,
+  mountRefusal,
+} from './mount-points';
+import { cleanPath } from '../../../lib/go-compat';
+import { newTmpfs, parseTmpfsOptions } from './tmpfs';
+
+/**
+ * The `-init` layer: mount points that every container has, so that its own layer stays clean
+ * (moby `daemon/initlayer`). It is as old as the container.
+ */
+export function initLayer(madeUs: number): LayerNode {
+  return new LayerBuilder(Math.floor(madeUs / SECOND_US) * SECOND_US)
+    .dir('/dev')
+    .dir('/dev/pts')
+    .dir('/dev/shm')
+    .dir('/proc')
+    .dir('/sys')
+    .file('/.dockerenv', '', 0o755)
+    .file('/dev/console', '', 0o755)
+    .file('/etc/hostname', '', 0o755)
+    .file('/etc/hosts', '', 0o755)
+    .file('/etc/resolv.conf', '', 0o755)
+    .symlink('/etc/mtab', '/proc/mounts')
+    .build();
+}
+
+/** What `docker run --init` makes process 1, and where the machine has it. */
+export const CONTAINER_INIT = '/sbin/docker-init';
+const MACHINE_INIT = '/usr/bin/docker-init';
+
+export interface ContainerMounts {
+  readonly namespace: MountNamespace;
+  /** Terminals of its /dev/pts. */
+  readonly terminals: TerminalRegistry;
+}
+
+/** overlay2 names lower folders by short links, so that the option fits into a page. */
+function lowerLinks({ layerId, lowerFolders }: Container): string {
+  const folders = [`${layerId}-init`, ...lowerFolders.map((path) => path.split('/')[5] ?? path)];
+  return folders.map((folder) => `/var/lib/docker/overlay2/l/${shortLink(folder)}`).join(':');
+}
+
+export function mountContainer(
+  kernel: Kernel,
+  container: Container,
+  seen: SeenNamespaces,
+): ContainerMounts {
+  const { fs, hostConfig } = container;
+  const folder = `/var/lib/docker/overlay2/${container.layerId}`;
+  const namespace = kernel.newMountNamespace(fs, {
+    source: 'overlay',
+    options: `relatime,lowerdir=${lowerLinks(container)},upperdir=${folder}/diff,workdir=${folder}/work`,
+    readOnly: hostConfig.ReadonlyRootfs,
+  });
+  const terminals = mountKernelFiles(kernel, namespace, seen, hostConfig);
+  bindOwnFiles(kernel, namespace, container.filesOf, hostConfig.ReadonlyRootfs);
+  if (hostConfig.Init === true) {
+    makeMountPoint(fs, CONTAINER_INIT, 'file');
+    const place = kernel.find(MACHINE_INIT);
+    kernel.bindMount(namespace, place, CONTAINER_INIT, { source: '/dev/sda1', readOnly: true });
+  }
+  for (const mount of mountsByDepth(container)) mountOne(kernel, container, namespace, mount);
+  mountFiles(kernel, container, namespace);
+  protectKernelFiles(kernel, namespace, hostConfig);
+  return { namespace, terminals };
+}
+
+/** Secrets and configs: files on a tmpfs, each bound to its place, read-only. */
+function mountFiles(kernel: Kernel, container: Container, namespace: MountNamespace): void {
+  if (container.files.length === 0) return;
+  const tmpfs = kernel.newTmpfs(0o755);
+  if (container.files.some(({ target }) => target.startsWith(`${SECRETS}/`))) {
+    makeMountPoint(container.fs, SECRETS, 'dir');
+    kernel.mount(namespace, SECRETS, kernel.newTmpfs(0o755), {
+      source: 'tmpfs',
+      options: 'relatime',
+    });
+  }
+  container.files.forEach(({ target, data, mode, uid, gid }, i) => {
+    const file = tmpfs.create(tmpfs.root, String(i), { type: 'file', mode, uid, gid });
+    tmpfs.write(file, 0, data);
+    makeFileIn(kernel, namespace, target);
+    kernel.mount(namespace, target, tmpfs, {
+      source: 'tmpfs',
+      options: 'relatime',
+      readOnly: true,
+      root: file,
+    });
+  });
+}
+
+const SECRETS = '/run/secrets';
+
+/** An empty file to mount on, wherever in the namespace that is. */
+function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): void {
+  const parts = path.split('/').filter((part) => part !== '');
+  let at = kernel.find('/', namespace).inode;
+  let known = '';
+  parts.forEach((part, i) => {
+    const last = i === parts.length - 1;
+    if (!at.fs.lookup(at, part)) {
+      const type = last ? 'file' : 'dir';
+      at.fs.create(at, part, { type, mode: last ? 0o644 : 0o755, uid: 0, gid: 0 });
+    }
+    known += `/${part}`;
+    at = kernel.find(known, namespace).inode;
+  });
+}
+
+/** The three files that the daemon writes for a container; a start that failed early made none. */
+export function bindOwnFiles(
+  kernel: Kernel,
+  namespace: MountNamespace,
+  id: string,
+  readOnly: boolean,
+): void {
+  for (const name of ['resolv.conf', 'hostname', 'hosts']) {
+    const from = `${containerFolder(id)}/${name}`;
+    const options = { source: '/dev/sda1', readOnly, from };
+    const place = attempt(() => kernel.find(from));
+    if (!(place instanceof SysError)) kernel.bindMount(namespace, place, `/etc/${name}`, options);
+  }
+}
+
+/** With those of `--tmpfs`. */
+export function mountsByDepth({ mounts, hostConfig }: Container): MountOrder[] {
+  const tmpfs = Object.entries(hostConfig.Tmpfs ?? {}).map(
+    ([Destination, source]) => ({ kind: 'tmpfs', source, point: { Destination } }) as const,
+  );
+  return [...tmpfs, ...mounts].sort(
+    (a, b) => depth(a.point.Destination) - depth(b.point.Destination),
+  );
+}
+
+type MountOrder =
+  | ContainerMount
+  | {
+      readonly kind: 'tmpfs';
+      readonly source: string;
+      readonly point: { readonly Destination: string };
+    };
+
+function depth(path: string): number {
+  return path.split('/').length;
+}
+
+function mountTmpfs(
+  kernel: Kernel,
+  container: Container,
+  namespace: MountNamespace,
+  target: string,
+  options: string,
+): void {
+  const parsed = parseTmpfsOptions(options);
+  if (isApiError(parsed)) throw new MountFailure(parsed);
+  const { flags: shownFlags, readOnly, data } = parsed;
+  const flags = readOnly ? MS_TMPFS | MS_RDONLY : MS_TMPFS;
+  const place = { id: container.layerId, path: target };
+  makePointIn(kernel, namespace, place, { source: 'tmpfs', type: 'dir', flags });
+  const failed = attempt(() => {
+    const { fs, shown } = newTmpfs(kernel, data);
+    const mounting = { source: 'tmpfs', options: `${shownFlags}${shown}`, readOnly };
+    kernel.mount(namespace, target, fs, mounting);
+  });
+  if (failed instanceof SysError) {
+    const call = `${mountCall('tmpfs', target, flags)}, data: ${data}`;
+    throw mountRefusal('tmpfs', target, `${call}: ${errnoWords(failed.errno)}`, 128);
+  }
+}
+
+export function mountOne(
+  kernel: Kernel,
+  container: Container,
+  namespace: MountNamespace,
+  mount: MountOrder,
+): void {
+  const target = cleanPath(`/${mount.point.Destination}`);
+  if (mount.kind === 'tmpfs') {
+    mountTmpfs(kernel, container, namespace, target, mount.source);
+    return;
+  }
+  const { files, subpath = '' } = mount;
+  if (files) return mountImage(kernel, container, namespace, { ...mount, files });
+  const whole = mount.kind === 'volume' ? mountpointOf(mount.source) : mount.source;
+  const path = subpath === '' ? whole : `${whole}/${cleanPath(subpath)}`;
+  const place = subpath === '' ? kernel.find(path) : partOf(kernel, whole, cleanPath(subpath));
+  const isDir = place.inode.type === 'dir';
+  const flags = mount.readOnly ? MS_BIND_REC | MS_RDONLY : MS_BIND_REC;
+  const type = isDir ? 'dir' : 'file';
+  const point = { id: container.layerId, path: target };
+  // The daemon cannot wait for another machine's files.
+  if (mount.copyUp && place.inode.fs.type !== SSHFS)
+    copyImageContent(container.fs, target, place.inode);
+  makePointIn(kernel, namespace, point, { source: path, type, flags });
+  kernel.bindMount(namespace, place, target, { readOnly: mount.readOnly, from: path });
+}
+
+/** A part of a volume; its links lead nowhere outside (moby `internal/safepath`). */
+function partOf(kernel: Kernel, whole: string, subpath: string): Place {
+  const root = kernel.find(whole);
+  const walker = { ...kernel.walker(kernel.namespaces.mnt), root, cwd: root };
+  const place = attempt(() => find(walker, `/${subpath}`));
+  if (!(place instanceof SysError)) return place;
+  const isOutside = !(attempt(() => kernel.find(`${whole}/${subpath}`)) instanceof SysError);
+  if (!isOutside) throw notThere(`${whole}/${subpath}`);
+  const message = `path concatenation escapes the base directory, base: ${whole}, subpath: ${subpath}`;
+  throw new MountFailure({ status: 400, message });
+}
+
+function notThere(path: string): MountFailure {
+  const message = `cannot access path ${path}: lstat ${path}: no such file or directory`;
+  return new MountFailure({ status: 404, message }, 127);
+}
+
+/** Files of an image, read-only. */
+function mountImage(
+  kernel: Kernel,
+  container: Container,
+  namespace: MountNamespace,
+  { point, files, subpath = '' }: ContainerMount & { readonly files: UnionFs },
+): void {
+  const from = `${point.Source}/${subpath}`.replace(/\/$/, '');
+  const found = findIn(files, subpath);
+  if (!found) throw notThere(from);
+  const type = found.inode.type === 'dir' ? 'dir' : 'file';
+  const target = { id: container.layerId, path: point.Destination };
+  makePointIn(kernel, namespace, target, { source: from, type, flags: MS_BIND_REC | MS_RDONLY });
+  const mounting = { source: 'overlay', options: 'relatime', readOnly: true, root: found.inode };
+  kernel.mount(namespace, point.Destination, files, mounting);
+}
+
+/** Makes the mount point in the container's layer where the image has none. */
+export function makeMountPoint(fs: UnionFs, path: string, type: 'dir' | 'file'): void {
+  const parts = path.split('/').filter((part) => part !== '');
+  let at: Inode = fs.root;
+  parts.forEach((part, i) => {
+    const last = i === parts.length - 1;
+    at = followLink(fs, fs.lookup(at, part), at, part, last && type === 'file' ? 'file' : 'dir');
+  });
+}
+
+function followLink(
+  fs: UnionFs,
+  found: Inode | undefined,
+  parent: Inode,
+  name: string,
+  type: 'dir' | 'file',
+): Inode {
+  if (!found) {
+    const mode = type === 'dir' ? 0o755 : 0o644;
+    return fs.create(parent, name, { type, mode, uid: 0, gid: 0 });
+  }
+  if (found.type !== 'symlink') return found;
+  const target = fs.readlink(found);
+  let at: Inode = target.startsWith('/') ? fs.root : parent;
+  for (const part of target.split('/').filter((text) => text !== '' && text !== '.')) {
+    const next = part === '..' ? fs.parentOf(at) : fs.lookup(at, part);
+    if (!next) throw new SysError('ENOENT');
+    at = next;
+  }
+  return at;
+}
+
+/** An empty volume gets what the image has at its place (moby `copyExistingContents`). */
+function copyImageContent(fs: UnionFs, path: string, into: Inode): void {
+  if (into.type !== 'dir' || into.fs.entries(into).length > 0) return;
+  let at: Inode = fs.root;
+  for (const part of path.split('/').filter((text) => text !== '')) {
+    const next = fs.lookup(at, part);
+    if (!next || next.type !== 'dir') return;
+    at = next;
+  }
+  descend(copyTree(fs, at, into.fs, into));
+  const { mode, uid, gid } = fs.stat(at);
+  into.fs.setAttributes(into, { mode, uid, gid });
+}
+
+function* copyTree(fromFs: FileSystem, from: Inode, toFs: FileSystem, to: Inode): Descent<void> {
+  for (const { name } of fromFs.entries(from)) {
+    const source = fromFs.lookup(from, name)!;
+    const { mode, uid, gid, rdev, size, mtimeUs } = fromFs.stat(source);
+    const target = source.type === 'symlink' ? { target: fromFs.readlink(source) } : {};
+    const made = toFs.create(to, name, { type: source.type, mode, uid, gid, rdev, ...target });
+    if (source.type === 'dir') yield* down(copyTree(fromFs, source, toFs, made));
+    else if (source.type === 'file') toFs.write(made, 0, fromFs.read(source, 0, size));
+    if (source.type !== 'symlink') toFs.setAttributes(made, { mtimeUs });
+  }
+}

@@ -1,0 +1,134 @@
+/**
+ * Profiles of `--security-opt seccomp=FILE`: which system calls a container's processes do not get (moby
+ * `profiles/seccomp`, runc `libcontainer/seccomp`).
+ *
+ * Differs: rules on arguments (`args`), and those for capabilities and kernels, count as not written.
+ */
+import type { ApiError } from '../../../api';
+import type { Refusals } from '../../../linux/kernel';
+
+interface Rule {
+  readonly name?: string;
+  readonly names?: readonly string[];
+  readonly action?: string;
+  readonly errnoRet?: number;
+  readonly args?: readonly unknown[] | null;
+}
+interface Profile {
+  readonly defaultAction?: string;
+  readonly defaultErrnoRet?: number;
+  readonly syscalls?: readonly Rule[] | null;
+}
+
+/** Linux' names for what the simulated kernel has as one call. */
+const CALLS = {
+  mkdir: ['mkdir', 'mkdirat'],
+  rmdir: ['rmdir'],
+  unlink: ['unlink', 'unlinkat'],
+  rename: ['rename', 'renameat', 'renameat2'],
+  link: ['link', 'linkat'],
+  symlink: ['symlink', 'symlinkat'],
+  mknod: ['mknod', 'mknodat'],
+  chmod: ['chmod', 'fchmodat', 'fchmod'],
+  chown: ['chown', 'fchownat', 'fchown', 'lchown'],
+  utimes: ['utimensat', 'utimes'],
+  chdir: ['chdir'],
+  mount: ['mount'],
+  umount: ['umount2'],
+  chroot: ['chroot'],
+  setuid: ['setuid', 'setresuid'],
+  setns: ['setns'],
+  unshare: ['unshare'],
+  kill: ['kill'],
+  ptrace: ['ptrace'],
+  sethostname: ['sethostname'],
+  connect: ['socket', 'connect'],
+  listen: ['socket', 'bind', 'listen'],
+  ping: ['socket'],
+  spawn: ['clone', 'clone3', 'fork', 'vfork'],
+  exec: ['execve'],
+} as const;
+
+const ACTIONS = /^SCMP_ACT_(KILL|KILL_THREAD|KILL_PROCESS|ERRNO|TRAP|ALLOW|TRACE|LOG|NOTIFY)$/;
+/** `SCMP_ACT_ERRNO` without a number. */
+const EPERM = 1;
+const ERRNOS = new Map([
+  [EPERM, 'EPERM'],
+  [2, 'ENOENT'],
+  [13, 'EACCES'],
+  [38, 'ENOSYS'],
+] as const);
+
+const SHIM = 'failed to create shim task: OCI runtime create failed: runc create failed';
+
+function textOf(options: readonly string[] | null): string | undefined {
+  const option = (options ?? []).findLast((own) => /^seccomp[=:]/.test(own));
+  const text = option?.replace(/^seccomp[=:]/, '');
+  return text === undefined || /^(unconfined|builtin)$/.test(text) ? undefined : text;
+}
+
+function readProfile(options: readonly string[] | null): Profile | undefined {
+  const text = textOf(options);
+  if (text === undefined) return undefined;
+  try {
+    return JSON.parse(text) as Profile;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Why a container with it does not start. */
+export function profileFlaw(options: readonly string[] | null): ApiError | undefined {
+  const profile = readProfile(options);
+  if (!profile) {
+    if (textOf(options) === undefined) return undefined;
+    return {
+      status: 400,
+      message: 'decoding seccomp profile failed: unexpected end of JSON input',
+    };
+  }
+  const { defaultAction = '', syscalls } = profile;
+  if ((syscalls ?? []).some(({ name = '', names = [] }) => name !== '' && names.length > 0)) {
+    const message =
+      "'name' and 'names' were specified in the seccomp profile, use either 'name' or 'names'";
+    return { status: 500, message };
+  }
+  const wrong = [defaultAction, ...(syscalls ?? []).map(({ action = '' }) => action)].find(
+    (action) => !ACTIONS.test(action),
+  );
+  if (wrong !== undefined) {
+    const message = `${SHIM}: string ${wrong} is not a valid action for seccomp: unknown`;
+    return { status: 400, message };
+  }
+  // runc itself has to come to an end under it.
+  const isStuck = ['write', 'futex', 'close'].some((name) => refusal(profile, name) !== undefined);
+  return isStuck ? { status: 500, message: 'cannot start a stopped process: unknown' } : undefined;
+}
+
+type Refusal = Refusals[keyof Refusals];
+
+function refusal(profile: Profile, name: string): Refusal {
+  const rule = (profile.syscalls ?? []).findLast(
+    (own) => (own.name === name || own.names?.includes(name)) && (own.args ?? []).length === 0,
+  );
+  const action = rule?.action ?? profile.defaultAction ?? '';
+  if (/KILL|TRAP/.test(action)) return 'KILL';
+  if (!/ERRNO|TRACE|NOTIFY/.test(action)) return undefined;
+  const number = (rule ? rule.errnoRet : profile.defaultErrnoRet) ?? EPERM;
+  return ERRNOS.get(number as 1) ?? 'EPERM';
+}
+
+/** What a profile takes away; undefined without one. */
+export function refusedCalls(options: readonly string[] | null): Refusals | undefined {
+  const profile = readProfile(options);
+  if (!profile) return undefined;
+  const refused: Record<string, Refusal> = {};
+  for (const [call, names] of Object.entries(CALLS)) {
+    const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
+    // A default that refuses takes what no rule names, old calls and new ones.
+    const isWhole = names.every((name) => refusal(profile, name) !== undefined);
+    const isNamed = /ALLOW|LOG/.test(profile.defaultAction ?? '');
+    if (found !== undefined && (isNamed || isWhole)) refused[call] = found;
+  }
+  return Object.freeze(refused);
+}

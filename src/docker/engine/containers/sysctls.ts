@@ -1,0 +1,64 @@
+/**
+ * `--sysctl`: which kernel settings a container may have for itself (runc `validate.sysctl`), and how
+ * they get into its namespaces before its command starts.
+ */
+import { wordTable } from '../../../lib/base';
+import type { ApiError } from '../../../api';
+import { attempt, SysError, presetSysctl, type Namespaces } from '../../../linux/kernel';
+import { errnoWords } from '../errno-words';
+import { startFailure } from './command';
+import type { Container } from './container';
+import { cleanPath } from '../../../lib/go-compat';
+
+/** What the daemon sets in every network of a container's own (moby `oci.WithSysctls`). */
+const OF_EVERY_CONTAINER: Readonly<Record<string, string>> = wordTable({
+  'net.ipv4.ip_unprivileged_port_start': '0',
+  'net.ipv4.ping_group_range': '0 2147483647',
+});
+
+/** The word before a name says to which namespace it belongs. */
+export function checkSysctls(container: Container): ApiError | undefined {
+  for (const name of Object.keys(container.hostConfig.Sysctls ?? {})) {
+    const reason = refusal(container, name);
+    if (reason === undefined) continue;
+    const where = 'failed to create shim task: OCI runtime create failed: runc create failed';
+    const message = `${where}: sysctl ${JSON.stringify(name)} ${reason}: unknown`;
+    return { status: 500, message };
+  }
+  return undefined;
+}
+
+function refusal({ hostConfig, networkMode }: Container, name: string): string | undefined {
+  if (name.startsWith('net.'))
+    return networkMode === 'host' ? 'not allowed in host network namespace' : undefined;
+  if (!/^(fs\.mqueue\.|kernel\.(msg|sem|shm))/.test(name))
+    return 'is not in a separate kernel namespace';
+  return hostConfig.IpcMode === 'host' ? 'is not allowed in the hosts ipc namespace' : undefined;
+}
+
+/** `-v /` and `-v ''`: an empty volume hides all there is, /proc too. */
+function coversRoot({ mounts }: Container): boolean {
+  return mounts.some(({ point }) => cleanPath(`/${point.Destination}`) === '/');
+}
+
+/** Writes them as runc's init does; what the kernel does not know or want ends the start. */
+export function applySysctls(
+  container: Container,
+  namespaces: Namespaces,
+): { readonly error: ApiError; readonly exitCode: number } | undefined {
+  const own = container.hostConfig.Sysctls ?? {};
+  const preset = container.networkMode === 'host' ? {} : OF_EVERY_CONTAINER;
+  for (const [name, value] of Object.entries({ ...preset, ...own })) {
+    const path = name.replaceAll('.', '/');
+    const set = coversRoot(container)
+      ? new SysError('ENOENT')
+      : attempt(() => presetSysctl(namespaces, path, value));
+    if (!(set instanceof SysError)) continue;
+    const unknown = set.errno === 'ENOENT';
+    const file = `${unknown ? 'open' : 'write'} /proc/sys/${path}`;
+    const reason = `error during container init: ${file}: ${errnoWords(set.errno)}`;
+    const exitCode = unknown ? 127 : 128;
+    return { error: startFailure({ reason, exitCode }), exitCode };
+  }
+  return undefined;
+}

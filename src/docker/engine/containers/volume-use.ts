@@ -1,0 +1,53 @@
+/** Mounts of the volume drivers while a container runs (moby `container.go: UnmountVolumes`). */
+import type { ApiError } from '../../../api';
+import type { EngineCore } from '../core';
+import type { MountWaiter } from '../plugins/sshfs-mounts';
+import { mountpointOf } from '../volumes/volumes';
+import type { Container } from './container';
+
+const volumesOf = (container: Container): string[] =>
+  container.mounts.filter(({ kind }) => kind === 'volume').map(({ source }) => source);
+
+/** The one driver that can be installed mounts folders over ssh. False: the waiter is told when to ask again. */
+export function haveServersAnswered(
+  core: EngineCore,
+  container: Container,
+  waiter: MountWaiter,
+): boolean {
+  return volumesOf(container).every((name) => {
+    const volume = core.volumes.get(name);
+    if (volume === undefined || volume.driver === 'local') return true;
+    const keyFolder = core.disk.plugins.get(volume.driver)?.mounts['sshkey'] ?? '';
+    return core.volumes.overSsh.isAnswered(name, volume.options ?? {}, keyFolder, waiter);
+  });
+}
+
+/** On an error nothing is left of it. */
+export function mountVolumes(core: EngineCore, container: Container): ApiError | undefined {
+  const { volumes } = core;
+  const done: string[] = [];
+  for (const name of volumesOf(container)) {
+    const volume = volumes.get(name);
+    const refused =
+      volume === undefined || volume.driver === 'local'
+        ? volumes.mounts.mount(mountpointOf(name), volume?.options ?? null)
+        : volumes.overSsh.mount(name, mountpointOf(name));
+    if (refused) {
+      for (const mounted of done) unmount(core, mounted);
+      return refused;
+    }
+    done.push(name);
+  }
+  core.volumeEvents(container, 'mount');
+  return undefined;
+}
+
+function unmount({ volumes }: EngineCore, name: string): void {
+  volumes.mounts.unmount(mountpointOf(name));
+  volumes.overSsh.unmount(name);
+}
+
+export function unmountVolumes(core: EngineCore, container: Container): void {
+  for (const name of volumesOf(container)) unmount(core, name);
+  core.volumeEvents(container, 'unmount');
+}

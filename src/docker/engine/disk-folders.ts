@@ -1,0 +1,23 @@
+/** What /var/lib/docker has besides the files that the engine writes (moby `daemon/daemon.go: NewDaemon`). */
+import type { Kernel } from '../../linux/kernel';
+
+const FOLDERS: readonly (readonly [string, number])[] = [
+  ['', 0o710],
+  ['buildkit', 0o711],
+  ['containers', 0o710],
+  ['image', 0o700],
+  ['image/overlay2', 0o700],
+  ['network', 0o750],
+  ['network/files', 0o750],
+  ['overlay2', 0o710],
+  ['plugins', 0o700],
+  ['runtimes', 0o700],
+  ['swarm', 0o700],
+  ['tmp', 0o700],
+  ['trust', 0o700],
+  ['volumes', 0o701],
+];
+
+export function makeEngineFolders(kernel: Kernel): void {
+  for (const [name, mode] of FOLDERS) kernel.makeDirectories(`/var/lib/docker/${name}`, mode);
+}

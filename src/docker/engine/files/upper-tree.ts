@@ -1,0 +1,61 @@
+/** The upper directory of a container as a whole: what it takes, and frozen as a layer's tree. */
+import { descend, down, type Descent } from '../../../lib/base';
+import type { LayerNode } from '../../content';
+import type { UpperNode } from './union-inode';
+
+/** Bytes of regular files, hard links once, and of symbolic links (moby `directory.Size`). */
+export function bytesBelow(top: UpperNode, withHoles = true): number {
+  const seen = new Set<UpperNode>();
+  let bytes = 0;
+  const pending = [top];
+  for (let node = pending.pop(); node; node = pending.pop()) {
+    for (const child of node.children?.values() ?? []) pending.push(child);
+    if (node.nlink > 1) {
+      if (seen.has(node)) continue;
+      seen.add(node);
+    }
+    const { content, target } = node;
+    bytes += (withHoles ? content?.size : content?.stored()) ?? 0;
+    bytes += target?.length ?? 0;
+  }
+  return bytes;
+}
+
+/** The tree of a layer that has what this upper directory has now. Hard links stay one node. */
+export function freezeUpper(top: UpperNode): LayerNode {
+  const frozen = new Map<UpperNode, LayerNode>();
+  function* freeze(node: UpperNode): Descent<LayerNode> {
+    const known = frozen.get(node);
+    if (known) return known;
+    const made = yield* freezeOne(node, freeze);
+    frozen.set(node, made);
+    return made;
+  }
+  return descend(freeze(top));
+}
+
+/** What has been written there as a layer's tree; undefined if nothing has. */
+export function writtenIn(top: UpperNode | undefined): LayerNode | undefined {
+  return top?.children && top.children.size > 0 ? freezeUpper(top) : undefined;
+}
+
+function* freezeOne(
+  node: UpperNode,
+  freeze: (node: UpperNode) => Descent<LayerNode>,
+): Descent<LayerNode> {
+  const { type, mode, uid, gid, mtimeUs, content, target, rdev, xattrs } = node;
+  const children = new Map<string, LayerNode>();
+  for (const name of [...(node.children?.keys() ?? [])].sort())
+    children.set(name, yield* down(freeze(node.children!.get(name)!)));
+  return Object.freeze({
+    ...{ type, mode, uid, gid, mtimeUs },
+    ...(content ? { data: content.read(0, content.size) } : {}),
+    ...(target === undefined ? {} : { target }),
+    ...(rdev === 0 ? {} : { rdev }),
+    ...(node.nlink > 1 ? { nlink: node.nlink } : {}),
+    ...(xattrs && xattrs.size > 0 ? { xattrs: Object.freeze(new Map(xattrs)) } : {}),
+    ...(node.children ? { children: Object.freeze(children) } : {}),
+    ...(node.whiteout ? ({ whiteout: true } as const) : {}),
+    ...(node.opaque ? ({ opaque: true } as const) : {}),
+  });
+}

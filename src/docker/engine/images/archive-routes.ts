@@ -1,0 +1,182 @@
+/** `/images/get`, `/images/X/get` and `/images/load` of the API. */
+import {
+  isApiError,
+  isReferenceError,
+  parseReference,
+  route,
+  withDefaultTag,
+  type ApiCall,
+  type ApiError,
+  type Router,
+  familiarString,
+} from '../../../api';
+import { queryList } from '../containers/query-list';
+import { type Layer, hashSoon, type HashesTaker, layerTar, ArchiveError } from '../../content';
+import { SAVES_LAYOUT } from '../../../api/versions';
+import type { EngineCore } from '../core';
+import { ArchiveFiles } from './archive-files';
+import { readImages, type LoadedImage } from './load';
+import { progressBar } from './pulling';
+import { saveArchive, type SavedImage } from './save';
+import { saveLayout } from './save-oci';
+import { chainsOf } from './store';
+
+const READ_BYTES = 32_768;
+
+function save(core: EngineCore, call: ApiCall, texts: readonly string[]): void {
+  const images: SavedImage[] = [];
+  for (const text of texts) {
+    for (const name of namesOf(core, text)) {
+      const saved = findSaved(core, name);
+      if (isApiError(saved)) return call.fail(saved);
+      const known = images.findIndex((item) => item.image.id === saved.image.id);
+      if (known < 0) images.push(saved);
+      else {
+        const names = [...images[known]!.names, ...saved.names];
+        images[known] = { image: saved.image, names };
+      }
+    }
+  }
+  call.begin(200, { 'Content-Type': 'application/x-tar' });
+  call.write(call.inRelease(SAVES_LAYOUT) ? saveLayout(images) : saveArchive(images));
+  for (const { image } of images) {
+    const attributes = { ...image.config.Labels, name: image.id };
+    core.events.publish('image', 'save', image.id, attributes);
+  }
+  call.end();
+}
+
+/** A bare repository means all its tags. */
+function namesOf(core: EngineCore, text: string): readonly string[] {
+  const reference = parseReference(text);
+  if (isReferenceError(reference) || reference.tag !== undefined || reference.digest !== undefined)
+    return [text];
+  const tags = core.disk.images.tagsOf(reference);
+  return tags.length === 0 ? [text] : tags.map((tag) => `${text}:${tag}`);
+}
+
+/** By name: under that name. By id: under none. */
+function findSaved(core: EngineCore, text: string): SavedImage | ApiError {
+  const { images } = core.disk;
+  const image = images.find(text);
+  if (isApiError(image)) {
+    if (image.status !== 404) return image;
+    const asked = parseReference(text);
+    if (images.keepsManifests && !isReferenceError(asked))
+      return { status: 404, message: `No such image: ${familiarString(withDefaultTag(asked))}` };
+    const isWhole = !isReferenceError(asked) && (asked.tag ?? asked.digest) !== undefined;
+    const message = isWhole ? 'reference does not exist' : `No such image: ${text}`;
+    return { status: 404, message };
+  }
+  const reference = parseReference(text);
+  if (isReferenceError(reference)) return { image, names: [] };
+  if (images.resolveName(reference) !== image.id) return { image, names: [] };
+  if (reference.digest !== undefined) return { image, names: [] };
+  return { image, names: [withDefaultTag(reference)] };
+}
+
+function knownLayers(core: EngineCore): Map<string, Layer> {
+  const known = new Map<string, Layer>();
+  for (const image of core.disk.images.images.values())
+    chainsOf(image).forEach((chain, i) => known.set(chain, image.layers[i]!));
+  return known;
+}
+
+/** A `docker load`: the archive is read, the host hashes its files, then the images are checked and added. */
+class Loading implements HashesTaker {
+  private files: ArchiveFiles | undefined;
+
+  constructor(
+    private readonly core: EngineCore,
+    private readonly call: ApiCall,
+  ) {}
+
+  begin(): void {
+    const { core, call } = this;
+    call.begin(200, { 'Content-Type': 'application/json' });
+    this.guard(() => {
+      const place = String(core.ids.below(900_000_000) + 100_000_000);
+      this.files = new ArchiveFiles(call.body, place);
+      hashSoon(core.kernel, this.files.contents, this);
+    });
+  }
+
+  hashesKnown(): void {
+    this.guard(() => {
+      const { core, call } = this;
+      const known = knownLayers(core);
+      const loaded = readImages(this.files!, known);
+      // Without the word it is quiet, too.
+      if (call.query.get('quiet') === '0')
+        for (const layer of newLayers(loaded, known))
+          for (const line of progressOf(layer)) this.say(line);
+      for (const line of addLoaded(core, loaded)) this.say(line === '' ? {} : { stream: line });
+      call.end();
+    });
+  }
+
+  private say(line: unknown): void {
+    this.call.write(`${JSON.stringify(line)}\r\n`);
+  }
+
+  private guard(work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      if (!(error instanceof ArchiveError)) throw error;
+      const message = this.call.sentence(error.message);
+      this.say({ errorDetail: { message }, error: message });
+      this.call.end();
+    }
+  }
+}
+
+function newLayers(loaded: readonly LoadedImage[], known: ReadonlyMap<string, Layer>): Layer[] {
+  const added = new Map<string, Layer>();
+  for (const { image } of loaded)
+    chainsOf(image).forEach((chain, i) => {
+      if (!known.has(chain)) added.set(chain, image.layers[i]!);
+    });
+  return [...added.values()];
+}
+
+/** Its first bytes and its last. */
+function progressOf(layer: Layer): object[] {
+  const total = Math.max(layer.size, layerTar(layer).length);
+  return [Math.min(total, READ_BYTES), total].map((current) => ({
+    status: 'Loading layer',
+    progressDetail: { current, total },
+    progress: progressBar(current, total),
+    id: layer.diffId.slice(7, 19),
+  }));
+}
+
+/** Lines to show. */
+function addLoaded(core: EngineCore, loaded: readonly LoadedImage[]): string[] {
+  const lines: string[] = [];
+  const ids: string[] = [];
+  const { images } = core.disk;
+  for (const { image: own, names, parent } of loaded) {
+    const image = images.add(images.images.has(parent) ? { ...own, parent } : own);
+    ids.push(`Loaded image ID: ${image.id}\n`);
+    for (const name of names) {
+      const before = images.resolveName(name);
+      const shown = familiarString(name);
+      if (before !== undefined && before !== image.id)
+        lines.push(
+          `The image ${shown} already exists, renaming the old one with ID ${before} to empty string\n`,
+        );
+      images.setName(name, image.id);
+      lines.push(`Loaded image: ${shown}\n`);
+    }
+    const attributes = { ...image.config.Labels, name: image.id };
+    core.events.publish('image', 'load', image.id, attributes);
+  }
+  return loaded.some((item) => item.names.length > 0) ? lines : [...lines, ids.join('')];
+}
+
+export const IMAGE_ARCHIVE_ROUTES: Router<EngineCore> = [
+  route('GET /images/get', (core, call) => save(core, call, queryList(call, 'names'))),
+  route('GET /images/{name:.*}/get', (core, call, { name = '' }) => save(core, call, [name])),
+  route('POST /images/load', (core, call) => new Loading(core, call).begin()),
+];

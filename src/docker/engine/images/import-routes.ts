@@ -1,0 +1,96 @@
+/**
+ * `POST /images/create?fromSrc=`: an archive in the request, or at an address that the daemon fetches itself
+ * (moby `daemon/images/image_import.go`).
+ */
+import { isApiError, type ApiCall, type ApiError, type ImageReference } from '../../../api';
+import { refusePlatform, systemOf } from '../build/dockerfile/platform';
+import { giveName, nameOf } from '../containers/commit';
+import { changedConfig } from '../containers/config-changes';
+import { queryList } from '../containers/query-list';
+import { emptyConfig, type ContainerConfig, ArchiveError } from '../../content';
+import { formatTime } from '../../../lib/go-compat';
+import type { EngineCore } from '../core';
+import { Download, type DownloadEnd } from '../registry/download';
+import type { HttpAnswer } from '../registry/http-exchange';
+import { importImage } from './import';
+import { progressBar } from './pulling';
+
+interface Wish {
+  readonly source: string;
+  readonly message: string;
+  readonly reference: ImageReference | undefined;
+  readonly config: ContainerConfig;
+}
+
+export function importFromRequest(core: EngineCore, call: ApiCall): void {
+  const source = call.query.get('fromSrc') ?? '';
+  const platform = call.query.get('platform') ?? '';
+  const refused = platform === '' ? undefined : refusePlatform(platform);
+  if (refused !== undefined) return call.fail({ status: 400, message: refused });
+  const reference = nameOf(call.query.get('repo') ?? '', call.query.get('tag') ?? '', call);
+  if (isApiError(reference)) return call.fail(reference);
+  if (systemOf(platform) !== 'linux')
+    return call.fail({ status: 400, message: 'operating system is not supported' });
+  const config = changedConfig(emptyConfig(), queryList(call, 'changes'), call);
+  if (isApiError(config)) return call.fail(config);
+  const wish: Wish = { source, message: call.query.get('message') ?? '', reference, config };
+  if (source !== '-') return new WebImport(core, call, wish).begin();
+  const id = importArchive(core, call.body, wish);
+  if (isApiError(id)) return call.fail(id);
+  call.begin(200, { 'Content-Type': 'application/json' });
+  call.write(`${JSON.stringify({ status: id })}\r\n`);
+  call.end();
+}
+
+/** The new image's id. */
+function importArchive(core: EngineCore, archive: Uint8Array, wish: Wish): string | ApiError {
+  const { source, message, reference, config } = wish;
+  const created = formatTime(core.unixUs);
+  const { engineVersion } = core;
+  try {
+    const imported = importImage(archive, { source, message, created, engineVersion, config });
+    const image = core.disk.images.add(imported);
+    if (reference) giveName(core, image, reference);
+    core.events.publish('image', 'import', image.id, { name: image.id });
+    return image.id;
+  } catch (error) {
+    if (!(error instanceof ArchiveError)) throw error;
+    return { status: 500, message: error.message };
+  }
+}
+
+/** An import whose archive is on its way. */
+class WebImport implements DownloadEnd {
+  constructor(
+    private readonly core: EngineCore,
+    private readonly call: ApiCall,
+    private readonly wish: Wish,
+  ) {}
+
+  begin(): void {
+    const { core, call, wish } = this;
+    const url = wish.source.includes('://') ? wish.source : `http://${wish.source}`;
+    if (/^https?:\/\/[^/]/.test(url)) return new Download(core, url, this).begin();
+    const [scheme = ''] = url.split(':');
+    const reason = /^https?$/.test(scheme)
+      ? 'http: no Host in request URL'
+      : `unsupported protocol scheme "${scheme}"`;
+    const shown = reason.startsWith('http:') ? `${scheme}:` : url;
+    call.fail({ status: 500, message: `Get "${shown}": ${reason}` });
+  }
+
+  downloaded(answer: HttpAnswer | ApiError): void {
+    const { core, call, wish } = this;
+    if ('message' in answer) return call.fail(answer);
+    call.begin(200, { 'Content-Type': 'application/json' });
+    const say = (line: unknown) => call.write(`${JSON.stringify(line)}\r\n`);
+    const total = answer.body.length;
+    say({ status: `Downloading from ${wish.source}` });
+    const progressDetail = { current: total, total };
+    say({ status: 'Importing', progressDetail, progress: progressBar(total, total) });
+    const id = importArchive(core, answer.body, wish);
+    if (isApiError(id)) say({ errorDetail: { message: id.message }, error: id.message });
+    else say({ status: id });
+    call.end();
+  }
+}

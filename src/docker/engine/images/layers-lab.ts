@@ -1,0 +1,54 @@
+/** Archives and digests as plain functions, for who checks them against recordings or looks into them. */
+import { familiarString } from '../../../api';
+import {
+  chainIdOf,
+  digestOf,
+  withNames,
+  imageSize,
+  configTextOf,
+  readConfig,
+  treeParts,
+  readTar,
+  type ReadEntry,
+  writeTar,
+  type TarEntry,
+} from '../../content';
+import { ArchiveFiles } from './archive-files';
+import { readImages, type LoadedImage } from './load';
+import { saveArchive } from './save';
+import { chainsOf } from './store';
+
+export const layersLab = {
+  digest: digestOf,
+  /** The archive of a layer's tree, in parts. */
+  parts: treeParts,
+  readTar: (bytes: Uint8Array): ReadEntry[] => readTar(bytes),
+  /** With the names of owners that the engine's machine knows. */
+  writeTar: (entries: readonly TarEntry[]): Uint8Array => writeTar(entries.map(withNames)),
+  chainIds(diffIds: readonly string[]): string[] {
+    const chains: string[] = [];
+    for (const diffId of diffIds) chains.push(chainIdOf(chains.at(-1), diffId));
+    return chains;
+  },
+  /** A configuration read and written again. */
+  rewriteConfig(text: string): string {
+    const { image, diffIds } = readConfig(text);
+    const blank = { size: 0, blobDigest: '', blobSize: 0 };
+    const tree = { type: 'dir', mode: 0o755, uid: 0, gid: 0, mtimeUs: 0 } as const;
+    const layers = diffIds.map((diffId) => ({ diffId, ...blank, tree }));
+    return configTextOf({ ...image, layers });
+  },
+  /** The image of an archive that has the name, and the archive that all of them are saved as. */
+  load(bytes: Uint8Array, name: string) {
+    const loaded = readImages(new ArchiveFiles(bytes, '0'), new Map());
+    const isMeant = ({ names }: LoadedImage) => names.some((each) => familiarString(each) === name);
+    const { image } = loaded.find(isMeant) ?? loaded[0]!;
+    return {
+      id: image.id,
+      diffIds: image.layers.map((layer) => layer.diffId),
+      chainIds: chainsOf(image),
+      size: imageSize(image),
+      saved: saveArchive(loaded),
+    };
+  },
+};

@@ -1,0 +1,43 @@
+/** What a registry refuses, in the words of containerd's resolver: BuildKit has them, and the store of containerd. */
+import { withDefaultTag, type ApiError, type ImageReference } from '../../../api';
+
+const NO_ACCESS =
+  'access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';
+export const NO_PUSH = `push ${NO_ACCESS}`;
+
+/** containerd's resolver speaks otherwise than the daemon's own. */
+export function remoteWords(
+  reference: ImageReference,
+  error: ApiError,
+  isInsecure = isLocal(reference),
+): string {
+  const { domain, path } = reference;
+  const tagged = withDefaultTag(reference);
+  const name = tagged.digest ?? tagged.tag ?? 'latest';
+  if (error.message.includes('manifest unknown')) return `${domain}/${path}:${name}: not found`;
+  if (error.message.startsWith('pull access denied')) return `pull ${NO_ACCESS}`;
+  const dial = /: (dial tcp .*|net\/http: .*)$/.exec(error.message)?.[1];
+  if (dial === undefined) return error.message;
+  const url = `${isInsecure ? 'http' : 'https'}://${hostOf(domain)}/v2/${path}/manifests/${name}`;
+  return `failed to do request: Head ${JSON.stringify(url)}: ${dial}`;
+}
+
+function isLocal({ domain }: ImageReference): boolean {
+  return /^(127\.|192\.168\.0\.|localhost(:|$))/.test(domain);
+}
+
+function hostOf(domain: string): string {
+  return domain === 'docker.io' ? 'registry-1.docker.io' : domain;
+}
+
+/** Why an image did not come into the store of containerd. */
+export function unresolved(reference: ImageReference, error: ApiError): ApiError {
+  const denied = /^(pull access denied for .* may require 'docker login'): /.exec(error.message);
+  if (denied) return { ...error, message: denied[1]! };
+  const { domain, path, tag = 'latest', digest } = reference;
+  const name = `${domain}/${path}${digest === undefined ? `:${tag}` : `@${digest}`}`;
+  // The daemon's own resolver falls back to HTTP only where HTTP answers.
+  const words = remoteWords(reference, error, false);
+  const message = `failed to resolve reference "${name}": ${words}`;
+  return { ...error, message };
+}

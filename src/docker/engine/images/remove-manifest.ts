@@ -1,0 +1,99 @@
+/**
+ * `docker rmi` in the store of containerd (moby `daemon/containerd/image_delete.go`): a name of many goes, the last one
+ * takes the image along, and containers stand in the way of both. Differs: no image has other platforms.
+ */
+import {
+  familiarName,
+  familiarString,
+  isApiError,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  type ApiError,
+  type ImageReference,
+} from '../../../api';
+import type { Image } from '../../content';
+import type { Events } from '../events';
+import { shortId } from '../ids';
+import type { ImageStore } from './store';
+
+export interface RemovedImage {
+  readonly Untagged?: string;
+  readonly Deleted?: string;
+}
+
+/** A container that uses an image. */
+export interface ImageUser {
+  readonly id: string;
+  readonly imageId: string;
+  readonly running: boolean;
+}
+
+/** Soft conflicts that count. */
+interface Care {
+  readonly names: boolean;
+  readonly stopped: boolean;
+}
+
+export class ManifestRemover {
+  constructor(
+    private readonly store: ImageStore,
+    private readonly events: Events,
+    private readonly users: readonly ImageUser[],
+  ) {}
+
+  remove(text: string, force: boolean): RemovedImage[] | ApiError {
+    const image = this.store.find(text);
+    if (isApiError(image)) return image;
+    const all = this.store.namesOf(image.id);
+    const hex = image.id.slice('sha256:'.length);
+    if (image.id.startsWith(text) || hex.startsWith(text))
+      return this.deleteAll(image, { names: !force, stopped: !force });
+    const parsed = parseReference(text, this.store);
+    if (isReferenceError(parsed)) return { status: 500, message: parsed.referenceError };
+    const name = withDefaultTag(parsed);
+    const same = all.filter((other) => isSame(name, other));
+    if (same.length < all.length) return same.map((one) => this.untag(image, one));
+    const user = this.users.find(({ imageId }) => imageId === image.id);
+    if (!user) return this.deleteAll(image, { names: !force && all.length < 2, stopped: !force });
+    // It stays without a name.
+    if (force) return [this.untag(image, name)];
+    const using = `container ${shortId(user.id)} is using its referenced image ${shortId(image.id)}`;
+    return refusal(familiarString(name), 'must be forced', using);
+  }
+
+  private untag(image: Image, name: ImageReference): RemovedImage {
+    const shown = familiarString(name);
+    this.store.removeName(name);
+    const attributes = { ...image.config.Labels, name: shown };
+    this.events.publish('image', 'untag', image.id, attributes);
+    return { Untagged: shown };
+  }
+
+  private deleteAll(image: Image, care: Care): RemovedImage[] | ApiError {
+    const mine = this.users.filter(({ imageId }) => imageId === image.id);
+    const short = shortId(image.id);
+    const using = (kind: string, { id }: ImageUser) =>
+      `image is being used by ${kind} container ${shortId(id)}`;
+    const running = mine.find((user) => user.running);
+    if (running) return refusal(short, 'cannot be forced', using('running', running));
+    if (care.stopped && mine[0]) return refusal(short, 'must be forced', using('stopped', mine[0]));
+    const names = this.store.namesOf(image.id);
+    if (care.names && names.length > 1)
+      return refusal(short, 'must be forced', 'image is referenced in multiple repositories');
+    const removed = names.map((name) => this.untag(image, name));
+    this.store.remove(image.id);
+    this.events.publish('image', 'delete', image.id, { name: image.id });
+    return [...removed, { Deleted: image.id }];
+  }
+}
+
+/** A digest stands for all names of its repository. */
+function isSame(name: ImageReference, other: ImageReference): boolean {
+  if (familiarName(name) !== familiarName(other)) return false;
+  return name.digest !== undefined || name.tag === other.tag;
+}
+
+function refusal(what: string, hint: string, reason: string): ApiError {
+  return { status: 409, message: `conflict: unable to delete ${what} (${hint}) - ${reason}` };
+}

@@ -1,0 +1,255 @@
+/** `/images` and `/distribution` of the API (moby `api/server/router/image`, `distribution`). */
+import {
+  familiarString,
+  filterValues,
+  isApiError,
+  isDigest,
+  isFilters,
+  isReferenceError,
+  isTag,
+  queryFilters,
+  parseReference,
+  queryBool,
+  route,
+  unknownFilter,
+  withDefaultTag,
+  type ApiCall,
+  type ApiError,
+  type Filters,
+  type ImageReference,
+  type ReferenceReader,
+  type Router,
+  type RouteParams,
+} from '../../../api';
+import type { Image } from '../../content';
+import { IMAGE_NOT_INSPECTED, MORE_IMAGE_FILTERS, TAGS_STRICTLY } from '../../../api/versions';
+import { giveName, nameOf } from '../containers/commit';
+import type { EngineCore } from '../core';
+import { untilFilter } from '../system/time-filter';
+import { importFromRequest } from './import-routes';
+import { basicAuth, credentialsOf } from '../registry/credentials';
+import { platformMismatch, refusePlatform } from '../build/dockerfile/platform';
+import { MANIFEST_ROUTES } from '../registry/manifest-lists';
+import { REGISTRY_ROUTES } from '../registry/routes';
+import { descriptorOf, manifestsOf } from './descriptors';
+import type { PullWatcher } from './pulling';
+import { ImageRemover } from './remove';
+import { ManifestRemover, type ImageUser } from './remove-manifest';
+import { ambiguousName } from './store';
+import { withUsage } from './usage';
+import { inspectedFor, listedFor } from './versions';
+import { IMAGE_FILTERS, imageHistory, inspectImage, listImages } from './view';
+
+/** A pull's stream to one client: an error before the first line is a plain answer. */
+class PullStream implements PullWatcher {
+  private begun = false;
+  constructor(
+    private readonly core: EngineCore,
+    private readonly call: ApiCall,
+  ) {}
+  pullLine(line: Readonly<Record<string, unknown>>): void {
+    if (!this.begun) this.call.begin(200, { 'Content-Type': 'application/json' });
+    this.begun = true;
+    this.call.write(`${JSON.stringify(line)}\r\n`);
+  }
+  pullDone(result: Image | ApiError): void {
+    if (!isApiError(result)) {
+      this.warnOfPlatform();
+      return this.call.end();
+    }
+    if (!this.begun) return this.call.fail(result);
+    const message = this.call.sentence(result.message);
+    this.call.write(`${JSON.stringify({ errorDetail: { message }, error: message })}\r\n`);
+    this.call.end();
+  }
+
+  /** An image for one platform only is taken for any; 20.10 looks for it without its tag here. */
+  private warnOfPlatform(): void {
+    const { call } = this;
+    const text = call.query.get('fromImage') ?? '';
+    const whole = pullReference(text, call.query.get('tag') ?? '', call);
+    const name = call.inRelease(TAGS_STRICTLY) && !isApiError(whole) ? familiarString(whole) : text;
+    const image = this.core.disk.images.find(name);
+    if (isApiError(image)) return;
+    const mismatch = platformMismatch(name, image, call.query.get('platform') ?? '');
+    if (mismatch !== undefined) this.pullLine({ status: `WARNING: ${call.sentence(mismatch)}` });
+  }
+}
+
+/** `fromImage` and `tag` as one reference. */
+export function pullReference(
+  image: string,
+  tag: string,
+  reader?: ReferenceReader,
+): ImageReference | ApiError {
+  const reference = parseReference(image.replace(/:$/, ''), reader);
+  if (isReferenceError(reference)) return { status: 400, message: reference.referenceError };
+  if (tag === '') return reference;
+  if (isDigest(tag)) return { ...reference, tag: undefined, digest: tag };
+  if (!isTag(tag)) return { status: 400, message: 'invalid tag format' };
+  return { ...reference, tag };
+}
+
+function pull(core: EngineCore, call: ApiCall): void {
+  const image = call.query.get('fromImage') ?? '';
+  const platform = call.query.get('platform') ?? '';
+  const refusal = platform === '' ? undefined : refusePlatform(platform);
+  if (refusal !== undefined) return call.fail({ status: 400, message: refusal });
+  if (image === '') return importFromRequest(core, call);
+  const reference = pullReference(image, call.query.get('tag') ?? '', call);
+  if ('status' in reference) return call.fail(reference);
+  const auth = basicAuth(credentialsOf(call));
+  if (reference.tag === undefined && reference.digest === undefined)
+    core.puller.pullAll(reference, new PullStream(core, call), auth);
+  else core.puller.pull(reference, new PullStream(core, call), auth);
+}
+
+/** What `filter` was before there were several. */
+function withName(call: ApiCall, filters: Filters): Filters {
+  const name = call.speaks('1.41') ? '' : (call.query.get('filter') ?? '');
+  if (name === '') return filters;
+  return new Map([...filters, ['reference', [...filterValues(filters, 'reference'), name]]]);
+}
+
+function list(core: EngineCore, call: ApiCall): void {
+  const filters = queryFilters(call);
+  if (!isFilters(filters)) return call.fail({ status: 500, message: filters.message });
+  const unknown = unknownFilter(filters, [...IMAGE_FILTERS, ...call.inRelease(MORE_IMAGE_FILTERS)]);
+  if (unknown) return call.fail(unknown);
+  const until = untilFilter(filters, core.unixUs);
+  if (typeof until === 'object') return call.fail({ status: 500, ...until });
+  const images = listImages(
+    core.disk.images,
+    withName(call, filters),
+    queryBool(call, 'all'),
+    until,
+  );
+  if (isApiError(images)) return call.fail(images);
+  call.json(
+    200,
+    withUsage(core, images).map((summary) => ({
+      ...listedFor(call, summary),
+      ...blobsFor(core, call, summary.Id),
+    })),
+  );
+}
+
+/** What the store of containerd adds to an item of the list. */
+function blobsFor({ disk }: EngineCore, call: ApiCall, id: string): object {
+  const image = disk.images.images.get(id);
+  if (!image || !disk.usesSnapshots || !call.speaks('1.48')) return {};
+  const users = [...disk.containers.values()].filter(({ imageId }) => imageId === id);
+  const containers = users.map((container) => container.id);
+  return {
+    Descriptor: descriptorOf(disk.images, image),
+    ...(queryBool(call, 'manifests')
+      ? { Manifests: manifestsOf(disk.images, image, containers) }
+      : {}),
+  };
+}
+
+function inspect(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
+  const image = core.disk.images.find(name);
+  if (!isApiError(image)) {
+    const shown = inspectImage(core.disk.images, image);
+    return call.json(200, inspectedFor(call, shown, image.config));
+  }
+  const { status, message } = image;
+  call.fail({ status, message: call.inRelease(IMAGE_NOT_INSPECTED)(name, message) });
+}
+
+function history(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
+  const image = core.disk.images.find(name);
+  if (isApiError(image)) call.fail(image);
+  else call.json(200, imageHistory(core.disk.images, image));
+}
+
+function tag(core: EngineCore, call: ApiCall, params: RouteParams): void {
+  if (call.inRelease(TAGS_STRICTLY)) return tagStrictly(core, call, params);
+  const image = core.disk.images.find(params['name'] ?? '');
+  if (isApiError(image)) return call.fail(image);
+  const reference = parseReference(call.query.get('repo') ?? '', call);
+  if (isReferenceError(reference))
+    return call.fail({ status: 500, message: reference.referenceError });
+  if (reference.digest !== undefined)
+    return call.fail({
+      status: 400,
+      message: 'refusing to create a tag with a digest reference',
+    });
+  const ambiguous = ambiguousName(reference);
+  if (ambiguous !== undefined) return call.fail({ status: 500, message: ambiguous });
+  const wanted = call.query.get('tag') ?? '';
+  if (wanted !== '' && !isTag(wanted))
+    return call.fail({ status: 500, message: 'invalid tag format' });
+  const named = withDefaultTag(wanted === '' ? reference : { ...reference, tag: wanted });
+  core.disk.images.setName(named, image.id);
+  core.disk.images.noteTagged(image.id, core.unixUs);
+  // The name as it was asked for: the command line says its tag, others need not.
+  const said = wanted === '' ? reference : named;
+  const attributes = { ...image.config.Labels, name: familiarString(said) };
+  core.events.publish('image', 'tag', image.id, attributes);
+  call.empty(201);
+}
+
+/** The name first; one that is none is no error of anybody. */
+function tagStrictly(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
+  const reference = nameOf(call.query.get('repo') ?? '', call.query.get('tag') ?? '', call);
+  if (!reference) return call.empty(200);
+  if (isApiError(reference)) return call.fail(reference);
+  const ambiguous = ambiguousName(reference);
+  if (ambiguous !== undefined) return call.fail({ status: 400, message: ambiguous });
+  const image = core.disk.images.find(name);
+  if (isApiError(image)) return call.fail({ ...image, status: 404 });
+  giveName(core, image, reference);
+  call.empty(201);
+}
+
+export function imageUsers(core: EngineCore): ImageUser[] {
+  return [...core.disk.containers.values()].map((container) => ({
+    id: container.id,
+    imageId: container.imageId,
+    running: container.isRunning,
+  }));
+}
+
+function removerOf(core: EngineCore): ImageRemover {
+  const { images, buildCache } = core.disk;
+  return new ImageRemover(images, core.events, imageUsers(core), buildCache.heldChains());
+}
+
+function remove(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
+  if (name.trim() === '') return call.fail({ status: 400, message: 'image name cannot be blank' });
+  const force = queryBool(call, 'force');
+  const prune = !queryBool(call, 'noprune');
+  const { images } = core.disk;
+  const removed = images.keepsManifests
+    ? new ManifestRemover(images, core.events, imageUsers(core)).remove(name, force)
+    : removerOf(core).remove(name, force, prune);
+  if (isApiError(removed)) call.fail(removed);
+  else call.json(200, removed);
+}
+
+function prune(core: EngineCore, call: ApiCall): void {
+  const filters = queryFilters(call);
+  if (!isFilters(filters)) return call.fail({ status: 500, message: filters.message });
+  const unknown = unknownFilter(filters, ['dangling', 'label', 'label!', 'until']);
+  if (unknown) return call.fail(unknown);
+  const until = untilFilter(filters, core.unixUs);
+  if (typeof until === 'object') return call.fail({ status: 500, ...until });
+  const remover = removerOf(core);
+  const { removed, bytes } = remover.prune(filters, until);
+  core.events.publish('image', 'prune', '', { reclaimed: String(bytes) });
+  call.json(200, { ImagesDeleted: removed.length > 0 ? removed : null, SpaceReclaimed: bytes });
+}
+
+export const IMAGE_ROUTES: Router<EngineCore> = [
+  route('GET /images/json', list),
+  ...REGISTRY_ROUTES,
+  ...MANIFEST_ROUTES,
+  route('GET /images/{name:.*}/history', history),
+  route('GET /images/{name:.*}/json', inspect),
+  route('POST /images/create', pull),
+  route('POST /images/{name:.*}/tag', tag),
+  route('POST /images/prune', prune),
+  route('DELETE /images/{name:.*}', remove),
+];

@@ -1,0 +1,232 @@
+/**
+ * The images that a machine has, and their names (moby `image/store.go`, `reference/store.go`). Part
+ * of the machine's disk: it survives a loss of power.
+ */
+import {
+  DEFAULT_DOMAIN,
+  familiarName,
+  familiarString,
+  fullName,
+  isFullId,
+  isReferenceError,
+  parseReference,
+  withDefaultTag,
+  type ApiError,
+  type ImageReference,
+  type ReferenceReader,
+} from '../../../api';
+import { encodeUtf8 } from '../../../lib/base';
+import { blobOf, chainIdOf, configTextOf, digestOf, type Image, type Layer } from '../../content';
+import { manifestText } from '../../hub';
+import { layerPadding } from '../files/blocks';
+import { OLDEST, valueIn, type ByRelease, type Release } from '../../../api/versions';
+
+/** A name that would read like the beginning of a digest (moby `reference/store.go: addReference`). */
+export function ambiguousName(reference: ImageReference): string | undefined {
+  if (familiarName(reference) !== 'sha256') return undefined;
+  return 'refusing to create an ambiguous tag using digest algorithm as name';
+}
+
+/** What BuildKit gave beside the manifest: the list that the image is known by, and the statement in it. */
+export interface ImageList {
+  readonly bytes: number;
+  readonly attestation: { readonly digest: string; readonly bytes: number };
+}
+
+/** What an image's blobs take. */
+export function packedBytes(image: Image): number {
+  const layers = image.layers.reduce((sum, layer) => sum + blobOf(layer).size, 0);
+  return layers + describingBytes(image);
+}
+
+function describingBytes(image: Image): number {
+  const config = encodeUtf8(image.configText ?? configTextOf(image)).length;
+  return config + encodeUtf8(manifestText(image)).length;
+}
+
+export class ImageStore implements ReferenceReader {
+  constructor(
+    /** The store of containerd: an image is its manifest there, and its blobs are kept. */
+    readonly keepsManifests = false,
+  ) {}
+
+  /** Of the engine that runs on this disk. */
+  release: Release = OLDEST;
+  readonly images = new Map<string, Image>();
+  /** `docker.io/library/nginx:1.12` or `...@sha256:...` to the image's id. */
+  private readonly names = new Map<string, string>();
+  private readonly tagTimes = new Map<string, number>();
+  /** Of the images that BuildKit made, where manifests are kept. */
+  readonly lists = new Map<string, ImageList>();
+  private readonly blobSources = new Map<string, readonly string[]>();
+
+  inRelease<T>(difference: ByRelease<T>): T {
+    return valueIn(this.release, difference);
+  }
+
+  /** `GetImage`: by name, digest, id or the unique beginning of one. */
+  find(text: string): Image | ApiError {
+    if (isFullId(text)) {
+      const id = text.startsWith('sha256:') ? text : `sha256:${text}`;
+      return this.images.get(id) ?? { status: 404, message: `No such image: ${id}` };
+    }
+    const reference = parseReference(text, this);
+    if (isReferenceError(reference)) return { status: 400, message: reference.referenceError };
+    const named = this.names.get(keyOf(withDefaultTag(reference)));
+    if (named !== undefined) return this.images.get(named)!;
+    const digested = this.keepsManifests ? this.images.get(reference.digest ?? '') : undefined;
+    if (digested) return digested;
+    const found = this.search(text);
+    if (found) return found;
+    const message = `No such image: ${familiarString(withDefaultTag(reference))}`;
+    return { status: 404, message };
+  }
+
+  /** By the beginning of an id, if only one image has it. */
+  private search(text: string): Image | undefined {
+    const prefix = text.replace(/^sha256:/, '');
+    if (!/^[a-f0-9]{1,64}$/.test(prefix)) return undefined;
+    const found = [...this.images.values()].filter((image) => image.id.startsWith(prefix, 7));
+    return found.length === 1 ? found[0] : undefined;
+  }
+
+  /** Id that a name stands for here. */
+  resolveName(reference: ImageReference): string | undefined {
+    return this.names.get(keyOf(withDefaultTag(reference)));
+  }
+
+  /** The image as it is kept here. `manifest`: its digest in the registry that it came from, or of its list. */
+  add(image: Image, manifest?: string, list?: ImageList): Image {
+    const { id } = image;
+    const own = this.keepsManifests
+      ? { ...image, id: manifest ?? digestOf(manifestText(image)), configId: id }
+      : image;
+    if (list) this.lists.set(own.id, list);
+    const known = this.images.get(own.id);
+    if (known) return known;
+    this.images.set(own.id, own);
+    return own;
+  }
+
+  layerSize({ size, tree }: Layer): number {
+    return this.keepsManifests ? size + layerPadding(tree) : size;
+  }
+
+  unpackedBytes(image: Image): number {
+    return image.layers.reduce((sum, layer) => sum + this.layerSize(layer), 0);
+  }
+
+  /** Bytes that it takes: unpacked, and packed too where its blobs are kept. */
+  sizeOf(image: Image): number {
+    const unpacked = this.unpackedBytes(image);
+    return this.keepsManifests ? unpacked + packedBytes(image) : unpacked;
+  }
+
+  /** Gives a name (with tag or digest) to an image that is here. */
+  setName(reference: ImageReference, id: string): void {
+    this.names.set(keyOf(reference), id);
+  }
+
+  /** What it was pulled or pushed by; where manifests are kept, an image is known by that anyway. */
+  setDigest(reference: ImageReference, digest: string, id: string): void {
+    if (!this.keepsManifests) this.setName({ ...reference, tag: undefined, digest }, id);
+  }
+
+  /** `docker tag` is remembered with its time, a pull is not. */
+  noteTagged(id: string, atUs: number): void {
+    this.tagTimes.set(id, atUs);
+  }
+
+  removeName(reference: ImageReference): void {
+    this.names.delete(keyOf(withDefaultTag(reference)));
+  }
+
+  lastTagged(id: string): number | undefined {
+    return this.tagTimes.get(id);
+  }
+
+  /** Names of an image, sorted as the API sorts them. */
+  namesOf(id: string): ImageReference[] {
+    const keys = [...this.names].filter(([, image]) => image === id).map(([key]) => key);
+    return keys.sort().map((key) => parseReference(key) as ImageReference);
+  }
+
+  /** Tags that a repository has here. */
+  tagsOf(reference: ImageReference): string[] {
+    const prefix = `${fullName(reference)}:`;
+    const keys = [...this.names.keys()].filter((key) => key.startsWith(prefix));
+    return keys.map((key) => key.slice(prefix.length)).sort();
+  }
+
+  remove(id: string): void {
+    this.images.delete(id);
+    this.lists.delete(id);
+    this.tagTimes.delete(id);
+  }
+
+  /** Chain ids of all layers that an image here has. */
+  chainIds(): Set<string> {
+    const chains = new Set<string>();
+    for (const image of this.images.values()) for (const id of chainsOf(image)) chains.add(id);
+    return chains;
+  }
+
+  /** Layers that an image here has, by chain id. */
+  layersByChain(): Map<string, Layer> {
+    const layers = new Map<string, Layer>();
+    for (const image of this.images.values())
+      chainsOf(image).forEach((chain, i) => layers.set(chain, image.layers[i]!));
+    return layers;
+  }
+
+  /** The repository is known to have a blob (moby distribution/metadata). */
+  noteSource(digest: string, { domain, path }: ImageReference): void {
+    const before = this.blobSources.get(digest) ?? [];
+    const entry = `${domain}/${path}`;
+    this.blobSources.set(digest, [...before.filter((other) => other !== entry), entry]);
+  }
+
+  /** Repositories known to have a blob, the latest last. */
+  sourcesOf(digest: string): readonly string[] {
+    return this.blobSources.get(digest) ?? [];
+  }
+
+  /** True if a layer of that chain id is here. */
+  hasChain(chain: string): boolean {
+    return this.chainIds().has(chain);
+  }
+
+  /** Bytes of all layers, shared ones once; with all blobs where those are kept. */
+  layerBytes(): number {
+    const sizes = new Map<string, number>();
+    for (const image of this.images.values()) {
+      if (this.keepsManifests) sizes.set(image.id, describingBytes(image));
+      chainsOf(image).forEach((chain, i) => {
+        const layer = image.layers[i]!;
+        sizes.set(chain, this.layerSize(layer) + (this.keepsManifests ? blobOf(layer).size : 0));
+      });
+    }
+    return [...sizes.values()].reduce((sum, size) => sum + size, 0);
+  }
+}
+
+/** Chain ids of an image's layers, lowest first. */
+export function chainsOf(image: Image): string[] {
+  return chainsOfDiffIds(image.layers.map(({ diffId }) => diffId));
+}
+
+export function chainsOfDiffIds(diffIds: readonly string[]): string[] {
+  const chains: string[] = [];
+  for (const diffId of diffIds) chains.push(chainIdOf(chains.at(-1), diffId));
+  return chains;
+}
+
+function keyOf(reference: ImageReference): string {
+  if (reference.digest !== undefined) return `${fullName(reference)}@${reference.digest}`;
+  return `${fullName(reference)}:${reference.tag ?? 'latest'}`;
+}
+
+/** True for names of the Hub. */
+export function isHubName(reference: ImageReference): boolean {
+  return reference.domain === DEFAULT_DOMAIN;
+}

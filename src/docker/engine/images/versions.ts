@@ -1,0 +1,62 @@
+/**
+ * Images as each version of the API shows them (moby `api/server/router/image/image_routes.go`,
+ * `inspect_response.go`): what was deprecated is left out, what came later is not told to older clients.
+ */
+import type { ApiCall, ImageSummary } from '../../../api';
+import type { ContainerConfig } from '../../content';
+import { IMAGE_CONFIG_IS_OCI, TELLS_EMPTY_CONTAINER } from '../../../api/versions';
+import { sortedConfig } from '../go-order';
+
+/** An item of `GET /images/json` or of `/system/df`. */
+export function summaryFor(call: ApiCall, summary: ImageSummary): Partial<ImageSummary> {
+  if (!call.speaks('1.44')) return summary;
+  const { VirtualSize: _size, ...shown } = summary;
+  return shown;
+}
+
+/** The list names what has neither tags nor digests. */
+export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSummary> {
+  const { RepoTags: tags, RepoDigests: digests } = summary;
+  const isNameless = tags === null && digests === null;
+  const none = { RepoTags: ['<none>:<none>'], RepoDigests: ['<none>@<none>'] };
+  return {
+    ...summaryFor(call, summary),
+    ...(call.speaks('1.51') ? {} : { Containers: -1 }),
+    ...(call.speaks('1.42') && call.query.has('shared-size') ? {} : { SharedSize: -1 }),
+    ...(call.speaks('1.43') ? { RepoTags: tags ?? [], RepoDigests: digests ?? [] } : {}),
+    ...(isNameless && !call.speaks('1.43') ? none : {}),
+  };
+}
+
+/** Fields that the settings of an image always had, by the first version that shows no others. */
+const CONFIG_FIELDS = {
+  '1.50': {
+    ...{ Cmd: null, Entrypoint: null, Env: null, Labels: null, OnBuild: null },
+    ...{ User: '', Volumes: null, WorkingDir: '' },
+  },
+  '1.24': {
+    ...{ AttachStderr: false, AttachStdin: false, AttachStdout: false, Domainname: '' },
+    ...{ Hostname: '', Image: '', OpenStdin: false, StdinOnce: false, Tty: false },
+  },
+};
+
+/** `GET /images/{name}/json`. `config` is what the image says itself. */
+export function inspectedFor(
+  call: ApiCall,
+  shown: Readonly<Record<string, unknown>>,
+  config: ContainerConfig,
+): Record<string, unknown> {
+  const image: Record<string, unknown> = { ...shown };
+  if (call.speaks('1.44')) delete image['VirtualSize'];
+  if (!call.speaks('1.48')) delete image['Descriptor'];
+  if (call.speaks('1.45')) delete image['ContainerConfig'];
+  const isEmpty = image['Container'] === '' && !call.inRelease(TELLS_EMPTY_CONTAINER);
+  if (call.speaks('1.45') || isEmpty) delete image['Container'];
+  if (!call.inRelease(IMAGE_CONFIG_IS_OCI)) return image;
+  const legacy = {
+    ...CONFIG_FIELDS['1.50'],
+    ...(call.speaks('1.50') ? {} : CONFIG_FIELDS['1.24']),
+  };
+  delete image['Config'];
+  return { ...image, Config: sortedConfig(config, legacy) };
+}

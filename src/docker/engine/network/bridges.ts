@@ -1,0 +1,202 @@
+/**
+ * Bridge networks (libnetwork `drivers/bridge`): the predefined ones, those of users, and
+ * docker_gwbridge, which is made when a sandbox on an overlay network first needs a way out.
+ */
+import type { ApiError, Labels } from '../../../api';
+import { isApiError } from '../../../api';
+import type { NetworkStack } from '../../../linux/kernel';
+import { hexBytes, linkLocalOf, parseCidr } from '../../../linux/kernel';
+import type { Runtime } from '../../../lib/base';
+import { newId } from '../ids';
+import { AddressPool, type PoolBook } from './ipam';
+import { isIPv6, subnet6Of } from './ipam6';
+import { NameBook } from './name-book';
+import type { NetworkConfiguration } from './network-configuration';
+import type { SavedNetwork } from './network-disk';
+import type { NetworkRecord } from './records';
+
+/** What makes networks. */
+export interface BridgeMaker {
+  readonly runtime: Runtime;
+  readonly stack: NetworkStack;
+  readonly pools: PoolBook;
+}
+
+export const DEFAULT_BRIDGE_OPTIONS: Labels = Object.freeze({
+  'com.docker.network.bridge.default_bridge': 'true',
+  'com.docker.network.bridge.enable_icc': 'true',
+  'com.docker.network.bridge.enable_ip_masquerade': 'true',
+  'com.docker.network.bridge.host_binding_ipv4': '0.0.0.0',
+  'com.docker.network.bridge.name': 'docker0',
+  'com.docker.network.driver.mtu': '1500',
+});
+
+export const GWBRIDGE_OPTIONS: Labels = Object.freeze({
+  'com.docker.network.bridge.enable_icc': 'false',
+  'com.docker.network.bridge.enable_ip_masquerade': 'true',
+  'com.docker.network.bridge.name': 'docker_gwbridge',
+});
+
+/** A network with its addresses and, for a bridge, its device and rules. */
+export function makeNetwork(
+  maker: BridgeMaker,
+  configuration: NetworkConfiguration,
+  saved?: SavedNetwork,
+  /** What the driver has against it; asked once it has its addresses. */
+  flawOf?: (configuration: NetworkConfiguration) => ApiError | undefined,
+): NetworkRecord | ApiError {
+  const id = saved?.id ?? newId(maker.runtime.random('networks'));
+  const { driver } = configuration;
+  if (driver === 'host' || driver === 'null' || configuration.configOnly)
+    return record(id, configuration, undefined, '', '');
+  const given = configuration.ipamConfig.find((config) => !isIPv6(config));
+  const pool = maker.pools.request(saved?.subnet ?? given?.Subnet, given?.IPRange);
+  if (isApiError(pool)) return pool;
+  const flaw = flawOf?.(configuration);
+  if (flaw) {
+    maker.pools.release(pool);
+    return flaw;
+  }
+  const gateway = takeGateway(pool, saved?.gateway ?? given?.Gateway);
+  if (typeof gateway !== 'string') {
+    maker.pools.release(pool);
+    return gateway;
+  }
+  const auxiliary = takeAuxiliary(configuration.name, pool, given?.AuxiliaryAddresses ?? {});
+  if (auxiliary) {
+    maker.pools.release(pool);
+    return auxiliary;
+  }
+  if (driver !== 'bridge') return record(id, configuration, pool, gateway, '');
+  const bridgeName =
+    configuration.options['com.docker.network.bridge.name'] ?? `br-${id.slice(0, 12)}`;
+  const network = record(id, configuration, pool, gateway, bridgeName);
+  buildBridge(maker, network);
+  return network;
+}
+
+/** Addresses that are somebody else's (libnetwork `network.go: ipamAllocateVersion`). */
+function takeAuxiliary(network: string, pool: AddressPool, given: Labels): ApiError | undefined {
+  for (const [key, address] of Object.entries(given)) {
+    const pair = `(${key}:${address})`;
+    if (parseCidr(`${address}/32`) === undefined) {
+      const message = `non parsable secondary ip address ${pair} passed for network ${network}`;
+      return { status: 500, message };
+    }
+    if (!pool.has(address)) {
+      const message = `auxiliary address: ${pair} must belong to the master pool: ${pool.subnet}`;
+      return { status: 403, message };
+    }
+    const refused = pool.takeThis(address);
+    if (refused) {
+      const message = `failed to allocate secondary ip address ${pair}: ${refused.message}`;
+      return { status: 500, message };
+    }
+  }
+  return undefined;
+}
+
+function takeGateway(pool: AddressPool, given: string | undefined): string | ApiError {
+  if (given === undefined || given === '') return pool.takeLowest();
+  const refused = pool.takeThis(given);
+  if (!refused) return given;
+  const message = `failed to allocate gateway (${given}): ${refused.message}`;
+  return { status: refused.status, message };
+}
+
+function record(
+  id: string,
+  configuration: NetworkConfiguration,
+  pool: AddressPool | undefined,
+  gateway: string,
+  bridgeName: string,
+): NetworkRecord {
+  const [four, six] = [false, true].map((is) =>
+    configuration.ipamConfig.filter((c) => isIPv6(c) === is),
+  );
+  const own = four!.length === 0 && pool !== undefined;
+  return {
+    id,
+    name: configuration.name,
+    driver: configuration.configOnly ? 'null' : configuration.driver,
+    created: configuration.createdUs,
+    scope: 'local',
+    internal: configuration.internal,
+    attachable: configuration.attachable,
+    ingress: false,
+    enableIPv6: configuration.enableIPv6,
+    configOnly: configuration.configOnly,
+    configFrom: configuration.configFrom,
+    options: configuration.options,
+    labels: configuration.labels,
+    ipamDriver: configuration.ipamDriver,
+    ipamOptions: configuration.ipamOptions,
+    ipamConfig: own ? [{ Subnet: pool.subnet, Gateway: gateway }, ...six!] : [...four!, ...six!],
+    userSubnet: !own,
+    pool,
+    gateway,
+    prefixLength: pool?.prefix.length ?? 0,
+    six: configuration.enableIPv6 ? subnet6Of(configuration.ipamConfig) : undefined,
+    bridgeName,
+    endpoints: new Map(),
+    names: new NameBook(),
+    overlay: undefined,
+  };
+}
+
+/** `com.docker.network.driver.mtu` */
+export function mtuOf({ options }: NetworkRecord): number {
+  return Number(options['com.docker.network.driver.mtu'] ?? 0) || 1500;
+}
+
+function buildBridge(maker: BridgeMaker, network: NetworkRecord): void {
+  const { stack } = maker;
+  const random = maker.runtime.random('networks').uint32();
+  const icc = network.options['com.docker.network.bridge.enable_icc'] !== 'false';
+  const bridge = stack.addBridge(
+    stack.host,
+    network.bridgeName,
+    {
+      cidr: `${network.gateway}/${network.prefixLength}`,
+      mac: `02:42:${hexBytes(random, 4)}`,
+      mtu: mtuOf(network),
+    },
+    { internal: network.internal, icc },
+  );
+  if (network.six) {
+    const { gateway, prefixLength } = network.six;
+    const addresses = [`${gateway}/${prefixLength}`, `${linkLocalOf(bridge.mac)}/64`, 'fe80::1/64'];
+    for (const cidr of addresses) stack.addAddress(stack.host, bridge, cidr);
+  }
+  if (network.internal) return;
+  const subnet = network.pool!.subnet;
+  stack.host.natRules.push({ kind: 'masquerade', subnet, bridge: network.bridgeName });
+}
+
+/** Takes the addresses, the device and the rules back. */
+export function unmakeNetwork(maker: BridgeMaker, network: NetworkRecord): void {
+  if (!network.pool) return;
+  maker.pools.release(network.pool);
+  removeBridge(maker, network);
+}
+
+/** The device and the rules go. */
+export function removeBridge(maker: BridgeMaker, network: NetworkRecord): void {
+  const { host } = maker.stack;
+  const device = host.named(network.bridgeName);
+  if (device) maker.stack.removeDevice(host, device.index);
+  host.natRules = host.natRules.filter(
+    (rule) => !('bridge' in rule && rule.kind !== 'publish') || rule.bridge !== network.bridgeName,
+  );
+}
+
+/** True for an address that lies in the subnet that a user gave for the network. */
+export function inUserSubnet(network: NetworkRecord, address: string): boolean {
+  if (network.pool) return network.pool.has(address);
+  return network.ipamConfig.some(({ Subnet }) => {
+    const parsed = Subnet === undefined ? undefined : parseCidr(Subnet);
+    const own = parseCidr(`${address}/32`);
+    if (!parsed || !own) return false;
+    return new AddressPool(parsed.prefix, parsed.prefix).has(address);
+  });
+}

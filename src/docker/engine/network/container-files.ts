@@ -1,0 +1,75 @@
+/**
+ * /etc/hosts and /etc/resolv.conf of containers (libnetwork `etchosts`, `resolvconf`).
+ */
+import { IPV6_HOSTS, RESOLV_CONF_NOTES, valueIn, type Release } from '../../../api/versions';
+import type { ContainerDirectory } from './contract';
+import type { ContainerState } from './records';
+
+const LOCALHOST = ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback'];
+const MULTICAST = ['ff02::1\tip6-allnodes', 'ff02::2\tip6-allrouters'];
+
+/** Fixed lines, `--add-host`, then one line for each of the container's addresses. */
+export function hostsFile(
+  container: ContainerState,
+  links: readonly string[],
+  hostGateway: string,
+  release: Release,
+): string {
+  const { hostname, domainname, extraHosts } = container.config;
+  const lines = [...LOCALHOST, ...valueIn(release, IPV6_HOSTS), ...MULTICAST];
+  for (const extra of extraHosts) {
+    const mark = extra.indexOf(':');
+    const address = extra.slice(mark + 1);
+    const shown = address === 'host-gateway' ? hostGateway : address;
+    if (mark > 0) lines.push(`${shown}\t${extra.slice(0, mark)}`);
+  }
+  lines.push(...links);
+  const whole = domainname === '' ? hostname : `${hostname}.${domainname}`;
+  const full = whole.includes('.') ? `${whole} ${whole.split('.')[0]}` : whole;
+  for (const address of container.sandbox?.hosts ?? []) lines.push(`${address}\t${full}`);
+  return `${lines.join('\n')}\n`;
+}
+
+/** The embedded server on user networks; else the host's file with the container's own wishes. */
+export function resolvConf(
+  container: ContainerState,
+  embedded: boolean,
+  hostResolvConf: string,
+  release: Release,
+): string {
+  const { dns, dnsSearch, dnsOptions } = container.config;
+  const host = hostResolvConf.split('\n').filter((line) => line !== '');
+  const own = (word: string) => host.filter((line) => line.startsWith(`${word} `));
+  const lines: string[] = [];
+  const search = dnsSearch.filter((one) => one !== '.');
+  if (search.length > 0) lines.push(`search ${search.join(' ')}`);
+  else if (dnsSearch.length === 0) lines.push(...own('search'));
+  if (embedded) lines.push('nameserver 127.0.0.11');
+  else if (dns.length > 0) lines.push(...dns.map((server) => `nameserver ${server}`));
+  else lines.push(...own('nameserver'));
+  const options = dnsOptions.length > 0 ? [...dnsOptions] : own('options').map((l) => l.slice(8));
+  if (embedded && !options.some((one) => one.includes('ndots:'))) options.push('ndots:0');
+  if (options.length > 0) lines.push(`options ${options.join(' ')}`);
+  const servers = own('nameserver').map((line) => line.slice('nameserver '.length));
+  return valueIn(release, RESOLV_CONF_NOTES)(`${lines.join('\n')}\n`, embedded, servers);
+}
+
+/** `--link` on the default network: address, alias, id and name of the other container. */
+export function linkLines(
+  state: ContainerState,
+  directory: ContainerDirectory,
+  states: ReadonlyMap<string, ContainerState>,
+): string[] {
+  const lines: string[] = [];
+  for (const link of state.config.links) {
+    const [reference, alias] = link.split(':') as [string, string | undefined];
+    const face = directory.findContainer(reference.replace(/^\//, ''));
+    const other = face && states.get(face.id);
+    const address = other?.attachments.get('bridge')?.endpoint?.address;
+    if (!face || address === undefined) continue;
+    const shown = (alias ?? reference).replace(/^.*\//, '');
+    const names = new Set([shown, face.id.slice(0, 12), face.name]);
+    lines.push(`${address}\t${[...names].join(' ')}`);
+  }
+  return lines;
+}

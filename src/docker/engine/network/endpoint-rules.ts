@@ -1,0 +1,126 @@
+/**
+ * What may be connected to what, in the words of moby `daemon/container_operations.go` and
+ * `runconfig/errors.go`.
+ */
+import type { ApiError, EndpointSettings } from '../../../api';
+import { TELLS_ALL_FLAWS, valueIn, type Release } from '../../../api/versions';
+import type { ContainerNetworking } from './contract';
+import { isIPv6 } from './ipam6';
+import { inUserSubnet } from './bridges';
+import { isPredefined, settingsFlaw } from './endpoint-settings';
+import type { Attachment, ContainerState, NetworkRecord } from './records';
+
+export const CONFLICT_HOST: ApiError = Object.freeze({
+  status: 400,
+  message: 'container cannot be disconnected from host network or connected to host network',
+});
+const CONFLICT_SHARED: ApiError = Object.freeze({
+  status: 400,
+  message:
+    'container sharing network namespace with another container or host cannot be connected ' +
+    'to any other network',
+});
+const CONFLICT_NONE: ApiError = Object.freeze({
+  status: 400,
+  message:
+    'container cannot be connected to multiple networks with one of the networks in private ' +
+    '(none) mode',
+});
+const NO_USER_ADDRESS: ApiError = Object.freeze({
+  status: 400,
+  message: 'user specified IP address is supported on user defined networks only',
+});
+const NO_USER_SUBNET: ApiError = Object.freeze({
+  status: 400,
+  message:
+    'user specified IP address is supported only when connecting to networks with user ' +
+    'configured subnets',
+});
+const NO_ALIAS: ApiError = Object.freeze({
+  status: 400,
+  message: 'network-scoped alias is supported only for containers in user defined networks',
+});
+
+export { isPredefined };
+
+/** Name of the network that a network mode means; undefined where it is no network. */
+export function networkOfMode(mode: string): string | undefined {
+  if (mode.startsWith('container:')) return undefined;
+  return mode === '' || mode === 'default' ? 'bridge' : mode;
+}
+
+/** May a container that has these networks get another? */
+export function checkMix(
+  container: ContainerState,
+  network: NetworkRecord,
+  byName: (name: string) => NetworkRecord | undefined,
+): ApiError | undefined {
+  const mode = container.config.networkMode;
+  if (mode.startsWith('container:')) return CONFLICT_SHARED;
+  if (mode !== 'host' && network.driver === 'host') return CONFLICT_HOST;
+  for (const name of container.attachments.keys()) {
+    if (name === network.name) return undefined;
+    const other = byName(name);
+    if (!other) continue;
+    if (other.driver === 'host' || network.driver === 'host') return CONFLICT_SHARED;
+    if (other.driver === 'null' || network.driver === 'null') return CONFLICT_NONE;
+  }
+  return undefined;
+}
+
+/** Are the wishes for this endpoint possible on the network? */
+export function checkEndpoint(
+  network: NetworkRecord,
+  attachment: Attachment,
+  isTask: boolean,
+  release: Release,
+): ApiError | undefined {
+  if (valueIn(release, TELLS_ALL_FLAWS)) {
+    if (isTask || network.overlay) return undefined;
+    const { ipamConfig: IPAMConfig, wantedMac: MacAddress } = attachment;
+    const isPlain = isPredefined(network.name);
+    const Aliases = isPlain && attachment.aliases ? [...attachment.aliases] : null;
+    const flaw = settingsFlaw({ IPAMConfig, MacAddress, Aliases }, isPlain, network);
+    return flaw === undefined ? undefined : { status: 400, message: flaw };
+  }
+  if (isPredefined(network.name)) {
+    if (attachment.ipv4 !== undefined || attachment.ipv6 !== undefined) return NO_USER_ADDRESS;
+    if ((attachment.aliases ?? []).length > 0) return NO_ALIAS;
+    return undefined;
+  }
+  const { ipv4, ipv6 } = attachment;
+  if (isTask || network.overlay) return undefined;
+  if (ipv4 !== undefined && !network.userSubnet) return NO_USER_SUBNET;
+  if (ipv6 !== undefined && !network.ipamConfig.some(isIPv6)) return NO_USER_SUBNET;
+  const invalid = (address: string): ApiError => ({
+    status: 500,
+    message: `Invalid address ${address}: It does not belong to any of this network's subnets`,
+  });
+  if (ipv4 !== undefined && !inUserSubnet(network, ipv4)) return invalid(ipv4);
+  return ipv6 !== undefined && network.six?.has(ipv6) === false ? invalid(ipv6) : undefined;
+}
+
+/** In a user's network a container goes by its short id and its host name, too (`updateNetworkConfig`). */
+export function withOwnNames(
+  aliases: readonly string[] | null,
+  { containerId, hostname }: Pick<ContainerNetworking, 'containerId' | 'hostname'>,
+): readonly string[] {
+  return [...new Set([...(aliases ?? []), containerId.slice(0, 12), hostname])];
+}
+
+/** The settings of a request as an attachment. */
+export function newAttachment(settings: Partial<EndpointSettings> | null | undefined): Attachment {
+  const ipamConfig = settings?.IPAMConfig ?? null;
+  return {
+    networkId: '',
+    ipv4: ipamConfig?.IPv4Address || undefined,
+    ipv6: ipamConfig?.IPv6Address || undefined,
+    ipamConfig,
+    links: settings?.Links ?? null,
+    aliases: settings?.Aliases ?? null,
+    driverOpts: settings?.DriverOpts ?? null,
+    mac: settings?.MacAddress ?? '',
+    wantedMac: settings?.MacAddress ?? '',
+    endpoint: undefined,
+  };
+}

@@ -1,0 +1,82 @@
+/** IPv6 subnets of networks and their addresses, handed out as the IPv4 ones are (libnetwork `ipam`). */
+import type { ApiError } from '../../../api';
+import {
+  formatAddress6,
+  parseAddress6,
+  parseCidr6,
+  prefixHas6,
+  type Prefix6,
+} from '../../../linux/kernel';
+import type { IpamConfig } from './network-configuration';
+
+const IN_USE: ApiError = Object.freeze({ status: 403, message: 'Address already in use' });
+const EXHAUSTED: ApiError = Object.freeze({
+  status: 503,
+  message: 'no available IPv6 addresses on this address pool',
+});
+
+/** The IPv6 side of a network. */
+export class Subnet6 {
+  private readonly taken = new Set<string>();
+  readonly gateway: string;
+
+  constructor(
+    readonly prefix: Prefix6,
+    private readonly range: Prefix6,
+    { Gateway: gateway = '', AuxiliaryAddresses: others = {} }: IpamConfig,
+  ) {
+    // The first address means all routers of the subnet.
+    this.taken.add(formatAddress6(prefix.base));
+    for (const text of Object.values(others)) this.takeThis(text);
+    const value = parseAddress6(gateway);
+    this.gateway = formatAddress6(value ?? prefix.base + 1n);
+    this.taken.add(this.gateway);
+  }
+
+  get prefixLength(): number {
+    return this.prefix.length;
+  }
+
+  has(address: string): boolean {
+    const value = parseAddress6(address);
+    return value !== undefined && prefixHas6(this.prefix, value);
+  }
+
+  takeLowest(): string | ApiError {
+    const end = this.range.base + (1n << BigInt(128 - this.range.length));
+    for (let value = this.range.base; value < end; value++) {
+      const address = formatAddress6(value);
+      if (this.taken.has(address)) continue;
+      this.taken.add(address);
+      return address;
+    }
+    return EXHAUSTED;
+  }
+
+  /** This very address, in its one form. */
+  takeThis(text: string): string | ApiError {
+    const address = formatAddress6(parseAddress6(text) ?? 0n);
+    if (this.taken.has(address)) return IN_USE;
+    this.taken.add(address);
+    return address;
+  }
+
+  release(address: string): void {
+    this.taken.delete(address);
+  }
+}
+
+export const isIPv6 = ({ Subnet = '' }: IpamConfig): boolean => Subnet.includes(':');
+
+/** Of the configuration that a user gave; undefined where none is for IPv6. */
+export function subnet6Of(configs: readonly IpamConfig[]): Subnet6 | undefined {
+  const config = configs.find(isIPv6);
+  const parsed = config && parseCidr6(config.Subnet!);
+  if (!config || !parsed) return undefined;
+  const range = parseCidr6(config.IPRange ?? '')?.prefix ?? parsed.prefix;
+  return new Subnet6(parsed.prefix, range, config);
+}
+
+export function overlap6(a: Subnet6, b: Subnet6): boolean {
+  return prefixHas6(a.prefix, b.prefix.base) || prefixHas6(b.prefix, a.prefix.base);
+}

@@ -1,0 +1,235 @@
+/**
+ * Published ports of containers (libnetwork `portallocator`, `portmapper`, `bridge/port_mapping.go`):
+ * a DNAT rule, and docker-proxy, which takes what no rule catches (localhost, other bridges).
+ */
+import { PORT_NOT_BOUND, valueIn, type Release } from '../../../api/versions';
+import type { ApiError } from '../../../api';
+import {
+  attempt,
+  SysError,
+  type NetworkStack,
+  type TransportProtocol,
+} from '../../../linux/kernel';
+import type { ProxyProcesses } from './contract';
+import type { PortMapping } from './records';
+
+/** net.ipv4.ip_local_port_range */
+const EPHEMERAL_FIRST = 32768;
+const EPHEMERAL_LAST = 60999;
+/** `maxAllocatePortAttempts` */
+const ATTEMPTS_MAX = 10;
+
+/** What a container asks for, one binding of one port. */
+export interface PortWish {
+  /** "80/tcp" */
+  readonly key: string;
+  readonly protocol: TransportProtocol;
+  readonly privatePort: number;
+  /** '' for all addresses. */
+  readonly hostIp: string;
+  /** 0: any. Otherwise the first free one from `first` to `last`. */
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface PortTarget {
+  readonly address: string;
+  readonly bridge: string;
+}
+
+export class PortBook {
+  /** "tcp/0.0.0.0/80" */
+  private readonly taken = new Set<string>();
+  /** Last ephemeral port by "tcp/0.0.0.0". */
+  private readonly last = new Map<string, number>();
+
+  constructor(
+    private readonly stack: NetworkStack,
+    private readonly processes: ProxyProcesses | undefined,
+    private readonly release: Release,
+  ) {}
+
+  /**
+   * Maps one port. One for all addresses has an IPv6 side too, with a number of its own where any would
+   * do: the two are counted apart.
+   */
+  map(wish: PortWish, target: PortTarget): PortMapping[] | ApiError {
+    const anywhere = wish.hostIp === '' || wish.hostIp === '0.0.0.0';
+    const mapping = this.mapOne(wish, anywhere ? '0.0.0.0' : wish.hostIp, target);
+    if ('status' in mapping || !anywhere) return 'status' in mapping ? mapping : [mapping];
+    const publicPort = this.allocate(wish, '::');
+    if (typeof publicPort !== 'number') {
+      this.unmap(mapping);
+      return publicPort;
+    }
+    const proxyPid = this.startProcess(wish, '::', publicPort, target);
+    return [mapping, { ...mapping, hostIp: '::', publicPort, proxy: undefined, proxyPid }];
+  }
+
+  /** Of a port that the machine itself uses only an ephemeral one is tried again (libnetwork `allocatePort`). */
+  private mapOne(wish: PortWish, hostIp: string, target: PortTarget): PortMapping | ApiError {
+    for (let tries = 1; ; tries++) {
+      const port = this.allocate(wish, hostIp);
+      if (typeof port !== 'number') return port;
+      const mapping = this.open(wish, hostIp, port, target);
+      if (!('status' in mapping) || wish.first !== 0 || tries === ATTEMPTS_MAX) return mapping;
+    }
+  }
+
+  private open(
+    wish: PortWish,
+    hostIp: string,
+    port: number,
+    target: PortTarget,
+  ): PortMapping | ApiError {
+    const proxyPid = this.startProcess(wish, hostIp, port, target);
+    const proxy = this.startProxy(wish, hostIp, port, target, proxyPid ?? 0);
+    if ('status' in proxy) {
+      this.endProcess(proxyPid);
+      this.taken.delete(`${wish.protocol}/${hostIp}/${port}`);
+      return proxy;
+    }
+    const { key, protocol, privatePort } = wish;
+    this.stack.host.natRules.push({
+      kind: 'publish',
+      protocol,
+      hostIp,
+      port,
+      to: target.address,
+      toPort: privatePort,
+      bridge: target.bridge,
+    });
+    return { key, protocol, privatePort, hostIp, publicPort: port, proxy, proxyPid };
+  }
+
+  private startProcess(
+    { protocol, privatePort }: PortWish,
+    hostIp: string,
+    port: number,
+    target: PortTarget,
+  ): number | undefined {
+    const host = ['-proto', protocol, '-host-ip', hostIp, '-host-port', String(port)];
+    const container = ['-container-ip', target.address, '-container-port', String(privatePort)];
+    return this.processes?.startProxy(['/usr/sbin/docker-proxy', ...host, ...container]);
+  }
+
+  private endProcess(pid: number | undefined): void {
+    if (pid !== undefined) this.processes?.endProxy(pid);
+  }
+
+  private allocate(wish: PortWish, hostIp: string): number | ApiError {
+    const base = `${wish.protocol}/${hostIp}`;
+    if (wish.first === 0) return this.allocateEphemeral(base);
+    for (let port = wish.first; port <= wish.last; port++) {
+      if (this.taken.has(`${base}/${port}`)) continue;
+      this.taken.add(`${base}/${port}`);
+      return port;
+    }
+    const taken = `Bind for ${hostIp}:${wish.first} failed: port is already allocated`;
+    return { status: 500, message: wish.first === wish.last ? taken : 'all ports are allocated' };
+  }
+
+  private allocateEphemeral(base: string): number | ApiError {
+    let port = this.last.get(base) ?? EPHEMERAL_FIRST - 1;
+    for (let tries = EPHEMERAL_FIRST; tries <= EPHEMERAL_LAST; tries++) {
+      port = port >= EPHEMERAL_LAST ? EPHEMERAL_FIRST : port + 1;
+      if (this.taken.has(`${base}/${port}`)) continue;
+      this.last.set(base, port);
+      this.taken.add(`${base}/${port}`);
+      return port;
+    }
+    return { status: 500, message: 'all ports are allocated' };
+  }
+
+  private startProxy(
+    wish: PortWish,
+    hostIp: string,
+    port: number,
+    target: PortTarget,
+    pid: number,
+  ) {
+    const at = { address: hostIp, port };
+    const proxyTo = { address: target.address, port: wish.privatePort };
+    const owner = { pid, program: 'docker-proxy' };
+    const socket = attempt(() =>
+      this.stack.listenFor(this.stack.host, at, wish.protocol, owner, proxyTo),
+    );
+    if (!(socket instanceof SysError)) return socket;
+    const reason =
+      socket.errno === 'EADDRINUSE' ? 'address already in use' : 'cannot assign requested address';
+    const inside = `${target.address}:${wish.privatePort}`;
+    const words = valueIn(this.release, PORT_NOT_BOUND);
+    return { status: 500, message: words(wish.protocol, `${hostIp}:${port}`, inside, reason) };
+  }
+
+  unmap(mapping: PortMapping): void {
+    const { protocol, hostIp, publicPort, proxy, proxyPid } = mapping;
+    this.endProcess(proxyPid);
+    this.taken.delete(`${protocol}/${hostIp}/${publicPort}`);
+    if (!proxy) return;
+    proxy.close();
+    const { host } = this.stack;
+    host.natRules = host.natRules.filter(
+      (rule) =>
+        rule.kind !== 'publish' ||
+        rule.protocol !== protocol ||
+        rule.hostIp !== hostIp ||
+        rule.port !== publicPort,
+    );
+  }
+}
+
+/** The bindings of a container as single wishes, exposed ports in sorted order. */
+export function portWishes(
+  exposed: readonly string[],
+  bindings: Readonly<
+    Record<string, readonly { readonly HostIp?: string; readonly HostPort?: string }[] | null>
+  >,
+  publishAll: boolean,
+): PortWish[] {
+  const wishes: PortWish[] = [];
+  for (const key of sortPorts(exposed)) {
+    const port = parsePort(key);
+    if (!port) continue;
+    const asked = bindings[key] ?? bindings[String(port.number)] ?? [];
+    for (const binding of asked) {
+      const range = /^(\d+)(?:-(\d+))?$/.exec(binding.HostPort ?? '');
+      const first = range ? Number(range[1]) : 0;
+      const last = range?.[2] === undefined ? first : Number(range[2]);
+      const hostIp = validHostIp(binding.HostIp ?? '');
+      wishes.push({ key, protocol: port.protocol, privatePort: port.number, hostIp, first, last });
+    }
+    if (asked.length === 0 && publishAll)
+      wishes.push({
+        key,
+        protocol: port.protocol,
+        privatePort: port.number,
+        hostIp: '',
+        first: 0,
+        last: 0,
+      });
+  }
+  // `go-connections: nat.SortPortMap`: given host ports first, the highest of them before the others.
+  return wishes.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
+}
+
+/** What is no address counts as every address, as Go's ParseIP makes it. */
+function validHostIp(text: string): string {
+  return /^\d+\.\d+\.\d+\.\d+$/.test(text) ? text : '';
+}
+
+export function parsePort(
+  key: string,
+): { readonly number: number; readonly protocol: TransportProtocol } | undefined {
+  const match = /^(\d{1,5})(?:\/(tcp|udp))?$/.exec(key);
+  if (!match || Number(match[1]) > 65535) return undefined;
+  return { number: Number(match[1]), protocol: match[2] === 'udp' ? 'udp' : 'tcp' };
+}
+
+export function sortPorts(keys: readonly string[]): string[] {
+  return [...keys].sort((a, b) => {
+    const [x, y] = [Number.parseInt(a, 10) || 0, Number.parseInt(b, 10) || 0];
+    if (x !== y) return x - y;
+    return a < b ? -1 : a > b ? 1 : 0;
+  });
+}

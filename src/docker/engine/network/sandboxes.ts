@@ -1,0 +1,432 @@
+/**
+ * Containers' sandboxes: namespace, endpoints, routes, published ports (libnetwork `sandbox.go`,
+ * `endpoint.go`, `default_gateway.go`). The order of interfaces is the order of joining; the way out
+ * is the first bridge by name, or docker_gwbridge where all networks are overlays.
+ */
+import { MAC_FOLLOWS_IP, MAC_IS_OF_ENDPOINT, valueIn, type Release } from '../../../api/versions';
+import { type ApiError, isApiError } from '../../../api';
+import type { Runtime } from '../../../lib/base';
+import {
+  dockerMac,
+  linkLocalOf,
+  type NetInterface,
+  type NetNamespace,
+  type NetworkStack,
+  hexBytes,
+} from '../../../linux/kernel';
+import { newId } from '../ids';
+import { mtuOf } from './bridges';
+import { EmbeddedDns, type NameSource } from './embedded-dns';
+import { networkOfMode } from './endpoint-rules';
+import { type PortBook, portWishes } from './ports';
+import type {
+  Attachment,
+  ContainerState,
+  EndpointState,
+  NetworkRecord,
+  SandboxState,
+} from './records';
+
+/** What the sandboxes need of the controller. */
+export interface SandboxHost extends NameSource {
+  /** Of the engine. */
+  readonly release: Release;
+  readonly runtime: Runtime;
+  readonly stack: NetworkStack;
+  readonly ports: PortBook;
+  networkById(id: string): NetworkRecord | undefined;
+  /** docker_gwbridge, made when it is first needed. */
+  gatewayBridge(): NetworkRecord | ApiError;
+  /** An endpoint stands on an overlay network: its peer record goes out; the reverse on leaving. */
+  overlayJoined(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
+  overlayLeft(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
+}
+
+/** A new sandbox with nothing but lo. */
+export function openSandbox(on: SandboxHost, container: ContainerState): SandboxState {
+  const ns = on.stack.makeNamespace(shownName(container.name), container.config.containerId);
+  const id = newId(on.runtime.random('sandboxes'));
+  container.sandboxId = id;
+  container.sandboxKey = `/var/run/docker/netns/${id.slice(0, 12)}`;
+  const sandbox: SandboxState = {
+    namespaceId: ns.id,
+    borrowed: false,
+    nextDevice: 0,
+    hosts: [],
+    gateway: undefined,
+  };
+  container.sandbox = sandbox;
+  return sandbox;
+}
+
+/** "nginx1.2" of a task's "nginx1.2.ID". */
+export function shownName(name: string): string {
+  return name.replace(/^(.*\.[^.]+)\.[0-9a-z]{25}$/, '$1');
+}
+
+/** Linux' `BR_MAX_PORTS`, of which number 0 is none. */
+const BRIDGE_PORTS = 1023;
+
+/** Gives a running container an endpoint on a network. On an error nothing is left of it. */
+export function joinNetwork(
+  on: SandboxHost,
+  container: ContainerState,
+  network: NetworkRecord,
+  attachment: Attachment,
+): ApiError | undefined {
+  const { sandbox } = container;
+  if (!sandbox) return undefined;
+  if (network.configOnly)
+    return { status: 403, message: 'cannot create endpoint on configuration-only network' };
+  attachment.networkId = network.id;
+  attachment.mac = '';
+  for (const other of network.endpoints.values())
+    if (other.name === container.name && network.driver !== 'host' && network.driver !== 'null')
+      return {
+        status: 403,
+        message: `endpoint with name ${container.name} already exists in network ${network.name}`,
+      };
+  // The kernel of the recorded machines has no ipvlan either.
+  if (network.driver === 'ipvlan')
+    return { status: 500, message: 'failed to create the ipvlan port: operation not supported' };
+  if (network.driver === 'bridge' && network.endpoints.size >= BRIDGE_PORTS) {
+    const veth = `veth${newId(on.runtime.random('endpoints')).slice(0, 7)}`;
+    const reason = `adding interface ${veth} to bridge ${network.bridgeName} failed: exchange full`;
+    const what = `failed to create endpoint ${container.name} on network ${network.name}`;
+    return { status: 500, message: `${what}: ${reason}` };
+  }
+  const address = takeAddress(network, attachment);
+  if (typeof address !== 'string') return address;
+  const address6 = takeAddress6(network, attachment);
+  if (typeof address6 !== 'string') {
+    network.pool?.release(address);
+    return address6;
+  }
+  const endpoint = plug(on, sandbox, network, {
+    owner: container.config.containerId,
+    name: container.name,
+    address,
+    address6,
+    mac: wantedMac(on, container, network, attachment),
+  });
+  attachment.endpoint = endpoint;
+  sandbox.hosts.push(...addressesOf(endpoint).filter((one) => one !== ''));
+  if (network.overlay) on.overlayJoined(network, endpoint, container);
+  else if (isNamed(network)) nameEndpoint(network, container, attachment, endpoint);
+  const ns = on.stack.namespaceOf(sandbox.namespaceId);
+  if (ns && hasUserNetwork(on, container)) ns.nameServer ??= new EmbeddedDns(on, container);
+  return chooseGateway(on, container);
+}
+
+/** `--mac-address` is for the network that the container was started with. */
+function wantedMac(
+  { release }: SandboxHost,
+  { config }: ContainerState,
+  { name }: NetworkRecord,
+  { wantedMac: own }: Attachment,
+): string | undefined {
+  if (valueIn(release, MAC_IS_OF_ENDPOINT)) return own;
+  return networkOfMode(config.networkMode) === name ? config.macAddress : undefined;
+}
+
+function takeAddress(network: NetworkRecord, attachment: Attachment): string | ApiError {
+  if (network.driver === 'host' || network.driver === 'null') return '';
+  if (network.overlay) return (attachment.granted?.address ?? attachment.ipv4 ?? '').split('/')[0]!;
+  const pool = network.pool!;
+  if (attachment.ipv4 !== undefined) return pool.takeThis(attachment.ipv4) ?? attachment.ipv4;
+  const address = pool.takeLowest();
+  if (typeof address === 'string') return address;
+  const pools = `this network's address pools: ${network.name} (${network.id})`;
+  return { ...address, message: `no available IPv4 addresses on ${pools}` };
+}
+
+function takeAddress6({ six }: NetworkRecord, { ipv6 }: Attachment): string | ApiError {
+  if (!six) return '';
+  return ipv6 === undefined ? six.takeLowest() : six.takeThis(ipv6);
+}
+
+function newMac(on: SandboxHost, network: NetworkRecord, address: string): string {
+  if (network.overlay || valueIn(on.release, MAC_FOLLOWS_IP)) return dockerMac(address);
+  const random = on.runtime.random('macs');
+  // Of one interface, and of nobody's making.
+  const first = ((random.uint32() & 0xfc) | 0x02) >>> 0;
+  return `${hexBytes(first, 1)}:${hexBytes(random.uint32(), 4)}:${hexBytes(random.uint32() & 0xff, 1)}`;
+}
+
+/** The veth pair and the record of an endpoint. */
+export function plug(
+  on: SandboxHost,
+  sandbox: Pick<SandboxState, 'namespaceId'> & { nextDevice: number },
+  network: NetworkRecord,
+  wish: {
+    owner: string;
+    name: string;
+    address: string;
+    address6?: string;
+    mac?: string | undefined;
+  },
+): EndpointState {
+  const id = newId(on.runtime.random('endpoints'));
+  let device = '';
+  let deviceIndex = 0;
+  let mac = '';
+  const ns = on.stack.namespaceOf(sandbox.namespaceId);
+  if (ns && wish.address !== '') {
+    device = `eth${sandbox.nextDevice++}`;
+    mac = wish.mac !== undefined && wish.mac !== '' ? wish.mac : newMac(on, network, wish.address);
+    const cidr = `${wish.address}/${network.prefixLength}`;
+    const mtu = network.overlay ? 1450 : mtuOf(network);
+    const made = plugInto(on, ns, network, { name: device, cidr, mac, mtu }, id);
+    deviceIndex = made.index;
+    if (network.six && wish.address6)
+      addIPv6(on, ns, made, `${wish.address6}/${network.six.prefixLength}`);
+  }
+  const endpoint: EndpointState = {
+    id,
+    networkId: network.id,
+    owner: wish.owner,
+    name: wish.name,
+    address: wish.address,
+    prefixLength: wish.address === '' ? 0 : network.prefixLength,
+    address6: wish.address6 ?? '',
+    mac,
+    device,
+    deviceIndex,
+  };
+  network.endpoints.set(id, endpoint);
+  return endpoint;
+}
+
+function plugInto(
+  on: SandboxHost,
+  ns: NetNamespace,
+  network: NetworkRecord,
+  device: {
+    readonly name: string;
+    readonly cidr: string;
+    readonly mac: string;
+    readonly mtu: number;
+  },
+  endpointId: string,
+): NetInterface {
+  const { parent } = network.options;
+  if (network.driver === 'macvlan') return on.stack.addMacvlan(ns, device, parent!);
+  const outside = network.overlay
+    ? on.stack.namespaceOf(network.overlay.namespaceId)!
+    : on.stack.host;
+  const bridge = outside.named(network.bridgeName)!;
+  return on.stack.addVeth(ns, device, outside, bridge, `veth${endpointId.slice(0, 7)}`);
+}
+
+/** The interface speaks IPv6 from now on, and with it the sandbox. */
+function addIPv6(on: SandboxHost, ns: NetNamespace, device: NetInterface, cidr: string): void {
+  const lo = ns.named('lo');
+  if (lo && !lo.addresses.includes('::1/128')) lo.addresses.push('::1/128');
+  on.stack.addAddress(ns, device, cidr);
+  on.stack.addAddress(ns, device, `${linkLocalOf(device.mac)}/64`);
+}
+
+/** Takes an endpoint off its network again. */
+export function unplug(
+  on: SandboxHost,
+  sandbox: Pick<SandboxState, 'namespaceId'>,
+  network: NetworkRecord,
+  endpoint: EndpointState,
+): void {
+  network.endpoints.delete(endpoint.id);
+  network.pool?.release(endpoint.address);
+  network.six?.release(endpoint.address6);
+  const ns = on.stack.namespaceOf(sandbox.namespaceId);
+  if (ns && endpoint.deviceIndex > 0) on.stack.removeDevice(ns, endpoint.deviceIndex);
+}
+
+/** Networks of this machine with addresses, names and a way out. */
+const isNamed = ({ driver }: NetworkRecord) => driver === 'bridge' || driver === 'macvlan';
+
+const addressesOf = ({ address, address6 }: EndpointState) =>
+  address6 === '' ? [address] : [address, address6];
+
+/** DNS of a bridge network of a user: name, aliases, short id. */
+function nameEndpoint(
+  network: NetworkRecord,
+  container: ContainerState,
+  attachment: Attachment,
+  endpoint: EndpointState,
+): void {
+  if (network.name === 'bridge') return;
+  for (const address of addressesOf(endpoint)) {
+    network.names.add(container.name, address);
+    for (const alias of attachment.aliases ?? []) network.names.add(alias, address);
+    network.names.setReverse(address, container.name);
+  }
+}
+
+function unnameEndpoint(
+  network: NetworkRecord,
+  attachment: Attachment,
+  endpoint: EndpointState,
+): void {
+  if (network.name === 'bridge') return;
+  for (const address of addressesOf(endpoint)) {
+    network.names.remove(endpoint.name, address);
+    for (const alias of attachment.aliases ?? []) network.names.remove(alias, address);
+    network.names.clearReverse(address);
+  }
+}
+
+export function hasUserNetwork(on: SandboxHost, container: ContainerState): boolean {
+  for (const { networkId, endpoint } of container.attachments.values()) {
+    const network = endpoint && on.networkById(networkId);
+    if (network && !['bridge', 'host', 'none'].includes(network.name)) return true;
+  }
+  return false;
+}
+
+/** Takes the container off one network. */
+export function leaveNetwork(
+  on: SandboxHost,
+  container: ContainerState,
+  attachment: Attachment,
+): void {
+  const { sandbox } = container;
+  const { endpoint } = attachment;
+  const network = on.networkById(attachment.networkId);
+  if (!sandbox || !endpoint || !network) return;
+  if (network.overlay) on.overlayLeft(network, endpoint, container);
+  else if (isNamed(network)) unnameEndpoint(network, attachment, endpoint);
+  unplug(on, sandbox, network, endpoint);
+  attachment.endpoint = undefined;
+  // The lines are found by the container's name, so those of its other networks go with them; the
+  // default network keeps no names to look for.
+  if (network.name !== 'bridge') sandbox.hosts.length = 0;
+  const gone = chooseGateway(on, container);
+  if (gone) dropMappings(on, container);
+}
+
+/**
+ * Points the default route at the right network, and moves the published ports there. An error is
+ * one of the ports.
+ */
+function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | undefined {
+  const { sandbox } = container;
+  const ns = sandbox && on.stack.namespaceOf(sandbox.namespaceId);
+  if (!sandbox || !ns || sandbox.borrowed) return undefined;
+  let best: { network: NetworkRecord; endpoint: EndpointState } | undefined;
+  let overlays = 0;
+  let internalOverlays = 0;
+  for (const { networkId, endpoint } of container.attachments.values()) {
+    const network = endpoint && on.networkById(networkId);
+    if (!network || !endpoint) continue;
+    if (network.overlay) {
+      overlays++;
+      if (network.internal) internalOverlays++;
+    } else if (isNamed(network)) {
+      // An internal one leads to the machine itself, and no further.
+      const isBetter = !best || rankOf(network) < rankOf(best.network);
+      if (isBetter) best = { network, endpoint };
+    }
+  }
+  if (!best && overlays > internalOverlays) {
+    const joined = joinGatewayBridge(on, sandbox);
+    if (isApiError(joined)) return joined;
+    best = joined;
+  } else if (sandbox.gateway) {
+    leaveGatewayBridge(on, sandbox);
+  }
+  return setGateway(on, container, ns, best);
+}
+
+/** Way out: by name, internal networks last. */
+function rankOf(network: NetworkRecord): string {
+  return `${network.internal ? 1 : 0}${network.name}`;
+}
+
+function joinGatewayBridge(on: SandboxHost, sandbox: SandboxState) {
+  const network = on.gatewayBridge();
+  if (isApiError(network)) return network;
+  if (sandbox.gateway) return { network, endpoint: sandbox.gateway };
+  const address = network.pool!.takeLowest();
+  if (typeof address !== 'string') return address;
+  const name = `gateway_${newId(on.runtime.random('sandboxes')).slice(0, 12)}`;
+  const endpoint = plug(on, sandbox, network, { owner: name, name, address });
+  sandbox.gateway = endpoint;
+  return { network, endpoint };
+}
+
+function leaveGatewayBridge(on: SandboxHost, sandbox: SandboxState): void {
+  const endpoint = sandbox.gateway;
+  const network = endpoint && on.networkById(endpoint.networkId);
+  if (endpoint && network) unplug(on, sandbox, network, endpoint);
+  sandbox.gateway = undefined;
+}
+
+function setGateway(
+  on: SandboxHost,
+  container: ContainerState,
+  ns: NetNamespace,
+  best: { network: NetworkRecord; endpoint: EndpointState } | undefined,
+): ApiError | undefined {
+  const before = ns.routes.find((route) => route.destination === 'default');
+  if (!best) dropMappings(on, container);
+  if (before?.gateway === best?.network.gateway && before?.device === best?.endpoint.device)
+    return undefined;
+  ns.routes = ns.routes.filter((route) => route.destination !== 'default');
+  dropMappings(on, container);
+  if (!best) return undefined;
+  const { network, endpoint } = best;
+  const { device } = endpoint;
+  ns.routes.unshift({ destination: 'default', gateway: network.gateway, device });
+  if (network.six && endpoint.address6 !== '')
+    ns.routes.push({ destination: 'default', gateway: network.six.gateway, device });
+  return network.internal || network.driver !== 'bridge'
+    ? undefined
+    : mapPorts(on, container, network, endpoint);
+}
+
+function mapPorts(
+  on: SandboxHost,
+  container: ContainerState,
+  network: NetworkRecord,
+  endpoint: EndpointState,
+): ApiError | undefined {
+  const { exposedPorts, portBindings, publishAllPorts } = container.config;
+  const target = { address: endpoint.address, bridge: network.bridgeName };
+  const binding = network.options['com.docker.network.bridge.host_binding_ipv4'] ?? '';
+  for (const wish of portWishes(exposedPorts, portBindings, publishAllPorts)) {
+    const hostIp = wish.hostIp === '' ? binding : wish.hostIp;
+    const mapped = on.ports.map({ ...wish, hostIp }, target);
+    if (!isApiError(mapped)) {
+      container.mappings.push(...mapped);
+      continue;
+    }
+    dropMappings(on, container);
+    const message =
+      `driver failed programming external connectivity on endpoint ${container.name} ` +
+      `(${endpoint.id}): ${mapped.message}`;
+    return { status: 500, message };
+  }
+  return undefined;
+}
+
+function dropMappings(on: SandboxHost, container: ContainerState): void {
+  for (const mapping of container.mappings.splice(0)) on.ports.unmap(mapping);
+}
+
+/** All endpoints, ports and the namespace go. */
+export function closeSandbox(on: SandboxHost, container: ContainerState): void {
+  const { sandbox } = container;
+  if (!sandbox) return;
+  dropMappings(on, container);
+  for (const attachment of container.attachments.values()) {
+    const network = on.networkById(attachment.networkId);
+    const { endpoint } = attachment;
+    if (!network || !endpoint) continue;
+    if (network.overlay) on.overlayLeft(network, endpoint, container);
+    else if (isNamed(network)) unnameEndpoint(network, attachment, endpoint);
+    unplug(on, sandbox, network, endpoint);
+    attachment.endpoint = undefined;
+  }
+  if (sandbox.gateway) leaveGatewayBridge(on, sandbox);
+  container.sandbox = undefined;
+  if (!sandbox.borrowed) on.stack.deleteNamespace(sandbox.namespaceId);
+}

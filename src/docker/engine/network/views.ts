@@ -1,0 +1,243 @@
+/**
+ * Networks and the network side of containers in the Engine API's shapes.
+ */
+import {
+  NETWORK_ADDRESSES,
+  NETWORK_FIELDS,
+  valueIn,
+  type Release,
+  ENDPOINT_FIELDS,
+} from '../../../api/versions';
+import type { EndpointSettings, Network, NetworkResource, PortSummary } from '../../../api';
+import { formatTime } from '../../../lib/go-compat';
+import type { NetworkSettings } from './contract';
+import { parsePort, sortPorts } from './ports';
+import type { Attachment, ContainerState, NetworkRecord } from './records';
+
+/** An item of a network's `Containers`. */
+interface EndpointResource {
+  Name: string;
+  EndpointID: string;
+  MacAddress: string;
+  IPv4Address: string;
+  IPv6Address: string;
+}
+
+/** `GET /networks` (without containers) and `GET /networks/{id}`. */
+export function networkView(
+  network: NetworkRecord,
+  withContainers: boolean,
+  release: Release,
+  peers: readonly { readonly name: string; readonly address: string }[] = [],
+): NetworkResource {
+  const { created } = network;
+  return {
+    Name: network.name,
+    Id: network.id,
+    Created: typeof created === 'string' ? created : formatTime(created),
+    Scope: network.scope,
+    Driver: network.driver,
+    ...valueIn(release, NETWORK_FIELDS),
+    EnableIPv6: network.enableIPv6,
+    IPAM: {
+      Driver: network.ipamDriver,
+      Options: network.ipamOptions,
+      Config: shownAddresses(network, release),
+    },
+    Internal: network.internal,
+    Attachable: network.attachable,
+    Ingress: network.ingress,
+    ConfigFrom: { Network: network.configFrom },
+    ConfigOnly: network.configOnly,
+    Containers: withContainers ? containersOf(network) : {},
+    Options: network.options,
+    Labels: network.labels,
+    ...(peers.length > 0
+      ? { Peers: peers.map(({ name, address }) => ({ Name: name, IP: address })) }
+      : {}),
+  };
+}
+
+function shownAddresses(
+  { name, gateway, ipamConfig }: NetworkRecord,
+  release: Release,
+): NetworkResource['IPAM']['Config'] {
+  const { tellsBridgeGateway, none } = valueIn(release, NETWORK_ADDRESSES);
+  if (ipamConfig.length === 0) return none as never[];
+  const own = name === 'bridge' && tellsBridgeGateway ? { Gateway: gateway } : {};
+  return ipamConfig.map((config) => ({ ...config, ...own }));
+}
+
+function containersOf(network: NetworkRecord): Record<string, EndpointResource> {
+  const containers: Record<string, EndpointResource> = {};
+  for (const endpoint of network.endpoints.values()) {
+    const { address, prefixLength } = endpoint;
+    containers[endpoint.owner] = {
+      Name: endpoint.name,
+      EndpointID: endpoint.id,
+      MacAddress: endpoint.mac,
+      IPv4Address: address === '' ? '' : `${address}/${prefixLength}`,
+      IPv6Address:
+        endpoint.address6 === '' ? '' : `${endpoint.address6}/${network.six!.prefixLength}`,
+    };
+  }
+  return containers;
+}
+
+/** A network of the swarm as a manager shows it. */
+export function swarmNetworkView(network: Network, release: Release): NetworkResource {
+  const configs = network.IPAMOptions?.Configs ?? [];
+  return {
+    Name: network.Spec.Name,
+    Id: network.ID,
+    Created: network.CreatedAt,
+    Scope: 'swarm',
+    // None until the allocator has found it a subnet.
+    Driver: network.DriverState.Name ?? '',
+    ...valueIn(release, NETWORK_FIELDS),
+    EnableIPv6: network.Spec.IPv6Enabled ?? false,
+    IPAM: {
+      Driver: network.IPAMOptions?.Driver.Name ?? 'default',
+      Options: null,
+      Config: configs.map((config) => ({ ...config })),
+    },
+    Internal: network.Spec.Internal ?? false,
+    Attachable: network.Spec.Attachable ?? false,
+    Ingress: network.Spec.Ingress ?? false,
+    ConfigFrom: { Network: '' },
+    ConfigOnly: false,
+    Containers: null as unknown as Record<string, unknown>,
+    Options: network.DriverState.Options ?? null,
+    Labels: Object.keys(network.Spec.Labels).length === 0 ? null : network.Spec.Labels,
+  };
+}
+
+function isWayOut({ overlay, internal }: NetworkRecord, release: Release): boolean {
+  return !overlay && (!internal || valueIn(release, NETWORK_ADDRESSES).internalGateway);
+}
+
+function endpointView(
+  container: ContainerState,
+  attachment: Attachment,
+  network: NetworkRecord | undefined,
+  release: Release,
+) {
+  const { endpoint } = attachment;
+  const six = endpoint && endpoint.address6 !== '' ? network?.six : undefined;
+  const settings: EndpointSettings = {
+    IPAMConfig: attachment.ipamConfig,
+    Links: attachment.links === null ? null : [...attachment.links],
+    Aliases: attachment.aliases === null ? null : [...attachment.aliases],
+    NetworkID: attachment.networkId,
+    EndpointID: endpoint?.id ?? '',
+    Gateway: endpoint && network && isWayOut(network, release) ? network.gateway : '',
+    IPAddress: endpoint?.address ?? '',
+    IPPrefixLen: endpoint?.prefixLength ?? 0,
+    IPv6Gateway: six?.gateway ?? '',
+    GlobalIPv6Address: endpoint?.address6 ?? '',
+    GlobalIPv6PrefixLen: six?.prefixLength ?? 0,
+    MacAddress: endpoint?.mac ?? attachment.mac,
+    DriverOpts: attachment.driverOpts,
+    ...valueIn(release, ENDPOINT_FIELDS)(container.name, attachment.aliases),
+  };
+  return settings;
+}
+
+/** `NetworkSettings.Networks`, sorted by name as Go prints maps. */
+export function endpointViews(
+  container: ContainerState,
+  networkById: (id: string) => NetworkRecord | undefined,
+  release: Release,
+): Record<string, EndpointSettings> {
+  const views: Record<string, EndpointSettings> = {};
+  for (const name of [...container.attachments.keys()].sort()) {
+    const attachment = container.attachments.get(name)!;
+    views[name] = endpointView(container, attachment, networkById(attachment.networkId), release);
+  }
+  return views;
+}
+
+export function settingsView(
+  container: ContainerState,
+  networkById: (id: string) => NetworkRecord | undefined,
+  release: Release,
+): NetworkSettings {
+  const networks = endpointViews(container, networkById, release);
+  const plain = networks['bridge'];
+  return {
+    Bridge: '',
+    SandboxID: container.sandboxId,
+    HairpinMode: false,
+    LinkLocalIPv6Address: '',
+    LinkLocalIPv6PrefixLen: 0,
+    Ports: portsView(container),
+    SandboxKey: container.sandboxKey,
+    SecondaryIPAddresses: null,
+    SecondaryIPv6Addresses: null,
+    EndpointID: plain?.EndpointID ?? '',
+    Gateway: plain?.Gateway ?? '',
+    GlobalIPv6Address: '',
+    GlobalIPv6PrefixLen: 0,
+    IPAddress: plain?.IPAddress ?? '',
+    IPPrefixLen: plain?.IPPrefixLen ?? 0,
+    IPv6Gateway: '',
+    MacAddress: plain?.MacAddress ?? '',
+    Networks: networks,
+  };
+}
+
+/** True where exposed and published ports are shown: a running container with ports of its own. */
+function showsPorts(container: ContainerState): boolean {
+  if (!container.sandbox || container.sandbox.borrowed) return false;
+  return [...container.attachments.values()].some(
+    ({ endpoint }) => (endpoint?.address ?? '') !== '',
+  );
+}
+
+/** `80` and `80/tcp` are one port. */
+function plainKey(key: string): string {
+  const port = parsePort(key);
+  return port ? `${port.number}/${port.protocol}` : '';
+}
+
+function shownPorts({ config, mappings }: ContainerState) {
+  const keys = new Set(sortPorts(config.exposedPorts).map(plainKey));
+  keys.delete('');
+  return [...keys].map((key) => ({
+    key,
+    port: parsePort(key)!,
+    bound: mappings.filter((mapping) => plainKey(mapping.key) === key),
+  }));
+}
+
+function portsView(container: ContainerState): NetworkSettings['Ports'] {
+  const ports: NetworkSettings['Ports'] = {};
+  if (!showsPorts(container)) return ports;
+  for (const { key, bound } of shownPorts(container)) {
+    ports[key] =
+      bound.length === 0
+        ? null
+        : bound.map(({ hostIp, publicPort }) => ({
+            HostIp: hostIp,
+            HostPort: String(publicPort),
+          }));
+  }
+  return ports;
+}
+
+/** `Ports` of an item of `GET /containers/json`. */
+export function portSummaries(container: ContainerState): PortSummary[] {
+  const list: PortSummary[] = [];
+  if (!showsPorts(container)) return list;
+  for (const { port, bound } of shownPorts(container)) {
+    for (const { hostIp, publicPort } of bound)
+      list.push({
+        IP: hostIp,
+        PrivatePort: port.number,
+        PublicPort: publicPort,
+        Type: port.protocol,
+      });
+    if (bound.length === 0) list.push({ PrivatePort: port.number, Type: port.protocol });
+  }
+  return list;
+}

@@ -1,0 +1,98 @@
+/**
+ * What the plugin vieux/sshfs does when containers use its volumes: the first one has the folder mounted, the last one
+ * takes it away.
+ */
+import type { ApiError, Labels } from '../../../api';
+import { errnoText, type Kernel, type Mount } from '../../../linux/kernel';
+import { pluginMountpoint } from './plugin';
+import { SshFileSystem } from './sshfs-files';
+import { SshfsLink, type Answer, type Asker } from './sshfs-link';
+
+export interface MountWaiter {
+  done(error: undefined): void;
+}
+
+class Connection implements Asker {
+  /** Of the folder; undefined until the server has answered or ssh has ended. */
+  first: Answer | undefined;
+  readonly waiters: MountWaiter[] = [];
+  mount: Mount | undefined;
+  users = 0;
+
+  constructor(
+    private readonly kernel: Kernel,
+    readonly link: SshfsLink,
+    readonly source: string,
+    readonly folder: string,
+  ) {
+    link.send({ op: 'lstat', path: `${folder}/.` }, this);
+  }
+
+  settle(answer: Answer): void {
+    this.first = answer;
+    // Not within the call of ssh that has brought it.
+    this.kernel.runtime.setTimer(0, this, 'answered');
+  }
+
+  wake(): void {
+    for (const waiter of this.waiters.splice(0)) waiter.done(undefined);
+  }
+}
+
+export class SshfsMounts {
+  private readonly connections = new Map<string, Connection>();
+
+  constructor(private readonly kernel: Kernel) {}
+
+  /** Calls the server, if nobody has. False: it has not answered yet, and the waiter will be told. */
+  isAnswered(volume: string, options: Labels, keyFolder: string, waiter: MountWaiter): boolean {
+    let connection = this.connections.get(volume);
+    if (!connection) {
+      const source = options['sshcmd'] ?? '';
+      const [host = '', folder] = source.split(/:(.*)/s);
+      const link = new SshfsLink(this.kernel, host, options, keyFolder);
+      connection = new Connection(this.kernel, link, source, folder || '.');
+      this.connections.set(volume, connection);
+    }
+    if (!connection.first) connection.waiters.push(waiter);
+    return connection.first !== undefined;
+  }
+
+  /** One more container uses it. */
+  mount(volume: string, path: string): ApiError | undefined {
+    const { kernel } = this;
+    const connection = this.connections.get(volume);
+    const { stat, errno = 'ENOTCONN' } = connection?.first ?? {};
+    if (!connection || !stat) {
+      this.drop(volume);
+      const said =
+        errno === 'ENOTCONN'
+          ? 'read: Connection reset by peer'
+          : `${connection!.source}: ${errnoText(errno)}`;
+      const where = `error while mounting volume '${pluginMountpoint(volume)}'`;
+      const reason = `sshfs command execute failed: exit status 1 (${said}\n)`;
+      return { status: 500, message: `${where}: VolumeDriver.Mount: ${reason}` };
+    }
+    const { link, folder, source } = connection;
+    connection.users++;
+    connection.mount ??= kernel.mount(
+      kernel.namespaces.mnt,
+      path,
+      new SshFileSystem(kernel, link, kernel.nextDevice(), folder, stat),
+      { source, options: 'nosuid,nodev,relatime,user_id=0,group_id=0' },
+    );
+    return undefined;
+  }
+
+  unmount(volume: string): void {
+    const connection = this.connections.get(volume);
+    if (connection?.mount && --connection.users === 0) this.drop(volume);
+  }
+
+  drop(volume: string): void {
+    const connection = this.connections.get(volume);
+    this.connections.delete(volume);
+    connection?.link.end();
+    if (connection?.mount) this.kernel.namespaces.mnt.unmount(connection.mount);
+  }
+}

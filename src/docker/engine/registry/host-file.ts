@@ -1,0 +1,25 @@
+/** Files of the machine's own root that the daemon reads: hosts, resolv.conf, daemon.json, certificates. */
+import { decodeUtf8 } from '../../../lib/base';
+import { attempt, SysError, type Kernel } from '../../../linux/kernel';
+
+const BYTES_MAX = 65536;
+
+/** Names in a folder; none where there is none. */
+export function listHostFolder(kernel: Kernel, path: string): readonly string[] {
+  const names = attempt(() => {
+    const { inode } = kernel.find(path);
+    return inode.type === 'dir' ? inode.fs.entries(inode).map(({ name }) => name) : [];
+  });
+  return names instanceof SysError ? [] : names;
+}
+
+/** Its text; '' where there is none. */
+export function readHostFile(kernel: Kernel, path: string): string {
+  const text = attempt(() => {
+    const { inode } = kernel.find(path);
+    if (inode.type !== 'file') return '';
+    const open = inode.fs.openInode(inode, false);
+    return decodeUtf8(open.fs.read(open, 0, BYTES_MAX));
+  });
+  return text instanceof SysError ? '' : text;
+}

@@ -1,0 +1,105 @@
+/**
+ * What people have put on the simulated Hub: accounts and the images of their repositories. The world
+ * outside tells every machine of each change, so every machine knows all of it.
+ *
+ * Knowingly different: an account comes to be with the first login under a name that nobody has; all
+ * repositories are public.
+ */
+import { deepFreeze } from '../../../lib/base';
+import type { ImageReference } from '../../../api';
+import { sha256Hex, type Image, type Manifest, type LayerNode } from '../../content';
+import type { HubRefusal } from '../../hub';
+import type { Credentials } from './credentials';
+
+export type HubRecord =
+  | { readonly kind: 'account'; readonly name: string; readonly secret: string }
+  | {
+      readonly kind: 'image';
+      /** `alice/app` */
+      readonly path: string;
+      /** None where only its digest names it. */
+      readonly tag: string | undefined;
+      readonly manifest: Manifest;
+    };
+
+interface Repository {
+  readonly tags: Map<string, Manifest>;
+  readonly digests: Map<string, Manifest>;
+}
+
+export class HubContents {
+  private readonly accounts = new Map<string, string>();
+  private readonly repositories = new Map<string, Repository>();
+
+  /** A record, of this machine or of another one. */
+  take(value: unknown): void {
+    const record = value as HubRecord;
+    if (record.kind === 'account') {
+      if (!this.accounts.has(record.name)) this.accounts.set(record.name, record.secret);
+      return;
+    }
+    const { path, tag } = record;
+    const manifest = frozen(record.manifest);
+    const repository = this.repositories.get(path) ?? { tags: new Map(), digests: new Map() };
+    if (tag !== undefined) repository.tags.set(tag, manifest);
+    repository.digests.set(manifest.digest, manifest);
+    this.repositories.set(path, repository);
+  }
+
+  /** Undefined where nobody has pushed to the repository. */
+  find(reference: ImageReference): Manifest | HubRefusal | undefined {
+    const repository = this.repositories.get(reference.path);
+    if (!repository) return undefined;
+    const { digest, tag = 'latest' } = reference;
+    const found = digest === undefined ? repository.tags.get(tag) : repository.digests.get(digest);
+    return found ?? 'manifest-unknown';
+  }
+
+  tagsOf({ path }: ImageReference): readonly string[] {
+    return [...(this.repositories.get(path)?.tags.keys() ?? [])];
+  }
+
+  /** Repositories, in the order in which they came to be. */
+  paths(): readonly string[] {
+    return [...this.repositories.keys()];
+  }
+
+  /** True if a manifest of the repository names the blob. */
+  hasBlob(path: string, digest: string): boolean {
+    for (const { image } of this.repositories.get(path)?.digests.values() ?? [])
+      if (image.id === digest || image.layers.some((layer) => layer.blobDigest === digest))
+        return true;
+    return false;
+  }
+
+  account({ username, password }: Credentials): 'known' | 'wrong' | 'unknown' {
+    const secret = this.accounts.get(username);
+    if (secret === undefined) return 'unknown';
+    return secret === secretOf({ username, password }) ? 'known' : 'wrong';
+  }
+}
+
+export function secretOf({ username, password }: Credentials): string {
+  return sha256Hex(`${username}:${password}`);
+}
+
+/** Docker IDs: 4 to 30 small letters and digits. */
+export function isDockerId(name: string): boolean {
+  return /^[a-z0-9]{4,30}$/.test(name);
+}
+
+/** What came from another machine is frozen anew, so that clones share it. */
+function frozen(manifest: Manifest): Manifest {
+  const { image } = manifest;
+  for (const { tree } of image.layers) freezeTree(tree);
+  return deepFreeze({ ...manifest, image: deepFreeze<Image>(image) });
+}
+
+function freezeTree(top: LayerNode): void {
+  const pending = [top];
+  for (let node = pending.pop(); node; node = pending.pop()) {
+    if (Object.isFrozen(node)) continue;
+    Object.freeze(node);
+    if (node.children) pending.push(...Object.freeze(node.children).values());
+  }
+}

@@ -1,0 +1,218 @@
+/** `GET /info`, `/version` and `/system/df` (moby `daemon/info.go`, `daemon/disk_usage.go`). */
+import type { ImageSummary, SwarmStatus, SystemInfo } from '../../../api';
+import {
+  API,
+  BUILDS,
+  INFO_FIELDS,
+  LOG_DRIVERS,
+  RUNTIMES,
+  TELLS_RUNTIME_FEATURES,
+} from '../../../api/versions';
+import { cacheUsage, type CacheUsage } from '../build/buildkit';
+import { withUsage } from '../images/usage';
+import { imageSummary } from '../images/view';
+import type { Container } from '../containers/container';
+import type { EngineCore } from '../core';
+import { UNAME } from '../../../linux/kernel';
+import { formatTime } from '../../../lib/go-compat';
+import { describeVolume } from '../volumes/volumes';
+import { runtimeFeatures } from './runtime-features';
+import { summarise, writtenBytes } from '../containers/view';
+import { volumeUsers } from '../containers/lifecycle';
+
+const OPERATING_SYSTEM = 'Debian GNU/Linux 12 (bookworm)';
+
+const NO_SWARM: SwarmStatus = Object.freeze({
+  NodeID: '',
+  NodeAddr: '',
+  LocalNodeState: 'inactive',
+  ControlAvailable: false,
+  Error: '',
+  RemoteManagers: null,
+});
+
+const SNAPSHOTTER = [['driver-type', 'io.containerd.snapshotter.v1']];
+
+const PLUGINS = {
+  Volume: ['local'],
+  Network: ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'],
+  Authorization: null,
+};
+
+function isRunningTask({ isRunning, config }: Container): boolean {
+  return isRunning && config.Labels?.['com.docker.swarm.task.id'] !== undefined;
+}
+
+function runtimesOf(core: EngineCore): Record<string, unknown> {
+  const status = core.inRelease(TELLS_RUNTIME_FEATURES)
+    ? { status: { 'org.opencontainers.runtime-spec.features': runtimeFeatures(core) } }
+    : {};
+  const names = core.inRelease(RUNTIMES);
+  return Object.fromEntries(names.map((name) => [name, { path: 'runc', ...status }]));
+}
+
+export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknown> {
+  const { containerd, runc, initCommit } = core.inRelease(BUILDS);
+  const fields = core.inRelease(INFO_FIELDS);
+  const containers = [...core.disk.containers.values()];
+  const running = containers.filter((c) => c.isRunning && !c.paused).length;
+  const paused = containers.filter((c) => c.paused).length;
+  const plugins = [...core.disk.plugins.values()].filter(({ enabled }) => enabled);
+  return {
+    ID: core.disk.engineId,
+    Containers: containers.length,
+    ContainersRunning: running,
+    ContainersPaused: paused,
+    ContainersStopped: containers.length - running - paused,
+    Images: core.disk.images.images.size,
+    Driver: core.disk.usesSnapshots ? 'overlayfs' : 'overlay2',
+    DriverStatus: core.disk.usesSnapshots ? SNAPSHOTTER : fields.DriverStatus,
+    Plugins: {
+      ...PLUGINS,
+      Log: core.inRelease(LOG_DRIVERS),
+      Volume: [...PLUGINS.Volume, ...plugins.map(({ name }) => name)],
+    },
+    ...LIMITS,
+    Debug: false,
+    NFd: 25 + running * 6,
+    OomKillDisable: true,
+    NGoroutines: 39 + running * 9 + core.events.listeners,
+    SystemTime: formatTime(core.unixUs),
+    LoggingDriver: 'json-file',
+    CgroupDriver: 'cgroupfs',
+    CgroupVersion: '1',
+    // The swarm listens for each task that it has here.
+    NEventsListener: core.events.listeners + containers.filter(isRunningTask).length,
+    KernelVersion: UNAME.release,
+    OperatingSystem: OPERATING_SYSTEM,
+    OSVersion: '12',
+    OSType: 'linux',
+    Architecture: 'x86_64',
+    IndexServerAddress: 'https://index.docker.io/v1/',
+    RegistryConfig: fields.RegistryConfig,
+    NCPU: core.kernel.cpus,
+    MemTotal: core.kernel.memoryBytes,
+    GenericResources: null,
+    DockerRootDir: '/var/lib/docker',
+    HttpProxy: '',
+    HttpsProxy: '',
+    NoProxy: '',
+    Name: core.name,
+    Labels: [],
+    ExperimentalBuild: false,
+    ServerVersion: core.engineVersion,
+    Runtimes: runtimesOf(core),
+    DefaultRuntime: 'runc',
+    Swarm: core.swarm?.status() ?? NO_SWARM,
+    LiveRestoreEnabled: false,
+    Isolation: '',
+    InitBinary: 'docker-init',
+    ContainerdCommit: { ID: containerd.commit, Expected: containerd.commit },
+    RuncCommit: { ID: runc.commit, Expected: runc.commit },
+    InitCommit: { ID: initCommit, Expected: initCommit },
+    SecurityOptions: fields.SecurityOptions,
+    ...fields.more,
+    Warnings: core.warnings.length === 0 ? null : core.warnings,
+  };
+}
+
+const LIMITS = {
+  MemoryLimit: true,
+  SwapLimit: true,
+  KernelMemory: true,
+  KernelMemoryTCP: true,
+  CpuCfsPeriod: true,
+  CpuCfsQuota: true,
+  CPUShares: true,
+  CPUSet: true,
+  PidsLimit: true,
+  IPv4Forwarding: true,
+  BridgeNfIptables: true,
+  BridgeNfIp6tables: true,
+} as const;
+
+export function systemVersion(core: EngineCore): Record<string, unknown> {
+  const version = core.engineVersion;
+  const api = core.inRelease(API);
+  const { platform, commit, built, go, containerd, runc, initCommit } = core.inRelease(BUILDS);
+  return {
+    Platform: { Name: platform },
+    Components: [
+      {
+        Name: 'Engine',
+        Version: version,
+        Details: {
+          ApiVersion: api.version,
+          Arch: 'amd64',
+          BuildTime: built,
+          Experimental: 'false',
+          GitCommit: commit,
+          GoVersion: go,
+          KernelVersion: UNAME.release,
+          MinAPIVersion: api.minimum,
+          Os: 'linux',
+        },
+      },
+      {
+        Name: 'containerd',
+        Version: containerd.version,
+        Details: { GitCommit: containerd.commit },
+      },
+      { Name: 'runc', Version: runc.version, Details: { GitCommit: runc.commit } },
+      { Name: 'docker-init', Version: '0.19.0', Details: { GitCommit: initCommit } },
+    ],
+    Version: version,
+    ApiVersion: api.version,
+    MinAPIVersion: api.minimum,
+    GitCommit: commit,
+    GoVersion: go,
+    Os: 'linux',
+    Arch: 'amd64',
+    KernelVersion: UNAME.release,
+    BuildTime: built,
+  };
+}
+
+/** As the engine has it; `usageFor` makes the answer of it. */
+export interface DiskUsage {
+  readonly LayersSize: number;
+  readonly Images: readonly ImageSummary[];
+  readonly Containers: readonly unknown[];
+  readonly Volumes: readonly unknown[];
+  readonly BuildCache: readonly CacheUsage[];
+  /** Shared layers count for the images. */
+  readonly BuilderSize: number;
+}
+
+export function diskUsage(core: EngineCore): DiskUsage {
+  const { images, containers } = core.disk;
+  const newestFirst = [...images.images.values()].sort((a, b) =>
+    a.created < b.created ? 1 : a.created > b.created ? -1 : 0,
+  );
+  // Steps of builds are not counted, as `docker images` does not list them.
+  const parents = new Set(newestFirst.map(({ parent }) => parent));
+  const top = newestFirst.filter(({ id }) => !parents.has(id) || images.namesOf(id).length > 0);
+  const cache = cacheUsage(core);
+  // To containerd what containers and builds wrote are snapshots like the layers; an image that was built has its own.
+  const written = [...containers.values()].map((container) => writtenBytes(core, container));
+  const snapshots = [...written, ...cache.map(({ Size }) => Size)].reduce((a, b) => a + b, 0);
+  return {
+    LayersSize: images.layerBytes() + (core.disk.usesSnapshots ? snapshots : 0),
+    Images: withUsage(
+      core,
+      top.map((image) => imageSummary(images, image)),
+    ),
+    Containers: [...containers.values()]
+      .reverse()
+      .map((container) => summarise(core, container, true)),
+    Volumes: [...core.disk.volumes.volumes.values()].map((volume) => ({
+      ...describeVolume(volume),
+      UsageData: {
+        RefCount: volumeUsers(core, volume.name).length,
+        Size: core.volumes.bytes(volume.name),
+      },
+    })),
+    BuildCache: cache,
+    BuilderSize: cache.reduce((sum, { Shared, Size }) => sum + (Shared ? 0 : Size), 0),
+  };
+}

@@ -1,0 +1,59 @@
+/** The system's part of the API (moby `api/server/router/system`, `session`). */
+import { PING_TELLS_SWARM } from '../../../api/versions';
+import { route, type ApiCall, type Router } from '../../../api';
+import type { EngineCore } from '../core';
+import { diskUsage, systemInfo, systemVersion } from './info';
+import { answerPing } from '../../../api';
+import { queryList } from '../containers/query-list';
+import { DEBUG_ROUTES } from './debug';
+import { infoFor, usageFor } from './versions';
+
+function ping(core: EngineCore, call: ApiCall): void {
+  const { builderVersion } = core;
+  answerPing(call, {
+    ...(builderVersion === '' ? {} : { 'Builder-Version': builderVersion }),
+    ...(core.inRelease(PING_TELLS_SWARM) ? { Swarm: swarmState(core) } : {}),
+  });
+}
+
+/** "active/manager", "inactive" */
+function swarmState({ swarm }: EngineCore): string {
+  const { LocalNodeState = 'inactive', ControlAvailable = false } = swarm?.status() ?? {};
+  if (LocalNodeState !== 'active') return LocalNodeState;
+  return `active/${ControlAvailable ? 'manager' : 'worker'}`;
+}
+
+function info(core: EngineCore, call: ApiCall): void {
+  call.json(200, infoFor(call, systemInfo(core)));
+}
+
+function version(core: EngineCore, call: ApiCall): void {
+  call.json(200, systemVersion(core));
+}
+
+function usage(core: EngineCore, call: ApiCall): void {
+  const answer = usageFor(call, queryList(call, 'type'), diskUsage(core));
+  if (typeof answer === 'string') call.fail({ status: 400, message: answer });
+  else call.json(200, answer);
+}
+
+function events(core: EngineCore, call: ApiCall): void {
+  core.events.open(call);
+}
+
+function session(_core: EngineCore, call: ApiCall): void {
+  if (call.headers['upgrade'] === undefined)
+    return call.fail({ status: 400, message: 'no upgrade proto in request' });
+  call.fail({ status: 501, message: 'not simulated: BuildKit sessions' });
+}
+
+export const SYSTEM_ROUTES: Router<EngineCore> = [
+  route('GET /_ping', ping),
+  route('HEAD /_ping', ping),
+  route('GET /info', info),
+  route('GET /version', version),
+  route('GET /events', events),
+  route('GET /system/df', usage),
+  route('POST /session', session),
+  ...DEBUG_ROUTES,
+];

@@ -1,0 +1,86 @@
+/**
+ * `GET /info` and `/system/df` for clients of older versions of the API (moby
+ * `api/server/router/system/system_routes.go`). The engine tells all that it knows; here is left out what came
+ * later, and brought back what is gone.
+ */
+import type { ApiCall } from '../../../api';
+import { FOLLOWS_CLIENT } from '../../../api/versions';
+import type { CacheUsage } from '../build/buildkit';
+import { sortedDeeply } from '../go-order';
+import { summaryFor } from '../images/versions';
+import type { DiskUsage } from './info';
+
+type Fields = Record<string, unknown>;
+
+export function infoFor(call: ApiCall, info: Readonly<Fields>): Fields {
+  const shown = call.speaks('1.25') ? { ...info } : beforeFields(call, info);
+  if (!call.inRelease(FOLLOWS_CLIENT)) return shown;
+  if (call.speaks('1.42')) delete shown['KernelMemory'];
+  if (!call.speaks('1.44')) {
+    const runtimes = Object.entries(shown['Runtimes'] as Record<string, { path: string }>);
+    shown['Runtimes'] = Object.fromEntries(runtimes.map(([name, { path }]) => [name, { path }]));
+  }
+  if (!call.speaks('1.46')) delete shown['Containerd'];
+  if (!call.speaks('1.47'))
+    shown['RegistryConfig'] = {
+      AllowNondistributableArtifactsCIDRs: null,
+      AllowNondistributableArtifactsHostnames: null,
+      ...(shown['RegistryConfig'] as Fields),
+    };
+  if (call.speaks('1.49'))
+    for (const part of ['ContainerdCommit', 'RuncCommit', 'InitCommit'])
+      shown[part] = { ID: (shown[part] as { readonly ID: string }).ID };
+  else delete shown['FirewallBackend'];
+  if (call.speaks('1.50')) {
+    for (const gone of ['BridgeNfIptables', 'BridgeNfIp6tables']) delete shown[gone];
+    return shown;
+  }
+  // What has fields of old is a Go map by now, and those are sorted.
+  return sortedDeeply({ ...shown, BridgeNfIptables: false, BridgeNfIp6tables: false }) as Fields;
+}
+
+/** Then security options had no fields, and execution drivers had been a thing. */
+function beforeFields(call: ApiCall, info: Readonly<Fields>): Fields {
+  const options = info['SecurityOptions'] as readonly string[];
+  const names = options.map((option) => /name=([^,]+)/.exec(option)?.[1] ?? option);
+  const driver = call.inRelease(FOLLOWS_CLIENT) ? {} : { ExecutionDriver: '<not supported>' };
+  return { ...info, ...driver, SecurityOptions: names };
+}
+
+const KINDS = {
+  container: ['Containers'],
+  image: ['LayersSize', 'Images'],
+  volume: ['Volumes'],
+  'build-cache': ['BuildCache'],
+} as const;
+
+/** What is left of it where a client asks for some kinds only, or the kind that there is not. */
+export function usageFor(
+  call: ApiCall,
+  asked: readonly string[],
+  usage: DiskUsage,
+): Fields | string {
+  const { Images: images, BuildCache: cache, BuilderSize: size, ...more } = usage;
+  const whole: Fields = { ...more, Images: images.map((image) => summaryFor(call, image)) };
+  if (call.inRelease(FOLLOWS_CLIENT)) {
+    whole['BuildCache'] = cache.map((record) => recordFor(call, record));
+    const bytes = cache.reduce((sum, { Size }) => sum + Size, 0);
+    if (!call.speaks('1.42') && bytes > 0) whole['BuilderSize'] = bytes;
+  } else {
+    whole['BuildCache'] = cache.length === 0 ? null : cache;
+    whole['BuilderSize'] = size;
+  }
+  if (asked.length === 0 || !call.speaks('1.42')) return whole;
+  for (const kind of asked) if (!Object.hasOwn(KINDS, kind)) return `unknown object type: ${kind}`;
+  const kept = asked.flatMap((kind): readonly string[] => KINDS[kind as keyof typeof KINDS]);
+  for (const name of Object.keys(whole))
+    if (!kept.includes(name)) whole[name] = name === 'LayersSize' ? 0 : null;
+  return whole;
+}
+
+/** Of its parents only later versions know. The blank is the engine's own slip. */
+function recordFor(call: ApiCall, record: CacheUsage): Fields {
+  const { ID, Parent: parent, ...more } = record;
+  const parents = parent === '' || !call.speaks('1.42') ? {} : { ' Parents': [parent] };
+  return { ID, ...parents, ...more };
+}

@@ -1,0 +1,51 @@
+/**
+ * The options of mount(8) as the daemon hands them to mount(2): words that are flags, and the rest as
+ * data for the filesystem (moby/sys `mount/flags_linux.go`).
+ */
+import { wordTable } from '../../../lib/base';
+
+/** A bit, by the word that clears it and the word that sets it. */
+const BITS: Readonly<Record<string, number>> = wordTable({
+  'rw ro': 0x1,
+  'suid nosuid': 0x2,
+  'dev nodev': 0x4,
+  'exec noexec': 0x8,
+  'async sync': 0x10,
+  ' remount': 0x20,
+  'nomand mand': 0x40,
+  ' dirsync': 0x80,
+  'atime noatime': 0x400,
+  'diratime nodiratime': 0x800,
+  ' bind': 0x1000,
+  ' rbind': 0x5000,
+  'norelatime relatime': 0x20_0000,
+  'nostrictatime strictatime': 0x100_0000,
+  'defaults ': 0,
+});
+
+export interface MountOptions {
+  readonly flags: number;
+  /** What the filesystem itself is to read. */
+  readonly data: string;
+}
+
+export const READ_ONLY = 0x1;
+export const BIND = 0x1000;
+
+export function parseMountOptions(text: string): MountOptions {
+  let flags = 0;
+  const data: string[] = [];
+  for (const word of text.split(',').filter((part) => part !== '')) {
+    const pair = Object.keys(BITS).find((words) => words.split(' ').includes(word));
+    if (pair === undefined) data.push(word);
+    else if (pair.startsWith(`${word} `)) flags &= ~BITS[pair]!;
+    else flags |= BITS[pair]!;
+  }
+  return { flags, data: data.join(',') };
+}
+
+/** `mountError.Error()` without its reason. */
+export function mountText(device: string, path: string, { flags, data }: MountOptions): string {
+  const shownFlags = flags === 0 ? '' : `, flags: 0x${flags.toString(16)}`;
+  return `mount ${device}:${path}${shownFlags}${data === '' ? '' : `, data: ${data}`}`;
+}

@@ -1,0 +1,96 @@
+/**
+ * Volumes with `type`, `device` and `o`: the local driver mounts them while a container uses them, as
+ * mount(2) would (moby `volume/local/local_unix.go`). Like the recorded machines' the kernel has no
+ * filesystem of the network (nfs, cifs): it says "no such device".
+ */
+import type { ApiError, Labels } from '../../../api';
+import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
+import { newTmpfs } from '../containers/tmpfs';
+import { readHostFile } from '../registry/host-file';
+import { BIND, READ_ONLY, mountText, parseMountOptions, type MountOptions } from './mount-options';
+
+interface Mounted {
+  readonly mount: Mount;
+  users: number;
+}
+
+const REASONS: Readonly<Partial<Record<Errno, string>>> = {
+  EINVAL: 'invalid argument',
+  ENODEV: 'no such device',
+  ENOTBLK: 'block device required',
+  ENOTDIR: 'not a directory',
+};
+
+/** Filesystems that lie on a block device. */
+const ON_DISKS = ['ext4', 'ext3', 'ext2'];
+
+export class VolumeMounts {
+  private readonly mounted = new Map<string, Mounted>();
+
+  constructor(private readonly kernel: Kernel) {}
+
+  /** One more container uses the volume at that path. */
+  mount(path: string, options: Labels | null): ApiError | undefined {
+    const { device, o = '', type = '' } = options ?? {};
+    if (device === undefined) return undefined;
+    const known = this.mounted.get(path);
+    if (known) {
+      known.users++;
+      return undefined;
+    }
+    const refuse = (reason: string): ApiError => ({
+      status: 500,
+      message: `error while mounting volume '${path}': ${reason}`,
+    });
+    if (device === '') return refuse('missing device in volume options');
+    const unknown = type === 'nfs' || type === 'cifs' ? this.unknownHost(o) : undefined;
+    if (unknown !== undefined)
+      return refuse(`error resolving passed in network volume address: ${unknown}`);
+    const parsed = parseMountOptions(o);
+    const mount = attempt(() => this.mountIt(type, device, path, parsed));
+    if (mount instanceof SysError) {
+      const reason = REASONS[mount.errno] ?? 'no such file or directory';
+      return refuse(`failed to mount local volume: ${mountText(device, path, parsed)}: ${reason}`);
+    }
+    this.mounted.set(path, { mount, users: 1 });
+    return undefined;
+  }
+
+  /** A container is done with it; the last one takes a tmpfs with all its files along. */
+  unmount(path: string): void {
+    const known = this.mounted.get(path);
+    if (!known || --known.users > 0) return;
+    this.mounted.delete(path);
+    this.kernel.namespaces.mnt.unmount(known.mount);
+  }
+
+  /** Why the server's name leads nowhere; undefined for an address, a known name or none. */
+  private unknownHost(options: string): string | undefined {
+    const name = /(?:^|,)addr=([^,]*)/.exec(options)?.[1] ?? '';
+    if (name === '' || /^[\d.]+$|:/.test(name)) return undefined;
+    const hosts = readHostFile(this.kernel, '/etc/hosts').split(/\s+/);
+    if (hosts.includes(name)) return undefined;
+    const resolvConf = readHostFile(this.kernel, '/etc/resolv.conf');
+    const server = /^nameserver\s+(\S+)/m.exec(resolvConf)?.[1] ?? '127.0.0.1';
+    return `lookup ${name} on ${server}:53: no such host`;
+  }
+
+  private mountIt(type: string, device: string, path: string, options: MountOptions): Mount {
+    const { kernel } = this;
+    const readOnly = (options.flags & READ_ONLY) !== 0;
+    if ((options.flags & BIND) !== 0)
+      return kernel.bindMount(kernel.namespaces.mnt, kernel.find(device), path, { readOnly });
+    if (type === 'tmpfs') return this.tmpfs(path, options.data, readOnly);
+    if (!ON_DISKS.includes(type)) throw new SysError('ENODEV');
+    const { inode } = kernel.find(device);
+    // The machine has one disk, and that is in use.
+    throw new SysError(inode.type === 'block' ? 'EBUSY' : 'ENOTBLK');
+  }
+
+  private tmpfs(path: string, data: string, readOnly: boolean): Mount {
+    const { kernel } = this;
+    const { fs, shown } = newTmpfs(kernel, data);
+    const options = { source: 'tmpfs', options: `relatime${shown}`, readOnly };
+    return kernel.mount(kernel.namespaces.mnt, path, fs, options);
+  }
+}

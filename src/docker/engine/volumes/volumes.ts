@@ -1,0 +1,296 @@
+/**
+ * Volumes of the local driver: directories under /var/lib/docker/volumes of the machine's own disk
+ * (moby `volume/local`, `volume/service`). Which containers use one is known from their mounts.
+ */
+import {
+  filterExact,
+  filterLabels,
+  filterPattern,
+  filterValues,
+  hasFilter,
+  type ApiError,
+  type Filters,
+  type Labels,
+} from '../../../api';
+import { compareText, formatTime, parseRamSize } from '../../../lib/go-compat';
+import type { RandomStream } from '../../../lib/base';
+import {
+  attempt,
+  errnoText,
+  removeTree,
+  SysError,
+  type Inode,
+  type Kernel,
+} from '../../../linux/kernel';
+import type { Events } from '../events';
+import { newId } from '../ids';
+import { pluginMountpoint, pluginName, type Plugin } from '../plugins/plugin';
+import { SshfsMounts } from '../plugins/sshfs-mounts';
+import { VolumeMounts } from './volume-mounts';
+
+export interface Volume {
+  readonly name: string;
+  /** "local", or the name of a plugin. */
+  readonly driver: string;
+  readonly labels: Labels | null;
+  readonly options: Labels | null;
+  /** Unix microseconds. */
+  readonly createdAt: number;
+}
+
+const ROOT = '/var/lib/docker/volumes';
+const OPTIONS = ['type', 'o', 'device', 'size'];
+
+/** Volumes as they stand on the machine's disk. */
+export class VolumeStore {
+  readonly volumes = new Map<string, Volume>();
+}
+
+export interface VolumeDisk {
+  readonly volumes: VolumeStore;
+  readonly plugins: ReadonlyMap<string, Plugin>;
+}
+
+export function mountpointOf(name: string): string {
+  return `${ROOT}/${name}/_data`;
+}
+
+/** The error for a name that the local driver does not take. */
+export function refuseVolumeName(name: string): ApiError | undefined {
+  if (name.length === 1) {
+    const text = 'volume name is too short, names should be at least two alphanumeric characters';
+    return { status: 400, message: `create ${name}: ${text}` };
+  }
+  if (/^[a-zA-Z0-9][a-zA-Z0-9_.-]+$/.test(name)) return undefined;
+  const text =
+    `"${name}" includes invalid characters for a local volume name, only ` +
+    '"[a-zA-Z0-9][a-zA-Z0-9_.-]" are allowed. If you intended to pass a host directory, use absolute path';
+  return { status: 400, message: `create ${name}: ${text}` };
+}
+
+/** `validateOpts` and `setOpts`; the machine's disk has no quotas. */
+function optionFlaw(options: Labels): string | undefined {
+  const bad = Object.keys(options).find((key) => !OPTIONS.includes(key));
+  if (bad !== undefined) return `invalid option: "${bad}"`;
+  const missing = (name: string) => `missing required option: "${name}"`;
+  const has = (name: string) => Object.hasOwn(options, name);
+  if (!has('device') && (has('type') || has('o'))) return missing('device');
+  if (!has('type') && has('device')) return missing('type');
+  if (!has('size')) return undefined;
+  const size = parseRamSize(options['size']!);
+  if (size === undefined) return `invalid size: '${options['size']}'`;
+  return size > 0 ? 'quota size requested but no quota support' : undefined;
+}
+
+export class Volumes {
+  readonly mounts: VolumeMounts;
+  readonly overSsh: SshfsMounts;
+
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly disk: VolumeDisk,
+    private readonly events: Events,
+    private readonly random: RandomStream,
+    /** What a volume without a name of its own is marked with. */
+    private readonly anonymous: Labels | null,
+    private readonly createdAgain: boolean,
+  ) {
+    this.mounts = new VolumeMounts(kernel);
+    this.overSsh = new SshfsMounts(kernel);
+  }
+
+  private get store(): VolumeStore {
+    return this.disk.volumes;
+  }
+
+  get(name: string): Volume | undefined {
+    return this.store.volumes.get(name);
+  }
+
+  /** An existing one of that name is answered as it is, with an event all the same. */
+  create(
+    name: string,
+    driver: string,
+    options: Labels | null,
+    labels: Labels | null,
+  ): Volume | ApiError {
+    const known = this.store.volumes.get(name);
+    const wanted = driver === '' || driver === 'local' ? 'local' : pluginName(driver);
+    if (known && (driver === '' || wanted === known.driver)) {
+      if (this.createdAgain)
+        this.events.publish('volume', 'create', name, { driver: known.driver });
+      return known;
+    }
+    const chosen = name === '' ? newId(this.random) : name;
+    const marked = name === '' && this.anonymous ? { ...labels, ...this.anonymous } : labels;
+    if (wanted !== 'local') return this.createByPlugin(chosen, driver, options, labels);
+    const refusal = refuseVolumeName(chosen);
+    if (refusal) return refusal;
+    const flaw = optionFlaw(options ?? {});
+    if (flaw !== undefined) return { status: 400, message: `create ${chosen}: ${flaw}` };
+    const createdAt = this.kernel.wallClock.now();
+    const volume: Volume = Object.freeze({
+      name: chosen,
+      driver: 'local',
+      labels: marked,
+      options,
+      createdAt,
+    });
+    const full = this.makeFolder(chosen);
+    if (full) return full;
+    this.store.volumes.set(chosen, volume);
+    this.events.publish('volume', 'create', chosen, { driver: 'local' });
+    return volume;
+  }
+
+  /** The driver keeps what it is told; sshfs wants to know whom to call. */
+  private createByPlugin(
+    name: string,
+    driver: string,
+    options: Labels | null,
+    labels: Labels | null,
+  ): Volume | ApiError {
+    const plugin = this.disk.plugins.get(pluginName(driver));
+    const about = `create ${name}: error looking up volume plugin ${driver}`;
+    if (!plugin) return { status: 404, message: `${about}: plugin "${driver}" not found` };
+    if (!plugin.enabled)
+      return { status: 409, message: `${about}: plugin ${driver} found but disabled` };
+    if (!options?.['sshcmd']) {
+      const message = `create ${name}: VolumeDriver.Create: 'sshcmd' option required`;
+      return { status: 500, message };
+    }
+    const full = this.makeFolder(name);
+    if (full) return full;
+    const createdAt = this.kernel.wallClock.now();
+    const volume: Volume = Object.freeze({ name, driver: plugin.name, labels, options, createdAt });
+    this.store.volumes.set(name, volume);
+    this.events.publish('volume', 'create', name, { driver: plugin.name });
+    return volume;
+  }
+
+  private makeFolder(name: string): ApiError | undefined {
+    const root = `${ROOT}/${name}`;
+    const made = attempt(() => this.kernel.makeDirectories(mountpointOf(name)));
+    if (!(made instanceof SysError)) return undefined;
+    const reason = `mkdir ${root}: ${errnoText(made.errno).toLowerCase()}`;
+    const message = `create ${name}: error while creating volume root path '${root}': ${reason}`;
+    return { status: 500, message };
+  }
+
+  remove(name: string, users: readonly string[], force: boolean): ApiError | undefined {
+    const volume = this.store.volumes.get(name);
+    if (!volume) {
+      if (force) return undefined;
+      return { status: 404, message: `get ${name}: no such volume` };
+    }
+    if (users.length > 0) {
+      const message = `remove ${name}: volume is in use - [${users.join(', ')}]`;
+      return { status: 409, message };
+    }
+    this.erase(name);
+    this.events.publish('volume', 'destroy', name, { driver: volume.driver });
+    return undefined;
+  }
+
+  private erase(name: string): void {
+    this.overSsh.drop(name);
+    this.removeFiles(name);
+    this.store.volumes.delete(name);
+  }
+
+  private removeFiles(name: string): void {
+    attempt(() => {
+      removeTree(this.kernel.find(ROOT).inode, name);
+    });
+  }
+
+  list(filters: Filters, inUse: ReadonlySet<string>): Volume[] | ApiError {
+    const dangling = readDangling(filters);
+    if (typeof dangling === 'object') return dangling;
+    return [...this.store.volumes.values()].filter(
+      (volume) =>
+        filterPattern(filters, 'name', volume.name) &&
+        filterExact(filters, 'driver', volume.driver) &&
+        (!hasFilter(filters, 'label') || filterLabels(filters, 'label', volume.labels)) &&
+        (dangling === undefined || inUse.has(volume.name) !== dangling),
+    );
+  }
+
+  /** Volumes with options and those in use stay. One event tells of all that go. */
+  prune(
+    filters: Filters,
+    inUse: ReadonlySet<string>,
+    keepsNamed: boolean,
+  ): { names: string[]; bytes: number } {
+    const names: string[] = [];
+    let bytes = 0;
+    for (const volume of [...this.store.volumes.values()]) {
+      if (inUse.has(volume.name) || optionCount(volume) > 0) continue;
+      if (keepsNamed && !this.isAnonymous(volume)) continue;
+      if (hasFilter(filters, 'label') && !filterLabels(filters, 'label', volume.labels)) continue;
+      if (hasFilter(filters, 'label!') && filterLabels(filters, 'label!', volume.labels)) continue;
+      bytes += this.bytes(volume.name);
+      this.erase(volume.name);
+      names.push(volume.name);
+    }
+    this.events.publish('volume', 'prune', '', { reclaimed: String(bytes) });
+    return { names, bytes };
+  }
+
+  private isAnonymous({ labels }: Volume): boolean {
+    return Object.keys(this.anonymous ?? {}).some((key) => key in (labels ?? {}));
+  }
+
+  /** Bytes of all files below its mount point. */
+  bytes(name: string): number {
+    const bytes = attempt(() => bytesBelow(this.kernel.find(mountpointOf(name)).inode));
+    return bytes instanceof SysError ? 0 : bytes;
+  }
+}
+
+function bytesBelow(top: Inode): number {
+  let bytes = 0;
+  const pending = [top];
+  for (let inode = pending.pop(); inode; inode = pending.pop()) {
+    const { fs, type } = inode;
+    if (type === 'file') bytes += fs.stat(inode).size;
+    for (const { name } of type === 'dir' ? fs.entries(inode) : []) {
+      const child = fs.lookup(inode, name);
+      if (child) pending.push(child);
+    }
+  }
+  return bytes;
+}
+
+/** Of several values the true one counts; another word is refused. */
+function readDangling(filters: Filters): boolean | undefined | ApiError {
+  const values = filterValues(filters, 'dangling');
+  if (values.length === 0) return undefined;
+  if (values.some((value) => value === '1' || value === 'true')) return true;
+  if (values.every((value) => value === '0' || value === 'false')) return false;
+  return { status: 400, message: `Invalid filter 'dangling=[${values.join(' ')}]'` };
+}
+
+/** As the API shows it; whole seconds. */
+export function describeVolume(volume: Volume): Record<string, unknown> {
+  const { driver, name } = volume;
+  const isLocal = driver === 'local';
+  return {
+    CreatedAt: formatTime(Math.floor(volume.createdAt / 1_000_000) * 1_000_000),
+    Driver: driver,
+    Labels: volume.labels,
+    Mountpoint: isLocal ? mountpointOf(name) : pluginMountpoint(name),
+    Name: name,
+    Options: volume.options && sorted(volume.options),
+    Scope: 'local',
+  };
+}
+
+/** Go's maps are written in the order of their keys. */
+function sorted(labels: Labels): Labels {
+  return Object.fromEntries(Object.entries(labels).sort(([a], [b]) => compareText(a, b)));
+}
+
+function optionCount(volume: Volume): number {
+  return Object.keys(volume.options ?? {}).length;
+}

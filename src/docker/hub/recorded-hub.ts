@@ -1,0 +1,23 @@
+/**
+ * The Hub that the recordings of the oracle were made with: the stand-in images, from beside the swarms, so
+ * they came sooner, and nobody could log in or search.
+ */
+import { DEFAULT_DOMAIN } from '../../api';
+import type { Hub } from './hub';
+import { STAND_IN_CATALOGUE } from './stand-in-images';
+
+const OFFERS = STAND_IN_CATALOGUE.map((entry) => ({
+  repository: entry.repository,
+  tags: entry.tags,
+  image: () => entry,
+}));
+
+export const RECORDED_HUB: Hub = Object.freeze({
+  isRegistry: (domain: string) => domain === DEFAULT_DOMAIN,
+  offersOf: (path: string) => OFFERS.filter((offer) => offer.repository === path),
+  offersByRule: () => [],
+  resolveUs: 120_000,
+  searchRefusal: 'Unexpected status code 401',
+  takesNewAccounts: false,
+  hasPlugins: false,
+});

@@ -1,0 +1,134 @@
+/**
+ * The system call table. A handler answers the call's result, `BLOCKED` when its process has to
+ * wait (then it is called again when woken), or throws `SysError`.
+ */
+import { unreachable } from '../../lib/base';
+import * as files from './file-calls';
+import type { Kernel } from './kernel';
+import * as loops from './loop-calls';
+import { setns, unshare } from './namespace-calls';
+import * as outside from './outside-calls';
+import * as paths from './path-calls';
+import type { Process } from './process';
+import * as processes from './process-calls';
+import * as sockets from './socket-calls';
+import { SysError, type Errno, type Syscall } from './syscalls';
+import * as terminals from './terminal-calls';
+import * as time from './time-calls';
+import { ptrace, traced } from './tracing';
+
+type Handler<K extends Syscall['call']> = (
+  kernel: Kernel,
+  process: Process,
+  call: Extract<Syscall, { call: K }>,
+) => unknown;
+
+const TABLE: { readonly [K in Syscall['call']]: Handler<K> } = {
+  open: files.open,
+  close: files.close,
+  read: files.read,
+  write: files.write,
+  copy: loops.copy,
+  readto: loops.readto,
+  lseek: files.lseek,
+  ftruncate: files.ftruncate,
+  flock: files.flock,
+  pipe: files.pipe,
+  dup2: files.dup2,
+  dup: files.dup,
+  fstat: files.fstat,
+  fds: files.fds,
+  stat: paths.stat,
+  statfs: paths.statfs,
+  readdir: paths.readdir,
+  mkdir: paths.mkdir,
+  rmdir: paths.rmdir,
+  unlink: paths.unlink,
+  rename: paths.rename,
+  link: paths.link,
+  symlink: paths.symlink,
+  readlink: paths.readlink,
+  mknod: paths.mknod,
+  chmod: paths.chmod,
+  chown: paths.chown,
+  utimes: paths.utimes,
+  access: paths.access,
+  chdir: paths.chdir,
+  getcwd: paths.getcwd,
+  umask: paths.umask,
+  mount: paths.mount,
+  umount: paths.umount,
+  chroot: paths.chroot,
+  isatty: terminals.isatty,
+  tcgetattr: terminals.tcgetattr,
+  tcsetattr: terminals.tcsetattr,
+  winsize: terminals.winsize,
+  openpty: terminals.openpty,
+  resizepty: terminals.resizepty,
+  setctty: terminals.setctty,
+  tcgetpgrp: terminals.tcgetpgrp,
+  tcsetpgrp: terminals.tcsetpgrp,
+  memory: processes.memory,
+  getpid: processes.getpid,
+  getppid: processes.getppid,
+  settitle: processes.settitle,
+  getuid: processes.getuid,
+  setuid: processes.setuid,
+  prlimit: processes.prlimit,
+  getpgid: processes.getpgid,
+  setpgid: processes.setpgid,
+  setsid: processes.setsid,
+  spawn: processes.spawn,
+  exec: processes.exec,
+  waitpid: processes.waitpid,
+  kill: processes.kill,
+  sigaction: processes.sigaction,
+  sigpending: processes.sigpending,
+  exit: processes.exit,
+  setns,
+  unshare,
+  sethostname: processes.sethostname,
+  uname: processes.uname,
+  ptrace,
+  traced,
+  clock: time.clock,
+  sleep: time.sleep,
+  awaitchange: time.awaitchange,
+  alarm: time.alarm,
+  work: time.work,
+  random: time.random,
+  poll: time.poll,
+  connect: sockets.connect,
+  socketpair: sockets.socketpair,
+  listen: sockets.listen,
+  accept: sockets.accept,
+  shutdown: sockets.shutdown,
+  resolve: sockets.resolve,
+  ping: sockets.ping,
+  netinfo: sockets.netinfo,
+  setlink: sockets.setlink,
+  api: outside.api,
+  apihead: outside.apihead,
+  apis: outside.apis,
+  chaos: outside.chaos,
+  compute: outside.compute,
+  edit: outside.edit,
+  service: outside.service,
+  checkpoint: outside.checkpoint,
+  turn: outside.turn,
+};
+
+export function dispatch(kernel: Kernel, process: Process, request: Syscall): unknown {
+  const handler = TABLE[request.call] as Handler<Syscall['call']> | undefined;
+  if (!handler) return unreachable(request as never, 'system call');
+  const refusal = process.confinement.refused?.[request.call];
+  if (refusal !== undefined) refuse(kernel, process, refusal);
+  return handler(kernel, process, request as never);
+}
+
+/** A seccomp filter stands before the call. */
+function refuse(kernel: Kernel, process: Process, refusal: Errno | 'KILL'): void {
+  if (refusal !== 'KILL') throw new SysError(refusal);
+  kernel.signalling.send(process, 'SYS');
+  throw new SysError('EPERM');
+}

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import { decodeUtf8, deepClone, encodeUtf8 } from '../../../lib/base';
+import { FileContent } from './content';
+
+const textOf = (content: FileContent) => decodeUtf8(content.read(0, content.size));
+
+function appended(content: FileContent, ...parts: readonly string[]): FileContent {
+  for (const part of parts) content.write(content.size, encodeUtf8(part));
+  return content;
+}
+
+describe('the content of a file', () => {
+  it('grows on apart in a clone, from the same last piece', () => {
+    const content = appended(new FileContent(), 'one ', 'two ', 'three ');
+    const copy = deepClone(content);
+    appended(content, 'here ', 'too');
+    appended(copy, 'there ', 'as well');
+    expect([textOf(content), textOf(copy)]).toEqual([
+      'one two three here too',
+      'one two three there as well',
+    ]);
+  });
+
+  it('leaves what was read as it was, also when the file is cut and goes on', () => {
+    const content = appended(new FileContent(), 'one ', 'two ', 'three');
+    const before = content.read(0, 100);
+    content.truncate(4);
+    appended(content, 'zwei ', 'drei');
+    expect([decodeUtf8(before), textOf(content)]).toEqual(['one two three', 'one zwei drei']);
+  });
+
+  it('takes no room where nothing was written', () => {
+    const content = appended(new FileContent(), 'begin');
+    content.truncate(10e9);
+    content.write(5e9, encodeUtf8('middle'));
+    expect([content.size, content.stored()]).toEqual([10e9, 11]);
+    expect(decodeUtf8(content.read(5e9 - 1, 8))).toBe('\0middle\0');
+    expect(content.roomToWrite(5e9 + 3, 10)).toBe(7);
+    expect(() => content.roomToTruncate(2 ** 60)).toThrow('EFBIG');
+  });
+
+  it('is written over in its middle', () => {
+    const content = appended(new FileContent(), 'one two three');
+    const before = content.read(0, 100);
+    content.write(4, encodeUtf8('TWO'));
+    expect([textOf(content), decodeUtf8(before)]).toEqual(['one TWO three', 'one two three']);
+  });
+});

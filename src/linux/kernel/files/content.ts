@@ -1,0 +1,155 @@
+/**
+ * Bytes of a file as a list of pieces that never change, so that a clone of the machine shares them.
+ * Many small appends (a log) cost little: they fill up the room that is kept behind the last piece.
+ * Where nothing was ever written there is a hole, which reads as zeros and takes no room.
+ */
+import { CLONE, NO_BYTES, concatBytes, type CopyValue } from '../../../lib/base';
+import { SysError } from '../syscalls';
+
+/** Pieces below this are joined with the next append. */
+const PIECE_BYTES = 4096;
+/** ext4's with blocks of 4 KiB. */
+const FILE_BYTES_MAX = 2 ** 44 - 4096;
+/** What one read can bring into memory: a part of the machine may ask for all of a file. */
+const READ_BYTES_MAX = 2 ** 29;
+
+/** A hole is the number of its bytes. */
+type Piece = Uint8Array | number;
+
+const lengthOf = (piece: Piece) => (typeof piece === 'number' ? piece : piece.length);
+
+function partOf(piece: Piece, from: number, to: number): Piece {
+  if (typeof piece === 'number') return to - from;
+  return from === 0 && to === piece.length ? piece : piece.subarray(from, to);
+}
+
+export class FileContent {
+  private pieces: Piece[] = [];
+  /** Where each piece begins. */
+  private starts: number[] = [];
+  private length = 0;
+  /** Begins with the last piece; what is behind that nobody has seen yet. Undefined: there is no room. */
+  private room: Uint8Array | undefined;
+
+  constructor(bytes: Uint8Array = NO_BYTES) {
+    if (bytes.length > 0) this.append(bytes);
+  }
+
+  get size(): number {
+    return this.length;
+  }
+
+  /** Bytes within these that take room on the disk. */
+  stored(from = 0, to = this.length): number {
+    let bytes = 0;
+    for (const piece of this.parts(from, to)) if (typeof piece !== 'number') bytes += piece.length;
+    return bytes;
+  }
+
+  /** Room that a write will take; throws EFBIG. */
+  roomToWrite(offset: number, bytes: number): number {
+    const end = offset + bytes;
+    if (end > FILE_BYTES_MAX) throw new SysError('EFBIG');
+    return bytes - this.stored(offset, Math.min(this.length, end));
+  }
+
+  /** Room that another size will take, which is none, or give back. */
+  roomToTruncate(size: number): number {
+    if (size > FILE_BYTES_MAX) throw new SysError('EFBIG');
+    return 0 - this.stored(size);
+  }
+
+  read(offset: number, max: number): Uint8Array {
+    const end = Math.min(this.length, offset + max);
+    if (offset >= end) return NO_BYTES;
+    if (end - offset > READ_BYTES_MAX) throw new SysError('ENOMEM');
+    const parts = this.parts(offset, end);
+    return concatBytes(
+      parts.map((part) => (typeof part === 'number' ? new Uint8Array(part) : part)),
+    );
+  }
+
+  private parts(from: number, to: number): Piece[] {
+    const parts: Piece[] = [];
+    if (from >= to) return parts;
+    for (let i = this.pieceAt(from); i < this.pieces.length; i++) {
+      const piece = this.pieces[i]!;
+      const start = this.starts[i]!;
+      if (start >= to) break;
+      const end = Math.min(lengthOf(piece), to - start);
+      parts.push(partOf(piece, Math.max(0, from - start), end));
+    }
+    return parts;
+  }
+
+  write(offset: number, data: Uint8Array): void {
+    if (data.length === 0) return;
+    if (offset > this.length) this.append(offset - this.length);
+    const tail = this.parts(offset + data.length, this.length);
+    if (offset < this.length) this.truncate(offset);
+    this.append(data);
+    for (const piece of tail) this.append(piece);
+  }
+
+  truncate(size: number): void {
+    if (size > this.length) {
+      this.append(size - this.length);
+      return;
+    }
+    this.room = undefined;
+    while (this.pieces.length > 0 && this.starts[this.starts.length - 1]! >= size) {
+      this.pieces.pop();
+      this.starts.pop();
+    }
+    const last = this.pieces.length - 1;
+    if (last >= 0) this.pieces[last] = partOf(this.pieces[last]!, 0, size - this.starts[last]!);
+    this.length = size;
+  }
+
+  private append(data: Piece): void {
+    const last = this.pieces.length - 1;
+    const tail = this.pieces[last];
+    const isSmall = tail !== undefined && lengthOf(tail) + lengthOf(data) <= PIECE_BYTES;
+    if (isSmall && typeof tail !== 'number' && typeof data !== 'number') {
+      this.pieces[last] = this.join(tail, data);
+    } else {
+      this.starts.push(this.length);
+      this.pieces.push(data);
+      this.room = undefined;
+    }
+    this.length += lengthOf(data);
+  }
+
+  private join(tail: Uint8Array, data: Uint8Array): Uint8Array {
+    const length = tail.length + data.length;
+    if (!this.room || this.room.length < length) {
+      this.room = new Uint8Array(Math.min(PIECE_BYTES, 2 * length));
+      this.room.set(tail);
+    }
+    this.room.set(data, tail.length);
+    return this.room.subarray(0, length);
+  }
+
+  /** Index of the piece that holds the byte at `offset`. */
+  private pieceAt(offset: number): number {
+    let low = 0;
+    let high = this.starts.length - 1;
+    while (low < high) {
+      const middle = (low + high + 1) >> 1;
+      if (this.starts[middle]! <= offset) low = middle;
+      else high = middle - 1;
+    }
+    return low;
+  }
+
+  /** The two share their pieces, so neither may go on in the room behind the last one. */
+  [CLONE](copy: CopyValue, remember: (made: unknown) => void): FileContent {
+    const made = new FileContent();
+    remember(made);
+    made.pieces = copy(this.pieces);
+    made.starts = copy(this.starts);
+    made.length = this.length;
+    this.room = undefined;
+    return made;
+  }
+}

@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { Runtime } from '../../../lib/base';
+import { WallClock } from '../wall-clock';
+import { Disk, STORED_BYTES_MAX } from './disk';
+import { MemoryFileSystem } from './memory';
+
+test('a disk is full when a page could hold no more, though its size says otherwise', () => {
+  const disk = new Disk(40e9);
+  const clock = new WallClock(new Runtime(1, 'node1'), 0);
+  const fs = new MemoryFileSystem({ type: 'ext4', dev: 1, clock, disk });
+  const file = fs.create(fs.root, 'f', { type: 'file', mode: 0o644, uid: 0, gid: 0 });
+  const block = new Uint8Array(2 ** 26);
+  const blocks = STORED_BYTES_MAX / block.length;
+  for (let i = 0; i < blocks; i++) fs.write(file, i * block.length, block);
+  expect(() => fs.write(file, STORED_BYTES_MAX, block)).toThrow('ENOSPC');
+  expect(fs.stat(file).size).toBe(STORED_BYTES_MAX);
+  fs.unlink(fs.root, 'f');
+  expect([disk.usedBytes, disk.storedBytes]).toEqual([0, 0]);
+});

@@ -1,0 +1,17 @@
+/** What the daemon does with whole folders of a filesystem, without system calls and however deep they are. */
+import { descend, down, type Descent } from '../../../lib/base';
+import type { Inode } from './filesystem';
+
+/** `rm -rf` of one name. */
+export function removeTree(dir: Inode, name: string): void {
+  descend(remove(dir, name));
+}
+
+function* remove(dir: Inode, name: string): Descent<void> {
+  const { fs } = dir;
+  const inode = fs.lookup(dir, name);
+  if (!inode) return;
+  if (inode.type !== 'dir') return fs.unlink(dir, name);
+  for (const entry of [...fs.entries(inode)]) yield* down(remove(inode, entry.name));
+  fs.rmdir(dir, name);
+}

@@ -1,0 +1,64 @@
+/**
+ * What is behind the LAN's router: a few well-known hosts that lessons ping. They have names and answer
+ * echo requests, each from its own distance.
+ *
+ * Knowingly different: nothing else answers there but a small page by plain HTTP (site.ts). Docker Hub is reached
+ * by the engine alone.
+ */
+import type { Runtime } from '../../../lib/base';
+import type { NameAnswer, NameServer, RecordType } from './names';
+
+/** Name, address, round trip in milliseconds, time to live that is left. */
+const HOSTS: readonly (readonly [string, string, number, number])[] = [
+  ['docker.com', '141.193.213.20', 9, 57],
+  ['www.docker.com', '141.193.213.20', 9, 57],
+  ['google.com', '142.250.185.78', 12, 117],
+  ['www.google.com', '142.250.185.100', 12, 117],
+  ['github.com', '140.82.121.4', 15, 54],
+  ['example.com', '93.184.216.34', 91, 56],
+  ['cloudflare.com', '104.16.132.229', 8, 57],
+  ['bing.com', '150.171.27.10', 11, 117],
+  ['www.bing.com', '150.171.27.10', 11, 117],
+  ['killercoda.com', '172.67.74.152', 8, 57],
+  ['wikipedia.org', '185.15.59.224', 13, 55],
+  ['yahoo.com', '74.6.143.25', 108, 48],
+  ['www.github.com', '140.82.121.4', 15, 54],
+  ['dl-cdn.alpinelinux.org', '151.101.2.132', 8, 57],
+  ['deb.debian.org', '151.101.130.132', 8, 57],
+  ['archive.ubuntu.com', '185.125.190.39', 24, 49],
+  ['mirrors.fedoraproject.org', '38.145.60.21', 95, 48],
+  ['dns.google', '8.8.8.8', 11, 117],
+  ['dns.google', '8.8.4.4', 11, 117],
+  ['one.one.one.one', '1.1.1.1', 8, 57],
+  ['one.one.one.one', '1.0.0.1', 8, 57],
+  ['dns9.quad9.net', '9.9.9.9', 10, 57],
+];
+/** Routers are never equally busy. */
+const JITTER_US = 900;
+
+export class Internet implements NameServer {
+  lookup(name: string, type: RecordType): NameAnswer | undefined {
+    const bare = name.toLowerCase().replace(/\.$/, '');
+    if (type === 'PTR') {
+      const host = HOSTS.find(([, address]) => address === bare);
+      return host && { addresses: [host[0]] };
+    }
+    const found = HOSTS.filter(([known]) => known === bare);
+    if (found.length === 0) return undefined;
+    return { addresses: type === 'A' ? found.map(([, address]) => address) : [] };
+  }
+
+  /** How an echo request comes back; undefined where nobody answers. */
+  echo(
+    address: string,
+    runtime: Runtime,
+  ): { readonly roundTripUs: number; readonly ttl: number } | undefined {
+    const host = HOSTS.find(([, known]) => known === address);
+    if (!host) return undefined;
+    const [, , milliseconds, ttl] = host;
+    const jitter = runtime.random('internet').below(JITTER_US);
+    return { roundTripUs: milliseconds * 1000 + jitter, ttl };
+  }
+}
+
+export const INTERNET: Internet = Object.freeze(new Internet());

@@ -1,0 +1,147 @@
+/**
+ * Calls that leave Linux: the Engine API, `chaos`, `edit`, the service manager, checkpoints.
+ */
+import type { ApiRequest } from '../../api';
+import { ApiFile } from './api-file';
+import { Description } from './descriptors';
+import { HttpFile } from './http-file';
+import { attempt } from './attempt';
+import { find } from './files/walk';
+import type { Kernel } from './kernel';
+import { walkerOf } from './lifecycle';
+import type { Process } from './process';
+import { SysError, type ApiOpened, type Syscall } from './syscalls';
+import { waitOn } from './waiting';
+
+type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
+
+export function api(kernel: Kernel, process: Process, call: Call<'api'>): unknown {
+  if (call.over !== undefined) return apiOver(process, call, call.over);
+  const held = process.progress.pending as ApiFile | undefined;
+  const file = held ?? openExchange(kernel, process, call.request, call.stream);
+  if (call.soon && !file.answer) {
+    const fd = process.descriptors.add(new Description(file, true, true));
+    return { fd, status: 0, headers: {}, hijacked: false } satisfies ApiOpened;
+  }
+  process.progress.pending = file;
+  if (!file.answer && !file.ended) return waitOn(process, file.waitQueue);
+  process.progress.pending = undefined;
+  return opened(process, file);
+}
+
+/** The head of an exchange that was opened without waiting for it. */
+export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>): unknown {
+  const { file } = process.descriptors.get(call.fd);
+  if (!(file instanceof ApiFile)) throw new SysError('EINVAL');
+  if (!file.answer && !file.ended) return waitOn(process, file.waitQueue);
+  if (!file.answer) throw new SysError('ECONNRESET');
+  file.isOpened = true;
+  const { status, headers, hijacked } = file.answer;
+  return { fd: call.fd, status, headers, hijacked } satisfies ApiOpened;
+}
+
+/** Exchanges that one call has under way together. */
+class Exchanges {
+  constructor(readonly files: readonly ApiFile[]) {}
+
+  /** The process that waited for them was killed. */
+  cancel(): void {
+    for (const file of this.files) file.cancel();
+  }
+}
+
+export function apis(kernel: Kernel, process: Process, call: Call<'apis'>): unknown {
+  const held = process.progress.pending as Exchanges | undefined;
+  const { files } = (process.progress.pending =
+    held ??
+    new Exchanges(call.requests.map((request) => openExchange(kernel, process, request, false))));
+  const late = files.find((file) => !file.answer && !file.ended);
+  if (late) return waitOn(process, late.waitQueue);
+  process.progress.pending = undefined;
+  return files.map((file) => opened(process, file));
+}
+
+function opened(process: Process, file: ApiFile | HttpFile): ApiOpened {
+  if (!file.answer) {
+    file.close();
+    throw new SysError('ECONNRESET');
+  }
+  if (file instanceof ApiFile) file.isOpened = true;
+  const fd = process.descriptors.add(new Description(file, true, true));
+  const { status, headers, hijacked } = file.answer;
+  return { fd, status, headers, hijacked };
+}
+
+/** The same over a connection of the process; the exchange takes the connection's descriptor. */
+function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
+  const held = process.progress.pending as HttpFile | undefined;
+  const file = held ?? new HttpFile(process.descriptors.take(over).file, call.request, call.stream);
+  process.progress.pending = file;
+  if (!file.advance(process)) return waitOn(process, file.waitQueue);
+  process.progress.pending = undefined;
+  return opened(process, file);
+}
+
+const SOCKET = '/var/run/docker.sock';
+
+/** A container reaches the daemon only where the machine's socket was mounted into it. */
+function seesSocket(kernel: Kernel, process: Process): boolean {
+  if (process.namespaces.mnt === kernel.namespaces.mnt) return true;
+  const place = attempt(() => find(walkerOf(process), SOCKET));
+  return !(place instanceof SysError) && place.inode.type === 'socket';
+}
+
+function openExchange(
+  kernel: Kernel,
+  process: Process,
+  request: ApiRequest,
+  stream: boolean,
+): ApiFile {
+  if (!seesSocket(kernel, process)) throw new SysError('ECONNREFUSED');
+  const file = new ApiFile(kernel.nextInode());
+  const exchange = kernel.outside.openApi(request, file);
+  if (!exchange) throw new SysError('ECONNREFUSED');
+  file.attach(exchange);
+  if (!stream) exchange.closeInput();
+  return file;
+}
+
+export function chaos(kernel: Kernel, process: Process, call: Call<'chaos'>): unknown {
+  return answerTo(kernel, process, (token) => kernel.outside.chaos(call.line, token));
+}
+
+export function compute(kernel: Kernel, process: Process, call: Call<'compute'>): unknown {
+  return answerTo(kernel, process, (token) => kernel.outside.compute(call.job, token));
+}
+
+/** The terminals of containers have no tag: their files are not the machine's. */
+export function edit(kernel: Kernel, process: Process, call: Call<'edit'>): boolean {
+  const tag = process.descriptors.get(1).file.terminal?.tag ?? '';
+  if (tag === '' || !kernel.outside.edit) return false;
+  kernel.outside.edit(tag, call.path);
+  return true;
+}
+
+export function service(kernel: Kernel, process: Process, call: Call<'service'>): unknown {
+  return answerTo(kernel, process, (token) => kernel.outside.service(call.request, token));
+}
+
+/** Asks at the first try, then waits for the answer. */
+function answerTo(kernel: Kernel, process: Process, ask: (token: number) => void): unknown {
+  if (process.progress.pending === undefined) {
+    const { token } = kernel.ask();
+    process.progress.pending = token;
+    ask(token);
+  }
+  const question = kernel.question(process.progress.pending as number);
+  return question.answered ? question.result : waitOn(process, question.waitQueue);
+}
+
+export function checkpoint(_kernel: Kernel, process: Process, call: Call<'checkpoint'>): void {
+  process.continuation.checkpoint(call.state, call.program);
+}
+
+export function turn(_kernel: Kernel, process: Process, call: Call<'turn'>): unknown {
+  process.continuation.turn(call.key);
+  return call.state;
+}

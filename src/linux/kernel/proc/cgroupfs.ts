@@ -1,0 +1,205 @@
+/**
+ * The control group filesystem, version 1 (`kernel/cgroup/cgroup-v1.c`): a hierarchy a controller,
+ * one directory a group, with the files that show members, limits and counters. All hierarchies
+ * show the same tree of groups, as Docker arranges them. Writing limits by hand is not modelled;
+ * the engine sets them.
+ */
+import { wordTable } from '../../../lib/base';
+import { CPU_PERIOD_US, type Cgroup } from '../cgroup';
+import type { Kernel } from '../kernel';
+import { SysError } from '../syscalls';
+import type { DirEntry } from '../syscalls';
+import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
+
+/** Undefined at the top, which only lists the controllers. */
+type Group = Cgroup | undefined;
+type Node = TreeNode<Group>;
+
+/** "No limit" of the memory controller: the largest number of whole pages. */
+const NO_MEMORY_LIMIT = '9223372036854771712';
+const DEFAULT_SHARES = 1024;
+
+/** By number of the hierarchy in /proc/PID/cgroup. */
+export const CONTROLLERS: readonly string[] = Object.freeze([
+  'cpu',
+  'cpuacct',
+  'cpuset',
+  'memory',
+  'devices',
+  'freezer',
+  'blkio',
+  'pids',
+  'systemd',
+]);
+
+const COMMON_FILES = ['cgroup.clone_children', 'cgroup.procs', 'notify_on_release', 'tasks'];
+
+const FILES: Readonly<Record<string, readonly string[]>> = wordTable({
+  cpu: ['cpu.cfs_period_us', 'cpu.cfs_quota_us', 'cpu.shares', 'cpu.stat'],
+  cpuacct: ['cpuacct.stat', 'cpuacct.usage'],
+  cpuset: ['cpuset.cpus', 'cpuset.effective_cpus', 'cpuset.effective_mems', 'cpuset.mems'],
+  devices: ['devices.list'],
+  freezer: ['freezer.parent_freezing', 'freezer.self_freezing', 'freezer.state'],
+  memory: [
+    'memory.failcnt',
+    'memory.limit_in_bytes',
+    'memory.max_usage_in_bytes',
+    'memory.memsw.limit_in_bytes',
+    'memory.memsw.usage_in_bytes',
+    'memory.oom_control',
+    'memory.soft_limit_in_bytes',
+    'memory.stat',
+    'memory.swappiness',
+    'memory.usage_in_bytes',
+  ],
+  pids: ['pids.current', 'pids.max'],
+});
+
+function filesOf(controller: string): readonly string[] {
+  return [...COMMON_FILES, ...(FILES[controller] ?? [])];
+}
+
+export class CgroupSource implements TreeSource<Group> {
+  readonly type = 'cgroup';
+  /** Node of each directory and file, by path; groups that are gone are dropped when looked for. */
+  private readonly nodes = new Map<string, Node>();
+
+  constructor(private readonly kernel: Kernel) {}
+
+  child(dir: Node, name: string): Node | undefined {
+    const key = `${dir.path}/${name}`;
+    const isHierarchy = !dir.data && CONTROLLERS.includes(name);
+    const group = isHierarchy ? this.kernel.rootCgroup : dir.data?.children.get(name);
+    if (!group && !(dir.data && filesOf(controllerOf(dir)).includes(name))) {
+      this.nodes.delete(key);
+      return undefined;
+    }
+    let node = this.nodes.get(key);
+    if (!node || (group && node.data !== group)) {
+      node = dir.fs.node(dir, group ? 'dir' : 'file', name, group ?? dir.data);
+      this.nodes.set(key, node);
+    }
+    return node;
+  }
+
+  children(dir: Node): readonly DirEntry[] {
+    const { data } = dir;
+    if (!data) return CONTROLLERS.map((name) => ({ name, type: 'dir' }));
+    const list: DirEntry[] = [...data.children.keys()].map((name) => ({ name, type: 'dir' }));
+    for (const name of filesOf(controllerOf(dir))) list.push({ name, type: 'file' });
+    return list;
+  }
+
+  text(node: Node): string {
+    const group = node.data;
+    if (!group) return '';
+    if (node.name === 'cgroup.procs' || node.name === 'tasks') return this.members(group);
+    const kind = node.name.slice(0, node.name.indexOf('.'));
+    switch (kind) {
+      case 'cpu':
+      case 'cpuacct':
+        return processorText(group, node.name);
+      case 'memory':
+        return memoryText(group, node.name);
+      case 'cpuset':
+        return node.name.endsWith('mems') ? '0\n' : `${cpuList(this.kernel, group)}\n`;
+      case 'freezer':
+        return freezerText(group, node.name);
+      case 'devices':
+        return group.parent ? '' : 'a *:* rwm\n';
+      case 'pids':
+        return node.name === 'pids.max'
+          ? `${group.limits.pids ?? 'max'}\n`
+          : `${group.processCount}\n`;
+      default:
+        return '0\n';
+    }
+  }
+
+  private members(group: Cgroup): string {
+    const viewer = this.kernel.scheduler.current;
+    const namespace = viewer?.pid.namespace ?? this.kernel.namespaces.pid;
+    return [...group.members].map((member) => `${member.pid.in(namespace)}\n`).join('');
+  }
+
+  target(): string {
+    return '';
+  }
+
+  magic(): undefined {
+    return undefined;
+  }
+
+  owner(node: Node): { mode: number; uid: number; gid: number } {
+    return { mode: node.type === 'dir' ? 0o755 : 0o644, uid: 0, gid: 0 };
+  }
+
+  write(): void {
+    throw new SysError('EACCES');
+  }
+}
+
+function controllerOf(dir: Node): string {
+  return dir.path.split('/', 1)[0]!;
+}
+
+function processorText(group: Cgroup, name: string): string {
+  const { cpuQuotaUs = -1, cpuPeriodUs = CPU_PERIOD_US, cpuShares = DEFAULT_SHARES } = group.limits;
+  switch (name) {
+    case 'cpu.cfs_quota_us':
+      return `${cpuQuotaUs}\n`;
+    case 'cpu.cfs_period_us':
+      return `${cpuPeriodUs}\n`;
+    case 'cpu.shares':
+      return `${cpuShares}\n`;
+    case 'cpuacct.usage':
+      return `${group.cpuUs * 1000}\n`;
+    case 'cpuacct.stat':
+      return `user ${Math.floor(group.cpuUs / 10_000)}\nsystem 0\n`;
+    default:
+      return 'nr_periods 0\nnr_throttled 0\nthrottled_time 0\n';
+  }
+}
+
+function memoryText(group: Cgroup, name: string): string {
+  const { memoryBytes, memorySwapBytes, memoryReservationBytes } = group.limits;
+  const limit = (bytes: number | undefined) => `${bytes ?? NO_MEMORY_LIMIT}\n`;
+  const used = group.memoryBytes;
+  switch (name) {
+    case 'memory.limit_in_bytes':
+      return limit(memoryBytes);
+    case 'memory.memsw.limit_in_bytes':
+      return limit(memorySwapBytes);
+    case 'memory.soft_limit_in_bytes':
+      return limit(memoryReservationBytes);
+    case 'memory.oom_control':
+      return `oom_kill_disable 0\nunder_oom 0\noom_kill ${group.oomKills}\n`;
+    case 'memory.failcnt':
+      return `${group.oomKills}\n`;
+    case 'memory.swappiness':
+      return '60\n';
+    case 'memory.stat':
+      return `cache 0\nrss ${used}\nmapped_file 0\nswap 0\ntotal_cache 0\ntotal_rss ${used}\n`;
+    default:
+      return `${used}\n`;
+  }
+}
+
+function freezerText(group: Cgroup, name: string): string {
+  if (name === 'freezer.state') return group.isFrozen ? 'FROZEN\n' : 'THAWED\n';
+  const frozen = name === 'freezer.self_freezing' ? group.frozen : group.parent?.isFrozen;
+  return frozen ? '1\n' : '0\n';
+}
+
+/** "0-1": the processors that the group may use. */
+export function cpuList(kernel: Kernel, group: Cgroup): string {
+  for (let at: Cgroup | undefined = group; at; at = at.parent)
+    if (at.limits.cpuSet !== undefined) return at.limits.cpuSet;
+  return kernel.cpus === 1 ? '0' : `0-${kernel.cpus - 1}`;
+}
+
+export type CgroupFileSystem = GeneratedTree<Group>;
+
+export function newCgroupFileSystem(kernel: Kernel, dev: number): CgroupFileSystem {
+  return new GeneratedTree<Group>(new CgroupSource(kernel), dev, kernel.wallClock, undefined);
+}

@@ -1,0 +1,91 @@
+/**
+ * Settings in /proc/sys (`kernel/sysctl.c`, `ipc/ipc_sysctl.c`, `net/core/sysctl_net_core.c`): which
+ * there are, what they are at first, and which namespace has its own. Few have an effect here.
+ */
+import { wordTable } from '../../../lib/base';
+import type { Kernel } from '../kernel';
+import type { Namespaces } from '../namespaces';
+import { SysError } from '../syscalls';
+import { UNAME } from '../uname';
+import { NETWORK_SETTINGS as NETWORK } from './network-settings';
+
+/** Of the whole machine. */
+const MACHINE: Readonly<Record<string, string>> = wordTable({
+  'fs/file-max': '9223372036854775807',
+  'fs/inotify/max_user_instances': '128',
+  'fs/inotify/max_user_watches': '65536',
+  'kernel/osrelease': UNAME.release,
+  'kernel/ostype': UNAME.sysname,
+  'kernel/pid_max': '32768',
+  'kernel/threads-max': '15000',
+  'kernel/version': UNAME.version,
+  'vm/max_map_count': '65530',
+  'vm/overcommit_memory': '0',
+  'vm/swappiness': '60',
+});
+const IPC: Readonly<Record<string, string>> = wordTable({
+  'fs/mqueue/msg_max': '10',
+  'fs/mqueue/msgsize_max': '8192',
+  'fs/mqueue/queues_max': '256',
+  'kernel/msgmax': '8192',
+  'kernel/msgmnb': '16384',
+  'kernel/msgmni': '32000',
+  'kernel/sem': '32000\t1024000000\t500\t32000',
+  'kernel/shm_rmid_forced': '0',
+  'kernel/shmall': '18446744073692774399',
+  'kernel/shmmax': '18446744073692774399',
+  'kernel/shmmni': '4096',
+});
+const UTS = ['kernel/domainname', 'kernel/hostname'];
+
+/** Paths below /proc/sys. */
+export const SYSCTLS: readonly string[] = Object.freeze(
+  [...Object.keys({ ...MACHINE, ...IPC, ...NETWORK }), ...UTS, 'kernel/random/boot_id'].sort(),
+);
+
+function readerOf(kernel: Kernel) {
+  return kernel.scheduler.current?.namespaces ?? kernel.namespaces;
+}
+
+/** The map that keeps a setting, for the reader's namespaces. */
+function storeOf(kernel: Kernel, name: string): Map<string, string> | undefined {
+  const { ipc, net } = readerOf(kernel);
+  if (name in IPC) return ipc.settings;
+  if (name in NETWORK) return net?.settings;
+  return name in MACHINE ? kernel.namespaces.ipc.settings : undefined;
+}
+
+export function readSysctl(kernel: Kernel, name: string): string {
+  const { uts } = readerOf(kernel);
+  if (name === 'kernel/hostname') return uts.hostname;
+  if (name === 'kernel/domainname') return uts.domainname;
+  if (name === 'kernel/random/boot_id') return kernel.bootId;
+  const first = MACHINE[name] ?? IPC[name] ?? NETWORK[name] ?? '';
+  return storeOf(kernel, name)?.get(name) ?? first;
+}
+
+export function writeSysctl(kernel: Kernel, name: string, text: string): void {
+  const value = text.trim();
+  const { uts } = readerOf(kernel);
+  if (name === 'kernel/hostname') uts.hostname = value;
+  else if (name === 'kernel/domainname') uts.domainname = value;
+  else if (['kernel/osrelease', 'kernel/ostype', 'kernel/version'].includes(name))
+    throw new SysError('EACCES');
+  else setNumbers(storeOf(kernel, name), name, value);
+}
+
+function setNumbers(store: Map<string, string> | undefined, name: string, value: string): void {
+  if (!/^-?\d+([ \t]+-?\d+)*$/.test(value)) throw new SysError('EINVAL');
+  store?.set(name, value.replace(/[ \t]+/g, '\t'));
+}
+
+/** Sets one of a network's or an IPC namespace's own settings from outside, as runc does. */
+export function presetSysctl(
+  { net, ipc }: Pick<Namespaces, 'net' | 'ipc'>,
+  name: string,
+  value: string,
+): void {
+  if (name in NETWORK) setNumbers(net?.settings, name, value.trim());
+  else if (name in IPC) setNumbers(ipc.settings, name, value.trim());
+  else throw new SysError('ENOENT');
+}

@@ -1,0 +1,340 @@
+/**
+ * Runs processes in virtual time. A call costs processor time first and is done when that is over;
+ * where it must wait it leaves queues and timer behind and is tried again when woken. With more
+ * processes at work than processors, each gets an equal share, so that nobody waits for another's long
+ * call to end.
+ *
+ * Differs from Linux's scheduler in that the share is fixed when a call begins, and that a person's key
+ * strokes get their answer without time passing (see `beginTyping`), so that a paused machine can
+ * be typed into.
+ */
+import { SECOND_US, OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
+import type { ResourceLimit } from './confinement';
+import { callCost } from './costs';
+import type { Step } from './continuation';
+import { dispatch } from './dispatch';
+import { errnoText } from './errno-text';
+import { Unanswered } from './files/remote-calls';
+import type { Kernel } from './kernel';
+import { LoadAverage } from './load-average';
+import { ListenerFault, type Process } from './process';
+import { slowReader } from './slow-reader';
+import { SysError, type Syscall } from './syscalls';
+import { BLOCKED } from './waiting';
+
+/** Calls that are done without time passing after one key stroke, over all processes. */
+const TYPED_CALLS = 2000;
+/** A process that has more turns without time passing hangs: it is woken for nothing, again and again. */
+const TURNS_AT_ONE_INSTANT = 50_000;
+/**
+ * Who is woken by a write runs when the writer waits or ends, or after so long: else each of many small
+ * pieces would be read by itself. Waking takes a real processor about that long.
+ */
+const WAKING_US = 100;
+const WRITES: ReadonlySet<string> = new Set(['write', 'copy']);
+/** Calls that wait for time or for the world, or that start something: they end that. */
+const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
+  'spawn',
+  'exec',
+  'sleep',
+  'awaitchange',
+  'api',
+  'apihead',
+  'apis',
+  'chaos',
+  'compute',
+  'service',
+  'connect',
+  'resolve',
+  'ping',
+  'accept',
+]);
+
+export class Scheduler implements Wakeable {
+  /** A process may outlive the request that started it. */
+  readonly answersForItself = true;
+  /** Those whose call, or start, is taking processor time. */
+  private readonly running = new Set<Process>();
+  /** Woken by a key stroke that is being worked on. */
+  private typed: Process[] = [];
+  private isTyping = false;
+  private typedCallsLeft = 0;
+  /** The process whose call is being done. */
+  current: Process | undefined;
+  /** The same, while it writes. */
+  private writer: Process | undefined;
+  /** Processor time of all since boot. */
+  busyUs = 0;
+  callsDone = 0;
+  readonly load = new LoadAverage();
+
+  constructor(
+    private readonly kernel: Kernel,
+    private readonly processors: number,
+  ) {}
+
+  wake(tag: string, data: unknown): void {
+    if (tag === 'alarm') {
+      this.kernel.signalling.send(data as Process, 'ALRM');
+      return;
+    }
+    const process = data as Process;
+    process.timer = undefined;
+    if (tag === 'deadline') this.wakeProcess(process);
+    else this.turn(process);
+  }
+
+  /** Gives a new process its first turn after `delayUs` of processor time. */
+  begin(process: Process, costUs: number): void {
+    process.phase = 'starting';
+    process.timer = this.kernel.runtime.setTimer(
+      this.charge(process, costUs) - this.kernel.runtime.now,
+      this,
+      'turn',
+      process,
+    );
+  }
+
+  /** RLIMIT_CPU: a signal with each second beyond the soft limit, the end at the hard one. */
+  private checkCpuTime(process: Process, [soft, hard]: ResourceLimit, us: number): void {
+    const { cpuUs } = process;
+    const second = Math.floor((cpuUs + us) / SECOND_US);
+    if (second === Math.floor(cpuUs / SECOND_US) || second < soft) return;
+    this.kernel.signalling.send(process, second >= hard ? 'KILL' : 'XCPU');
+  }
+
+  /** Takes processor time; answers when it is over. */
+  private charge(process: Process, costUs: number): number {
+    const { now } = this.kernel.runtime;
+    this.running.add(process);
+    const shared = Math.max(1, this.running.size / this.processors);
+    const limits = process.confinement.limits.cpu;
+    if (limits) this.checkCpuTime(process, limits, costUs);
+    process.cpuUs += costUs;
+    this.busyUs += costUs;
+    this.load.add(now, costUs);
+    return Math.max(now + Math.ceil(costUs * shared), process.cgroup.charge(now, costUs));
+  }
+
+  wakeProcess(process: Process): void {
+    if (process.phase !== 'blocked') return;
+    process.leaveQueues();
+    this.kernel.runtime.cancelTimer(process.timer);
+    this.kernel.runtime.cancelTimer(process.alarm?.timer);
+    process.phase = 'woken';
+    if (this.isTyping && !process.isHeld) {
+      process.timer = undefined;
+      this.typed.push(process);
+      return;
+    }
+    const { writer } = this;
+    if (writer) writer.readers.push(process);
+    process.timer = this.kernel.runtime.setTimer(writer ? WAKING_US : 0, this, 'turn', process);
+  }
+
+  /** It writes no more for now: whom it woke need not wait. */
+  private letReadersRun(writer: Process): void {
+    const { readers } = writer;
+    if (readers.length === 0) return;
+    writer.readers = [];
+    for (const reader of readers) {
+      if (reader.phase !== 'woken' || !reader.timer) continue;
+      this.kernel.runtime.cancelTimer(reader.timer);
+      reader.timer = this.kernel.runtime.setTimer(0, this, 'turn', reader);
+    }
+  }
+
+  /** A deadline for the call that the process is blocked in. */
+  setDeadline(process: Process, at: number): void {
+    const { runtime } = this.kernel;
+    process.timer = runtime.setTimer(at - runtime.now, this, 'deadline', process);
+  }
+
+  /** It may run again after being stopped or frozen. */
+  release(process: Process): void {
+    if (process.isHeld || !process.isAlive) return;
+    if (process.turnHeld) {
+      process.turnHeld = false;
+      process.timer = this.kernel.runtime.setTimer(0, this, 'turn', process);
+    } else {
+      this.wakeProcess(process);
+    }
+  }
+
+  /** It will never run again. */
+  retire(process: Process): void {
+    this.running.delete(process);
+    process.leaveQueues();
+    this.kernel.runtime.cancelTimer(process.timer);
+    process.timer = undefined;
+    process.turnHeld = false;
+    this.letReadersRun(process);
+  }
+
+  /**
+   * From here on, who is woken belongs to a key stroke, and `endTyping` runs them. False, and
+   * nothing to end, within the turn of a process: then all goes its ordinary way.
+   */
+  beginTyping(): boolean {
+    if (this.isTyping || this.current) return false;
+    this.isTyping = true;
+    this.typedCallsLeft = TYPED_CALLS;
+    return true;
+  }
+
+  endTyping(): void {
+    for (let next = this.typed.shift(); next; next = this.typed.shift()) this.runTyped(next);
+    this.isTyping = false;
+  }
+
+  private runTyped(process: Process): void {
+    if (process.phase !== 'woken') return;
+    process.graceCalls = this.typedCallsLeft;
+    this.turn(process);
+    this.typedCallsLeft = Math.min(this.typedCallsLeft, process.graceCalls);
+    process.graceCalls = 0;
+  }
+
+  /** Its processor time is over, or it was woken: does the call and all that follows at once. */
+  private turn(process: Process): void {
+    this.running.delete(process);
+    if (!process.isAlive) return;
+    if (process.isHeld) {
+      process.turnHeld = true;
+      return;
+    }
+    const before = this.current;
+    this.current = process;
+    try {
+      this.countTurn(process);
+      while (this.callOnce(process));
+    } catch (thrown) {
+      this.endByFault(process, thrown);
+    } finally {
+      this.current = before;
+    }
+  }
+
+  private countTurn(process: Process): void {
+    const { now } = this.kernel.runtime;
+    if (process.turnAt !== now) process.turnsAtInstant = 0;
+    process.turnAt = now;
+    assert(++process.turnsAtInstant < TURNS_AT_ONE_INSTANT, 'it lets no time pass');
+  }
+
+  /** One call of it; true if it may make the next one at once. */
+  private callOnce(process: Process): boolean {
+    const { request } = process;
+    if (!request) {
+      this.proceed(process, undefined, undefined);
+    } else {
+      this.callsDone++;
+      let value: unknown;
+      let error: SysError | undefined;
+      this.kernel.disk.takeWork(); // Of the daemon, which pays in its own way.
+      try {
+        this.writer = WRITES.has(request.call) ? process : undefined;
+        value = dispatch(this.kernel, process, request);
+      } catch (thrown) {
+        if (thrown instanceof Unanswered) value = BLOCKED;
+        else if (thrown instanceof SysError) error = thrown;
+        else throw thrown;
+      } finally {
+        this.writer = undefined;
+      }
+      // It may have killed or replaced itself.
+      if (!process.isAlive || process.request !== request) {
+        if (request.call === 'exec') process.tracedBy?.done(process, request, 0);
+        return false;
+      }
+      if (value === BLOCKED) {
+        process.tracedBy?.waits(process, request);
+        if (!this.block(process)) return false;
+        error = new SysError('EINTR', process.interrupt);
+        process.interrupt = undefined;
+      }
+      process.tracedBy?.done(process, request, value, error?.errno);
+      this.kernel.dropPending(process);
+      process.progress = {};
+      this.proceed(process, value, error);
+    }
+    return process.isAlive && process.phase === 'charged' && process.timer === undefined;
+  }
+
+  /** Leaves it waiting; true if a caught signal interrupts it at once. */
+  private block(process: Process): boolean {
+    if (process.interrupt && !process.progress.asked) {
+      process.leaveQueues();
+      this.kernel.runtime.cancelTimer(process.timer);
+      process.timer = undefined;
+      return true;
+    }
+    process.phase = 'blocked';
+    this.letReadersRun(process);
+    return false;
+  }
+
+  /** A caught signal arrived: a call that is waiting ends with EINTR. */
+  interrupt(process: Process): void {
+    if (process.phase === 'blocked') this.wakeProcess(process);
+  }
+
+  /** Resumes the program with a result and charges for its next call. */
+  private proceed(process: Process, value: unknown, error: SysError | undefined): void {
+    const { continuation } = process;
+    let step: Step;
+    try {
+      if (!process.request) step = continuation.start();
+      else step = error ? continuation.fail(error) : continuation.resume(value);
+    } catch (thrown) {
+      this.endByError(process, thrown);
+      return;
+    }
+    if (step.done === true) this.kernel.lifecycle.exit(process, { exitCode: step.value & 255 });
+    else this.issue(process, step.value);
+  }
+
+  private issue(process: Process, request: Syscall): void {
+    process.request = request;
+    process.phase = 'charged';
+    const work = this.kernel.disk.takeWork();
+    const reader = request.call === 'write' ? slowReader(process, request.fd) : undefined;
+    const cost = work + callCost(request, reader);
+    if (process.graceCalls > 0 && !process.tracedBy && !NOT_TYPED.has(request.call)) {
+      process.graceCalls--;
+      process.cpuUs += cost;
+      process.timer = undefined;
+      return;
+    }
+    process.graceCalls = 0;
+    const { runtime } = this.kernel;
+    const at = this.charge(process, cost);
+    process.timer = runtime.setTimer(at - runtime.now, this, 'turn', process);
+  }
+
+  /**
+   * Our own code failed in a program or in a call of it: it ends as a crashed process does, and the machine
+   * goes on. Without process 1 it could not, nor after the end of a process that its listener made nothing of.
+   */
+  private endByFault(process: Process, thrown: unknown): void {
+    const isFirst = process === this.kernel.namespaces.pid.init;
+    if (thrown instanceof ListenerFault || !process.isAlive || isFirst) throw thrown;
+    const where = `${process.comm} (pid ${process.globalPid})`;
+    const { message } = noteFault(this.kernel.runtime, 'program', where, thrown);
+    const text = `${process.comm}: ended by a fault of Drydock's own: ${message}\n`;
+    this.kernel.complain(process, text);
+    this.kernel.lifecycle.exit(process, { termSignal: 'ABRT', isFault: true });
+  }
+
+  /** A program did not catch an error of a call: the real one would have printed it and left. */
+  private endByError(process: Process, thrown: unknown): void {
+    if (thrown instanceof OverLimit) return this.kernel.refuseAllocation(process, thrown);
+    if (!(thrown instanceof SysError)) throw thrown;
+    if (thrown.errno === 'EINTR' && thrown.signal && thrown.signal !== 'CHLD') {
+      this.kernel.lifecycle.exit(process, { termSignal: thrown.signal });
+      return;
+    }
+    this.kernel.complain(process, `${process.comm}: ${errnoText(thrown.errno)}\n`);
+    this.kernel.lifecycle.exit(process, { exitCode: 1 });
+  }
+}

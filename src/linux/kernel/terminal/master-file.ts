@@ -1,0 +1,61 @@
+/** The master end of a pseudo-terminal in the hands of a process, as sshd holds it (`drivers/tty/pty.c`). */
+import { NO_BYTES } from '../../../lib/base';
+import { ByteQueue } from '../files/pipe';
+import type { Kernel } from '../kernel';
+import type { OpenFile, Readiness } from '../open-file';
+import type { FileStat } from '../syscalls';
+import { WaitQueue } from '../wait-queue';
+import {
+  terminalStat,
+  type Terminal,
+  type TerminalListener,
+  type TerminalRegistry,
+} from './terminal';
+
+/** Writers of a terminal never wait, so of what nobody reads only so much is kept. */
+const UNREAD_MAX = 4 << 20;
+
+export class MasterFile implements OpenFile, TerminalListener {
+  readonly waitQueue = new WaitQueue();
+  readonly slave: Terminal;
+  private readonly shown = new ByteQueue();
+
+  constructor(kernel: Kernel, registry: TerminalRegistry, cols: number, rows: number) {
+    this.slave = kernel.openTerminal({ listener: this, registry, cols, rows });
+  }
+
+  onTerminalOutput(_terminal: Terminal, data: Uint8Array): void {
+    if (this.shown.size < UNREAD_MAX) this.shown.push(data);
+    this.waitQueue.wakeAll();
+  }
+
+  onTerminalLeft(): void {
+    this.waitQueue.wakeAll();
+  }
+
+  read(max: number): Uint8Array | undefined {
+    if (this.shown.size > 0) return this.shown.take(max);
+    return this.slave.openCount === 0 ? NO_BYTES : undefined;
+  }
+
+  write(data: Uint8Array): number {
+    this.slave.input(data);
+    return data.length;
+  }
+
+  readiness(): Readiness {
+    return { read: this.shown.size > 0 || this.slave.openCount === 0, write: true };
+  }
+
+  stat(): FileStat {
+    return terminalStat(this.slave);
+  }
+
+  describe(): string {
+    return '/dev/ptmx';
+  }
+
+  close(): void {
+    this.slave.hangUp();
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * Stream sockets with a name in the filesystem (`net/unix/af_unix.c`): the daemon's /var/run/docker.sock.
+ * Who connects is found by the socket's inode, so a socket that is mounted into a container works
+ * there too.
+ */
+import { NO_BYTES } from '../../lib/base';
+import { ByteQueue, PIPE_BYTES } from './files/pipe';
+import { Listener } from './listener';
+import type { AcceptedFile, OpenFile, Readiness } from './open-file';
+import { SysError, type FileStat } from './syscalls';
+import { WaitQueue } from './wait-queue';
+
+const NOWHERE = Object.freeze({ address: '@', port: 0 });
+
+function statOf(ino: number): FileStat {
+  const zero = { nlink: 1, uid: 0, gid: 0, size: 0, mtimeUs: 0, atimeUs: 0, ctimeUs: 0, rdev: 0 };
+  return { type: 'socket', dev: 8, ino, mode: 0o777, ...zero };
+}
+
+/** One end of a connection. */
+export class UnixSocket implements OpenFile {
+  readonly waitQueue = new WaitQueue();
+  private readonly inbox = new ByteQueue();
+  private other: UnixSocket | undefined;
+  /** The other end sends no more. */
+  private ended = false;
+  private sendingOver = false;
+
+  private constructor(private readonly ino: number) {}
+
+  static pair(ino: number): [UnixSocket, UnixSocket] {
+    const ends: [UnixSocket, UnixSocket] = [new UnixSocket(ino), new UnixSocket(ino + 1)];
+    ends[0].other = ends[1];
+    ends[1].other = ends[0];
+    return ends;
+  }
+
+  read(max: number): Uint8Array | undefined {
+    if (this.inbox.size > 0) {
+      const data = this.inbox.take(max);
+      this.other?.waitQueue.wakeAll();
+      return data;
+    }
+    return this.ended ? NO_BYTES : undefined;
+  }
+
+  write(data: Uint8Array): number {
+    const { other } = this;
+    if (!other || this.sendingOver) throw new SysError('EPIPE');
+    const taken = Math.min(data.length, PIPE_BYTES - other.inbox.size);
+    if (taken <= 0) return 0;
+    other.inbox.push(taken === data.length ? data : data.subarray(0, taken));
+    other.waitQueue.wakeAll();
+    return taken;
+  }
+
+  readiness(): Readiness {
+    const write = !this.other || this.other.inbox.size < PIPE_BYTES;
+    return { read: this.inbox.size > 0 || this.ended, write };
+  }
+
+  shutdown(): void {
+    if (this.sendingOver) return;
+    this.sendingOver = true;
+    if (!this.other) return;
+    this.other.ended = true;
+    this.other.waitQueue.wakeAll();
+  }
+
+  stat(): FileStat {
+    return statOf(this.ino);
+  }
+
+  describe(): string {
+    return `socket:[${this.ino}]`;
+  }
+
+  close(): void {
+    this.shutdown();
+    const { other } = this;
+    this.other = undefined;
+    if (other) other.other = undefined;
+    other?.waitQueue.wakeAll();
+  }
+}
+
+/** A bound socket that listens. */
+export class UnixListener extends Listener<UnixSocket> {
+  /** The client's end of a new connection. */
+  connect(ino: number): UnixSocket {
+    if (this.closed) throw new SysError('ECONNREFUSED');
+    const [client, server] = UnixSocket.pair(ino);
+    this.arrived(server);
+    return client;
+  }
+
+  accept(): (AcceptedFile & { readonly file: UnixSocket }) | undefined {
+    const file = this.backlog.shift();
+    return file && { file, peer: NOWHERE, local: NOWHERE };
+  }
+
+  stat(): FileStat {
+    return statOf(this.inode);
+  }
+
+  close(): void {
+    this.closed = true;
+    for (const socket of this.backlog.splice(0)) socket.close();
+  }
+}

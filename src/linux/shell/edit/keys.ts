@@ -1,0 +1,138 @@
+/** Reads one key from the terminal: a character, a control, or an escape sequence by name. */
+import { decodeUtf8, wordTable } from '../../../lib/base';
+import { sys, type Sys } from '../../kernel';
+
+export interface Key {
+  /** `char`, or a name: `up`, `home`, `ctrl-a`, `meta-f`, ... */
+  readonly name: string;
+  /** For `char`: what was typed. */
+  readonly text: string;
+}
+
+const FINALS: Readonly<Record<string, string>> = wordTable({
+  A: 'up',
+  B: 'down',
+  C: 'right',
+  D: 'left',
+  H: 'home',
+  F: 'end',
+});
+const TILDES: Readonly<Record<string, string>> = wordTable({
+  1: 'home',
+  2: 'insert',
+  3: 'delete',
+  4: 'end',
+  5: 'page-up',
+  6: 'page-down',
+  7: 'home',
+  8: 'end',
+  200: 'paste-begin',
+  201: 'paste-end',
+});
+
+function* readByte(fd: number): Sys<number | undefined> {
+  const got = yield* sys.read(fd, 1);
+  return got.length === 0 ? undefined : got[0]!;
+}
+
+function* readSequence(fd: number): Sys<Key> {
+  let parameters = '';
+  for (;;) {
+    const byte = yield* readByte(fd);
+    if (byte === undefined) return { name: 'eof', text: '' };
+    const ch = String.fromCharCode(byte);
+    if (byte < 0x40) {
+      parameters += ch;
+      continue;
+    }
+    if (ch === '~') return { name: TILDES[parameters.split(';')[0]!] ?? 'unknown', text: '' };
+    const name = FINALS[ch] ?? 'unknown';
+    const modified = /;[3-8]$/.test(parameters);
+    if (modified && name === 'left') return { name: 'meta-b', text: '' };
+    if (modified && name === 'right') return { name: 'meta-f', text: '' };
+    return { name, text: '' };
+  }
+}
+
+/** The sequences behind an escape that BusyBox knows, from the shortest on (`read_key.c`). */
+const BUSYBOX_KEYS: ReadonlyMap<string, string> = new Map([
+  ['\x7f', 'meta-backspace'],
+  ['\b', 'meta-backspace'],
+  ['d', 'meta-d'],
+  ['f', 'meta-f'],
+  ['b', 'meta-b'],
+  ...['O', '['].flatMap((lead) =>
+    Object.entries(FINALS).map(([ch, name]) => [lead + ch, name] as const),
+  ),
+  ...Object.entries(TILDES)
+    .filter(([number]) => Number(number) < 9)
+    .map(([number, name]) => [`[${number}~`, name] as const),
+  ['[1;5C', 'meta-f'],
+  ['[1;5D', 'meta-b'],
+  ['[1;3C', 'meta-f'],
+  ['[1;3D', 'meta-b'],
+]);
+/** What belongs to an escape comes at once. */
+const SEQUENCE_US = 50_000;
+/** Bytes behind an escape that it keeps. */
+const BUSYBOX_BUFFER = 15;
+
+/** As BusyBox reads keys: one that it does not know swallows what came with it. */
+export function* readBusyboxKey(fd: number): Sys<Key> {
+  for (;;) {
+    const first = yield* readByte(fd);
+    if (first !== 0x1b) return yield* plainKey(fd, first);
+    let read = '';
+    while (read.length < BUSYBOX_BUFFER) {
+      const name = BUSYBOX_KEYS.get(read);
+      if (name !== undefined) return { name, text: '' };
+      if ((yield* sys.poll([{ fd, read: true }], SEQUENCE_US)).length === 0) break;
+      const byte = yield* readByte(fd);
+      if (byte === undefined) return { name: 'eof', text: '' };
+      // Once it fits nothing that is known, nothing else will.
+      const isLost = ![...BUSYBOX_KEYS.keys()].some((known) => known.startsWith(read));
+      read += isLost ? '\0' : String.fromCharCode(byte);
+    }
+    if (read.length <= 1) return { name: `meta-${read}`, text: '' };
+  }
+}
+
+/**
+ * The next key; `eof` when the terminal is gone. EINTR is thrown through. With `loneEscape` an escape
+ * that nothing follows is a key of its own.
+ */
+export function* readKey(fd: number, loneEscape = false): Sys<Key> {
+  const first = yield* readByte(fd);
+  if (first === undefined) return { name: 'eof', text: '' };
+  if (first === 0x1b) {
+    const alone = loneEscape && (yield* sys.poll([{ fd, read: true }], 0)).length === 0;
+    if (alone) return { name: 'meta-', text: '' };
+    const second = yield* readByte(fd);
+    if (second === undefined) return { name: 'eof', text: '' };
+    if (second === 0x5b || second === 0x4f) return yield* readSequence(fd);
+    if (second === 0x7f || second === 8) return { name: 'meta-backspace', text: '' };
+    return { name: `meta-${String.fromCharCode(second)}`, text: '' };
+  }
+  return yield* plainKey(fd, first);
+}
+
+/** A control or a character. */
+function* plainKey(fd: number, first: number | undefined): Sys<Key> {
+  if (first === undefined) return { name: 'eof', text: '' };
+  if (first === 13 || first === 10) return { name: 'enter', text: '\n' };
+  if (first === 9) return { name: 'tab', text: '\t' };
+  if (first === 127 || first === 8) return { name: 'backspace', text: '' };
+  if (first < 32) {
+    const name = first === 31 ? 'ctrl-_' : `ctrl-${String.fromCharCode(first + 96)}`;
+    return { name, text: String.fromCharCode(first) };
+  }
+  if (first < 0x80) return { name: 'char', text: String.fromCharCode(first) };
+  const length = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
+  const bytes = [first];
+  while (bytes.length < length) {
+    const more = yield* readByte(fd);
+    if (more === undefined) break;
+    bytes.push(more);
+  }
+  return { name: 'char', text: decodeUtf8(Uint8Array.from(bytes)) };
+}

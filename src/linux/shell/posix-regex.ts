@@ -1,0 +1,286 @@
+/**
+ * POSIX regular expressions as JavaScript's. Models the parsers of glibc's `regcomp.c` and gnulib's `dfa.c`,
+ * and musl's for BusyBox; they disagree on operators that have nothing to work on.
+ */
+import { LinearRegExp, wordTable } from '../../lib/base';
+import { CLASSES } from './exec/pattern';
+import { RegexFault } from './posix-regex-fault';
+
+interface Rules {
+  /** Operators that stand bare, and those that need a backslash. */
+  readonly bare: string;
+  readonly escaped: string;
+  /** An operator with nothing to repeat: is itself, is nothing, or is wrong. */
+  readonly alone: 'itself' | 'nothing' | 'wrong';
+  /** Brackets that are themselves where they match nothing. */
+  readonly plain: string;
+  /** `\n` and `\t` are what they are in C. */
+  readonly controls?: boolean;
+  /** An alternative without anything in it is wrong. */
+  readonly needsMore?: boolean;
+  /** Says so where `[:space:]` stands without its second brackets. */
+  readonly hints?: boolean;
+  /** `\w`, `\<` and their like are plain letters, and a backslash escapes within brackets, too. */
+  readonly noWords?: boolean;
+  /** `{,3}` is wrong. */
+  readonly needsLeast?: boolean;
+}
+
+const BASIC = { bare: '', escaped: '()|+?{', alone: 'itself', plain: '' } as const;
+const EXTENDED = { bare: '()|+?{', escaped: '', alone: 'wrong', plain: ')' } as const;
+const MUSL = { controls: true, needsLeast: true };
+
+/** By the programs that read them. */
+const DIALECTS = {
+  grep: { ...BASIC, hints: true },
+  'grep -E': { ...EXTENDED, alone: 'nothing', plain: '){', hints: true },
+  sed: { ...BASIC, controls: true, hints: true },
+  'sed -E': { ...EXTENDED, plain: '', controls: true, hints: true },
+  bash: EXTENDED,
+  find: { ...BASIC, bare: '+?', escaped: '()|' },
+  // Debian's mawk knows no intervals.
+  mawk: { ...EXTENDED, bare: '()|+?', controls: true, needsMore: true, noWords: true },
+  busybox: { ...BASIC, ...MUSL },
+  'busybox -E': { ...EXTENDED, ...MUSL },
+} satisfies Record<string, Rules>;
+
+export type Dialect = keyof typeof DIALECTS;
+
+const REPEATS_MAX = 32_767;
+/** Groups within groups. */
+const DEPTH_MAX = 200;
+
+/** Compiles; what matches is the longest of those that begin first. */
+export function compileRegex(source: string, dialect: Dialect, flags = ''): LinearRegExp {
+  return linearRegex(translateRegex(source, dialect), flags);
+}
+
+/** The same for the translation, with something around it. */
+export function linearRegex(translated: string, flags: string): LinearRegExp {
+  try {
+    return new LinearRegExp(translated, `u${flags}`, true);
+  } catch (error) {
+    throw error instanceof SyntaxError ? new RegexFault('ESIZE') : error;
+  }
+}
+
+/** `warn` hears of operators that have nothing to repeat, where that is not wrong. */
+export function translateRegex(
+  source: string,
+  dialect: Dialect,
+  warn?: (operator: string) => void,
+): string {
+  return new Translator(source, DIALECTS[dialect], warn).whole();
+}
+
+class Translator {
+  private at = 0;
+  private out = '';
+  /** Where the atom begins that an operator would repeat; undefined where there is none. */
+  private atom: number | undefined;
+  private repeated = false;
+  /** Repetitions of repetitions. */
+  private wrapped = 0;
+  private readonly open: number[] = [];
+  private closed = 0;
+
+  constructor(
+    private readonly source: string,
+    private readonly rules: Rules,
+    private readonly warn: ((operator: string) => void) | undefined,
+  ) {}
+
+  whole(): string {
+    while (this.at < this.source.length) this.next();
+    if (this.open.length > 0) throw new RegexFault('EPAREN');
+    // Within groups mawk does not mind.
+    if (this.rules.needsMore && /^$|^\||^\(\)$|\|$/.test(this.out) && this.source !== '')
+      throw new RegexFault('BADRPT');
+    return this.out;
+  }
+
+  private next(): void {
+    const { rules } = this;
+    const ch = String.fromCodePoint(this.source.codePointAt(this.at)!);
+    this.at += ch.length;
+    if (ch === '[') return this.add(this.bracket());
+    if (ch === '.') return this.add('[^]');
+    if (ch === '^' || ch === '$') return this.anchor(ch);
+    if (ch !== '\\')
+      return ch === '*' || rules.bare.includes(ch) ? this.operator(ch) : this.add(literal(ch));
+    const next = this.source[this.at++];
+    if (next === undefined) throw new RegexFault('EESCAPE');
+    if (rules.escaped.includes(next)) this.operator(next);
+    else if (EDGES[next] !== undefined && !rules.noWords) this.edge(EDGES[next]);
+    else this.add(this.escape(next));
+  }
+
+  private add(atom: string): void {
+    this.atom = this.out.length;
+    this.repeated = false;
+    this.out += atom;
+  }
+
+  private anchor(ch: string): void {
+    // In basic ones they are anchors only at the ends of the whole, of a group or of an alternative.
+    const isBasic = this.rules.escaped.includes('(');
+    const rest = this.source.slice(this.at);
+    const isAnchor = ch === '^' ? this.isAtStart : /^(?:$|\\[)|])/.test(rest);
+    if (isBasic && !isAnchor) return this.add(`\\${ch}`);
+    this.edge(ch);
+  }
+
+  /** Nothing that only looks can be repeated: `^*` is a `*` at the start. */
+  private edge(source: string): void {
+    this.out += source;
+    this.atom = undefined;
+  }
+
+  private get isAtStart(): boolean {
+    return this.out === '' || /(?:^|[^\\])(?:\\\\)*[(|]$/.test(this.out);
+  }
+
+  private operator(ch: string): void {
+    if (ch === '(') {
+      if (this.open.length >= DEPTH_MAX) throw new RegexFault('ESIZE');
+      this.open.push(this.out.length);
+      this.out += '(';
+      this.atom = undefined;
+    } else if (ch === '|') {
+      this.out += '|';
+      this.atom = undefined;
+    } else if (ch === ')') this.close();
+    else if (ch === '{') this.interval();
+    else this.repeat(ch);
+  }
+
+  private close(): void {
+    const start = this.open.pop();
+    if (start === undefined) {
+      if (!this.rules.plain.includes(')')) throw new RegexFault('ERPAREN');
+      return this.add('\\)');
+    }
+    this.out += ')';
+    this.closed++;
+    this.atom = start;
+    this.repeated = false;
+  }
+
+  private interval(): void {
+    if (this.atom === undefined && this.rules.alone === 'nothing') return this.repeat('{...}');
+    if (this.atom === undefined) throw new RegexFault('BADRPT');
+    const rest = this.source.slice(this.at);
+    const found = (this.rules.bare === '' ? /^(\d*)(,?)(\d*)\\}/ : /^(\d*)(,?)(\d*)}/).exec(rest);
+    if (!found || found[1] + (this.rules.needsLeast ? '' : found[2]!) === '') {
+      if (this.rules.plain.includes('{')) return this.add('\\{');
+      throw new RegexFault(rest.includes('}') ? 'BADBR' : 'EBRACE');
+    }
+    const [all, least = '', comma, most = ''] = found;
+    if (most !== '' && Number(most) < Number(least)) throw new RegexFault('BADBR');
+    if (Number(most || least) > REPEATS_MAX) throw new RegexFault('ESIZE');
+    this.at += all.length;
+    this.repeat(`{${least || 0}${comma}${most}}`);
+  }
+
+  private repeat(operator: string): void {
+    if (this.atom === undefined) {
+      if (this.rules.alone === 'itself') return this.add(literal(operator));
+      if (this.rules.alone === 'wrong' && (!this.rules.needsMore || this.isAtStart))
+        throw new RegexFault('BADRPT');
+      if (this.isAtStart) this.warn?.(operator);
+      return;
+    }
+    // `a+?` repeats what `a+` matches; in JavaScript it would mean: as few as can be.
+    if (this.repeated && ++this.wrapped > DEPTH_MAX) throw new RegexFault('ESIZE');
+    if (this.repeated) this.out = `${this.out.slice(0, this.atom)}(?:${this.out.slice(this.atom)})`;
+    this.out += operator;
+    this.repeated = true;
+  }
+
+  private escape(ch: string): string {
+    const { rules } = this;
+    if (/[1-9]/.test(ch)) {
+      if (Number(ch) > this.closed) throw new RegexFault('ESUBREG');
+      return `(?:\\${ch})`;
+    }
+    if (rules.controls && (ch === 'n' || ch === 't')) return `\\${ch}`;
+    if (/[wWsS]/.test(ch) && !rules.noWords) return `\\${ch}`;
+    return literal(ch);
+  }
+
+  private bracket(): string {
+    const { source } = this;
+    if (this.rules.hints && /^:[^\]]*:\]/.test(source.slice(this.at)))
+      throw new RegexFault('CLASS');
+    let out = '[';
+    if (source[this.at] === '^') {
+      out += '^';
+      this.at++;
+    }
+    const first = this.at;
+    for (;;) {
+      if (this.at >= source.length) throw new RegexFault('EBRACK');
+      if (source[this.at] === ']' && this.at > first) break;
+      const low = this.element();
+      if (source[this.at] !== '-' || !source[this.at + 1] || source[this.at + 1] === ']') {
+        out += low.length > 2 ? low : literal(low);
+        continue;
+      }
+      this.at++;
+      const high = this.element();
+      if (low.length > 2 || high.length > 2 || low.codePointAt(0)! > high.codePointAt(0)!)
+        throw new RegexFault('ERANGE');
+      out += `${literal(low)}-${literal(high)}`;
+    }
+    this.at++;
+    return `${out}]`;
+  }
+
+  /** One character of a bracket expression, or the ranges of a class, which are longer. */
+  private element(): string {
+    const { source } = this;
+    const kind = source[this.at + 1];
+    if (source[this.at] === '[' && kind !== undefined && ':.='.includes(kind)) {
+      const end = source.indexOf(`${kind}]`, this.at + 2);
+      if (end < 0) throw new RegexFault('EBRACK');
+      const name = source.slice(this.at + 2, end);
+      this.at = end + 2;
+      if (kind !== ':' && [...name].length !== 1) throw new RegexFault('ECOLLATE');
+      if (kind !== ':') return name;
+      const ranges = name === 'word' ? undefined : CLASSES[name];
+      if (ranges === undefined) throw new RegexFault('ECTYPE');
+      return ranges;
+    }
+    const ch = String.fromCodePoint(source.codePointAt(this.at)!);
+    this.at += ch.length;
+    // sed and awk have made control characters of these before.
+    const next = source[this.at];
+    if (ch !== '\\' || !this.rules.controls || next === undefined) return ch;
+    const control = { n: '\n', t: '\t' }[next];
+    if (control === undefined && !this.rules.noWords) return ch;
+    this.at++;
+    return control ?? next;
+  }
+}
+
+const EDGES: Readonly<Record<string, string>> = wordTable({
+  '<': '\\b(?=\\w)',
+  '>': '\\b(?<=\\w)',
+  b: '\\b',
+  B: '\\B',
+  '`': '(?<![^])',
+  "'": '(?![^])',
+});
+
+function literal(ch: string): string {
+  return /[\\^$.*+?()[\]{}|/]/.test(ch) ? `\\${ch}` : ch === '-' ? '\\x2d' : ch;
+}
+
+/** The index behind a bracket expression that begins at `at`, as delimiters do not count in it. */
+export function behindBracket(source: string, at: number, escapes = false): number | undefined {
+  const found = escapes
+    ? /\[\^?\]?(?:\[([:.=])[^]*?\1\]|\\[^]|[^\]\\])*\]/y
+    : /\[\^?\]?(?:\[([:.=])[^]*?\1\]|[^\]])*\]/y;
+  found.lastIndex = at;
+  return found.test(source) ? found.lastIndex : undefined;
+}

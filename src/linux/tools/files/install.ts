@@ -1,0 +1,115 @@
+/** install, link, unlink. Model coreutils and BusyBox. */
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { attempt, baseName, joinPath, statOrNone } from './paths';
+import { applyMode } from './mode';
+import type { Context, Tool } from '../tool';
+
+function* makeFolders(path: string): Sys<void> {
+  const parts = path.split('/');
+  for (let i = 1; i <= parts.length; i++) {
+    const folder = parts.slice(0, i).join('/');
+    if (folder !== '' && !(yield* statOrNone(folder))) yield* sys.mkdir(folder);
+  }
+}
+
+function* runInstall(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: 'bcCdDm:o:g:psS:t:Tv',
+    long: { directory: 'd', mode: '=m', owner: '=o', group: '=g', verbose: 'v' },
+  });
+  const { flags, values } = options;
+  const operands = [...options.operands];
+  const { busybox } = tool;
+  if (operands.length === 0) yield* tool.usage(busybox ? undefined : 'missing file operand');
+  const mode = applyMode(values.get('m') ?? '755', { mode: 0, isDirectory: false, umask: 0 });
+  if (mode === undefined) return yield* tool.fail(`invalid mode '${values.get('m')!}'`);
+  if (flags.has('d')) {
+    for (const path of operands) yield* makeFolders(path);
+    return 0;
+  }
+  const last = values.get('t') ?? operands.pop()!;
+  if (operands.length === 0)
+    yield* tool.usage(busybox ? undefined : `missing destination file operand after '${last}'`);
+  const into = values.has('t') || (yield* statOrNone(last))?.type === 'dir';
+  if (operands.length > 1 && !into) return yield* tool.fail(`target '${last}' is not a directory`);
+  if (flags.has('D') && last.includes('/'))
+    yield* makeFolders(values.has('t') ? last : last.replace(/\/[^/]*$/, ''));
+  for (const source of operands) {
+    const target = into ? joinPath(last, baseName(source)) : last;
+    if (!(yield* statOrNone(source))) {
+      const reason = 'No such file or directory';
+      yield* tool.warn(`${busybox ? "can't" : 'cannot'} stat '${source}': ${reason}`);
+      continue;
+    }
+    const copy = function* (): Sys<void> {
+      const data = yield* sys.readFile(source);
+      if (yield* statOrNone(target)) yield* sys.unlink(target);
+      yield* sys.writeFile(target, data);
+      yield* sys.chmod(target, mode);
+    };
+    const verb = busybox ? "can't create" : 'cannot create regular file';
+    const made = yield* attempt(tool, copy(), (reason) => `${verb} '${target}': ${reason}`);
+    if (made && flags.has('v')) yield* tool.print(`'${source}' -> '${target}'\n`);
+  }
+  return tool.status;
+}
+
+/** One system call each. */
+function* runLink(tool: Context): Sys<number> {
+  const { busybox, name } = tool;
+  const { operands } = yield* tool.options({ short: '' });
+  const wanted = name === 'link' ? 2 : 1;
+  const [path = '', made = ''] = operands;
+  if (operands.length !== wanted) {
+    if (busybox) yield* tool.usage();
+    if (operands.length === 0) yield* tool.usage('missing operand');
+    if (operands.length < wanted) yield* tool.usage(`missing operand after '${path}'`);
+    yield* tool.usage(`extra operand '${operands[wanted]!}'`);
+  }
+  const failed = yield* sys.attempt(name === 'link' ? sys.link(path, made) : sys.unlink(path));
+  if (failed instanceof SysError) {
+    const reason = errnoText(failed.errno);
+    if (name === 'unlink')
+      return yield* tool.fail(
+        `${busybox ? "can't remove file" : 'cannot unlink'} '${path}': ${reason}`,
+      );
+    const verb = busybox ? "can't create hardlink" : 'cannot create link';
+    return yield* tool.fail(`${verb} '${made}' to '${path}': ${reason}`);
+  }
+  return 0;
+}
+
+export const INSTALL_TOOLS: readonly Tool[] = [
+  {
+    name: 'install',
+    longNames: true,
+    usage: `install [-cdDsp] [-o USER] [-g GRP] [-m MODE] [-t DIR] [SOURCE]... DEST
+
+Copy files and set attributes
+
+	-c	Just copy (default)
+	-d	Create directories
+	-D	Create leading target directories
+	-s	Strip symbol table
+	-p	Preserve date
+	-o USER	Set ownership
+	-g GRP	Set group ownership
+	-m MODE	Set permissions
+	-t DIR	Install to DIR`,
+    run: runInstall,
+  },
+  {
+    name: 'link',
+    usage: `link FILE LINK
+
+Create hard LINK to FILE`,
+    run: runLink,
+  },
+  {
+    name: 'unlink',
+    usage: `unlink FILE
+
+Delete FILE by calling unlink()`,
+    run: runLink,
+  },
+];

@@ -1,0 +1,115 @@
+/** Permission bits as chmod reads and ls writes them. Models gnulib `modechange.c`, `filemode.c`. */
+import { wordTable } from '../../../lib/base';
+import type { FileStat, FileType } from '../../kernel';
+
+const SET_IDS = 0o6000;
+const STICKY = 0o1000;
+
+/** Whose bits a letter means. */
+const WHO: Readonly<Record<string, number>> = wordTable({
+  u: 0o4700,
+  g: 0o2070,
+  o: 0o1007,
+  a: 0o7777,
+});
+const PERMISSIONS: Readonly<Record<string, number>> = wordTable({
+  r: 0o444,
+  w: 0o222,
+  x: 0o111,
+  s: SET_IDS,
+  t: STICKY,
+});
+
+export interface ModeOf {
+  readonly mode: number;
+  readonly isDirectory: boolean;
+  readonly umask?: number;
+  /** To BusyBox the sticky bit belongs to nobody, and a folder keeps nothing. */
+  readonly busybox?: boolean;
+}
+
+/** `755` or `u+x,go=r` put to a mode; undefined when it is none. */
+export function applyMode(text: string, of: ModeOf): number | undefined {
+  const { mode, isDirectory, umask = 0o022, busybox = false } = of;
+  // A folder's own bits stay unless they are named.
+  const kept = isDirectory && !busybox ? SET_IDS : 0;
+  if (/^[0-7]+$/.test(text)) {
+    const whole = parseInt(text, 8);
+    if (whole > 0o7777) return undefined;
+    return text.length > 4 ? whole : whole | (mode & kept);
+  }
+  let result = mode & 0o7777;
+  for (const clause of text.split(',')) {
+    const match = /^([ugoa]*)((?:[-+=](?:[ugo]|[rwxXst]*))+)$/.exec(clause);
+    if (!match) return undefined;
+    let who = 0;
+    for (const letter of match[1]!)
+      who |= busybox && letter === 'o' ? WHO['o']! & ~STICKY : WHO[letter]!;
+    for (const action of match[2]!.match(/[-+=](?:[ugo]|[rwxXst]*)/g)!) {
+      const named = bitsOf(action.slice(1), result, isDirectory);
+      const omitted = kept & ~(who === 0 ? named : named & who);
+      const bits = named & (who === 0 ? ~umask : who) & ~omitted;
+      if (action[0] === '-') result &= ~bits;
+      else if (action[0] === '+') result |= bits;
+      else result = (result & ((who === 0 ? 0 : ~who) | omitted)) | bits;
+    }
+  }
+  return result;
+}
+
+/**
+ * The mode of a folder that GNU's `mkdir -m` makes. Where only the sticky bit is asked for, the folder is made with it
+ * and without the writing of others, and then no bit is left to change. Models gnulib `mkdir-p.c`.
+ */
+export function newFolderMode(text: string, umask: number): number | undefined {
+  const from = (mode: number) => applyMode(text, { mode, isDirectory: true, umask });
+  const mode = from(0o777);
+  if (mode === undefined) return undefined;
+  // What is the same whatever it was before was asked for.
+  const asked = ~(from(0)! ^ from(0o7777)!) & 0o7777;
+  const isSticky = (mode & STICKY) !== 0 && (mode & asked & SET_IDS) === 0;
+  const made = isSticky ? mode & ~0o022 : mode;
+  return ((made ^ mode) & asked) === 0 ? made : mode;
+}
+
+/** What `rwx` or `u` stand for, for everybody. */
+function bitsOf(permissions: string, mode: number, isDirectory: boolean): number {
+  if (/^[ugo]$/.test(permissions)) {
+    const shift = { u: 6, g: 3, o: 0 }[permissions]!;
+    return ((mode >> shift) & 7) * 0o111;
+  }
+  let bits = 0;
+  for (const letter of permissions) {
+    if (letter !== 'X') bits |= PERMISSIONS[letter]!;
+    else if (isDirectory || (mode & 0o111) !== 0) bits |= 0o111;
+  }
+  return bits;
+}
+
+const TYPE_LETTERS: Readonly<Record<FileType, string>> = {
+  file: '-',
+  dir: 'd',
+  symlink: 'l',
+  fifo: 'p',
+  socket: 's',
+  char: 'c',
+  block: 'b',
+};
+
+export function permissionText(mode: number): string {
+  const part = (shift: number, special: number, letter: string) => {
+    const bits = mode >> shift;
+    const x = (bits & 1) !== 0;
+    const s = (mode & special) !== 0;
+    return (
+      (bits & 4 ? 'r' : '-') +
+      (bits & 2 ? 'w' : '-') +
+      (s ? (x ? letter : letter.toUpperCase()) : x ? 'x' : '-')
+    );
+  };
+  return part(6, 0o4000, 's') + part(3, 0o2000, 's') + part(0, 0o1000, 't');
+}
+
+export function modeText(stat: FileStat): string {
+  return TYPE_LETTERS[stat.type] + permissionText(stat.mode);
+}

@@ -1,0 +1,206 @@
+/**
+ * xz, bzip2 and the names that they unpack by. Models XZ Utils 5.4, bzip2 1.0.8 and BusyBox
+ * `archival/bbunzip.c`.
+ *
+ * Knowingly different: `xz --list` and filters that are chosen by hand are not simulated.
+ */
+import { bunzip2, bzip2, PackingError, unxz, xz } from '../../../lib/base';
+import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
+import { statOrNone } from './paths';
+import { ToolExit, type Context, type Tool } from '../tool';
+
+interface Packer {
+  readonly name: string;
+  readonly ending: string;
+  /** Endings that are left out, or take another one's place. */
+  readonly endings: Readonly<Record<string, string>>;
+  pack(data: Uint8Array, level: number): Uint8Array;
+  unpack(data: Uint8Array): Uint8Array;
+  /** What it says, and the status of that. */
+  readonly words: {
+    absent(path: string, reason: string): string;
+    folder(path: string): readonly [string, number];
+    packed(path: string): readonly [string, number];
+    exists(target: string): string;
+    unnamed(path: string): readonly [string, number];
+    broken(path: string, reason: string): string;
+  };
+  /** Where the name of what is unpacked is not known: `.out` behind it, or not at all. */
+  readonly guess: string;
+}
+
+const BZIP2: Packer = {
+  name: 'bzip2',
+  ending: '.bz2',
+  endings: { '.bz2': '', '.bz': '', '.tbz2': '.tar', '.tbz': '.tar' },
+  pack: bzip2,
+  unpack: bunzip2,
+  words: {
+    absent: (path, reason) => `Can't open input file ${path}: ${reason}.`,
+    folder: (path) => [`Input file ${path} is a directory.`, 1],
+    packed: (path) => [`Input file ${path} already has ${/\.[^.]*$/.exec(path)![0]} suffix.`, 1],
+    exists: (target) => `Output file ${target} already exists.`,
+    unnamed: (path) => [`Can't guess original name for ${path} -- using ${path}.out`, 0],
+    broken: (path, reason) =>
+      reason === 'bad magic number'
+        ? `${path} is not a bzip2 file.`
+        : `${reason === 'unexpected end' ? 'Compressed file ends unexpectedly' : 'Data integrity error when decompressing'};\n\tperhaps it is corrupted?  *Possible* reason follows.`,
+  },
+  guess: '.out',
+};
+
+const XZ: Packer = {
+  name: 'xz',
+  ending: '.xz',
+  endings: { '.xz': '', '.txz': '.tar' },
+  pack: (data) => xz(data),
+  unpack: unxz,
+  words: {
+    absent: (path, reason) => `${path}: ${reason}`,
+    folder: (path) => [`${path}: Is a directory, skipping`, 2],
+    packed: (path) => [
+      `${path}: File already has \`${/\.[^.]*$/.exec(path)![0]}' suffix, skipping`,
+      2,
+    ],
+    exists: (target) => `${target}: File exists`,
+    unnamed: (path) => [`${path}: Filename has an unknown suffix, skipping`, 2],
+    broken: (path, reason) => `${path}: ${reason}`,
+  },
+  guess: '',
+};
+
+interface Work {
+  readonly tool: Context;
+  readonly packer: Packer;
+  readonly flags: ReadonlySet<string>;
+  readonly level: number;
+  readonly unpacks: boolean;
+}
+
+/** A complaint; a small status does not take a larger one's place. */
+function* complain({ tool, flags }: Work, text: string, status: number): Sys<void> {
+  if (status !== 1 && flags.has('q')) return;
+  yield* tool.flush();
+  yield* tool.say(`${tool.name.replace(/^.*\//, '')}: ${text}\n`);
+  // An error counts for more than a warning, which is 2.
+  if (tool.status !== 1) tool.status = status;
+}
+
+/** Where the result goes; undefined for the standard output, false for nowhere, after a complaint. */
+function* targetOf(work: Work, path: string): Sys<string | undefined | false> {
+  const { packer, flags, unpacks, tool } = work;
+  if (path === '-' || flags.has('c') || flags.has('t')) return undefined;
+  const ending = Object.keys(packer.endings).find((each) => path.endsWith(each));
+  if (!unpacks) {
+    if (ending === undefined || flags.has('f')) return path + packer.ending;
+    yield* complain(work, ...packer.words.packed(path));
+    return false;
+  }
+  if (ending !== undefined) return path.slice(0, -ending.length) + packer.endings[ending]!;
+  if (tool.busybox) {
+    yield* complain(work, `${path}: unknown suffix - ignored`, 1);
+    return false;
+  }
+  yield* complain(work, ...packer.words.unnamed(path));
+  return packer.guess === '' ? false : path + packer.guess;
+}
+
+function* converted(work: Work, path: string, data: Uint8Array): Sys<Uint8Array | undefined> {
+  const { packer, tool, flags } = work;
+  if (!work.unpacks) return packer.pack(data, work.level);
+  try {
+    return packer.unpack(data);
+  } catch (error) {
+    if (!(error instanceof PackingError)) throw error;
+    // As `cat` for what is not packed.
+    const isPlain = /magic|recognized/.test(error.message);
+    if (isPlain && flags.has('c') && flags.has('f')) return data;
+    const name = path === '-' ? '(stdin)' : path;
+    const text = tool.busybox
+      ? isPlain
+        ? 'invalid magic'
+        : 'corrupted data'
+      : packer.words.broken(name, error.message);
+    yield* complain(work, text, packer === BZIP2 && !tool.busybox ? 2 : 1);
+    return undefined;
+  }
+}
+
+function* oneFile(work: Work, path: string): Sys<void> {
+  const { packer, flags, tool } = work;
+  const stat = path === '-' ? undefined : yield* statOrNone(path);
+  if (stat?.type === 'dir') return yield* complain(work, ...packer.words.folder(path));
+  const data = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
+  if (data instanceof SysError) {
+    const reason = errnoText(data.errno);
+    const text = tool.busybox
+      ? `can't open '${path}': ${reason}`
+      : packer.words.absent(path, reason);
+    return yield* complain(work, text, 1);
+  }
+  const target = yield* targetOf(work, path);
+  if (target === false) return;
+  if (target !== undefined && !flags.has('f') && (yield* statOrNone(target)))
+    return yield* complain(work, packer.words.exists(target), 1);
+  const made = yield* converted(work, path, data);
+  if (made === undefined || flags.has('t')) return;
+  if (target === undefined) return yield* tool.print(made);
+  yield* replace(target, made, stat);
+  if (!flags.has('k')) yield* sys.unlink(path);
+}
+
+function* replace(target: string, data: Uint8Array, stat: FileStat | undefined): Sys<void> {
+  yield* sys.writeFile(target, data);
+  if (!stat) return;
+  yield* sys.chmod(target, stat.mode);
+  yield* sys.utimes(target, stat.atimeUs, stat.mtimeUs);
+}
+
+const LONG = {
+  stdout: 'c',
+  'to-stdout': 'c',
+  compress: 'z',
+  decompress: 'd',
+  uncompress: 'd',
+  force: 'f',
+  keep: 'k',
+  test: 't',
+  verbose: 'v',
+  quiet: 'q',
+  fast: '1',
+  best: '9',
+  list: 'l',
+  extreme: 'e',
+  threads: '=T',
+  small: 's',
+};
+
+const runner = (packer: Packer) =>
+  function* run(tool: Context): Sys<number> {
+    const letters = packer === XZ ? 'zdtlkfcqveT:0123456789' : 'zdtkfcqvs123456789';
+    const { flags, all, operands } = yield* tool.options({ short: letters, long: LONG });
+    if (flags.has('l')) yield* tool.notSimulated('--list');
+    const name = tool.name.replace(/^.*\//, '');
+    const mode = all.map(([letter]) => letter).findLast((letter) => /^[zdt]$/.test(letter));
+    const unpacks = mode === undefined ? /^un|^bunzip|cat$/.test(name) : mode !== 'z';
+    const level = Number(all.map(([letter]) => letter).findLast((n) => /^\d$/.test(n)) ?? 9);
+    const given = name.endsWith('cat') ? new Set([...flags, 'c']) : flags;
+    const work: Work = { tool, packer, flags: given, level, unpacks };
+    for (const path of operands.length > 0 ? operands : ['-']) yield* oneFile(work, path);
+    if (tool.status === 0) return 0;
+    yield* tool.flush();
+    throw new ToolExit(tool.status);
+  };
+
+const named = (packer: Packer, names: string): Tool[] =>
+  names.split(' ').map((name) => ({
+    name,
+    longNames: true,
+    usage: `${name} [-cfkt] [FILE]...`,
+    run: runner(packer),
+  }));
+
+export const PACKERS: readonly Tool[] = [
+  ...named(BZIP2, 'bzip2 bunzip2 bzcat'),
+  ...named(XZ, 'xz unxz xzcat'),
+];

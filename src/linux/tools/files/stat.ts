@@ -1,0 +1,199 @@
+/** stat: of files and of filesystems. Models coreutils and BusyBox `stat.c`. */
+import { wordTable } from '../../../lib/base';
+import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
+import { formatTime, room } from '../../shell';
+import { modeText } from './mode';
+import { type Names, groupName, readNames, userName } from './owners';
+import type { Context, Tool } from '../tool';
+
+const TYPE_NAMES: Readonly<Record<string, string>> = wordTable({
+  file: 'regular file',
+  dir: 'directory',
+  symlink: 'symbolic link',
+  fifo: 'fifo',
+  socket: 'socket',
+  char: 'character special file',
+  block: 'block special file',
+});
+
+/** What each letter of a format stands for. */
+function statFields(
+  path: string,
+  stat: FileStat,
+  names: Names,
+  target: string | undefined,
+): Record<string, string> {
+  const time = (us: number) => formatTime('%Y-%m-%d %H:%M:%S.%N %z', us);
+  const kind =
+    stat.type === 'file' && stat.size === 0 ? 'regular empty file' : TYPE_NAMES[stat.type]!;
+  const blocks = stat.type === 'symlink' ? 0 : Math.ceil(stat.size / 4096) * 8;
+  const user = userName(names, stat.uid);
+  const group = groupName(names, stat.gid);
+  return {
+    n: path,
+    s: String(stat.size),
+    a: (stat.mode & 0o7777).toString(8),
+    A: modeText(stat),
+    U: user,
+    G: group,
+    F: kind,
+    Y: String(Math.floor(stat.mtimeUs / 1e6)),
+    X: String(Math.floor(stat.atimeUs / 1e6)),
+    Z: String(Math.floor(stat.ctimeUs / 1e6)),
+    y: time(stat.mtimeUs),
+    x: time(stat.atimeUs),
+    z: time(stat.ctimeUs),
+    h: String(stat.nlink),
+    u: String(stat.uid),
+    g: String(stat.gid),
+    t: Math.floor(stat.rdev / 256).toString(16),
+    T: (stat.rdev % 256).toString(16),
+    i: String(stat.ino),
+    b: String(blocks),
+    B: '512',
+    d: String(stat.dev),
+    D: stat.dev.toString(16),
+    f: stat.mode.toString(16),
+    o: '4096',
+    N: target === undefined ? `'${path}'` : `'${path}' -> '${target}'`,
+  };
+}
+
+function* showStat(
+  tool: Context,
+  path: string,
+  stat: FileStat,
+  names: Names,
+  values: ReadonlyMap<string, string>,
+): Sys<void> {
+  const target = stat.type === 'symlink' ? yield* sys.readlink(path) : undefined;
+  const kind =
+    stat.type === 'file' && stat.size === 0 ? 'regular empty file' : TYPE_NAMES[stat.type]!;
+  const user = userName(names, stat.uid);
+  const group = groupName(names, stat.gid);
+  const blocks = stat.type === 'symlink' ? 0 : Math.ceil(stat.size / 4096) * 8;
+  const time = (us: number) => formatTime('%Y-%m-%d %H:%M:%S.%N %z', us);
+  const shown =
+    target === undefined
+      ? path
+      : tool.busybox
+        ? `'${path}' -> '${target}'`
+        : `${path} -> ${target}`;
+  const known = statFields(path, stat, names, target);
+  // Only links have quotes there.
+  if (tool.busybox) known['N'] = shown;
+  const format = values.get('c') ?? values.get('printf');
+  if (format !== undefined) {
+    const text = format.replace(/%(-?\d*)([A-Za-z%])/g, (_, width: string, c: string) => {
+      const value = c === '%' ? '%' : (known[c] ?? (tool.busybox ? c : '?'));
+      return width.startsWith('-')
+        ? value.padEnd(room(Number(width.slice(1))))
+        : value.padStart(room(Number(width)));
+    });
+    yield* tool.print(
+      values.has('printf') ? text.replace(/\\n/g, '\n').replace(/\\t/g, '\t') : `${text}\n`,
+    );
+    return;
+  }
+  yield* tool.print(
+    `  File: ${shown}\n  Size: ${String(stat.size).padEnd(10)}\tBlocks: ${String(blocks).padEnd(10)} IO Block: 4096   ${kind}\n` +
+      `Device: ${tool.busybox ? `${stat.dev.toString(16)}h/${stat.dev}d` : `${Math.floor(stat.dev / 256)},${stat.dev % 256}`}\tInode: ${String(stat.ino).padEnd(11)} Links: ${stat.nlink}\n` +
+      `Access: (${(stat.mode & 0o7777).toString(8).padStart(4, '0')}/${modeText(stat)})  Uid: (${String(stat.uid).padStart(5)}/${user.padStart(8)})   Gid: (${String(stat.gid).padStart(5)}/${group.padStart(8)})\n` +
+      `Access: ${time(stat.atimeUs)}\nModify: ${time(stat.mtimeUs)}\nChange: ${time(stat.ctimeUs)}\n${tool.busybox ? '' : ' Birth: -\n'}`,
+  );
+}
+
+function* runStat(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: 'Lfc:t',
+    long: { format: '=c', dereference: 'L', 'file-system': 'f', printf: '=printf', terse: 't' },
+  });
+  if (operands.length === 0) yield* tool.usage(tool.busybox ? undefined : 'missing operand');
+  const names = yield* readNames();
+  for (const path of operands) {
+    const stat = yield* sys.attempt<FileStat | void>(
+      flags.has('f')
+        ? statFilesystem(tool, path, values.get('c'))
+        : flags.has('L')
+          ? sys.stat(path)
+          : sys.lstat(path),
+    );
+    if (stat instanceof SysError) {
+      const verb = tool.busybox ? "can't stat" : 'cannot statx';
+      yield* tool.warn(`${verb} '${path}': ${errnoText(stat.errno)}`);
+    } else if (stat) yield* showStat(tool, path, stat, names, values);
+  }
+  return tool.status;
+}
+
+function* statFilesystem(tool: Context, path: string, format: string | undefined): Sys<void> {
+  const fs = yield* sys.statfs(path);
+  const type = fs.type === 'ext4' ? 'ext2/ext3' : fs.type;
+  if (format !== undefined) {
+    yield* tool.print(
+      `${format.replace(/%([A-Za-z])/g, (_, c: string) => ({ T: type, n: path, s: '4096', S: '4096', b: String(Math.floor(fs.totalBytes / 4096)), f: String(Math.floor(fs.freeBytes / 4096)), a: String(Math.floor(fs.freeBytes / 4096)) })[c] ?? '?')}\n`,
+    );
+    return;
+  }
+  yield* tool.print(
+    `  File: "${path}"\n    ID: 0        Namelen: 255     Type: ${type}\nBlock size: 4096       Fundamental block size: 4096\nBlocks: Total: ${Math.floor(fs.totalBytes / 4096)}    Free: ${Math.floor(fs.freeBytes / 4096)}    Available: ${Math.floor(fs.freeBytes / 4096)}\nInodes: Total: 0          Free: 0\n`,
+  );
+}
+
+export const STAT_TOOLS: readonly Tool[] = [
+  {
+    name: 'stat',
+    authors: 'Michael Meskes',
+    usage: `stat [-ltf] [-c FMT] FILE...
+
+Display file (default) or filesystem status
+
+	-c FMT	Use the specified format
+	-f	Display filesystem status
+	-L	Follow links
+	-t	Terse display
+
+FMT sequences for files:
+ %a	Access rights in octal
+ %A	Access rights in human readable form
+ %b	Number of blocks allocated (see %B)
+ %B	Size in bytes of each block reported by %b
+ %d	Device number in decimal
+ %D	Device number in hex
+ %f	Raw mode in hex
+ %F	File type
+ %g	Group ID
+ %G	Group name
+ %h	Number of hard links
+ %i	Inode number
+ %n	File name
+ %N	File name, with -> TARGET if symlink
+ %o	I/O block size
+ %s	Total size in bytes
+ %t	Major device type in hex
+ %T	Minor device type in hex
+ %u	User ID
+ %U	User name
+ %x	Time of last access
+ %X	Time of last access as seconds since Epoch
+ %y	Time of last modification
+ %Y	Time of last modification as seconds since Epoch
+ %z	Time of last change
+ %Z	Time of last change as seconds since Epoch
+
+FMT sequences for file systems:
+ %a	Free blocks available to non-superuser
+ %b	Total data blocks
+ %c	Total file nodes
+ %d	Free file nodes
+ %f	Free blocks
+ %i	File System ID in hex
+ %l	Maximum length of filenames
+ %n	File name
+ %s	Block size (for faster transfer)
+ %S	Fundamental block size (for block counts)
+ %t	Type in hex
+ %T	Type in human readable form`,
+    run: runStat,
+  },
+];

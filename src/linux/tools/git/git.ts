@@ -1,0 +1,126 @@
+/**
+ * git, with repositories whose files are those of the real one. Models git 2.39. Differs: no pager, no packs, no
+ * hooks, no submodules; renames are found where nothing else changed.
+ */
+import { wordTable } from '../../../lib/base';
+import { sys, SysError, type Sys } from '../../kernel';
+import type { Context, Tool } from '../tool';
+import { runBranch, runCheckout, runTag } from './branching';
+import { runAdd, runCommit, runMv, runReset, runRestore, runRm } from './committing';
+import { runFetch, runPull, runPush } from './exchange';
+import { runMerge, runPick } from './joining';
+import {
+  runDescribe,
+  runDiff,
+  runLog,
+  runLsFiles,
+  runReflog,
+  runRevParse,
+  runShow,
+} from './looking';
+import { fatal, openRepository } from './repository';
+import { runClone, runConfig, runInit, runRemote } from './setup';
+import { runStash } from './stash';
+import { printShort, printStatus } from './status';
+
+type Command = (tool: Context, args: readonly string[]) => Sys<number>;
+
+function* runStatus(tool: Context, args: readonly string[]): Sys<number> {
+  const { flags } = yield* tool.options(
+    { short: 'sbu', long: { short: 's', porcelain: '?s', branch: 'b' } },
+    args,
+  );
+  const repo = yield* openRepository(tool);
+  if (flags.has('s')) yield* printShort(repo, flags.has('b'));
+  else yield* printStatus(repo);
+  return 0;
+}
+
+const COMMANDS: Readonly<Record<string, Command>> = wordTable({
+  init: runInit,
+  clone: runClone,
+  config: runConfig,
+  remote: runRemote,
+  add: runAdd,
+  stage: runAdd,
+  rm: runRm,
+  mv: runMv,
+  commit: runCommit,
+  status: runStatus,
+  reset: runReset,
+  restore: runRestore,
+  stash: runStash,
+  branch: runBranch,
+  checkout: runCheckout,
+  switch: runCheckout,
+  tag: runTag,
+  merge: runMerge,
+  'cherry-pick': runPick,
+  revert: runPick,
+  log: runLog,
+  show: runShow,
+  diff: runDiff,
+  reflog: runReflog,
+  'rev-parse': runRevParse,
+  'ls-files': runLsFiles,
+  describe: runDescribe,
+  fetch: runFetch,
+  pull: runPull,
+  push: runPush,
+});
+/** Commands that the real one has besides, not simulated. */
+const ABSENT =
+  /^(am|apply|archive|bisect|blame|bundle|clean|format-patch|gc|grep|gui|notes|rebase|shortlog|submodule|worktree|ls-remote|ls-tree|cat-file|hash-object|fsck|lfs|rev-list|show-ref|symbolic-ref|update-index|write-tree)$/;
+
+const USAGE = `usage: git [-v | --version] [-h | --help] [-C <path>] [-c <name>=<value>]
+           [--exec-path[=<path>]] [--html-path] [--man-path] [--info-path]
+           [-p | --paginate | -P | --no-pager] [--no-replace-objects] [--bare]
+           [--git-dir=<path>] [--work-tree=<path>] [--namespace=<name>]
+           [--super-prefix=<path>] [--config-env=<name>=<envvar>]
+           <command> [<args>]
+`;
+const HELP = `${USAGE}
+These are the commands that Drydock simulates:
+
+   ${Object.keys(COMMANDS)
+     .join(' ')
+     .replace(/(.{1,70})(?: |$)/g, '$1\n   ')
+     .trimEnd()}
+`;
+
+function* runGit(tool: Context): Sys<number> {
+  const args = [...tool.args];
+  while (args[0]?.startsWith('-')) {
+    const option = args.shift()!;
+    if (option === '--version' || option === '-v') {
+      yield* tool.print('git version 2.39.5\n');
+      return 0;
+    }
+    if (option === '-C') {
+      const path = args.shift() ?? '';
+      if ((yield* sys.attempt(sys.chdir(path))) instanceof SysError)
+        return yield* fatal(tool, `cannot change to '${path}': No such file or directory`);
+    } else if (option === '-c') args.shift();
+    else if (option === '--help' || option === '-h') args.unshift('help');
+    else if (!/^(-p|-P|--no-pager|--paginate)$/.test(option)) {
+      yield* tool.say(`unknown option: ${option}\n${USAGE}`);
+      return 129;
+    }
+  }
+  const [name = '', ...rest] = args;
+  if (name === '' || name === 'help' || rest.includes('--help')) {
+    yield* tool.print(HELP);
+    return name === '' ? 1 : 0;
+  }
+  if (name === 'version') {
+    yield* tool.print('git version 2.39.5\n');
+    return 0;
+  }
+  const command = COMMANDS[name];
+  if (command) return yield* command(tool, rest);
+  if (ABSENT.test(name)) return yield* tool.notSimulated(name);
+  yield* tool.say(`git: '${name}' is not a git command. See 'git --help'.\n`);
+  return 1;
+}
+
+export const git: Tool = { name: 'git', run: runGit };

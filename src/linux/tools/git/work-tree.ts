@@ -1,0 +1,186 @@
+/** The files that people edit, beside what the index and the last commit know. Models git 2.39 `wt-status.c`. */
+import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
+import { sys, type FileStat, type Sys } from '../../kernel';
+import { normalizePath } from '../../shell';
+import { statOrNone } from '../files/paths';
+import { Ignored } from './ignore';
+import { stagedAs, type Index, type Staged } from './index-file';
+import { idOf, readBlob, writeObject, type Entry, type Files } from './objects';
+import { fatal, makeFolders, type Repository } from './repository';
+
+const inTop = (repo: Repository, path: string) =>
+  repo.top === '/' ? `/${path}` : `${repo.top}/${path}`;
+
+/** A path as the repository knows it; '' for the top itself. */
+export function* pathInside(repo: Repository, text: string): Sys<string> {
+  const whole = normalizePath(yield* sys.getcwd(), text);
+  const top = repo.top === '/' ? '/' : `${repo.top}/`;
+  if (whole === repo.top) return '';
+  if (whole.startsWith(top)) return whole.slice(top.length);
+  return yield* fatal(repo.tool, `${text}: '${text}' is outside repository at '${repo.top}'`);
+}
+
+/** Where the reader stands, with a slash at the end: paths are shown from there. */
+export const prefixOf = function* (repo: Repository): Sys<string> {
+  const cwd = yield* sys.getcwd();
+  const inner = cwd === repo.top ? '' : cwd.slice(repo.top === '/' ? 1 : repo.top.length + 1);
+  return inner === '' ? '' : `${inner}/`;
+};
+
+const isBelow = (path: string, place: string) =>
+  place === '' || path === place || path.startsWith(`${place}/`);
+
+export const isChosen = (path: string, places: readonly string[]): boolean =>
+  places.length === 0 || places.some((place) => isBelow(path, place));
+
+function* contentOf(repo: Repository, path: string, stat: FileStat): Sys<Uint8Array> {
+  const place = inTop(repo, path);
+  if (stat.type === 'symlink') return encodeUtf8(yield* sys.readlink(place));
+  return yield* sys.readFile(place);
+}
+
+const modeOf = (stat: FileStat) =>
+  stat.type === 'symlink' ? '120000' : stat.mode & 0o100 ? '100755' : '100644';
+
+/** The file as the index would have it; undefined where there is none. It is read only if it may have changed. */
+export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Staged | undefined> {
+  const stat = yield* statOrNone(inTop(repo, path), false);
+  if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
+  const isSame = known?.mtimeUs === stat.mtimeUs && known.size === stat.size;
+  const id = isSame ? known.id : idOf('blob', yield* contentOf(repo, path, stat));
+  return stagedAs({ mode: modeOf(stat), id }, stat);
+}
+
+/** Puts a file among the objects. */
+export function* store(repo: Repository, path: string): Sys<Staged | undefined> {
+  const stat = yield* statOrNone(inTop(repo, path), false);
+  if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
+  const id = yield* writeObject(repo, 'blob', yield* contentOf(repo, path, stat));
+  return stagedAs({ mode: modeOf(stat), id }, stat);
+}
+
+interface Found {
+  /** Files that are there and that no rule hides, or that the index has. */
+  readonly files: readonly string[];
+  readonly ignored: readonly string[];
+}
+
+/** Looks through all folders. Whole folders without a known file are named with a slash if `isShort`. */
+export function* findFiles(repo: Repository, index: Index, isShort = false): Sys<Found> {
+  const files: string[] = [];
+  const ignored: string[] = [];
+  const folders = new Set<string>();
+  for (const path of index.keys())
+    for (let end = path.indexOf('/'); end >= 0; end = path.indexOf('/', end + 1))
+      folders.add(path.slice(0, end + 1));
+  const rules = new Ignored();
+  const open = [''];
+  for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
+    yield* rules.enter(repo, folder);
+    for (const { name, type } of yield* sys.readdir(inTop(repo, folder))) {
+      const path = folder + name;
+      if (name === '.git') continue;
+      if (type === 'dir') {
+        if (folders.has(`${path}/`)) open.push(`${path}/`);
+        else if (rules.has(path, true)) ignored.push(`${path}/`);
+        else if (!isShort) open.push(`${path}/`);
+        else if (yield* holdsFiles(repo, path)) files.push(`${path}/`);
+      } else if (type !== 'file' && type !== 'symlink') continue;
+      else if (!index.has(path) && rules.has(path, false)) ignored.push(path);
+      else files.push(path);
+    }
+  }
+  return { files: files.sort(), ignored: ignored.sort() };
+}
+
+function* holdsFiles(repo: Repository, path: string): Sys<boolean> {
+  const open = [path];
+  for (let folder = open.pop(); folder !== undefined; folder = open.pop())
+    for (const { name, type } of yield* sys.readdir(inTop(repo, folder)))
+      if (type === 'dir') open.push(`${folder}/${name}`);
+      else return true;
+  return false;
+}
+
+/** Writes a file of a commit; answers what the index has to say of it. */
+export function* place(repo: Repository, path: string, entry: Entry): Sys<Staged> {
+  const at = inTop(repo, path);
+  const bytes = yield* readBlob(repo, entry.id);
+  yield* makeFolders(at);
+  yield* sys.attempt(sys.unlink(at), 'ENOENT', 'EISDIR');
+  if (entry.mode === '120000') yield* sys.symlink(decodeUtf8(bytes), at);
+  else yield* sys.writeFile(at, bytes, entry.mode === '100755' ? 0o777 : 0o666);
+  return stagedAs(entry, yield* statOrNone(at, false));
+}
+
+/** Removes a file, and folders that are empty then. */
+export function* displace(repo: Repository, path: string): Sys<void> {
+  yield* sys.attempt(sys.unlink(inTop(repo, path)), 'ENOENT', 'ENOTDIR');
+  for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
+    const removed = yield* sys.attempt(sys.rmdir(inTop(repo, path.slice(0, end))));
+    if (removed !== undefined) return;
+  }
+}
+
+/** Turns what lies there from one commit into another; files that both have alike stay as they are. */
+export function* replaceFiles(repo: Repository, index: Index, from: Files, to: Files): Sys<Index> {
+  const next: Index = new Map();
+  for (const [path, entry] of to) {
+    const known = index.get(path);
+    const old = from.get(path);
+    const isSame = old?.id === entry.id && old.mode === entry.mode;
+    if (isSame && known && !known.sides) next.set(path, known);
+    else next.set(path, yield* place(repo, path, entry));
+  }
+  for (const path of from.keys()) if (!to.has(path)) yield* displace(repo, path);
+  for (const [path, entry] of index) if (!from.has(path) && !to.has(path)) next.set(path, entry);
+  return next;
+}
+
+/** Paths with changes that a change from one commit to another would lose. */
+export function* endangered(
+  repo: Repository,
+  index: Index,
+  from: Files,
+  to: Files,
+): Sys<{ changed: string[]; untracked: string[] }> {
+  const changed: string[] = [];
+  const untracked: string[] = [];
+  for (const path of new Set([...from.keys(), ...to.keys()])) {
+    const [old, next] = [from.get(path), to.get(path)];
+    if (old?.id === next?.id && old?.mode === next?.mode) continue;
+    const known = index.get(path);
+    const here = yield* lookAt(repo, path, known);
+    if (!known) {
+      if (here && here.id !== next?.id) untracked.push(path);
+    } else if (known.id !== old?.id && known.id !== next?.id) changed.push(path);
+    else if (here && here.id !== known.id && here.id !== next?.id) changed.push(path);
+  }
+  return { changed: changed.sort(), untracked: untracked.sort() };
+}
+
+export interface Change {
+  readonly path: string;
+  readonly from?: Entry;
+  readonly to?: Entry;
+}
+
+/** What differs between two sets of files. */
+export function changesOf(from: Files, to: Files): Change[] {
+  const paths = [...new Set([...from.keys(), ...to.keys()])].sort();
+  return paths.flatMap((path) => {
+    const [old, next] = [from.get(path), to.get(path)];
+    if (old?.id === next?.id && old?.mode === next?.mode) return [];
+    return [{ path, ...(old ? { from: old } : {}), ...(next ? { to: next } : {}) }];
+  });
+}
+
+/** The known files as they lie there now. */
+export function* filesNow(repo: Repository, index: Index): Sys<Map<string, Staged>> {
+  const files = new Map<string, Staged>();
+  for (const [path, entry] of index) {
+    const found = yield* lookAt(repo, path, entry.sides ? undefined : entry);
+    if (found) files.set(path, found);
+  }
+  return files;
+}

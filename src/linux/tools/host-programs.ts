@@ -1,0 +1,56 @@
+/**
+ * Programs that a person tries on a machine and that containers do not have. Those that are not simulated
+ * say what is not simulated and, where there is one, the way to go instead.
+ */
+import { wordTable } from '../../lib/base';
+import type { Sys } from '../kernel';
+import { DOCKER_PACKAGE_TOOLS } from './system/docker-packages';
+import { hostnamectl, lsbRelease } from './system/about';
+import { sudo } from './system/accounts/sudo';
+import { git } from './git/git';
+import { linuxkit } from './linuxkit/linuxkit';
+import { make } from './make/make';
+import { netcat } from './net/netcat';
+import { openssl } from './net/openssl/openssl';
+import { SERVICE_TOOLS } from './system/services';
+import { scp } from './net/ssh/scp';
+import { ssh } from './net/ssh/ssh';
+import { PACKERS } from './files/packers';
+import { zip } from './files/zip';
+import { perl } from './text/perl';
+import { type Context, type Tool } from './tool';
+
+const CAPTURING = 'capturing packets; the page shows them on the links of the topology';
+
+/** With what to do instead: programs that are not simulated. */
+export const ABSENT: Readonly<Record<string, string>> = wordTable({
+  man: "manual pages; try 'docker COMMAND --help'",
+  htop: "its windows; try 'top' or 'docker stats'",
+  tcpdump: CAPTURING,
+  ngrep: CAPTURING,
+  gcc: 'compilers',
+});
+
+function* runAbsent(tool: Context): Sys<number> {
+  yield* tool.say(`not simulated: ${tool.tool.name}: ${ABSENT[tool.tool.name]!}\n`);
+  return 125;
+}
+
+export const HOST_TOOLS: readonly Tool[] = [
+  ...SERVICE_TOOLS,
+  ...DOCKER_PACKAGE_TOOLS,
+  ...PACKERS,
+  openssl,
+  make,
+  scp,
+  ssh,
+  sudo,
+  zip,
+  git,
+  hostnamectl,
+  linuxkit,
+  lsbRelease,
+  netcat,
+  perl,
+  ...Object.keys(ABSENT).map((name): Tool => ({ name, run: runAbsent })),
+];

@@ -1,0 +1,23 @@
+/** The tools of the machines, and every program that a shell brings. */
+export * from './programs';
+export { relay } from './net/relay';
+export {
+  frame,
+  FrameReader,
+  requestOf,
+  SSH_PORT,
+  type Frame,
+  type Kind,
+  type SshRequest,
+} from './net/ssh/frames';
+export {
+  accountOf,
+  isAdmitted,
+  methodsOf,
+  SSHD_CONFIG,
+  TRIES_MAX,
+  type Account,
+} from './net/ssh/admission';
+export { APT_OF_IMAGES } from './system/docker-packages';
+export { commandsOfScript, type ScriptCommand } from './script-commands';
+export { ABSENT as ABSENT_TOOLS } from './host-programs';

@@ -1,0 +1,88 @@
+/**
+ * Files and configuration of an image. Differs: linuxkit has a cache of its own and asks registries
+ * itself; here the machine's engine fetches the image, and is left without it afterwards. Why a registry
+ * refused is told in the engine's words.
+ */
+import { jsonRequest, type ApiRequest } from '../../../api';
+import { decodeUtf8 } from '../../../lib/base';
+import { readTar, type ReadEntry } from '../../../lib/go-compat';
+import { sys, SysError, type Sys } from '../../kernel';
+import { BuildError } from './config';
+
+export interface ImageConfig {
+  readonly Entrypoint?: readonly string[] | null;
+  readonly Cmd?: readonly string[] | null;
+  readonly Env?: readonly string[] | null;
+  readonly WorkingDir?: string;
+  readonly Labels?: Readonly<Record<string, string>> | null;
+}
+export interface ImageSource {
+  readonly config: ImageConfig;
+  readonly entries: readonly ReadEntry[];
+}
+interface ImageRecord {
+  readonly Config: ImageConfig;
+  readonly RepoDigests: readonly string[] | null;
+}
+
+/** With its registry and its tag. */
+export function expanded(image: string): string {
+  const [first = '', ...rest] = image.split('/');
+  const isOfHub = rest.length === 1 && !/[.:]|^localhost$/.test(first);
+  const name =
+    rest.length === 0 ? `docker.io/library/${image}` : isOfHub ? `docker.io/${image}` : image;
+  return name.includes(':') ? name : `${name}:latest`;
+}
+
+function* ask(request: ApiRequest): Sys<{ status: number; body: Uint8Array }> {
+  const opened = yield* sys.attempt(sys.api(request));
+  if (opened instanceof SysError)
+    throw new BuildError('not simulated: linuxkit without a running Docker engine');
+  const body = yield* sys.readAll(opened.fd);
+  yield* sys.close(opened.fd);
+  return { status: opened.status, body };
+}
+
+const parsed = <T>(body: Uint8Array) => JSON.parse(decodeUtf8(body)) as T;
+
+function* inspect(name: string): Sys<ImageRecord | undefined> {
+  const { status, body } = yield* ask(jsonRequest('GET', `/images/${name}/json`));
+  return status === 200 ? parsed<ImageRecord>(body) : undefined;
+}
+
+/** `withDocker`: what was built on this machine counts too. */
+export function* imageSource(image: string, withDocker: boolean): Sys<ImageSource> {
+  const name = expanded(image);
+  const refused = (why: string) =>
+    new BuildError(
+      `could not pull image ${name}: error getting manifest for image ${name}: ${why}`,
+    );
+  const had = yield* inspect(name);
+  if (had && (withDocker || had.RepoDigests?.length))
+    return { config: had.Config, entries: yield* filesOf(name) };
+  const known = yield* ask(jsonRequest('GET', `/distribution/${name}/json`));
+  if (known.status !== 200)
+    throw refused(parsed<{ message: string }>(known.body).message.replace(/\s+/g, ' ').trim());
+  if (had)
+    throw new BuildError(
+      `not simulated: linuxkit pulling ${name} while Docker has another image of that name`,
+    );
+  yield* ask(jsonRequest('POST', `/images/create?fromImage=${encodeURIComponent(name)}`));
+  const pulled = yield* inspect(name);
+  if (!pulled) throw refused('the download failed');
+  const entries = yield* filesOf(name);
+  yield* ask(jsonRequest('DELETE', `/images/${name}`));
+  return { config: pulled.Config, entries };
+}
+
+/** All layers in one, as a container that never runs has them. */
+function* filesOf(name: string): Sys<ReadEntry[]> {
+  const made = yield* ask(
+    jsonRequest('POST', '/containers/create', { Image: name, Cmd: ['/dev/null'] }),
+  );
+  const { Id, message } = parsed<{ Id?: string; message?: string }>(made.body);
+  if (Id === undefined) throw new BuildError(`could not unpack image ${name}: ${message}`);
+  const { body } = yield* ask(jsonRequest('GET', `/containers/${Id}/export`));
+  yield* ask(jsonRequest('DELETE', `/containers/${Id}?v=1`));
+  return readTar(body);
+}

@@ -1,0 +1,147 @@
+/**
+ * nc and telnet of BusyBox. Its nc comes in two kinds: the one of Alpine and of the official image
+ * (`nc_bloaty.c`), and a small one without -z and -v in Debian's build (`nc.c`). UDP is not simulated.
+ */
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { statusOf } from '../../shell';
+import { relay, type RelayRules } from './relay';
+import { findProgram } from '../system/running';
+import { ToolExit, type Context, type Tool } from '../tool';
+
+const SMALL_USAGE = `nc [-iN] [-wN] [-l] [-p PORT] [-f FILE|IPADDR PORT] [-e PROG]
+
+Open a pipe to IP:PORT or FILE
+
+	-l	Listen mode, for inbound connects
+		(use -ll with -e for persistent server)
+	-p PORT	Local port
+	-w SEC	Connect timeout
+	-i SEC	Delay interval for lines sent
+	-f FILE	Use file (ala /dev/ttyS0) instead of network
+	-e PROG	Run PROG after connect`;
+
+function* die(tool: Context, text: string): Sys<never> {
+  yield* tool.say(`${tool.name}: ${text}\n`);
+  throw new ToolExit(1);
+}
+
+function* addressOf(tool: Context, host: string): Sys<string> {
+  const found = yield* sys.attempt(sys.resolve(host), 'ENOTFOUND', 'EAI_AGAIN');
+  if (found instanceof SysError) return yield* die(tool, `bad address '${host}'`);
+  return found.addresses[0]!;
+}
+
+/** Connects, or complains as `xconnect` does. */
+function* connectOrDie(tool: Context, address: string, port: number, us?: number): Sys<number> {
+  const result = yield* sys.attemptExcept(sys.connect(address, port, us), 'EINTR');
+  if (!(result instanceof SysError)) return result;
+  if (us !== undefined && result.errno === 'ETIMEDOUT') return yield* die(tool, 'timed out');
+  const why = errnoText(result.errno);
+  return yield* die(tool, `can't connect to remote host (${address}): ${why}`);
+}
+
+/** The connection goes to the program behind -e, or to the standard streams. */
+function* useConnection(tool: Context, fd: number, program: readonly string[], rules: RelayRules) {
+  if (program.length === 0) {
+    yield* relay(fd, rules);
+    return 0;
+  }
+  const path = yield* findProgram(tool.env, program[0]!);
+  if (path === undefined)
+    return yield* die(tool, `can't execute '${program[0]!}': No such file or directory`);
+  const fds = [[0, fd] as const, [1, fd] as const, [2, 2] as const];
+  const pid = yield* sys.spawn({ path, argv: program, env: tool.env, fds });
+  yield* sys.close(fd);
+  return statusOf(yield* sys.waitpid(pid));
+}
+
+function* runNetcat(tool: Context): Sys<number> {
+  const small = tool.debianBuild;
+  const cut = tool.args.findIndex((arg) => /^-[nuvlkz]*e$/.test(arg));
+  const program = cut < 0 ? [] : tool.args.slice(cut + 1);
+  const before = cut < 0 ? tool.args : [...tool.args.slice(0, cut), tool.args[cut]!.slice(0, -1)];
+  const { flags, values, all, operands } = yield* tool.options(
+    { short: small ? 'lp:w:i:f:' : 'np:s:uvw:lki:o:z' },
+    before.filter((arg) => arg !== '-'),
+  );
+  for (const absent of ['u', 'f', 'o', 's'])
+    if (flags.has(absent)) return yield* tool.notSimulated(`-${absent}`);
+  const rules = { shuts: true, waitsForInput: !small };
+  const [host, port = '0'] = operands;
+  if (flags.has('l')) {
+    const listener = yield* sys.listen('0.0.0.0', Number(values.get('p') ?? 0));
+    const persists = flags.has('k') || all.filter(([name]) => name === 'l').length > 1;
+    for (;;) {
+      const { fd } = yield* sys.accept(listener);
+      const status = yield* useConnection(tool, fd, program, rules);
+      if (!persists || program.length === 0) return status;
+    }
+  }
+  if (host === undefined) return yield* tool.usage();
+  const address = yield* addressOf(tool, host);
+  const us = values.has('w') ? Number(values.get('w')) * 1e6 : undefined;
+  if (small) {
+    const fd = yield* connectOrDie(tool, address, Number(port), us);
+    return yield* useConnection(tool, fd, program, rules);
+  }
+  const verbose = all.filter(([name]) => name === 'v').length;
+  const shown = `${host} (${address}:${port})`;
+  const fd = yield* sys.attemptExcept(sys.connect(address, Number(port), us), 'EINTR');
+  if (fd instanceof SysError) {
+    // A port that is closed is no news, unless -v stands there twice.
+    if (verbose > (fd.errno === 'ECONNREFUSED' ? 1 : 0))
+      yield* die(tool, `${shown}: ${errnoText(fd.errno)}`);
+    return 1;
+  }
+  if (verbose > 0) yield* tool.say(`${shown} open\n`);
+  return flags.has('z') ? 0 : yield* useConnection(tool, fd, program, rules);
+}
+
+function* runTelnet(tool: Context): Sys<number> {
+  const { operands } = yield* tool.options({ short: 'al:' });
+  const [host, port = '23'] = operands;
+  if (host === undefined) return yield* tool.usage();
+  const fd = yield* connectOrDie(tool, yield* addressOf(tool, host), Number(port));
+  yield* sys.write(1, `Connected to ${host}\n`);
+  // It leaves when its input ends, without waiting for an answer.
+  if (!(yield* relay(fd, { shuts: false, quitUs: 0 }))) return 0;
+  yield* tool.say('Connection closed by foreign host\r\n');
+  return 1;
+}
+
+export const BUSYBOX_CONNECT_TOOLS: readonly Tool[] = [
+  {
+    name: 'nc',
+    onlyLetters: true,
+    usage: `nc [OPTIONS] HOST PORT  - connect
+nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
+
+	-e PROG	Run PROG after connect (must be last)
+	-l	Listen mode, for inbound connects
+	-lk	With -e, provides persistent server
+	-p PORT	Local port
+	-s ADDR	Local address
+	-w SEC	Timeout for connects and final net reads
+	-i SEC	Delay interval for lines sent
+	-n	Don't do DNS resolution
+	-u	UDP mode
+	-b	Allow broadcasts
+	-v	Verbose
+	-o FILE	Hex dump traffic
+	-z	Zero-I/O mode (scanning)`,
+    run: runNetcat,
+    only: 'busybox',
+    debianUsage: SMALL_USAGE,
+  },
+  {
+    name: 'telnet',
+    usage: `telnet [-a] [-l USER] HOST [PORT]
+
+Connect to telnet server
+
+	-a	Automatic login with $USER variable
+	-l USER	Automatic login as USER`,
+    run: runTelnet,
+    only: 'busybox',
+  },
+];

@@ -1,0 +1,451 @@
+/**
+ * curl 7.88.1 for plain HTTP. Models `src/tool_operate.c`, `lib/http.c`, `lib/connect.c` as far as their
+ * texts and codes go.
+ */
+import { concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
+import { HttpReader, type HttpHead } from '../../../api';
+import { sys, SysError, type Sys } from '../../kernel';
+import { asQuery, readBody, type Body } from './curl-body';
+import { CookieJar } from './curl-cookies';
+import { connect, CurlFault, note, now, type Transfer, type Url } from './curl-connect';
+import { parseOptions, UsageFault } from './curl-options';
+import { secure } from './curl-tls';
+import { statOrNone } from '../files/paths';
+import { type Context, type Options, type Tool } from '../tool';
+
+const AGENT = 'curl/7.88.1';
+function parseUrl(text: string): Url {
+  const match =
+    /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):\/\/)?(?:([^@/?#]*)@)?(\[[^\]]*\]|[^:/?#]*)(?::(\d*))?([/?#].*)?$/.exec(
+      text,
+    );
+  if (!match || match[3] === '')
+    throw new CurlFault(3, 'URL using bad/illegal format or missing URL');
+  const scheme = (match[1] ?? 'http').toLowerCase();
+  const secure = scheme === 'https';
+  if (scheme !== 'http' && !secure) {
+    throw new CurlFault(1, `Protocol "${scheme}" not supported or disabled in libcurl`);
+  }
+  const port = match[4] ? Number(match[4]) : secure ? 443 : 80;
+  if (port > 65535) throw new CurlFault(3, 'URL using bad/illegal format or missing URL');
+  let path = (match[5] ?? '/').replace(/#.*$/, '');
+  if (!path.startsWith('/')) path = `/${path}`;
+  const url = {
+    host: match[3]!,
+    port,
+    secure,
+    path: path.replace(/ /g, '%20'),
+    text: match[1] ? text : `http://${text}`,
+  };
+  return match[2] === undefined ? url : { ...url, user: match[2] };
+}
+
+interface Request {
+  readonly method: string;
+  readonly path: string;
+  readonly headers: readonly (readonly [string, string])[];
+  readonly body: Uint8Array;
+}
+
+function pathOf({ url, body, options }: Transfer): string {
+  if (body && options.flags.has('G'))
+    return `${url.path}${url.path.includes('?') ? '&' : '?'}${asQuery(body)}`;
+  return body?.kind === 'upload' && url.path.endsWith('/') ? url.path + body.fileName : url.path;
+}
+
+function buildRequest(t: Transfer): Request {
+  const { options, url } = t;
+  const body = options.flags.has('G') ? undefined : t.body;
+  const usual = body?.kind === 'upload' ? 'PUT' : body ? 'POST' : 'GET';
+  const method = options.values.get('X') ?? (options.flags.has('I') ? 'HEAD' : usual);
+  const headers: [string, string][] = [
+    ['Host', url.port === (url.secure ? 443 : 80) ? url.host : `${url.host}:${url.port}`],
+  ];
+  const user = options.values.get('u') ?? url.user;
+  if (user !== undefined) headers.push(['Authorization', `Basic ${toBase64(encodeUtf8(user))}`]);
+  const range = t.resumesAt > 0 ? `${t.resumesAt}-` : options.values.get('r');
+  if (range !== undefined) headers.push(['Range', `bytes=${range}`]);
+  headers.push(['User-Agent', options.values.get('A') ?? AGENT]);
+  if (body?.kind === 'json')
+    headers.push(['Content-Type', body.type], ['Accept', 'application/json']);
+  else headers.push(['Accept', '*/*']);
+  if (options.values.has('e')) headers.push(['Referer', options.values.get('e')!]);
+  const cookie = t.cookies.for(url);
+  if (cookie !== '') headers.push(['Cookie', cookie]);
+  for (const [name, value] of options.all) {
+    if (name !== 'H') continue;
+    const cut = value!.indexOf(':');
+    if (cut < 0) continue;
+    const key = value!.slice(0, cut);
+    const at = headers.findIndex(([h]) => h.toLowerCase() === key.toLowerCase());
+    const text = value!.slice(cut + 1).trim();
+    if (at >= 0) headers.splice(at, 1);
+    if (text !== '') headers.splice(at >= 0 ? at : headers.length, 0, [key, text]);
+  }
+  if (body) {
+    headers.push(['Content-Length', String(body.bytes.length)]);
+    if (body.type !== '' && !headers.some(([h]) => h.toLowerCase() === 'content-type'))
+      headers.push(['Content-Type', body.type]);
+    if (body.kind === 'upload') headers.push(['Expect', '100-continue']);
+  }
+  return { method, path: pathOf(t), headers, body: body?.bytes ?? new Uint8Array() };
+}
+
+/** Waits until there is something to read, or the time is over. */
+function* awaitBytes(t: Transfer, fd: number): Sys<void> {
+  if (t.deadlineUs === undefined) return;
+  const left = t.deadlineUs - (yield* now());
+  if (left > 0 && (yield* sys.poll([{ fd, read: true }], left)).length > 0) return;
+  const ms = Math.round(((yield* now()) - t.startUs) / 1000);
+  const sizes =
+    t.head?.length === undefined
+      ? `${t.bytes} bytes received`
+      : `${t.bytes} out of ${t.head.length} bytes received`;
+  throw new CurlFault(28, `Operation timed out after ${ms} milliseconds with ${sizes}`);
+}
+
+/** The file of `-o` or `-O`; undefined for the standard output. */
+function outputPath({ options, url }: Transfer): string | undefined {
+  const own = options.flags.has('O')
+    ? url.path.replace(/\?.*$/, '').replace(/^.*\//, '')
+    : undefined;
+  const path = options.values.get('o') ?? own;
+  if (path === undefined || path === '-') return undefined;
+  if (path === '') throw new CurlFault(23, 'Remote file name has no length!');
+  const folder = options.values.get('output-dir');
+  return folder === undefined ? path : `${folder}/${path}`;
+}
+
+function* prepareOutput(t: Transfer): Sys<void> {
+  const path = outputPath(t);
+  if (path === undefined) return;
+  if (t.options.flags.has('create-dirs'))
+    for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
+      yield* sys.attempt(sys.mkdir(path.slice(0, end), 0o750), 'EEXIST');
+  const resume = t.options.values.get('C');
+  const size = resume === '-' ? ((yield* statOrNone(path))?.size ?? 0) : Number(resume ?? 0);
+  t.resumesAt = size;
+}
+
+/** The file is opened at the first byte for it: a transfer that fails before leaves it as it was. */
+function* output(t: Transfer): Sys<number> {
+  const path = outputPath(t);
+  if (path === undefined) return 1;
+  if (t.file !== undefined) return t.file;
+  const how = t.resumesAt > 0 ? { append: true } : { truncate: true };
+  const result = yield* sys.attempt(sys.open(path, { write: true, create: true, ...how }));
+  if (!(result instanceof SysError)) return (t.file = result);
+  throw new CurlFault(23, 'Failure writing output to destination');
+}
+
+/** `-J`: the server says how the file is called. */
+function* rename(t: Transfer): Sys<void> {
+  const path = outputPath(t);
+  const name = /^content-disposition:.*filename="?([^";\r\n]+)/im.exec(t.head?.text ?? '')?.[1];
+  if (!t.options.flags.has('J') || path === undefined || name === undefined) return;
+  yield* sys.rename(path, path.replace(/[^/]*$/, name.replace(/^.*\//, '')));
+}
+
+function* showHead(t: Transfer, head: HttpHead): Sys<void> {
+  const lines = head.text.split('\r\n').filter((l) => l !== '');
+  for (const line of lines) yield* note(t, `< ${line}\r\n`);
+  yield* note(t, '< \r\n');
+  const { flags } = t.options;
+  const text = `${lines.join('\r\n')}\r\n\r\n`;
+  if (flags.has('i') || flags.has('I')) yield* sys.write(yield* output(t), text);
+  const dump = t.options.values.get('D');
+  if (dump === '-') yield* sys.write(1, text);
+  else if (dump !== undefined) yield* sys.writeFile(dump, text);
+  yield* t.cookies.take(text, t.url);
+}
+
+function* exchange(t: Transfer): Sys<void> {
+  const request = buildRequest(t);
+  const lines = [
+    `${request.method} ${request.path} HTTP/${t.options.flags.has('0') ? '1.0' : '1.1'}`,
+    ...request.headers.map(([k, v]) => `${k}: ${v}`),
+  ];
+  const fd = yield* connect(t);
+  try {
+    const failed = yield* sys.attempt(
+      function* () {
+        if (t.url.secure) yield* secure(t, fd);
+        for (const line of lines) yield* note(t, `> ${line}\r\n`);
+        yield* note(t, '> \r\n');
+        const head = encodeUtf8(`${lines.join('\r\n')}\r\n\r\n`);
+        yield* sys.write(fd, concatBytes([head, request.body]));
+        yield* receive(t, fd, request.method === 'HEAD');
+      },
+      'ECONNRESET',
+      'EPIPE',
+    );
+    if (failed instanceof SysError)
+      throw new CurlFault(56, 'Recv failure: Connection reset by peer');
+  } finally {
+    yield* sys.close(fd);
+  }
+}
+
+const START = encodeUtf8('HTTP/');
+/** Whether it may become the head of an answer; databases and caches speak otherwise. */
+const isHttp = (begun: Uint8Array): boolean =>
+  START.every((byte, at) => at >= begun.length || begun[at] === byte);
+
+function* receive(t: Transfer, fd: number, noBody: boolean): Sys<void> {
+  const reader = new HttpReader(noBody ? 'no body' : 'answer');
+  let shown = false;
+  for (;;) {
+    yield* awaitBytes(t, fd);
+    const bytes = yield* sys.read(fd);
+    if (bytes.length > 0 && t.firstByteUs === 0) t.firstByteUs = (yield* now()) - t.startUs;
+    const body = bytes.length === 0 ? reader.end() : reader.feed(bytes);
+    if (!reader.head && !isHttp(reader.rest))
+      throw new CurlFault(1, 'Received HTTP/0.9 when not allowed');
+    if (reader.head && !shown) {
+      shown = true;
+      t.head = reader.head;
+      yield* showHead(t, reader.head);
+    }
+    if (body.length > 0) yield* takeBody(t, body);
+    if (reader.done || bytes.length === 0) break;
+  }
+  if (!reader.head) {
+    yield* note(t, '* Empty reply from server\n* Closing connection 0\n');
+    throw new CurlFault(52, 'Empty reply from server');
+  }
+  if (!reader.done) {
+    const left = (t.head?.length ?? 0) - t.bytes;
+    throw new CurlFault(18, `transfer closed with ${left} bytes remaining to read`);
+  }
+  yield* note(t, `* Connection #0 to host ${t.url.host} left intact\n`);
+}
+
+function* takeBody(t: Transfer, body: Uint8Array): Sys<void> {
+  t.bytes += body.length;
+  const failing = t.options.flags.has('f') && (t.head?.status ?? 0) >= 400;
+  const following = t.options.flags.has('L') && t.head?.location !== undefined;
+  if (failing || following) return;
+  if (t.apart) yield* note(t, `{ [${body.length} bytes data]\n`);
+  const done = yield* sys.attempt(sys.write(yield* output(t), body));
+  if (done instanceof SysError) {
+    throw new CurlFault(23, 'Failure writing output to destination');
+  }
+}
+
+const METER_HEAD =
+  '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n' +
+  '                                 Dload  Upload   Total   Spent    Left  Speed\n';
+
+function meterLine(bytes: number, us: number): string {
+  const speed = bytes === 0 ? 0 : Math.floor(bytes / (us / 1e6));
+  const shown = (n: number, width: number) =>
+    (n < 100_000 ? String(n) : `${Math.floor(n / 1024)}k`).padStart(width);
+  const percent = bytes === 0 ? '  0' : '100';
+  const time =
+    us < 1e6
+      ? '--:--:--'
+      : ` 0:${String(Math.floor(us / 60e6) % 60).padStart(2, '0')}:${String(Math.floor(us / 1e6) % 60).padStart(2, '0')}`;
+  return `\r${percent} ${shown(bytes, 5)} ${percent.padStart(4)} ${shown(bytes, 5)}    0     0 ${shown(speed, 6)}      0 --:--:-- ${time} --:--:-- ${shown(speed, 5)}`;
+}
+
+function writeOut(t: Transfer, format: string, us: number, code: number): string {
+  const seconds = (value: number) => (value / 1e6).toFixed(6);
+  const known: Record<string, string> = {
+    http_code: String(t.head?.status ?? 0).padStart(3, '0'),
+    response_code: String(t.head?.status ?? 0).padStart(3, '0'),
+    time_total: seconds(us),
+    time_connect: seconds(t.connectUs),
+    time_namelookup: seconds(Math.min(t.connectUs, 20)),
+    time_pretransfer: seconds(t.connectUs),
+    time_starttransfer: seconds(t.firstByteUs),
+    size_download: String(t.bytes),
+    speed_download: String(us > 0 ? Math.floor(t.bytes / (us / 1e6)) : 0),
+    content_type: t.head?.type ?? '',
+    url_effective: t.url.text + (/^[a-z]+:\/\/[^/]*$/i.test(t.url.text) ? '/' : ''),
+    url: t.url.text,
+    num_redirects: String(t.redirects),
+    num_connects: '1',
+    redirect_url: t.head?.location === undefined ? '' : wholeAddress(t.url, t.head.location),
+    remote_ip: t.remote,
+    remote_port: String(t.url.port),
+    exitcode: String(code),
+    method: t.options.values.get('X') ?? 'GET',
+    scheme: t.url.secure ? 'HTTPS' : 'HTTP',
+    http_version: '1.1',
+  };
+  return format
+    .replace(/%\{(\w+)\}/g, (whole, name: string) => known[name] ?? whole)
+    .replace(/\\([nrt\\])/g, (_, c: string) => ({ n: '\n', r: '\r', t: '\t', '\\': '\\' })[c]!)
+    .replace(/%%/g, '%');
+}
+
+/** A place that a server names by its path, or by what comes behind the folder of the page. */
+function redirected({ secure: isSecure, host, port, path }: Url, place: string): string {
+  const scheme = isSecure ? 'https' : 'http';
+  if (/^[a-z][a-z0-9+.-]*:\/\//i.test(place)) return place;
+  if (place.startsWith('//')) return `${scheme}:${place}`;
+  const page = path.replace(/\?.*$/, '');
+  const from = place.startsWith('/')
+    ? ''
+    : place.startsWith('?')
+      ? page
+      : page.replace(/[^/]*$/, '');
+  return `${scheme}://${host}:${port}${from}${place}`;
+}
+
+/** The same as people write it: without the usual port. */
+const wholeAddress = (url: Url, place: string): string =>
+  redirected(url, place).replace(
+    url.secure ? /^(https:\/\/[^/]*):443\// : /^(http:\/\/[^/]*):80\//,
+    '$1/',
+  );
+
+function* follow(t: Transfer): Sys<void> {
+  yield* exchange(t);
+  while (
+    t.options.flags.has('L') &&
+    t.head?.location !== undefined &&
+    t.head.status >= 300 &&
+    t.head.status < 400
+  ) {
+    if (t.redirects >= 50) throw new CurlFault(47, 'Maximum (50) redirects followed');
+    const place = t.head.location;
+    // `Curl_follow`: only a form that was sent is asked for again without it.
+    if (t.head.status === 303 || (t.head.status < 303 && t.body?.kind !== 'upload'))
+      t.body = undefined;
+    t.redirects++;
+    t.url = parseUrl(redirected(t.url, place));
+    t.head = undefined;
+    t.bytes = 0;
+    yield* exchange(t);
+  }
+}
+
+interface Wanted {
+  readonly options: Options;
+  readonly body: Body | undefined;
+}
+
+/** One URL; answers its code. */
+function* transfer(tool: Context, { options, body }: Wanted, text: string): Sys<number> {
+  const silent = options.flags.has('s');
+  const toFile = options.values.has('o') || options.flags.has('O');
+  const apart = toFile || !(yield* sys.isatty(1));
+  const meter = !silent && !options.flags.has('no-progress-meter') && apart;
+  const startUs = yield* now();
+  const max = options.values.get('m');
+  const t: Transfer = {
+    tool,
+    options,
+    silent,
+    verbose: options.flags.has('v'),
+    meter,
+    apart,
+    startUs,
+    deadlineUs: max === undefined ? undefined : startUs + Math.round(Number(max) * 1e6),
+    connectUs: 0,
+    firstByteUs: 0,
+    head: undefined,
+    bytes: 0,
+    url: { host: '', port: 80, secure: false, path: '/', text },
+    redirects: 0,
+    remote: '',
+    body,
+    cookies: new CookieJar(options),
+    resumesAt: 0,
+  };
+  let code = 0;
+  try {
+    t.url = parseUrl(text);
+    if (meter) yield* sys.write(2, METER_HEAD + meterLine(0, 0));
+    yield* t.cookies.load();
+    yield* prepareOutput(t);
+    yield* follow(t);
+    yield* t.cookies.save();
+    if (options.flags.has('f') && (t.head?.status ?? 0) >= 400) {
+      throw new CurlFault(22, `The requested URL returned error: ${t.head!.status}`);
+    }
+    // An answer without a body makes an empty file.
+    const out = yield* output(t);
+    if (out !== 1) yield* sys.close(out);
+    yield* rename(t);
+    if (meter) yield* sys.write(2, `${meterLine(t.bytes, (yield* now()) - startUs)}\n`);
+  } catch (error) {
+    if (!(error instanceof CurlFault)) throw error;
+    if (error.code === 125) return yield* tool.notSimulated(error.message);
+    ({ code } = error);
+    if (meter && code !== 3 && code !== 1)
+      yield* sys.write(2, `${meterLine(t.bytes, (yield* now()) - startUs)}\n`);
+    if (!silent || options.flags.has('S'))
+      yield* sys.write(2, `curl: (${code}) ${error.message}\n`);
+  }
+  const format = options.values.get('w');
+  if (format !== undefined)
+    yield* sys.write(1, writeOut(t, format, (yield* now()) - startUs, code));
+  return code;
+}
+
+function* withRetries(tool: Context, wanted: Wanted, url: string): Sys<number> {
+  const { options } = wanted;
+  const retries = Number(options.values.get('retry') ?? 0);
+  let wait = Number(options.values.get('retry-delay') ?? 1) || 1;
+  for (let turn = 0; ; turn++) {
+    const code = yield* transfer(tool, wanted, url);
+    const again =
+      code === 28 ||
+      (code > 0 && options.flags.has('retry-all-errors')) ||
+      (code === 7 && options.flags.has('retry-connrefused'));
+    if (!again || turn >= retries) return code;
+    const left = retries - turn;
+    if (!options.flags.has('s')) {
+      yield* sys.write(
+        2,
+        `Warning: Problem: ${code === 28 ? 'timeout' : 'connection refused'}. Will retry in ${wait} seconds. ${left} \nWarning: ${left === 1 ? 'retry' : 'retries'} left.\n`,
+      );
+    }
+    yield* sys.sleep(wait * 1e6);
+    wait *= 2;
+  }
+}
+
+function* run(tool: Context): Sys<number> {
+  let options: Options;
+  let body: Body | undefined;
+  try {
+    options = yield* parseOptions(tool);
+    body = yield* readBody(options);
+  } catch (error) {
+    if (error instanceof CurlFault) {
+      yield* sys.write(2, `curl: (${error.code}) ${error.message}\n`);
+      return error.code;
+    }
+    if (!(error instanceof UsageFault)) throw error;
+    if (error.message === '') return 2;
+    yield* sys.write(
+      2,
+      `curl: ${error.message}\ncurl: try 'curl --help' or 'curl --manual' for more information\n`,
+    );
+    return 2;
+  }
+  if (options.flags.has('version') || options.flags.has('V')) {
+    yield* sys.write(1, `${AGENT.replace('/', ' ')} (x86_64-pc-linux-gnu) libcurl/7.88.1\n`);
+    return 0;
+  }
+  if (options.flags.has('h')) return yield* tool.notSimulated('--help');
+  const urls = [
+    ...options.all.filter(([n]) => n === 'url').map(([, v]) => v!),
+    ...options.operands,
+  ];
+  if (urls.length === 0) {
+    yield* sys.write(
+      2,
+      `${tool.args.length > 0 ? 'curl: no URL specified!\n' : ''}curl: try 'curl --help' or 'curl --manual' for more information\n`,
+    );
+    return 2;
+  }
+  let code = 0;
+  for (const url of urls) code = yield* withRetries(tool, { options, body }, url);
+  return code;
+}
+
+export const curl: Tool = { name: 'curl', fixedName: true, plainHelp: true, run };

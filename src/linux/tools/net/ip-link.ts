@@ -1,0 +1,65 @@
+/** A link's line as `ip link` and `ip address` have it. Models iproute2 `ipaddress.c` and BusyBox. */
+import type { NetInfo } from '../../kernel';
+import type { Context } from '../tool';
+
+type Interface = NetInfo['interfaces'][number];
+
+/** A bridge without ports that are up has no carrier. */
+function hasCarrier(i: Interface, all: readonly Interface[]): boolean {
+  return i.kind !== 'bridge' || all.some((port) => port.master === i.name && port.up);
+}
+
+export function linkFlags(i: Interface, all: readonly Interface[]): string {
+  const list: string[] = [];
+  const carrier = hasCarrier(i, all);
+  if (i.up && !carrier) list.push('NO-CARRIER');
+  if (i.kind === 'loopback') list.push('LOOPBACK');
+  else list.push('BROADCAST', 'MULTICAST');
+  if (i.up) list.push('UP');
+  if (i.up && carrier) list.push('LOWER_UP');
+  return list.join(',');
+}
+
+export function linkState(i: Interface, all: readonly Interface[]): string {
+  if (i.kind === 'loopback' && i.up) return 'UNKNOWN';
+  return i.up && hasCarrier(i, all) ? 'UP' : 'DOWN';
+}
+
+/** The kernel numbers the other network namespaces as they are met. */
+function namespaceId(i: Interface, all: readonly Interface[]): string {
+  if (i.peerNamespace === undefined) return '';
+  const known = [
+    ...new Set(all.flatMap((x) => (x.peerNamespace === undefined ? [] : [x.peerNamespace]))),
+  ];
+  return ` link-netnsid ${known.indexOf(i.peerNamespace)}`;
+}
+
+export const shownName = (i: Interface) =>
+  i.peerIndex === undefined ? i.name : `${i.name}@if${i.peerIndex}`;
+
+export function linkLine(
+  tool: Context,
+  i: Interface,
+  all: readonly Interface[],
+  link: boolean,
+): string {
+  const { busybox } = tool;
+  const queue = i.kind === 'ethernet' ? 'fq_codel' : i.up || busybox ? 'noqueue' : 'noop';
+  const master = i.master === undefined ? '' : `master ${i.master} `;
+  const type = i.kind === 'loopback' ? 'loopback' : 'ether';
+  const brd = i.kind === 'loopback' ? '00:00:00:00:00:00' : 'ff:ff:ff:ff:ff:ff';
+  const length = i.kind === 'ethernet' || i.kind === 'loopback' ? 'qlen 1000' : '';
+  const state = linkState(i, all);
+  // BusyBox leaves an unknown state out, or any as Debian builds it, and knows no groups.
+  const hidesState = busybox && (tool.debianBuild || state === 'UNKNOWN');
+  const shown = hidesState ? '' : `state ${state} `;
+  const group = busybox ? '' : `${link ? 'mode DEFAULT ' : ''}group default `;
+  const flags = linkFlags(i, all) + (busybox && i.peerIndex !== undefined ? ',M-DOWN' : '');
+  const first = `${i.index}: ${shownName(i)}: <${flags}> mtu ${i.mtu} qdisc ${queue} `;
+  const netns = busybox ? '' : namespaceId(i, all);
+  return `${first}${master}${shown}${group}${length}\n    link/${type} ${i.mac} brd ${brd}${netns}\n`;
+}
+
+/** How far an IPv6 address is known. */
+export const scopeOf6 = (cidr: string) =>
+  cidr === '::1/128' ? 'host' : cidr.startsWith('fe80') ? 'link' : 'global';

@@ -1,0 +1,121 @@
+/**
+ * nc of a machine: OpenBSD's netcat as Debian has it, which connects, scans with -z and listens with -l.
+ * UDP and proxies are not simulated.
+ */
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { relay, type RelayRules } from './relay';
+import { ToolExit, type Context, type Tool } from '../tool';
+
+const USAGE = `usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M ttl]
+	  [-m minttl] [-O length] [-P proxy_username] [-p source_port]
+	  [-q seconds] [-s sourceaddr] [-T keyword] [-V rtable] [-W recvlimit]
+	  [-w timeout] [-X proxy_protocol] [-x proxy_address[:port]]
+	  [destination] [port]
+`;
+
+/** What /etc/services calls the ports that learners try. */
+const SERVICES: Readonly<Record<number, string>> = {
+  ...{ 21: 'ftp', 22: 'ssh', 23: 'telnet', 25: 'smtp', 53: 'domain', 80: 'http', 443: 'https' },
+  ...{ 3306: 'mysql', 5432: 'postgresql', 5672: 'amqp', 6379: 'redis', 8080: 'http-alt' },
+};
+
+/** "80" or "8000-8010". */
+function portsOf(text: string): number[] | undefined {
+  const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(text) ?? [];
+  const [low, high] = [Number(from), Number(to)].sort((a, b) => a - b) as [number, number];
+  if (!(low >= 1 && high <= 65535)) return undefined;
+  return Array.from({ length: high - low + 1 }, (_, i) => low + i);
+}
+
+function* nameOf(address: string): Sys<string> {
+  const found = yield* sys.attempt(sys.resolve(address, 'PTR'));
+  return found instanceof SysError ? address : (found.addresses[0] ?? address);
+}
+
+function* listen(tool: Context, port: number, flags: ReadonlySet<string>, rules: RelayRules) {
+  const listener = yield* sys.listen('0.0.0.0', port);
+  if (flags.has('v')) yield* tool.say(`Listening on 0.0.0.0 ${port}\n`);
+  do {
+    const { fd, peer } = yield* sys.accept(listener);
+    if (!flags.has('k')) yield* sys.close(listener);
+    if (flags.has('v')) {
+      const from = flags.has('n') ? peer.address : yield* nameOf(peer.address);
+      yield* tool.say(`Connection received on ${from} ${peer.port}\n`);
+    }
+    yield* relay(fd, rules);
+    yield* sys.close(fd);
+  } while (flags.has('k'));
+  return 0;
+}
+
+function* runNetcat(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({ short: 'hlzvnukp:w:q:N46' });
+  if (flags.has('u')) return yield* tool.notSimulated('-u');
+  const quit = Number(values.get('q') ?? -1);
+  const quits = quit >= 0;
+  const rules = { shuts: quits || flags.has('N'), quitUs: quits ? quit * 1e6 : undefined };
+  const host = flags.has('l') && operands.length < 2 ? '0.0.0.0' : operands[0];
+  const text = flags.has('l') ? (operands.at(-1) ?? values.get('p')) : operands[1];
+  if (host === undefined) return yield* complain(tool, USAGE);
+  if (text === undefined) return yield* complain(tool, 'nc: missing port number\n');
+  const ports = portsOf(text);
+  if (!ports) return yield* complain(tool, `nc: port number invalid: ${text}\n`);
+  if (flags.has('l')) return yield* listen(tool, ports[0]!, flags, rules);
+  const address = yield* addressOf(tool, host, text);
+  const shown = address === host ? host : `${host} (${address})`;
+  const us = values.has('w') ? Number(values.get('w')) * 1e6 : undefined;
+  let status = 1;
+  for (const port of ports) {
+    const failed = yield* sys.attemptExcept(function* () {
+      const fd = yield* sys.connect(address, port, us);
+      status = 0;
+      const service = (flags.has('n') ? undefined : SERVICES[port]) ?? '*';
+      if (flags.has('v'))
+        yield* tool.say(`Connection to ${shown} ${port} port [tcp/${service}] succeeded!\n`);
+      if (!flags.has('z')) yield* relay(fd, { ...rules, waitsForInput: true });
+      yield* sys.close(fd);
+    }, 'EINTR');
+    if (failed instanceof SysError) {
+      const why = errnoText(failed.errno);
+      if (flags.has('v'))
+        yield* tool.say(`nc: connect to ${shown} port ${port} (tcp) failed: ${why}\n`);
+    }
+  }
+  return status;
+}
+
+function* addressOf(tool: Context, host: string, port: string): Sys<string> {
+  const found = yield* sys.attempt(sys.resolve(host), 'ENOTFOUND', 'EAI_AGAIN');
+  if (found instanceof SysError) {
+    const what = `getaddrinfo for host "${host}" port ${port}`;
+    return yield* complain(tool, `nc: ${what}: ${errnoText(found.errno)}\n`);
+  }
+  return found.addresses[0]!;
+}
+
+function* complain(tool: Context, text: string): Sys<never> {
+  yield* tool.say(text);
+  throw new ToolExit(1);
+}
+
+export const netcat: Tool = {
+  name: 'nc',
+  onlyLetters: true,
+  usage: `nc [OPTIONS] HOST PORT  - connect
+nc [OPTIONS] -l -p PORT [HOST] [PORT]  - listen
+
+	-e PROG	Run PROG after connect (must be last)
+	-l	Listen mode, for inbound connects
+	-lk	With -e, provides persistent server
+	-p PORT	Local port
+	-s ADDR	Local address
+	-w SEC	Timeout for connects and final net reads
+	-i SEC	Delay interval for lines sent
+	-n	Don't do DNS resolution
+	-u	UDP mode
+	-b	Allow broadcasts
+	-v	Verbose
+	-o FILE	Hex dump traffic
+	-z	Zero-I/O mode (scanning)`,
+  run: runNetcat,
+};

@@ -1,0 +1,444 @@
+/** ping, hostname, ipvsadm, and the list of all tools that look at a network namespace. */
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { routeFor, runIp } from './ip';
+import { FIREWALL_TOOLS } from './iptables';
+import { lookup, NAME_TOOLS } from './name-tools';
+import { NET_TOOLS } from './net-tools';
+import { PROBE_TOOLS } from './probe-tools';
+import { SOCKET_TOOLS } from './sockets';
+import { type Context, type Tool } from '../tool';
+import { largest } from '../../shell';
+
+interface PingState {
+  /** Messages that said why there is no answer. */
+  errors: number;
+  /** When the last packet left. */
+  lastUs: number;
+  sent: number;
+  received: number;
+  times: number[];
+}
+
+/** Square root by Newton's method: the same on every machine. */
+function root(value: number): number {
+  if (value <= 0) return 0;
+  let x = value;
+  for (let i = 0; i < 60; i++) x = (x + value / x) / 2;
+  return x;
+}
+
+function pingSummary(tool: Context, host: string, state: PingState, totalUs: number): string {
+  const { sent, received, times } = state;
+  const loss = sent === 0 ? 0 : Math.round(((sent - received) / sent) * 100);
+  const ms = (us: number) => (us / 1000).toFixed(3);
+  const min = Math.min(...times);
+  const max = largest(times);
+  const mean = times.reduce((a, b) => a + b, 0) / Math.max(1, times.length);
+  if (tool.busybox) {
+    const line =
+      received > 0 ? `round-trip min/avg/max = ${ms(min)}/${ms(mean)}/${ms(max)} ms\n` : '';
+    return `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} packets received, ${loss}% packet loss\n${line}`;
+  }
+  const deviation = root(
+    times.reduce((a, t) => a + (t - mean) * (t - mean), 0) / Math.max(1, times.length),
+  );
+  const line =
+    received > 0
+      ? `rtt min/avg/max/mdev = ${ms(min)}/${ms(mean)}/${ms(max)}/${ms(deviation)} ms\n`
+      : '';
+  const pipe = received > 0 ? '' : '\n';
+  return `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} received, ${state.errors > 0 ? `+${state.errors} errors, ` : ''}${loss}% packet loss, time ${Math.floor(totalUs / 1000)}ms\n${line}${pipe}`;
+}
+
+/** The first address of the family that was asked for. */
+function* pingTarget(host: string, flags: ReadonlySet<string>): Sys<string> {
+  const { addresses } = yield* sys.resolve(host);
+  const wanted = addresses.find((one) => !flags.has(one.includes(':') ? '4' : '6'));
+  if (wanted === undefined) throw new SysError('ENOTFOUND');
+  return wanted;
+}
+
+function* checkNumbers(tool: Context, values: ReadonlyMap<string, string>): Sys<void> {
+  const wrong = ['c', 's', 'i', 'w', 'W'].find((name) => !(Number(values.get(name) ?? 0) >= 0));
+  if (wrong !== undefined)
+    yield* tool.fail(
+      `${tool.busybox ? 'invalid number' : 'invalid argument:'} '${values.get(wrong)!}'`,
+    );
+}
+
+function* runPing(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: tool.busybox ? '46c:s:t:w:W:i:I:qnA' : '46c:s:t:w:W:i:I:qnaAbDf',
+  });
+  const host = operands[0];
+  if (host === undefined) {
+    if (tool.busybox) yield* tool.usage();
+    yield* sys.write(2, 'ping: usage error: Destination address required\n');
+    return 1;
+  }
+  yield* checkNumbers(tool, values);
+  // A clone goes on behind its checkpoint.
+  const before = tool.start.resume as PingResume | undefined;
+  let address = before?.address ?? host;
+  if (!before && !/^\d+\.\d+\.\d+\.\d+$/.test(host)) {
+    const found = yield* sys.attempt(pingTarget(host, flags));
+    if (found instanceof SysError) {
+      yield* sys.write(
+        2,
+        tool.busybox
+          ? `ping: bad address '${host}'\n`
+          : `ping: ${host}: ${errnoText(found.errno)}\n`,
+      );
+      return tool.busybox ? 1 : 2;
+    }
+    address = found;
+  }
+  if (!before && !tool.busybox && !(yield* isRouted(address)))
+    return yield* tool.fail('connect: Network is unreachable', 2);
+  const resumed = before;
+  if (!resumed) yield* sys.sigaction('INT', 'catch');
+  const count = values.has('c') ? Number(values.get('c')) : Infinity;
+  const bytes = Number(values.get('s') ?? 56);
+  const intervalUs = Number(values.get('i') ?? 1) * 1e6;
+  const limit = values.has('w') ? Number(values.get('w')) * 1e6 : Infinity;
+  const waitUs = Number(values.get('W') ?? 10) * 1e6;
+  const size = tool.busybox ? `${bytes} data bytes` : `${bytes}(${bytes + 28}) bytes of data.`;
+  if (!resumed)
+    yield* sys.write(
+      1,
+      tool.busybox ? `PING ${host} (${address}): ${size}\n` : `PING ${host} (${address}) ${size}\n`,
+    );
+  const begin = resumed?.begin ?? (yield* sys.clock()).monotonicUs;
+  const state: PingState = resumed
+    ? { ...resumed.state, times: [...resumed.state.times] }
+    : { errors: 0, lastUs: begin, sent: 0, received: 0, times: [] };
+  const plan = {
+    host,
+    address,
+    bytes,
+    count,
+    intervalUs,
+    limit: begin + limit,
+    waitUs,
+    quiet: flags.has('q'),
+    begin,
+  };
+  const ended = yield* sys.attempt(pingLoop(tool, plan, state), 'EINTR', 'EPERM');
+  if (ended instanceof SysError) {
+    if (ended.errno === 'EPERM') return yield* refusePing(tool);
+    yield* sys.sigpending();
+  }
+  yield* sys.write(1, pingSummary(tool, host, state, state.lastUs - begin));
+  return state.received > 0 ? 0 : 1;
+}
+
+/** Without CAP_NET_RAW. */
+function* refusePing(tool: Context): Sys<number> {
+  return yield* tool.fail(
+    tool.busybox
+      ? 'permission denied (are you root?)'
+      : 'socktype: SOCK_RAW\nping: socket: Operation not permitted',
+  );
+}
+
+/** What a checkpoint keeps. */
+interface PingResume {
+  readonly address: string;
+  readonly begin: number;
+  readonly state: PingState;
+}
+
+interface PingPlan {
+  readonly begin: number;
+  readonly host: string;
+  readonly address: string;
+  readonly bytes: number;
+  readonly count: number;
+  readonly intervalUs: number;
+  readonly limit: number;
+  readonly waitUs: number;
+  readonly quiet: boolean;
+}
+
+function* keepPing(plan: PingPlan, state: PingState): Sys<void> {
+  const { address, begin } = plan;
+  yield* sys.checkpoint({
+    address,
+    begin,
+    state: { ...state, times: [...state.times] },
+  } satisfies PingResume);
+}
+
+function* isRouted(address: string): Sys<boolean> {
+  const info = yield* sys.netinfo();
+  const isOwn = info.interfaces.some((i) => i.addresses.some((a) => a.startsWith(`${address}/`)));
+  return isOwn || /^127\.|:/.test(address) || routeFor(info, address) !== undefined;
+}
+
+/** A signal ends it. */
+function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
+  while (state.sent < plan.count && (yield* sys.clock()).monotonicUs < plan.limit) {
+    const at = (yield* sys.clock()).monotonicUs;
+    state.sent++;
+    state.lastUs = at;
+    const waitUs = state.sent < plan.count ? Math.min(plan.waitUs, plan.intervalUs) : plan.waitUs;
+    const ping = sys.ping(plan.address, plan.bytes, 64, waitUs);
+    const reply = yield* sys.attemptExcept(ping, 'EINTR', 'EPERM');
+    if (!(reply instanceof SysError)) {
+      state.received++;
+      state.times.push(reply.roundTripUs);
+      if (!plan.quiet) yield* sys.write(1, replyText(tool, plan, state, reply));
+    } else if (reply.errno === 'EHOSTUNREACH' && !tool.busybox) {
+      state.errors++;
+      const route = routeFor(yield* sys.netinfo(), plan.address);
+      const text = `icmp_seq=${state.sent} Destination Host Unreachable`;
+      yield* sys.write(1, `From ${route?.source ?? plan.address} ${text}\n`);
+    } else if (reply.errno === 'ENETUNREACH' && !(yield* isRouted(plan.address))) {
+      yield* tool.say('ping: sendto: Network is unreachable\n');
+      return;
+    } else if (reply.errno === 'ENETUNREACH') {
+      // Nothing answers behind the gateway.
+      yield* sys.sleep(state.sent < plan.count ? 0 : plan.waitUs);
+    }
+    const left = at + plan.intervalUs - (yield* sys.clock()).monotonicUs;
+    if (state.sent < plan.count && left > 0) yield* sys.sleep(left);
+    if (state.sent % 16 === 0) yield* keepPing(plan, state);
+  }
+}
+
+function replyText(
+  tool: Context,
+  plan: PingPlan,
+  state: PingState,
+  reply: { readonly from: string; readonly ttl: number; readonly roundTripUs: number },
+): string {
+  const { from, roundTripUs } = reply;
+  const seq = tool.busybox ? `seq=${state.sent - 1}` : `icmp_seq=${state.sent}`;
+  const name = tool.busybox || plan.host === from ? from : `${plan.host} (${from})`;
+  const digits = tool.busybox || roundTripUs < 10_000 ? 3 : 1;
+  const time = (roundTripUs / 1000).toFixed(digits);
+  return `${plan.bytes + 8} bytes from ${name}: ${seq} ttl=${reply.ttl} time=${time} ms\n`;
+}
+
+/** The first name of the line that has the host name in /etc/hosts. */
+function* fullName(nodename: string): Sys<string> {
+  const found = yield* sys.attempt(sys.readText('/etc/hosts'));
+  const text = found instanceof SysError ? '' : found;
+  const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
+  return lines.find((words) => words.slice(1).includes(nodename))?.[1] ?? nodename;
+}
+
+function* runHostname(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({
+    short: tool.busybox ? 'fsidF:' : 'fsidIAF:y',
+    long: { fqdn: 'f', short: 's', 'ip-address': 'i', 'all-ip-addresses': 'I' },
+  });
+  const { nodename } = yield* sys.uname();
+  if (operands[0] !== undefined) {
+    const failed = yield* sys.attempt(sys.sethostname(operands[0]));
+    if (failed instanceof SysError)
+      return yield* tool.fail(
+        tool.busybox
+          ? `sethostname: ${errnoText(failed.errno)}`
+          : 'you must be root to change the host name',
+      );
+    return 0;
+  }
+  const asks = ['i', 'd', 'f'].some((flag) => flags.has(flag));
+  if (tool.busybox && asks && !(yield* lookup(nodename))) {
+    const found = yield* sys.attempt(sys.resolve(nodename));
+    const isAsked = found instanceof SysError && found.errno === 'EAI_AGAIN';
+    return yield* tool.fail(`${nodename}: ${isAsked ? 'Try again' : 'Unknown host'}`);
+  }
+  if (flags.has('I')) {
+    const info = yield* sys.netinfo();
+    const list = info.interfaces
+      .filter((i) => i.kind !== 'loopback')
+      .flatMap((i) => i.addresses.map((a) => a.split('/')[0]!));
+    yield* tool.print(list.length === 0 ? '\n' : `${list.join(' ')} \n`);
+  } else if (flags.has('i')) {
+    const found = yield* lookup(nodename);
+    if (!found) return yield* tool.fail('Name or service not known');
+    // BusyBox is linked with glibc here, whose old calls know one address of /etc/hosts.
+    const shown = tool.busybox ? found.addresses.slice(0, 1) : found.addresses;
+    yield* tool.print(`${shown.join(' ')}\n`);
+  } else if (flags.has('s')) yield* tool.print(`${nodename.split('.')[0]!}\n`);
+  else if (flags.has('d') || flags.has('f')) {
+    const full = yield* fullName(nodename);
+    yield* tool.print(`${flags.has('f') ? full : full.split('.').slice(1).join('.')}\n`);
+  } else yield* tool.print(`${nodename}\n`);
+  return 0;
+}
+
+function* runIpvsadm(tool: Context): Sys<number> {
+  const { flags } = yield* tool.options({ short: 'lLnS', long: { list: 'l', numeric: 'n' } });
+  if (tool.args.length > 0 && !flags.has('l') && !flags.has('L') && !flags.has('n'))
+    return yield* tool.notSimulated(tool.args.join(' '));
+  const { ipvs } = yield* sys.netinfo();
+  yield* tool.print(
+    'IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n',
+  );
+  for (const service of ipvs) {
+    yield* tool.print(`FWM  ${service.mark} ${service.scheduler}\n`);
+    for (const d of service.destinations)
+      yield* tool.print(
+        `  -> ${`${d.address}:0`.padEnd(28)} Masq    ${String(d.weight).padEnd(6)} ${'0'.padEnd(10)} 0         \n`,
+      );
+  }
+  return 0;
+}
+
+export const NETWORK_TOOLS: readonly Tool[] = [
+  ...SOCKET_TOOLS,
+  ...NET_TOOLS,
+  {
+    name: 'ip',
+    readsOwnWords: true,
+    folder: 'sbin',
+    fixedName: true,
+    usage: `ip [OPTIONS] address|route|link|tunnel|neigh|rule [ARGS]
+
+OPTIONS := -f[amily] inet|inet6|link | -o[neline]
+
+ip addr add|del IFADDR dev IFACE | show|flush [dev IFACE] [to PREFIX]
+ip route list|flush|add|del|change|append|replace|test ROUTE
+ip link set IFACE [up|down] [arp on|off] [multicast on|off]
+	[promisc on|off] [mtu NUM] [name NAME] [qlen NUM] [address MAC]
+	[master IFACE | nomaster] [netns PID]
+ip tunnel add|change|del|show [NAME]
+	[mode ipip|gre|sit] [remote ADDR] [local ADDR] [ttl TTL]
+ip neigh show|flush [to PREFIX] [dev DEV] [nud STATE]
+ip rule [list] | add|del SELECTOR ACTION`,
+    run: runIp,
+  },
+  {
+    name: 'ping',
+    fixedName: true,
+    usage: `ping [OPTIONS] HOST
+
+Send ICMP ECHO_REQUESTs to HOST
+
+	-4,-6		Force IP or IPv6 name resolution
+	-c CNT		Send only CNT pings
+	-s SIZE		Send SIZE data bytes in packets (default 56)
+	-i SECS		Interval
+	-A		Ping as soon as reply is recevied
+	-t TTL		Set TTL
+	-I IFACE/IP	Source interface or IP address
+	-W SEC		Seconds to wait for the first response (default 10)
+			(after all -c CNT packets are sent)
+	-w SEC		Seconds until ping exits (default:infinite)
+			(can exit earlier with -c CNT)
+	-q		Quiet, only display output at start/finish
+	-p HEXBYTE	Payload pattern`,
+    gnuUsage: {
+      status: 2,
+      text: `
+Usage
+  ping [options] <destination>
+
+Options:
+  <destination>      dns name or ip address
+  -a                 use audible ping
+  -A                 use adaptive ping
+  -B                 sticky source address
+  -c <count>         stop after <count> replies
+  -C                 call connect() syscall on socket creation
+  -D                 print timestamps
+  -d                 use SO_DEBUG socket option
+  -e <identifier>    define identifier for ping session, default is random for
+                     SOCK_RAW and kernel defined for SOCK_DGRAM
+                     Imply using SOCK_RAW (for IPv4 only for identifier 0)
+  -f                 flood ping
+  -h                 print help and exit
+  -I <interface>     either interface name or address
+  -i <interval>      seconds between sending each packet
+  -L                 suppress loopback of multicast packets
+  -l <preload>       send <preload> number of packages while waiting replies
+  -m <mark>          tag the packets going out
+  -M <pmtud opt>     define mtu discovery, can be one of <do|dont|want>
+  -n                 no dns name resolution
+  -O                 report outstanding replies
+  -p <pattern>       contents of padding byte
+  -q                 quiet output
+  -Q <tclass>        use quality of service <tclass> bits
+  -s <size>          use <size> as number of data bytes to be sent
+  -S <size>          use <size> as SO_SNDBUF socket option value
+  -t <ttl>           define time to live
+  -U                 print user-to-user latency
+  -v                 verbose output
+  -V                 print version and exit
+  -w <deadline>      reply wait <deadline> in seconds
+  -W <timeout>       time to wait for response
+
+IPv4 options:
+  -4                 use IPv4
+  -b                 allow pinging broadcast
+  -R                 record route
+  -T <timestamp>     define timestamp, can be one of <tsonly|tsandaddr|tsprespec>
+
+IPv6 options:
+  -6                 use IPv6
+  -F <flowlabel>     define flow label, default is random
+  -N <nodeinfo opt>  use icmp6 node info query, try <help> as argument
+
+For more details see ping(8).
+`,
+    },
+    run: runPing,
+  },
+  ...NAME_TOOLS,
+  ...PROBE_TOOLS,
+  {
+    name: 'hostname',
+    usage: `hostname [-sidf] [HOSTNAME | -F FILE]
+
+Show or set hostname or DNS domain name
+
+	-s	Short
+	-i	Addresses for the hostname
+	-d	DNS domain name
+	-f	Fully qualified domain name
+	-F FILE	Use FILE's content as hostname`,
+    gnuUsage: {
+      status: 255,
+      text: `Usage: hostname [-b] {hostname|-F file}         set host name (from file)
+       hostname [-a|-A|-d|-f|-i|-I|-s|-y]       display formatted name
+       hostname                                 display host name
+
+       {yp,nis,}domainname {nisdomain|-F file}  set NIS domain name (from file)
+       {yp,nis,}domainname                      display NIS domain name
+
+       dnsdomainname                            display dns domain name
+
+       hostname -V|--version|-h|--help          print info and exit
+
+Program name:
+       {yp,nis,}domainname=hostname -y
+       dnsdomainname=hostname -d
+
+Program options:
+    -a, --alias            alias names
+    -A, --all-fqdns        all long host names (FQDNs)
+    -b, --boot             set default hostname if none available
+    -d, --domain           DNS domain name
+    -f, --fqdn, --long     long host name (FQDN)
+    -F, --file             read host name or NIS domain name from given file
+    -i, --ip-address       addresses for the host name
+    -I, --all-ip-addresses all addresses for the host
+    -s, --short            short host name
+    -y, --yp, --nis        NIS/YP domain name
+
+Description:
+   This command can get or set the host name or the NIS domain name. You can
+   also get the DNS domain or the FQDN (fully qualified domain name).
+   Unless you are using bind or NIS for host lookups you can change the
+   FQDN (Fully Qualified Domain Name) and the DNS domain name (which is
+   part of the FQDN) in the /etc/hosts file.
+`,
+    },
+    run: runHostname,
+  },
+  ...FIREWALL_TOOLS,
+  { name: 'ipvsadm', folder: 'sbin', run: runIpvsadm, only: 'gnu' },
+];

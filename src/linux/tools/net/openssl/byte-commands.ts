@@ -1,0 +1,95 @@
+/** openssl rand, dgst and base64 (`apps/rand.c`, `apps/dgst.c`, `apps/enc.c`). Differs: `enc` knows no cipher. */
+import { hmac } from '@noble/hashes/hmac.js';
+import { md5, sha1 } from '@noble/hashes/legacy.js';
+import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
+import type { CHash } from '@noble/hashes/utils.js';
+import {
+  concatBytes,
+  decodeUtf8,
+  encodeUtf8,
+  fromBase64,
+  toBase64,
+  toHex,
+  wordTable,
+} from '../../../../lib/base';
+import { sys, SysError, type Sys } from '../../../kernel';
+import type { Context } from '../../tool';
+import { fail, readArguments, type Arguments } from './arguments';
+
+/** With the names that are told. */
+const DIGESTS: Readonly<Record<string, readonly [string, CHash]>> = wordTable({
+  md5: ['MD5', md5],
+  sha1: ['SHA1', sha1],
+  sha224: ['SHA2-224', sha224],
+  sha256: ['SHA2-256', sha256],
+  sha384: ['SHA2-384', sha384],
+  sha512: ['SHA2-512', sha512],
+});
+const NAMES = Object.keys(DIGESTS);
+const LINE = 64;
+
+function* put(tool: Context, { values }: Arguments, bytes: Uint8Array): Sys<void> {
+  const path = values.get('out');
+  if (path === undefined) return yield* tool.print(bytes);
+  const done = yield* sys.attempt(sys.writeFile(path, bytes, 0o644));
+  if (done instanceof SysError)
+    yield* fail(tool, `Can't open "${path}" for writing, No such file or directory`);
+}
+
+function lines(bytes: Uint8Array, isOne = false): string {
+  const text = toBase64(bytes);
+  return isOne
+    ? text
+    : (text.match(new RegExp(`.{1,${LINE}}`, 'g')) ?? []).map((l) => `${l}\n`).join('');
+}
+
+export function* rand(tool: Context): Sys<number> {
+  const args = yield* readArguments(tool, 'hex base64', 'out');
+  const [count] = args.operands;
+  if (count === undefined || !/^\d+$/.test(count)) {
+    const why = count === undefined ? '' : `rand: Can't parse "${count}" as a number\n`;
+    return yield* fail(tool, `${why}rand: Use -help for summary.`);
+  }
+  const bytes = yield* sys.random(Number(count));
+  if (args.flags.has('hex')) yield* put(tool, args, encodeUtf8(`${toHex(bytes)}\n`));
+  else yield* put(tool, args, args.flags.has('base64') ? encodeUtf8(lines(bytes)) : bytes);
+  return 0;
+}
+
+export function* dgst(tool: Context): Sys<number> {
+  const [command = ''] = tool.args;
+  const args = yield* readArguments(tool, `hex binary r ${NAMES.join(' ')}`, 'out hmac');
+  const { flags, values, operands } = args;
+  const name = NAMES.find((own) => flags.has(own)) ?? (command === 'dgst' ? 'sha256' : command);
+  const [shown, hash] = DIGESTS[name]!;
+  const key = values.get('hmac');
+  for (const path of operands.length === 0 ? [undefined] : operands) {
+    const data = yield* sys.attempt(path === undefined ? sys.readAll(0) : sys.readFile(path));
+    if (data instanceof SysError) {
+      yield* tool.say(`${path}: No such file or directory\n`);
+      tool.status = 1;
+      continue;
+    }
+    const sum = key === undefined ? hash(data) : hmac(hash, encodeUtf8(key), data);
+    const from = path ?? 'stdin';
+    const head = `${key === undefined ? '' : 'HMAC-'}${shown}(${from})= `;
+    const text = flags.has('r') ? `${toHex(sum)} *${from}\n` : `${head}${toHex(sum)}\n`;
+    yield* put(tool, args, flags.has('binary') ? sum : encodeUtf8(text));
+  }
+  return tool.status;
+}
+
+export function* base64(tool: Context): Sys<number> {
+  const args = yield* readArguments(tool, 'base64 a d e A', 'in out');
+  const { flags, values } = args;
+  if (tool.args[0] === 'enc' && !flags.has('base64') && !flags.has('a'))
+    return yield* tool.notSimulated('enc: ciphers');
+  const path = values.get('in');
+  const data = yield* sys.attempt(path === undefined ? sys.readAll(0) : sys.readFile(path));
+  if (data instanceof SysError)
+    return yield* fail(tool, `Can't open "${path}" for reading, No such file or directory`);
+  const isOne = flags.has('A');
+  if (!flags.has('d')) yield* put(tool, args, encodeUtf8(lines(data, isOne)));
+  else yield* put(tool, args, fromBase64(decodeUtf8(data).replace(/\s/g, '')) ?? concatBytes([]));
+  return 0;
+}

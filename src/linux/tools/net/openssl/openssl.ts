@@ -1,0 +1,39 @@
+/**
+ * openssl 3.0 as far as it makes and shows keys and certificates for a Docker engine, random texts and checksums:
+ * genrsa, ecparam, req, x509, verify, rand, dgst, base64. What it writes real OpenSSL reads, and the other way round (pki/).
+ */
+import { wordTable } from '../../../../lib/base';
+import type { Sys } from '../../../kernel';
+import type { Context, Tool } from '../../tool';
+import { base64, dgst, rand } from './byte-commands';
+import { verify, x509 } from './certificates';
+import { ecparam, genrsa } from './key-commands';
+import { req } from './requests';
+
+const COMMANDS: Readonly<Record<string, (tool: Context) => Sys<number>>> = wordTable({
+  ...{ base64, enc: base64, rand, dgst },
+  ...{ md5: dgst, sha1: dgst, sha224: dgst, sha256: dgst, sha384: dgst, sha512: dgst },
+  ecparam,
+  genrsa,
+  req,
+  verify,
+  x509,
+});
+/** Others that the real one has, not simulated. */
+const ABSENT =
+  /^(asn1parse|ca|ciphers|cms|crl|ec|genpkey|pkcs12|pkcs8|pkey|rsa|s_client|s_server|speed)$/;
+
+function* run(tool: Context): Sys<number> {
+  const [name = ''] = tool.args;
+  if (name === 'version') {
+    yield* tool.print('OpenSSL 3.0.19 27 Jan 2026 (Library: OpenSSL 3.0.19 27 Jan 2026)\n');
+    return 0;
+  }
+  if (Object.hasOwn(COMMANDS, name)) return yield* COMMANDS[name]!(tool);
+  if (name === '' || name === 'help' || ABSENT.test(name))
+    return yield* tool.notSimulated(name === '' ? 'its own prompt' : name);
+  yield* tool.say(`Invalid command '${name}'; type "help" for a list.\n`);
+  return 1;
+}
+
+export const openssl: Tool = { name: 'openssl', readsOwnWords: true, run };

@@ -1,0 +1,251 @@
+/** ss and netstat: sockets and routes of a network namespace. Models iproute2, net-tools and BusyBox. */
+import { sys, type NetInfo, type Sys } from '../../kernel';
+import { interfaceTable, routeRows } from './net-tools';
+import { type Context, type Options, type Tool } from '../tool';
+import { largest } from '../../shell';
+
+type Socket = NetInfo['sockets'][number];
+
+/** The wanted protocols and states, as both programs take them. */
+function chosen(sockets: readonly Socket[], { flags }: Options): Socket[] {
+  const any = !flags.has('t') && !flags.has('u');
+  return sockets.filter((s) => {
+    if (!any && !flags.has(s.protocol === 'tcp' ? 't' : 'u')) return false;
+    const listening = s.state === 'LISTEN';
+    return flags.has('a') || (flags.has('l') ? listening : !listening);
+  });
+}
+
+const isSix = (s: Socket) => s.local.address.includes(':');
+const anywhere = (s: Socket) => (isSix(s) ? '::' : '0.0.0.0');
+
+function* runNetstat(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: tool.busybox ? 'tulnapreWx' : 'tulnapreWxi',
+    long: { numeric: 'n', listening: 'l', tcp: 't', udp: 'u', programs: 'p', all: 'a', route: 'r' },
+  });
+  const { flags } = options;
+  const info = yield* sys.netinfo();
+  if (flags.has('i')) {
+    yield* tool.print(`Kernel Interface table\n${interfaceTable(info.interfaces)}`);
+    return 0;
+  }
+  if (flags.has('r')) {
+    const head = 'Destination     Gateway         Genmask         Flags   MSS Window  irtt Iface';
+    yield* tool.print(`Kernel IP routing table\n${head}\n`);
+    for (const r of routeRows(info, flags.has('n')))
+      yield* tool.print(`${r.addresses}${r.flags.padEnd(8)}  0 0          0 ${r.device}\n`);
+    return 0;
+  }
+  const kind = flags.has('l')
+    ? '(only servers)'
+    : flags.has('a')
+      ? '(servers and established)'
+      : '(w/o servers)';
+  const pad = tool.busybox ? 12 : 11;
+  const program = flags.has('p') ? `${tool.busybox ? '' : '    '}PID/Program name` : '';
+  const head = 'Proto Recv-Q Send-Q Local Address           Foreign Address         ';
+  yield* tool.print(
+    `Active Internet connections ${kind}\n${head}${'State'.padEnd(pad)}${program}\n`,
+  );
+  for (const s of chosen(info.sockets, options)) {
+    const state = s.protocol === 'udp' ? '' : s.state === 'LISTEN' ? 'LISTEN' : 'ESTABLISHED';
+    const local = `${s.local.address || anywhere(s)}:${s.local.port}`.padEnd(23);
+    const peer = (s.peer ? `${s.peer.address}:${s.peer.port}` : `${anywhere(s)}:*`).padEnd(23);
+    const name = `${s.protocol}${isSix(s) ? '6' : ''}`.padEnd(5);
+    const owner = flags.has('p') ? ` ${s.pid ? `${s.pid}/${s.program ?? ''}` : '-'}` : '';
+    yield* tool.print(`${name}      0      0 ${local} ${peer} ${state.padEnd(pad)}${owner}\n`);
+  }
+  return 0;
+}
+
+/** Columns as wide as what is in them; addresses stand at the right, before their port. */
+function ssTable(rows: readonly (readonly string[])[], right: ReadonlySet<number>): string {
+  const widths = rows[0]!.map((_, i) => largest(rows.map((row) => row[i]!.length)));
+  const line = (row: readonly string[]) =>
+    row.map((c, i) => (right.has(i) ? c.padStart(widths[i]!) : c.padEnd(widths[i]!))).join('');
+  return rows.map((row) => `${line(row)}\n`).join('');
+}
+
+/** `ss -s` */
+function summary(sockets: readonly Socket[]): string {
+  const row = (name: string, of: readonly Socket[]) => {
+    const six = of.filter(isSix).length;
+    return `${name}\t  ${[of.length, of.length - six, six].map((n) => String(n).padEnd(9)).join(' ')}\n`;
+  };
+  const tcp = sockets.filter((s) => s.protocol === 'tcp');
+  const udp = sockets.filter((s) => s.protocol === 'udp');
+  const estab = tcp.filter((s) => s.state === 'ESTAB').length;
+  return (
+    `Total: ${sockets.length}\nTCP:   ${tcp.length} (estab ${estab}, closed 0, orphaned 0, timewait 0)\n\n` +
+    `Transport Total     IP        IPv6\n${row('RAW', [])}${row('UDP', udp)}${row('TCP', tcp)}` +
+    `${row('INET', sockets)}${row('FRAG', [])}\n`
+  );
+}
+
+function* runSs(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: '46tulnapxsHeimr',
+    long: { numeric: 'n', listening: 'l', tcp: 't', udp: 'u', processes: 'p', all: 'a' },
+  });
+  const { flags } = options;
+  const info = yield* sys.netinfo();
+  if (flags.has('s')) {
+    yield* tool.print(summary(info.sockets));
+    return 0;
+  }
+  const withNetid = flags.has('t') === flags.has('u');
+  const address = (s: Socket, text: string) => (isSix(s) ? `[${text}]:` : `${text}:`);
+  const head = ['State ', 'Recv-Q ', 'Send-Q ', 'Local Address:', 'Port ', 'Peer Address:', 'Port'];
+  const rows: string[][] = flags.has('H') ? [] : [['Netid ', ...head, 'Process']];
+  for (const s of chosen(info.sockets, options)) {
+    const listens = s.state === 'LISTEN';
+    const state = s.protocol === 'udp' && listens ? 'UNCONN' : s.state;
+    const owner = s.pid ? ` users:(("${s.program ?? ''}",pid=${s.pid},fd=4))` : '';
+    rows.push([
+      ...[`${s.protocol} `, `${state} `, '0 ', listens && s.protocol === 'tcp' ? '4096 ' : '0 '],
+      ...[address(s, s.local.address || anywhere(s)), `${s.local.port} `],
+      ...[address(s, s.peer?.address ?? anywhere(s)), String(s.peer?.port ?? '*')],
+      flags.has('p') ? owner : '',
+    ]);
+  }
+  const shown = withNetid ? rows : rows.map((row) => row.slice(1));
+  const shift = withNetid ? 1 : 0;
+  if (shown.length > 0) yield* tool.print(ssTable(shown, new Set([3 + shift, 5 + shift])));
+  return 0;
+}
+
+export const SOCKET_TOOLS: readonly Tool[] = [
+  {
+    name: 'netstat',
+    usage: `netstat [-ral] [-tuwx] [-enWp]
+
+Display networking information
+
+	-r	Routing table
+	-a	All sockets
+	-l	Listening sockets
+		Else: connected sockets
+	-t	TCP sockets
+	-u	UDP sockets
+	-w	Raw sockets
+	-x	Unix sockets
+		Else: all socket types
+	-e	Other/more information
+	-n	Don't resolve names
+	-W	Wide display
+	-p	Show PID/program name for sockets`,
+    gnuUsage: {
+      status: 3,
+      text: `usage: netstat [-vWeenNcCF] [<Af>] -r         netstat {-V|--version|-h|--help}
+       netstat [-vWnNcaeol] [<Socket> ...]
+       netstat { [-vWeenNac] -i | [-cnNe] -M | -s [-6tuw] }
+
+        -r, --route              display routing table
+        -i, --interfaces         display interface table
+        -g, --groups             display multicast group memberships
+        -s, --statistics         display networking statistics (like SNMP)
+        -M, --masquerade         display masqueraded connections
+
+        -v, --verbose            be verbose
+        -W, --wide               don't truncate IP addresses
+        -n, --numeric            don't resolve names
+        --numeric-hosts          don't resolve host names
+        --numeric-ports          don't resolve port names
+        --numeric-users          don't resolve user names
+        -N, --symbolic           resolve hardware names
+        -e, --extend             display other/more information
+        -p, --programs           display PID/Program name for sockets
+        -o, --timers             display timers
+        -c, --continuous         continuous listing
+
+        -l, --listening          display listening server sockets
+        -a, --all                display all sockets (default: connected)
+        -F, --fib                display Forwarding Information Base (default)
+        -C, --cache              display routing cache instead of FIB
+        -Z, --context            display SELinux security context for sockets
+
+  <Socket>={-t|--tcp} {-u|--udp} {-U|--udplite} {-S|--sctp} {-w|--raw}
+           {-x|--unix} --ax25 --ipx --netrom
+  <AF>=Use '-6|-4' or '-A <af>' or '--<af>'; default: inet
+  List of possible address families (which support routing):
+    inet (DARPA Internet) inet6 (IPv6) ax25 (AMPR AX.25) 
+    netrom (AMPR NET/ROM) rose (AMPR ROSE) ipx (Novell IPX) 
+    ddp (Appletalk DDP) x25 (CCITT X.25) 
+`,
+    },
+    run: runNetstat,
+  },
+  {
+    name: 'ss',
+    folder: 'sbin',
+    fixedName: true,
+    gnuUsage: {
+      status: 255,
+      isHelp: true,
+      text: `Usage: ss [ OPTIONS ]
+       ss [ OPTIONS ] [ FILTER ]
+   -h, --help          this message
+   -V, --version       output version information
+   -n, --numeric       don't resolve service names
+   -r, --resolve       resolve host names
+   -a, --all           display all sockets
+   -l, --listening     display listening sockets
+   -o, --options       show timer information
+   -e, --extended      show detailed socket information
+   -m, --memory        show socket memory usage
+   -p, --processes     show process using socket
+   -T, --threads       show thread using socket
+   -i, --info          show internal TCP information
+       --tipcinfo      show internal tipc socket information
+   -s, --summary       show socket usage summary
+       --tos           show tos and priority information
+       --cgroup        show cgroup information
+   -b, --bpf           show bpf filter socket information
+   -E, --events        continually display sockets as they are destroyed
+   -Z, --context       display task SELinux security contexts
+   -z, --contexts      display task and socket SELinux security contexts
+   -N, --net           switch to the specified network namespace name
+
+   -4, --ipv4          display only IP version 4 sockets
+   -6, --ipv6          display only IP version 6 sockets
+   -0, --packet        display PACKET sockets
+   -t, --tcp           display only TCP sockets
+   -M, --mptcp         display only MPTCP sockets
+   -S, --sctp          display only SCTP sockets
+   -u, --udp           display only UDP sockets
+   -d, --dccp          display only DCCP sockets
+   -w, --raw           display only RAW sockets
+   -x, --unix          display only Unix domain sockets
+       --tipc          display only TIPC sockets
+       --vsock         display only vsock sockets
+       --xdp           display only XDP sockets
+   -f, --family=FAMILY display sockets of type FAMILY
+       FAMILY := {inet|inet6|link|unix|netlink|vsock|tipc|xdp|help}
+
+   -K, --kill          forcibly close sockets, display what was closed
+   -H, --no-header     Suppress header line
+   -O, --oneline       socket's data printed on a single line
+       --inet-sockopt  show various inet socket options
+
+   -A, --query=QUERY, --socket=QUERY
+       QUERY := {all|inet|tcp|mptcp|udp|raw|unix|unix_dgram|unix_stream|unix_seqpacket|packet\
+|packet_raw|packet_dgram|netlink|dccp|sctp|vsock_stream|vsock_dgram|tipc|xdp}[,QUERY]
+
+   -D, --diag=FILE     Dump raw information about TCP sockets to FILE
+   -F, --filter=FILE   read filter information from FILE
+       FILTER := [ state STATE-FILTER ] [ EXPRESSION ]
+       STATE-FILTER := {all|connected|synchronized|bucket|big|TCP-STATES}
+         TCP-STATES := {established|syn-sent|syn-recv|fin-wait-{1,2}|time-wait|closed\
+|close-wait|last-ack|listening|closing}
+          connected := {established|syn-sent|syn-recv|fin-wait-{1,2}|time-wait|close-wait\
+|last-ack|closing}
+       synchronized := {established|syn-recv|fin-wait-{1,2}|time-wait|close-wait|last-ack|closing}
+             bucket := {syn-recv|time-wait}
+                big := {established|syn-sent|fin-wait-{1,2}|closed|close-wait|last-ack\
+|listening|closing}
+`,
+    },
+    run: runSs,
+  },
+];

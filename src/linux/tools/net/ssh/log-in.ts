@@ -1,0 +1,99 @@
+/** How ssh proves who it is: by keys first, then by a password (OpenSSH `sshconnect2.c`); and sshpass. */
+import { decodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
+import { sys, SysError, type Sys } from '../../../kernel';
+import { findProgram } from '../../system/running';
+import type { Context, Options, Tool } from '../../tool';
+import { frame, nextFrame, type Frame, type SshRequest } from './frames';
+
+const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
+/** The real sshpass types it into a terminal of its own. */
+const GIVEN_PASSWORD = 'SSHPASS_PASSWORD';
+/** NumberOfPasswordPrompts */
+const PROMPTS = 3;
+
+/** A machine has a key that the others trust; one that ssh-keygen has made has its public half beside it. */
+export function* isMachine(): Sys<boolean> {
+  return (yield* sys.exists(HOST_KEY)) && !(yield* sys.exists(`${HOST_KEY}.pub`));
+}
+
+/** Where a key without a passphrase has the length of its public half (`PROTOCOL.key`). */
+const PUBLIC_AT = 39;
+
+function* publicHalves(paths: readonly string[]): Sys<string[]> {
+  const keys: string[] = [];
+  for (const path of paths) {
+    const text = yield* sys.attemptExcept(sys.readText(path), 'EINTR');
+    if (text instanceof SysError) continue;
+    const bytes = fromBase64(text.replace(/-----.*-----|\s/g, ''));
+    if (!bytes || bytes.length < PUBLIC_AT + 4) continue;
+    const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(PUBLIC_AT);
+    keys.push(toBase64(bytes.subarray(PUBLIC_AT + 4, PUBLIC_AT + 4 + length)));
+  }
+  return keys;
+}
+
+/** Undefined without a terminal. */
+function* askPassword(prompt: string): Sys<string | undefined> {
+  const fd = yield* sys.attemptExcept(sys.open('/dev/tty', { read: true, write: true }), 'EINTR');
+  if (fd instanceof SysError) return undefined;
+  const before = yield* sys.tcgetattr(fd);
+  yield* sys.tcsetattr(fd, { ...before, echo: false });
+  yield* sys.write(fd, prompt);
+  const line = decodeUtf8(yield* sys.read(fd));
+  yield* sys.tcsetattr(fd, before);
+  yield* sys.write(fd, '\n');
+  yield* sys.close(fd);
+  return line.replace(/\n$/, '');
+}
+
+/** The server's last answer. */
+export function* logIn(
+  tool: Context,
+  { all }: Options,
+  fd: number,
+  host: string,
+  request: Omit<SshRequest, 'isTrusted'>,
+): Sys<Frame | undefined> {
+  const given = (letter: string) => all.flatMap(([own, value]) => (own === letter ? [value!] : []));
+  const setting = (name: string) =>
+    given('o')
+      .find((text) => text.toLowerCase().startsWith(`${name}=`))
+      ?.split('=')[1];
+  const prefers = (method: string) => setting('preferredauthentications')?.includes(method) ?? true;
+  function* send(proof: Partial<SshRequest>) {
+    yield* sys.write(fd, frame('open', JSON.stringify({ ...request, ...proof })));
+    return yield* nextFrame(fd);
+  }
+  const usual = ['rsa', 'ecdsa', 'ed25519'].map((type) => `${tool.env['HOME']}/.ssh/id_${type}`);
+  const files = given('i').length > 0 ? given('i') : usual;
+  let answer = yield* send(
+    prefers('publickey') ? { isTrusted: yield* isMachine(), keys: yield* publicHalves(files) } : {},
+  );
+  if (!prefers('password') || setting('batchmode') === 'yes') return answer;
+  const known = tool.env[GIVEN_PASSWORD];
+  for (let i = 0; i < (known === undefined ? PROMPTS : 1); i++) {
+    if (answer?.kind !== 'refused' || !decodeUtf8(answer.body).includes('password')) break;
+    if (i > 0) yield* tool.say('Permission denied, please try again.\r\n');
+    answer = yield* send({
+      password: known ?? (yield* askPassword(`${request.user}@${host}'s password: `)) ?? '',
+    });
+  }
+  return answer;
+}
+
+function* runSshpass(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({ short: 'p:f:e', posix: true });
+  const file = values.get('f');
+  const password =
+    values.get('p') ??
+    (flags.has('e') ? tool.env['SSHPASS'] : undefined) ??
+    (file === undefined ? undefined : (yield* sys.readText(file)).split('\n')[0]);
+  if (password === undefined || operands.length === 0)
+    return yield* tool.notSimulated('anything but -p, -f or -e, and a command');
+  const path = yield* findProgram(tool.env, operands[0]!);
+  if (path === undefined)
+    return yield* tool.fail('Failed to run command: No such file or directory', 3);
+  return yield* sys.exec(path, operands, { ...tool.env, [GIVEN_PASSWORD]: password });
+}
+
+export const sshpass: Tool = { name: 'sshpass', run: runSshpass };

@@ -1,0 +1,110 @@
+/**
+ * sshd as its package brings it: listens, and has a child for each client. Models OpenSSH 9.2 `sshd.c`. It speaks
+ * the frames of frames.ts, so only the simulated ssh gets in.
+ */
+import { errnoText, sys, SysError, type SocketAddress, type Sys } from '../../../kernel';
+import type { Context, Tool } from '../../tool';
+import { settingOf, SSHD_CONFIG } from './admission';
+import { SSH_PORT } from './frames';
+import { isMachine } from './log-in';
+import { becomeUser, CLIENT, serveClient, textOr, type Login } from './sshd-session';
+
+interface Settings {
+  /** The command line's, then the file's. */
+  readonly config: string;
+  /** To the standard error; else to a syslog, which nobody has. */
+  readonly logs: boolean;
+}
+
+/** What a child is for. */
+type Image = { login: Login } | (Settings & { peer?: SocketAddress });
+
+/** Those that would keep somebody out must not be passed over. */
+const UNHEEDED = [
+  'AllowUsers',
+  'DenyUsers',
+  'AllowGroups',
+  'DenyGroups',
+  'Match',
+  'ForceCommand',
+  'ChrootDirectory',
+];
+const STANDARD = [0, 1, 2].map((fd) => [fd, fd] as const);
+
+const logOf = ({ logs }: Settings) =>
+  function* (text: string): Sys<void> {
+    if (logs) yield* sys.write(2, `${text}\r\n`);
+  };
+
+function* listen(tool: Context, settings: Settings): Sys<number> {
+  const log = logOf(settings);
+  const port = Number(settingOf(settings.config, 'Port') ?? SSH_PORT);
+  const address = settingOf(settings.config, 'ListenAddress') ?? '0.0.0.0';
+  const listener = yield* sys.attempt(sys.listen(address, port));
+  if (listener instanceof SysError) {
+    yield* log(`Bind to port ${port} on ${address} failed: ${errnoText(listener.errno)}.`);
+    yield* log('Cannot bind any address.');
+    return 255;
+  }
+  yield* log(`Server listening on ${address} port ${port}.`);
+  yield* sys.sigaction('TERM', 'catch');
+  yield* sys.sigaction('CHLD', 'ignore');
+  for (;;) {
+    yield* sys.turn('sshd', 0);
+    const client = yield* sys.attempt(sys.accept(listener), 'EINTR');
+    if (client instanceof SysError) {
+      yield* log('Received signal 15; terminating.');
+      return 0;
+    }
+    const image: Image = { ...settings, peer: client.peer };
+    const fds = [...STANDARD, [CLIENT, client.fd] as const];
+    yield* sys.spawn({ program: 'sshd', image, argv: tool.argv, env: {}, fds, setsid: true });
+    yield* sys.close(client.fd);
+  }
+}
+
+/** Why it will not start. */
+function* flawOf(): Sys<string | undefined> {
+  const files = yield* sys.attempt(sys.readdir('/etc/ssh'));
+  if (files instanceof SysError || !files.some(({ name }) => /^ssh_host_\w+_key$/.test(name)))
+    return 'sshd: no hostkeys available -- exiting.';
+  // Debian's; a machine's own server has made it.
+  const needsFolder = (yield* sys.exists('/etc/debian_version')) && !(yield* isMachine());
+  if (!needsFolder || (yield* sys.exists('/run/sshd'))) return undefined;
+  return 'Missing privilege separation directory: /run/sshd';
+}
+
+function* runSshd(tool: Context): Sys<number> {
+  const image = tool.start.image as Image | undefined;
+  if (image && 'login' in image) return yield* becomeUser(image.login);
+  if (image) {
+    const { peer, config } = image;
+    if (!peer) return yield* listen(tool, image);
+    const from = `from ${peer.address} port ${peer.port} ssh2`;
+    return yield* serveClient(config, (text) => logOf(image)(`${text} ${from}`));
+  }
+  const { flags, values, all } = yield* tool.options({ short: '46DeqtdiTf:o:p:' });
+  for (const flag of 'diT') if (flags.has(flag)) return yield* tool.notSimulated(`-${flag}`);
+  const own = all.flatMap(([flag, value]) =>
+    flag === 'o' ? [value] : flag === 'p' ? [`Port ${value}`] : [],
+  );
+  const config = [...own, yield* textOr(values.get('f') ?? SSHD_CONFIG)].join('\n');
+  const unheeded = UNHEEDED.find((name) => settingOf(config, name) !== undefined);
+  if (unheeded !== undefined) return yield* tool.notSimulated(unheeded);
+  const flaw = tool.argv[0]!.startsWith('/')
+    ? yield* flawOf()
+    : 'sshd re-exec requires execution with an absolute path';
+  if (flaw !== undefined) {
+    yield* tool.say(`${flaw}\r\n`);
+    return flaw.includes('hostkeys') ? 1 : 255;
+  }
+  if (flags.has('t')) return 0;
+  if (flags.has('D')) return yield* listen(tool, { config, logs: flags.has('e') });
+  const nowhere = yield* sys.open('/dev/null', { read: true, write: true });
+  const fds = STANDARD.map(([fd]) => [fd, nowhere] as const);
+  const daemon: Image = { config, logs: false };
+  yield* sys.spawn({ program: 'sshd', image: daemon, argv: tool.argv, env: {}, fds, setsid: true });
+  return 0;
+}
+
+export const sshd: Tool = { name: 'sshd', run: runSshd };

@@ -1,0 +1,31 @@
+/** Programs that are there only where their package was installed. */
+import { AMUSEMENTS } from './text/amusements';
+import { brctl } from './net/brctl';
+import { capsh } from './system/capsh';
+import { cpio } from './files/cpio';
+import { cron } from './system/cron';
+import { figlet } from './text/figlet';
+import { LINE_END_TOOLS } from './text/file-texts';
+import { httping } from './net/httping';
+import { ab } from './net/load-test';
+import { file } from './system/machine-tools';
+import { drill, host } from './net/name-tools';
+import { PACKERS } from './files/packers';
+import { patch } from './text/patch';
+import { perl } from './text/perl';
+import { sshpass } from './net/ssh/log-in';
+import { sftpServer } from './net/ssh/sftp-server';
+import { sshd } from './net/ssh/sshd';
+import { envsubst } from './text/text-shapes';
+import type { Tool } from './tool';
+
+export const PACKAGED_TOOLS: readonly Tool[] = [
+  ...AMUSEMENTS,
+  ...PACKERS,
+  ...LINE_END_TOOLS,
+  ...[drill, host],
+  ...[sftpServer, sshd, sshpass],
+  ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
+  // Debian's base has none.
+  { ...patch, only: 'gnu' },
+];

@@ -1,0 +1,44 @@
+/** The folder of a new user, with what /etc/skel has for it. */
+import { sys, SysError, type Sys } from '../../../kernel';
+import { joinPath, statOrNone } from '../../files/paths';
+import type { User } from './tables';
+
+function* copyTree(from: string, to: string, owner: User): Sys<void> {
+  const stat = yield* sys.lstat(from);
+  if (stat.type === 'dir') {
+    if (!(yield* statOrNone(to))) yield* sys.mkdir(to, stat.mode & 0o7777);
+    for (const { name } of yield* sys.readdir(from))
+      if (name !== '.' && name !== '..')
+        yield* copyTree(joinPath(from, name), joinPath(to, name), owner);
+  } else if (stat.type === 'symlink') yield* sys.symlink(yield* sys.readlink(from), to);
+  else yield* sys.writeFile(to, yield* sys.readFile(from), stat.mode & 0o7777);
+  yield* sys.chown(to, owner.uid, owner.gid, false);
+}
+
+export interface HomeOptions {
+  readonly skeleton?: string | undefined;
+  /** Folders that lead to it are made too. */
+  readonly isDeep?: boolean;
+}
+
+/** Why it could not be made; undefined when it is there. `existed`: it was there before. */
+export function* makeHome(
+  user: User,
+  mode: number,
+  { skeleton = '/etc/skel', isDeep = true }: HomeOptions = {},
+): Sys<SysError | 'existed' | undefined> {
+  if (yield* statOrNone(user.home)) return 'existed';
+  const made = yield* sys.attempt(isDeep ? makeFolders(user.home) : sys.mkdir(user.home, 0o755));
+  if (made instanceof SysError) return made;
+  if ((yield* statOrNone(skeleton))?.type === 'dir') yield* copyTree(skeleton, user.home, user);
+  yield* sys.chown(user.home, user.uid, user.gid);
+  yield* sys.chmod(user.home, mode);
+  return undefined;
+}
+
+/** A folder with those that lead to it. */
+function* makeFolders(path: string): Sys<void> {
+  const parent = path.replace(/\/+[^/]*$/, '');
+  if (parent !== '' && !(yield* statOrNone(parent))) yield* makeFolders(parent);
+  yield* sys.mkdir(path, 0o755);
+}

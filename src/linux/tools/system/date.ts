@@ -1,0 +1,123 @@
+/** date. Models coreutils and BusyBox. */
+import { type Sys, sys } from '../../kernel';
+import { UTC, formatTime, isTime } from '../../shell';
+import { parseBusyboxDate, parseDate } from './date-text';
+import { statOrNone } from '../files/paths';
+import type { Context, Options, Tool } from '../tool';
+import { zoneOf, zoneRule } from './zone';
+
+/** The forms of `date -d` that BusyBox knows. */
+/** Without a format of one's own. */
+function formatOf({ flags, values }: Options): string {
+  let format = '%a %b %e %H:%M:%S %Z %Y';
+  if (flags.has('R')) format = '%a, %d %b %Y %H:%M:%S %z';
+  if (flags.has('I')) {
+    const level = values.get('I') ?? '';
+    format =
+      {
+        '': '%Y-%m-%d',
+        date: '%Y-%m-%d',
+        hours: '%Y-%m-%dT%H%:z',
+        minutes: '%Y-%m-%dT%H:%M%:z',
+        seconds: '%Y-%m-%dT%H:%M:%S%:z',
+        ns: '%Y-%m-%dT%H:%M:%S,%N%:z',
+      }[level] ?? '%Y-%m-%d';
+  }
+  if (values.has('rfc'))
+    format = values.get('rfc') === 'date' ? '%Y-%m-%d' : '%Y-%m-%d %H:%M:%S%:z';
+  return format;
+}
+
+function* runDate(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: tool.busybox ? 'Rd:us:r:I::D:' : 'Rd:us:r:I::f:',
+    long: {
+      date: '=d',
+      utc: 'u',
+      universal: 'u',
+      reference: '=r',
+      'rfc-email': 'R',
+      'iso-8601': '?I',
+      'rfc-3339': '=rfc',
+      set: '=s',
+    },
+  });
+  const { flags, values, operands } = options;
+  const rule = yield* zoneRule(tool.env['TZ']);
+  const zoneAt = (at: number) => (flags.has('u') ? UTC : zoneOf(rule, at, tool.busybox));
+  let us = (yield* sys.clock()).unixUs;
+  const text = values.get('d');
+  if (text !== undefined) {
+    const parsed = tool.busybox ? parseBusyboxDate(text, us) : parseDate(text, us);
+    if (parsed === undefined) return yield* tool.fail(`invalid date '${text}'`);
+    const stated = text.startsWith('@') || /(?:utc|gmt|z|[-+]\d\d:?\d\d)$/i.test(text);
+    us = stated ? parsed : parsed - zoneAt(parsed).seconds * 1e6;
+  }
+  if (values.has('r')) {
+    const path = values.get('r')!;
+    const stat = yield* statOrNone(path);
+    if (!stat)
+      return yield* tool.fail(
+        tool.busybox
+          ? `can't stat '${path}': No such file or directory`
+          : `${path}: No such file or directory`,
+      );
+    us = stat.mtimeUs;
+  }
+  const toSet = values.get('s');
+  if (toSet !== undefined) {
+    // Nobody here may: the machine's clock is the simulation's.
+    yield* tool.warn(`${tool.busybox ? "can't" : 'cannot'} set date: Operation not permitted`);
+    if (tool.busybox) tool.status = 0;
+    us = parseDate(toSet, us) ?? us;
+  }
+  if (!isTime(us)) {
+    const stamp = /^@(-?\d{1,18})$/.exec(text ?? '');
+    return yield* tool.fail(
+      stamp ? `time '${stamp[1]!}' is out of range` : `invalid date '${text ?? toSet ?? ''}'`,
+    );
+  }
+  let format = formatOf(options);
+  const [wanted, extra] = operands;
+  if (extra !== undefined) {
+    if (tool.busybox) yield* tool.fail(`invalid date '${extra}'`);
+    yield* tool.usage(`extra operand '${extra}'`);
+  }
+  if (wanted?.startsWith('+')) format = wanted.slice(1);
+  else if (wanted !== undefined)
+    return yield* tool.fail(tool.busybox ? `invalid date '${wanted}'` : `invalid date '${wanted}'`);
+  // musl's strftime ends where it meets a letter that it does not know.
+  if (tool.busybox && wanted !== undefined)
+    format = /^(?:[^%]|%[-_0+]?\d*[EO]?[aAbBcCdDeFgGhHIjmMnprRsStTuUVwWxXyYzZ%])*/.exec(format)![0];
+  yield* tool.print(`${formatTime(format, us, zoneAt(us))}\n`);
+  return 0;
+}
+
+export const DATE_TOOLS: readonly Tool[] = [
+  {
+    name: 'date',
+    longNames: true,
+    authors: 'David MacKenzie',
+    usage: `date [OPTIONS] [+FMT] [[-s] TIME]
+
+Display time (using +FMT), or set time
+
+	-u		Work in UTC (don't convert to local time)
+	[-s] TIME	Set time to TIME
+	-d TIME		Display TIME, not 'now'
+	-D FMT		FMT (strptime format) for -s/-d TIME conversion
+	-r FILE		Display last modification time of FILE
+	-R		Output RFC-2822 date
+	-I[SPEC]	Output ISO-8601 date
+			SPEC=date (default), hours, minutes, seconds or ns
+
+Recognized TIME formats:
+	@seconds_since_1970
+	hh:mm[:ss]
+	[YYYY.]MM.DD-hh:mm[:ss]
+	YYYY-MM-DD hh:mm[:ss]
+	[[[[[YY]YY]MM]DD]hh]mm[.ss]
+	'date TIME' form accepts MMDDhhmm[[YY]YY][.ss] instead`,
+    run: runDate,
+  },
+];

@@ -1,0 +1,49 @@
+/** logger, where nobody listens at /dev/log. Models util-linux `misc-utils/logger.c` and BusyBox. */
+import { sys, type Sys } from '../../kernel';
+import { readNames } from '../files/owners';
+import { linesOf, type Context, type Tool } from '../tool';
+
+const FACILITIES =
+  /^(auth|authpriv|cron|daemon|ftp|kern|lpr|mail|news|security|syslog|user|uucp|local[0-7])$/;
+const LEVELS = /^(alert|crit|debug|emerg|err|error|info|notice|panic|warn|warning)$/;
+
+function* runLogger(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: tool.busybox ? 'st:p:' : 'sit:p:',
+    long: { stderr: 's', tag: '=t', priority: '=p' },
+  });
+  const priority = values.get('p') ?? 'user.notice';
+  const [level = '', facility] = priority.split('.').toReversed();
+  const wrong =
+    facility !== undefined && !FACILITIES.test(facility)
+      ? 'facility'
+      : (tool.busybox ? /^\d+$/ : /^[0-7]$/).test(level) || LEVELS.test(level)
+        ? undefined
+        : 'priority';
+  if (wrong !== undefined)
+    yield* tool.fail(
+      `unknown ${wrong} name: ${wrong === 'facility' ? facility! : tool.busybox ? priority : level}`,
+    );
+  if (!tool.busybox) {
+    if (flags.has('s')) yield* tool.say('logger: socket /dev/log: No such file or directory\n');
+    return 0;
+  }
+  const { uid } = yield* sys.getuid();
+  const tag = values.get('t') ?? (yield* readNames()).users.get(uid) ?? String(uid);
+  const lines =
+    operands.length > 0 ? [operands.join(' ')] : linesOf((yield* tool.inputText('-')) ?? '');
+  for (const line of flags.has('s') ? lines : []) yield* tool.say(`${tag}: ${line}\n`);
+  return 0;
+}
+
+export const logger: Tool = {
+  name: 'logger',
+  usage: `logger [-s] [-t TAG] [-p PRIO] [MESSAGE]
+
+Write MESSAGE (or stdin) to syslog
+
+	-s	Log to stderr as well as the system log
+	-t TAG	Log using the specified tag (defaults to user name)
+	-p PRIO	Priority (number or FACILITY.LEVEL pair)`,
+  run: runLogger,
+};

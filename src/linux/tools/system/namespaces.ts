@@ -1,0 +1,375 @@
+/** unshare, nsenter, lsns, nice, mesg, logname, getent. Models util-linux, coreutils, glibc, BusyBox. */
+import { wordTable } from '../../../lib/base';
+import { errnoText, sys, SysError, type NamespaceKind, type Sys } from '../../kernel';
+import { readTable } from '../files/owners';
+import { becomeProgram } from './running';
+import { type Context, type Options, type Tool } from '../tool';
+import { largest } from '../../shell';
+
+const KINDS: Readonly<Record<string, NamespaceKind>> = wordTable({
+  m: 'mnt',
+  u: 'uts',
+  i: 'ipc',
+  n: 'net',
+  p: 'pid',
+  U: 'user',
+  C: 'cgroup',
+});
+/** `CLONE_NEW...` of sched.h, which BusyBox names in its complaint. */
+const CLONE_FLAGS: Readonly<Record<NamespaceKind, number>> = {
+  mnt: 0x20000,
+  cgroup: 0x2000000,
+  uts: 0x4000000,
+  ipc: 0x8000000,
+  user: 0x10000000,
+  pid: 0x20000000,
+  net: 0x40000000,
+};
+const LONG = {
+  mount: '?m',
+  uts: '?u',
+  ipc: '?i',
+  net: '?n',
+  pid: '?p',
+  user: '?U',
+  cgroup: '?C',
+} as const;
+
+const kindsOf = (options: Options): NamespaceKind[] =>
+  Object.entries(KINDS).flatMap(([letter, kind]) => (options.flags.has(letter) ? [kind] : []));
+
+/** The shell of the user, for these when they are given no program. */
+const shellOf = (tool: Context): string[] => [tool.env['SHELL'] ?? '/bin/sh'];
+
+function* runUnshare(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: 'muinpUCfr',
+    long: { ...LONG, fork: 'f', 'map-root-user': 'r', 'mount-proc': '?proc' },
+    posix: true,
+  });
+  const kinds = kindsOf(options);
+  const argv = options.operands.length > 0 ? options.operands : shellOf(tool);
+  // Its /proc shows the new pid namespace, in a mount namespace of its own.
+  const mountsProc = options.flags.has('proc');
+  if (mountsProc && !kinds.includes('mnt')) kinds.push('mnt');
+  const mounts = mountsProc ? 'mount -t proc proc /proc && ' : '';
+  const status = yield* sys.attempt(function* () {
+    // A new pid namespace holds only children: with -f there is one.
+    if (options.flags.has('f')) {
+      yield* tool.flush();
+      const pid = yield* sys.spawn({
+        path: '/bin/sh',
+        argv: ['sh', '-c', `${mounts}exec "$@"`, 'sh', ...argv],
+        env: tool.env,
+        fds: [
+          [0, 0],
+          [1, 1],
+          [2, 2],
+        ],
+        unshare: kinds,
+      });
+      const status = yield* sys.waitpid(pid);
+      return status.exitCode ?? 1;
+    }
+    yield* sys.unshare(kinds);
+    return undefined;
+  });
+  if (status instanceof SysError) {
+    const flags = kinds.reduce((bits, kind) => bits | CLONE_FLAGS[kind], 0);
+    const what = tool.busybox ? `unshare(0x${flags.toString(16)})` : 'unshare failed';
+    return yield* tool.fail(`${what}: ${errnoText(status.errno)}`);
+  }
+  if (status !== undefined) return status;
+  return yield* becomeProgram(tool, argv, tool.env);
+}
+
+function* runNsenter(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: 't:m::u::i::n::p::U::C::aF',
+    long: { ...LONG, target: '=t', all: 'a' },
+    posix: true,
+  });
+  const target = Number(options.values.get('t') ?? NaN);
+  if (!(target > 0)) {
+    if (tool.busybox) yield* tool.usage();
+    return yield* tool.fail('no target PID specified for --all'.replace(' for --all', ''));
+  }
+  const kinds: NamespaceKind[] = options.flags.has('a')
+    ? Object.values(KINDS).filter((k) => k !== 'user')
+    : kindsOf(options);
+  const done = yield* sys.attempt(sys.setns(target, kinds));
+  if (done instanceof SysError) {
+    const file = `/proc/${target}/ns/${kinds[0] ?? 'mnt'}`;
+    const reason = errnoText(done.errno === 'ESRCH' ? 'ENOENT' : done.errno);
+    return yield* tool.fail(
+      tool.busybox ? `can't open '${file}': ${reason}` : `cannot open ${file}: ${reason}`,
+    );
+  }
+  const argv = options.operands.length > 0 ? options.operands : shellOf(tool);
+  return yield* becomeProgram(tool, argv, tool.env);
+}
+
+interface NamespaceRow {
+  readonly id: string;
+  readonly type: string;
+  count: number;
+  readonly pid: number;
+  readonly user: string;
+  readonly command: string;
+}
+
+function* readQuietly(path: string, link: boolean): Sys<string> {
+  const result = yield* sys.attempt(link ? sys.readlink(path) : sys.readText(path));
+  if (!(result instanceof SysError)) return result;
+  return '';
+}
+
+function* runLsns(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: 't:p:lno:',
+    long: { type: '=t', task: '=p', list: 'l', noheadings: 'n', output: '=o' },
+  });
+  if (operands.length > 0) yield* tool.notSimulated('of one namespace');
+  const rows = new Map<string, NamespaceRow>();
+  const wanted = new Set<string>();
+  const pids = (yield* sys.readdir('/proc'))
+    .map((e) => Number(e.name))
+    .filter((n) => n > 0)
+    .sort((a, b) => a - b);
+  const users = yield* readTable('/etc/passwd');
+  for (const pid of pids) {
+    const status = yield* readQuietly(`/proc/${pid}/status`, false);
+    const uid = /^Uid:\s+(\d+)/m.exec(status)?.[1] ?? '0';
+    const words = (yield* readQuietly(`/proc/${pid}/cmdline`, false)).split('\0').join(' ').trim();
+    for (const type of ['time', 'cgroup', 'pid', 'user', 'uts', 'ipc', 'mnt', 'net']) {
+      if (values.has('t') && values.get('t') !== type) continue;
+      const link = yield* readQuietly(`/proc/${pid}/ns/${type}`, true);
+      const id = /\[(\d+)\]/.exec(link)?.[1];
+      if (id === undefined) continue;
+      if (Number(values.get('p')) === pid) wanted.add(id);
+      const known = rows.get(id);
+      if (known) known.count++;
+      else
+        rows.set(id, {
+          id,
+          type,
+          count: 1,
+          pid,
+          user: users.find((u) => u[2] === uid)?.[0] ?? uid,
+          command: words,
+        });
+    }
+  }
+  const shown = [...rows.values()].filter(({ id }) => !values.has('p') || wanted.has(id));
+  if (shown.length === 0) return 1;
+  const list = shown.sort((a, b) => Number(a.id) - Number(b.id));
+  const columns = (values.get('o') ?? 'NS,TYPE,NPROCS,PID,USER,COMMAND').toUpperCase().split(',');
+  for (const name of columns)
+    if (!(name in LSNS_CELLS)) return yield* tool.fail(`unknown column: ${name}`);
+  const cells = [
+    ...(flags.has('n') ? [] : [columns]),
+    ...list.map((r) => columns.map((name) => LSNS_CELLS[name]!(r))),
+  ];
+  const widths = columns.map((name, i) => {
+    const least = name === 'NS' ? 10 : 0;
+    return largest(
+      cells.map((row) => row[i]!.length),
+      least,
+    );
+  });
+  const isNumber = (name: string) => ['NS', 'NPROCS', 'PID', 'PPID'].includes(name);
+  for (const row of cells) {
+    const line = row.map((cell, i) =>
+      isNumber(columns[i]!) ? cell.padStart(widths[i]!) : cell.padEnd(widths[i]!),
+    );
+    yield* tool.print(`${line.join(' ').trimEnd()}\n`);
+  }
+  return 0;
+}
+
+const LSNS_CELLS: Readonly<Record<string, (row: NamespaceRow) => string>> = wordTable({
+  NS: (r) => r.id,
+  TYPE: (r) => r.type,
+  NPROCS: (r) => String(r.count),
+  PID: (r) => String(r.pid),
+  USER: (r) => r.user,
+  COMMAND: (r) => r.command,
+});
+
+/** Niceness does not change the simulated scheduler; it is handed on in the environment alone. */
+const NICENESS = 'DRYDOCK_NICE';
+
+function* runNice(tool: Context): Sys<number> {
+  const { values, operands } = yield* tool.options({
+    short: 'n:',
+    long: { adjustment: '=n' },
+    posix: true,
+  });
+  const now = Number(tool.env[NICENESS] ?? 0);
+  if (operands.length === 0) {
+    yield* tool.print(`${now}\n`);
+    return 0;
+  }
+  const step = Number(values.get('n') ?? 10);
+  if (Number.isNaN(step)) {
+    const text = values.get('n')!;
+    if (tool.busybox) return yield* tool.fail(`invalid number '${text}'`);
+    return yield* tool.fail(`invalid adjustment '${text}'`, 125);
+  }
+  const next = Math.max(-20, Math.min(19, now + step));
+  return yield* becomeProgram(tool, operands, { ...tool.env, [NICENESS]: String(next) });
+}
+
+function* runMesg(tool: Context): Sys<number> {
+  if (!(yield* sys.isatty(0))) {
+    if (tool.busybox) return yield* tool.fail('not a tty');
+    return 2;
+  }
+  yield* tool.print('is n\n');
+  return 1;
+}
+
+/** Nobody has logged in: the terminals are no login's. */
+function* runUsers(tool: Context): Sys<number> {
+  const { flags } = yield* tool.options({ short: 'aHbdlmpqrstuwT', long: { heading: 'H' } });
+  const heading = tool.busybox
+    ? 'USER\t\tTTY\t\tIDLE\tTIME\t\t HOST\n'
+    : 'NAME     LINE         TIME             COMMENT\n';
+  if (tool.name === 'users' && tool.busybox) yield* tool.print('\n');
+  else if (flags.has('H')) yield* tool.print(heading);
+  return 0;
+}
+
+function* runLogname(tool: Context): Sys<number> {
+  return yield* tool.fail(tool.busybox ? 'getlogin' : 'no login name');
+}
+
+function* runGetent(tool: Context): Sys<number> {
+  const [database, ...keys] = tool.args;
+  const files: Readonly<Record<string, string>> = { passwd: '/etc/passwd', group: '/etc/group' };
+  if (database === 'hosts' || database === 'ahosts' || database === 'ahostsv4')
+    return yield* lookUpHosts(tool, database, keys);
+  const file = files[database ?? ''];
+  if (file === undefined) {
+    yield* sys.write(2, `Unknown database: ${database ?? ''}\n`);
+    return 1;
+  }
+  const rows = yield* readTable(file);
+  let status = 0;
+  const shown =
+    keys.length === 0 ? rows : keys.map((k) => rows.find((r) => r[0] === k || r[2] === k));
+  for (const row of shown) {
+    if (row) yield* tool.print(`${row.join(':')}\n`);
+    else status = 2;
+  }
+  return status;
+}
+
+function* lookUpHosts(tool: Context, database: string, keys: readonly string[]): Sys<number> {
+  let status = 0;
+  for (const name of keys) {
+    const found = yield* sys.attempt(sys.resolve(name));
+    if (found instanceof SysError) {
+      status = 2;
+      continue;
+    }
+    const { addresses } = found;
+    if (database === 'hosts') yield* tool.print(`${addresses[0]!.padEnd(15)} ${name}\n`);
+    else
+      for (const address of addresses) {
+        for (const kind of ['STREAM', 'DGRAM', 'RAW']) {
+          const tail = kind === 'STREAM' && address === addresses[0] ? ` ${name}` : '';
+          yield* tool.print(
+            `${`${address.padEnd(15)} ${kind}`.padEnd(22)}${tail}`.trimEnd() + '\n',
+          );
+        }
+      }
+  }
+  return status;
+}
+
+export const NAMESPACE_TOOLS: readonly Tool[] = [
+  {
+    name: 'unshare',
+    longNames: true,
+    usage: `unshare [OPTIONS] [PROG ARGS]
+
+	-m,--mount[=FILE]	Unshare mount namespace
+	-u,--uts[=FILE]		Unshare UTS namespace (hostname etc.)
+	-i,--ipc[=FILE]		Unshare System V IPC namespace
+	-n,--net[=FILE]		Unshare network namespace
+	-p,--pid[=FILE]		Unshare PID namespace
+	-U,--user[=FILE]	Unshare user namespace
+	-f			Fork before execing PROG
+	-r			Map current user to root (implies -U)
+	--mount-proc[=DIR]	Mount /proc filesystem first (implies -m)
+	--propagation slave|shared|private|unchanged
+				Modify mount propagation in mount namespace
+	--setgroups allow|deny	Control the setgroups syscall in user namespaces`,
+    run: runUnshare,
+  },
+  {
+    name: 'nsenter',
+    longNames: true,
+    usage: `nsenter [OPTIONS] [PROG ARGS]
+
+	-t PID		Target process to get namespaces from
+	-m[FILE]	Enter mount namespace
+	-u[FILE]	Enter UTS namespace (hostname etc)
+	-i[FILE]	Enter System V IPC namespace
+	-n[FILE]	Enter network namespace
+	-p[FILE]	Enter pid namespace
+	-U[FILE]	Enter user namespace
+	-S UID		Set uid in entered namespace
+	-G GID		Set gid in entered namespace
+	--preserve-credentials	Don't touch uids or gids
+	-r[DIR]		Set root directory
+	-w[DIR]		Set working directory
+	-F		Don't fork before exec'ing PROG`,
+    run: runNsenter,
+  },
+  { name: 'lsns', run: runLsns, only: 'gnu' },
+  {
+    name: 'nice',
+    usage: `nice [-n ADJUST] [PROG ARGS]
+
+Change scheduling priority, run PROG
+
+	-n ADJUST	Adjust priority by ADJUST`,
+    run: runNice,
+  },
+  {
+    name: 'mesg',
+    usage: `mesg [y|n]
+
+Control write access to your terminal
+	y	Allow write access to your terminal
+	n	Disallow write access to your terminal`,
+    run: runMesg,
+  },
+  {
+    name: 'logname',
+    usage: `logname
+
+Print the name of the current user`,
+    run: runLogname,
+  },
+  {
+    name: 'who',
+    usage: `who [-aH]
+
+Show who is logged on
+
+	-a	Show all
+	-H	Print column headers`,
+    run: runUsers,
+  },
+  {
+    name: 'users',
+    usage: `users
+
+Print the users currently logged on`,
+    run: runUsers,
+  },
+  { name: 'getent', readsOwnWords: true, run: runGetent },
+];

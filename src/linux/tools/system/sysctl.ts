@@ -1,0 +1,127 @@
+/** sysctl: settings of /proc/sys by their dotted names. Models procps `sysctl.c` and BusyBox. */
+import { compareText } from '../../../lib/go-compat';
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { type Context, type Tool } from '../tool';
+import { append } from '../../shell';
+
+const ROOT = '/proc/sys';
+
+const pathOf = (name: string) => `${ROOT}/${name.includes('/') ? name : name.replaceAll('.', '/')}`;
+
+interface Manner {
+  readonly valueOnly: boolean;
+  readonly nameOnly: boolean;
+  readonly quiet: boolean;
+}
+
+function* complain(tool: Context, name: string, error: SysError): Sys<void> {
+  const reason = errnoText(error.errno);
+  if (error.errno !== 'ENOENT')
+    yield* tool.warn(
+      tool.busybox
+        ? `error setting key '${name}': ${reason}`
+        : `${error.errno === 'EPERM' ? 'permission denied on' : 'setting'} key "${name}"${error.errno === 'EPERM' ? '' : `: ${reason}`}`,
+    );
+  else if (tool.busybox) yield* tool.warn(`error: '${name}' is an unknown key`);
+  else yield* tool.warn(`cannot stat ${pathOf(name)}: ${reason}`);
+}
+
+function* one(tool: Context, word: string, manner: Manner): Sys<void> {
+  const mark = word.indexOf('=');
+  const name = (mark < 0 ? word : word.slice(0, mark)).trim();
+  const path = pathOf(name);
+  const failed = yield* sys.attempt(function* () {
+    let value = mark < 0 ? undefined : word.slice(mark + 1).trim();
+    if (value === undefined) value = (yield* sys.readText(path)).trimEnd();
+    else {
+      yield* sys.stat(path);
+      yield* sys.writeFile(path, `${value}\n`);
+      if (manner.quiet) return;
+    }
+    const shown = name.replaceAll('/', '.');
+    if (manner.nameOnly) yield* tool.print(`${shown}\n`);
+    else yield* tool.print(manner.valueOnly ? `${value}\n` : `${shown} = ${value}\n`);
+  });
+  if (failed instanceof SysError) yield* complain(tool, name, failed);
+}
+
+function* allNames(folder: string): Sys<string[]> {
+  const names: string[] = [];
+  const entries = [...(yield* sys.readdir(`${ROOT}${folder}`))];
+  entries.sort((a, b) => compareText(a.name, b.name));
+  for (const { name, type } of entries) {
+    const path = `${folder}/${name}`;
+    if (type === 'dir') append(names, yield* allNames(path));
+    else names.push(path.slice(1).replaceAll('/', '.'));
+  }
+  return names;
+}
+
+function* runSysctl(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: 'neNqwap:AX',
+    long: { all: 'a', values: 'n', names: 'N', quiet: 'q', write: 'w' },
+  });
+  if (values.has('p')) return yield* tool.notSimulated('-p');
+  const manner = {
+    valueOnly: flags.has('n'),
+    nameOnly: flags.has('N'),
+    quiet: flags.has('q'),
+  };
+  if (operands.length === 0 && !flags.has('a') && !flags.has('A')) {
+    yield* tool.usage(tool.busybox ? undefined : 'no variables specified');
+  }
+  const words = flags.has('a') || flags.has('A') ? yield* allNames('') : operands;
+  for (const word of words) yield* one(tool, word, manner);
+  return tool.status;
+}
+
+export const sysctl: Tool = {
+  name: 'sysctl',
+  folder: 'sbin',
+  usage: `sysctl [-enq] { -a | -p [FILE]... | [-w] [KEY[=VALUE]]... }
+
+Show/set kernel parameters
+
+	-e	Don't warn about unknown keys
+	-n	Don't show key names
+	-q      Quiet
+	-a	Show all values
+	-p	Set values from FILEs (default /etc/sysctl.conf)
+	-w	Set values`,
+  gnuUsage: {
+    status: 0,
+    isHelp: true,
+    text: `
+Usage:
+ sysctl [options] [variable[=value] ...]
+
+Options:
+  -a, --all            display all variables
+  -A                   alias of -a
+  -X                   alias of -a
+      --deprecated     include deprecated parameters to listing
+      --dry-run        Print the key and values but do not write
+  -b, --binary         print value without new line
+  -e, --ignore         ignore unknown variables errors
+  -N, --names          print variable names without values
+  -n, --values         print only values of the given variable(s)
+  -p, --load[=<file>]  read values from file
+  -f                   alias of -p
+      --system         read values from all system directories
+  -r, --pattern <expression>
+                       select setting that match expression
+  -q, --quiet          do not echo variable set
+  -w, --write          enable writing a value to variable
+  -o                   does nothing
+  -x                   does nothing
+  -d                   alias of -h
+
+ -h, --help     display this help and exit
+ -V, --version  output version information and exit
+
+For more details see sysctl(8).
+`,
+  },
+  run: runSysctl,
+};

@@ -1,0 +1,202 @@
+/** uname, nproc, which, sync, dmesg, man, chaos: small programs that tell of the machine. */
+import { type Sys, SysError, sys } from '../../kernel';
+import { LOAD_TOOLS } from './load';
+import { statOrNone } from '../files/paths';
+import type { Context, Tool } from '../tool';
+
+function* runUname(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({
+    short: 'asnrvmpio',
+    long: {
+      all: 'a',
+      'kernel-name': 's',
+      nodename: 'n',
+      'kernel-release': 'r',
+      'kernel-version': 'v',
+      machine: 'm',
+      'operating-system': 'o',
+    },
+  });
+  if (operands.length > 0) {
+    yield* tool.usage(tool.busybox ? undefined : `extra operand '${operands[0]!}'`);
+  }
+  const u = yield* sys.uname();
+  const all: [string, string][] = [
+    ['s', u.sysname],
+    ['n', u.nodename],
+    ['r', u.release],
+    ['v', u.version],
+    ['m', u.machine],
+    ['o', 'GNU/Linux'],
+  ];
+  const chosen = flags.has('a') ? all : all.filter(([f]) => flags.has(f));
+  if (flags.has('p') || flags.has('i')) chosen.push(['p', 'unknown']);
+  yield* tool.print(`${(chosen.length > 0 ? chosen : [all[0]!]).map(([, v]) => v).join(' ')}\n`);
+  return 0;
+}
+
+function* readProc(path: string): Sys<string> {
+  const result = yield* sys.attempt(sys.readText(path));
+  return result instanceof SysError ? '' : result;
+}
+
+function* runNproc(tool: Context): Sys<number> {
+  yield* tool.options({ short: '', long: { all: 'all', ignore: '=ignore' } });
+  const status = yield* readProc('/proc/self/status');
+  const list = /^Cpus_allowed_list:\s*(\S+)/m.exec(status)?.[1] ?? '0';
+  const count = (range: string) => {
+    const [from = 0, to = from] = range.split('-').map(Number);
+    return to - from + 1;
+  };
+  yield* tool.print(`${list.split(',').reduce((sum, range) => sum + count(range), 0)}\n`);
+  return 0;
+}
+
+function* runWhich(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({ short: 'as' });
+  if (operands.length === 0 && tool.busybox) yield* tool.usage();
+  let status = operands.length === 0 ? 1 : 0;
+  for (const name of operands) {
+    let found = false;
+    const dirs = name.includes('/') ? [''] : (tool.env['PATH'] ?? '').split(':');
+    for (const dir of dirs) {
+      const path = dir === '' ? name : `${dir}/${name}`;
+      const stat = yield* statOrNone(path);
+      if (stat?.type !== 'file' || (stat.mode & 0o111) === 0) continue;
+      yield* tool.print(`${path}\n`);
+      found = true;
+      if (!flags.has('a')) break;
+    }
+    if (!found) status = 1;
+  }
+  return status;
+}
+
+// eslint-disable-next-line require-yield -- nothing is held back here
+function* runSync(): Sys<number> {
+  return 0;
+}
+
+function* runArch(tool: Context): Sys<number> {
+  yield* tool.print(`${(yield* sys.uname()).machine}\n`);
+  return 0;
+}
+
+/** The kernel's ring buffer; the simulated kernel writes nothing into it. */
+function* runDmesg(tool: Context): Sys<number> {
+  yield* tool.options({ short: 'cCHLn:rs:Tw', long: { human: 'H', ctime: 'T', follow: 'w' } });
+  return 0;
+}
+
+/** BusyBox's man finds no page where none is installed. */
+function* runMan(tool: Context): Sys<number> {
+  const name = tool.args.find((a) => !a.startsWith('-') && !/^\d$/.test(a));
+  if (name === undefined) yield* tool.usage();
+  return yield* tool.fail(`no manual entry for '${name!}'`);
+}
+
+/** How often a demonstration is asked what it has said since. */
+const ASK_AGAIN_US = 100_000;
+
+function* runChaos(tool: Context): Sys<number> {
+  let answer = yield* sys.chaos(tool.args.join(' '));
+  let heard = 0;
+  while (answer.more) {
+    if (answer.text !== '') yield* sys.write(1, answer.text);
+    heard += answer.text.length;
+    yield* sys.sleep(ASK_AGAIN_US);
+    answer = yield* sys.chaos(`demo more ${heard}`);
+  }
+  if (answer.text !== '')
+    yield* sys.write(
+      answer.exitCode === 0 ? 1 : 2,
+      answer.text.endsWith('\n') ? answer.text : `${answer.text}\n`,
+    );
+  return answer.exitCode;
+}
+
+export const SYSTEM_TOOLS: readonly Tool[] = [
+  {
+    name: 'uname',
+    longNames: true,
+    authors: 'David MacKenzie',
+    usage: `uname [-amnrspvio]
+
+Print system information
+
+	-a	Print all
+	-m	Machine (hardware) type
+	-n	Hostname
+	-r	Kernel release
+	-s	Kernel name (default)
+	-p	Processor type
+	-v	Kernel version
+	-i	Hardware platform
+	-o	OS name`,
+    run: runUname,
+  },
+  ...LOAD_TOOLS,
+  {
+    name: 'nproc',
+    longNames: true,
+    usage: `nproc [--all] [--ignore=N]
+
+Print number of available CPUs
+
+	--all		Number of installed CPUs
+	--ignore=N	Exclude N CPUs`,
+    run: runNproc,
+  },
+  {
+    name: 'which',
+    usage: `which [-a] COMMAND...
+
+Locate COMMAND
+
+	-a	Show all matches`,
+    run: runWhich,
+  },
+  {
+    name: 'sync',
+    usage: `sync [-df] [FILE]...
+
+Write all buffered blocks (in FILEs) to disk
+	-d	Avoid syncing metadata
+	-f	Sync filesystems underlying FILEs`,
+    run: runSync,
+  },
+  {
+    name: 'dmesg',
+    usage: `dmesg [-cr] [-n LEVEL] [-s SIZE]
+
+Print or control the kernel ring buffer
+
+	-c		Clear ring buffer after printing
+	-n LEVEL	Set console logging level
+	-s SIZE		Buffer size
+	-r		Print raw message buffer`,
+    run: runDmesg,
+  },
+  {
+    name: 'arch',
+    usage: `arch
+
+Print system architecture`,
+    run: runArch,
+  },
+  {
+    name: 'man',
+    fixedName: true,
+    usage: `man [-aw] [SECTION] MANPAGE[.SECTION]...
+
+Display manual page
+
+	-a	Display all pages
+	-w	Show page locations
+
+$COLUMNS overrides output width`,
+    run: runMan,
+    only: 'busybox',
+  },
+  { name: 'chaos', plainHelp: true, run: runChaos },
+];

@@ -1,0 +1,156 @@
+/** top. Models procps and BusyBox `top.c`, read from /proc as they do. */
+import { sys, SysError, type Sys } from '../../kernel';
+import { formatTime } from '../../shell';
+import { userName } from '../files/owners';
+import { machine, percentCpu, readProcesses, type Machine, type Row } from './processes';
+import type { Context, Tool } from '../tool';
+
+function* readOr(path: string): Sys<string> {
+  const result = yield* sys.attempt(sys.readText(path));
+  return result instanceof SysError ? '' : result;
+}
+
+/** What of the processors' time went where: to users, or nowhere. */
+function* cpuShares(list: readonly Row[], m: Machine): Sys<string> {
+  const cpus = (yield* readOr('/proc/cpuinfo')).match(/^processor/gm)?.length ?? 1;
+  const busy = list.reduce((sum, r) => sum + percentCpu(r, m), 0);
+  const user = Math.min(100, busy / cpus);
+  const shares = { us: user, sy: 0, ni: 0, id: 100 - user, wa: 0, hi: 0, si: 0, st: 0 };
+  return Object.entries(shares)
+    .map(([name, share]) => `${share.toFixed(1).padStart(5)} ${name}`)
+    .join(',');
+}
+
+function* memoryLines(): Sys<string[]> {
+  const meminfo = yield* readOr('/proc/meminfo');
+  const mib = (name: string) =>
+    Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(meminfo)?.[1] ?? 0) / 1024;
+  const cell = (value: number) => value.toFixed(1).padStart(8);
+  const [total, free, cache] = [mib('MemTotal'), mib('MemFree'), mib('Buffers') + mib('Cached')];
+  const used = total - free - cache;
+  const swap = [mib('SwapTotal'), mib('SwapFree')] as const;
+  return [
+    `MiB Mem : ${cell(total)} total, ${cell(free)} free, ${cell(used)} used, ${cell(cache)} buff/cache`,
+    `MiB Swap: ${cell(swap[0])} total, ${cell(swap[1])} free, ${cell(swap[0] - swap[1])} used. ${cell(mib('MemAvailable'))} avail Mem`,
+  ];
+}
+
+function* topText(tool: Context, rows: number, cols: number): Sys<string> {
+  const list = yield* readProcesses();
+  const m = yield* machine();
+  if (tool.busybox) {
+    const lines = yield* busyboxTop(tool.debianBuild, list, m);
+    return lines
+      .slice(0, rows)
+      .map((l) => l.slice(0, cols))
+      .join('\n');
+  }
+  const load = (yield* readOr('/proc/loadavg')).split(' ').slice(0, 3).join(', ');
+  const count = (s: string) => list.filter((r) => r.state === s).length;
+  const up = Math.floor((m.nowUs - m.bootUs) / 60e6);
+  const head = [
+    `top - ${formatTime('%H:%M:%S', m.nowUs)} up ${up} min,  1 user,  load average: ${load}`,
+    `Tasks: ${String(list.length).padStart(3)} total, ${String(count('R')).padStart(3)} running, ${String(count('S') + count('I')).padStart(3)} sleeping, ${String(count('T')).padStart(3)} stopped, ${String(count('Z')).padStart(3)} zombie`,
+    `%Cpu(s):${yield* cpuShares(list, m)}`,
+    ...(yield* memoryLines()),
+    '',
+    '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
+  ];
+  const body = [...list]
+    .sort((a, b) => percentCpu(b, m) - percentCpu(a, m) || a.pid - b.pid)
+    .map((r) => {
+      const hundredths = r.ticks % 100;
+      const s = Math.floor(r.ticks / 100);
+      const time = `${Math.floor(s / 60)}:${String(s % 60).padStart(2, '0')}.${String(hundredths).padStart(2, '0')}`;
+      return `${String(r.pid).padStart(7)} ${userName(m.names, r.uid).padEnd(8)}  20   0 ${String(Math.floor(r.vsize / 1024)).padStart(7)} ${String(r.rss).padStart(6)}      0 ${r.state} ${percentCpu(r, m).toFixed(1).padStart(5)} ${((r.rss * 100) / m.memoryKb).toFixed(1).padStart(5)} ${time.padStart(9)} ${r.comm}`;
+    });
+  return [...head, ...body]
+    .slice(0, rows)
+    .map((l) => l.slice(0, cols))
+    .join('\n');
+}
+
+function* runTop(tool: Context): Sys<number> {
+  const { flags, values } = yield* tool.options({ short: 'bn:d:Hip:u:1c', long: {} });
+  const turns = values.has('n') ? Number(values.get('n')) : Infinity;
+  const delay = Number(values.get('d') ?? 3) * 1e6;
+  const batch = flags.has('b') || !(yield* sys.isatty(1));
+  const before = batch ? undefined : yield* sys.tcgetattr(0);
+  if (before) {
+    yield* sys.tcsetattr(0, { ...before, icanon: false, echo: false });
+  }
+  try {
+    for (let i = 0; i < turns; i++) {
+      i = yield* sys.turn('top', i);
+      const size = batch ? { rows: Infinity, cols: 512 } : yield* sys.winsize(1);
+      const text = yield* topText(tool, size.rows, size.cols);
+      // procps leaves the cursor in the last line, BusyBox where the text ends.
+      const rest = tool.busybox ? '\r' : `\x1b[${size.rows};1H`;
+      const screen = `\x1b[H${text.split('\n').join('\x1b[K\r\n')}\x1b[J${rest}`;
+      yield* sys.write(1, batch ? `${text}\n\n` : screen);
+      if (i === turns - 1) break;
+      if (batch) yield* sys.sleep(delay);
+      else if ((yield* sys.poll([{ fd: 0, read: true }], delay)).length > 0) {
+        const key = (yield* sys.read(0, 16))[0];
+        if (key === undefined || key === 113 || key === 3) break;
+      }
+    }
+  } finally {
+    if (before) {
+      yield* sys.write(1, '\n');
+      yield* sys.tcsetattr(0, before);
+    }
+  }
+  return 0;
+}
+
+/** BusyBox begins with memory, processors and load. */
+function* busyboxTop(debianBuild: boolean, list: readonly Row[], m: Machine): Sys<string[]> {
+  const meminfo = yield* readOr('/proc/meminfo');
+  const kB = (name: string) =>
+    Number(new RegExp(`^${name}:\\s+(\\d+)`, 'm').exec(meminfo)?.[1] ?? 0);
+  const free = kB('MemFree');
+  const memory = [`${kB('MemTotal') - free}K used`, `${free}K free`, `${kB('Shmem')}K shrd`];
+  const busy = Math.round(list.reduce((sum, r) => sum + percentCpu(r, m), 0));
+  const parts = ['0% sys', '0% nic', `${100 - busy}% idle`, '0% io', '0% irq', '0% sirq'];
+  const cpu = debianBuild ? '' : 'CPU ';
+  const percent = (value: number) => `${Math.round(value)}%`.padStart(4);
+  const head = [
+    `Mem: ${[...memory, `${kB('Buffers')}K buff`, `${kB('Cached')}K cached`].join(', ')}`,
+    `CPU: ${[`${busy}% usr`, ...parts].map((part) => part.padStart(part.length + 4 - part.indexOf('%'))).join(' ')}`,
+    `Load average: ${(yield* readOr('/proc/loadavg')).trim()}`,
+    `  PID  PPID USER     STAT   VSZ %VSZ ${cpu}%CPU COMMAND`,
+  ];
+  const rows = [...list].sort((a, b) => percentCpu(b, m) - percentCpu(a, m) || a.pid - b.pid);
+  const body = rows.map((r) => {
+    const kilobytes = Math.floor(r.vsize / 1024);
+    const who = `${String(r.pid).padStart(5)} ${String(r.ppid).padStart(5)} ${userName(m.names, r.uid).padEnd(8)}`;
+    const size = `${String(kilobytes).padStart(6)} ${percent((kilobytes * 100) / m.memoryKb)}`;
+    const where = debianBuild ? '' : '  0 ';
+    const line = r.argv.length > 0 ? r.argv.join(' ') : `[${r.comm}]`;
+    return `${who} ${r.state.padEnd(4)} ${size} ${where}${percent(percentCpu(r, m))} ${line}`;
+  });
+  return [...head, ...body];
+}
+
+export const top: Tool = {
+  name: 'top',
+  usage: `top [-bmH] [-n COUNT] [-d SECONDS]
+
+Show a view of process activity in real time.
+Read the status of all processes from /proc each SECONDS
+and show a screenful of them.
+Keys:
+	N/M/P/T: show CPU usage, sort by pid/mem/cpu/time
+	S: show memory
+	R: reverse sort
+	H: toggle threads, 1: toggle SMP
+	Q,^C: exit
+Options:
+	-b	Batch mode
+	-n N	Exit after N iterations
+	-d SEC	Delay between updates
+	-m	Same as 's' key
+	-H	Show threads`,
+  run: runTop,
+};

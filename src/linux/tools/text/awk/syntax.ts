@@ -1,0 +1,168 @@
+/** Awk programs as trees. */
+import { wordTable } from '../../../../lib/base';
+
+export type Expr =
+  | { readonly kind: 'number'; readonly value: number }
+  | { readonly kind: 'string'; readonly value: string }
+  /** Alone it is matched against the record. */
+  | { readonly kind: 'regex'; readonly source: string }
+  | { readonly kind: 'var'; readonly name: string }
+  | { readonly kind: 'field'; readonly index: Expr }
+  | { readonly kind: 'element'; readonly name: string; readonly subscripts: readonly Expr[] }
+  | {
+      readonly kind: 'assign';
+      readonly op: string;
+      readonly target: Target;
+      readonly value: Expr;
+    }
+  | { readonly kind: 'choice'; readonly test: Expr; readonly yes: Expr; readonly no: Expr }
+  | { readonly kind: 'and' | 'or'; readonly left: Expr; readonly right: Expr }
+  | { readonly kind: 'in'; readonly subscripts: readonly Expr[]; readonly name: string }
+  | { readonly kind: 'match'; readonly not: boolean; readonly left: Expr; readonly right: Expr }
+  | { readonly kind: 'binary'; readonly op: string; readonly left: Expr; readonly right: Expr }
+  | { readonly kind: 'unary'; readonly op: string; readonly operand: Expr }
+  | {
+      readonly kind: 'step';
+      readonly by: 1 | -1;
+      readonly before: boolean;
+      readonly target: Target;
+    }
+  | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expr[] }
+  | { readonly kind: 'builtin'; readonly name: string; readonly args: readonly Expr[] }
+  /** A list in parentheses, before `in` or of `print`. */
+  | { readonly kind: 'list'; readonly items: readonly Expr[] }
+  | {
+      readonly kind: 'getline';
+      readonly from: 'input' | 'file' | 'command';
+      readonly source: Expr | undefined;
+      readonly target: Target | undefined;
+    };
+
+export type Target = Extract<Expr, { kind: 'var' | 'field' | 'element' }>;
+
+export interface Redirect {
+  readonly kind: '>' | '>>' | '|';
+  readonly to: Expr;
+}
+
+export type Statement =
+  | { readonly kind: 'block'; readonly body: readonly Statement[] }
+  | { readonly kind: 'expression'; readonly value: Expr }
+  | {
+      readonly kind: 'print' | 'printf';
+      readonly items: readonly Expr[];
+      readonly redirect: Redirect | undefined;
+    }
+  | {
+      readonly kind: 'if';
+      readonly test: Expr;
+      readonly yes: Statement;
+      readonly no: Statement | undefined;
+    }
+  | { readonly kind: 'while' | 'do'; readonly test: Expr; readonly body: Statement }
+  | {
+      readonly kind: 'for';
+      readonly first: Statement | undefined;
+      readonly test: Expr | undefined;
+      readonly step: Statement | undefined;
+      readonly body: Statement;
+    }
+  | {
+      readonly kind: 'each';
+      readonly variable: string;
+      readonly array: string;
+      readonly body: Statement;
+    }
+  | { readonly kind: 'delete'; readonly name: string; readonly subscripts: readonly Expr[] }
+  | { readonly kind: 'exit' | 'return'; readonly value: Expr | undefined }
+  | { readonly kind: 'next' | 'nextfile' | 'break' | 'continue' };
+
+export interface AwkRule {
+  readonly kind: 'begin' | 'end' | 'pattern' | 'range';
+  readonly from: Expr | undefined;
+  readonly to: Expr | undefined;
+  /** Undefined: print the record. */
+  readonly body: Statement | undefined;
+}
+
+export interface AwkFunction {
+  readonly name: string;
+  readonly parameters: readonly string[];
+  readonly body: Statement;
+}
+
+export interface AwkProgram {
+  /** Literal regular expressions, which have to be right before anything runs. */
+  readonly regexes: readonly { readonly source: string; readonly line: number }[];
+  readonly rules: readonly AwkRule[];
+  readonly functions: ReadonlyMap<string, AwkFunction>;
+  /** The first function called that there is none of. */
+  readonly undefinedCall: string | undefined;
+}
+
+/** A program that is none; `token` is empty at its end. */
+export class AwkFault extends Error {
+  constructor(
+    readonly line: number,
+    readonly token: string,
+    readonly missing = '',
+  ) {
+    super('syntax error');
+  }
+}
+
+/** Ends a run with a complaint. */
+export class AwkStop extends Error {
+  constructor(
+    message: string,
+    readonly status = 2,
+  ) {
+    super(message);
+  }
+}
+
+/** How few and how many arguments awk's own functions take. */
+const BUILTINS: Readonly<Record<string, readonly [number, number]>> = wordTable({
+  atan2: [2, 2],
+  close: [1, 1],
+  cos: [1, 1],
+  exp: [1, 1],
+  fflush: [0, 1],
+  gsub: [2, 3],
+  index: [2, 2],
+  int: [1, 1],
+  length: [0, 1],
+  log: [1, 1],
+  match: [2, 2],
+  mktime: [1, 1],
+  rand: [0, 0],
+  sin: [1, 1],
+  split: [2, 3],
+  sprintf: [1, Infinity],
+  sqrt: [1, 1],
+  srand: [0, 1],
+  sub: [2, 3],
+  substr: [2, 3],
+  system: [1, 1],
+  systime: [0, 0],
+  strftime: [0, 3],
+  tolower: [1, 1],
+  toupper: [1, 1],
+});
+const BUSYBOX_BUILTINS: typeof BUILTINS = {
+  and: [2, 2],
+  compl: [1, 1],
+  gensub: [3, 4],
+  lshift: [2, 2],
+  or: [2, 2],
+  rshift: [2, 2],
+  xor: [2, 2],
+};
+
+export function builtinArguments(
+  name: string,
+  wide: boolean,
+): readonly [number, number] | undefined {
+  if (Object.hasOwn(BUILTINS, name)) return BUILTINS[name];
+  return wide && Object.hasOwn(BUSYBOX_BUILTINS, name) ? BUSYBOX_BUILTINS[name] : undefined;
+}

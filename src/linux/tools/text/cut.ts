@@ -1,0 +1,201 @@
+/** cut and uniq: parts of lines, and lines without their likes. Model coreutils and BusyBox. */
+import { sys, type Sys } from '../../kernel';
+import { eachLine } from './lines';
+import type { Context, Options, Tool } from '../tool';
+
+type Range = readonly [number, number];
+
+/** Ranges, or the text of GNU's complaint. */
+function rangesOf(list: string, isField: boolean): readonly Range[] | string {
+  const out: Range[] = [];
+  for (const piece of list.split(/[, ]/)) {
+    const [all, from, dash, to] = /^(\d*)(-?)(\d*)$/.exec(piece) ?? [];
+    if (all === undefined)
+      return `invalid ${isField ? 'field value' : 'byte/character position'} '${piece}'`;
+    if (all === '-') return 'invalid range with no endpoint: -';
+    const first = from === '' && dash !== '' ? 1 : Number(from);
+    const last = dash === '' ? first : to === '' ? Infinity : Number(to);
+    if (first === 0)
+      return `${isField ? 'fields' : 'byte/character positions'} are numbered from 1`;
+    if (last < first) return 'invalid decreasing range';
+    out.push([first, last]);
+  }
+  return out;
+}
+
+/** BusyBox takes most lists as they are. */
+function* busyboxRanges(tool: Context, list: string): Sys<readonly Range[]> {
+  if (list === '') yield* tool.fail('missing list of positions');
+  const ranges: Range[] = [];
+  for (const piece of list.split(',').filter((p) => p !== '')) {
+    const [from = '', to] = piece.split('-');
+    const wrong = [from, to ?? ''].find((text) => !/^\d*$/.test(text));
+    if (wrong !== undefined) yield* tool.fail(`invalid number '${wrong}'`);
+    // Place 0 is the first one.
+    const first = Number(from) || 1;
+    const last = to === undefined ? first : to === '' ? Infinity : Number(to);
+    if (last < first - 1) yield* tool.fail(`${last}<${first - 1}`);
+    ranges.push([first, last]);
+  }
+  return ranges;
+}
+
+function* checkCut(tool: Context, { flags, all }: Options, kind: string | undefined): Sys<void> {
+  const { busybox } = tool;
+  if (all.filter(([name]) => 'bcf'.includes(name)).length > 1)
+    yield* tool.usage(busybox ? undefined : 'only one list may be specified');
+  if (kind === undefined) {
+    if (busybox) yield* tool.fail('expected a list of bytes, characters, or fields');
+    yield* tool.usage('you must specify a list of bytes, characters, or fields');
+  }
+  const only = 'only when operating on fields';
+  if (kind !== 'f' && flags.has('d')) {
+    if (busybox) yield* tool.fail(`a delimiter may be specified ${only}`);
+    yield* tool.usage(`an input delimiter may be specified ${only}`);
+  }
+  if (kind !== 'f' && flags.has('s')) {
+    if (busybox) yield* tool.fail(`suppressing non-delimited lines makes sense ${only}`);
+    yield* tool.usage(`suppressing non-delimited lines makes sense\n\t${only}`);
+  }
+}
+
+function* runCut(tool: Context): Sys<number> {
+  const { busybox } = tool;
+  const options = yield* tool.options({
+    short: busybox ? 'b:c:f:d:snO:' : 'b:c:f:d:snz',
+    long: busybox
+      ? {}
+      : {
+          bytes: '=b',
+          characters: '=c',
+          fields: '=f',
+          delimiter: '=d',
+          'only-delimited': 's',
+          'zero-terminated': 'z',
+          complement: 'complement',
+          'output-delimiter': '=output',
+        },
+  });
+  const { flags, values, operands } = options;
+  const kind = ['b', 'c', 'f'].find((letter) => values.has(letter));
+  yield* checkCut(tool, options, kind);
+  const given = tool.units(values.get('d') ?? '\t');
+  if (given.length > 1 && !busybox) {
+    yield* tool.usage('the delimiter must be a single character');
+  }
+  const delimiter = given.slice(0, 1);
+  const list = values.get(kind!)!;
+  const ranges = busybox ? yield* busyboxRanges(tool, list) : rangesOf(list, kind === 'f');
+  if (typeof ranges === 'string') return yield* tool.usage(ranges);
+  const has = (n: number) => ranges.some(([a, b]) => n >= a && n <= b) !== flags.has('complement');
+  const joiner = values.get('output') ?? values.get('O') ?? delimiter;
+  const end = flags.has('z') ? '\0' : '\n';
+  const cut = function* (line: string): Sys<void> {
+    const parts = kind === 'f' ? line.split(delimiter || '\0') : [...line];
+    if (kind !== 'f') yield* tool.print(parts.filter((_, i) => has(i + 1)).join('') + end);
+    else if (parts.length > 1)
+      yield* tool.print(parts.filter((_, i) => has(i + 1)).join(joiner) + end);
+    else if (!flags.has('s')) yield* tool.print(line + end);
+  };
+  yield* eachLine(tool, operands, cut, end, '');
+  return tool.status;
+}
+
+/** What of a line is compared. */
+function keyOf(line: string, { flags, values }: Options): string {
+  let key = line;
+  for (let n = Number(values.get('f') ?? 0); n > 0 && key !== ''; n--)
+    key = key.replace(/^[ \t]*[^ \t]*/, '');
+  key = key.slice(Number(values.get('s') ?? 0));
+  if (values.has('w')) key = key.slice(0, Number(values.get('w')));
+  return flags.has('i') ? key.toLowerCase() : key;
+}
+
+function* runUniq(tool: Context): Sys<number> {
+  const options = yield* tool.options({
+    short: tool.busybox ? 'cduif:s:w:' : 'cduif:s:w:Dz',
+    long: {
+      count: 'c',
+      repeated: 'd',
+      unique: 'u',
+      'ignore-case': 'i',
+      'skip-fields': '=f',
+      'skip-chars': '=s',
+      'check-chars': '=w',
+      'all-repeated': '?D',
+    },
+  });
+  const { flags, operands } = options;
+  if (operands.length > 2) {
+    yield* tool.usage(tool.busybox ? undefined : `extra operand '${operands[2]!}'`);
+  }
+  const out: string[] = [];
+  const put = (text: string) => (operands[1] === undefined ? tool.print(text) : collect(out, text));
+  let group: string[] = [];
+  const finish = function* (): Sys<void> {
+    const [first] = group;
+    const count = group.length;
+    if (first === undefined) return;
+    if (flags.has('D')) {
+      if (count > 1) yield* put(group.map((line) => `${line}\n`).join(''));
+    } else if (!(flags.has('d') && count < 2) && !(flags.has('u') && count > 1))
+      yield* put(flags.has('c') ? `${String(count).padStart(7)} ${first}\n` : `${first}\n`);
+  };
+  yield* eachLine(tool, operands.slice(0, 1), function* (line) {
+    if (group.length > 0 && keyOf(group[0]!, options) === keyOf(line, options)) {
+      group.push(flags.has('D') ? line : '');
+      return;
+    }
+    yield* finish();
+    group = [line];
+  });
+  yield* finish();
+  if (operands[1] !== undefined) yield* sys.writeFile(operands[1], out.join(''));
+  return tool.status;
+}
+
+// eslint-disable-next-line require-yield -- stands in for the tool's own printing
+function* collect(out: string[], text: string): Sys<void> {
+  out.push(text);
+}
+
+export const CUT_TOOLS: readonly Tool[] = [
+  {
+    name: 'cut',
+    byBytes: true,
+    directoryText: '',
+    authors: 'David M. Ihnat, David MacKenzie, and Jim Meyering',
+    usage: `cut [OPTIONS] [FILE]...
+
+Print selected fields from FILEs to stdout
+
+	-b LIST	Output only bytes from LIST
+	-c LIST	Output only characters from LIST
+	-d SEP	Field delimiter for input (default -f TAB, -F run of whitespace)
+	-O SEP	Field delimeter for output (default = -d for -f, one space for -F)
+	-D	Don't sort/collate sections or match -fF lines without delimeter
+	-f LIST	Print only these fields (-d is single char)
+	-F LIST	Print only these fields (-d is regex)
+	-s	Output only lines containing delimiter
+	-n	Ignored`,
+    run: runCut,
+  },
+  {
+    name: 'uniq',
+    directoryText: '%: I/O error',
+    authors: 'Richard M. Stallman and David MacKenzie',
+    usage: `uniq [-cduiz] [-f,s,w N] [FILE [OUTFILE]]
+
+Discard duplicate lines
+
+	-c	Prefix lines by the number of occurrences
+	-d	Only print duplicate lines
+	-u	Only print unique lines
+	-i	Ignore case
+	-z	NUL terminated output
+	-f N	Skip first N fields
+	-s N	Skip first N chars (after any skipped fields)
+	-w N	Compare N characters in line`,
+    run: runUniq,
+  },
+];

@@ -1,0 +1,21 @@
+/**
+ * `edit FILE`: asks the page around the terminal to open a file in its editor. Ours; the machine itself is as
+ * before. It is no escape sequence: any text that is printed could hold one.
+ */
+import { sys, type Sys } from '../../kernel';
+import type { Context, Tool } from '../tool';
+
+function* runEdit(tool: Context): Sys<number> {
+  const [name] = tool.args;
+  if (name === undefined || tool.args.length > 1) {
+    yield* sys.write(2, 'usage: edit FILE\n');
+    return 2;
+  }
+  const cwd = yield* sys.getcwd();
+  const path = name.startsWith('/') ? name : `${cwd === '/' ? '' : cwd}/${name}`;
+  if (yield* sys.edit(path.replace(/\/\.\//g, '/'))) return 0;
+  yield* sys.write(2, 'edit: no terminal to show it beside\n');
+  return 1;
+}
+
+export const edit: Tool = { name: 'edit', plainHelp: true, only: 'gnu', run: runEdit };

@@ -1,0 +1,125 @@
+/** figlet: words in large letters. Models figlet 2.2.5 with its font `standard`, whose letters are pushed together. */
+import { decodeUtf8 } from '../../../lib/base';
+import { sys, type Sys } from '../../kernel';
+import { STANDARD } from './figlet-font';
+import type { Context, Tool } from '../tool';
+
+const HARD_BLANK = '$';
+const ROWS = 6;
+const BORDERS = '|/\\[]{}()<>';
+/** Each gives way to those behind it. */
+const CLASSES = ['|', '/\\', '[]', '{}', '()', '<>'];
+const PAIRS = ['[]', '][', '{}', '}{', '()', ')('];
+
+/** What two signs in one place come to; undefined where they do not fit. */
+function smushed(left: string, right: string): string | undefined {
+  if (left === ' ') return right;
+  if (right === ' ') return left;
+  if (left === HARD_BLANK || right === HARD_BLANK) return undefined;
+  if (left === right) return left;
+  if (left === '_' && BORDERS.includes(right)) return right;
+  if (right === '_' && BORDERS.includes(left)) return left;
+  const [a, b] = [left, right].map((sign) => CLASSES.findIndex((each) => each.includes(sign)));
+  if (a! >= 0 && b! >= 0 && a !== b) return a! < b! ? right : left;
+  return PAIRS.includes(left + right) ? '|' : undefined;
+}
+
+type Picture = readonly string[];
+const EMPTY: Picture = Array.from({ length: ROWS }, () => '');
+
+const shapeOf = (character: string): Picture => STANDARD[character.charCodeAt(0) - 32] ?? EMPTY;
+
+/** How far a letter can be pushed into what stands there. */
+function overlap(line: Picture, shape: Picture, previous: number): number {
+  const width = shape[0]!.length;
+  let most = width;
+  for (const [row, own] of shape.entries()) {
+    const before = line[row]!;
+    const edge = before.trimEnd().length - 1;
+    const start = own.length - own.trimStart().length;
+    const [left, right] = [before[Math.max(edge, 0)] ?? '', own[start] ?? ''];
+    let amount = start + before.length - 1 - Math.max(edge, 0);
+    if (left === '' || left === ' ') amount++;
+    else if (right !== '' && previous > 1 && width > 1 && smushed(left, right) !== undefined)
+      amount++;
+    most = Math.min(most, amount);
+  }
+  return most;
+}
+
+/** Letters beside each other. */
+function draw(text: string): Picture {
+  let line = EMPTY;
+  let previous = 0;
+  for (const character of text) {
+    const shape = shapeOf(character);
+    if (shape === EMPTY) continue;
+    const shared = overlap(line, shape, previous);
+    line = line.map((before, row) => {
+      const own = shape[row]!;
+      const kept = Math.max(before.length - shared, 0);
+      let middle = '';
+      for (let i = 0; i < shared; i++) {
+        const left = before[before.length - shared + i];
+        middle += left === undefined ? '' : (smushed(left, own[i]!) ?? own[i]!);
+      }
+      return before.slice(0, kept) + middle + own.slice(shared);
+    });
+    previous = shape[0]!.length;
+  }
+  return line;
+}
+
+interface Layout {
+  readonly width: number;
+  readonly side: 'left' | 'centre' | 'right';
+}
+
+function* show(tool: Context, text: string, { width, side }: Layout): Sys<void> {
+  const picture = draw(text);
+  const free = Math.max(width - 1 - picture[0]!.length, 0);
+  const margin = ' '.repeat(side === 'left' ? 0 : side === 'right' ? free : Math.floor(free / 2));
+  for (const row of picture) yield* tool.print(`${margin}${row.replaceAll(HARD_BLANK, ' ')}\n`);
+}
+
+/** A line is broken between words, and within one that is too long by itself. */
+function* showWrapped(tool: Context, text: string, layout: Layout): Sys<void> {
+  const fits = (part: string) => draw(part)[0]!.length < layout.width;
+  let line = '';
+  for (const word of text.split(' ')) {
+    const longer = line === '' ? word : `${line} ${word}`;
+    if (fits(longer)) {
+      line = longer;
+      continue;
+    }
+    if (line !== '') yield* show(tool, line, layout);
+    line = '';
+    for (const character of word) {
+      if (line !== '' && !fits(line + character)) {
+        yield* show(tool, line, layout);
+        line = '';
+      }
+      line += character;
+    }
+  }
+  yield* show(tool, line, layout);
+}
+
+function* runFiglet(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: 'cklrstvxoNpnDEILRSWXd:f:m:w:C:',
+  });
+  const font = values.get('f') ?? 'standard';
+  if (!/^standard(\.flf)?$/.test(font)) return yield* tool.notSimulated(`the font ${font}`);
+  const columns = flags.has('t') ? (yield* sys.winsize(1)).cols : 80;
+  const layout: Layout = {
+    width: Number(values.get('w') ?? columns),
+    side: flags.has('c') ? 'centre' : flags.has('r') ? 'right' : 'left',
+  };
+  const text =
+    operands.length > 0 ? operands.join(' ') : decodeUtf8(yield* sys.readAll(0)).replace(/\n$/, '');
+  for (const line of text.split('\n')) yield* showWrapped(tool, line.replaceAll('\t', ' '), layout);
+  return 0;
+}
+
+export const figlet: Tool = { name: 'figlet', run: runFiglet };

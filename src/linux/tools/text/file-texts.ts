@@ -1,0 +1,100 @@
+/** strings, dos2unix and unix2dos, as BusyBox has them; the last two also as their own package does. */
+import { toRadix, wordTable } from '../../../lib/base';
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { fromByteText, toByteText } from './byte-text';
+import { type Context, type Tool } from '../tool';
+
+const RADIX: Readonly<Record<string, number>> = wordTable({ o: 8, d: 10, x: 16 });
+
+function* runStrings(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({ short: 'an:fot:' });
+  const least = values.get('n') ?? '4';
+  if (!/^[1-9]\d*$/.test(least)) yield* tool.fail(`invalid number '${least}'`);
+  const radix = flags.has('o') ? 8 : RADIX[values.get('t') ?? ''];
+  if (values.has('t') && radix === undefined) yield* tool.usage();
+  for (const path of operands.length > 0 ? operands : ['-']) {
+    const bytes = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
+    if (bytes instanceof SysError) {
+      yield* tool.warn(`${path}: ${errnoText(bytes.errno)}`);
+      continue;
+    }
+    const name = path === '-' ? 'standard input' : path;
+    for (const found of toByteText(bytes).matchAll(/[\t -~]+/g)) {
+      if (found[0].length < Number(least)) continue;
+      const offset = radix === undefined ? '' : `${toRadix(found.index, radix).padStart(7)} `;
+      yield* tool.print(`${flags.has('f') ? `${name}: ` : ''}${offset}${found[0]}\n`);
+    }
+  }
+  return tool.status;
+}
+
+function* runLineEnds(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({ short: tool.busybox ? 'ud' : 'qkfo' });
+  const toDos = flags.has('d') || (tool.name === 'unix2dos' && !flags.has('u'));
+  const turn = (bytes: Uint8Array) => {
+    const text = toByteText(bytes).replace(/\r\n/g, '\n');
+    return fromByteText(toDos ? text.replace(/\n/g, '\r\n') : text);
+  };
+  if (operands.length === 0) {
+    yield* tool.print(turn(yield* sys.readAll(0)));
+    return 0;
+  }
+  for (const path of operands) {
+    const bytes = yield* sys.attempt(sys.readFile(path));
+    if (bytes instanceof SysError) {
+      if (tool.busybox) return yield* tool.fail(`can't open '${path}': ${errnoText(bytes.errno)}`);
+      yield* tool.warn(`${path}: ${errnoText(bytes.errno)}`);
+      continue;
+    }
+    if (!tool.busybox && !flags.has('q'))
+      yield* tool.say(
+        `${tool.name}: converting file ${path} to ${toDos ? 'DOS' : 'Unix'} format...\n`,
+      );
+    // Only the package's program takes a byte order mark away.
+    const hasMark = !tool.busybox && !toDos && toByteText(bytes.subarray(0, 3)) === '\xef\xbb\xbf';
+    yield* sys.writeFile(path, turn(bytes.subarray(hasMark ? 3 : 0)));
+  }
+  return tool.status;
+}
+
+export const LINE_END_TOOLS: readonly Tool[] = ['dos2unix', 'unix2dos'].map((name) => ({
+  name,
+  fixedName: true,
+  run: runLineEnds,
+}));
+
+const lineEndsUsage = (name: string, from: string, to: string) => `${name} [-ud] [FILE]
+
+Convert FILE in-place from ${from} to ${to} format.
+When no file is given, use stdin/stdout.
+
+	-u	dos2unix
+	-d	unix2dos`;
+
+export const FILE_TEXT_TOOLS: readonly Tool[] = [
+  {
+    name: 'strings',
+    only: 'busybox',
+    usage: `strings [-fo] [-t o|d|x] [-n LEN] [FILE]...
+
+Display printable strings in a binary file
+
+	-f		Precede strings with filenames
+	-o		Precede strings with octal offsets
+	-t o|d|x	Precede strings with offsets in base 8/10/16
+	-n LEN		At least LEN characters form a string (default 4)`,
+    run: runStrings,
+  },
+  {
+    name: 'dos2unix',
+    only: 'busybox',
+    usage: lineEndsUsage('dos2unix', 'DOS', 'Unix'),
+    run: runLineEnds,
+  },
+  {
+    name: 'unix2dos',
+    only: 'busybox',
+    usage: lineEndsUsage('unix2dos', 'Unix', 'DOS'),
+    run: runLineEnds,
+  },
+];

@@ -1,0 +1,77 @@
+/** Ways through values and through results that come of results. */
+import { checkItems } from '../../../../lib/base';
+import { MemoryExhausted } from '../../../shell';
+import { isArray, isObject, type Json } from './json';
+import { PATH_MAX } from './operations';
+import type { Path, Result, Results, Scope } from './scope';
+import { Wait, type Stream, type Waiting } from './stream';
+
+/** All paths into a deep value take room by the square of its depth. */
+export function extend(path: Path | undefined, key: Json): Path | undefined {
+  if (path && path.length >= PATH_MAX) throw new MemoryExhausted(path.length);
+  return path && [...path, key];
+}
+
+export function* descend(input: Result): Results {
+  // eslint-disable-next-line require-yield -- nothing to wait for
+  yield* follow(input, function* (item) {
+    return { shown: true, next: partsOf(item) };
+  });
+}
+
+function* partsOf({ value, path }: Result): Results {
+  for (const [key, part] of entriesOf(value)) yield { value: part, path: extend(path, key) };
+}
+
+export function* entriesOf(value: Json): Generator<readonly [Json, Json], void, undefined> {
+  if (isArray(value)) yield* value.entries();
+  else if (isObject(value)) yield* value.entries();
+}
+
+interface Step {
+  readonly shown: boolean;
+  readonly next: Results | undefined;
+}
+
+/** Results of results, each before those that come of it; the streams wait in a list, not on the stack. */
+export function* follow(start: Result, visit: (item: Result) => Waiting<Step>): Results {
+  const waiting: Iterator<Result | Wait, void>[] = [[start].values()];
+  for (let top = waiting.at(-1); top; top = waiting.at(-1)) {
+    const found = top.next();
+    if (found.done === true) waiting.pop();
+    else if (found.value instanceof Wait) yield found.value;
+    else {
+      const { shown, next } = yield* visit(found.value);
+      if (shown) yield found.value;
+      if (next) waiting.push(next);
+    }
+  }
+}
+
+/** All results of a stream. */
+export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
+  const all: T[] = [];
+  let units = 0;
+  try {
+    for (const item of stream) {
+      if (item instanceof Wait) yield item;
+      else {
+        checkItems(all.push(item), 16);
+        // A large value counts as many results, and as the steps that it took to make.
+        const more = ownBytes(item) >> 6;
+        units += 1 + more;
+        pace.gathered += 1 + more;
+        if (more > 64) pace.steps += more;
+      }
+    }
+  } finally {
+    pace.gathered -= units;
+  }
+  return all;
+}
+
+/** The size of a value without what it refers to. */
+function ownBytes(value: unknown): number {
+  if (typeof value === 'string') return value.length;
+  return Array.isArray(value) ? 16 * value.length : 0;
+}

@@ -1,0 +1,68 @@
+/** The files that sed edits, one behind the other. */
+import { errnoText, sys, SysError, type Sys } from '../../../kernel';
+import { LineReader, type Line } from '../lines';
+import type { Context } from '../../tool';
+
+export class SedInput {
+  private reader: LineReader | undefined;
+  private fd = 0;
+  private next = 0;
+  name = '-';
+  status = 0;
+
+  constructor(
+    private readonly tool: Context,
+    private readonly paths: readonly string[],
+    /** What ends a line: NUL under -z. */
+    private readonly end: string,
+    /** Whether what is printed has to be seen at once. */
+    private readonly isSeen: boolean,
+  ) {}
+
+  *read(): Sys<Line | undefined> {
+    return (yield* this.isOver()) ? undefined : yield* this.reader!.next();
+  }
+
+  /** Looks for another line only when it is asked this. */
+  *isOver(): Sys<boolean> {
+    for (;;) {
+      if (!this.reader && !(yield* this.open())) return true;
+      const isOver = yield* sys.attempt(this.reader!.isOver(), 'EISDIR');
+      if (isOver === false) return false;
+      if (isOver instanceof SysError) yield* this.complain(this.name, isOver);
+      yield* this.close();
+    }
+  }
+
+  *close(): Sys<void> {
+    if (this.reader && this.fd !== 0) yield* sys.close(this.fd);
+    this.reader = undefined;
+  }
+
+  /** The next file that can be read. */
+  private *open(): Sys<boolean> {
+    while (this.next < this.paths.length) {
+      const path = this.paths[this.next++]!;
+      const fd = path === '-' ? 0 : yield* sys.attempt(sys.open(path, { read: true }));
+      if (fd instanceof SysError) {
+        yield* this.complain(path, fd);
+        continue;
+      }
+      this.fd = fd;
+      this.reader = new LineReader(this.tool, this.fd, this.isSeen, this.end);
+      this.name = path;
+      return true;
+    }
+    return false;
+  }
+
+  private *complain(path: string, error: SysError): Sys<void> {
+    const { tool } = this;
+    const isFolder = error.errno === 'EISDIR' && !tool.busybox;
+    const reason = errnoText(error.errno);
+    yield* tool.flush();
+    if (isFolder) yield* tool.say(`sed: read error on ${path}: ${reason}\n`);
+    else yield* tool.say(`sed: ${tool.busybox ? '' : "can't read "}${path}: ${reason}\n`);
+    this.status = tool.busybox ? 1 : 2;
+  }
+}

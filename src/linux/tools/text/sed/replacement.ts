@@ -1,0 +1,80 @@
+/** `s`: what was found is replaced by a text with `&`, `\1` and GNU's changes of case. */
+import { room } from '../../../shell';
+import type { LinearRegExp } from '../../../../lib/base';
+import type { Substitution } from './script';
+
+/** Undefined where nothing was found to replace. */
+export function replaceIn(
+  text: string,
+  regex: LinearRegExp,
+  how: Substitution,
+  busybox: boolean,
+): string | undefined {
+  let out = '';
+  let from = 0;
+  let count = 0;
+  let lastEnd = -1;
+  let done = false;
+  regex.lastIndex = 0;
+  for (let found = regex.exec(text); found; found = regex.exec(text)) {
+    const end = found.index + found[0].length;
+    // An empty match right behind the last one does not count.
+    if (end > found.index || found.index !== lastEnd) {
+      count++;
+      if (count >= how.nth) {
+        out += text.slice(from, found.index) + fill(how.replacement, found, busybox);
+        room(out.length);
+        from = end;
+        done = true;
+        if (!how.all) break;
+      }
+    }
+    lastEnd = end;
+    if (end === found.index) regex.lastIndex = end + (text.codePointAt(end)! > 0xffff ? 2 : 1);
+    if (regex.lastIndex > text.length) break;
+  }
+  return done ? out + text.slice(from) : undefined;
+}
+
+function fill(replacement: string, groups: RegExpExecArray, busybox: boolean): string {
+  let out = '';
+  let mode = '';
+  let once = '';
+  const put = (text: string) => {
+    let t = mode === 'U' ? text.toUpperCase() : mode === 'L' ? text.toLowerCase() : text;
+    if (once !== '' && t !== '') {
+      t = (once === 'u' ? t[0]!.toUpperCase() : t[0]!.toLowerCase()) + t.slice(1);
+      once = '';
+    }
+    out += t;
+  };
+  for (let i = 0; i < replacement.length; i++) {
+    const ch = replacement[i]!;
+    if (ch !== '\\') {
+      put(ch === '&' ? groups[0] : ch);
+      continue;
+    }
+    const next = replacement[++i] ?? '';
+    const code = busybox
+      ? null
+      : /^(?:x([0-9a-fA-F]{2})|o([0-7]{3})|d(\d{3}))/.exec(replacement.slice(i));
+    if (/[0-9]/.test(next)) put(groups[Number(next)] ?? '');
+    else if (code) {
+      put(
+        String.fromCharCode(
+          parseInt(code[1] ?? code[2] ?? code[3]!, code[1] ? 16 : code[2] ? 8 : 10),
+        ),
+      );
+      i += code[0].length - 1;
+    } else if (next === 'n') put('\n');
+    else if (next === 't') put('\t');
+    else if (next === 'r') put('\r');
+    // BusyBox knows no changes of case.
+    else if (busybox) put(next);
+    else if (next === 'U' || next === 'L') mode = next;
+    else if (next === 'E') mode = '';
+    else if (next === 'u' || next === 'l') once = next;
+    else put(next);
+  }
+  return out;
+}

@@ -1,0 +1,378 @@
+/** wc, tee, seq, rev, tac, nl, paste. Models coreutils and BusyBox. */
+import { countLines, decodeUtf8 } from '../../../lib/base';
+import { errnoText, sys, SysError, type Sys } from '../../kernel';
+import { formatFloat, formatPrintf, inBytes, largest, room, textOf } from '../../shell';
+import { statOrNone } from '../files/paths';
+import { CUT_TOOLS } from './cut';
+import { eachLine } from './lines';
+import { sort } from './sort';
+import { wholeNumber } from '../numbers';
+import { linesOf, type Context, type Tool } from '../tool';
+import { tr } from './tr';
+
+function* runWc(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({
+    short: 'clmwL',
+    long: { bytes: 'c', lines: 'l', words: 'w', chars: 'm', 'max-line-length': 'L' },
+  });
+  const order = tool.busybox ? ['l', 'w', 'm', 'c', 'L'] : ['l', 'w', 'm', 'c', 'L'];
+  let chosen = order.filter((f) => flags.has(f));
+  if (chosen.length === 0) chosen = ['l', 'w', 'c'];
+  const rows: { counts: number[]; name: string }[] = [];
+  for (const path of operands.length > 0 ? operands : ['-']) {
+    const bytes = yield* wcInput(tool, path);
+    if (bytes === undefined) continue;
+    rows.push({
+      counts: chosen.map((f) => countOf(bytes, f, tool.busybox || !tool.countsBytes)),
+      name: operands.length === 0 ? '' : path,
+    });
+  }
+  if (rows.length > 1 || operands.length > 1) {
+    const total = chosen.map((f, i) =>
+      rows.reduce((n, r) => (f === 'L' ? Math.max(n, r.counts[i]!) : n + r.counts[i]!), 0),
+    );
+    rows.push({ counts: total, name: 'total' });
+  }
+  const widest = largest(
+    rows.flatMap((r) => r.counts.map((c) => String(c).length)),
+    1,
+  );
+  const single = chosen.length === 1 && rows.length <= 1;
+  const width = tool.busybox
+    ? single
+      ? 0
+      : 9
+    : single
+      ? 0
+      : yield* wcWidth(operands.length === 0 ? ['-'] : operands, widest);
+  for (const { counts, name } of rows) {
+    const cells = counts.map((c, i) =>
+      String(c).padStart(tool.busybox && i > 0 && width > 0 ? 9 : width),
+    );
+    yield* tool.print(`${cells.join(' ')}${name === '' ? '' : ` ${name}`}\n`);
+  }
+  return tool.status;
+}
+
+/** A directory counts as empty, after the complaint. */
+function* wcInput(tool: Context, path: string): Sys<Uint8Array | undefined> {
+  if (path === '-') return yield* tool.input(path);
+  const result = yield* sys.attempt(sys.readFile(path));
+  if (!(result instanceof SysError)) return result;
+  yield* tool.warn(`${path}: ${errnoText(result.errno)}`);
+  return result.errno === 'EISDIR' ? new Uint8Array(0) : undefined;
+}
+
+/** GNU takes the width of the total size of the files; what is no file makes it 7. */
+function* wcWidth(paths: readonly string[], widest: number): Sys<number> {
+  let total = 0;
+  let least = 1;
+  for (const path of paths) {
+    const stat = path === '-' ? yield* sys.fstat(0) : yield* statOrNone(path);
+    if (stat?.type === 'file') total += stat.size;
+    else if (stat) least = 7;
+  }
+  return Math.max(least, widest, String(total).length);
+}
+
+function countOf(bytes: Uint8Array, what: string, isWide: boolean): number {
+  if (what === 'c') return bytes.length;
+  // What continues a character is left out.
+  if (what === 'm') return isWide ? bytes.filter((b) => (b & 0xc0) !== 0x80).length : bytes.length;
+  if (what === 'l') return countLines(bytes);
+  const text = decodeUtf8(bytes);
+  // A word has something to see in it.
+  if (what === 'w') return text.split(/[ \t\n\v\f\r]+/).filter((w) => /[!-~]/.test(w)).length;
+  return largest(text.split('\n').map((l) => l.replace(/\t/g, '        ').length));
+}
+
+function* runTee(tool: Context): Sys<number> {
+  const { flags, operands } = yield* tool.options({ short: 'aip', long: { append: 'a' } });
+  const files: number[] = [];
+  for (const path of operands) {
+    if (path === '-' && tool.busybox) {
+      files.push(1);
+      continue;
+    }
+    const fd = yield* sys.attempt(
+      sys.open(path, {
+        write: true,
+        create: true,
+        ...(flags.has('a') ? { append: true } : { truncate: true }),
+      }),
+    );
+    if (fd instanceof SysError) yield* tool.warn(`${path}: ${errnoText(fd.errno)}`);
+    else files.push(fd);
+  }
+  for (;;) {
+    yield* sys.turn('tee', undefined);
+    const bytes = yield* sys.read(0);
+    if (bytes.length === 0) break;
+    yield* sys.write(1, bytes);
+    for (const fd of files) yield* sys.write(fd, bytes);
+  }
+  return tool.status;
+}
+
+/** JavaScript's own knows no more than a hundred places. */
+const fixed = (value: number, places: number) =>
+  places <= 100 ? value.toFixed(places) : formatFloat(value, 'f', '', places);
+
+function* runSeq(tool: Context): Sys<number> {
+  let args = [...tool.args];
+  let separator = '\n';
+  let format: string | undefined;
+  let equal = false;
+  // To BusyBox a negative number is an option.
+  const isOption = tool.busybox ? /^-./ : /^-[^\d.]/;
+  while (args[0] !== undefined && isOption.test(args[0])) {
+    const arg = args.shift()!;
+    if (arg === '-w' || arg === '--equal-width') equal = true;
+    else if (arg.startsWith('-s')) separator = arg.length > 2 ? arg.slice(2) : args.shift()!;
+    else if (arg.startsWith('-f') && !tool.busybox)
+      format = arg.length > 2 ? arg.slice(2) : args.shift()!;
+    else if (arg === '--') break;
+    else
+      yield* tool.usage(
+        tool.busybox ? `unrecognized option: ${arg[1]!}` : `invalid option -- '${arg[1]!}'`,
+      );
+  }
+  if (args.length === 0) yield* tool.usage(tool.busybox ? undefined : 'missing operand');
+  if (args.length > 3) yield* tool.usage(tool.busybox ? undefined : `extra operand '${args[3]!}'`);
+  const bad = args.find((a) => !/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(a));
+  if (bad !== undefined) {
+    if (tool.busybox) yield* tool.usage();
+    yield* tool.usage(`invalid floating point argument: '${bad}'`);
+  }
+  const places = Math.max(
+    0,
+    ...args.slice(0, args.length === 3 ? 2 : 1).map((a) => (a.split('.')[1] ?? '').length),
+    args.length === 2 ? (args[0]!.split('.')[1] ?? '').length : 0,
+  );
+  args = args.map((a) => a.replace(/^\+/, ''));
+  const [from, step, to] =
+    args.length === 1
+      ? [1, 1, Number(args[0])]
+      : args.length === 2
+        ? [Number(args[0]), 1, Number(args[1])]
+        : [Number(args[0]), Number(args[1]), Number(args[2])];
+  if (step === 0) {
+    if (!tool.busybox) yield* tool.usage(`invalid Zero increment value: '${args[1]!}'`);
+  }
+  const width = equal ? Math.max(fixed(from, places).length, fixed(to, places).length) : 0;
+  let first = true;
+  for (let i = 0; ; i++) {
+    const value = from + i * step;
+    // BusyBox takes a step of 0, and goes on for ever unless the end lies behind.
+    if (step >= 0 ? value > to + 1e-12 : value < to - 1e-12) break;
+    let text =
+      format === undefined
+        ? fixed(value, places)
+        : formatPrintf(format, [fixed(value, places)], 'gnu').text;
+    if (equal)
+      text = text.startsWith('-')
+        ? `-${text.slice(1).padStart(width - 1, '0')}`
+        : text.padStart(width, '0');
+    yield* tool.print((first ? '' : separator) + text);
+    first = false;
+  }
+  if (!first) yield* tool.print('\n');
+  return 0;
+}
+
+function* runRev(tool: Context): Sys<number> {
+  // util-linux cannot read what the locale does not have; BusyBox always reads UTF-8.
+  const isNarrow = tool.countsBytes && !tool.busybox;
+  const reverse = function* (line: string): Sys<void> {
+    const text = textOf(line);
+    if (isNarrow && text !== inBytes(text))
+      yield* tool.fail('stdin: 0: Invalid or incomplete multibyte or wide character');
+    yield* tool.print(`${[...text].reverse().join('')}\n`);
+  };
+  const { operands } = yield* tool.options({ short: '' });
+  yield* eachLine(tool, operands, reverse, '\n', tool.busybox ? '' : 'cannot open');
+  return tool.status;
+}
+
+function* runTac(tool: Context): Sys<number> {
+  const { operands } = yield* tool.options({ short: 'brs:' });
+  for (const path of operands.length > 0 ? operands : ['-']) {
+    if (path !== '-' && !(yield* statOrNone(path))) {
+      const reason = 'No such file or directory';
+      yield* tool.warn(
+        tool.busybox ? `${path}: ${reason}` : `failed to open '${path}' for reading: ${reason}`,
+      );
+      continue;
+    }
+    const text = yield* tool.inputText(path);
+    for (const line of linesOf(text ?? '').reverse()) yield* tool.print(`${line}\n`);
+  }
+  return tool.status;
+}
+
+const NL_NAMES = {
+  'body-numbering': '=b',
+  'line-increment': '=i',
+  'number-format': '=n',
+  'number-separator': '=s',
+  'number-width': '=w',
+  'starting-line-number': '=v',
+};
+
+function* runNl(tool: Context): Sys<number> {
+  const { values, operands } = yield* tool.options({
+    short: tool.busybox ? 'b:w:s:v:i:pl:d:f:h:' : 'b:w:s:v:i:n:',
+    long: NL_NAMES,
+  });
+  const start = values.get('v') ?? '1';
+  const sign = start.startsWith('-') ? -1 : 1;
+  let n = sign * (yield* wholeNumber(tool, start.replace(/^-/, ''), 'starting line number'));
+  const step = yield* wholeNumber(tool, values.get('i') ?? '1', 'line number increment');
+  const width = room(
+    yield* wholeNumber(tool, values.get('w') ?? '6', 'line number field width', 1),
+  );
+  const separator = values.get('s') ?? '\t';
+  const all = values.get('b') === 'a';
+  const fill = values.get('n') === 'rz' ? '0' : ' ';
+  yield* eachLine(tool, operands, function* (line) {
+    if (line === '' && !all) yield* tool.print(`${' '.repeat(width + separator.length)}\n`);
+    else {
+      yield* tool.print(`${String(n).padStart(width, fill)}${separator}${line}\n`);
+      n += step;
+    }
+  });
+  return tool.status;
+}
+
+function* runPaste(tool: Context): Sys<number> {
+  const { flags, values, operands } = yield* tool.options({
+    short: 'sd:',
+    long: { serial: 's', delimiters: '=d' },
+  });
+  const marks = (values.get('d') ?? '\t')
+    .replace(/\\n/g, '\n')
+    .replace(/\\t/g, '\t')
+    .replace(/\\0/g, '\0');
+  const mark = (i: number) => (marks === '' ? '' : marks[i % marks.length]!.replace('\0', ''));
+  const join = (cells: readonly string[]) =>
+    cells.map((c, i) => (i < cells.length - 1 ? c + mark(i) : c)).join('');
+  const tables: string[][] = [];
+  let input: string[] | undefined;
+  const paths = operands.length > 0 ? operands : ['-'];
+  for (const path of paths) {
+    if (path === '-') {
+      input ??= linesOf(decodeUtf8(yield* sys.readAll(0)));
+      tables.push(input);
+      continue;
+    }
+    const text = yield* tool.inputText(path);
+    if (text === undefined) return 1;
+    tables.push(linesOf(text));
+  }
+  if (flags.has('s')) {
+    for (const lines of tables) yield* tool.print(`${join(lines)}\n`);
+    return 0;
+  }
+  const shared = paths.filter((p) => p === '-').length;
+  const queue = input ? [...input] : [];
+  const rows = largest(
+    tables.map((t, i) => (paths[i] === '-' ? Math.ceil(t.length / shared) : t.length)),
+  );
+  for (let r = 0; r < rows; r++) {
+    // BusyBox forgets a file that has ended, with its column.
+    const cells = tables
+      .map((t, i) => (paths[i] === '-' ? queue.shift() : t[r]))
+      .filter((cell) => cell !== undefined || !tool.busybox)
+      .map((cell) => cell ?? '');
+    yield* tool.print(`${join(cells)}\n`);
+  }
+  return 0;
+}
+
+export const TEXT_TOOLS: readonly Tool[] = [
+  {
+    name: 'wc',
+    authors: 'Paul Rubin and David MacKenzie',
+    usage: `wc [-cmlwL] [FILE]...
+
+Count lines, words, and bytes for FILEs (or stdin)
+
+	-c	Count bytes
+	-m	Count characters
+	-l	Count newlines
+	-w	Count words
+	-L	Print longest line length`,
+    run: runWc,
+  },
+  sort,
+  ...CUT_TOOLS,
+  tr,
+  {
+    name: 'tee',
+    authors: 'Mike Parker, Richard M. Stallman, and David MacKenzie',
+    usage: `tee [-ai] [FILE]...
+
+Copy stdin to each FILE, and also to stdout
+
+	-a	Append to the given FILEs, don't overwrite
+	-i	Ignore interrupt signals (SIGINT)`,
+    run: runTee,
+  },
+  {
+    name: 'seq',
+    readsOwnWords: true,
+    authors: 'Ulrich Drepper',
+    usage: `seq [-w] [-s SEP] [FIRST [INC]] LAST
+
+Print numbers from FIRST to LAST, in steps of INC.
+FIRST, INC default to 1.
+
+	-w	Pad to last with leading zeros
+	-s SEP	String separator`,
+    run: runSeq,
+  },
+  {
+    name: 'rev',
+    directoryText: '',
+    usage: `rev [FILE]...
+
+Reverse lines of FILE`,
+    run: runRev,
+  },
+  {
+    name: 'tac',
+    directoryText: '%: Is a directory',
+    usage: `tac [FILE]...
+
+Concatenate FILEs and print them in reverse`,
+    run: runTac,
+  },
+  {
+    name: 'nl',
+    longNames: true,
+    byFopen: true,
+    directoryText: '',
+    usage: `nl [OPTIONS] [FILE]...
+
+Write FILEs to standard output with line numbers added
+
+	-b STYLE	Which lines to number - a: all, t: nonempty, n: none
+	-i N		Line number increment
+	-s STRING	Use STRING as line number separator
+	-v N		Start from N
+	-w N		Width of line numbers`,
+    run: runNl,
+  },
+  {
+    name: 'paste',
+    byFopen: true,
+    directoryText: '',
+    usage: `paste [-d LIST] [-s] [FILE]...
+
+Paste lines from each input file, separated with tab
+
+	-d LIST	Use delimiters from LIST, not tab
+	-s      Serial: one file at a time`,
+    run: runPaste,
+  },
+];

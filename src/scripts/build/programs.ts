@@ -1,0 +1,47 @@
+/**
+ * `vite build -c src/scripts/build/programs.ts`: bundles what runs in Node into `programs/`, so that the
+ * installed package needs neither the sources nor their packages.
+ */
+import { join } from 'node:path';
+import { defineConfig } from 'vite';
+import about from '../../../package.json' with { type: 'json' };
+import { nameOfFiles } from '../machines/name.ts';
+import { keepPlaces, nameOf } from './keep-places.ts';
+import { labCatalogue } from './lab-catalogue.ts';
+import { notices } from './notices.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const FOLDER = 'programs';
+/** Files that are started by their address. */
+const STARTED = [
+  'src/bin/drydock.ts',
+  'src/bin/testing.ts',
+  'src/host/node/thread-entry.ts',
+  'workers/cluster.ts',
+  'workers/hash.ts',
+];
+
+export default defineConfig({
+  root: ROOT,
+  plugins: [keepPlaces(STARTED, join(ROOT, FOLDER)), notices().write()],
+  publicDir: false,
+  define: {
+    DRYDOCK_VERSION: JSON.stringify(about.version),
+    DRYDOCK_LABS: JSON.stringify(labCatalogue(ROOT)),
+    DRYDOCK_MACHINES: JSON.stringify(nameOfFiles(ROOT)),
+  },
+  ssr: { noExternal: true, external: ['@lydell/node-pty'] },
+  build: {
+    ssr: true,
+    target: 'node20',
+    outDir: FOLDER,
+    emptyOutDir: true,
+    minify: true,
+    chunkSizeWarningLimit: 10_000,
+    rolldownOptions: {
+      checks: { pluginTimings: false },
+      input: Object.fromEntries(STARTED.map((file) => [nameOf(file), join(ROOT, file)])),
+      output: { entryFileNames: '[name].js', chunkFileNames: '[name]-[hash].js' },
+    },
+  },
+});

@@ -1,0 +1,197 @@
+/**
+ * `vite build -c src/scripts/build/single.ts`: the whole page in one HTML file, which also opens without a server.
+ * Browsers let a page of a file load no modules and start no module workers, so everything stands within it, and
+ * workers are classic scripts out of its memory.
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { deflateRawSync } from 'node:zlib';
+import react from '@vitejs/plugin-react';
+import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
+import about from '../../../package.json' with { type: 'json' };
+import { nameOfFiles } from '../machines/name.ts';
+import { labCatalogue } from './lab-catalogue.ts';
+import { NOTICES, notices } from './notices.ts';
+import { PACKS, heldPacks } from '../packs/places.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const define = {
+  DRYDOCK_VERSION: JSON.stringify(about.version),
+  DRYDOCK_LABS: JSON.stringify(labCatalogue(ROOT)),
+  DRYDOCK_MACHINES: JSON.stringify(nameOfFiles(ROOT)),
+};
+const { write: writeNotices, collect: collectNotices } = notices();
+const WORKER = /new URL\('([^']*\/)?(\w+)\.ts', import\.meta\.url\)/g;
+const PACKED = 'virtual:packed-worker/';
+
+/** Has the addresses of workers lead to scripts that the file holds, packed small. */
+const holdWorkers = (): Plugin => ({
+  name: 'drydock-hold-workers',
+  enforce: 'pre',
+  resolveId: (id) => (id.startsWith(PACKED) ? `\0${id}` : undefined),
+  async load(id) {
+    if (!id.startsWith(`\0${PACKED}`)) return undefined;
+    const script = await buildWorker(id.slice(PACKED.length + 1));
+    const packed = deflateRawSync(script, { level: 9 }).toString('base64');
+    return `import { inflateSync } from 'fflate';
+      const packed = Uint8Array.from(atob('${packed}'), (letter) => letter.charCodeAt(0));
+      const script = new Blob([inflateSync(packed)], { type: 'text/javascript' });
+      export default URL.createObjectURL(script);`;
+  },
+  transform: {
+    filter: { id: /\/(src|workers)\/.*\.tsx?$/, code: /new Worker\(/ },
+    handler(code) {
+      const imports: string[] = [];
+      const held = code.replace(WORKER, (_all, _folder, name: string) => {
+        imports.push(`import ${name}Script from '${PACKED}${name}';`);
+        return `${name}Script`;
+      });
+      const own = held.replaceAll('import.meta.url', 'ownScript()');
+      const classic = own.replaceAll("{ type: 'module' }", '{}');
+      return { code: `${imports.join('')}${classic}`, map: null };
+    },
+  },
+});
+
+/** There is nothing to fetch before a part can be loaded. */
+const loadAtOnce: Plugin = {
+  name: 'drydock-load-at-once',
+  enforce: 'pre',
+  load: {
+    filter: { id: /vite\/preload-helper\.js$/ },
+    handler: () => 'export const __vitePreload = (load) => load();',
+  },
+};
+
+/** Packages that most projects need lie within the page, where others have them beside it. */
+const holdPacks: Plugin = {
+  name: 'drydock-hold-packs',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\/host\/pack-place\.ts$/ },
+    handler: () => 'export const isWithinPage = true;',
+  },
+};
+const packs = () =>
+  JSON.stringify(
+    Object.fromEntries(
+      heldPacks().map((name) => [name, readFileSync(join(PACKS, `${name}.pack`), 'base64')]),
+    ),
+  );
+
+/** Such a worker may not read the page's memory, so one that starts others gives them its own text. */
+async function buildWorker(name: string): Promise<string> {
+  const result = await build({
+    root: ROOT,
+    configFile: false,
+    logLevel: 'warn',
+    define,
+    publicDir: false,
+    plugins: [holdWorkers(), holdPacks, loadAtOnce, collectNotices()],
+    build: {
+      write: false,
+      target: 'es2022',
+      chunkSizeWarningLimit: 10_000,
+      rolldownOptions: {
+        checks: { pluginTimings: false },
+        input: join(ROOT, `workers/${name}.ts`),
+        output: { format: 'iife', codeSplitting: false },
+      },
+    },
+  });
+  const [{ output }] = [result].flat() as [Rolldown.RolldownOutput];
+  return `(function main() {
+    let own;
+    const ownScript = () => (own ??= URL.createObjectURL(new Blob(['(' + main + ')()'])));
+    ${output[0].code}
+  })()`;
+}
+
+/** Older machines lie beside a page on a server; the file has its own only. */
+const leaveOlderMachines: Plugin = {
+  name: 'drydock-leave-older-machines',
+  enforce: 'pre',
+  load: { filter: { id: /\/host\/older\/kept\.json$/ }, handler: () => '{}' },
+};
+
+/** A cluster on the page's own thread would bring all machines a second time, and pages of files share no worker. */
+const stayInWorkers: Plugin = {
+  name: 'drydock-stay-in-workers',
+  enforce: 'pre',
+  load: {
+    filter: { id: /\/host\/(inline|shared)-connection\.ts$/ },
+    handler: () => `import { connectWorker } from './worker-connection';
+      const connect =
+        connectWorker(() => new Worker(new URL('../../workers/cluster.ts', import.meta.url)));
+      export { connect as connectInline, connect as connectShared };`,
+  },
+};
+
+const icon = readFileSync(join(ROOT, 'public/icon.svg')).toString('base64');
+const ICON = `data:image/svg+xml;base64,${icon}`;
+
+/** What ends a script, or hides its end, when a page is read. */
+const harmless = (code: string) => code.replace(/<(?=\/script|!--)/gi, '\\x3C');
+
+const putTogether: Plugin = {
+  name: 'drydock-put-together',
+  enforce: 'post',
+  transform: {
+    filter: { id: /\.tsx$/, code: './icon.svg' },
+    handler: (code) => ({ code: code.replaceAll('./icon.svg', ICON), map: null }),
+  },
+  generateBundle: {
+    order: 'post',
+    handler(_options, bundle) {
+      let script = '';
+      let style = '';
+      for (const [file, built] of Object.entries(bundle)) {
+        if (built.type === 'chunk') script += built.code;
+        else if (file.endsWith('.css')) style += String(built.source);
+        else continue;
+        delete bundle[file];
+      }
+      const page = bundle['index.html'];
+      const texts = bundle[NOTICES];
+      if (page?.type !== 'asset' || texts?.type !== 'asset') this.error('nothing to put together');
+      if (/String\.raw`[^`]*<(\/script|!--)/i.test(script))
+        this.error('a raw text ends the script');
+      const held = `<script type="text/plain" id="notices">${harmless(String(texts.source))}</script>`;
+      const lent = `<script type="application/json" id="packs">${packs()}</script>`;
+      const main = `<script type="module">${harmless(script)}</script>`;
+      page.source = String(page.source)
+        .replace(/\s*<script type="module"[^>]*><\/script>/, '')
+        .replace(/\s*<link rel="(stylesheet|manifest|apple-touch-icon|modulepreload)"[^>]*>/g, '')
+        .replace('./icon.svg', ICON)
+        .replace('</head>', () => `<style>${style}</style></head>`)
+        .replace('</body>', () => `${held}${lent}${main}</body>`);
+      delete bundle[NOTICES];
+    },
+  },
+};
+
+export default defineConfig({
+  root: ROOT,
+  base: './',
+  publicDir: false,
+  plugins: [
+    leaveOlderMachines,
+    stayInWorkers,
+    holdWorkers(),
+    holdPacks,
+    loadAtOnce,
+    react(),
+    writeNotices(),
+    putTogether,
+  ],
+  define,
+  build: {
+    target: 'es2022',
+    outDir: 'programs/single',
+    assetsInlineLimit: Number.MAX_SAFE_INTEGER,
+    cssCodeSplit: false,
+    modulePreload: false,
+    chunkSizeWarningLimit: 10_000,
+    rolldownOptions: { checks: { pluginTimings: false }, output: { codeSplitting: false } },
+  },
+});

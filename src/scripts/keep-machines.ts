@@ -1,0 +1,134 @@
+/**
+ * `npm run keep-machines -- COMMIT`: builds the simulator of a release and archives it, so that runs saved with it
+ * open exactly in every later release. COMMIT may also be the name of a simulator build, as a saved run gives it;
+ * the history is then searched for it. See docs/saved-runs.md.
+ */
+import { execFileSync, execSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, posix } from 'node:path';
+import { build, type Rolldown } from 'vite';
+import { FIRST } from '../host/machines';
+import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
+import { nameOfCommit } from './machines/name';
+
+const root = join(import.meta.dirname, '../..');
+const LIST = join(root, 'src/host/older/kept.json');
+const USAGE = 'usage: npm run keep-machines -- COMMIT';
+
+type File = readonly [path: string, bytes: Uint8Array];
+
+const git = (...args: string[]) =>
+  execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 }).trim();
+
+/** For the name of a simulator build, the newest commit that builds it. */
+function findCommit(wanted: string): string | undefined {
+  try {
+    return git('rev-parse', '--verify', '--quiet', '--end-of-options', `${wanted}^{commit}`);
+  } catch {
+    const commits = git('log', '--all', '--format=%H', '--', 'src', 'workers', 'package-lock.json');
+    return commits.split('\n').find((commit) => nameOfCommit(root, commit) === wanted);
+  }
+}
+
+/** The version of the messages between page and cluster. Runs of commits without one name no simulator build. */
+function messageVersion(commit: string): number | undefined {
+  if (commit.startsWith(FIRST)) return 1;
+  const text = git('show', `${commit}:src/host/messages.ts`);
+  const found = /^export const MESSAGES = (\d+);/m.exec(text);
+  return found ? Number(found[1]) : undefined;
+}
+
+/** The workers' entry file first, then everything that it loads. */
+function workerFiles(assets: string): readonly [entry: string, ...others: string[]] {
+  const all = readdirSync(assets);
+  const entries = all.filter((file) => /^cluster-[\w-]+\.js$/.test(file));
+  const [entry] = entries;
+  if (entry === undefined || entries.length > 1)
+    throw new Error(`expected one worker entry file, found ${entries.join(', ') || 'none'}`);
+  const found = new Set([entry]);
+  for (const file of found) {
+    const text = readFileSync(join(assets, file), 'latin1');
+    for (const other of all) if (text.includes(other)) found.add(other);
+  }
+  found.delete(entry);
+  return [entry, ...found];
+}
+
+/** The packing script as one file that needs only Node and npm. */
+async function bundle(checkout: string, script: string): Promise<Uint8Array> {
+  const result = await build({
+    ...{ root: checkout, configFile: false, publicDir: false, logLevel: 'warn' },
+    ssr: { noExternal: true },
+    build: { ssr: script, target: 'node20', write: false, minify: true },
+  });
+  const [{ output }] = [result].flat() as [Rolldown.RolldownOutput];
+  return Buffer.from(output[0].code);
+}
+
+/** What `npm run packs` of that commit needs, at the paths where the script looks for it. */
+async function packingFiles(commit: string, checkout: string): Promise<File[]> {
+  const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
+    readonly scripts: { readonly packs?: string };
+  };
+  const script = scripts.packs?.split(' ').at(-1);
+  if (script === undefined) return [];
+  const folder = posix.dirname(script);
+  const inputs = git('ls-tree', '-r', '--name-only', commit, 'src')
+    .split('\n')
+    .filter(
+      (path) =>
+        path.startsWith(`${folder}/npm/`) || path.endsWith(`/javascript/packages/${PACK_LIST}`),
+    );
+  return [
+    [`packing/${folder}/${PACKER}`, await bundle(checkout, script)],
+    ...inputs.map((path): File => [`packing/${path}`, readFileSync(join(checkout, path))]),
+  ];
+}
+
+async function keep(commit: string, messages: number): Promise<string> {
+  const name = commit.startsWith(FIRST) ? FIRST : nameOfCommit(root, commit);
+  const checkout = mkdtempSync(join(tmpdir(), 'drydock-machines-'));
+  git('worktree', 'add', '--quiet', '--detach', checkout, commit);
+  try {
+    const there = { cwd: checkout, stdio: 'inherit' } as const;
+    execSync('npm ci --no-audit --no-fund --loglevel=error', there);
+    execSync('npm exec -- vite build --logLevel warn', there);
+    const assets = join(checkout, 'dist/assets');
+    const scripts = workerFiles(assets);
+    const files = scripts.map((file): File => [
+      `machines/${file}`,
+      readFileSync(join(assets, file)),
+    ]);
+    writeArchive(name, new Map([...files, ...(await packingFiles(commit, checkout))]));
+    const list = JSON.parse(readFileSync(LIST, 'utf8')) as Record<string, unknown>;
+    list[name] = { commit, entry: scripts[0], messages };
+    writeFileSync(LIST, `${JSON.stringify(list, undefined, 2)}\n`);
+    return name;
+  } finally {
+    git('worktree', 'remove', '--force', checkout);
+  }
+}
+
+async function main(): Promise<number> {
+  const [wanted, ...more] = process.argv.slice(2);
+  if (wanted === undefined || wanted.startsWith('-') || more.length > 0) {
+    console.error(USAGE);
+    return 2;
+  }
+  const commit = findCommit(wanted);
+  const messages = commit === undefined ? undefined : messageVersion(commit);
+  if (commit === undefined || messages === undefined) {
+    console.error(
+      commit === undefined
+        ? `This repository has no commit ${wanted}, and no commit whose simulator build has that name.`
+        : `Runs of ${wanted} name no simulator build, so they open with that of ${FIRST}.`,
+    );
+    return 1;
+  }
+  const name = await keep(commit, messages);
+  console.log(`Commit src/scripts/machines/released/${name}.zip and src/host/older/kept.json.`);
+  return 0;
+}
+
+process.exitCode = await main();

@@ -1,0 +1,106 @@
+/** What is not simulated, as far as tables tell: images, their programs, packages, directives, functions, modules. */
+import { SOURCE_MODULES, NATIVE_MODULES } from '../../guests/python/importing';
+import '../../guests/python/modules';
+import { UNKNOWN_MODULES } from '../../guests/python/library-names';
+import { KNOWN_DIRECTIVES } from '../../guests/servers/nginx/known-directives';
+import { SIMULATED } from '../../guests/servers/nginx/directives';
+import { packagedPrograms } from '../../guests/servers/package-names';
+import { isAggregate } from '../../guests/servers/sql/aggregates';
+import { SqlError } from '../../guests/servers/sql/errors';
+import { functionNamed } from '../../guests/servers/sql/functions';
+import { FUNCTIONS, STATEMENTS } from '../../guests/servers/sql/keywords';
+import { parseStatement } from '../../guests/servers/sql/parser';
+import { isSetFunction } from '../../guests/servers/sql/set-functions';
+import { isWindowFunction } from '../../guests/servers/sql/windows';
+import type { Work } from '../../guests/servers/sql/work';
+import { offersByRule, offersIn, repositories } from '../../docker/hub/images';
+import { decodeUtf8 } from '../../lib/base';
+import type { CatalogueImage } from '../../docker/hub/catalogue';
+import type { LayerNode } from '../../docker/content';
+import { limitOfProgram } from '../../sim/node/limits/programs';
+
+/** Of a module that is missing as a whole (`uwsgi_pass`, `uwsgi_param`, ...), only how its directives begin. */
+export function nginxDirectives(): string[] {
+  const familyOf = (name: string) => name.slice(0, name.indexOf('_') + 1);
+  const known = [...KNOWN_DIRECTIVES.keys()];
+  const partly = new Set(known.filter((name) => SIMULATED.has(name)).map(familyOf));
+  const missing = known.filter((name) => !SIMULATED.has(name));
+  const isMany = (family: string) =>
+    !partly.has(family) && missing.filter((name) => familyOf(name) === family).length > 2;
+  return missing.map((name) => (isMany(familyOf(name)) ? `${familyOf(name)}...` : name));
+}
+
+export const pythonModules = (): string[] =>
+  [...UNKNOWN_MODULES].filter((name) => !NATIVE_MODULES.has(name) && !SOURCE_MODULES.has(name));
+
+/** Statements that nobody reads, in capitals, and functions that nobody has made. */
+export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
+  const statements = [...STATEMENTS[dialect]].map((word) => word.toUpperCase());
+  const isRefused = (statement: string) => {
+    try {
+      parseStatement(statement, dialect);
+      return false;
+    } catch (error) {
+      if (!(error instanceof SqlError)) throw error;
+      return error.kind === 'not-simulated' && error.subject === statement;
+    }
+  };
+  const work = { around: { dialect } } as Work;
+  const isMade = (name: string) =>
+    functionNamed(name, dialect) !== undefined ||
+    name === 'grouping' ||
+    isAggregate(name, work) ||
+    isWindowFunction(name) ||
+    isSetFunction(name, work);
+  const functions = [...FUNCTIONS[dialect]].filter((name) => !isMade(name));
+  return [...statements.filter(isRefused), ...functions.map((name) => `${name}()`)];
+}
+
+// --- images
+
+/** Programs of an image's executables by the names of their files. */
+function programsIn({ steps }: CatalogueImage): Map<string, string> {
+  const found = new Map<string, string>();
+  const visit = ({ children, data }: LayerNode, path: string): void => {
+    const program = data && /#!drydock (\S+)/.exec(decodeUtf8(data.subarray(0, 128)))?.[1];
+    if (program !== undefined) found.set(path, program);
+    for (const [name, child] of children ?? []) visit(child, `${path}/${name}`);
+  };
+  for (const { layer } of steps) if (layer) visit(layer.tree(), '');
+  return found;
+}
+
+interface Images {
+  /** Those that start nothing real. */
+  readonly standIns: readonly string[];
+  /** Programs that images or packages bring, and that are not simulated. */
+  readonly programs: readonly string[];
+}
+
+export function images(): Images {
+  const standIns: string[] = [];
+  const programs = new Set<string>();
+  const fails = (program: string) => limitOfProgram([program])?.stops === true;
+  for (const name of repositories()) {
+    const path = name.includes('/') ? name : `library/${name}`;
+    const offers = [offersIn(path), offersByRule(path)].find((each) => each.length > 0) ?? [];
+    const offer = offers.find(({ tags }) => tags.includes('latest')) ?? offers[0];
+    if (!offer) continue;
+    const image = offer.image();
+    const files = programsIn(image);
+    const started = [...(image.config.Entrypoint ?? []), ...(image.config.Cmd ?? [])]
+      .map((word) => [...files].find(([file]) => file === word || file.endsWith(`/${word}`))?.[1])
+      .filter((program) => program !== undefined);
+    // WordPress's entry script serves the site itself, instead of starting the Apache that its CMD names.
+    const own = started[0] === 'wordpress' ? started[0] : started.at(-1);
+    if (own === 'unsimulated-server' || (own !== undefined && fails(own))) standIns.push(name);
+    for (const [file, program] of files)
+      if (fails(program) && !program.endsWith('-image'))
+        programs.add(file.slice(file.lastIndexOf('/') + 1).replace(/\d+\.[\d.]+/, ''));
+  }
+  for (const word of packagedPrograms()) {
+    const [file = '', program = file] = word.split('=');
+    if (fails(program)) programs.add(file);
+  }
+  return { standIns, programs: [...programs] };
+}

@@ -1,0 +1,36 @@
+/** `npm run package`: builds the page, the programs, the page in one file, and the types of the tests' module. */
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { installPackages, root } from '../install.mjs';
+
+const vite = (...args) => ['vite/bin/vite.js', 'build', '--logLevel', 'warn', ...args];
+const TYPES = [
+  ...['typescript/bin/tsc', '--ignoreConfig', 'src/bin/testing.ts'],
+  ...['--outDir', 'programs', '--declaration', '--emitDeclarationOnly', '--stripInternal'],
+  ...['--target', 'es2022', '--module', 'esnext', '--moduleResolution', 'bundler'],
+  ...['--types', 'node'],
+];
+
+function build([program, ...args]) {
+  const path = join(root, 'node_modules', program);
+  const running = spawn(process.execPath, [path, ...args], { cwd: root, stdio: 'inherit' });
+  return new Promise((resolve, reject) => {
+    running.on('error', reject);
+    running.on('exit', (code) => (code === 0 ? resolve() : reject(new Error(`${program} failed`))));
+  });
+}
+
+// `npm pack` in a fresh clone installs nothing by itself.
+installPackages();
+// Both lanes read the generated files, so those have to be complete first.
+await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']);
+
+/** Two at a time: each leaves a processor idle now and then. The page in one file lies in the programs' folder. */
+const built = await Promise.allSettled([
+  build(vite()),
+  build(vite('-c', 'src/scripts/build/programs.ts'))
+    .then(() => build(TYPES))
+    .then(() => build(vite('-c', 'src/scripts/build/single.ts'))),
+]);
+const failed = built.find(({ status }) => status === 'rejected');
+if (failed) throw failed.reason;

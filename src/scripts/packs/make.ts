@@ -1,0 +1,213 @@
+/**
+ * `npm run packs`: packs the npm packages that `src/scripts/packs/npm/package.json` pins into files that simulated machines
+ * fetch when `npm install` asks for them, and writes the list of what is in them. The packages are as their makers
+ * published them, with their licences. Each lies with the first package of the list that needs it, so that one
+ * installation fetches few files.
+ */
+import { execSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'fflate';
+import { writeTar, type TarEntry } from '../../lib/go-compat';
+import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
+import { writeAtomically } from '../generate/write';
+import { LIST, PACKS, PINNED, heldFirst, titleOf } from './places';
+
+/** What npm's lock file says of a package. */
+interface Locked {
+  readonly version: string;
+  readonly name?: string;
+  readonly license?: string;
+  readonly deprecated?: string;
+  readonly funding?: unknown;
+  readonly bin?: Readonly<Record<string, string>>;
+  readonly os?: unknown;
+  readonly cpu?: unknown;
+  readonly engines?: Readonly<Record<string, string>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
+  readonly peerDependencies?: Readonly<Record<string, string>>;
+  readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
+}
+type Lock = Readonly<Record<string, Locked>>;
+
+const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
+  [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
+const nameAt = (path: string, { name }: Locked) => name ?? path.replace(/^.*node_modules\//, '');
+
+/** Where Node would find a package that is named at a path of the lock. */
+function resolve(lock: Lock, from: string, name: string): string | undefined {
+  for (let at = from; ; at = at.replace(/(^|\/)node_modules\/(@[^/]+\/)?[^/]+$/, '')) {
+    const path = `${at === '' ? '' : `${at}/`}node_modules/${name}`;
+    if (lock[path]) return path;
+    if (at === '') return undefined;
+  }
+}
+
+/** The newest of a range: what simulated npm installs, wherever the lock has it. */
+function newestOf(lock: Lock, name: string, range: string): string | undefined {
+  const fitting = Object.entries(lock).filter(
+    ([path, locked]) =>
+      path !== '' && nameAt(path, locked) === name && satisfies(locked.version, range),
+  );
+  const sorted = fitting.sort(([, a], [, b]) => compareVersions(a.version, b.version));
+  return sorted.at(-1)?.[0];
+}
+
+/** All that a package needs, itself first; what is only for some systems stays out. */
+function needsOf(lock: Lock, first: string): Set<string> {
+  const found = new Set([first]);
+  for (const path of found) {
+    const { dependencies, optionalDependencies, peerDependencies } = lock[path]!;
+    const needs = { ...dependencies, ...optionalDependencies, ...peerDependencies };
+    for (const [name, range] of Object.entries(needs))
+      for (const next of [resolve(lock, path, name), newestOf(lock, name, range)])
+        if (next !== undefined && !lock[next]!.os && !lock[next]!.cpu) found.add(next);
+  }
+  return found;
+}
+
+/** The files of a package, without packages that npm has put into it. */
+function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generator<TarEntry> {
+  const programs = new Set(Object.values(bin).map((path) => path.replace(/^\.\//, '')));
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => !path.startsWith('node_modules/'));
+  for (const path of paths.sort())
+    yield {
+      name: `${title}/${path}`,
+      type: 'file',
+      mode: programs.has(path) ? 0o755 : 0o644,
+      uid: 0,
+      gid: 0,
+      mtimeSeconds: 0,
+      data: readFileSync(join(folder, path)),
+    };
+}
+
+/** It says what one may do with it, in a file of its own or in package.json. */
+function checkLicence(folder: string): void {
+  const about = readFileSync(join(folder, 'package.json'), 'utf8');
+  const hasFile = readdirSync(folder).some((file) => /^(licen[cs]e|copying)/i.test(file));
+  if (!hasFile && !/"licen[cs]es?"/.test(about)) throw new Error(`${folder} has no licence`);
+}
+
+/** What npm has to know of a package before it is fetched. */
+function about(locked: Locked, pack: string) {
+  const { license, deprecated, funding, bin, engines, dependencies } = locked;
+  const { optionalDependencies, peerDependencies, peerDependenciesMeta = {} } = locked;
+  const isAsked = ([name]: readonly [string, string]) =>
+    peerDependenciesMeta[name]?.optional !== true;
+  const peers = Object.entries(peerDependencies ?? {}).filter(isAsked);
+  return {
+    pack,
+    ...(dependencies && { needs: dependencies }),
+    ...(optionalDependencies && { optional: optionalDependencies }),
+    ...(peers.length > 0 && { peers: Object.fromEntries(peers) }),
+    ...(bin && { bin }),
+    ...(engines?.['node'] !== undefined && { node: engines['node'] }),
+    ...(license !== undefined && { license }),
+    ...(funding !== undefined && { funding: true }),
+    ...(deprecated !== undefined && { deprecated }),
+  };
+}
+
+function pack(folder: string): void {
+  const { packages } = JSON.parse(readFileSync(join(PINNED, 'package-lock.json'), 'utf8')) as {
+    packages: Lock;
+  };
+  const { dependencies } = JSON.parse(readFileSync(join(PINNED, 'package.json'), 'utf8')) as {
+    dependencies: Record<string, string>;
+  };
+  mkdirSync(PACKS, { recursive: true });
+  const list = new Map<string, Map<string, ReturnType<typeof about>>>();
+  for (const wanted of heldFirst(Object.keys(dependencies))) {
+    const entries: TarEntry[] = [];
+    const taken: (readonly [string, Locked])[] = [];
+    for (const path of needsOf(packages, `node_modules/${wanted}`)) {
+      const locked = packages[path]!;
+      const name = nameAt(path, locked);
+      if (list.get(name)?.has(locked.version)) continue;
+      if (taken.some(([other, { version }]) => other === name && version === locked.version))
+        continue;
+      checkLicence(join(folder, path));
+      entries.push(...filesOf(join(folder, path), `${name}@${locked.version}`, locked));
+      taken.push([name, locked]);
+    }
+    if (taken.length === 0) continue;
+    const bytes = gzipSync(writeTar(entries), { level: 6, mtime: 0 });
+    const title = writePack(wanted, bytes);
+    for (const [name, locked] of taken)
+      list.set(name, (list.get(name) ?? new Map()).set(locked.version, about(locked, title)));
+  }
+  const all = sorted(list).map(([name, versions]) => [name, Object.fromEntries(versions)] as const);
+  const lines = all.map(
+    ([name, versions]) => `${JSON.stringify(name)}: ${JSON.stringify(versions)}`,
+  );
+  writeFileSync(LIST, `{\n${lines.join(',\n')}\n}\n`);
+}
+
+function writePack(wanted: string, bytes: Uint8Array): string {
+  const digest = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
+  const title = `${titleOf(wanted)}-${digest}`;
+  writeAtomically(join(PACKS, `${title}.pack`), bytes);
+  return title;
+}
+
+/** Through a shell, because npm is a batch file on Windows. */
+function npm(folder: string, args: string): string {
+  return execSync(`npm ${args}`, {
+    cwd: folder,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+}
+
+/**
+ * The lock file names no registry. With the address of each archive written in, npm need not ask for the list of
+ * all versions of every package, which takes most of its time.
+ */
+function writeAddresses(folder: string): void {
+  const registry = npm(folder, 'config get registry').trim().replace(/\/*$/, '/');
+  const file = join(folder, 'package-lock.json');
+  const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, Locked> };
+  for (const [path, locked] of Object.entries(lock.packages)) {
+    if (path === '') continue;
+    const name = nameAt(path, locked);
+    const archive = `${name.replace(/^@[^/]+\//, '')}-${locked.version}.tgz`;
+    Object.assign(locked, { resolved: `${registry}${name}/-/${archive}` });
+  }
+  writeFileSync(file, JSON.stringify(lock));
+}
+
+/** Installs what is pinned into a folder that is gone afterwards. */
+function make(): void {
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-packs-'));
+  try {
+    for (const file of ['package.json', 'package-lock.json', '.npmrc'])
+      cpSync(join(PINNED, file), join(folder, file));
+    writeAddresses(folder);
+    // An outer `npm install --global` or `npm pack --dry-run` passes its flags down.
+    npm(
+      folder,
+      'ci --ignore-scripts --no-global --no-dry-run --no-audit --no-fund --loglevel=error',
+    );
+    pack(folder);
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+make();

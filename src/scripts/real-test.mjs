@@ -1,0 +1,35 @@
+/** `npm run real:test`: installs what is missing, builds the page, runs the browser tests on real engines. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { findBrowser, installPackages, root } from './install.mjs';
+
+function run(command, ...args) {
+  const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit' });
+  if (status !== 0) process.exit(status ?? 1);
+}
+
+if (process.platform !== 'linux' || process.getuid() !== 0) {
+  console.error('Real engines need Linux and root: sudo npm run real:test');
+  process.exit(1);
+}
+installPackages();
+const programs = [
+  'sbin/dockerd',
+  'sbin/nft',
+  'bin/redis-server',
+  'lib/python3/dist-packages/flask',
+];
+if (!programs.every((path) => existsSync(join('/usr', path)))) {
+  run('apt-get', 'update', '-qq');
+  const packages = ['docker.io', 'nftables', 'busybox-static', 'curl', 'openssl', 'bubblewrap'];
+  packages.push('python3-flask', 'python3-pip-whl', 'docker-registry', 'redis-server');
+  run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', ...packages);
+}
+// What stands behind `--` is for the backend: npm run real:test -- --driver docker
+process.env.DRYDOCK_REAL_FLAGS = process.argv.slice(2).join(' ');
+const browser = await findBrowser();
+if (browser) process.env.DRYDOCK_BROWSER = browser;
+const bin = join(root, 'node_modules/.bin');
+run(join(bin, 'vite'), 'build', '--logLevel', 'error');
+run(join(bin, 'playwright'), 'test', '--config', 'e2e/real/playwright.config.ts');

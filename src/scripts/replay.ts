@@ -1,0 +1,98 @@
+/**
+ * `npm run replay -- FILE [--today] [--screens]`: opens a saved run, a file or its link, without a page. The last
+ * line is the hash of the run: it is the same wherever the run is repeated. `--today` has today's machines repeat
+ * a run of others, which may make something else of it; `--screens` prints what the terminals had shown.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { createHost } from '../host/create';
+import { NoMachines, machinesOf, onTodaysMachines } from '../host/machines';
+import { installWorkers } from '../host/node/worker-threads';
+import type { SimulatedHost } from '../host/sim-host';
+import { parseRun } from '../sim/loop';
+import { readRun } from '../ui/share/read-run';
+import { makeMissingPacks } from './generate/packs';
+import { decodeTextFile } from '../ui/share/text-file';
+import { nameOfFiles } from './machines/name';
+
+const USAGE = 'usage: npm run replay -- FILE-OR-LINK [--today] [--screens]';
+
+/** What stands in each terminal at the end, by its name; those of a machine count up from 1. */
+async function printScreens(host: SimulatedHost, run: string): Promise<void> {
+  const opened = parseRun(run)!.inputs.flatMap(({ action }) =>
+    action.kind === 'input' && action.input.kind === 'terminal-open' ? [action.node] : [],
+  );
+  for (const node of opened.sort()) {
+    const text = await new Promise<string>((resolve) => {
+      const nothing = () => undefined;
+      host.openTerminal(node, 80, 24, { data: nothing, closed: nothing, rewound: resolve });
+    });
+    console.log(`--- ${node}\n${text}`);
+  }
+}
+
+async function replay(run: string, screens: boolean): Promise<void> {
+  const machines = machinesOf(run)!;
+  installWorkers();
+  const options = { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true } as const;
+  const host = createHost('inline', { ...options, machines });
+  const failed = new Promise<never>((_resolve, reject) => {
+    host.onFailure((message) => reject(new Error(message)));
+  });
+  host.onTravel({
+    rewound: () => undefined,
+    wayLeft: () => undefined,
+    strayed: (at) =>
+      console.error(
+        `Before ${at / 1_000_000} s the terminals show something else than when saved.`,
+      ),
+  });
+  try {
+    await Promise.race([host.start(), failed]);
+    await Promise.race([host.loadRun(run), failed]);
+    const hash = await host.traceHash();
+    if (screens) await printScreens(host, run);
+    console.log(hash);
+  } finally {
+    await host.stop();
+  }
+}
+
+async function main(): Promise<number> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { today: { type: 'boolean' }, screens: { type: 'boolean', default: false } },
+  });
+  const [what] = positionals;
+  if (what === undefined || positionals.length > 1) {
+    console.error(USAGE);
+    return 2;
+  }
+  const shared = readRun(existsSync(what) ? decodeTextFile(readFileSync(what)) : what);
+  if (typeof shared === 'string') {
+    console.error(shared);
+    return 1;
+  }
+  const { run } = shared;
+  // A page that was built of these very sources has these machines.
+  const isOurs =
+    values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
+  try {
+    // Without them, a run that used `npm install` would end with another hash.
+    makeMissingPacks();
+    await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
+    return 0;
+  } catch (error) {
+    if (error instanceof NoMachines) {
+      console.error(
+        `This run was made with machines ${error.machines}, which are not here. ` +
+          `"npm run keep-machines -- ${error.machines}" builds them, if this repository knows them; ` +
+          '--today goes on with those of today, which may show something else.',
+      );
+    } else console.error(error instanceof Error ? error.message : String(error));
+    return 1;
+  }
+}
+
+process.exitCode = await main();

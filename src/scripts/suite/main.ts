@@ -1,0 +1,157 @@
+/**
+ * The test driver. `npm test` runs the static checks, the short tests and a sample of the long ones (sample.ts);
+ * `--full` plays everything but a share of the long browser tests and statistical runs; `--fast` (`npm run check`)
+ * runs the checks and the unit tests that a change touches. The last line is `N passed, N failed`.
+ */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { findBrowser, root } from '../install.mjs';
+import { changedFiles, turnOfCommit, unpushedFiles } from './changes';
+import { playwrightOutcome, sampledLines, vitestOutcome, type Outcome } from './reports';
+import { isFull } from '../../testing/sample';
+import { runStep, tool } from '../../testing/tools';
+
+const USAGE = 'usage: npm test [-- --full | --fast]';
+const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
+/** Each check uses one core. */
+const LANES = 2;
+
+type Check = readonly [name: string, args: readonly string[]];
+
+const outcomes: Outcome[] = [];
+/** Holds the runners' reports, and what they and sample.ts tell each other. */
+let folder = '';
+
+async function check(...[name, args]: Check): Promise<void> {
+  const isOk = await runStep(name, args, { isQuiet: true });
+  outcomes.push({ passed: Number(isOk), failed: isOk ? [] : [name], flaky: [] });
+}
+
+async function tests(
+  name: string,
+  args: readonly string[],
+  read: (json: string) => Outcome,
+  env: Readonly<Record<string, string>> = {},
+): Promise<void> {
+  const report = join(folder, 'report.json');
+  rmSync(report, { force: true });
+  const isOk = await runStep(name, args, { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_NAME: report } });
+  const none = { passed: 0, failed: [], flaky: [] };
+  const outcome: Outcome = existsSync(report) ? read(readFileSync(report, 'utf8')) : none;
+  const failedOutside = outcome.failed.length === 0 && (!isOk || outcome.passed === 0);
+  outcomes.push(failedOutside ? { ...outcome, failed: [name] } : outcome);
+}
+
+function vitest(name: string, args: readonly string[], env = {}): Promise<void> {
+  const output = `--outputFile.json=${join(folder, 'report.json')}`;
+  const all = tool('vitest', 'run', '--reporter=default', '--reporter=json', output, ...args);
+  return tests(name, all, vitestOutcome, env);
+}
+
+async function staticChecks(toLint: readonly string[]): Promise<void> {
+  // More threads would each check again what the parts have in common.
+  const types = (part: string) =>
+    tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
+  const rest: Check[] = [
+    ['lint', tool('oxlint', '--type-aware', '--quiet', ...toLint)],
+    ['types, node', types('node')],
+    ['types, browser', types('browser')],
+    ['dead code', tool('knip', '--no-progress')],
+    ['types, pure part', types('pure')],
+    ['import rule', ['src/scripts/import-rule.mjs']],
+    ['format', tool('oxfmt', '--check', ...STYLED)],
+  ];
+  await check('generated files', tool('tsx', 'src/scripts/generate/all.ts'));
+  const lane = async () => {
+    for (let next = rest.shift(); next; next = rest.shift()) await check(...next);
+  };
+  await Promise.all(Array.from({ length: LANES }, lane));
+}
+
+async function checkChanges(): Promise<void> {
+  const unpushed = unpushedFiles();
+  const changed = unpushed.length > 0 ? unpushed : changedFiles();
+  const rulesChanged = changed.some((file) => /^(\.oxlintrc|package-lock)\.json$/.test(file));
+  const isStyled = (file: string) =>
+    STYLED.includes(file.split('/')[0]!) &&
+    /[.](tsx?|m?js)$/.test(file) &&
+    existsSync(join(root, file));
+  // The linter fails if it is given no file at all.
+  await staticChecks(rulesChanged ? STYLED : ['vite.config.ts', ...changed.filter(isStyled)]);
+  const { touchedTests } = await import('./touched-tests');
+  const { tests: touched, left } = touchedTests(new Set(changed));
+  if (touched.length > 0) await vitest('unit tests', touched);
+  if (left > 0)
+    console.log(`${left} longer test files that the change touches are left to npm test`);
+}
+
+async function runSuite(): Promise<void> {
+  const { env } = process;
+  const turn = (env['DRYDOCK_TURN'] ??= String(turnOfCommit()));
+  env['DRYDOCK_SUITE'] = folder;
+  writeFileSync(join(folder, 'changed'), changedFiles().join('\n'));
+  writeFileSync(join(folder, 'samples'), '');
+  await staticChecks(STYLED);
+  // Bundling the tests pays off only when all of them run (build/built-tests.ts).
+  await vitest('unit tests', [], { DRYDOCK_BUILT: '1' });
+  const browser = await findBrowser();
+  if (browser !== undefined) env['DRYDOCK_BROWSER'] = browser;
+  await check('production build', ['src/scripts/package/build.mjs']);
+  await check('size of the first load', ['src/testing/size.mjs']);
+  if (isFull()) await vitest('documented commands', ['--config', 'e2e/commands/vitest.config.ts']);
+  await tests(
+    'browser tests',
+    tool('playwright', 'test', '--reporter=list,json'),
+    playwrightOutcome,
+  );
+
+  const sampled = sampledLines(readFileSync(join(folder, 'samples'), 'utf8'));
+  if (!isFull())
+    sampled.push('documented commands, install from git, golden data in the browser: none');
+  const more = isFull() ? 'DRYDOCK_SHARE=all plays the rest' : 'npm test -- --full plays far more';
+  list(`Sampled with DRYDOCK_TURN=${turn} (${more}):`, sampled);
+}
+
+function list(heading: string, lines: readonly string[]): void {
+  if (lines.length > 0) console.log(['', heading, ...lines.map((line) => `  ${line}`)].join('\n'));
+}
+
+function readMode(): 'fast' | 'full' | 'plain' | undefined {
+  try {
+    const { values } = parseArgs({
+      options: { fast: { type: 'boolean' }, full: { type: 'boolean' } },
+    });
+    if (values.fast && values.full) return undefined;
+    return values.fast ? 'fast' : values.full ? 'full' : 'plain';
+  } catch {
+    return undefined;
+  }
+}
+
+async function main(): Promise<number> {
+  const mode = readMode();
+  if (mode === undefined) {
+    console.error(USAGE);
+    return 2;
+  }
+  if (mode === 'full') process.env['DRYDOCK_FULL'] = '1';
+  folder = mkdtempSync(join(tmpdir(), 'drydock-suite-'));
+  try {
+    await (mode === 'fast' ? checkChanges() : runSuite());
+  } finally {
+    rmSync(folder, { recursive: true, force: true });
+  }
+  const failed = outcomes.flatMap((outcome) => outcome.failed);
+  list(
+    'Passed only on retry, and must be fixed:',
+    outcomes.flatMap(({ flaky }) => flaky),
+  );
+  list('Failed:', failed);
+  const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
+  console.log(`${passed} passed, ${failed.length} failed`);
+  return failed.length === 0 ? 0 : 1;
+}
+
+process.exitCode = await main();

@@ -1,0 +1,159 @@
+/**
+ * `npm run test:browsers -- [BROWSER...] [--link FILE]`: opens one link in each browser and compares the screens
+ * and the trace hash with Node's. Without `--link`, it makes a new link from a transcript of engine-dependent
+ * operations. Exits with 1 if a browser differs, and with 2 on wrong usage or if a browser is missing.
+ */
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { parseArgs } from 'node:util';
+import { createHost } from '../host/create';
+import { machinesOf, onTodaysMachines } from '../host/machines';
+import { installWorkers } from '../host/node/worker-threads';
+import { serialiseRun } from '../sim/loop';
+import { readRun } from '../ui/share/read-run';
+import { addressOf, type SharedRun } from '../ui/share/run-link';
+import { BROWSERS, launch } from '../testing/browsers/launch';
+import { observe, type Observation } from '../testing/browsers/observe';
+import type { Report } from '../testing/browsers/page';
+import { serveLink } from '../testing/browsers/site';
+import { makeMissingPacks } from './generate/packs';
+import { nameOfFiles } from './machines/name';
+import { readConversation } from '../testing/type/conversation';
+import { playConversation } from '../testing/type/play';
+
+const USAGE = `usage: npm run test:browsers -- [${[...BROWSERS.keys()].join('] [')}] [--link FILE]`;
+const ROOT = join(import.meta.dirname, '../..');
+const TRANSCRIPT = join(ROOT, 'e2e/conversations/javascript-engines.txt');
+const TIMEOUT_MINUTES = 10;
+
+/** Plays the transcript, and saves the run as Share does. */
+async function newRun(machines: string): Promise<SharedRun> {
+  const transcript = readConversation(readFileSync(TRANSCRIPT, 'utf8'));
+  const options = { settings: {}, folder: ROOT, show: () => undefined };
+  const { failures, run } = await playConversation(transcript, options);
+  if (failures.length > 0) throw new Error(`The transcript fails in Node:\n${failures.join('\n')}`);
+  // The page finds a run's terminals by name.
+  const inputs = run.inputs.map(({ action, ...rest }) => ({
+    ...rest,
+    action:
+      action.kind === 'input' && 'terminal' in action.input
+        ? { ...action, input: { ...action.input, terminal: `${action.node}.1` } }
+        : action,
+  }));
+  const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
+  await host.start();
+  await host.loadRun(onTodaysMachines(serialiseRun({ ...run, inputs })));
+  const saved = JSON.parse(await host.saveRun()) as object;
+  await host.stop();
+  return { run: JSON.stringify({ ...saved, machines }), lines: [] };
+}
+
+function runIn(file: string): SharedRun {
+  const shared = readRun(readFileSync(file, 'utf8'));
+  if (typeof shared === 'string') throw new Error(`${file}: ${shared}`);
+  return shared;
+}
+
+/** Undefined if the browser showed what Node did. */
+function differenceOf(report: Report, expected: Observation): string | undefined {
+  if ('error' in report) return report.error;
+  const [ours = [], theirs = []] = [expected, report].map(({ screens }) =>
+    screens.join('\n').split('\n'),
+  );
+  const lines = Array.from({ length: Math.max(ours.length, theirs.length) }, (_, i) => i)
+    .filter((i) => ours[i] !== theirs[i])
+    .map(
+      (i) =>
+        `  line ${i + 1} is ${JSON.stringify(theirs[i])}, but in Node ${JSON.stringify(ours[i])}`,
+    );
+  if (lines.length > 0) return [`${lines.length} lines differ`, ...lines.slice(0, 10)].join('\n');
+  if (report.hash !== expected.hash)
+    return `the screens match, but the trace hash is ${report.hash}`;
+  return report.hasStrayed ? 'the screens differ from those that were saved' : undefined;
+}
+
+async function compare(names: string[], file: string | undefined, folder: string): Promise<number> {
+  const browsers = names.map((name) => {
+    const profile = join(folder, name);
+    mkdirSync(profile, { recursive: true });
+    const browser = BROWSERS.get(name)!;
+    return { ...browser, name, profile, command: browser.command(profile) };
+  });
+  const missing = browsers.filter(({ command }) => command === undefined);
+  for (const { name, packages } of missing)
+    console.error(`${name} was not found. On Debian: sudo apt-get install ${packages}`);
+  if (missing.length > 0) {
+    console.error(`To test only some browsers, name them.\n${USAGE}`);
+    return 2;
+  }
+
+  makeMissingPacks();
+  installWorkers();
+  const machines = nameOfFiles(ROOT);
+  const shared = file === undefined ? await newRun(machines) : runIn(file);
+  const { run } = shared;
+  const expected = await observe(
+    machinesOf(run) === machines ? onTodaysMachines(run) : run,
+    'inline',
+  );
+  if (file === undefined && expected.screens.length === 0)
+    throw new Error('The new link shows nothing.');
+  const lines = expected.screens.join('\n').split('\n').length;
+  console.log(`node: ${lines} lines, trace hash ${expected.hash}`);
+  if (expected.hasStrayed)
+    console.log('node: FAILED: the screens differ from those that were saved');
+
+  let passed = 0;
+  let failed = Number(expected.hasStrayed);
+  const site = await serveLink(addressOf('', shared), machines, join(folder, 'site'));
+  for (const { name, command, profile, timeZone } of browsers) {
+    const browser = launch([...command!, site.url], profile, timeZone);
+    const late = { error: `no result within ${TIMEOUT_MINUTES} minutes` };
+    const report = await Promise.race([
+      site.nextReport(),
+      browser.exited.then((log) => ({ error: `the browser exited early\n${log}` })),
+      setTimeout(TIMEOUT_MINUTES * 60_000, late, { ref: false }),
+    ]);
+    await browser.stop();
+    const difference = differenceOf(report, expected);
+    console.log(
+      `${name}: ${difference ? `FAILED: ${difference}` : 'same screens, same trace hash'}`,
+    );
+    if (difference === undefined) passed++;
+    else failed++;
+  }
+  await site.close();
+  console.log(`${passed} passed, ${failed} failed`);
+  return failed > 0 ? 1 : 0;
+}
+
+function parseArguments() {
+  try {
+    const parsed = parseArgs({ allowPositionals: true, options: { link: { type: 'string' } } });
+    return parsed.positionals.every((name) => BROWSERS.has(name)) ? parsed : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+async function main(): Promise<number> {
+  const args = parseArguments();
+  if (!args) {
+    console.error(USAGE);
+    return 2;
+  }
+  const folder = mkdtempSync(join(tmpdir(), 'drydock-'));
+  process.on('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+  for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
+  const names = args.positionals.length > 0 ? args.positionals : [...BROWSERS.keys()];
+  try {
+    return await compare(names, args.values.link, folder);
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : String(error));
+    return 1;
+  }
+}
+
+process.exitCode = await main();

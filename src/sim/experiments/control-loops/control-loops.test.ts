@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { ORCHESTRATORS, meetFailure, timeOf, type Failure, type Orchestrator } from '.';
+import { SECOND_US } from '../../../lib/base';
+import { InlineCluster } from '../../../host/inline';
+
+const [swarm, kubernetes, mesos] = ORCHESTRATORS;
+const POWER: Failure = { kind: 'power', healsAtMs: 0 };
+const cut = (seconds: number): Failure => ({ kind: 'cable', healsAtMs: seconds * 1000 });
+
+/** Seconds of each stage that came. */
+function stages(orchestrator: Orchestrator, failure: Failure, patience?: number) {
+  const course = meetFailure(orchestrator, failure, patience);
+  const times = (['lost', 'replaced', 'back', 'stopped'] as const).flatMap((stage) => {
+    const atMs = timeOf(course, stage);
+    return atMs === undefined ? [] : [[stage, atMs / 1000] as const];
+  });
+  return Object.fromEntries(times);
+}
+
+test('a dead machine is replaced after the sum of the usual timers', () => {
+  // Real swarms: medians of 12.45 s and 18.23 s.
+  expect(stages(swarm, POWER)).toEqual({ lost: 12.5, replaced: 18 });
+  expect(stages(kubernetes, POWER)).toEqual({ lost: 52.5, replaced: 353 });
+  // 75 s after the first ping that got no answer.
+  expect(stages(mesos, POWER)).toEqual({ lost: 82.5, replaced: 84 });
+});
+
+test('a cable that is out for a minute makes two copies in Swarm alone', () => {
+  expect(stages(swarm, cut(60))).toEqual({ lost: 12.5, replaced: 18, back: 62.5, stopped: 63.5 });
+  expect(stages(kubernetes, cut(60))).toEqual({ lost: 52.5, back: 67.5 });
+  expect(stages(mesos, cut(60))).toEqual({ back: 67.5 });
+});
+
+test('patience is a setting', () => {
+  expect(stages(swarm, cut(60), 30)).toEqual({ back: 75 });
+  expect(stages(kubernetes, POWER, 0)).toEqual({ lost: 52.5, replaced: 53 });
+  expect(stages(mesos, POWER, 20).lost).toBe(307.5);
+});
+
+test('whatever the settings, one copy is left in the end, and only known parts act', () => {
+  for (const each of ORCHESTRATORS) {
+    for (const patience of [each.patience.least, each.patience.usual, each.patience.most]) {
+      for (const seconds of [5, 20, 100, 360]) {
+        const { replaced, stopped, back } = stages(each, cut(seconds), patience);
+        expect(back).toBeGreaterThanOrEqual(seconds);
+        expect(stopped === undefined).toBe(replaced === undefined);
+      }
+      for (const { by } of meetFailure(each, cut(360), patience).events)
+        expect(each.parts).toContain(by);
+    }
+  }
+});
+
+test('the whole simulated swarm takes as long as its model, give or take half a heartbeat', () => {
+  const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
+  const run = (node: string, line: string) => cluster.exec(node, line).stdout;
+  run(
+    'node1',
+    'docker pull -q alpine; docker swarm init; docker node update --availability pause node1',
+  );
+  const token = run('node1', 'docker swarm join-token -q worker').trim();
+  run('node2', `docker swarm join --token ${token} 192.168.0.11:2377`);
+  run('node1', 'docker service create -q --name one alpine sleep 1000');
+  run('node1', 'docker node update --availability active node1');
+  const from = cluster.now;
+  cluster.chaos('crash node2');
+  const runs = () => cluster.screen('node1').containers.some(({ State }) => State === 'running');
+  expect(cluster.runUntil(runs, 60 * SECOND_US)).toBe(true);
+  const seconds = (cluster.now - from) / SECOND_US;
+  expect(Math.abs(seconds - stages(swarm, POWER).replaced!)).toBeLessThan(4);
+});

@@ -1,0 +1,161 @@
+/**
+ * How long a cluster is without a leader after a crash: the experiment of the Raft paper (Ongaro and
+ * Ousterhout 2014, extended version, Figure 16) on our Raft core and the simulated LAN. Five servers, a
+ * broadcast takes about 15 ms, the leader dies somewhere between two heartbeats, and the logs are of
+ * different lengths, so that not everybody can win.
+ */
+import { RandomStream, TimeQueue } from '../../lib/base';
+import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cluster/raft';
+import { Network } from '../loop';
+
+/** Election timeouts are drawn from this range, in milliseconds. */
+export interface TimeoutRange {
+  readonly fromMs: number;
+  readonly toMs: number;
+}
+
+/** Those of the paper's upper graph: the same least timeout, more and more chance. */
+export const SPREADS: readonly TimeoutRange[] = [150, 151, 155, 175, 200, 300].map((toMs) => {
+  return { fromMs: 150, toMs };
+});
+/** Those of its lower graph: the same share of chance, shorter and shorter. */
+export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromMs) => {
+  return { fromMs, toMs: 2 * fromMs };
+});
+
+/** Fine enough for a range of one millisecond. */
+const TICK_US = 100;
+const TICKS_PER_MS = 10;
+/** A vote is on disk before it is told; that is most of a broadcast's 15 ms. */
+const DISK_US = [12_000, 16_000] as const;
+/** The paper's graph ends here too. */
+export const GIVEN_UP_MS = 10_000;
+
+const LEADER = 'server1';
+const SURVIVORS = ['server2', 'server3', 'server4', 'server5'];
+const VOTERS = [LEADER, ...SURVIVORS];
+const BASE_LENGTH = 3;
+
+class Trial {
+  private readonly network: Network;
+  private readonly disk: RandomStream;
+  private readonly onTheWay = new TimeQueue<RaftMessage>();
+  private readonly members = new Map<string, RaftNode>();
+  private now = 0;
+
+  constructor(
+    private readonly range: TimeoutRange,
+    private readonly seed: number,
+  ) {
+    this.network = new Network(seed);
+    this.disk = new RandomStream(seed, 'disk');
+    for (const name of VOTERS) this.network.add(name);
+    SURVIVORS.forEach((name, i) => this.members.set(name, this.boot(name, BASE_LENGTH + i)));
+  }
+
+  private boot(id: string, length: number): RaftNode {
+    const { fromMs, toMs } = this.range;
+    const entries = Array.from({ length }, (_, i): Entry => {
+      return { term: 1, index: i + 1, kind: 'normal', data: i, bytes: 8 };
+    });
+    return new RaftNode(
+      {
+        id,
+        electionTicks: fromMs * TICKS_PER_MS,
+        timeoutSpread: (toMs - fromMs) * TICKS_PER_MS + 1,
+        heartbeatTicks: (fromMs * TICKS_PER_MS) / 2,
+        preVote: false,
+        checkQuorum: false,
+        stepDownOnRemoval: false,
+        maxBytesPerAppend: 1 << 20,
+        maxInflight: 16,
+        forwardProposals: false,
+        random: new RandomStream(this.seed, `${id}/timeouts`),
+      },
+      {
+        hardState: { term: 1, votedFor: LEADER, commit: 0 },
+        snapshot: { ...EMPTY_SNAPSHOT, membership: { voters: VOTERS, learners: [] } },
+        entries,
+      },
+    );
+  }
+
+  /** Milliseconds without a leader. */
+  run(): number {
+    const heartbeatUs = (this.range.fromMs * 1000) / 2;
+    // The last heartbeat went to all at once; the leader died before the next.
+    const crashedAt = new RandomStream(this.seed, 'crash').below(heartbeatUs);
+    for (const to of SURVIVORS) this.send(heartbeat(to));
+    const end = crashedAt + GIVEN_UP_MS * 1000;
+    while (this.now < end) {
+      this.tickUntil(Math.min(end, this.onTheWay.nextAt()));
+      while (this.onTheWay.nextAt() <= this.now) {
+        const message = this.onTheWay.take()!;
+        const member = this.members.get(message.to);
+        member?.step(message);
+        if (member && this.settle(member)) return (this.now - crashedAt) / 1000;
+      }
+    }
+    return GIVEN_UP_MS;
+  }
+
+  /** Lets the clocks go on until then, or until somebody stands for election. */
+  private tickUntil(at: number): void {
+    let ticks = Math.max(1, Math.ceil((at - this.now) / TICK_US));
+    for (const { core } of this.members.values())
+      ticks = Math.min(ticks, Math.max(1, core.electionTimeout - core.electionElapsed));
+    for (const member of this.members.values()) {
+      for (let i = 0; i < ticks; i++) member.tick();
+      this.settle(member);
+    }
+    this.now += ticks * TICK_US;
+  }
+
+  /** Sends what it has to say; true when it leads. */
+  private settle(member: RaftNode): boolean {
+    while (member.hasReady()) {
+      for (const message of member.ready().messages) this.send(message);
+      member.advance();
+    }
+    return member.core.role === 'leader';
+  }
+
+  private send(message: RaftMessage): void {
+    const { from, to } = message;
+    const isVote = message.type === 'vote-response' && !message.reject;
+    const saved = this.now + (isVote ? this.disk.between(...DISK_US) : 0);
+    for (const at of this.network.transmit(from, to, saved, 100, 'raft'))
+      this.onTheWay.push(at, message);
+  }
+}
+
+function heartbeat(to: string): RaftMessage {
+  return {
+    type: 'heartbeat',
+    from: LEADER,
+    to,
+    term: 1,
+    logTerm: 0,
+    index: 0,
+    entries: [],
+    commit: 0,
+    reject: false,
+    rejectHint: 0,
+    context: '',
+    snapshot: undefined,
+  };
+}
+
+/** All of SPREADS; without any chance, where hardly a trial ends by itself, a tenth of the trials. */
+export function timeSpreads(trials: number): number[][] {
+  return SPREADS.map((range) =>
+    timeElections(range, range.fromMs === range.toMs ? Math.ceil(trials / 10) : trials),
+  );
+}
+
+/** Milliseconds without a leader of each trial, shortest first; GIVEN_UP_MS where there was none by then. */
+export function timeElections(range: TimeoutRange, trials: number, seed = 1): number[] {
+  const times: number[] = [];
+  for (let i = 0; i < trials; i++) times.push(new Trial(range, seed + i).run());
+  return times.sort((a, b) => a - b);
+}

@@ -1,0 +1,357 @@
+/**
+ * Breaking things by a line of text: `chaos crash node2` in a terminal, a click on the picture, a step
+ * of a lab. Keeps what is broken (for `list`) and how to take each step back (for `undo`).
+ */
+import { assert } from '../../lib/base';
+import type { Input } from '../../api';
+import type { Control } from './entry';
+import { ChaosError, Words, formatDelay, formatRate, formatShare, splitWords } from './chaos-words';
+import { CHAOS_VERBS, HEALTHY, type Change, type Condition } from './chaos-verbs';
+import type { Deliveries } from './agenda';
+import { Stage } from './demos/stage';
+import { DEFAULT_LINK, type LinkSettings } from './link';
+import type { Network } from './network';
+
+/** What a line does: words for the user, and what happens to nodes at once. */
+export interface ChaosEffect {
+  readonly text: string;
+  readonly exitCode: number;
+  readonly entries: readonly {
+    readonly node: string;
+    readonly input?: Input;
+    readonly control?: Control;
+  }[];
+  /** A demonstration goes on: more text will follow. */
+  readonly more?: boolean;
+}
+
+/** What chaos has to know of a machine, simulated or real. */
+export interface ChaosNode {
+  readonly config: { readonly name: string };
+  readonly power: 'on' | 'off';
+  readonly frozen: boolean;
+}
+
+/** A fault that lasts, and the line that ends it. */
+export interface Fault {
+  /** What is broken. */
+  readonly of: 'disk' | 'clock' | 'registry' | 'engine';
+  readonly text: string;
+  readonly mend: string;
+}
+
+interface UndoRecord {
+  readonly text: string;
+  readonly changes: readonly Change[];
+}
+
+/** All that it knows, as plain data: what is broken, and how to take each step back. */
+export interface ChaosMemory {
+  readonly conditions: readonly (readonly [string, Condition])[];
+  readonly steps: readonly UndoRecord[];
+}
+
+/** `undo` goes back so many steps at most. */
+const MAX_UNDO = 100;
+
+export class Chaos {
+  private readonly conditions = new Map<string, Condition>();
+  private readonly undoStack: UndoRecord[] = [];
+
+  readonly stage = new Stage();
+
+  constructor(
+    private readonly network: Network,
+    private readonly deliveries: Deliveries,
+    private readonly nodes: readonly ChaosNode[],
+  ) {}
+
+  /** Carries out one line, which `cause` brought; never throws for what the user wrote. */
+  apply(line: string, cause: number): ChaosEffect {
+    const [verb = 'help', ...rest] = splitWords(line);
+    try {
+      if (verb === 'demo') return { ...this.stage.command(rest, cause), entries: [] };
+      if (verb === 'help' || verb === '--help' || verb === '-h') return say(helpText(rest[0]));
+      if (verb === 'list' || verb === 'undo' || verb === 'mend') {
+        new Words(rest, this.names(), `usage: chaos ${verb}`).end();
+        if (verb === 'mend') return this.mend(cause);
+        return verb === 'list' ? say(this.list()) : this.undo();
+      }
+      return this.run(verb, rest);
+    } catch (error) {
+      if (!(error instanceof ChaosError)) throw error;
+      return { text: `chaos: ${error.message}\n`, exitCode: error.exitCode, entries: [] };
+    }
+  }
+
+  get memory(): ChaosMemory {
+    return { conditions: [...this.conditions], steps: [...this.undoStack] };
+  }
+
+  /** Goes on from what another one knew. */
+  recall({ conditions, steps }: ChaosMemory): void {
+    for (const [node, condition] of conditions) this.conditions.set(node, condition);
+    this.undoStack.push(...steps);
+  }
+
+  /** What a machine that joins the room finds: a registry that is down is down for all. */
+  welcome(name: string): ChaosEffect['entries'] {
+    const others = this.names().filter((other) => other !== name);
+    const all = (field: 'registryDown' | 'registryLimited') =>
+      others.length > 0 && others.every((other) => this.condition(other)[field]);
+    if (all('registryDown')) return this.setCondition(name, { registryDown: true });
+    return all('registryLimited') ? this.setCondition(name, { registryLimited: true }) : [];
+  }
+
+  /** A machine that was taken away. */
+  forget(name: string): void {
+    this.conditions.delete(name);
+  }
+
+  private run(name: string, rest: readonly string[]): ChaosEffect {
+    const verb = CHAOS_VERBS.get(name);
+    if (!verb) throw new ChaosError(`"${name}" is not a chaos command; see "chaos help"`);
+    const words = new Words(rest, this.names(), `usage: chaos ${verb.usage}`);
+    const { changes, text } = verb.run(words, {
+      names: this.names(),
+      power: (node) => this.node(node).power,
+      frozen: (node) => this.node(node).frozen,
+      isUnderWay: (flight) => this.deliveries.isUnderWay(flight),
+    });
+    // A step of which one part cannot be taken back cannot be taken back at all.
+    const undo: Change[] = [];
+    for (const change of changes) {
+      const opposite = this.opposite(change);
+      if (opposite) undo.unshift(opposite);
+    }
+    this.undoStack.push({ text, changes: undo.length < changes.length ? [] : undo });
+    if (this.undoStack.length > MAX_UNDO) this.undoStack.shift();
+    return { ...say(`${text}\n`), entries: this.make(changes) };
+  }
+
+  private undo(): ChaosEffect {
+    const record = this.undoStack.pop();
+    if (!record) throw new ChaosError('nothing to undo', 1);
+    if (record.changes.length === 0) {
+      throw new ChaosError(`"${record.text}" cannot be undone`, 1);
+    }
+    const names = this.names();
+    const possible = record.changes.filter((change) => {
+      if ('node' in change) return names.includes(change.node);
+      return change.kind === 'message' || [change.from, change.to].every((n) => names.includes(n));
+    });
+    return { ...say(`undone: ${record.text}\n`), entries: this.make(possible) };
+  }
+
+  private make(changes: readonly Change[]): ChaosEffect['entries'] {
+    return changes.flatMap((change) => this.makeOne(change));
+  }
+
+  private makeOne(change: Change): ChaosEffect['entries'] {
+    switch (change.kind) {
+      case 'link':
+        this.network.change(change.from, change.to, change.settings);
+        return [];
+      case 'drop':
+        this.network.dropNext(change.from, change.to, change.count);
+        return [];
+      case 'message':
+        this.deliveries.lose(change.flight, change.lost);
+        return [];
+      case 'input':
+        return [{ node: change.node, input: change.input }];
+      case 'condition':
+        return this.setCondition(change.node, change.condition);
+      case 'power': {
+        const { node, action } = change;
+        if (action === 'freeze' || action === 'thaw') return [{ node, control: { kind: action } }];
+        if (action === 'crash') return [{ node, input: { kind: 'power-off' } }];
+        if (action === 'shutdown') return [{ node, input: { kind: action } }];
+        // What was wrong with it before is still wrong.
+        return [{ node, input: { kind: action } }, ...this.impose(node, this.ills(node))];
+      }
+    }
+  }
+
+  private setCondition(node: string, change: Partial<Condition>): ChaosEffect['entries'] {
+    this.conditions.set(node, Object.freeze({ ...this.condition(node), ...change }));
+    return this.impose(node, change);
+  }
+
+  private impose(node: string, change: Partial<Condition>): ChaosEffect['entries'] {
+    const { diskDelayUs, diskFull, skewUs, registryDown, registryLimited } = change;
+    const entries: { node: string; input?: Input; control?: Control }[] = [];
+    if (diskDelayUs !== undefined) {
+      entries.push({ node, control: { kind: 'disk', delayUs: diskDelayUs } });
+    }
+    const fault = (input: Input) => entries.push({ node, input });
+    if (diskFull !== undefined) {
+      fault({ kind: 'fault', fault: { kind: 'disk-full', on: diskFull } });
+    }
+    if (skewUs !== undefined) fault({ kind: 'fault', fault: { kind: 'clock-skew', skewUs } });
+    if (registryDown !== undefined) {
+      fault({ kind: 'fault', fault: { kind: 'registry-down', on: registryDown } });
+    }
+    if (registryLimited !== undefined) {
+      fault({ kind: 'fault', fault: { kind: 'registry-limit', on: registryLimited } });
+    }
+    return entries;
+  }
+
+  /** The change that takes this one back, seen from the present state; undefined if none can. */
+  private opposite(change: Change): Change | undefined {
+    switch (change.kind) {
+      case 'link': {
+        const { from, to } = change;
+        return { kind: 'link', from, to, settings: this.network.settings(from, to) };
+      }
+      case 'drop':
+        return { ...change, count: -change.count };
+      case 'message':
+        return { ...change, lost: !change.lost };
+      case 'input':
+        return change.undo && { kind: 'input', node: change.node, input: change.undo };
+      case 'condition':
+        return { ...change, condition: pick(this.condition(change.node), change.condition) };
+      case 'power': {
+        const { node, action } = change;
+        const running = this.node(node).power === 'on';
+        if (action === 'crash' || action === 'shutdown')
+          return { kind: 'power', node, action: 'boot' };
+        if (action === 'boot')
+          return running ? undefined : { kind: 'power', node, action: 'crash' };
+        return { kind: 'power', node, action: action === 'freeze' ? 'thaw' : 'freeze' };
+      }
+    }
+  }
+
+  /** What is wrong with a machine until it is mended. */
+  faults(node: string): readonly Fault[] {
+    return faultsOf(node, this.condition(node));
+  }
+
+  private mend(cause: number): ChaosEffect {
+    const lines = this.mends();
+    if (lines.length === 0) return say('nothing is broken\n');
+    const done = lines.map((line) => this.apply(line, cause));
+    return {
+      text: done.map(({ text }) => text).join(''),
+      exitCode: 0,
+      entries: done.flatMap(({ entries }) => entries),
+    };
+  }
+
+  /** Lines that make everything whole that is broken now. */
+  mends(): string[] {
+    const lines = this.network.changed().length > 0 ? ['heal'] : [];
+    for (const { config, power, frozen } of this.nodes) {
+      const { name } = config;
+      if (frozen) lines.push(`thaw ${name}`);
+      if (power === 'off') lines.push(`start ${name}`);
+      lines.push(...this.faults(name).map(({ mend }) => mend));
+    }
+    return [...new Set(lines)];
+  }
+
+  private list(): string {
+    const lines: string[] = [];
+    for (const { config, power, frozen } of this.nodes) {
+      if (power === 'off') lines.push(`${config.name} is down`);
+      else if (frozen) lines.push(`${config.name} is frozen`);
+      lines.push(...this.faults(config.name).map(({ text }) => `${config.name}: ${text}`));
+    }
+    for (const { from, to, settings } of this.network.changed()) {
+      lines.push(`${from} -> ${to}: ${describeLink(settings)}`);
+    }
+    for (const [from, to] of this.network.pairs()) {
+      const count = this.network.dropping(from, to);
+      if (count > 0) lines.push(`${from} -> ${to}: drops the next ${count}`);
+    }
+    return lines.length === 0 ? 'nothing is broken\n' : `${lines.join('\n')}\n`;
+  }
+
+  /** Where its condition is not the usual one. */
+  private ills(node: string): Partial<Condition> {
+    const ill = Object.entries(this.condition(node)).filter(
+      ([key, value]) => value !== HEALTHY[key as keyof Condition],
+    );
+    return Object.fromEntries(ill);
+  }
+
+  private condition(node: string): Condition {
+    return this.conditions.get(node) ?? HEALTHY;
+  }
+
+  private names(): string[] {
+    return this.nodes.map((node) => node.config.name);
+  }
+
+  private node(name: string): ChaosNode {
+    const found = this.nodes.find((node) => node.config.name === name);
+    assert(found, `chaos knows ${name}`);
+    return found;
+  }
+}
+
+function say(text: string): ChaosEffect {
+  return { text, exitCode: 0, entries: [] };
+}
+
+function pick(all: Condition, fields: Partial<Condition>): Partial<Condition> {
+  return Object.fromEntries(Object.keys(fields).map((key) => [key, all[key as keyof Condition]]));
+}
+
+function faultsOf(node: string, condition: Condition): Fault[] {
+  const { diskDelayUs, diskFull, skewUs, registryDown } = condition;
+  const faults: Fault[] = [];
+  if (diskDelayUs !== HEALTHY.diskDelayUs) {
+    const text = `writes take ${formatDelay(diskDelayUs)}`;
+    faults.push({ of: 'disk', text, mend: `slow-disk ${node} off` });
+  }
+  if (diskFull)
+    faults.push({ of: 'disk', text: 'the disk is full', mend: `disk-full ${node} off` });
+  if (skewUs !== 0) {
+    const text = `the clock is off by ${formatDelay(skewUs)}`;
+    faults.push({ of: 'clock', text, mend: `skew ${node} 0s` });
+  }
+  const registry = { of: 'registry', mend: 'registry up' } as const;
+  if (registryDown) faults.push({ ...registry, text: 'the registry is unreachable' });
+  if (condition.registryLimited) faults.push({ ...registry, text: 'the registry limits pulls' });
+  return faults;
+}
+
+function describeLink(settings: LinkSettings): string {
+  const words: string[] = [];
+  if (settings.cut) words.push('cut');
+  if (settings.delayUs !== DEFAULT_LINK.delayUs)
+    words.push(`delay ${formatDelay(settings.delayUs)}`);
+  if (settings.jitterUs !== DEFAULT_LINK.jitterUs) {
+    words.push(`jitter ${formatDelay(settings.jitterUs)}`);
+  }
+  if (settings.lossPermille > 0) words.push(`loss ${formatShare(settings.lossPermille)}`);
+  if (settings.duplicatePermille > 0) {
+    words.push(`duplicates ${formatShare(settings.duplicatePermille)}`);
+  }
+  if (settings.reorderPermille > 0) words.push(`reorders ${formatShare(settings.reorderPermille)}`);
+  if (settings.bytesPerSecond !== DEFAULT_LINK.bytesPerSecond) {
+    words.push(formatRate(settings.bytesPerSecond));
+  }
+  return words.join(', ');
+}
+
+function helpText(verb: string | undefined): string {
+  const found = verb === undefined ? undefined : CHAOS_VERBS.get(verb);
+  if (verb !== undefined && !found) {
+    throw new ChaosError(`"${verb}" is not a chaos command; see "chaos help"`);
+  }
+  if (found) return `usage: chaos ${found.usage}\n\n${found.summary}\n`;
+  const rows = [...CHAOS_VERBS.values()].map(({ usage, summary }) => [usage, summary] as const);
+  rows.push(['demo [NAME]', 'play a ready-made failure, step by step; without a name, list them']);
+  rows.push(['mend', 'make everything whole that is broken']);
+  rows.push(['list', 'show what is broken']);
+  rows.push(['undo', 'take the last step back']);
+  rows.push(['help [COMMAND]', 'show this']);
+  const width = Math.max(...rows.map(([usage]) => usage.length));
+  const lines = rows.map(([usage, summary]) => `  ${usage.padEnd(width)}  ${summary}`);
+  return `usage: chaos COMMAND\n\nBreaks things, and mends them.\n\n${lines.join('\n')}\n`;
+}

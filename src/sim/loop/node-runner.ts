@@ -1,0 +1,288 @@
+/**
+ * One node as the conductor sees it: the machine, its disk, its power switch and its freezer. It lives
+ * where the machine lives (on the conductor's thread or in a worker) and runs it through one window at
+ * a time, in a fixed order: deliveries, finished disk writes, own timers.
+ *
+ * A host whose daemon is gone answers connections with RST; so does a node here, both to whoever
+ * still writes to it and to all its peers at the moment of the crash.
+ */
+import { Fingerprint, assert, deepClone, deepFreeze, noteFault } from '../../lib/base';
+import type { Input, KeptAnswer, Machine, Output } from '../../api';
+import { Disk } from './disk';
+import type { Control, Entry, NodeOutput, NodeResult, NodeWork, TimedOutput, Told } from './entry';
+
+/** More steps than this without time passing is a machine that hangs: as calls of programs they take about 3 s. */
+const MAX_STEPS_AT_ONE_INSTANT = 1_000_000;
+
+/** A computation that the host owes to the machine before the node can go on. */
+export interface Computation {
+  readonly computation: number;
+  readonly job: unknown;
+  readonly cause: number;
+}
+
+export class NodeRunner {
+  power: 'on' | 'off' = 'off';
+  frozen = false;
+  private readonly fingerprint = new Fingerprint();
+  private readonly disk: Disk;
+  /** Deliveries to be stepped, oldest first; grows only while frozen. */
+  private inbox: Entry[] = [];
+  /** Time of the last step; a thawed node catches up at the instant of the thaw. */
+  private clock = 0;
+  private stepsAtClock = 0;
+  private steps = 0;
+  private nextSeq = 0;
+  private outputs: TimedOutput[] = [];
+  private computations: Computation[] = [];
+  private told: Told[] = [];
+  private work: NodeWork | undefined;
+  private stepsLeft = 0;
+
+  constructor(
+    readonly node: number,
+    readonly machine: Machine,
+    private readonly freezePayloads = false,
+  ) {
+    this.disk = new Disk(machine.config.seed, machine.config.name);
+  }
+
+  /** Begins a window. Undefined means that the machine waits for `computation()`. */
+  run(work: NodeWork): NodeResult | undefined {
+    assert(this.work === undefined, 'a window begins after the one before has ended');
+    this.work = work;
+    this.stepsLeft = work.maxSteps;
+    for (const entry of work.entries) this.inbox.push(entry);
+    for (const entry of work.immediate) this.takeEntry(entry);
+    return this.proceed();
+  }
+
+  /** What the host has to compute now. */
+  computation(): Computation | undefined {
+    return this.computations[0];
+  }
+
+  /** The result of `computation()`, at the same virtual instant; goes on with the window. */
+  resume(result: unknown): NodeResult | undefined {
+    const { computation } = this.answer(result);
+    if (isKept(result)) this.told.push({ at: this.clock, computation, answer: result });
+    return this.proceed();
+  }
+
+  private answer(result: unknown): Computation {
+    const computation = this.computations.shift();
+    assert(computation, 'a result belongs to a computation');
+    const { computation: number, cause } = computation;
+    this.step(this.clock, { kind: 'computed', computation: number, result }, cause);
+    return computation;
+  }
+
+  /** Whether the run that is repeated tells what the host said to the next computation. */
+  private answerAgain(): boolean {
+    const computation = this.computations[0]?.computation;
+    const told = this.work!.told?.find(
+      (each) => each.computation === computation && each.at === this.clock,
+    );
+    if (told) this.answer(told.answer);
+    return told !== undefined;
+  }
+
+  /** Hash over all that went in and out so far. */
+  digest(): string {
+    return this.fingerprint.digest();
+  }
+
+  /** A node that goes on alike and apart. */
+  clone(): NodeRunner {
+    const copy = new NodeRunner(this.node, this.machine.clone(), this.freezePayloads);
+    const { machine: _, ...state } = this;
+    Object.assign(copy, deepClone(state));
+    return copy;
+  }
+
+  private proceed(): NodeResult | undefined {
+    const { until } = this.work!;
+    for (;;) {
+      if (this.computations.length > 0) {
+        if (!this.answerAgain()) return undefined;
+        continue;
+      }
+      if (this.stepsLeft <= 0) break;
+      if (this.frozen && !this.releaseControl()) break;
+      if (!this.frozen && !this.stepNext(until)) break;
+    }
+    this.work = undefined;
+    const { outputs, told } = this;
+    this.outputs = [];
+    this.told = [];
+    return {
+      node: this.node,
+      nextAt: this.nextAt(),
+      power: this.power,
+      frozen: this.frozen,
+      outputs,
+      steps: this.steps,
+      ...(told.length > 0 && { told }),
+    };
+  }
+
+  /** Does the earliest thing that is due before `until`; false if nothing is. */
+  private stepNext(until: number): boolean {
+    const inboxAt = this.inbox.length > 0 ? this.inbox[0]!.at : Infinity;
+    const diskAt = this.disk.nextAt();
+    const machineAt = this.machine.nextAt();
+    const at = Math.min(inboxAt, diskAt, machineAt);
+    if (at >= until) return false;
+    this.stepsLeft--;
+    if (inboxAt === at) this.takeEntry(this.inbox.shift()!);
+    else if (diskAt === at) {
+      const { write, cause } = this.disk.take()!;
+      this.step(at, { kind: 'persisted', write }, cause);
+    } else this.step(at, undefined, 0);
+    return true;
+  }
+
+  /** While frozen only what comes from outside the machine acts. False if nothing does. */
+  private releaseControl(): boolean {
+    const index = this.inbox.findIndex((entry) => actsOnFrozen(entry));
+    if (index < 0) return false;
+    const [entry] = this.inbox.splice(index, 1);
+    this.takeEntry(entry!);
+    return true;
+  }
+
+  private takeEntry(entry: Entry): void {
+    if (this.frozen && !actsOnFrozen(entry)) {
+      this.inbox.push(entry);
+      return;
+    }
+    if (entry.control) this.applyControl(entry.control, entry.at);
+    const { input } = entry;
+    if (!input) return;
+    if (input.kind === 'power-off') {
+      this.losePower(entry);
+    } else if (input.kind === 'boot') {
+      this.power = 'on';
+      this.step(entry.at, input, entry.cause);
+    } else if (input.kind === 'message' && this.power === 'off') {
+      this.emit(this.timeOf(entry.at), {
+        kind: 'reset-peer',
+        to: input.from,
+        cause: entry.cause,
+      });
+    } else if (input.kind !== 'reset' || this.power === 'on') {
+      this.step(entry.at, input, entry.cause);
+    }
+  }
+
+  private losePower(entry: Entry): void {
+    const wasOn = this.power === 'on';
+    this.forgetWork();
+    this.step(entry.at, { kind: 'power-off' }, entry.cause);
+    if (wasOn) this.emit(this.clock, { kind: 'reset-peer', to: '', cause: entry.cause });
+  }
+
+  private forgetWork(): void {
+    this.frozen = false;
+    this.inbox = [];
+    this.disk.lose();
+    this.power = 'off';
+    this.computations = [];
+  }
+
+  /** A fault of our own ends this machine as a loss of power would; the others go on. */
+  private crash(now: number, thrown: unknown, cause: number): void {
+    this.forgetWork();
+    const record = noteFault(undefined, 'machine', this.name, thrown);
+    const { machine } = this;
+    const outputs = machine.crash
+      ? machine.crash(now, record.message)
+      : machine.step(now, { kind: 'power-off' }, cause);
+    for (const output of outputs) this.takeOutput(now, output);
+    this.takeOutput(now, { kind: 'xray', record, cause });
+    this.emit(now, { kind: 'reset-peer', to: '', cause });
+  }
+
+  private applyControl(control: Control, at: number): void {
+    this.fingerprint.number(at).data(control);
+    if (control.kind === 'disk') this.disk.delayUs = control.delayUs;
+    else this.frozen = control.kind === 'freeze';
+    this.clock = this.timeOf(at);
+  }
+
+  private timeOf(at: number): number {
+    return at > this.clock ? at : this.clock;
+  }
+
+  private step(at: number, input: Input | undefined, cause: number): void {
+    const now = this.timeOf(at);
+    if (now > this.clock) this.stepsAtClock = 0;
+    this.clock = now;
+    this.steps++;
+    this.hashInput(now, input);
+    let outputs: Output[];
+    try {
+      assert(++this.stepsAtClock < MAX_STEPS_AT_ONE_INSTANT, `${this.name} lets no time pass`);
+      outputs = this.machine.step(now, input, cause);
+    } catch (thrown) {
+      this.crash(now, thrown, cause);
+      return;
+    }
+    for (const output of outputs) this.takeOutput(now, output);
+  }
+
+  private get name(): string {
+    return this.machine.config.name;
+  }
+
+  private takeOutput(now: number, output: Output): void {
+    // A job may have a hundred megabytes, and follows from what went in before.
+    if (output.kind === 'compute') this.fingerprint.number(output.computation);
+    else this.fingerprint.data(output);
+    switch (output.kind) {
+      case 'persist':
+        this.disk.write(now, output.write, output.bytes, output.cause);
+        return;
+      case 'compute':
+        this.computations.push(output);
+        return;
+      case 'power':
+        if (this.power === 'on' && !output.on) {
+          this.emit(now, { kind: 'reset-peer', to: '', cause: output.cause });
+        }
+        this.power = output.on ? 'on' : 'off';
+        return;
+      case 'send':
+        if (this.freezePayloads) deepFreeze(output.envelope.payload);
+        this.emit(now, output);
+        return;
+      default:
+        this.emit(now, output);
+    }
+  }
+
+  private emit(at: number, output: NodeOutput): void {
+    this.outputs.push({ at, seq: this.nextSeq++, output });
+  }
+
+  /** The payload of a message was hashed where it was sent. */
+  private hashInput(now: number, input: Input | undefined): void {
+    this.fingerprint.number(now);
+    if (input?.kind === 'message') this.fingerprint.text(input.from).text(input.channel);
+    else this.fingerprint.data(input);
+  }
+
+  private nextAt(): number {
+    if (this.frozen) return Infinity;
+    const inboxAt = this.inbox.length > 0 ? this.inbox[0]!.at : Infinity;
+    const at = Math.min(inboxAt, this.disk.nextAt(), this.machine.nextAt());
+    return this.timeOf(at);
+  }
+}
+
+const isKept = (answer: unknown): answer is KeptAnswer =>
+  typeof answer === 'object' && answer !== null && 'isKept' in answer;
+
+function actsOnFrozen(entry: Entry): boolean {
+  return entry.control !== undefined || entry.input?.kind === 'power-off';
+}

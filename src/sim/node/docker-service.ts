@@ -1,0 +1,277 @@
+/**
+ * The unit docker.service of the machine's systemd: starts the daemon with what its files say, stops it
+ * in good order, and keeps its journal. Models systemd as far as an administrator of this one unit meets
+ * it (`src/core/service.c`). Differs: there are no other units, and the journal ends with the power.
+ */
+import { formatTime, readHostFile, type Completion } from '../../docker/engine';
+import {
+  attempt,
+  SysError,
+  type JournalLine,
+  type Kernel,
+  type ServiceRequest,
+  type ServiceState,
+} from '../../linux/kernel';
+import { Daemon } from './daemon';
+import { DaemonProcesses } from './daemon-processes';
+import { ApiListeners, openWarnings } from './socket/listeners';
+import {
+  CONFIG_FILE,
+  daemonConfig,
+  parseDaemonFlags,
+  type DaemonConfig,
+} from './socket/daemon-config';
+import { installTool } from './host-files';
+import { clientTools } from './programs';
+import type { System } from './system';
+
+export const UNIT_FILE = '/usr/lib/systemd/system/docker.service';
+const DROP_INS = '/etc/systemd/system/docker.service.d';
+const ENVIRONMENT_FILE = '/etc/default/docker';
+const DESCRIPTION = 'docker.service - Docker Application Container Engine';
+const JOURNAL_LINES_MAX = 500;
+
+interface Waiting {
+  readonly token: number;
+  readonly action: ServiceRequest['action'];
+}
+
+export class DockerService implements Completion {
+  /** Undefined while the daemon does not run. */
+  daemon: Daemon | undefined;
+  /** dockerd and its like in the process table. */
+  readonly processes = new DaemonProcesses(this);
+  private listeners: ApiListeners | undefined;
+  private metrics: ApiListeners | undefined;
+  private active: ServiceState['active'] = 'inactive';
+  private sinceUs = 0;
+  private stopping = false;
+  /** It was asked to start while it was still stopping. */
+  private startAgain = false;
+  private readonly journal: JournalLine[] = [];
+  /** The command line as the unit's files had it when they were last read. */
+  private command = '';
+  private waiting: Waiting[] = [];
+
+  constructor(readonly system: System) {}
+
+  /** Does the client find a daemon at /var/run/docker.sock? */
+  get isLocal(): boolean {
+    return this.listeners?.isLocal ?? false;
+  }
+
+  /** The machine boots. */
+  boot(): void {
+    this.command = this.readCommand();
+    this.start(this.unitArguments());
+  }
+
+  /** `systemctl start`; a daemon that is still stopping comes back when it has stopped. */
+  startUnit(): boolean {
+    if (!this.daemon) return this.start(this.unitArguments());
+    this.startAgain = this.stopping;
+    return true;
+  }
+
+  /** Answers whether the daemon runs now. */
+  private start(args: readonly string[]): boolean {
+    this.log('systemd', `Starting ${DESCRIPTION}...`);
+    const config = this.configure(args);
+    if ('failure' in config) return this.fail(config.failure);
+    this.say('info', 'Starting up');
+    this.processes.start(args);
+    const { kernel, stack } = this.system;
+    const daemon = new Daemon(this.system, config);
+    const listeners = new ApiListeners(kernel, stack, daemon);
+    let failure = listeners.loadCertificates(config);
+    if (failure !== undefined) return this.fail(failure);
+    for (const { host, text } of openWarnings(config))
+      this.say('warning', text, `host=${JSON.stringify(host)}`);
+    failure = listeners.open(config);
+    if (failure !== undefined) return this.fail(failure);
+    if (config.metrics !== '') {
+      this.metrics = new ApiListeners(kernel, stack, daemon.metrics());
+      failure = this.metrics.open({
+        ...config,
+        hosts: [`tcp://${config.metrics}`],
+        tls: undefined,
+      });
+      if (failure !== undefined) {
+        listeners.close();
+        return this.fail(failure.replace('failed to load listeners: ', ''));
+      }
+    }
+    this.daemon = daemon;
+    this.listeners = listeners;
+    daemon.start();
+    this.say('info', 'Daemon has completed initialization');
+    for (const host of config.hosts)
+      this.say('info', `API listen on ${host.replace(/^\w+:\/\//, '')}`);
+    this.enter('active');
+    this.log('systemd', `Started ${DESCRIPTION}.`);
+    this.system.outbox.put({ kind: 'power', on: true });
+    return true;
+  }
+
+  private configure(args: readonly string[]): DaemonConfig | { readonly failure: string } {
+    const flags = parseDaemonFlags(args);
+    if ('failure' in flags) return flags as { readonly failure: string };
+    const { kernel } = this.system;
+    const there = hostNames(kernel, '/etc/docker').includes('daemon.json');
+    return daemonConfig(flags, there ? readHostFile(kernel, CONFIG_FILE) : undefined);
+  }
+
+  private fail(why: string): false {
+    this.processes.stop();
+    this.log('dockerd', why);
+    this.log('systemd', 'docker.service: Main process exited, code=exited, status=1/FAILURE');
+    this.log('systemd', "docker.service: Failed with result 'exit-code'.");
+    this.log('systemd', `Failed to start ${DESCRIPTION}.`);
+    this.enter('failed');
+    this.system.outbox.put({ kind: 'power', on: false });
+    return false;
+  }
+
+  /** SIGTERM to dockerd: containers stop, the managers are told nothing (TIMING rule 2). */
+  stop(): void {
+    if (!this.daemon || this.stopping) return;
+    this.stopping = true;
+    this.log('systemd', `Stopping ${DESCRIPTION}...`);
+    this.say('info', "Processing signal 'terminated'");
+    this.daemon.stop(this);
+  }
+
+  /** The daemon has stopped all containers and is gone. */
+  done(): void {
+    this.daemon = undefined;
+    this.processes.stop();
+    this.listeners?.close();
+    this.listeners = undefined;
+    this.metrics?.close();
+    this.metrics = undefined;
+    this.stopping = false;
+    this.log('systemd', 'docker.service: Deactivated successfully.');
+    this.log('systemd', `Stopped ${DESCRIPTION}.`);
+    this.enter('inactive');
+    this.system.stopped();
+    const again = this.startAgain || this.waiting.some(({ action }) => action === 'restart');
+    this.startAgain = false;
+    const started = again ? this.start(this.unitArguments()) : true;
+    for (const { token, action } of this.waiting.splice(0))
+      this.answer(token, action !== 'restart' || started);
+  }
+
+  /** Power is gone. */
+  lose(): void {
+    this.daemon?.lose();
+  }
+
+  // --- what `systemctl` and `dockerd` ask
+
+  request(request: ServiceRequest, token: number): void {
+    const { action } = request;
+    if (action === 'reload-files') this.command = this.readCommand();
+    if (action === 'show' || action === 'reload-files') return this.answer(token, true);
+    if (action === 'run') return this.run(request.args, token);
+    if (action === 'install') return this.install(request.program, request.version, token);
+    if (action === 'start' || (action === 'restart' && !this.daemon)) {
+      if (!this.stopping) return this.answer(token, this.startUnit());
+    } else if (!this.daemon) return this.answer(token, true);
+    this.waiting.push({ token, action: action === 'start' ? 'restart' : action });
+    if (action !== 'wait') this.stop();
+  }
+
+  /** `dockerd` typed by hand: its own lines are all that is answered of the journal. */
+  private run(args: readonly string[], token: number): void {
+    const before = new Set(this.journal);
+    let done = false;
+    if (this.daemon) {
+      this.say('info', 'Starting up');
+      const file = '/var/run/docker.pid';
+      const why = `pid file found, ensure docker is not running or delete ${file}`;
+      this.log('dockerd', `failed to start daemon: ${why}`);
+    } else done = this.start(args);
+    const own = this.journal.filter((l) => !before.has(l) && l.program === 'dockerd');
+    this.answer(token, done, own);
+  }
+
+  /** What the package's files are. A daemon that runs goes on as it is until it is started anew. */
+  private install(program: 'engine' | 'client', version: string, token: number): void {
+    const { disk, kernel } = this.system;
+    if (program === 'engine') disk.engineVersion = version;
+    else for (const tool of clientTools(version)) installTool(kernel, tool);
+    this.answer(token, true);
+  }
+
+  private answer(token: number, done: boolean, journal = [...this.journal]): void {
+    const state: ServiceState = {
+      done,
+      active: this.active,
+      sinceUs: this.sinceUs,
+      version: this.system.disk.engineVersion,
+      stale: this.command !== this.readCommand(),
+      journal,
+    };
+    this.system.kernel.answer(token, state);
+  }
+
+  // --- files
+
+  /** The last `ExecStart=` that counts: an empty one takes back those before it. */
+  private readCommand(): string {
+    const { kernel } = this.system;
+    const texts = [readHostFile(kernel, UNIT_FILE), ...this.dropIns()];
+    let command = '';
+    for (const text of texts)
+      for (const [, value = ''] of text.replace(/\\\n/g, ' ').matchAll(/^ExecStart=(.*)$/gm))
+        command = value.trim();
+    return command;
+  }
+
+  private dropIns(): readonly string[] {
+    const { kernel } = this.system;
+    const names = hostNames(kernel, DROP_INS).filter((name) => name.endsWith('.conf'));
+    return names.sort().map((name) => readHostFile(kernel, `${DROP_INS}/${name}`));
+  }
+
+  /** The command line's words with `$DOCKER_OPTS` and the like filled in. */
+  private unitArguments(): readonly string[] {
+    const variables = new Map<string, string>();
+    const file = readHostFile(this.system.kernel, ENVIRONMENT_FILE);
+    for (const [, name, , value] of file.matchAll(/^\s*(\w+)=(["']?)(.*)\2\s*$/gm))
+      variables.set(name!, value!);
+    const words = this.command.split(/\s+/).slice(1);
+    return words
+      .flatMap((word) =>
+        /^\$\w+$/.test(word) ? (variables.get(word.slice(1)) ?? '').split(/\s+/) : [word],
+      )
+      .filter((word) => word !== '')
+      .map((word) => word.replace(/^(["'])(.*)\1$/, '$2'));
+  }
+
+  // --- the journal
+
+  private enter(active: ServiceState['active']): void {
+    this.active = active;
+    this.sinceUs = this.system.kernel.wallClock.now();
+  }
+
+  /** A line of the daemon's own log. */
+  say(level: 'info' | 'warning' | 'error', message: string, more = ''): void {
+    const time = formatTime(this.system.kernel.wallClock.now());
+    const text = `time="${time}" level=${level} msg=${JSON.stringify(message)}`;
+    this.log('dockerd', more === '' ? text : `${text} ${more}`);
+  }
+
+  private log(program: JournalLine['program'], text: string): void {
+    this.journal.push({ unixUs: this.system.kernel.wallClock.now(), program, text });
+    if (this.journal.length > JOURNAL_LINES_MAX) this.journal.shift();
+  }
+}
+
+/** Names in a directory of the machine; none where there is no directory. */
+function hostNames(kernel: Kernel, path: string): string[] {
+  const found = attempt(() => kernel.find(path));
+  if (found instanceof SysError || found.inode.type !== 'dir') return [];
+  return found.inode.fs.entries(found.inode).map(({ name }) => name);
+}

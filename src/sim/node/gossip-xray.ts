@@ -1,0 +1,47 @@
+/**
+ * What one engine believes of the others, for the Gossip lens. A real engine tells it in its debug log and
+ * by its diagnostic server (libnetwork `diagnostic/server.go`).
+ */
+import type { GossipXray, XrayBelief } from '../../api';
+import { confirmationsNeeded, type Member, type NetworkDb } from '../../cluster/gossip';
+import type { System } from './system';
+
+export function gossipXray({ daemon, disk, runtime }: System): GossipXray | undefined {
+  const db = daemon?.gossip.tables;
+  if (!db) return undefined;
+  const { members, prober } = db.memberlist;
+  const { latest } = prober;
+  return {
+    name: db.name,
+    address: disk.config.address,
+    awareness: prober.awareness,
+    beliefs: [
+      ...[...members.values()].map((member) => beliefOf(db, member)),
+      ...db.lostMembers.filter(({ name }) => !members.has(name)).map((m) => beliefOf(db, m)),
+    ],
+    probe: latest && {
+      address: members.get(latest.node)?.address ?? '',
+      startedAt: latest.startedAt,
+      endsAt: latest.endsAt,
+      helpers: latest.helpers.map(({ address }) => address),
+      outcome: latest.outcome,
+    },
+    networks: db.holdings().map(({ id, entries, tombstones }) => {
+      return { id, entries, tombstones, peers: db.peersOf(id).map(({ address }) => address) };
+    }),
+    at: runtime.now,
+    epochUs: disk.config.epochUs,
+  };
+}
+
+function beliefOf(db: NetworkDb, { record: _, ...member }: Member): XrayBelief {
+  const suspicion = db.memberlist.suspicions.of(member.name);
+  return {
+    ...member,
+    suspicion: suspicion && {
+      endsAt: suspicion.endsAt,
+      accusers: [...suspicion.accusers],
+      needed: 1 + confirmationsNeeded(suspicion.members),
+    },
+  };
+}

@@ -1,0 +1,222 @@
+/**
+ * What the disk of a machine holds when it is new: a Debian 12 with Docker on it, as far as its files are
+ * known by name. Executables are one line that names a simulated program.
+ */
+import type { MachineConfig } from '../../api';
+import { encodeUtf8, NO_BYTES } from '../../lib/base';
+import { attempt, removeTree, SysError, type Inode, type Kernel } from '../../linux/kernel';
+
+/** Where an executable stands and which simulated program it is. */
+export interface ToolFile {
+  readonly path: string;
+  readonly program: string;
+}
+
+const DIRECTORIES: readonly (readonly [string, number])[] = [
+  ['/boot', 0o755],
+  ['/etc', 0o755],
+  ['/etc/apt/sources.list.d', 0o755],
+  ['/etc/default', 0o755],
+  ['/etc/docker', 0o755],
+  ['/etc/profile.d', 0o755],
+  ['/etc/systemd/system', 0o755],
+  ['/home', 0o755],
+  ['/media', 0o755],
+  ['/mnt', 0o755],
+  ['/opt', 0o755],
+  ['/root', 0o700],
+  ['/srv', 0o755],
+  ['/tmp', 0o1777],
+  ['/usr/bin', 0o755],
+  ['/usr/lib', 0o755],
+  ['/usr/lib/systemd/system', 0o755],
+  ['/usr/local/bin', 0o755],
+  ['/usr/sbin', 0o755],
+  ['/usr/share', 0o755],
+  ['/var/lib/apt/lists', 0o755],
+  ['/var/lib/docker', 0o710],
+  ['/var/log', 0o755],
+  ['/var/tmp', 0o1777],
+];
+
+/** Links into /usr, as in every Debian since 12. */
+const MERGED = ['bin', 'lib', 'sbin'];
+
+const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
+NAME="Debian GNU/Linux"
+VERSION_ID="12"
+VERSION="12 (bookworm)"
+VERSION_CODENAME=bookworm
+ID=debian
+HOME_URL="https://www.debian.org/"
+SUPPORT_URL="https://www.debian.org/support"
+BUG_REPORT_URL="https://bugs.debian.org/"
+`;
+
+/** Without `-H fd://`, so that daemon.json may name the hosts (Debian's own unit has it). */
+const DOCKER_UNIT = `[Unit]
+Description=Docker Application Container Engine
+Documentation=https://docs.docker.com
+After=network-online.target containerd.service
+
+[Service]
+Type=notify
+EnvironmentFile=-/etc/default/docker
+ExecStart=/usr/sbin/dockerd --containerd=/run/containerd/containerd.sock $DOCKER_OPTS
+ExecReload=/bin/kill -s HUP $MAINPID
+Restart=on-failure
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/** Read by the unit. */
+const DOCKER_DEFAULTS = `# Docker SysVinit and systemd configuration file
+
+# Use DOCKER_OPTS to modify the daemon startup options.
+#DOCKER_OPTS="--dns 8.8.8.8 --dns 8.8.4.4"
+`;
+
+const PASSWD = `root:x:0:0:root:/root:/bin/bash
+daemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin
+www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
+nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
+`;
+
+/** Debian's own, and what Docker adds. */
+const GROUPS =
+  'root:0 daemon:1 bin:2 sys:3 adm:4 tty:5 disk:6 lp:7 mail:8 man:12 cdrom:24 sudo:27 audio:29 www-data:33 ' +
+  'shadow:42 utmp:43 video:44 plugdev:46 staff:50 users:100 docker:103 nogroup:65534';
+const GROUP = GROUPS.split(' ')
+  .map((group) => `${group.replace(':', ':x:')}:\n`)
+  .join('');
+
+/** Nobody has a password at first. */
+const SHADOW = PASSWD.replace(/:.*/g, ':*:20100:0:99999:7:::');
+
+/** Every machine of a cluster takes it from the others. */
+const SSH_KEY = `-----BEGIN OPENSSH PRIVATE KEY-----
+Drydock
+-----END OPENSSH PRIVATE KEY-----
+`;
+
+const SUDOERS = `Defaults\tenv_reset
+Defaults\tsecure_path="/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+root\tALL=(ALL:ALL) ALL
+%sudo\tALL=(ALL:ALL) ALL
+@includedir /etc/sudoers.d
+`;
+
+/** The prompt shows the machine, the folder, and red after a command that failed. */
+const BASHRC = `PS1='\\[\\e[32m\\][\\h]\\[\\e[0m\\] \\w \\$ '
+HISTSIZE=2000
+alias ll='ls -l'
+`;
+
+const PROFILE = `if [ "$BASH" ]; then
+  if [ -f ~/.bashrc ]; then
+    . ~/.bashrc
+  fi
+fi
+`;
+
+function hostsFile(config: MachineConfig): string {
+  const lan = (config.hosts ?? []).map(({ name, address }) => `${address}\t${name}`);
+  return ['127.0.0.1\tlocalhost', '::1\tlocalhost ip6-localhost ip6-loopback', ...lan, ''].join(
+    '\n',
+  );
+}
+
+/** Fills the disk of a new machine. */
+export function installHostFiles(
+  kernel: Kernel,
+  config: MachineConfig,
+  tools: readonly ToolFile[],
+): void {
+  for (const [path, mode] of DIRECTORIES) kernel.makeDirectories(path, mode);
+  for (const name of MERGED) link(kernel, name, `usr/${name}`);
+  const put = (path: string, text: string, mode = 0o644) =>
+    writeHostFile(kernel, path, encodeUtf8(text), mode);
+  put('/etc/hostname', `${config.name}\n`);
+  put('/etc/hosts', hostsFile(config));
+  put('/etc/resolv.conf', 'nameserver 192.168.0.100\n');
+  put('/etc/os-release', OS_RELEASE);
+  put('/etc/debian_version', '12.11\n');
+  put('/etc/issue', 'Debian GNU/Linux 12 \\n \\l\n\n');
+  put('/etc/passwd', PASSWD);
+  put('/etc/group', GROUP);
+  put('/etc/shadow', SHADOW, 0o640);
+  put('/etc/shells', '/bin/sh\n/bin/bash\n/bin/dash\n');
+  put('/etc/default/docker', DOCKER_DEFAULTS);
+  put('/etc/ssh/ssh_host_ed25519_key', SSH_KEY, 0o600);
+  put('/etc/sudoers', SUDOERS, 0o440);
+  // Whoever set the machine up has asked for the lists of packages.
+  put('/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease', '');
+  put('/usr/lib/systemd/system/docker.service', DOCKER_UNIT);
+  put('/root/.bashrc', BASHRC);
+  put('/root/.profile', PROFILE);
+  for (const tool of tools) installTool(kernel, tool);
+}
+
+/** Programs that have root's power, whoever starts them. */
+const SET_UID = new Set(['su', 'sudo']);
+
+/** Puts an executable in its place, instead of what stood there. */
+export function installTool(kernel: Kernel, { path, program }: ToolFile): void {
+  const mode = SET_UID.has(program) ? 0o4755 : 0o755;
+  writeHostFile(kernel, path, encodeUtf8(`#!drydock ${program}\n`), mode);
+}
+
+function link(kernel: Kernel, name: string, target: string): void {
+  const { inode: root } = kernel.find('/');
+  if (root.fs.lookup(root, name)) return;
+  root.fs.create(root, name, { type: 'symlink', mode: 0o777, uid: 0, gid: 0, target });
+}
+
+/** Makes or replaces a file as root would, with its directories. */
+export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mode: number): void {
+  const slash = path.lastIndexOf('/');
+  const folder = path.slice(0, slash) || '/';
+  const name = path.slice(slash + 1);
+  kernel.makeDirectories(folder);
+  const { inode: dir } = kernel.find(folder);
+  const { fs } = dir;
+  let file = fs.lookup(dir, name);
+  file ??= fs.create(dir, name, { type: 'file', mode, uid: 0, gid: 0 });
+  if (file.type === 'file') fill(file, data, mode);
+}
+
+function fill(file: Inode, data: Uint8Array, mode: number): void {
+  const open = file.fs.openInode(file, true);
+  open.fs.truncate(open, 0);
+  open.fs.write(open, 0, data);
+  file.fs.setAttributes(file, { mode });
+}
+
+/** A file from outside, through links. Where a folder or the like is in the way, nothing is written. */
+export function takeHostFile(kernel: Kernel, path: string, data: Uint8Array, mode: number): void {
+  attempt(() => {
+    const found = attempt(() => kernel.find(path).inode);
+    if (found instanceof SysError) {
+      if (found.errno === 'ENOENT') writeHostFile(kernel, path, data, mode);
+    } else if (found.type === 'file') fill(found, data, mode);
+  });
+}
+
+/** A file's content; none where it is not. */
+export function readHostBytes(kernel: Kernel, path: string): Uint8Array {
+  const bytes = attempt(() => {
+    const { inode } = kernel.find(path);
+    if (inode.type !== 'file') return NO_BYTES;
+    const open = inode.fs.openInode(inode, false);
+    return open.fs.read(open, 0, open.fs.stat(open).size);
+  });
+  return bytes instanceof SysError ? NO_BYTES : bytes;
+}
+
+/** rm -rf as root. */
+export function removeHostTree(kernel: Kernel, path: string): void {
+  const slash = path.lastIndexOf('/');
+  removeTree(kernel.find(path.slice(0, slash) || '/').inode, path.slice(slash + 1));
+}

@@ -1,0 +1,227 @@
+/**
+ * What in a Dockerfile will not do here what it does with a real Docker, told before it is built. It is read, not
+ * run: commands count by their first words, and files that a command makes are not known.
+ */
+import { limitOfNpmProgram } from '../../../guests';
+import type { BuildLimit, BuildLimitsQuestion } from '../../../api';
+import { stagesAhead, type Engine, type StageAhead } from '../../../docker/engine';
+import { commandsOfScript } from '../../../linux/tools';
+import { fileNamed, installedBy, projectOf, type Texts } from './installs';
+import { limitOfProgram, type ProgramLimit } from './programs';
+
+type Instruction = StageAhead['instructions'][number];
+type Lines = BuildLimit['lines'];
+type Command = Extract<Instruction, { kind: 'run' }>['command'];
+interface Start {
+  readonly command: Command;
+  readonly lines: Lines;
+}
+
+/** They start what stands behind them. */
+const STARTERS =
+  /^(sudo|env|exec|command|time|nohup|nice|gosu|su-exec|tini|dumb-init|xargs|npx|cross-env|--)$/;
+/** Commands that are no files. */
+const BUILT_IN =
+  /^(\.|:|cd|exit|export|read|return|set|shift|source|trap|ulimit|umask|unset|wait)$/;
+/** A script that starts scripts that start scripts is read no further. */
+const DEPTH_MAX = 3;
+const NAMES_MAX = 6;
+
+export function buildLimits(engine: Engine, question: BuildLimitsQuestion): readonly BuildLimit[] {
+  const { dockerfile, files, args, target } = question;
+  const plan = stagesAhead(engine.core, dockerfile, new Map(Object.entries(args)), target);
+  if (!plan) return [];
+  const texts: Texts = new Map(Object.entries(files));
+  const stages: StageReader[] = [];
+  for (const stage of plan) {
+    const base = stage.base === undefined ? undefined : stages[stage.base];
+    stages.push(new StageReader(stage, base, texts, dockerfile.split('\n')));
+  }
+  stages.at(-1)?.readStart();
+  const found = stages.flatMap((stage) => stage.found);
+  // What holds of every use of a program is said once.
+  const isFirst = ({ text }: BuildLimit, i: number) =>
+    found.findIndex((other) => other.text === text) === i;
+  return found.filter(isFirst).toSorted((a, b) => a.lines[0] - b.lines[0]);
+}
+
+class StageReader {
+  readonly found: BuildLimit[] = [];
+  /** Programs that packages and other images brought, by the names of their files. */
+  private readonly programs: Map<string, string>;
+  private readonly image: StageAhead['image'];
+  private entrypoint: Start | undefined;
+  private cmd: Start | undefined;
+  /** What is read is no step of the build, but what a container begins with. */
+  private isStarting = false;
+
+  constructor(
+    private readonly stage: StageAhead,
+    base: StageReader | undefined,
+    private readonly files: Texts,
+    private readonly source: readonly string[],
+  ) {
+    this.programs = new Map(base?.programs);
+    this.image = base ? base.image : stage.image;
+    this.entrypoint = base?.entrypoint;
+    this.cmd = base?.cmd;
+    if (!base && !this.image && !stage.isScratch)
+      this.tell(stage.lines, { text: `there is no image ${stage.baseName} here`, stops: true });
+    for (const instruction of stage.instructions) this.read(instruction);
+  }
+
+  private tell(lines: Lines, { text, stops }: ProgramLimit): void {
+    const isEnd = this.isStarting && stops;
+    this.found.push({
+      lines,
+      text: isEnd ? `${text}: a container ends at once` : text,
+      stops: stops && !this.isStarting,
+    });
+  }
+
+  private read(instruction: Instruction): void {
+    const lines: Lines = instruction.lines ?? [1, 1];
+    if (instruction.kind === 'run') {
+      const { command, document } = instruction;
+      if (document) this.readScript(document.content, lines);
+      else if (command.shell) this.readScript(command.words.join(' '), lines);
+      else this.readCommand(command.words, lines);
+    } else if (instruction.kind === 'cmd') this.cmd = { command: instruction.command, lines };
+    else if (instruction.kind === 'entrypoint') {
+      this.entrypoint = { command: instruction.command, lines };
+      // What the base says behind its own entrypoint is not for this one.
+      this.cmd = undefined;
+    } else if (instruction.kind === 'copy') this.readCopy(instruction);
+  }
+
+  private readCopy(instruction: Extract<Instruction, { kind: 'add' | 'copy' }>): void {
+    const source = this.stage.sources.get(instruction);
+    const target = instruction.paths.at(-1) ?? '';
+    for (const path of instruction.paths.slice(0, -1)) {
+      const [program] = source?.namesOf(path) ?? [];
+      const name = (target.endsWith('/') ? path : target).replace(/.*\//, '');
+      if (program !== undefined) this.programs.set(name, program);
+    }
+  }
+
+  // --- commands
+
+  /** `ofProject`: it is one of package.json, for which the project's own packages have programs, too. */
+  private readScript(text: string, lines: Lines, depth = 0, ofProject = false): void {
+    for (const { words } of commandsOfScript(text))
+      this.readCommand(words, lines, depth, ofProject);
+  }
+
+  private readCommand(
+    given: readonly (string | undefined)[],
+    lines: Lines,
+    depth = 0,
+    ofProject = given.includes('npx'),
+  ): void {
+    const words = withoutStarters(given);
+    const [path = ''] = words;
+    if (path === '' || BUILT_IN.test(path)) return;
+    const name = path.slice(path.lastIndexOf('/') + 1);
+    const at = this.lineWith(name, lines);
+    const names = this.namesOf(path);
+    const limit = ofProject && names.length === 0 ? npmLimit(name) : limitOfProgram(names);
+    if (limit) return this.tell(at, { ...limit, text: `${name} ${limit.text}` });
+    this.readInstall(
+      words.map((word) => word ?? ''),
+      lines,
+    );
+    const script = depth < DEPTH_MAX ? this.scriptOf(words, name) : undefined;
+    if (script) this.readScript(script.text, at, depth + 1, script.ofProject);
+  }
+
+  /** Under which the simulator may know what a command starts. */
+  private namesOf(path: string): readonly string[] {
+    const own = this.programs.get(path.slice(path.lastIndexOf('/') + 1));
+    return own === undefined ? (this.image?.namesOf(path) ?? []) : [own];
+  }
+
+  private readInstall(words: readonly string[], lines: Lines): void {
+    const installed = installedBy(words, this.files);
+    if (!installed) return;
+    const { unknown, named, programs } = installed;
+    for (const word of programs) {
+      const [file = '', program = file] = word.split('=');
+      this.programs.set(file, program);
+    }
+    const at = (names: readonly string[]) => this.lineWith(names[0]!, lines);
+    if (unknown.length > 0)
+      this.tell(at(unknown), {
+        text: `${words[0]} has no package ${listed(unknown)} here`,
+        stops: true,
+      });
+    if (named.length > 0)
+      this.tell(at(named), { text: `there by name only: ${listed(named)}`, stops: false });
+  }
+
+  /** What else a command starts: a script of the context, or of package.json. */
+  private scriptOf(words: readonly (string | undefined)[], name: string) {
+    const [, verb = '', script = ''] = words;
+    if (/^(npm|yarn|pnpm)$/.test(name)) {
+      const { scripts } = projectOf(this.files);
+      const wanted = /^run(-script)?$/.test(verb) ? script : verb;
+      const text = Object.hasOwn(scripts, wanted) ? scripts[wanted] : undefined;
+      return text === undefined ? undefined : { text, ofProject: true };
+    }
+    const isShell = /^(ba|da|a)?sh$/.test(name);
+    const file = isShell ? words.slice(1).find((word) => word?.endsWith('.sh')) : words[0];
+    const text = file?.endsWith('.sh') ? fileNamed(file, this.files) : undefined;
+    return text === undefined ? undefined : { text, ofProject: false };
+  }
+
+  /** The line of an instruction of several that has the word. */
+  private lineWith(word: string, [first, last]: Lines): Lines {
+    for (let line = first; line <= last; line++)
+      if (this.source[line - 1]?.split(/[^\w.+-]+/).includes(word)) return [line, line];
+    return [first, last];
+  }
+
+  // --- what a container starts
+
+  readStart(): void {
+    this.isStarting = true;
+    const { config } = this.image ?? {};
+    const preset = (words: readonly string[] | null | undefined): Start | undefined =>
+      words?.[0] === undefined
+        ? undefined
+        : { command: { words, shell: false }, lines: this.stage.lines };
+    const entrypoint = this.entrypoint ?? preset(config?.Entrypoint);
+    const cmd = this.cmd ?? (this.entrypoint ? undefined : preset(config?.Cmd));
+    const starts =
+      entrypoint && !entrypoint.command.shell ? [entrypoint, cmd] : [entrypoint ?? cmd];
+    for (const start of starts) {
+      if (!start) continue;
+      const { command, lines } = start;
+      if (command.shell) this.readScript(command.words.join(' '), lines);
+      else this.readCommand(command.words, lines);
+    }
+  }
+}
+
+const listed = (names: readonly string[]) =>
+  names.length > NAMES_MAX
+    ? `${names.slice(0, NAMES_MAX).join(', ')} and ${names.length - NAMES_MAX} more`
+    : names.join(', ');
+
+function npmLimit(name: string): ProgramLimit | undefined {
+  const limit = limitOfNpmProgram(name);
+  if (limit === undefined) return undefined;
+  return limit === 'fails'
+    ? { text: 'is not simulated', stops: true }
+    : { text: 'compiles nothing: what it makes is there, and says so when it runs', stops: false };
+}
+
+/** Without `sudo`, `env A=b` and the like in front, and their options. */
+function withoutStarters(words: readonly (string | undefined)[]): readonly (string | undefined)[] {
+  let at = 0;
+  while (at < words.length && STARTERS.test(words[at]?.replace(/.*\//, '') ?? '')) {
+    const isUser = /^(gosu|su-exec)$/.test(words[at]!);
+    at += isUser ? 2 : 1;
+    while (/^-|^\w+=/.test(words[at] ?? '')) at += /^-[ugn]$/.test(words[at]!) ? 2 : 1;
+  }
+  return words.slice(at);
+}

@@ -1,0 +1,96 @@
+/**
+ * `chaos limits`: what is not simulated. Alone it names the subjects, with a word it tells all that has the word, and
+ * with a folder or a Dockerfile what that will not do here. Every other `chaos` line goes to whom it is for.
+ */
+import { askBuildLimits, limitsText } from '../../../docker/cli';
+import { SysError, sys, type Program, type Sys } from '../../../linux/kernel';
+import { LIMITS } from './list';
+
+const WIDTH_MAX = 100;
+const NARROWEST = 40;
+const HELP = '  limits [WORD | FOLDER]   tell what is not simulated';
+
+export const withLimits = (chaos: Program): Program =>
+  function* chaosWithLimits(start): Sys<number> {
+    const [, verb = 'help', ...words] = start.argv;
+    if (verb !== 'limits') {
+      const code = yield* chaos(start);
+      if (verb === 'help' && words.length === 0) yield* sys.write(1, `${HELP}\n`);
+      return code;
+    }
+    return yield* tellLimits(words);
+  };
+
+function* tellLimits(words: readonly string[]): Sys<number> {
+  const size = yield* sys.attempt(sys.winsize(1));
+  const cols = size instanceof SysError || size.cols < NARROWEST ? WIDTH_MAX : size.cols;
+  const width = Math.min(cols, WIDTH_MAX);
+  const wanted = words.join(' ');
+  if (wanted === '') {
+    yield* sys.write(1, subjects(width));
+    return 0;
+  }
+  const stat = yield* sys.attempt(sys.stat(wanted));
+  if (!(stat instanceof SysError)) return yield* tellFile(wanted, stat.type === 'dir');
+  const text = about(wanted, width);
+  if (text !== '') yield* sys.write(1, text);
+  else yield* sys.write(2, `nothing with "${wanted}" is on the list; what fails says why\n`);
+  return text === '' ? 1 : 0;
+}
+
+function* tellFile(path: string, isFolder: boolean): Sys<number> {
+  const folder = isFolder ? path : path.slice(0, path.lastIndexOf('/') + 1) || '.';
+  const dockerfile = isFolder ? `${path.replace(/\/+$/, '')}/Dockerfile` : path;
+  const found = yield* askBuildLimits({
+    ...{ context: folder, dockerfile, args: new Map<string, string>(), target: '' },
+  });
+  if (!found) {
+    yield* sys.write(2, `cannot read ${dockerfile}, or the docker daemon does not answer\n`);
+    return 1;
+  }
+  const text = limitsText(found, dockerfile);
+  yield* sys.write(1, text === '' ? `${dockerfile}: nothing that is known not to work\n` : text);
+  return 0;
+}
+
+const SUBJECTS = LIMITS.trim()
+  .split('\n\n')
+  .map((paragraph) => {
+    const text = paragraph.replaceAll('\n', ' ');
+    const mark = text.indexOf(': ');
+    return { name: text.slice(0, mark), items: text.slice(mark + 2).split('; ') };
+  });
+
+function subjects(width: number): string {
+  const rows = SUBJECTS.map(({ name, items }) => `${name} (${items.length})`);
+  return `Not simulated, by subjects. What you meet of it says so and fails.
+
+${wrapped(rows.join('; '), width)}
+"chaos limits WORD" tells all of a subject, or whatever has the word in it; "chaos limits FOLDER" tells what the
+Dockerfile in a folder will not do here.
+`;
+}
+
+function about(word: string, width: number): string {
+  const wanted = word.toLowerCase();
+  const parts = SUBJECTS.flatMap(({ name, items }) => {
+    const own = name.toLowerCase().split(' ').includes(wanted)
+      ? items
+      : items.filter((item) => item.toLowerCase().includes(wanted));
+    return own.length === 0 ? [] : [wrapped(`${name}: ${own.join('; ')}`, width)];
+  });
+  return parts.join('\n');
+}
+
+/** Lines behind the first one stand in a little. */
+function wrapped(text: string, width: number): string {
+  let line = '';
+  let out = '';
+  for (const word of text.split(' ')) {
+    if (line !== '' && line.length + 1 + word.length > width) {
+      out += `${line}\n`;
+      line = `  ${word}`;
+    } else line = line === '' ? word : `${line} ${word}`;
+  }
+  return `${out}${line}\n`;
+}

@@ -1,0 +1,133 @@
+/** Packages that a command of a Dockerfile installs, as far as the command itself tells. */
+import { compareText } from '../../../lib/go-compat';
+import { isNodePackageByName, modulesIn, programsOf, pythonPackageAhead } from '../../../guests';
+import { limitOfProgram } from './programs';
+
+export interface Installed {
+  /** Not known here: the command fails. */
+  readonly unknown: readonly string[];
+  /** There by their names only. */
+  readonly named: readonly string[];
+  /** What they bring, as `file=program` or both in one word. */
+  readonly programs: readonly string[];
+}
+
+/** Texts of the build context by their paths. */
+export type Texts = ReadonlyMap<string, string>;
+
+const SYSTEM = /^(apt|apt-get|apk|yum|dnf|microdnf)$/;
+/** Options that take the next word. */
+const VALUED =
+  /^(-t|--virtual|-o|-X|--repository|-c|--constraint|-i|--index-url|--target|--prefix)$/;
+
+function operands(args: readonly string[]): string[] {
+  return args.filter((arg, i) => !arg.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
+}
+
+/** Undefined for a command that installs nothing. */
+export function installedBy(words: readonly string[], files: Texts): Installed | undefined {
+  const [tool = '', ...args] = words;
+  const [verb = '', ...names] = operands(args);
+  if (SYSTEM.test(tool)) return /^(install|add)$/.test(verb) ? systemPackages(names) : undefined;
+  const isModule = /^python[\d.]*$/.test(tool) && args[0] === '-m' && args[1] === 'pip';
+  if (isModule) return installedBy(['pip', ...args.slice(2)], files);
+  if (/^pip[\d.]*$/.test(tool) && verb === 'install') return pythonPackages(args.slice(1), files);
+  if (/^(npm|yarn|pnpm)$/.test(tool) && /^(install|i|ci|add|)$/.test(verb))
+    return nodePackages(
+      names,
+      args.some((arg) => /^(-g|--global)$/.test(arg)),
+      files,
+    );
+  return undefined;
+}
+
+function systemPackages(names: readonly string[]): Installed {
+  const programs = names.map((name) => programsOf(name));
+  return {
+    unknown: names.filter((_, i) => programs[i] === undefined),
+    named: names.filter((name, i) => {
+      const brought = programs[i] ?? [];
+      const isOnlyNamed = (word: string) => limitOfProgram([programIn(word)])?.stops === true;
+      return (brought.length > 0 && brought.every(isOnlyNamed)) || modulesIn([name]).some(isNamed);
+    }),
+    programs: programs.flatMap((words) => words ?? []),
+  };
+}
+
+const programIn = (word: string) => word.slice(word.indexOf('=') + 1);
+const isNamed = (name: string) => pythonPackageAhead(name).isByName;
+
+/** Those of a list (`-r`) come from the context. */
+function pythonPackages(args: readonly string[], files: Texts): Installed {
+  const lists = args.flatMap((arg, i) => {
+    const joined = /^(?:-r|--requirement=)(.+)$/.exec(arg)?.[1];
+    return joined ?? (/^(-r|--requirement)$/.test(args[i - 1] ?? '') ? arg : []);
+  });
+  const lines = lists.flatMap((path) => (fileNamed(path, files) ?? '').split(/\r?\n/));
+  const own = operands(args).filter((arg) => !lists.includes(arg));
+  const names = [...own, ...lines].flatMap(
+    (text) => /^\s*([A-Za-z0-9][\w.-]*)(?=\s*(?:$|[[<>=!~;#]))/.exec(text)?.[1] ?? [],
+  );
+  const found = names.map((name) => ({ name, ...pythonPackageAhead(name) }));
+  const named = found.filter(({ isByName }) => isByName);
+  return {
+    unknown: [],
+    named: named.map(({ name }) => name),
+    // Their files are scripts, which start what is not there.
+    programs: named.flatMap(({ name, programs }) =>
+      programs.map((program) => `${program}=${name}-by-name`),
+    ),
+  };
+}
+
+/** Without names, those that the project's own package.json has. */
+function nodePackages(names: readonly string[], isGlobal: boolean, files: Texts): Installed {
+  const wanted = names.map((name): [string, string] => {
+    const at = name.indexOf('@', 1);
+    return at < 0 ? [name, 'latest'] : [name.slice(0, at), name.slice(at + 1)];
+  });
+  const listed = names.length > 0 || isGlobal ? [] : Object.entries(projectOf(files).dependencies);
+  const all = [...wanted, ...listed].filter(([name]) => /^(@[\w.-]+\/)?[\w.-]+$/.test(name));
+  const named = all.filter(([name, range]) => isNodePackageByName(name, range));
+  return { unknown: [], named: named.map(([name]) => name), programs: [] };
+}
+
+export interface NodeProject {
+  readonly scripts: Readonly<Record<string, string>>;
+  readonly dependencies: Readonly<Record<string, string>>;
+}
+
+/** The package.json that lies highest. */
+export function projectOf(files: Texts): NodeProject {
+  const none: NodeProject = { scripts: {}, dependencies: {} };
+  try {
+    const read = JSON.parse(
+      fileNamed('package.json', files) ?? '{}',
+    ) as Partial<NodeProject> | null;
+    return { scripts: texts(read?.scripts), dependencies: texts(read?.dependencies) };
+  } catch (error) {
+    if (error instanceof SyntaxError) return none;
+    throw error;
+  }
+}
+
+function texts(record: unknown): Readonly<Record<string, string>> {
+  if (typeof record !== 'object' || record === null) return {};
+  return Object.fromEntries(
+    Object.entries(record).flatMap(([key, value]) =>
+      typeof value === 'string' ? [[key, value]] : [],
+    ),
+  );
+}
+
+/** The context's file that a path in the image most likely is. */
+export function fileNamed(path: string, files: Texts): string | undefined {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const paths = [...files.keys()].filter((each) => each === name || each.endsWith(`/${name}`));
+  const depth = (each: string) => each.split('/').length;
+  const bare = path.replace(/^(\.?\/)+/, '');
+  const [best] = paths.toSorted(
+    (a, b) => Number(b === bare) - Number(a === bare) || depth(a) - depth(b) || compareText(a, b),
+  );
+  return best === undefined ? undefined : files.get(best);
+}

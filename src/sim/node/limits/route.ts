@@ -1,0 +1,34 @@
+/** The daemon's answer to who asks what a Dockerfile will not do here (api/build-limits.ts). */
+import { decodeUtf8 } from '../../../lib/base';
+import { BUILD_LIMITS, type ApiCall, type BuildLimitsQuestion } from '../../../api';
+import type { Engine } from '../../../docker/engine';
+import { buildLimits } from './build-limits';
+
+type Texts = Readonly<Record<string, string>>;
+
+const isTexts = (value: unknown): value is Texts =>
+  typeof value === 'object' &&
+  value !== null &&
+  Object.values(value).every((text) => typeof text === 'string');
+
+/** Anybody may send a request. */
+function questionOf(text: string): BuildLimitsQuestion | undefined {
+  try {
+    const { dockerfile, files, args, target } = JSON.parse(text) as BuildLimitsQuestion;
+    const isGood = typeof dockerfile === 'string' && typeof target === 'string';
+    return isGood && isTexts(files) && isTexts(args)
+      ? { dockerfile, files, args, target }
+      : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** False for any other request. */
+export function tellBuildLimits(engine: Engine, call: ApiCall): boolean {
+  if (call.path !== BUILD_LIMITS || call.method !== 'POST') return false;
+  const question = questionOf(decodeUtf8(call.body));
+  if (question) call.json(200, buildLimits(engine, question));
+  else call.fail({ status: 400, message: 'no question about a Dockerfile' });
+  return true;
+}

@@ -1,0 +1,110 @@
+/**
+ * Reads of a machine from outside that leave no trace: GETs of the Engine API that are answered at once,
+ * and what the kernel knows (`/xray/`). Nothing is logged, no event is published, no timer is set.
+ */
+import { ApiCall, type ApiRequest, type LookAnswer } from '../../api';
+import { NO_BYTES } from '../../lib/base';
+import { askBuildLimits } from '../../docker/cli';
+import { attempt, SysError } from '../../linux/kernel';
+import { containerXray } from './container-xray';
+import { gossipXray } from './gossip-xray';
+import { projectsXray } from './projects-xray';
+import { Collector, askNow, readNow } from './read-now';
+import { answerTree } from './shared-files';
+import type { System } from './system';
+
+/** What reads only and is answered before the handler returns. */
+const READS: readonly RegExp[] = [
+  /^\/images\/json$/,
+  /^\/images\/.+\/(json|history|get)$/,
+  /^\/images\/get$/,
+  /^\/containers\/json$/,
+  /^\/containers\/[^/]+\/(json|changes|top|archive)$/,
+  /^\/volumes(\/[^/]+)?$/,
+];
+
+const NOTHING: LookAnswer = Object.freeze({ status: 0, headers: {}, body: NO_BYTES });
+/** More of a file than this is nobody's to read in an editor. */
+const FILE_MAX_BYTES = 4 << 20;
+
+export function lookAt(system: System | undefined, request: ApiRequest): LookAnswer {
+  if (!system || (request.method !== 'GET' && request.method !== 'HEAD')) return NOTHING;
+  const sink = new Collector();
+  const call = new ApiCall(request, sink, system.disk.engineVersion);
+  if (call.path.startsWith('/xray/')) {
+    answerXray(system, call);
+    return sink.ended ? sink.answer() : NOTHING;
+  }
+  const isRead =
+    READS.some((read) => read.test(call.path)) || (call.path === '/swarm' && isLeader(system));
+  const answer = isRead ? askNow(system, request) : undefined;
+  if (!answer) return NOTHING;
+  // An archive of images is tens of megabytes, put together for this answer alone.
+  return /^\/images\/.*get$/.test(call.path) ? { ...answer, fresh: true } : answer;
+}
+
+/** Another manager would have to ask it. */
+function isLeader({ daemon }: System): boolean {
+  return daemon?.swarm.life?.manager?.raftScreen()?.role === 'leader';
+}
+
+function answerXray(system: System, call: ApiCall): void {
+  const container = /^\/xray\/containers\/([^/]+)$/.exec(call.path)?.[1];
+  if (container !== undefined) {
+    const found = containerXray(system, container);
+    if (found) call.json(200, found);
+    else call.fail({ status: 404, message: `No such container: ${container}` });
+  } else if (call.path.startsWith('/xray/tasks/')) {
+    const scheduler = system.daemon?.swarm.life?.manager?.part('scheduler');
+    const found = scheduler?.explainTask?.(call.path.slice('/xray/tasks/'.length));
+    if (found) call.json(200, found);
+    else call.fail({ status: 404, message: 'no such task waits for this scheduler' });
+  } else if (call.path === '/xray/gossip') {
+    const found = gossipXray(system);
+    if (found) call.json(200, found);
+    else call.fail({ status: 404, message: 'This node is not part of a swarm' });
+  } else if (call.path === '/xray/build-limits') answerLimits(system, call);
+  else if (call.path === '/xray/projects') call.json(200, projectsXray(system, call.query));
+  else if (call.path === '/xray/files') answerFile(system, call);
+  else if (call.path === '/xray/tree') answerTree(system.kernel, call);
+  else call.fail({ status: 404, message: `not simulated: ${call.path}` });
+}
+
+/** What a Dockerfile of the machine will not do here, in the folder that it lies in. */
+function answerLimits(system: System, call: ApiCall): void {
+  const dockerfile = call.query.get('path') ?? '';
+  const context = dockerfile.slice(0, dockerfile.lastIndexOf('/')) || '/';
+  const planned = { context, dockerfile, args: new Map<string, string>(), target: '' };
+  const found = readNow(system, askBuildLimits(planned));
+  if (found) call.json(200, found);
+  else call.fail({ status: 404, message: `${dockerfile}: nothing is known of it` });
+}
+
+/** A folder as a list, a file as its bytes; with `offset` as much of any file from there on. */
+function answerFile({ kernel }: System, call: ApiCall): void {
+  const path = call.query.get('path') ?? '/';
+  const failed = attempt(() => {
+    const { inode } = kernel.find(path);
+    const { fs } = inode;
+    if (inode.type === 'dir') {
+      const entries = fs.entries(inode).map(({ name, type }) => {
+        const child = type === 'file' ? fs.lookup(inode, name) : undefined;
+        return { name, type, size: child ? fs.stat(child).size : 0 };
+      });
+      call.json(200, entries);
+      return;
+    }
+    if (inode.type !== 'file') {
+      return call.fail({ status: 400, message: `${path} is no regular file` });
+    }
+    const offset = call.query.get('offset');
+    if (offset === undefined && fs.stat(inode).size > FILE_MAX_BYTES) {
+      return call.fail({ status: 413, message: `${path} is larger than 4 MB` });
+    }
+    const mode = (fs.stat(inode).mode & 0o7777).toString(8);
+    call.begin(200, { 'Content-Type': 'application/octet-stream', 'X-File-Mode': mode });
+    call.write(fs.read(inode, Number(offset ?? 0), FILE_MAX_BYTES));
+    call.end();
+  });
+  if (failed instanceof SysError) call.fail({ status: 404, message: `${path}: ${failed.errno}` });
+}

@@ -1,0 +1,27 @@
+/** What a message on the LAN is for, where the page treats it apart from others of its channel. */
+import type { Channel, MessageKind } from '../../api';
+import type { RaftMessage } from '../../cluster/raft';
+import { isHeartbeat } from '../../cluster/swarm';
+import type { RaftWire } from './consensus';
+
+export function kindOf(channel: Channel, payload: unknown): MessageKind | undefined {
+  if (channel === 'dispatcher') return isHeartbeat(payload) ? 'heartbeat' : undefined;
+  if (channel !== 'raft') return undefined;
+  const wire = payload as RaftWire;
+  if (wire.kind === 'raft') return raftKind(wire.message);
+  return wire.kind === 'health' || wire.kind === 'healthy' ? 'health-check' : undefined;
+}
+
+function raftKind({ type, reject }: RaftMessage): MessageKind | undefined {
+  switch (type) {
+    case 'vote':
+    case 'heartbeat':
+      return type;
+    case 'vote-response':
+      return reject ? 'vote-refused' : 'vote-granted';
+    case 'heartbeat-response':
+      return 'heartbeat-answer';
+    default:
+      return reject ? 'refusal' : undefined;
+  }
+}

@@ -1,0 +1,39 @@
+/** The machine's Compose projects for the page: their files beside what runs (cli/preview). */
+import { isApiError, type ProjectPlace, type ProjectsXray } from '../../api';
+import { lookAtProjects, type Origins } from '../../docker/cli';
+import { SysError, attempt, find, pathOf } from '../../linux/kernel';
+import { OLDEST, releaseOf } from '../../api/versions';
+import { readNow } from './read-now';
+import type { System } from './system';
+
+/** Commands of Compose that bring containers up. */
+const STARTS = /^(up|start|restart|create|run|watch)$/;
+
+export function projectsXray(system: System, query: ReadonlyMap<string, string>): ProjectsXray {
+  if (releaseOf(system.engineVersion) === OLDEST) return { projects: [], lacksCompose: true };
+  const core = system.daemon?.engine.core;
+  const origins: Origins = (id) => {
+    const found = core?.container(id);
+    return found && !isApiError(found) ? found : undefined;
+  };
+  const wanted = { name: query.get('project'), folder: query.get('folder') };
+  return readNow(
+    system,
+    lookAtProjects(wanted, origins, (place) => isWorkedOn(system, place)),
+  );
+}
+
+/** Whether a command that starts the project is still there: typed in its folder, or with its name or file. */
+function isWorkedOn({ kernel }: System, { name, folder, files }: ProjectPlace): boolean {
+  const walker = kernel.walker();
+  return kernel.processes().some(({ pid, argv }) => {
+    if (!/(^|\/)docker(-compose)?$/.test(argv[0] ?? '') || !argv.some((word) => STARTS.test(word)))
+      return false;
+    if (!argv[0]!.endsWith('-compose') && !argv.includes('compose')) return false;
+    if (argv.includes(name) || argv.some((word) => files.includes(word))) return true;
+    const place = attempt(() => find(walker, `/proc/${pid}/cwd`));
+    if (place instanceof SysError) return false;
+    const cwd = pathOf(walker.namespace, walker.root, place) ?? '';
+    return cwd === folder || cwd.startsWith(`${folder}/`);
+  });
+}

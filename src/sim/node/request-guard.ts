@@ -1,0 +1,29 @@
+/**
+ * Answers for a fault of our own in the handling of one Engine API request, as Go's HTTP server recovers from
+ * a handler's panic: this client gets a 500, or its stream ends, and the daemon goes on.
+ */
+import type { ApiCall } from '../../api';
+import { noteFault, type Guard, type Runtime } from '../../lib/base';
+
+export class RequestGuard implements Guard {
+  constructor(
+    private readonly runtime: Runtime,
+    private readonly call: ApiCall,
+  ) {}
+
+  get isOpen(): boolean {
+    return !this.call.ended;
+  }
+
+  run(work: () => void): void {
+    this.runtime.guarded(this, work);
+  }
+
+  fault(thrown: unknown): void {
+    const { call } = this;
+    const where = `${call.method} ${call.path}`;
+    const { message } = noteFault(this.runtime, 'request', where, thrown);
+    call.fail({ status: 500, message: `a fault of Drydock's own in ${where}: ${message}` });
+    call.end();
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Files that this machine shares with the computer that runs the cluster (api/shared-files.ts). What comes from
+ * there is a request to the daemon, so a run repeats with it and without that computer. A file that is written
+ * anew stays the same inode: containers that have it mounted or open see what is new.
+ */
+import type { ApiCall, SharingRequest, TreeEntry } from '../../api';
+import { attempt, SysError, type FileStat, type Inode, type Kernel } from '../../linux/kernel';
+import { removeHostTree } from './host-files';
+
+interface Below {
+  readonly path: string;
+  readonly inode: Inode;
+}
+
+/** A folder and all below it, or a file; pipes and the like are nobody's to share. */
+function* treeAt(kernel: Kernel, path: string): Generator<Below & { readonly stat: FileStat }> {
+  const open: Below[] = [{ path, inode: kernel.find(path).inode }];
+  for (let next = open.pop(); next; next = open.pop()) {
+    const { inode } = next;
+    const { fs } = inode;
+    yield { ...next, stat: fs.stat(inode) };
+    if (inode.type !== 'dir') continue;
+    for (const { name } of fs.entries(inode)) {
+      const child = fs.lookup(inode, name);
+      if (child) open.push({ path: `${next.path}/${name}`, inode: child });
+    }
+  }
+}
+
+/** What a folder holds does not count: that is told of by itself. */
+function stampOf({ type, mode, ino, size, ctimeUs }: FileStat): string {
+  return type === 'dir' ? `dir ${mode}` : `${ino} ${ctimeUs} ${size}`;
+}
+
+function entryOf({ path, inode, stat }: Below & { readonly stat: FileStat }): TreeEntry[] {
+  const { type, mode, mtimeUs, size } = stat;
+  if (type !== 'file' && type !== 'dir' && type !== 'symlink') return [];
+  const target = type === 'symlink' ? inode.fs.readlink(inode) : '';
+  const known = { path, type, mode: mode & 0o7777, mtimeUs, target };
+  return [{ ...known, size: type === 'file' ? size : 0, stamp: stampOf(stat) }];
+}
+
+export function answerTree(kernel: Kernel, call: ApiCall): void {
+  const path = call.query.get('path') ?? '/';
+  const failed = attempt(() => {
+    // Most looks find nothing new, so nothing is put into words before it is known to be.
+    let [sum, count] = [0, 0];
+    for (const { stat } of treeAt(kernel, path)) {
+      const { ino, ctimeUs, size } = stat;
+      for (const part of [ino, ctimeUs % 0x1_0000_0000, size])
+        sum = (Math.imul(sum, 31) + part) >>> 0;
+      count++;
+    }
+    const tag = `"${count}-${sum}"`;
+    if (call.headers['if-none-match'] === tag) return call.empty(304);
+    call.begin(200, { 'Content-Type': 'application/json', ETag: tag });
+    call.write(JSON.stringify([...treeAt(kernel, path)].flatMap(entryOf)));
+    call.end();
+  });
+  if (failed instanceof SysError) call.fail({ status: 404, message: `${path}: ${failed.errno}` });
+}
+
+type Given = SharingRequest['files'][number];
+
+/** As root; answers the stamp that the file has now. */
+function put(kernel: Kernel, given: Given, data: Uint8Array): string {
+  const { path, type, mode, uid, gid, mtimeUs, target } = given;
+  const slash = path.lastIndexOf('/');
+  const folder = path.slice(0, slash) || '/';
+  const name = path.slice(slash + 1);
+  if (['', '.', '..'].includes(name)) throw new SysError('EINVAL');
+  kernel.makeDirectories(folder);
+  const { inode: dir } = kernel.find(folder);
+  const { fs } = dir;
+  let file = fs.lookup(dir, name);
+  if (file && (file.type !== type || type === 'symlink')) {
+    removeHostTree(kernel, path);
+    file = undefined;
+  }
+  file ??= fs.create(dir, name, { type, mode, uid, gid, ...(target === '' ? {} : { target }) });
+  if (type === 'file') {
+    fs.truncate(file, 0);
+    fs.write(file, 0, data);
+  }
+  if (type !== 'symlink') fs.setAttributes(file, { mode, mtimeUs });
+  return stampOf(fs.stat(file));
+}
+
+function take(kernel: Kernel, { gone, files }: SharingRequest, body: Uint8Array): string[] {
+  for (const path of gone) attempt(() => removeHostTree(kernel, path));
+  let at = 0;
+  return files.map((file) => {
+    const data = body.subarray(at, (at += file.size));
+    const stamp = attempt(() => put(kernel, file, data));
+    return stamp instanceof SysError ? '' : stamp;
+  });
+}
+
+/** Undefined for a text that `serve` has not written: a saved run may come from anywhere. */
+function sharingOf(text: string): SharingRequest | undefined {
+  try {
+    const { gone, files } = JSON.parse(text) as SharingRequest;
+    const isFile = ({ path, type, target, ...numbers }: Given) =>
+      [path, target].every((word) => typeof word === 'string') &&
+      ['file', 'dir', 'symlink'].includes(type) &&
+      [numbers.mode, numbers.uid, numbers.gid, numbers.mtimeUs, numbers.size].every(
+        Number.isFinite,
+      );
+    const isGood = gone.every((path) => typeof path === 'string') && files.every(isFile);
+    return isGood ? { gone, files } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** False for any other request. Answers a stamp for each file, '' for one that could not be written. */
+export function takeSharedFiles(kernel: Kernel, call: ApiCall): boolean {
+  if (call.path !== '/_drydock/files' || call.method !== 'PUT') return false;
+  const request = sharingOf(call.headers['x-files'] ?? '');
+  if (request) call.json(200, take(kernel, request, call.body));
+  else call.fail({ status: 400, message: 'the header X-Files does not say what is given' });
+  return true;
+}

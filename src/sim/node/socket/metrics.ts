@@ -1,0 +1,88 @@
+/**
+ * What dockerd tells Prometheus at `metrics-addr` (moby `daemon/metrics.go`). Differs: how long things took, builds
+ * and the process itself are not told.
+ */
+import type { ApiCall } from '../../../api';
+import type { Engine } from '../../../docker/engine';
+import type { ApiHandler } from './listeners';
+
+type Metric = readonly [name: string, help: string, values: Readonly<Record<string, number>>];
+
+/** Of `engine_daemon_engine_info`, with what `GET /info` calls them. */
+const LABELS = {
+  architecture: 'Architecture',
+  daemon_id: 'ID',
+  graphdriver: 'Driver',
+  kernel: 'KernelVersion',
+  os: 'OperatingSystem',
+  os_type: 'OSType',
+  version: 'ServerVersion',
+} as const;
+
+export class Metrics implements ApiHandler {
+  constructor(
+    readonly engineVersion: string,
+    private readonly engine: Engine,
+  ) {}
+
+  handle(call: ApiCall): void {
+    const isThere = call.target.replace(/\?.*/, '') === '/metrics';
+    const type = `text/plain; ${isThere ? 'version=0.0.4; ' : ''}charset=utf-8`;
+    call.beginRaw(isThere ? 200 : 404, {
+      'Content-Type': type,
+      ...(isThere ? {} : { 'X-Content-Type-Options': 'nosniff' }),
+    });
+    call.write(isThere ? this.text() : '404 page not found\n');
+    call.end();
+  }
+
+  private text(): string {
+    const { info, containers } = this.engine.observe();
+    const states = (...names: readonly string[]) =>
+      containers.filter(({ State }) => names.includes(State)).length;
+    const paused = states('paused');
+    const running = states('running', 'restarting');
+    const told = info as unknown as Readonly<Record<string, unknown>>;
+    const labels = Object.entries(LABELS).map(
+      ([label, name]) => `${label}=${JSON.stringify(told[name] ?? '')}`,
+    );
+    const metrics: readonly Metric[] = [
+      [
+        'engine_daemon_container_states_containers',
+        'The count of containers in various states',
+        {
+          '{state="paused"}': paused,
+          '{state="running"}': running,
+          '{state="stopped"}': containers.length - paused - running,
+        },
+      ],
+      [
+        'engine_daemon_engine_cpus_cpus',
+        'The number of cpus that the host system of the engine has',
+        { '': info.NCPU },
+      ],
+      [
+        'engine_daemon_engine_info',
+        'The information related to the engine and the OS it is running on',
+        { [`{${labels.join(',')}}`]: 1 },
+      ],
+      [
+        'engine_daemon_engine_memory_bytes',
+        'The number of bytes of memory that the host system of the engine has',
+        { '': info.MemTotal },
+      ],
+    ];
+    return metrics
+      .flatMap(([name, help, values]) => [
+        `# HELP ${name} ${help}\n# TYPE ${name} gauge\n`,
+        ...Object.entries(values).map(([label, value]) => `${name}${label} ${numberText(value)}\n`),
+      ])
+      .join('');
+  }
+}
+
+/** As Go's `%g` has large ones: 2.5276125184e+10. */
+function numberText(value: number): string {
+  if (value < 1e6) return String(value);
+  return value.toExponential().replace(/e\+(\d)$/, 'e+0$1');
+}

@@ -1,0 +1,63 @@
+/**
+ * What a stopped engine leaves of its swarm below /var/lib/docker/swarm, so that it can be taken away and
+ * brought back, also to another machine (moby `daemon/cluster`, swarmkit `manager/state/raft/storage`). Differs:
+ * the running engine holds all of it in memory, so a copy taken then has the certificates only; one packed file
+ * stands for those of the real one, which are encrypted.
+ */
+import { deflateSync, inflateSync } from 'fflate';
+import { decodeUtf8, encodeUtf8, fromJson, NO_BYTES, toJson } from '../../lib/base';
+import { attempt, SysError, type Kernel } from '../../linux/kernel';
+import type { NodeIdentity, StoredTask } from '../../cluster/swarm';
+import type { StoredLog } from './consensus';
+import type { Disk } from './disk';
+import { readHostBytes, removeHostTree, writeHostFile } from './host-files';
+
+const RAFT = '/var/lib/docker/swarm/raft';
+const FILE = `${RAFT}/wal-v3-encrypted/0000000000000000-0000000000000000.wal`;
+
+interface Kept {
+  readonly identity: NodeIdentity;
+  readonly tasks: readonly StoredTask[];
+  readonly log: StoredLog | undefined;
+}
+
+/** The engine has stopped. */
+export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
+  const { identity } = disk.swarm;
+  disk.leftSwarm = NO_BYTES;
+  if (!identity) return;
+  const kept: Kept = { identity, tasks: disk.swarm.load(), log: disk.raft.stored };
+  const bytes = deflateSync(encodeUtf8(toJson(kept)));
+  // On a full disk the machine still has what it holds beside its files.
+  const written = attempt(() => writeHostFile(kernel, FILE, bytes, 0o600));
+  disk.leftSwarm = written instanceof SysError ? undefined : bytes;
+}
+
+/** The engine starts. Where it did not stop in order, it has what it had. */
+export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
+  const { leftSwarm } = disk;
+  disk.leftSwarm = undefined;
+  const found = readHostBytes(kernel, FILE);
+  attempt(() => removeHostTree(kernel, RAFT));
+  if (!leftSwarm || isSame(found, leftSwarm)) return;
+  disk.swarm.erase();
+  disk.raft.erase();
+  const kept = unpack(found);
+  if (!kept) return;
+  disk.swarm.identity = kept.identity;
+  for (const task of kept.tasks) disk.swarm.put(task);
+  disk.raft.stored = kept.log;
+}
+
+const isSame = (a: Uint8Array, b: Uint8Array) =>
+  a.length === b.length && a.every((byte, i) => byte === b[i]);
+
+/** Undefined if nothing is there, or somebody has written something else. */
+function unpack(bytes: Uint8Array): Kept | undefined {
+  if (bytes.length === 0) return undefined;
+  try {
+    return fromJson(decodeUtf8(inflateSync(bytes))) as Kept;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,151 @@
+/**
+ * What the swarm part of a machine asks of the machine (moby `daemon/cluster/executor`,
+ * `Backend`).
+ */
+import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions';
+import { encodeUtf8, SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
+import type { Network, NodeDescription } from '../../api';
+import {
+  randomContainerName,
+  readHostFile,
+  type Engine,
+  type NetworkController,
+  type NodeAttachment,
+} from '../../docker/engine';
+import { attempt } from '../../linux/kernel';
+import type { ClusterEvent, NetworkInterface, StoredNode, SwarmHost } from '../../cluster/swarm';
+import { removeHostTree, writeHostFile } from './host-files';
+import type { GossipAgent } from './gossip-agent';
+import type { System } from './system';
+
+const SWARM_FOLDER = '/var/lib/docker/swarm';
+const PREDEFINED = ['bridge', 'host', 'none'];
+/** Plugins of a stock engine, as `docker info` and node inspect list them. */
+const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
+  ['Network', ['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay']],
+  ['Volume', ['local']],
+];
+
+export class MachineForSwarm implements SwarmHost, Wakeable {
+  /** What the node is attached to, as far as it has been told. */
+  private attachments: readonly NodeAttachment[] = [];
+  private ingressStands = false;
+  private ingressTimer: TimerHandle | undefined;
+
+  constructor(
+    private readonly system: System,
+    private readonly networks: NetworkController,
+    private readonly gossip: GossipAgent,
+    private readonly events: Engine['core']['events'],
+  ) {}
+
+  /**
+   * Until ingress-sbox stands on docker_gwbridge: dockerd makes namespaces, bridges and rules for it in the
+   * background (moby `daemon/network.go`, setupIngress).
+   */
+  private get ingressUs(): number {
+    const release = releaseOf(this.system.disk.engineVersion);
+    return valueIn(release, INGRESS_SECONDS) * SECOND_US;
+  }
+
+  clusterEvent({ type, action, id, attributes }: ClusterEvent): void {
+    this.events.publish(type, action, id, attributes, 'swarm');
+  }
+
+  describe(): NodeDescription {
+    const { config, engineVersion } = this.system.disk;
+    return {
+      Hostname: config.name,
+      Platform: { Architecture: 'x86_64', OS: 'linux' },
+      Resources: { NanoCPUs: config.cpus * 1_000_000_000, MemoryBytes: config.memoryBytes },
+      Engine: {
+        EngineVersion: engineVersion,
+        Plugins: [
+          ['Log', valueIn(releaseOf(engineVersion), LOG_DRIVERS)] as const,
+          ...PLUGINS,
+        ].flatMap(([Type, names]) => names.map((Name) => ({ Type, Name }))),
+      },
+    };
+  }
+
+  interfaces(): readonly NetworkInterface[] {
+    const found: NetworkInterface[] = [];
+    for (const device of this.system.stack.host.interfaces.values()) {
+      const address = device.addresses[0]?.split('/')[0];
+      if (device.kind === 'ethernet' && address !== undefined) {
+        found.push({ name: device.name, address });
+      }
+    }
+    return found;
+  }
+
+  resolveName(name: string): { readonly address: string } | { readonly reason: string } {
+    const { kernel } = this.system;
+    for (const line of readHostFile(kernel, '/etc/hosts').split('\n')) {
+      const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
+      if (names.includes(name) && !address.includes(':')) return { address };
+    }
+    const servers = readHostFile(kernel, '/etc/resolv.conf');
+    const server = /^nameserver\s+(\S+)/m.exec(servers)?.[1] ?? '127.0.0.1';
+    return { reason: `lookup ${name} on ${server}:53: no such host` };
+  }
+
+  newName(): string {
+    return randomContainerName(this.system.runtime.random('swarm/names'), false);
+  }
+
+  localNetwork(name: string): 'predefined' | 'local' | undefined {
+    if (PREDEFINED.includes(name)) return 'predefined';
+    const found = this.networks.list().find((network) => network.Name === name);
+    return found && found.Scope === 'local' ? 'local' : undefined;
+  }
+
+  swarmStarted(_nodeId: string): void {
+    const { identity } = this.system.disk.swarm;
+    this.gossip.start((identity?.remotes ?? []).map(({ address }) => address.split(':')[0]!));
+  }
+
+  keepCertificates(files: Readonly<Record<string, string>>): void {
+    const { kernel } = this.system;
+    for (const [name, text] of Object.entries(files)) {
+      const mode = name.endsWith('.key') ? 0o600 : 0o644;
+      // A full disk: the node goes on with what it holds in memory.
+      attempt(() =>
+        writeHostFile(kernel, `${SWARM_FOLDER}/certificates/${name}`, encodeUtf8(text), mode),
+      );
+    }
+  }
+
+  swarmLeft(): void {
+    removeHostTree(this.system.kernel, SWARM_FOLDER);
+    this.stop();
+    this.gossip.stop();
+    this.networks.leaveSwarm();
+  }
+
+  /** The daemon goes: nothing may be made any more on networks that are being taken down. */
+  stop(): void {
+    this.system.runtime.cancelTimer(this.ingressTimer);
+    this.ingressTimer = undefined;
+    this.ingressStands = false;
+  }
+
+  nodeUpdated(node: StoredNode, networks: readonly Network[]): void {
+    const known = new Map(networks.map((network) => [network.ID, network]));
+    this.attachments = (node.Attachments ?? []).flatMap(({ NetworkID, Addresses }) => {
+      const network = known.get(NetworkID);
+      const address = Addresses[0];
+      return network && address !== undefined ? [{ network, address }] : [];
+    });
+    const hasIngress = this.attachments.some(({ network }) => network.Spec.Ingress === true);
+    if (this.ingressStands || !hasIngress)
+      return this.networks.setNodeAttachments(this.attachments);
+    this.ingressTimer ??= this.system.runtime.setTimer(this.ingressUs, this, 'ingress');
+  }
+
+  wake(): void {
+    this.ingressTimer = undefined;
+    this.ingressStands = true;
+    this.networks.setNodeAttachments(this.attachments);
+  }
+}

@@ -1,0 +1,216 @@
+/**
+ * A task as a create request (moby `daemon/cluster/executor/container/container.go`, swarmkit
+ * `template`): names, labels, mounts, ports and the placeholders of templates.
+ */
+import { decodeUtf8, encodeUtf8, fromBase64, NO_BYTES } from '../../lib/base';
+import type { ContainerSpec, Labels, Mount } from '../../api';
+import type { ContainerFile, CreateOptions, CreateRequest, HostConfig } from '../../docker/engine';
+import {
+  expandContainer,
+  expandPayload,
+  taskName,
+  type ExecutorFiles,
+  type StoredTask,
+  type TemplateNode,
+} from '../../cluster/swarm';
+
+export const TASK_LABEL = 'com.docker.swarm.task.id';
+
+function nodeOf(hostname: string): TemplateNode {
+  return { hostname, architecture: 'x86_64', os: 'linux' };
+}
+
+export function taskContainer(
+  task: StoredTask,
+  hostname: string,
+): { readonly request: CreateRequest; readonly options: CreateOptions } {
+  const spec = expandContainer(task, nodeOf(hostname));
+  const command = spec.Command ?? [];
+  const request: CreateRequest = {
+    Image: spec.Image ?? '',
+    Labels: taskLabels(task),
+    Hostname: spec.Hostname ?? '',
+    User: spec.User ?? '',
+    WorkingDir: spec.Dir ?? '',
+    Tty: spec.TTY ?? false,
+    OpenStdin: spec.OpenStdin ?? false,
+    ...(spec.Env ? { Env: spec.Env } : {}),
+    ...(command.length > 0 ? { Entrypoint: command } : {}),
+    ...(spec.Args ? { Cmd: spec.Args } : {}),
+    ...(spec.StopSignal === undefined ? {} : { StopSignal: spec.StopSignal }),
+    ...(spec.Healthcheck ? { Healthcheck: spec.Healthcheck } : {}),
+    ExposedPorts: hostPorts(task).exposed,
+    HostConfig: taskHostConfig(task, spec),
+    NetworkingConfig: { EndpointsConfig: taskEndpoints(task) },
+  };
+  const [first] = task.NetworksAttachments ?? [];
+  const options: CreateOptions = {
+    name: taskName(task),
+    platform: '',
+    service: {
+      serviceId: task.ServiceID ?? '',
+      serviceName: task.ServiceAnnotations.Name,
+      aliases: taskAliases(task),
+      virtualIps: virtualIps(task),
+      ingressPorts: (task.Endpoint?.Ports ?? []).filter((port) => port.PublishMode !== 'host'),
+    },
+    ...(first ? { networkMode: first.Network.Spec.Name } : {}),
+  };
+  return { request, options };
+}
+
+function taskLabels(task: StoredTask): Labels {
+  return {
+    ...task.Spec.ContainerSpec?.Labels,
+    'com.docker.swarm.node.id': task.NodeID ?? '',
+    'com.docker.swarm.service.id': task.ServiceID ?? '',
+    'com.docker.swarm.service.name': task.ServiceAnnotations.Name,
+    'com.docker.swarm.task': '',
+    [TASK_LABEL]: task.ID,
+    'com.docker.swarm.task.name': taskName(task),
+  };
+}
+
+function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConfig> {
+  const { Limits: limits, Reservations: reserved } = task.Spec.Resources ?? {};
+  const dns = spec.DNSConfig;
+  const log = task.Spec.LogDriver;
+  return {
+    ReadonlyRootfs: spec.ReadOnly ?? false,
+    Mounts: (spec.Mounts ?? []).map((mount) => ({ ...mount })),
+    PortBindings: hostPorts(task).bindings,
+    // swarmkit's executor hands over an empty list, not none.
+    Ulimits: (spec.Ulimits ?? []).map((limit) => ({ ...limit })),
+    ...(spec.Init === undefined ? {} : { Init: spec.Init }),
+    Isolation: spec.Isolation ?? '',
+    ...(spec.Sysctls ? { Sysctls: spec.Sysctls } : {}),
+    ...(spec.CapabilityAdd ? { CapAdd: spec.CapabilityAdd } : {}),
+    ...(spec.CapabilityDrop ? { CapDrop: spec.CapabilityDrop } : {}),
+    ...(spec.Hosts ? { ExtraHosts: spec.Hosts.map(extraHost) } : {}),
+    ...(spec.OomScoreAdj ? { OomScoreAdj: spec.OomScoreAdj } : {}),
+    ...(spec.Groups ? { GroupAdd: spec.Groups } : {}),
+    ...(dns?.Nameservers ? { Dns: dns.Nameservers } : {}),
+    ...(dns?.Search ? { DnsSearch: dns.Search } : {}),
+    ...(dns?.Options ? { DnsOptions: dns.Options } : {}),
+    ...(limits?.MemoryBytes === undefined ? {} : { Memory: limits.MemoryBytes }),
+    ...(limits?.NanoCPUs === undefined ? {} : { NanoCpus: limits.NanoCPUs }),
+    ...(limits?.Pids === undefined ? {} : { PidsLimit: limits.Pids }),
+    ...(reserved?.MemoryBytes === undefined ? {} : { MemoryReservation: reserved.MemoryBytes }),
+    ...(log ? { LogConfig: { Type: log.Name ?? '', Config: log.Options ?? {} } } : {}),
+  };
+}
+
+/** What the executor itself refuses (moby `executor/container/validate.go`), in its words. */
+export function mountError(mounts: readonly Mount[]): string | undefined {
+  for (const { Type: type, Source: source = '', Target: target = '' } of mounts) {
+    const isAbsolute = source.startsWith('/');
+    if (!target.startsWith('/')) return `invalid mount target, must be an absolute path: ${target}`;
+    if (type === 'bind' && !isAbsolute)
+      return `invalid bind mount source, must be an absolute path: ${source}`;
+    if (type === 'volume' && isAbsolute)
+      return `invalid volume mount source, must not be an absolute path: ${source}`;
+    if (type === 'tmpfs' && source !== '') return 'invalid tmpfs source, source must be empty';
+  }
+  return undefined;
+}
+
+/** "IP HOST" of the spec becomes "HOST:IP". */
+function extraHost(line: string): string {
+  const [address = '', ...names] = line.split(/\s+/);
+  return `${names[0] ?? ''}:${address}`;
+}
+
+function hostPorts(task: StoredTask) {
+  const exposed: Record<string, Record<string, never>> = {};
+  const bindings: Record<string, { HostIp: string; HostPort: string }[]> = {};
+  for (const port of task.Endpoint?.Ports ?? []) {
+    const key = `${port.TargetPort ?? 0}/${port.Protocol ?? 'tcp'}`;
+    if (port.PublishMode !== 'host') continue;
+    exposed[key] = {};
+    const published = port.PublishedPort ? String(port.PublishedPort) : '';
+    (bindings[key] ??= []).push({ HostIp: '', HostPort: published });
+  }
+  return { exposed, bindings };
+}
+
+function taskEndpoints(task: StoredTask): Record<string, Record<string, unknown>> {
+  const endpoints: Record<string, Record<string, unknown>> = {};
+  for (const { Network: network, Addresses: addresses } of task.NetworksAttachments ?? []) {
+    const address = addresses?.[0]?.replace(/\/\d+$/, '');
+    const ipam = address === undefined ? {} : { IPAMConfig: { IPv4Address: address } };
+    endpoints[network.Spec.Name] = { NetworkID: network.ID, ...ipam };
+  }
+  return endpoints;
+}
+
+function taskAliases(task: StoredTask): Record<string, readonly string[]> {
+  const aliases: Record<string, readonly string[]> = {};
+  for (const wish of task.Spec.Networks ?? [])
+    if (wish.Target !== undefined && wish.Aliases) aliases[wish.Target] = wish.Aliases;
+  return aliases;
+}
+
+function virtualIps(task: StoredTask): Record<string, string> {
+  const addresses: Record<string, string> = {};
+  for (const { NetworkID: id, Addr: address } of task.Endpoint?.VirtualIPs ?? [])
+    if (address !== undefined && address !== '') addresses[id] = address.replace(/\/\d+$/, '');
+  return addresses;
+}
+
+/** Secrets below /run/secrets and configs wherever they are wanted; throws a TemplateError. */
+export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile[] {
+  const spec = task.Spec.ContainerSpec ?? {};
+  const contentOf = payloads(task, files);
+  const out: ContainerFile[] = [];
+  for (const { File: file, SecretID: id = '' } of spec.Secrets ?? []) {
+    const data = contentOf('secret', id);
+    if (!data || !file) continue;
+    const target = file.Name.startsWith('/') ? file.Name : `/run/secrets/${file.Name}`;
+    // A secret is one file on the node, mounted under each name: the last reference says whose it is.
+    const last = (spec.Secrets ?? []).findLast((other) => other.SecretID === id && other.File);
+    out.push(containerFile(target, data, last?.File ?? file));
+  }
+  for (const { File: file, ConfigID: id = '' } of spec.Configs ?? []) {
+    const data = contentOf('config', id);
+    if (!data || !file) continue;
+    const target = file.Name.startsWith('/') ? file.Name : `/${file.Name}`;
+    out.push(containerFile(target, data, file));
+  }
+  return out;
+}
+
+/** The content of secrets and configs by id; those with a template driver are filled in. */
+function payloads(task: StoredTask, files: ExecutorFiles) {
+  const spec = task.Spec.ContainerSpec ?? {};
+  const entryOf = (kind: 'secret' | 'config', id: string) =>
+    files[`${kind}s`].find((entry) => entry.id === id);
+  const textAt = (kind: 'secret' | 'config') => (target: string) => {
+    const references = (kind === 'secret' ? spec.Secrets : spec.Configs) ?? [];
+    const found = references.find(({ File }) => File?.Name === target);
+    const id = kind === 'secret' ? found?.SecretID : found?.ConfigID;
+    const entry = entryOf(kind, id ?? '');
+    return entry && decodeUtf8(fromBase64(entry.data) ?? NO_BYTES);
+  };
+  const others = { secret: textAt('secret'), config: textAt('config') };
+  return (kind: 'secret' | 'config', id: string): Uint8Array | undefined => {
+    const entry = entryOf(kind, id);
+    if (!entry) return undefined;
+    const data = fromBase64(entry.data) ?? NO_BYTES;
+    if (!entry.isTemplate) return data;
+    return encodeUtf8(expandPayload(decodeUtf8(data), task, others));
+  };
+}
+
+function containerFile(
+  target: string,
+  data: Uint8Array,
+  file: { readonly UID: string; readonly GID: string; readonly Mode: number },
+): ContainerFile {
+  return {
+    target,
+    data,
+    mode: file.Mode & 0o7777,
+    uid: Number(file.UID) || 0,
+    gid: Number(file.GID) || 0,
+  };
+}

@@ -1,0 +1,34 @@
+/** The browser and the served production build that benchmarks of the page use. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { build, preview } from 'vite';
+import { findBrowser } from '../../scripts/install.mjs';
+
+export async function launchOptions(): Promise<{ args: string[]; executablePath?: string }> {
+  const executablePath = await findBrowser();
+  return {
+    args: ['--no-sandbox', '--disable-gpu', '--disable-background-networking'],
+    ...(executablePath ? { executablePath } : {}),
+  };
+}
+
+let built: Promise<string> | undefined;
+
+async function buildPage(): Promise<string> {
+  const outDir = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
+  process.on('exit', () => rmSync(outDir, { recursive: true, force: true }));
+  await build({ logLevel: 'error', build: { outDir, emptyOutDir: true } });
+  return outDir;
+}
+
+/** Serves the page on a free port. It is built once for all benchmarks of a run. */
+export async function servePage() {
+  const outDir = await (built ??= buildPage());
+  const server = await preview({
+    logLevel: 'error',
+    build: { outDir },
+    preview: { host: '127.0.0.1', port: 0 },
+  });
+  return { outDir, address: server.resolvedUrls!.local[0]!, close: () => server.close() };
+}

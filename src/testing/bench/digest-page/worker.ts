@@ -1,0 +1,22 @@
+/** The worker of that page: does with layers what `workers/cluster.ts` does when a machine makes them. */
+import { layersLab } from '../../../docker/engine';
+import type { WorkerScope } from '../../../host/node-worker';
+import { WebHasher } from '../../../host/web-hash';
+import { treeOf } from '../layer-tree';
+
+const scope = globalThis as unknown as WorkerScope;
+const web = new WebHasher(
+  () => new Worker(new URL('../../../../workers/hash.ts', import.meta.url), { type: 'module' }),
+);
+const FILE_BYTES = 50_000;
+
+/** Tar and SHA-256 of all layers of an image, as BuildKit exports it. */
+async function measure(layers: readonly number[]): Promise<number> {
+  const trees = layers.map((bytes) => treeOf(Math.ceil(bytes / FILE_BYTES), FILE_BYTES));
+  const began = performance.now();
+  await web.hash({ contents: trees.map(layersLab.parts) });
+  return performance.now() - began;
+}
+
+scope.onmessage = ({ data }) =>
+  void measure(data as readonly number[]).then((ms) => scope.postMessage(ms));

@@ -1,0 +1,30 @@
+/**
+ * What gossip costs as a cluster grows: members that have nothing to tell, full exchanges included. One
+ * queue of timers serves them all, which alone doubles the cost from ten to a thousand.
+ */
+import { SECOND_US } from '../../lib/base';
+import { Crowd } from '../../cluster/gossip';
+import { cpuSeconds, effort, type Measurement } from './row';
+
+/** Members, and virtual seconds that are long enough to be measured. */
+const SIZES = [
+  [10, effort(20_000)],
+  [100, effort(2_000)],
+  [1000, effort(400)],
+] as const;
+
+export const measureGossip: Measurement = () => {
+  let first: number | undefined;
+  return SIZES.map(([members, seconds]) => {
+    const crowd = new Crowd({ members, seed: 1 });
+    crowd.run(10 * SECOND_US);
+    const each = cpuSeconds(() => crowd.run(seconds * SECOND_US)) / (members * seconds);
+    first ??= each;
+    const us = (each * 1_000_000).toFixed(0);
+    return {
+      what: `Gossip, ${members.toLocaleString('en')} members (${us} us a member and second)`,
+      value: `${(each / first).toFixed(2)} times the cost a member`,
+      aim: members === SIZES[0][0] ? '' : 'under 3',
+    };
+  });
+};

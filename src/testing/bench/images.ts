@@ -1,0 +1,72 @@
+/**
+ * Images: their digests against Node's own SHA-256 over as many bytes, the lab's build, and what a lookup in a
+ * stack costs by layers and by files.
+ */
+import { Runtime } from '../../lib/base';
+import { UnionFs } from '../../docker/engine';
+import { InlineCluster } from '../../host/inline';
+import { Disk, WallClock } from '../../linux/kernel';
+import { digestRows } from './digest';
+import { treeOf } from './layer-tree';
+import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
+
+const ROUNDS = effort(3);
+const LOOKUPS = 200_000;
+/** A shell looks for the same names all along the PATH: few, so that no figure tells of memory's speed. */
+const MISSING = Array.from({ length: 64 }, (_, i) => `missing${i}`);
+
+const DOCKERFILE = [
+  'FROM python:3.10.5-alpine',
+  'RUN pip install flask',
+  'CMD ["python","app.py"]',
+  'COPY app.py /app.py',
+].join('\n');
+
+/** Wall time, since the build waits only for virtual time. */
+function labRow(): Row {
+  const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
+  cluster.runFor(1_000_000);
+  cluster.exec('node1', 'docker pull -q python:3.10.5-alpine');
+  cluster.writeFile('node1', '/root/lab/Dockerfile', `${DOCKERFILE}\n`, 0o644);
+  cluster.writeFile('node1', '/root/lab/app.py', 'print("hello World!")\n', 0o644);
+  const what = { what: "build of the lab's image, wall time", aim: 'under 100 ms' };
+  let failure = '';
+  const times = Array.from({ length: ROUNDS }, () => {
+    const began = performance.now();
+    const build = 'docker image build --no-cache -t python-hello-world .';
+    const { exitCode, stdout, stderr } = cluster.exec('node1', `cd /root/lab && ${build}`);
+    if (exitCode !== 0) failure = (stdout + stderr).trim().split('\n').at(-1)!;
+    return performance.now() - began;
+  });
+  if (failure !== '') return { ...what, value: `failed: ${failure}` };
+  const value = `${Math.round(median(times))} ms`;
+  return { ...what, value };
+}
+
+/** Seconds for a fixed number of lookups that find nothing in a fresh mount. */
+function lookupSeconds(layers: number, files: number): number {
+  const stack = Array.from({ length: layers }, () => treeOf(files, 0));
+  const clock = new WallClock(new Runtime(1, 'bench'), 0);
+  const fs = new UnionFs(1, stack, clock, new Disk(1 << 30));
+  const turn = () => {
+    for (let i = 0; i < LOOKUPS; i++) fs.lookup(fs.root, MISSING[i % MISSING.length]!);
+  };
+  turn();
+  return median(Array.from({ length: ROUNDS }, () => cpuSeconds(turn)));
+}
+
+function lookupRows(): Row[] {
+  const by = (a: number, b: number) => `${(b / a).toFixed(1)} times`;
+  const layers = by(lookupSeconds(5, 100), lookupSeconds(50, 100));
+  const files = by(lookupSeconds(5, 100), lookupSeconds(5, 10_000));
+  return [
+    { what: 'union lookup, 10 times the layers', value: layers, aim: '10 times or less' },
+    { what: 'union lookup, 100 times the files', value: files, aim: 'about 1 time' },
+  ];
+}
+
+export const measureImages: Measurement = async () => [
+  ...(await digestRows()),
+  labRow(),
+  ...lookupRows(),
+];

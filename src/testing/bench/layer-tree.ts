@@ -1,0 +1,16 @@
+/** Trees of layers for measurements, of files that are all of one size. */
+import { RandomStream } from '../../lib/base';
+import type { LayerNode } from '../../docker/engine';
+
+const own = { mode: 0o644, uid: 0, gid: 0, mtimeUs: 0 } as const;
+
+export function treeOf(files: number, bytes: number): LayerNode {
+  const random = new RandomStream(1, 'bench/images');
+  const children = new Map<string, LayerNode>();
+  for (let i = 0; i < files; i++) {
+    const data = new Uint8Array(bytes);
+    for (let at = 0; at < bytes; at += 4096) data[at] = random.below(256);
+    children.set(`file${String(i).padStart(6, '0')}`, { ...own, type: 'file', data });
+  }
+  return { ...own, type: 'dir', mode: 0o755, children };
+}

@@ -1,0 +1,45 @@
+/** Replay of a saved run, by the same code in Node and in each browser. */
+import { createHost, type HostKind } from '../../host/create';
+import { machinesOf } from '../../host/machines';
+import { parseRun } from '../../sim/loop';
+
+export interface Observation {
+  readonly hash: string;
+  /** Everything that each terminal printed. */
+  readonly screens: readonly string[];
+  /** Whether the output differs from the checksums in the link. */
+  readonly hasStrayed: boolean;
+}
+
+export async function observe(run: string, kind: HostKind): Promise<Observation> {
+  const options = { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true } as const;
+  const host = createHost(kind, { ...options, machines: machinesOf(run)! });
+  const failed = new Promise<never>((_resolve, reject) => {
+    host.onFailure((message) => reject(new Error(message)));
+  });
+  const ignore = () => undefined;
+  let hasStrayed = false;
+  host.onTravel({ rewound: ignore, wayLeft: ignore, strayed: () => (hasStrayed = true) });
+  const replay = async () => {
+    await host.start();
+    await host.loadRun(run);
+    const hash = await host.traceHash();
+    const screens: string[] = [];
+    const handlers = {
+      data: ignore,
+      closed: ignore,
+      rewound: (text: string) => screens.push(text),
+    };
+    for (const { action } of parseRun(run)!.inputs)
+      if (action.kind === 'input' && action.input.kind === 'terminal-open')
+        host.openTerminal(action.node, 80, 24, handlers);
+    // The terminals of a loaded run get their text in a microtask.
+    await Promise.resolve();
+    return { hash, screens, hasStrayed };
+  };
+  try {
+    return await Promise.race([replay(), failed]);
+  } finally {
+    await host.stop();
+  }
+}

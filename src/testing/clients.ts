@@ -1,0 +1,139 @@
+/**
+ * `npm run clients`: real Docker clients, unmodified, at a served cluster: what each did, and what it did not.
+ * The lab's commands are then typed by docker 20.10 and by our own client, and compared. Ends with
+ * `N passed, N failed`; a client that is not installed is named with the way to get it.
+ *
+ * `npm run clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` types plausible lines at docker 28 and at our own
+ * client, and compares each answer. `--from FILE` types the lines of a file instead, and `--fuzz compose` sessions in
+ * the folders of Compose projects.
+ */
+import { readFileSync } from 'node:fs';
+import { parse } from 'node:path';
+import { parseArgs } from 'node:util';
+import { createHost } from '../host/create';
+import { Bench, type Outcome } from './clients/bench';
+import { ADVICE, find, type ClientName } from './clients/found';
+import { TYPISTS, compareTyped, readerOf } from './clients/fuzz';
+import { compareLab } from './clients/lab';
+import { DOCKER_PY } from './clients/docker-py';
+import { DOCKERODE, TESTCONTAINERS } from './clients/libraries';
+import { BUILDKIT, BUILDX, COMPOSE, DOCKER, type ClientStep } from './clients/steps';
+import { listen } from '../bin/serve/listen';
+import { ThisComputer } from '../bin/serve/this-computer';
+
+const PORT = 23_740;
+
+/** The served cluster is new for each client, so none finds what another left. */
+async function withCluster(work: (bench: Bench) => Promise<Outcome[]>): Promise<Outcome[]> {
+  const epochUs = Date.now() * 1000;
+  const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 1, epochUs });
+  await host.start();
+  await host.runTo(Date.now() * 1000 - epochUs);
+  const around = new ThisComputer(host, ['node1'], console.log);
+  const server = await listen(host, 'node1', PORT, around);
+  const bench = await Bench.open(PORT);
+  try {
+    return await work(bench);
+  } finally {
+    await bench.close();
+    around.stop();
+    server.close();
+    server.closeAllConnections();
+    await host.stop();
+  }
+}
+
+async function take(
+  bench: Bench,
+  program: string,
+  steps: readonly ClientStep[],
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const step of steps) outcomes.push(await bench.take(program, step));
+  return outcomes;
+}
+
+async function runClient(name: ClientName, program: string, bench: Bench): Promise<Outcome[]> {
+  const buildx = find('buildx');
+  if (buildx !== undefined) await bench.plugIn(buildx);
+  switch (name) {
+    case 'docker 20.10':
+      return take(bench, program, [...DOCKER, ...BUILDKIT]);
+    case 'docker 28':
+    case 'docker 29':
+      return take(bench, program, [...DOCKER, ...(buildx === undefined ? [] : BUILDKIT)]);
+    case 'buildx':
+      return take(bench, find('docker 29') ?? find('docker 28') ?? 'docker', BUILDX);
+    case 'compose 2':
+    case 'compose 5':
+      return take(bench, program, COMPOSE);
+    case 'docker-py':
+      return bench.report(program, ['-'], DOCKER_PY, bench.folder);
+    case 'dockerode':
+      return bench.report(process.execPath, ['--input-type=module', '-'], DOCKERODE, program);
+    case 'testcontainers':
+      await bench.plugInCompose(find('compose 5') ?? find('compose 2') ?? 'docker-compose');
+      return bench.report(process.execPath, ['--input-type=module', '-'], TESTCONTAINERS, program);
+  }
+}
+
+const { values, positionals: wanted } = parseArgs({
+  allowPositionals: true,
+  options: {
+    fuzz: { type: 'boolean', default: false },
+    lines: { type: 'string', default: '20000' },
+    seed: { type: 'string', default: '1' },
+    from: { type: 'string' },
+    write: { type: 'string' },
+  },
+});
+
+/** `--fuzz`: plausible lines, and nothing else. */
+async function fuzz(): Promise<never> {
+  const typist = wanted.includes('compose') ? 'compose' : 'docker';
+  const name = typist === 'compose' ? 'compose 2' : 'docker 28';
+  const program = find(name);
+  if (program === undefined) {
+    console.error(`${name} is not installed; to get it: ${ADVICE[name]}`);
+    process.exit(2);
+  }
+  const [lines, seed] = [Number(values.lines), Number(values.seed)];
+  const { from, write } = values;
+  const reader =
+    from === undefined ? undefined : readerOf(parse(from).name, readFileSync(from, 'utf8'));
+  const same = await compareTyped(reader ?? TYPISTS[typist], program, {
+    ...(reader ? { lines: reader.lines, seed: 1 } : { lines, seed }),
+    ...(write === undefined ? {} : { write }),
+  });
+  console.log(`${same.passed} passed, ${same.failed} failed`);
+  process.exit(same.failed > 0 ? 1 : 0);
+}
+if (values.fuzz) await fuzz();
+
+let passed = 0;
+let failed = 0;
+for (const name of Object.keys(ADVICE) as ClientName[]) {
+  if (wanted.length > 0 && !wanted.includes(name)) continue;
+  const program = find(name);
+  if (program === undefined) {
+    console.log(`skipped  ${name}: not installed; to get it: ${ADVICE[name]}`);
+    continue;
+  }
+  const outcomes = await withCluster((bench) => runClient(name, program, bench));
+  const bad = outcomes.filter(({ why }) => why !== undefined);
+  passed += outcomes.length - bad.length;
+  failed += bad.length;
+  const done = outcomes.filter(({ why }) => why === undefined).map(({ step }) => step);
+  console.log(`${name}: ${done.length} of ${outcomes.length} (${program})`);
+  for (const step of done) console.log(`  passed  ${step}`);
+  for (const { step, why } of bad) console.log(`  FAILED  ${step}: ${why}`);
+}
+const docker = find('docker 20.10');
+if (docker !== undefined && (wanted.length === 0 || wanted.includes('lab'))) {
+  console.log('docker 20.10 and our own client, the same commands:');
+  const same = await compareLab(docker);
+  passed += same.passed;
+  failed += same.failed;
+}
+console.log(`${passed} passed, ${failed} failed`);
+process.exit(failed > 0 ? 1 : 0);

@@ -1,0 +1,143 @@
+/**
+ * A session in the folder of a Compose project, typed by the real `docker-compose` at a served machine: what each line
+ * answered, and what stood on the machine after it.
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { RandomStream } from '../../../lib/base';
+import { listen } from '../../../bin/serve/listen';
+import { find, pluginOf } from '../found';
+import { Lockstep } from '../lockstep';
+import { callClient, environmentIn, socketIn, writeFiles, type Answer } from '../real-client';
+import { NODE, typedIn, type Place } from '../scene';
+import { typedMachine, type TypedRound, type TypedStep } from '../typed';
+import { composeLine } from './lines';
+import { SERVICE_NAMES, projectOf } from './projects';
+
+/** Lines of one session. */
+export const SESSION = 12;
+const PAUSE_US = 5_000_000;
+
+const STATE = 'sh ../state';
+/** All that Compose has a hand in, but for addresses: several containers are made at once, and get them by chance. */
+const CONTAINER = [
+  '{{.Name}} {{.State.Status}} {{.State.ExitCode}}',
+  '{{printf "%.7s" (index .Config.Labels "com.docker.compose.config-hash")}}',
+  '{{json .Config}} {{json .HostConfig}} {{json .Mounts}}',
+  '{{range $name, $on := .NetworkSettings.Networks}}{{$name}} {{json $on.Aliases}} {{end}}',
+].join(' ');
+const STATE_SCRIPT = `docker ps -aq | xargs -r docker inspect --format '${CONTAINER}' | sort
+docker network ls -q | xargs docker network inspect --format '{{.Name}} {{.Driver}} {{.Internal}} {{.Attachable}} {{json .Options}} {{json .Labels}}' | sort
+docker volume ls -q | xargs -r docker volume inspect --format '{{.Name}} {{.Driver}} {{json .Options}} {{json .Labels}}' | sed 's/^[0-9a-f]\\{64\\}/anonymous/' | sort
+docker images --format '{{.Repository}}:{{.Tag}}' | sort
+`;
+
+const shellWord = (text: string) =>
+  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
+
+/** The version that can be installed is not quite the one that is simulated. */
+const asSimulated = (text: string) =>
+  text
+    .replace(/(?<=^Docker Compose version |"version":")(?=2)/g, 'v')
+    .replaceAll('2.40.1', '2.40.3');
+
+/**
+ * What follows depends on chance: of two old containers, made at the same time, the real one keeps either; and an
+ * error ends all that goes on beside it, however far that is.
+ */
+function isDrawn({ exit, stderr }: Answer): boolean {
+  const begun = (verb: string) =>
+    [...stderr.matchAll(new RegExp(`^ (?:Container )?(\\S+?)(-\\d+)? +${verb} *$`, 'gm'))].map(
+      ([, name = '', number = '']) => ({ name, number }),
+    );
+  if (exit !== 0) return begun('\\w+ing').length > 1;
+  const recreated = begun('Recreate');
+  return begun('Removing').some(({ name }) => recreated.some((other) => other.name === name));
+}
+
+/** What is typed, a program and its words each. */
+function linesOf(random: RandomStream, services: readonly string[]): (readonly string[])[] {
+  const lines = Array.from({ length: SESSION }, (_, at) => {
+    if (at === 0 && random.chance(3, 4)) return ['docker-compose', 'up', '-d'];
+    return ['docker-compose', ...composeLine(random, services)];
+  });
+  // People work on the file, and bring it up again.
+  const at = random.between(2, SESSION - 2);
+  lines.splice(at, 2, ['cp', 'changed.yaml', 'compose.yaml'], ['docker-compose', 'up', '-d']);
+  return lines;
+}
+
+export function playSession(program: string, seed: number): Promise<TypedRound> {
+  const random = new RandomStream(seed, 'compose session');
+  const project = projectOf(random);
+  const services = SERVICE_NAMES.filter((name) =>
+    project['compose.yaml']!.includes(`\n  ${name}:`),
+  );
+  return typeSession(program, String(seed), project, linesOf(random, services));
+}
+
+/** Those lines, one after the other, in a folder with those files; each is a program and its words. */
+export async function typeSession(
+  program: string,
+  name: string,
+  files: Readonly<Record<string, string>>,
+  lines: readonly (readonly string[])[],
+): Promise<TypedRound> {
+  const home = join(tmpdir(), 'drydock-typed', name);
+  const place: Place = {
+    home,
+    folder: join(home, 'shop'),
+    files: { ...files, '../state': STATE_SCRIPT },
+  };
+  rmSync(home, { recursive: true, force: true });
+  writeFiles(place.folder, place.files);
+  const buildx = find('buildx');
+  if (buildx !== undefined) {
+    const plugin = join(home, '.docker/cli-plugins/docker-buildx');
+    mkdirSync(dirname(plugin), { recursive: true });
+    writeFileSync(plugin, pluginOf(buildx), { mode: 0o755 });
+  }
+  const { host } = await typedMachine('images', place);
+  const server = await listen(host, NODE, socketIn(home));
+  const lockstep = new Lockstep(host, server, true);
+  const env = environmentIn(home);
+
+  const typed: TypedStep[] = [];
+  const keep = async (cmd: string, answered: (at: number) => Promise<Answer>) => {
+    await host.runTo((await host.clock()).now + PAUSE_US);
+    const { now: at } = await host.clock();
+    const { stdout, stderr, exit } = await answered(at);
+    const [told, complained] = [asSimulated(stdout), asSimulated(stderr)];
+    typed.push({ node: NODE, cmd, at, stdout: told, stderr: complained, exit });
+  };
+  const inMachine = (cmd: string) => async () => {
+    const { stdout, stderr, exitCode } = await host.exec({
+      node: NODE,
+      command: typedIn(place, cmd),
+    });
+    return { stdout, stderr, exit: exitCode ?? 137 };
+  };
+  try {
+    for (const [typist = '', ...words] of lines) {
+      const cmd = [typist, ...words.map(shellWord)].join(' ');
+      const file = typist === 'docker-compose' ? program : typist;
+      const call = { program: file, words, folder: place.folder, env };
+      // What both have to see is there twice.
+      if (typist !== 'docker-compose') await inMachine(cmd)();
+      await keep(cmd, (at) => callClient(call, at, lockstep));
+      const answer = typed.at(-1)!;
+      if (isDrawn(answer)) {
+        if (answer.exit === 0) typed.pop();
+        break;
+      }
+      if (typist === 'docker-compose') await keep(STATE, inMachine(STATE));
+    }
+  } finally {
+    server.close();
+    server.closeAllConnections();
+    await host.stop();
+    rmSync(home, { recursive: true, force: true });
+  }
+  return { name: `session ${name}`, scene: 'images', place, typed };
+}

@@ -1,0 +1,202 @@
+/**
+ * Plausible command lines, typed by the real client at a served machine and by our own client at its twin. What
+ * the real one answered can be kept: `e2e/recordings/typed` is played without it (`typed.ts`).
+ */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { brotliCompressSync, constants } from 'node:zlib';
+import { RandomStream, takeFaults } from '../../lib/base';
+import { CLIENT_PLUGINS, valueIn } from '../../api/versions';
+import { SESSION, playSession } from './compose/session';
+import { listen } from '../../bin/serve/listen';
+import { Lockstep } from './lockstep';
+import { plausibleLine } from './plausible';
+import { callClient, environmentIn, socketIn, writeFiles } from './real-client';
+import { FILES, NODE, type Ids, type SceneName } from './scene';
+import { compareRound, typedMachine, type TypedRound, type TypedStep } from './typed';
+
+/** Lines that are typed at one pair of machines. */
+const ROUND = 50;
+/** Between two lines, for what the first began to come to an end. */
+const PAUSE_US = 5_000_000;
+/** While one waits for its client to start, another goes on. */
+const AT_ONCE = 4;
+
+/** Addresses: newer Go has its heap somewhere else each time. */
+const HEAP = /\b0x[\da-f]{4,6}([\da-f]{6})\b/g;
+
+const shellWord = (text: string) =>
+  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
+
+/** There is no buildx beside the client. */
+const environmentOf = (words: readonly string[]): Readonly<Record<string, string>> =>
+  words[0] === 'build' ? { DOCKER_BUILDKIT: '0' } : {};
+
+function commandOf(words: readonly string[]): string {
+  const settings = Object.entries(environmentOf(words)).map(([name, value]) => `${name}=${value}`);
+  return [...settings, 'docker', ...words.map(shellWord)].join(' ');
+}
+
+/** The real client, in a folder that is its home, at one served machine. */
+class RealClient {
+  readonly folder = mkdtempSync(join(tmpdir(), 'drydock-typed-'));
+
+  constructor(
+    private readonly program: string,
+    private readonly ids: Ids,
+  ) {
+    writeFiles(this.folder, FILES);
+    // Help lists the programs beside it, which are asked for nothing else.
+    const plugins = join(this.folder, '.docker/cli-plugins');
+    mkdirSync(plugins, { recursive: true });
+    for (const { Name, ...about } of valueIn('28', CLIENT_PLUGINS)) {
+      const script = `#!/bin/sh\necho '${JSON.stringify(about)}'\n`;
+      writeFileSync(join(plugins, `docker-${Name}`), script, { mode: 0o755 });
+    }
+  }
+
+  close(): void {
+    rmSync(this.folder, { recursive: true });
+  }
+
+  async type(words: readonly string[], at: number, lockstep: Lockstep): Promise<TypedStep> {
+    const { folder, ids, program } = this;
+    const env = { ...environmentIn(folder), ...environmentOf(words) };
+    const call = { program, words: words.map((word) => ids.fill(word)), folder, env };
+    const { stdout, stderr, exit } = await callClient(call, at, lockstep);
+    const cmd = commandOf(words);
+    // Ours is at home in /root.
+    const seen = (text: string) =>
+      ids.blank(cmd, text.replaceAll(folder, '/root')).replace(HEAP, '0xc000$1');
+    return { node: NODE, cmd, at, stdout: seen(stdout), stderr: seen(stderr), exit };
+  }
+}
+
+type Line = readonly string[];
+
+/** One after the other at a new machine. */
+export async function typeAtReal(
+  program: string,
+  scene: SceneName,
+  lines: readonly Line[],
+): Promise<TypedStep[]> {
+  const { host: served, ids } = await typedMachine(scene);
+  const client = new RealClient(program, ids);
+  const server = await listen(served, NODE, socketIn(client.folder));
+  const lockstep = new Lockstep(served, server);
+  const typed: TypedStep[] = [];
+  try {
+    for (const words of lines) {
+      await served.runTo((await served.clock()).now + PAUSE_US);
+      const { now } = await served.clock();
+      typed.push(await client.type(words, now, lockstep));
+    }
+  } finally {
+    server.close();
+    server.closeAllConnections();
+    await served.stop();
+    client.close();
+  }
+  return typed;
+}
+
+async function playRound(program: string, seed: number): Promise<TypedRound> {
+  const random = new RandomStream(seed, 'typed');
+  const scene = random.chance(1, 5) ? 'alone' : 'swarm';
+  const lines = Array.from({ length: ROUND }, () => plausibleLine(random));
+  return { name: `seed ${seed}`, scene, typed: await typeAtReal(program, scene, lines) };
+}
+
+export interface Wish {
+  readonly lines: number;
+  readonly seed: number;
+  /** Folder for what the real client answered. */
+  readonly write?: string;
+}
+interface Count {
+  readonly passed: number;
+  readonly failed: number;
+}
+
+/** Which client is typed at. */
+interface Typist {
+  /** Lines that are typed at one pair of machines. */
+  readonly round: number;
+  readonly play: (program: string, seed: number) => Promise<TypedRound>;
+  /** Of the file with what it answered. */
+  readonly prefix: string;
+}
+export const TYPISTS = {
+  docker: { round: ROUND, play: playRound, prefix: '' },
+  compose: { round: SESSION, play: playSession, prefix: 'compose-' },
+} as const satisfies Readonly<Record<string, Typist>>;
+
+/** Types the lines of a text: words between blanks, or in single quotes; `#` begins a comment. */
+export function readerOf(name: string, text: string): Typist & { readonly lines: number } {
+  const lines = text
+    .split('\n')
+    .filter((line) => /^[^#]/.test(line))
+    .map((line) =>
+      Array.from(line.matchAll(/'([^']*)'|(\S+)/g), ([word, quoted]) => quoted ?? word),
+    );
+  return {
+    lines: lines.length,
+    round: ROUND,
+    prefix: `${name}-`,
+    async play(program, part) {
+      const own = lines.slice((part - 1) * ROUND, part * ROUND);
+      const typed = await typeAtReal(program, 'swarm', own);
+      return { name: `${name} ${part}`, scene: 'swarm', typed };
+    },
+  };
+}
+
+/** Help and errors repeat themselves all over the file, which a window as large as the file makes use of. */
+function packed(text: string): Uint8Array {
+  const { BROTLI_PARAM_LGWIN: window, BROTLI_PARAM_SIZE_HINT: size } = constants;
+  return brotliCompressSync(text, { params: { [window]: 24, [size]: text.length } });
+}
+
+/** Answers how many lines were answered alike; a fault of our own that was contained is a line that was not. */
+export async function compareTyped(
+  { play, prefix, round: length }: Typist,
+  program: string,
+  { lines, seed, write }: Wish,
+): Promise<Count> {
+  let [passed, failed] = [0, 0];
+  const kept = new Map<number, TypedRound>();
+  const rounds = Array.from({ length: Math.ceil(lines / length) }, (_, i) => seed + i);
+  /** What differs, and the faults of our own that were contained meanwhile: they may be another round's. */
+  const typeRound = async (round: number) => {
+    const real = await play(program, round);
+    const said: string[] = [];
+    const { count } = await compareRound(real, (line) => said.push(line));
+    const { faults, count: contained } = takeFaults();
+    for (const { scope, where, message, stack } of faults)
+      said.push(`FAULT in ${scope} ${where}: ${message}\n${stack}`);
+    return { real, said, count, contained };
+  };
+  const work = async () => {
+    for (let round = rounds.shift(); round !== undefined; round = rounds.shift()) {
+      let played = await typeRound(round);
+      // A client waits two seconds of the wall clock for its engine's version and then does without, which a busy
+      // computer can bring about. A true difference shows again.
+      if (played.count.failed > 0 && played.contained === 0) played = await typeRound(round);
+      const { real, said, count, contained } = played;
+      passed += count.passed;
+      failed += count.failed + contained;
+      if (said.length > 0) console.log(said.join('\n'));
+      // What a search finds is not kept: the simulated Hub gets new images.
+      const typed = real.typed.filter(({ cmd }) => !cmd.startsWith('docker search '));
+      if (write !== undefined) kept.set(round, { ...real, typed });
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  if (write !== undefined) {
+    mkdirSync(write, { recursive: true });
+    const inOrder = [...kept.keys()].sort((a, b) => a - b).map((round) => kept.get(round)!);
+    writeFileSync(join(write, `${prefix}${seed}.json.br`), packed(JSON.stringify(inOrder)));
+  }
+  return { passed, failed };
+}

@@ -1,0 +1,119 @@
+/**
+ * Command lines that people could type: each command with flags and operands that mostly make sense, what they
+ * ask for help, and what they mistype.
+ */
+import type { RandomStream } from '../../lib/base';
+import { commandsOf, type Command, type Flag, type Group } from '../../docker/cli';
+import { operandsOf, subjectOf, type Operands } from './operands';
+import { FILTERS, FORMATS, NUMBERS, ODD_FILTERS, TIMES, USED, VALUES, WORDS } from './vocabulary';
+
+/**
+ * They wait for somebody, are programs beside the client, ask registries themselves, or tell of DOCKER_HOST, which
+ * only the real client is given.
+ */
+const LEFT_OUT =
+  /^(login|builder|buildx|bake|compose|trust|manifest|checkpoint|completion|context (ls|use|show|inspect|export|import)|image build|system dial-stdio|plugin (create|install|push|upgrade))\b/;
+
+interface Known {
+  readonly words: readonly string[];
+  readonly command: Command;
+}
+
+function collect(group: Group, words: readonly string[]): Known[] {
+  return group.commands.flatMap((item) => {
+    const own = [...words, item.name];
+    if (item.kind === 'group') return collect(item, own);
+    return LEFT_OUT.test(own.join(' ')) ? [] : [{ words: own, command: item }];
+  });
+}
+
+const COMMANDS = collect(commandsOf('28'), []);
+const GROUPS = [...new Set(COMMANDS.map(({ words }) => words.slice(0, -1).join(' ')))];
+
+const OFTEN_USED = USED.flatMap(([count, name]) => {
+  const known = COMMANDS.filter(({ words }) => words.join(' ') === name);
+  return known.flatMap((each) => Array.from({ length: count }, () => each));
+});
+
+function valueOf(random: RandomStream, words: readonly string[], { name, type }: Flag): string {
+  const { filters, formats } = subjectOf(words.join(' '));
+  if (name === 'filter')
+    return random.pick(random.chance(1, 6) ? ODD_FILTERS : (FILTERS[filters] ?? ODD_FILTERS));
+  if (name === 'format') return random.pick(FORMATS[formats] ?? FORMATS['containers']!);
+  const base = /^(add|extra)-host$/.test(name) ? 'host' : name.replace(/-(add|rm)$/, '');
+  const named = VALUES[name] ?? VALUES[base];
+  if (named) return random.pick(named);
+  return random.pick(/int/.test(type) ? NUMBERS : /duration/.test(type) ? TIMES : WORDS);
+}
+
+function flagWords(random: RandomStream, words: readonly string[], flag: Flag): readonly string[] {
+  const { name, short, type } = flag;
+  const way = short !== undefined && random.chance(1, 2) ? `-${short}` : `--${name}`;
+  // Never `=false`: without its guard, the client would ask a server of signatures.
+  if (type === 'bool') return [random.chance(1, 15) ? `${way}=x` : way];
+  const value = valueOf(random, words, flag);
+  if (!way.startsWith('--')) return random.chance(1, 8) ? [way + value] : [way, value];
+  return random.chance(1, 3) ? [`${way}=${value}`] : [way, value];
+}
+
+/** A letter too few, too many, or at the wrong place. */
+function mistyped(random: RandomStream, word: string): string {
+  const at = 1 + random.below(Math.max(1, word.length - 1));
+  const [before, after] = [word.slice(0, at), word.slice(at)];
+  return random.pick([
+    before + after.slice(1),
+    before + word.slice(at - 1),
+    before.slice(0, -1) + after.slice(0, 1) + before.slice(-1) + after.slice(1),
+  ]);
+}
+
+function askedForHelp(random: RandomStream): readonly string[] {
+  const words = random.chance(1, 4)
+    ? random.pick(GROUPS).split(' ').filter(Boolean)
+    : random.pick(COMMANDS).words;
+  return random.pick([
+    ['help', ...words],
+    [...words, '--help'],
+    [...words, '-h'],
+    words.slice(0, -1),
+    [...words.slice(0, -1), 'nosuch'],
+    [...words.slice(0, -1), mistyped(random, words.at(-1) ?? 'ps'), 'c1'],
+  ]);
+}
+
+/** Those words with some of the flags, now and then wrongly; `always` are the flags that it needs. */
+export function withFlags(
+  random: RandomStream,
+  words: readonly string[],
+  flags: readonly Flag[],
+  { operands, always = [] }: Pick<Operands, 'operands' | 'always'>,
+): readonly string[] {
+  const count = random.pick([0, 0, 1, 1, 2, 3]);
+  const given = Array.from({ length: flags.length === 0 ? 0 : count }, () =>
+    flagWords(random, words, random.pick(flags)),
+  ).flat();
+  const line = [...words, ...given, ...always, ...operands];
+  if (random.chance(1, 40))
+    return [...words, random.pick(['--nosuch', '-Z', '--help']), ...operands];
+  // The flag at the end lacks its value, or comes too late.
+  if (random.chance(1, 60) && flags.length > 0)
+    return [...words, ...always, ...operands, `--${random.pick(flags).name}`];
+  const at = line.findIndex((word) => word.startsWith('--') && word.length > 4);
+  if (at >= 0 && random.chance(1, 40)) return line.with(at, mistyped(random, line[at]!));
+  return line;
+}
+
+/** Without `docker`; each word as the client gets it. */
+export function plausibleLine(random: RandomStream): readonly string[] {
+  if (random.chance(1, 20)) return askedForHelp(random);
+  const { words, command } = random.pick(random.chance(1, 2) ? OFTEN_USED : COMMANDS);
+  const { never, ...operands } = operandsOf(random, words.join(' '), command);
+  const flags = command.flags.filter(
+    (flag) =>
+      !flag.accepted &&
+      !flag.onManagers &&
+      !/^(follow|watch|help)$/.test(flag.name) &&
+      !never?.test(flag.name),
+  );
+  return withFlags(random, words, flags, operands);
+}

@@ -1,0 +1,95 @@
+/** What stands on the machine when the lines are typed, and the files beside the client. */
+import { encodeUtf8 } from '../../lib/base';
+import { joinPath } from '../../lib/go-compat';
+import type { SimulatedHost } from '../../host';
+import { modeOf } from './real-client';
+
+export const NODE = 'node1';
+
+export const FILES: Readonly<Record<string, string>> = {
+  's.txt': 'secret\n',
+  'app.env': 'A=1\n# a comment\nB=two words\nHOME\n',
+  'bad.env': 'a b=1\n',
+  'labels.txt': 'tier=front\nowner\n',
+  // One service and one network: the real client makes several in an order that it draws by lot.
+  'stack.yml':
+    'services:\n  web:\n    image: busybox\n    command: sleep 100000\n    deploy:\n      replicas: 2\n',
+  'bad.yml': 'services:\n  web:\n    imag: busybox\n',
+  'ctx/Dockerfile':
+    'FROM busybox\nARG who=world\nLABEL a=b\nCOPY a.txt /\nRUN echo "hi $who" > /hi.txt\nCMD ["cat", "/hi.txt"]\n',
+  'ctx/Bad': 'FROM busybox\nCOPPY a.txt /\n',
+  'ctx/a.txt': 'one\n',
+};
+
+const ENGINE: readonly string[] = [
+  'docker pull -q busybox',
+  'docker volume create data',
+  'docker network create net1',
+  'docker run -d --name c1 -l a=b -p 8080:80 busybox sleep 100000',
+  'docker create --name c2 busybox true',
+  `docker run --name done busybox sh -c 'echo out; echo err >&2; exit 3'`,
+];
+
+export const SCENES = {
+  swarm: [
+    'docker swarm init --advertise-addr eth0',
+    ...ENGINE,
+    'docker service create -d -q --name web --replicas 2 busybox sleep 100000',
+    'docker secret create s1 s.txt; docker config create cfg1 s.txt',
+  ],
+  alone: ENGINE,
+  /** For Compose: one image lacks. */
+  images: ['busybox', 'nginx:alpine', 'redis:alpine'].map((image) => `docker pull -q ${image}`),
+} as const;
+export type SceneName = keyof typeof SCENES;
+
+/** A folder that both clients have under the same path, where that is told to the engine. */
+export interface Place {
+  readonly home: string;
+  readonly folder: string;
+  /** By their paths from `folder`. */
+  readonly files: Readonly<Record<string, string>>;
+}
+
+export const typedIn = (place: Place | undefined, line: string) =>
+  place ? `export HOME=${place.home}; cd ${place.folder}; ${line}` : line;
+
+export async function setUp(host: SimulatedHost, scene: SceneName, place?: Place): Promise<void> {
+  const { folder, files } = place ?? { folder: '/root', files: FILES };
+  for (const [path, text] of Object.entries(files))
+    await host.writeFile(NODE, joinPath(folder, path), encodeUtf8(text), modeOf(text));
+  for (const command of SCENES[scene]) await host.exec({ node: NODE, command });
+}
+
+/** Has an id that lines may name. */
+export const IDENTIFIED = ['c1', 'c2', 'done', 'busybox', 'net1'] as const;
+
+/**
+ * `@c1/4@` in a line stands for the first four letters of that container's id, which each engine draws for itself:
+ * so a line that was kept still says the same when the draws have changed.
+ */
+export class Ids {
+  private constructor(private readonly ids: ReadonlyMap<string, string>) {}
+
+  static async of(host: SimulatedHost): Promise<Ids> {
+    const command = `docker inspect --format '{{.Id}}' ${IDENTIFIED.join(' ')}`;
+    const { stdout } = await host.exec({ node: NODE, command });
+    const found = stdout.replaceAll('sha256:', '').split('\n');
+    return new Ids(new Map(IDENTIFIED.map((name, i) => [name, found[i] ?? name])));
+  }
+
+  /** A line as it is typed here. */
+  fill(line: string): string {
+    return line.replace(/@(\w+)\/(\d+)@/g, (mark, name: string, length: string) =>
+      (this.ids.get(name) ?? mark).slice(0, Number(length)),
+    );
+  }
+
+  /** An answer to that line as it is compared. */
+  blank(line: string, answer: string): string {
+    let text = answer;
+    for (const [mark] of line.matchAll(/@\w+\/\d+@/g))
+      text = text.replace(new RegExp(`(?<![0-9a-f])${this.fill(mark)}(?![0-9a-f])`, 'g'), mark);
+    return text;
+  }
+}

@@ -1,0 +1,153 @@
+/** Runs saved with an earlier release replay exactly on that release's simulator build. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { afterAll, expect, test } from 'vitest';
+import { decodeUtf8, NO_BYTES } from '../../lib/base';
+import { createHost } from '../../host/create';
+import { installWorkers } from '../../host/node/worker-threads';
+import type { SimulatedHost } from '../../host/sim-host';
+import { readRun } from '../../ui/share/read-run';
+import type { SharedRun } from '../../ui/share/run-link';
+import { sample } from '../sample';
+
+const GOLDEN = join(import.meta.dirname, '../../../e2e/golden');
+const runsOf = (release: string) =>
+  readdirSync(join(GOLDEN, release)).filter((name) => /^\d\d-/.test(name));
+const read = (...path: string[]) => readFileSync(join(GOLDEN, ...path), 'utf8');
+
+type Lists = Readonly<Record<string, readonly string[]>>;
+interface Expected {
+  readonly traceHash: string;
+  readonly state: Readonly<Record<string, Lists>>;
+}
+
+const hosts: SimulatedHost[] = [];
+installWorkers();
+afterAll(async () => {
+  for (const host of hosts) await host.stop();
+});
+
+/** What a terminal printed from its beginning. Those of a machine count up from 1 with each opening. */
+function printedIn(host: SimulatedHost, node: string): Promise<string> {
+  const nothing = () => undefined;
+  return new Promise((resolve) => {
+    host.openTerminal(node, 100, 30, { data: nothing, closed: nothing, rewound: resolve });
+  });
+}
+
+async function listed<T>(host: SimulatedHost, node: string, path: string): Promise<readonly T[]> {
+  const request = { method: 'GET', path: `/v1.41${path}`, headers: {}, body: NO_BYTES };
+  const { status, body } = await host.look(node, request);
+  const answer = status === 200 ? (JSON.parse(decodeUtf8(body)) as T[] | { Volumes: T[] }) : [];
+  return Array.isArray(answer) ? answer : (answer.Volumes ?? []);
+}
+
+/** Typed after all else: from here on the run is another one. */
+async function asked(host: SimulatedHost, node: string, command: string): Promise<string[]> {
+  const { stdout, stderr } = await host.exec({ node, command, timeoutUs: 20_000_000 });
+  return `${stdout}${stderr}`.trimEnd().split('\n');
+}
+
+interface Container {
+  readonly Names: readonly string[];
+  readonly Image: string;
+  readonly State: string;
+}
+interface Image {
+  readonly Id: string;
+  readonly RepoTags: readonly string[] | null;
+  readonly RepoDigests: readonly string[] | null;
+}
+
+async function stateOf(host: SimulatedHost, node: string): Promise<Lists> {
+  const containers = await listed<Container>(host, node, '/containers/json?all=1');
+  const images = await listed<Image>(host, node, '/images/json');
+  const volumes = await listed<{ Name: string }>(host, node, '/volumes');
+  const table = (what: string, ...columns: string[]) =>
+    asked(
+      host,
+      node,
+      `docker ${what} ls --format "${columns.map((column) => `{{.${column}}}`).join(' ')}" | sort`,
+    );
+  return {
+    containers: containers.map((each) => `${each.Names[0]} ${each.Image} ${each.State}`).sort(),
+    images: images
+      .map(({ Id, RepoTags, RepoDigests }) => (RepoTags ?? RepoDigests ?? [Id]).join(' '))
+      .sort(),
+    volumes: volumes.map(({ Name }) => Name).sort(),
+    networks: await table('network', 'Name', 'Driver'),
+    nodes: await table('node', 'Hostname', 'Status', 'Availability', 'ManagerStatus'),
+    services: await table('service', 'Name', 'Image', 'Mode'),
+  };
+}
+
+/** What the first release's machines had only in texts, and the page is told apart. */
+const TOLD: Readonly<Record<string, readonly string[]>> = {
+  '02-failures': [
+    ...['message heartbeat', 'message vote-granted', 'message health-check'],
+    ...['input keys', 'input return', 'input chaos', 'input room', 'input other', 'demo said'],
+  ],
+  '04-programs': ['connect', 'published-port', 'ipvs', 'accept', 'vxlan', 'dns'].map(
+    (step) => `hop ${step}`,
+  ),
+};
+
+function toldBy(host: SimulatedHost): ReadonlySet<string> {
+  const told = new Set<string>();
+  host.subscribe(({ flights, inputs, xray }) => {
+    for (const { kind } of flights) told.add(`message ${kind}`);
+    for (const { kind } of inputs) told.add(`input ${kind}`);
+    for (const { record } of xray) {
+      if (record.kind === 'hop') told.add(`hop ${record.step}`);
+      if (record.kind === 'demo') for (const { kind } of record.lines) told.add(`demo ${kind}`);
+    }
+  });
+  return told;
+}
+
+async function open(link: string) {
+  const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 0, paused: true });
+  hosts.push(host);
+  const told = toldBy(host);
+  await host.start();
+  expect(await host.loadRun((readRun(link) as SharedRun).run)).toBe(true);
+  expect(host.isOlder).toBe(true);
+  return { host, told };
+}
+
+test.each(sample('golden runs of 752ef0b', runsOf('752ef0b'), { oneIn: 8 }))(
+  '752ef0b: %s',
+  async (name) => {
+    const { host, told } = await open(read('752ef0b', name, 'link.txt'));
+    const { state, traceHash } = JSON.parse(read('752ef0b', name, 'expected.json')) as Expected;
+    expect(await host.traceHash()).toBe(traceHash);
+    expect([...told]).toEqual(expect.arrayContaining([...(TOLD[name] ?? [])]));
+    const files = readdirSync(join(GOLDEN, '752ef0b', name));
+    for (const file of files.filter((each) => each.endsWith('.screen')).sort())
+      expect(await printedIn(host, file.split('.')[0]!), file).toBe(read('752ef0b', name, file));
+    for (const [node, lists] of Object.entries(state))
+      expect(await stateOf(host, node), node).toEqual(lists);
+  },
+);
+
+const LINKS = [
+  ...runsOf('332bc3f9').map((name) => [`${name}/link.txt`, name] as const),
+  ['browser/my-runs-export.txt', '05-lab-half-done'] as const,
+];
+
+test.each(sample('golden runs of 332bc3f9', LINKS, { oneIn: 7 }))(
+  '332bc3f9: %s',
+  async (file, name) => {
+    const { host } = await open(read('332bc3f9', file));
+    const { shows, traceHash } = JSON.parse(read('332bc3f9', name, 'expected.json')) as {
+      readonly traceHash: string;
+      readonly shows: Lists;
+    };
+    expect(await host.traceHash()).toBe(traceHash);
+    for (const [node, lines] of Object.entries(shows)) {
+      const screen = stripVTControlCharacters(await printedIn(host, node));
+      for (const line of lines) expect(screen).toContain(line);
+    }
+  },
+);

@@ -1,0 +1,152 @@
+/**
+ * What a release offered goes on working: flags, npm scripts, API routes, options in the page's address, `chaos`
+ * words and the lab format. `testdata` lists them for each release. Saved runs have stricter tests
+ * (testing/compatibility/saved-runs.test.ts).
+ */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import about from '../../../package.json' with { type: 'json' };
+import { readOptions } from '../../backend/options';
+import { ENGINE_ROUTES } from '../../docker/engine';
+import { allLabs } from '../../labs/every-lab';
+import { SEQUELS } from '../../labs/sequels';
+import { parseLab } from '../../labs/texts';
+import { DEFAULT_SCENARIO, DEMONSTRATIONS, LocalCluster } from '../../sim/loop';
+import { createToyMachine } from '../../sim/loop/testdata/toy-machine';
+import { SWARM_ROUTES } from '../../cluster/swarm';
+import { optionsFromAddress, type SessionOptions } from '../../ui/state/cluster';
+import { readServeOptions } from '../../bin/serve/options';
+
+interface Offered {
+  readonly scripts: readonly string[];
+  /** Lines that are typed one after the other; the last one did what it says. */
+  readonly chaos: readonly (readonly string[])[];
+  readonly demonstrations: readonly string[];
+  readonly routes: readonly string[];
+  readonly addresses: Readonly<Record<string, SessionOptions>>;
+  readonly labs: Readonly<Record<string, object>>;
+}
+
+const fileOf = (name: string) => readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8');
+const offered = JSON.parse(fileOf('752ef0b.json')) as Offered;
+
+const second = JSON.parse(fileOf('332bc3f9.json')) as Readonly<
+  Record<'scripts' | 'demonstrations' | 'routes' | 'labs', readonly string[]>
+>;
+
+it('every npm script', () => {
+  const scripts = [...offered.scripts, ...second.scripts];
+  expect(Object.keys(about.scripts)).toEqual(expect.arrayContaining(scripts));
+});
+
+it('every lab address of 332bc3f9', () => {
+  expect(allLabs().map(({ id }) => id)).toEqual(expect.arrayContaining([...second.labs]));
+});
+
+it('every flag of serve', () => {
+  const words = '--nodes 5 --port 2400 --seed 7 --speed max --host pool --hub stand-in';
+  expect(readServeOptions([...words.split(' '), '--engine-version', '20.10.24'])).toMatchObject({
+    ...{ nodes: 5, port: 2400, seed: 7, speed: Infinity, kind: 'pool', hub: 'stand-in' },
+    engineVersion: '20.10.24',
+  });
+  const later =
+    '--managers 2 --date 2026-01-15 --writable . --registry http://r.test --host 0.0.0.0';
+  expect(readServeOptions(later.split(' '))).toMatchObject({
+    ...{ managers: 2, epochUs: Date.UTC(2026, 0, 15) * 1000, writable: [expect.any(String)] },
+    ...{ registries: ['http://r.test'], address: '0.0.0.0' },
+  });
+  expect(readServeOptions([])).toMatchObject({ nodes: 3, port: 2375, seed: 1, kind: 'inline' });
+});
+
+it('every flag of real mode', () => {
+  const words =
+    '--port 4190 --listen 0.0.0.0 --cert package.json --key README.md --sessions 3 --nodes-max 5 --memory 2g --cpus 2 --pids 500 ' +
+    '--disk 8g --disk-rate 100m --idle 10m --total 2h --resume 0s --images docs --state /s --driver swarm --together';
+  expect(readOptions(words.split(' '))).toMatchObject({
+    ...{ port: 4190, listen: '0.0.0.0', sessions: 3, 'nodes-max': 5 },
+    // Files that are there: others are refused at once.
+    ...{ cert: 'package.json', key: 'README.md', images: 'docs' },
+    ...{ memory: 2 ** 31, cpus: 2, pids: 500, disk: 2 ** 33, 'disk-rate': 100 * 2 ** 20 },
+    ...{ idle: 600_000, total: 7_200_000, resume: 0, state: '/s' },
+    ...{ driver: 'swarm', together: true },
+  });
+  expect(readOptions(['--attach', 'tcp://a:1', 'unix:///b', '--attach-write'])).toMatchObject({
+    attach: ['tcp://a:1', 'unix:///b'],
+    'attach-write': true,
+  });
+});
+
+it.each([
+  ['trace.ts', 'seed nodes until host workers quiet engine-version'],
+  ['replay.ts', 'screens today'],
+  ['type.ts', 'update check'],
+  ['fuzz.ts', 'seeds lines verbose'],
+  ['memory.ts', 'hours'],
+  ['start.mjs', 'port host'],
+  ['suite/main.ts', 'fast'],
+])('%s knows the flags %s', (file, flags) => {
+  const source = readFileSync(join(import.meta.dirname, '..', file), 'utf8');
+  for (const flag of flags.split(' '))
+    expect(source).toMatch(new RegExp(`[ ']${flag}'?: \\{ type: |'--${flag}'`));
+});
+
+it('every route of the Engine API', () => {
+  const today = [...ENGINE_ROUTES, ...SWARM_ROUTES];
+  const gone = [...offered.routes, ...second.routes].filter((line) => {
+    const [method, path = ''] = line.split(' ');
+    const asked = path.replace(/\{[^}]*\}/g, 'x');
+    return !today.some((route) => route.method === method && route.pattern.test(asked));
+  });
+  expect(offered.routes.length).toBeGreaterThan(90);
+  expect(gone).toEqual([]);
+});
+
+it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
+  'chaos %s',
+  (_name, lines) => {
+    const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
+    room.runUntil(1_000);
+    for (const line of lines) {
+      room.conductor.giveChaos(line);
+      room.runUntil(room.now + 10);
+      expect(room.conductor.takeAnswers()[0]).toMatchObject({ exitCode: 0 });
+    }
+  },
+);
+
+it('every ready-made failure', () => {
+  const names = DEMONSTRATIONS.map(({ name }) => name);
+  expect(names).toEqual(
+    expect.arrayContaining([...offered.demonstrations, ...second.demonstrations]),
+  );
+});
+
+it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {
+  expect(parseLab(id, fileOf(`${id}.md`))).toMatchObject(lab);
+  expect(allLabs().map((each) => each.id)).toContain(id);
+});
+
+it.each(Object.keys(offered.labs))('every step of %s is where progress finds it', (id) => {
+  const titles = (name: string | undefined) =>
+    allLabs().flatMap((lab) => (lab.id === name ? lab.steps.map(({ title }) => title) : []));
+  const { steps } = parseLab(id, fileOf(`${id}.md`));
+  expect([...titles(id), ...titles(SEQUELS.get(id)?.id)]).toEqual(steps.map(({ title }) => title));
+});
+
+beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));
+afterAll(() => vi.unstubAllGlobals());
+
+it("a lab's address opens the machines that it is proved on; the first labs' are those of seed 1", () => {
+  for (const { id, nodes, seed } of allLabs()) {
+    expect(optionsFromAddress(`?lab=${id}`), id).toMatchObject({ nodes, seed });
+    if (id in offered.labs) expect(seed, id).toBe(1);
+  }
+});
+
+it.each(Object.entries(offered.addresses))('the address %j', (search, { kind, ...options }) => {
+  const today = optionsFromAddress(search);
+  expect(today).toMatchObject(options);
+  // Otherwise it is the page's to choose.
+  if (search.includes(`host=${kind}`)) expect(today.kind).toBe(kind);
+});

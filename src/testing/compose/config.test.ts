@@ -1,0 +1,26 @@
+/** `docker compose config` gives what the real program gave for the same files. */
+import { expect, test } from 'vitest';
+import { sample } from '../sample';
+import { allCases, keyOf, readAnswers } from './answers';
+import { answerText, knownDifference } from './compare';
+import { runConfig } from './run-config';
+
+const { answers } = readAnswers();
+const CASES_MIN = 500;
+
+test('every case has a recorded answer', () => {
+  const cases = allCases();
+  expect(cases.length).toBeGreaterThan(CASES_MIN);
+  expect(cases.map(keyOf).filter((key) => !(key in answers))).toEqual([]);
+});
+
+const PLAYED = sample('recordings, compose config', allCases(), {
+  oneIn: 5,
+  pathOf: () => 'e2e/recordings/compose',
+});
+
+test.each(PLAYED)('$name', (each) => {
+  const ours = answerText(each, runConfig(each));
+  const seen = answers[keyOf(each)]!;
+  if (!seen.includes(ours) && knownDifference(each) === undefined) expect(ours).toBe(seen[0]);
+});

@@ -1,0 +1,79 @@
+/**
+ * Whatever stands in the files of a project is refused in words: no error of the host comes through.
+ * `SEEDS=1-5000 npx vitest run src/testing/compose/odd.test.ts` tries many more.
+ */
+import { expect, test } from 'vitest';
+import { RandomStream } from '../../lib/base';
+import { generateCase } from './generate';
+import { runConfig } from './run-config';
+
+const [FIRST = 1, LAST = 150] = (process.env['SEEDS'] ?? '1-150').split('-').map(Number);
+const PIECES = [
+  ...[
+    '\n',
+    ' ',
+    ':',
+    ': ',
+    '- ',
+    '#',
+    '"',
+    "'",
+    '[',
+    ']',
+    '{',
+    '}',
+    ',',
+    '&a ',
+    '*a',
+    '|',
+    '>',
+    '!',
+  ],
+  ...[
+    '!!int ',
+    '%',
+    '\t',
+    '? ',
+    '---\n',
+    '<<: ',
+    '\\',
+    '~',
+    '$',
+    '${',
+    '1e999',
+    '!reset ',
+    '!override ',
+  ],
+  ...[
+    '__proto__',
+    'constructor',
+    'toString',
+    'null',
+    '99999999999999999999',
+    '[]',
+    '{}',
+    '5',
+    'true',
+  ],
+];
+
+function disturbed(text: string, random: RandomStream): string {
+  let out = text;
+  for (let count = random.between(1, 4); count > 0; count--) {
+    const at = random.below(out.length + 1);
+    const lost = random.chance(1, 2) ? random.below(6) : 0;
+    out = out.slice(0, at) + random.pick(PIECES) + out.slice(at + lost);
+  }
+  return out;
+}
+
+test('odd projects are refused in words', () => {
+  for (let seed = FIRST; seed <= LAST; seed++) {
+    const random = new RandomStream(seed, 'odd projects');
+    const project = generateCase(seed);
+    const files = Object.fromEntries(
+      Object.entries(project.files).map(([name, text]) => [name, disturbed(text, random)]),
+    );
+    expect(() => runConfig({ ...project, files }), `seed ${seed}`).not.toThrow();
+  }
+});

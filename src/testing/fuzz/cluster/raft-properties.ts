@@ -1,0 +1,107 @@
+/**
+ * Shows the managers of a cluster to the judge of Raft's promises (labs/raft-safety.ts) after each window of
+ * the simulation, with their whole logs; and compares what managers made of equal logs. A change is seen by
+ * comparing marks, so that looking costs little.
+ */
+import type { InlineCluster } from '../../../host/inline';
+import { RaftSafety, type MemberView } from '../../../labs/raft-safety';
+import type { Entry } from '../../../cluster/raft';
+import { entryText, managerOf, type ManagerInside } from './inside';
+import { Violation } from './violation';
+
+export class RaftProperties {
+  private readonly safety = new RaftSafety<Entry>(entryText, (property, detail) => {
+    throw new Violation(property, detail);
+  });
+  private readonly texts = new WeakMap<object, string>();
+  /** When a leader of an earlier term still took itself for one: first and last instant of each time. */
+  private readonly staleReigns: { from: number; to: number }[] = [];
+
+  constructor(private readonly cluster: InlineCluster) {}
+
+  /** Throws `Violation`. */
+  look(): void {
+    let stale = false;
+    for (const name of this.cluster.nodes) {
+      const manager = managerOf(this.cluster, name);
+      if (!manager) continue;
+      this.safety.look(viewOf(name, manager));
+      const { role, term } = manager.consensus.node.core;
+      // The later leader may be gone again: what it committed is what the old one does not know.
+      stale ||= role === 'leader' && term < this.safety.latestReign;
+    }
+    if (stale) this.noteStaleReign();
+  }
+
+  /** Whether a leader may have answered that was one no more. */
+  hadStaleLeader(from: number, to: number): boolean {
+    return this.staleReigns.some((reign) => reign.from <= to && from <= reign.to);
+  }
+
+  private noteStaleReign(): void {
+    const { now } = this.cluster;
+    const last = this.staleReigns.at(-1);
+    if (last && now - last.to < 2_000_000) last.to = now;
+    else this.staleReigns.push({ from: now - 2_000_000, to: now + 2_000_000 });
+  }
+
+  /** Records never change once they are in a store: each is written out once. */
+  private textOf(snapshot: Readonly<Record<string, readonly object[]>>): string {
+    let text = '';
+    for (const [table, records] of Object.entries(snapshot)) {
+      text += `\n${table}`;
+      for (const record of records) {
+        let own = this.texts.get(record);
+        if (own === undefined) this.texts.set(record, (own = JSON.stringify(record)));
+        text += `\n${own}`;
+      }
+    }
+    return text;
+  }
+
+  /** Managers that have applied equally much hold the same store. */
+  compareStores(): void {
+    const byApplied = new Map<number, { readonly name: string; readonly text: string }>();
+    for (const name of this.cluster.nodes) {
+      const manager = managerOf(this.cluster, name);
+      if (!manager) continue;
+      const { applied } = manager.consensus.node.core.log;
+      const text = this.textOf(manager.store.snapshot());
+      const other = byApplied.get(applied);
+      if (!other) byApplied.set(applied, { name, text });
+      else if (other.text !== text) {
+        const where = firstDifference(other.text, text);
+        throw new Violation(
+          'state machine safety',
+          `the stores of ${other.name} and ${name} differ at ${applied}: ${where}`,
+        );
+      }
+    }
+  }
+}
+
+function viewOf(name: string, { consensus }: ManagerInside): MemberView<Entry> {
+  const { role, term, votedFor, log } = consensus.node.core;
+  const { committed, applied, firstIndex, lastIndex, lastTerm } = log;
+  return {
+    name,
+    raftId: consensus.raftId,
+    role,
+    term,
+    votedFor,
+    durable: consensus.saving === undefined,
+    committed,
+    applied,
+    firstIndex,
+    lastIndex,
+    lastTerm,
+    termBefore: log.term(firstIndex - 1) ?? 0,
+    at: (index) => log.at(index),
+  };
+}
+
+function firstDifference(a: string, b: string): string {
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  return `"${a.slice(Math.max(0, at - 60), at + 60)}" and "${b.slice(Math.max(0, at - 60), at + 60)}"`;
+}

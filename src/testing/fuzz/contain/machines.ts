@@ -1,0 +1,198 @@
+/**
+ * Running machines that texts are thrown at: a swarm of three with a service; on its second machine containers
+ * that read them, and one that has nothing to do with any. Afterwards everybody else must be as before.
+ */
+import { encodeUtf8, SECOND_US, takeFaults, type ContainedFault } from '../../../lib/base';
+import { InlineCluster } from '../../../host/inline';
+import type { Kind } from './corpus';
+
+/** Where the texts are read. */
+const NODE = 'node2';
+/** Where stacks are deployed. */
+const MANAGER = 'node1';
+const FOLDER = '/t';
+/** Virtual time that one text may take. */
+const PATIENCE_S = 1;
+const LIMIT_US = 600 * SECOND_US;
+
+const CONTAINERS = [
+  ['python', 'python:alpine sleep 1000000'],
+  ['javascript', 'node:alpine sleep 1000000'],
+  ['ruby', 'ruby:alpine sleep 1000000'],
+  ['postgres', '-e POSTGRES_PASSWORD=x postgres'],
+  ['mysql', '-e MYSQL_ROOT_PASSWORD=x mysql'],
+  ['nginx', 'nginx'],
+  ['ash', 'alpine sleep 1000000'],
+  ['bash', 'debian sleep 1000000'],
+  ['bystander', 'alpine sleep 1000000'],
+] as const;
+
+/** In a container, for each of its files: a client that is killed leaves its program there. */
+const inside = (name: string, reader: string, after = '') =>
+  `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; ${after} done'`;
+const outside = (reader: string) => `for f in ${FOLDER}/*; do ${reader}; done`;
+
+/** BusyBox's timeout ends a script alone; what that has started might run for ever. */
+const END_THE_REST = 'kill -9 -1;';
+
+/** What reads all texts, of which `$f` is the file. */
+const READERS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
+  sql: [inside('postgres', 'psql -U postgres -f $f'), inside('mysql', 'mysql -uroot -px < $f')],
+  javascript: [inside('javascript', 'node $f')],
+  python: [inside('python', 'python $f')],
+  ruby: [inside('ruby', 'ruby $f')],
+  shell: [inside('ash', 'sh $f', END_THE_REST), inside('bash', 'bash $f')],
+  tools: [outside('timeout 5 sh $f')],
+  nginx: [
+    inside('nginx', 'cp $f /etc/nginx/conf.d/default.conf; nginx -s reload; curl -s localhost/a/b'),
+  ],
+  dockerfile: [
+    outside('timeout 5 docker build -q -f $f /root/context'),
+    outside('DOCKER_BUILDKIT=1 timeout 5 docker build -q -f $f /root/context'),
+  ],
+  yaml: [
+    outside('timeout 5 docker stack deploy -c $f x'),
+    outside('timeout 5 docker compose -f $f config -q'),
+  ],
+};
+
+/** Programs that read keys. */
+const FOREGROUND = [
+  ...['', 'vi x', 'nano x', 'less /etc/passwd', 'top', 'cat', 'docker exec -it ash sh'],
+  ...['docker exec -it python python', 'docker exec -it javascript node'],
+  ...['docker exec -it postgres psql -U postgres', 'docker run -it --rm redis redis-cli -h x'],
+];
+
+/** Requests whose very sense is to end somebody else. */
+const ENDS_OTHERS = /\/nodes\/|\/swarm\/leave/;
+
+/** Something that must not be: a fault of our own, or somebody else who was touched. */
+export interface Finding {
+  /** Findings of one cause have the same. */
+  readonly cause: string;
+  readonly details: string;
+}
+
+function run(cluster: InlineCluster, node: string, command: string): string {
+  const { stdout, stderr, exitCode } = cluster.exec(node, command);
+  if (exitCode !== 0) throw new Error(`${node}$ ${command}: ${exitCode} ${stderr}`);
+  return stdout.trim();
+}
+
+export function formMachines(): InlineCluster {
+  const cluster = new InlineCluster({ seed: 1, nodes: 3, hub: 'real' });
+  cluster.runFor(SECOND_US);
+  run(cluster, 'node1', 'docker swarm init --advertise-addr eth0');
+  const token = run(cluster, 'node1', 'docker swarm join-token -q worker');
+  for (const node of ['node2', 'node3'])
+    run(cluster, node, `docker swarm join --token ${token} 192.168.0.11:2377`);
+  run(cluster, 'node1', 'docker service create --name others --replicas 3 nginx');
+  run(cluster, NODE, `mkdir -p ${FOLDER} /root/context; echo a > /root/context/a.txt`);
+  for (const [name, image] of CONTAINERS)
+    run(cluster, NODE, `docker run -d --name ${name} -v ${FOLDER}:${FOLDER} ${image}`);
+  // Kept in memory: gone if the container is started again.
+  run(cluster, NODE, "docker exec bystander sh -c 'echo since the beginning > /dev/shm/mark'");
+  // The databases make their files first.
+  cluster.runFor(20 * SECOND_US);
+  return cluster;
+}
+
+/** Where a fault was thrown, without what depends on the text. */
+function causeOf({ message, stack }: Pick<ContainedFault, 'message' | 'stack'>): string {
+  const places = [...stack.matchAll(/\/(src\/[^\s:()]+):(\d+)/g)];
+  const place = places.find(([, file]) => file !== 'src/lib/base/assert.ts');
+  // Where the host's stack ends is chance.
+  if (/nested too deeply|call stack/.test(message)) return `nested too deeply in ${place?.[1]}`;
+  return place ? `${place[1]}:${place[2]}` : message.slice(0, 80);
+}
+
+export class Machines {
+  private cluster: InlineCluster;
+
+  constructor(private readonly formed: InlineCluster) {
+    this.cluster = formed.clone();
+  }
+
+  /** Gives texts of one kind to machines that saw none before, and looks at everybody else. */
+  give(kind: Kind, texts: readonly string[]): Finding[] {
+    this.cluster = this.formed.clone();
+    takeFaults();
+    const findings = new Map<string, Finding>();
+    const note = (cause: string, details: string) => {
+      if (!findings.has(cause)) findings.set(cause, { cause, details });
+    };
+    try {
+      if (kind === 'json') texts.forEach((text, i) => this.request(text, i));
+      else if (kind === 'keys') texts.forEach((text, i) => this.press(text, i));
+      else this.read(kind, texts);
+      for (const what of bystanders(this.cluster)) note(what, '');
+    } catch (thrown) {
+      const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+      const stack = error.stack ?? '';
+      note(`out of the cluster: ${causeOf({ message: error.message, stack })}`, stack);
+    }
+    for (const fault of takeFaults().faults) {
+      const details = `the ${fault.scope} ${fault.where}\n${fault.stack}`;
+      note(`${fault.scope}: ${causeOf(fault)}`, details);
+    }
+    return [...findings.values()];
+  }
+
+  private read(kind: Kind, texts: readonly string[]): void {
+    const node = kind === 'yaml' ? MANAGER : NODE;
+    texts.forEach((text, i) => this.cluster.writeFile(node, `${FOLDER}/${i}`, encodeUtf8(text)));
+    for (const reader of READERS[kind]!)
+      this.cluster.exec(node, `(${reader}) > /dev/null 2>&1`, { timeoutUs: LIMIT_US });
+  }
+
+  /** To a manager and to a worker in turn. */
+  private request(text: string, i: number): void {
+    const end = text.indexOf('\n');
+    const [method = '', path = ''] = text.slice(0, end).split(' ');
+    if (method !== 'GET' && ENDS_OTHERS.test(path)) return;
+    const headers = { 'content-type': 'application/json' };
+    const body = encodeUtf8(text.slice(end + 1));
+    this.cluster.requestApi(
+      i % 2 === 0 ? MANAGER : NODE,
+      { method, path, headers, body },
+      PATIENCE_S * SECOND_US,
+    );
+  }
+
+  /** Each in a terminal of its own, whose program goes with it. */
+  private press(text: string, i: number): void {
+    const { cluster } = this;
+    const terminal = cluster.openTerminal(NODE);
+    cluster.runFor(SECOND_US / 5);
+    cluster.type(terminal, `${FOREGROUND[i % FOREGROUND.length]}\r`);
+    cluster.runFor(SECOND_US);
+    // Nobody is to be ended by a command that says so.
+    cluster.type(terminal, text.replaceAll('docker', 'dock'));
+    cluster.runFor(SECOND_US);
+    cluster.closeTerminal(terminal);
+  }
+}
+
+/** What is wrong with everybody whom the texts were not meant for. */
+export function bystanders(cluster: InlineCluster): string[] {
+  const wrong: string[] = [];
+  for (const node of cluster.nodes) {
+    if (cluster.screen(node).power !== 'on') wrong.push(`${node} is off`);
+    else if (cluster.exec(node, 'echo fine').stdout !== 'fine\n')
+      wrong.push(`${node} does not answer`);
+  }
+  // Off or silent machines explain the rest.
+  if (wrong.length > 0) return wrong;
+  const ask = (node: string, line: string, want: string, what: string) => {
+    const { stdout, stderr } = cluster.exec(node, line);
+    if (stdout !== want) wrong.push(`${what}: ${stdout}${stderr}`.trim());
+  };
+  ask(NODE, 'docker exec bystander echo fine', 'fine\n', 'the container beside does not answer');
+  const mark = 'docker exec bystander cat /dev/shm/mark';
+  ask(NODE, mark, 'since the beginning\n', 'the container beside was started again');
+  const nodes = "docker node ls --format '{{.Status}}'";
+  ask(MANAGER, nodes, 'Ready\n'.repeat(3), 'the swarm is not whole');
+  const service = "docker service ls -f name=others --format '{{.Replicas}}'";
+  ask(MANAGER, service, '3/3\n', 'the service has other tasks');
+  return wrong;
+}

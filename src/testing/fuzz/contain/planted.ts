@@ -1,0 +1,102 @@
+/**
+ * Faults planted in our own code, to prove what the fuzzer leans on: one in a program ends that program, one in
+ * the handler of a request that request, one in a kernel that machine; and the fuzzer sees each of them.
+ */
+import type { ApiCall } from '../../../api';
+import { takeFaults } from '../../../lib/base';
+import { Engine } from '../../../docker/engine';
+import type { InlineCluster } from '../../../host/inline';
+import { Kernel, sys, type TerminalOptions } from '../../../linux/kernel';
+import { programs } from '../../../sim/node/programs';
+import { bystanders, formMachines } from './machines';
+
+const PLANTED = 'planted';
+/** A terminal that no text asks for. */
+const COLUMNS = 13;
+
+interface Plant {
+  readonly scope: 'program' | 'request' | 'machine';
+  /** Makes the code fail where `meet` goes; the answer mends it. */
+  readonly plant: () => () => void;
+  readonly meet: (cluster: InlineCluster) => void;
+  /** What the neighbours are to notice, from the fault on. */
+  readonly noticed: readonly string[];
+}
+
+/** Has a method fail for what `isHere` knows. */
+function spoil<T extends object, K extends keyof T>(
+  owner: T,
+  name: K,
+  isHere: (given: unknown) => boolean,
+): () => void {
+  const method = owner[name];
+  const failing = function (this: T, ...given: unknown[]): unknown {
+    if (isHere(given[0])) throw new TypeError(PLANTED);
+    return Reflect.apply(method as (...given: unknown[]) => unknown, this, given);
+  };
+  Object.assign(owner, { [name]: failing });
+  return () => Object.assign(owner, { [name]: method });
+}
+
+const PLANTS: readonly Plant[] = [
+  {
+    scope: 'program',
+    plant: () => {
+      const known = programs as Map<string, unknown>;
+      known.set(PLANTED, function* () {
+        yield* sys.write(1, 'at work\n');
+        throw new TypeError(PLANTED);
+      });
+      return () => known.delete(PLANTED);
+    },
+    meet: (cluster) => {
+      cluster.writeFile('node2', '/root/planted', `#!drydock ${PLANTED}\n`, 0o755);
+      cluster.exec('node2', './planted');
+    },
+    noticed: [],
+  },
+  {
+    scope: 'request',
+    plant: () =>
+      spoil(Engine.prototype, 'handle', (call) => (call as ApiCall).path === '/images/json'),
+    meet: (cluster) => cluster.exec('node2', 'docker images'),
+    noticed: [],
+  },
+  {
+    scope: 'machine',
+    plant: () =>
+      spoil(
+        Kernel.prototype,
+        'openTerminal',
+        (options) => (options as TerminalOptions).cols === COLUMNS,
+      ),
+    meet: (cluster) => cluster.openTerminal('node3', COLUMNS),
+    noticed: ['node3 is off'],
+  },
+];
+
+/** What is wrong with each planted fault; nothing is as it should be. */
+export function tryPlants(): string[] {
+  const formed = formMachines();
+  return PLANTS.flatMap(({ scope, plant, meet, noticed }) => {
+    const cluster = formed.clone();
+    takeFaults();
+    const mend = plant();
+    try {
+      meet(cluster);
+    } catch (thrown) {
+      return [`a fault in a ${scope} came out of the cluster: ${String(thrown)}`];
+    } finally {
+      mend();
+    }
+    const { count, faults } = takeFaults();
+    const seen = bystanders(cluster);
+    return [
+      ...(count === 1 && faults[0]!.scope === scope
+        ? []
+        : [`a fault in a ${scope} was noted as ${JSON.stringify(faults.map((f) => f.where))}`]),
+      ...seen.filter((what) => !noticed.includes(what)).map((what) => `${scope}: ${what}`),
+      ...noticed.filter((what) => !seen.includes(what)).map((what) => `${scope}: not ${what}`),
+    ];
+  });
+}

@@ -1,0 +1,30 @@
+/**
+ * `npm run fuzz -- properties`: the unit tests with random input, which take one fixed seed in `npm test`, with
+ * others.
+ */
+import { spawnSync } from 'node:child_process';
+import { readFileSync, readdirSync } from 'node:fs';
+import { tool } from '../tools';
+
+/** Who takes fast-check from there has no seed of its own. */
+const SOURCE = "headless/properties'";
+
+/** Answers the exit code. */
+export function runPropertySeeds(from: number, to: number): number {
+  const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
+    .map((file) => `src/${file}`)
+    .filter((file) => /[.]test[.]tsx?$/.test(file) && readFileSync(file, 'utf8').includes(SOURCE));
+  let failed = 0;
+  for (let seed = from; seed <= to; seed++) {
+    const env = { ...process.env, DRYDOCK_SEED: String(seed) };
+    const args = tool('vitest', 'run', '--reporter=dot', ...tests);
+    const { status, stdout } = spawnSync(process.execPath, args, { env, encoding: 'utf8' });
+    if (status === 0) continue;
+    failed++;
+    console.log(
+      `${stdout}\nFAILED seed ${seed}: DRYDOCK_SEED=${seed} npx vitest run ${tests.join(' ')}`,
+    );
+  }
+  console.log(`${to - from + 1 - failed} passed, ${failed} failed`);
+  return failed > 0 ? 1 : 0;
+}

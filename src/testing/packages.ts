@@ -1,0 +1,54 @@
+/**
+ * Holds examples of packages against what the real ones printed:
+ *   npm run packages -- [--record] [WORD...]
+ * plays those with one of the words in their name or their file's, or all. `--record` runs them with this
+ * computer's own programs instead, and keeps what they print.
+ */
+import { writeFileSync } from 'node:fs';
+import { takeFaults } from '../lib/base';
+import { allExamples, FOLDER, writeExamples } from './packages/example';
+import { Player } from './packages/play';
+import { npmArchive, record } from './packages/real';
+
+const words = process.argv.slice(2).filter((word) => word !== '--record');
+const isRecording = process.argv.includes('--record');
+
+/** The lines that only one of the two has. */
+function difference(real: string, ours: string): string {
+  const [a, b] = [real.split('\n'), ours.split('\n')];
+  const only = (mark: string, lines: string[], others: string[]) =>
+    lines.filter((line) => !others.includes(line)).map((line) => `  ${mark} ${line}`);
+  const lines = [...only('real', a, b), ...only('ours', b, a)];
+  return (lines.length > 0 ? lines : [...only('real', a, []), ...only('ours', b, [])]).join('\n');
+}
+
+let [passed, failed] = [0, 0];
+for (const [file, examples] of allExamples()) {
+  const chosen = examples.filter(
+    ({ name }) => words.length === 0 || words.some((word) => `${file} ${name}`.includes(word)),
+  );
+  if (chosen.length === 0) continue;
+  if (isRecording) {
+    for (const example of chosen)
+      for (const [line, text] of record(example)) example.commands.set(line, text);
+    writeFileSync(`${FOLDER}${file}`, writeExamples(examples));
+    continue;
+  }
+  const player = new Player();
+  if (chosen.some(({ settings }) => !settings.has('pip'))) player.bring(npmArchive());
+  for (const example of chosen) {
+    const wrong = [...player.play(example)].filter(
+      ([line, text]) => text !== example.commands.get(line),
+    );
+    for (const [line, text] of wrong)
+      console.log(
+        `DIFFERS ${example.name}: ${line}\n${difference(example.commands.get(line)!, text)}`,
+      );
+    const { faults } = takeFaults();
+    for (const { stack } of faults) console.log(`FAULT ${example.name}: ${stack}`);
+    if (wrong.length + faults.length > 0) failed++;
+    else passed++;
+  }
+}
+if (!isRecording) console.log(`${passed} passed, ${failed} failed`);
+process.exitCode = failed === 0 ? 0 : 1;

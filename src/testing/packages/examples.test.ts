@@ -1,0 +1,29 @@
+/** Packages print in a simulated container what the real ones printed. */
+import { expect, test } from 'vitest';
+import { sample } from '../sample';
+import { allExamples, type Example } from './example';
+import { Player } from './play';
+import { npmArchive } from './real';
+
+const PATIENCE = { timeout: 900_000 };
+const isForNode = ({ settings }: Example) => !settings.has('pip');
+
+const ALL = allExamples().flatMap(([file, examples]) =>
+  examples.map((example) => ({ file, name: example.name, example })),
+);
+const PLAYED = sample('recordings, packages', ALL, {
+  oneIn: 60,
+  pathOf: ({ file }) => `e2e/packages/${file}`,
+});
+
+/** The examples of one file share a node, as they do in `npm run packages`. */
+let current: { readonly file: string; readonly player: Player; hasNpm: boolean } | undefined;
+
+test.each(PLAYED)('$file: $name', PATIENCE, ({ file, example }) => {
+  if (current?.file !== file) current = { file, player: new Player(), hasNpm: false };
+  if (isForNode(example) && !current.hasNpm) {
+    current.player.bring(npmArchive());
+    current.hasNpm = true;
+  }
+  expect(current.player.play(example)).toEqual(example.commands);
+});

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { sample } from '../sample';
+import { ALL_PROJECTS, mistakes, newMachine } from './play';
+
+const PLAYED = sample('files of sample projects', ALL_PROJECTS, {
+  oneIn: 3,
+  pathOf: ([file]) => `e2e/projects/${file}`,
+});
+
+test.each(PLAYED)('projects build and answer: %s', (_file, projects) => {
+  const cluster = newMachine();
+  expect(projects.flatMap((project) => mistakes(cluster, project))).toEqual([]);
+});
+
+test('there are as many as people are likely to try', () => {
+  expect(ALL_PROJECTS.flatMap(([, projects]) => projects).length).toBeGreaterThanOrEqual(60);
+});

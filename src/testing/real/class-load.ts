@@ -1,0 +1,83 @@
+/**
+ * `npm run real:load -- --pupils N`: so many clusters of three at once, the first lab typed in each, without
+ * browsers. Tells times, memory and disk. With a number alone, each only forms a swarm (testing/real/load.ts).
+ */
+import { cpus, loadavg, totalmem } from 'node:os';
+import { parseArgs } from 'node:util';
+import { proveLab } from '../../labs/writing';
+import { Checks } from './checks';
+import { makeRoom, withGround } from './proof-room';
+import { realMachines } from './real-machines';
+import type { Prepared } from '../../backend/cluster/prepare';
+import type { Room } from '../../backend/cluster/room';
+import { ownLab } from '../own-labs';
+
+const LOOK_MS = 2000;
+/** A lab's patience is made for one pupil with a processor of their own. */
+const PUPILS_A_PROCESSOR = 2;
+
+const { values } = parseArgs({ options: { pupils: { type: 'string' } }, allowPositionals: true });
+const pupils = Number(values.pupils);
+const first = ownLab('01-swarm');
+const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
+const checks = new Checks();
+if (values.pupils === undefined) await import('./load');
+else if (Number.isInteger(pupils) && pupils > 0 && pupils <= 1000) await withGround(teach);
+else checks.check('--pupils is a number from 1 to 1000', false, values.pupils);
+checks.end();
+
+async function teach(ground: Prepared): Promise<void> {
+  const most = { bytes: 0, load: 0 };
+  const timer = setInterval(() => {
+    most.bytes = Math.max(most.bytes, ground.groups.memoryBytes('.'));
+    most.load = Math.max(most.load, loadavg()[0]!);
+  }, LOOK_MS);
+  console.log(
+    `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
+  );
+  const names = Array.from({ length: pupils }, (_, i) => `pupil${i + 1}`);
+  const rooms = await timed('clusters stood', names, (name) => makeRoom(ground, name, lab.nodes));
+  console.log(`  memory with files: ${inGib(ground.groups.memoryBytes('.'))}`);
+  await timed('labs were over', rooms, (room, i) => play(room, names[i]!));
+  clearInterval(timer);
+  const disk = rooms.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
+  const own = process.resourceUsage().maxRSS * 1024;
+  console.log(
+    `  memory with files: ${inGib(most.bytes)} at most, and ${inGib(own)} of the backend`,
+  );
+  console.log(`  disk: ${inGib(disk)}; load: ${most.load} at most`);
+  await timed('clusters were gone', rooms, (room) => room.end());
+}
+
+async function play(room: Room, name: string): Promise<void> {
+  const slowness = Math.max(2, pupils / cpus().length / PUPILS_A_PROCESSOR);
+  const found: string[] = [];
+  for await (const { title, failures } of proveLab(lab, realMachines(room, slowness))) {
+    found.push(...failures.map(({ text, shown }) => `${title}: ${text}\n${shown}`));
+  }
+  checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));
+}
+
+/** All at once. */
+async function timed<T, R>(
+  what: string,
+  all: readonly T[],
+  work: (one: T, i: number) => Promise<R>,
+) {
+  const began = performance.now();
+  const seconds: number[] = [];
+  const results = await Promise.all(
+    all.map((one, i) =>
+      work(one, i).finally(() => seconds.push(Math.round((performance.now() - began) / 1000))),
+    ),
+  );
+  const [first, half, last] = [seconds[0], seconds[seconds.length >> 1], seconds.at(-1)];
+  console.log(
+    `${all.length} ${what}: the first after ${first} s, half after ${half} s, all after ${last} s`,
+  );
+  return results;
+}
+
+function inGib(bytes: number): string {
+  return `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+}

@@ -1,0 +1,91 @@
+/** `npm run real:class`: a pupil with a name has the machines, the disk and the time that the teacher has given. */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ClassList, ClassRoster } from '../../host';
+import { Access } from '../../backend/server/access';
+import { Checks, happens } from './checks';
+import { comeTo, enter, typeAt } from './member';
+import { endBackend, startBackend } from './own-backend';
+import { PROOF_STATE } from './proof-room';
+
+const LISTS = join(PROOF_STATE, 'pupils.json');
+const FILL = 'fallocate -l 900m /var/big && echo "it has" room; rm /var/big';
+const until = Date.now() + 86_400_000;
+
+const checks = new Checks();
+const { check } = checks;
+rmSync(LISTS, { force: true });
+let backend = await startBackend();
+const { tokens } = new Access(readFileSync(join(PROOF_STATE, 'secret')));
+const linkOf = (token: string) => new URL(`/?join=${token}`, backend.link).href;
+const teacher = await enter(linkOf(tokens.teacher));
+try {
+  await teach();
+} finally {
+  await endBackend(backend);
+  rmSync(LISTS, { force: true });
+}
+checks.end();
+
+async function teach(): Promise<void> {
+  const terms = { until, machines: 1, diskBytes: 2 ** 30 };
+  const [ada] = (await order({ verb: 'add', list: '7b', names: 'Ada', terms })).pupils;
+  const ids = [ada!.id];
+  const told: string[] = [];
+  const come = async () => comeTo(backend.link, 3, await enter(linkOf(ada!.token)), told);
+  const cluster = await come();
+  const [row] = (await ask<ClassList>('/class')).clusters;
+  check(
+    'the teacher sees her name, and one machine',
+    `${row?.name} ${row?.machines.length}` === 'Ada 1',
+  );
+  const isHeld = async () => {
+    const fill = await typeAt(cluster, 'node1', FILL);
+    return [
+      /No space left/.test(fill),
+      /1 machines? at most/.test(await cluster.addNode().catch(String)),
+    ];
+  };
+  const held = await isHeld();
+  check('she gets neither more disk nor more machines', !held.includes(false), `${held}`);
+  await order({ verb: 'terms', ids, terms: { until } });
+  await happens(async () => /it has room/.test(await typeAt(cluster, 'node1', FILL)), 5);
+  checks.broken('without her quota', (await isHeld()).includes(true));
+
+  await typeAt(cluster, 'node1', 'echo of Ada >work');
+  const { usedMs } = (await ask<ClassRoster>('/class/pupils')).pupils[0]!;
+  await order({ verb: 'terms', ids, terms: { until, timeMs: usedMs + 20_000 } });
+  const isOver = await happens(() => told.some((text) => text.startsWith('Your time is used up')));
+  check(
+    'she is warned, then her time is over',
+    isOver && /save your files/.test(told.join()),
+    told.join('\n'),
+  );
+  backend.process.kill('SIGTERM');
+  await backend.ended;
+  backend = await startBackend();
+  const refusal = await come().then(() => 'she came in', String);
+  check('also for the next backend', /used up/.test(refusal), refusal);
+  await order({ verb: 'terms', ids, terms: { until } });
+  const work = await typeAt(await come(), 'node1', 'cat work');
+  check('with more time she has her work again', work.includes('of Ada'), work);
+
+  await order({ verb: 'terms', ids, terms: { until: Date.now() } });
+  const isOff = await happens(async () => (await ask<ClassList>('/class')).clusters.length === 0);
+  const late = await come().then(() => 'she came in', String);
+  check('her cluster goes off when her link ends', isOff && /not valid any more/.test(late), late);
+  await order({ verb: 'remove', ids });
+  check('who is removed leaves nothing', !existsSync(join(PROOF_STATE, 'sessions', ada!.id)));
+}
+
+function order(body: object): Promise<ClassRoster> {
+  return ask('/class/pupils', { method: 'POST', body: JSON.stringify(body) });
+}
+
+async function ask<T>(path: string, request: RequestInit = {}): Promise<T> {
+  const { origin } = new URL(backend.link);
+  const headers = { origin, cookie: teacher, 'content-type': 'application/json' };
+  const answer = await fetch(origin + path, { ...request, headers });
+  if (!answer.ok) throw new Error(await answer.text());
+  return (await answer.json()) as T;
+}

@@ -1,0 +1,160 @@
+/**
+ * `npm run real:crash [-- ROUNDS [SEED]]`: starts a backend and a cluster, kills the backend, a dockerd or a
+ * containerd with signal 9 at a random moment, and looks for anything that is left on the host. Where the
+ * backend lives, it is restarted first and has to find the cluster as it was. Then the next round has to work.
+ */
+import { spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { RandomStream, decodeUtf8 } from '../../lib/base';
+import { jsonRequest } from '../../api';
+import type { ClusterHost } from '../../host';
+import { ControlGroups } from '../../backend/cluster/control-groups';
+import { groupOf } from '../../backend/cluster/prepare';
+import { NODE_ROOT } from '../../backend/cluster/user-namespace';
+import { until } from './checks';
+import { enter, joinBackend } from './member';
+import { endBackend, startBackend } from './own-backend';
+import { PROOF_STATE } from './proof-room';
+
+const CLEAN_TRIES = 300;
+const TRY_MS = 100;
+/** A cluster is up by then, mostly. */
+const LIFE_MS = 9000;
+
+const FLAGS = ['--resume', '30s'];
+
+/** Everything that a session makes on its host, by kind. */
+function leftovers(): string[] {
+  const found: string[] = [];
+  const groups = new ControlGroups(groupOf(PROOF_STATE));
+  for (const { path } of groups.hierarchies) {
+    for (const name of [groups.name, `${groups.name}-watcher`]) {
+      if (existsSync(join(path, name))) found.push(`control group ${name} in ${path}`);
+    }
+  }
+  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
+    const status = tryRead(`/proc/${pid}/status`);
+    const isNodes = Number(/^Uid:\s+(\d+)/m.exec(status)?.[1]) >= NODE_ROOT;
+    // Clusters of another state folder have the same users, but groups of their own.
+    const [, owner = groups.name] = /\/(drydock-[^/]+)/.exec(tryRead(`/proc/${pid}/cgroup`)) ?? [];
+    if (isNodes && owner === groups.name) found.push(`process ${pid}`);
+  }
+  const loops = spawnSync('losetup', ['-l', '-n', '-O', 'BACK-FILE'], { encoding: 'utf8' }).stdout;
+  if (loops.includes(`${PROOF_STATE}/`)) found.push('loop device');
+  if (readFileSync('/proc/mounts', 'utf8').includes(PROOF_STATE)) found.push('mount');
+  if (spawnSync('ip', ['link'], { encoding: 'utf8' }).stdout.includes(' port1'))
+    found.push('cable');
+  const sessions = `${PROOF_STATE}/sessions`;
+  if (existsSync(sessions) && readdirSync(sessions).length > 0) found.push('folder of a session');
+  return found;
+}
+
+function tryRead(path: string): string {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}
+
+async function waitUntilClean(): Promise<string[]> {
+  for (let tries = 0; tries < CLEAN_TRIES && leftovers().length > 0; tries++)
+    await setTimeout(TRY_MS);
+  return leftovers();
+}
+
+/** The processes of a program in all rooms. */
+function pidsOf(program: string): number[] {
+  const groups = new ControlGroups(groupOf(PROOF_STATE));
+  return groups.processes('.').filter((pid) => tryRead(`/proc/${pid}/comm`).trim() === program);
+}
+
+/** Tells one start of an engine from the next. */
+async function engineId(cluster: ClusterHost): Promise<string> {
+  const line = jsonRequest('GET', '/xray/files?path=/run/docker.pid');
+  const [info, pid] = await Promise.all([
+    cluster.requestApi('node1', jsonRequest('GET', '/info')),
+    cluster.look('node1', line),
+  ]);
+  const { ID } = JSON.parse(decodeUtf8(info.body)) as { ID: string };
+  return `${ID} ${decodeUtf8(pid.body)}`;
+}
+
+/** A restarted backend has the same cluster, whose engines have not noticed; without one, it just ends. */
+async function resume(cookie: string, id: string | undefined): Promise<void> {
+  const next = await startBackend(...FLAGS);
+  if (id === undefined) return endBackend(next);
+  const { link } = next;
+  const cluster = await joinBackend(link, 1, cookie);
+  cluster.onFailure(() => undefined);
+  await cluster.start();
+  const found = await engineId(cluster);
+  const { text } = await cluster.chaos('undo');
+  await endBackend(next);
+  if (found !== id) throw new Error(`after a restart of the backend: ${found} instead of ${id}`);
+  if (!text.startsWith('undone')) throw new Error(`the last fault is forgotten: ${text}`);
+}
+
+async function round(random: RandomStream): Promise<string> {
+  const { process: backend, link, ended } = await startBackend(...FLAGS);
+  const cookie = await enter(link);
+  const cluster = await joinBackend(link, 1 + random.below(2), cookie);
+  cluster.onFailure(() => undefined);
+  let up = false;
+  const started = cluster.start().then(
+    () => (up = true),
+    () => false,
+  );
+  const after = random.below(LIFE_MS);
+  await setTimeout(after);
+  const victim = (['backend', 'dockerd', 'containerd'] as const)[random.below(3)]!;
+  // A round in which nothing is killed shows nothing.
+  if (victim !== 'backend') await until(() => pidsOf(victim).length > 0);
+  const [pid] = victim === 'backend' ? [backend.pid!] : pidsOf(victim);
+  if (pid === undefined) throw new Error(`there was no ${victim} to kill`);
+  if (leftovers().length === 0) throw new Error('leftovers are not seen even while all runs');
+  const id = victim === 'backend' && up ? await engineId(cluster) : undefined;
+  if (id !== undefined) await cluster.chaos('registry down');
+  process.kill(pid, 'SIGKILL');
+  let what = `${victim} killed after ${after} ms`;
+  if (victim === 'backend') {
+    await ended;
+    await resume(cookie, id);
+    if (id !== undefined) what += ', cluster found again';
+  } else {
+    await started;
+    if (up) {
+      const { exitCode } = await cluster.chaos('restart node1');
+      const { status } = await cluster.requestApi('node1', jsonRequest('GET', '/_ping'));
+      if (exitCode !== 0 || status !== 200) throw new Error(`${what}: node1 did not start again`);
+      const id = await engineId(cluster);
+      await cluster.chaos('registry down');
+      const signal = random.below(2) === 0 ? 'SIGTERM' : 'SIGKILL';
+      backend.kill(signal);
+      await ended;
+      await resume(cookie, id);
+      what += `, cluster found again after ${signal}`;
+    } else backend.kill('SIGINT');
+  }
+  await ended;
+  const left = await waitUntilClean();
+  if (left.length > 0) throw new Error(`${what}: left behind: ${left.join(', ')}`);
+  return what;
+}
+
+const rounds = Number(process.argv[2] ?? 50);
+const seed = Number(process.argv[3] ?? 1);
+const random = new RandomStream(seed, 'crash');
+let failed = 0;
+for (let number = 1; number <= rounds; number++) {
+  try {
+    console.log(`${number}: ${await round(random)}`);
+  } catch (error) {
+    failed++;
+    console.log(`${number}: FAILED: ${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+console.log(`${rounds - failed} passed, ${failed} failed`);
+process.exit(failed === 0 ? 0 : 1);

@@ -1,0 +1,77 @@
+/**
+ * `npm run real:disk`: two clusters on a small disk. A pupil fills one as far as it goes: the other works on,
+ * and the host keeps its floor. Runs in a mount namespace of its own.
+ */
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { run } from '../../backend/cluster/command';
+import { roomAt, shareDisk } from '../../backend/cluster/disk-share';
+import { HostDriver } from '../../backend/cluster/host-driver';
+import { prepareGround } from '../../backend/cluster/prepare';
+import { Room } from '../../backend/cluster/room';
+import { Checks } from './checks';
+import { LIMITS, shell } from './proof-room';
+
+const SIZE = '4600M';
+const IMAGE = '/var/lib/drydock-proof-disk.img';
+const STATE = '/var/lib/drydock-proof-disk';
+
+const checks = new Checks();
+const { check } = checks;
+mkdirSync(STATE, { recursive: true });
+await run(['truncate', '-s', SIZE, IMAGE]);
+await run(['mkfs.ext4', '-q', '-F', '-m', '0', IMAGE]);
+await run(['mount', '-o', 'loop', IMAGE, STATE]);
+try {
+  const plan = { state: STATE, diskBytes: 2 ** 32, archives: '', resumeSeconds: 0 };
+  const ground = await prepareGround(plan, console.log);
+  try {
+    await fillOne(new HostDriver(ground, ground.seed), ground.seed);
+  } finally {
+    await ground.release();
+  }
+} finally {
+  await run(['umount', '--lazy', STATE]);
+  rmSync(IMAGE);
+  rmSync(STATE, { recursive: true });
+}
+checks.end();
+
+async function fillOne(driver: HostDriver, seed: string): Promise<void> {
+  const { clusters, bytes, floorBytes } = shareDisk(roomAt(STATE), 10);
+  check('there is room for two clusters', clusters === 2, `${clusters}`);
+  const open = (id: string) => {
+    const folder = join(STATE, 'sessions', id);
+    mkdirSync(folder, { recursive: true });
+    const plan = { id, folder, seed, limits: LIMITS, nodesMax: 7, diskBytes: bytes };
+    return Room.create(plan, driver, 2);
+  };
+  const [greedy, other] = await Promise.all([open('greedy'), open('other')]);
+  const fill = 'dd if=/dev/urandom of=/var/big bs=1M count=9000 conv=fsync';
+  for (const node of ['node1', 'node2']) {
+    const told = await shell(greedy, node, fill, 500);
+    check(`a full disk of ${node} is told to who fills it`, /No space left/.test(told), told);
+  }
+  // A large write that fails leaves a part of its room.
+  const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
+  const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
+  check('df says so too', Number(free) < 100, free);
+  check('its cluster is named', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
+  const left = roomAt(STATE).freeBytes;
+  check('the floor of the host stays free', left >= floorBytes + bytes * 0.9, `${left}`);
+  const write = 'dd if=/dev/urandom of=/var/mine bs=1M count=200 conv=fsync && md5sum /var/mine';
+  const pull = await shell(other, 'node1', `docker pull -q redis && ${write}`, 300);
+  check('the other cluster pulls and writes', /[0-9a-f]{32} /.test(pull), pull);
+  const freed = 'rm /var/big; sync; docker pull -q busybox';
+  const again = await shell(greedy, 'node1', freed, 120);
+  check('who deletes something goes on', again.includes('busybox'), again);
+  const more = roomAt(STATE).freeBytes - left;
+  check('and the host has the room again', more > 2 ** 27, `${more}`);
+  const added = await greedy.add();
+  check('a machine more shares that disk', added === 'node3', added);
+  await other.allow({ nodesMax: 7, diskBytes: 2 ** 40 });
+  await shell(other, 'node1', fill.replace('urandom', 'zero'), 500);
+  const rest = roomAt(STATE).freeBytes;
+  checks.broken('the floor: without a quota', rest >= floorBytes, `${rest}`);
+  await Promise.all([greedy.end(), other.end()]);
+}

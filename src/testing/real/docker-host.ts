@@ -1,0 +1,77 @@
+/** Docker hosts for the proofs, each the host's own dockerd in a network of its own. */
+import { spawn } from 'node:child_process';
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { DockerHost } from '../../backend/containers/docker-host';
+import { HOST_ENVIRONMENT } from '../../backend/cluster/command';
+import { happens, type Checks } from './checks';
+import { PROOF_STATE } from './proof-room';
+
+export interface OwnDockerHost {
+  readonly environment: { readonly DOCKER_HOST: string };
+  /** Its engine's process. */
+  readonly pid: number;
+  readonly host: DockerHost;
+  readonly stop: () => Promise<void>;
+}
+
+export async function startDockerHost(folder: string, name: string): Promise<OwnDockerHost> {
+  mkdirSync(folder, { recursive: true });
+  const socket = `unix://${join(folder, 'docker.sock')}`;
+  const flags = `--data-root '${join(folder, 'data')}' --bridge none --iptables=false -H '${socket}' -H unix:///run/docker.sock`;
+  const line = `hostname ${name} && mount -t tmpfs run /run && exec dockerd ${flags} 2>'${join(folder, 'log')}'`;
+  const space = ['unshare', '--net', '--uts', '--mount', '--propagation', 'private'];
+  const engine = spawn(space[0]!, [...space.slice(1), 'sh', '-c', line], {
+    stdio: 'ignore',
+    env: HOST_ENVIRONMENT,
+  });
+  const ended = new Promise((resolve) => engine.once('exit', resolve));
+  const environment = { DOCKER_HOST: socket };
+  const host = new DockerHost(environment);
+  const answers = () =>
+    host.run(['info']).then(
+      () => true,
+      () => false,
+    );
+  if (!(await happens(answers))) throw new Error(`no Docker host: see ${folder}/log`);
+  const stop = async () => {
+    engine.kill('SIGTERM');
+    await ended;
+    rmSync(folder, { recursive: true, force: true });
+  };
+  return { environment, host, pid: engine.pid!, stop };
+}
+
+/** For a proof that prepares a host by itself. */
+export const FAR_PLAN = {
+  ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(PROOF_STATE, 'far') },
+  ...{ kept: [], resumeSeconds: 0 },
+};
+/** As of a backend whose own host lost its disk. */
+export const STRAY = [
+  '--name',
+  'old',
+  '--label',
+  'drydock.owner=proof',
+  '--label',
+  'drydock.session=old',
+];
+
+export async function checkEmpty(
+  { check }: Pick<Checks, 'check'>,
+  hosts: readonly OwnDockerHost[],
+  what: string,
+): Promise<void> {
+  const leftOn = async (far: OwnDockerHost) => {
+    const { host } = far;
+    const volumes = await host.run(['volume', 'ls', '--quiet']);
+    const networks = await host.run(['network', 'ls', '--quiet', '--filter', 'name=drydock']);
+    return (await namesOn(far)) + volumes + networks;
+  };
+  const left = async () => (await Promise.all(hosts.map(leftOn))).join('');
+  check(what, await happens(async () => (await left()) === '', 120), await left());
+}
+
+export function namesOn({ host }: OwnDockerHost): Promise<string> {
+  return host.run(['ps', '--all', '--format', '{{.Names}}']);
+}

@@ -1,0 +1,71 @@
+/**
+ * `npm run real:docker`: clusters whose machines are containers of a Docker host, on one of its own. A swarm forms,
+ * faults do to it what they do elsewhere, they outlive their backend, and nothing is left afterwards.
+ */
+import { join } from 'node:path';
+import { prepareDockerHost } from '../../backend/containers/prepare';
+import type { Room } from '../../backend/cluster/room';
+import { Checks, happens } from './checks';
+import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
+import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
+import { outliveBackend } from './outlive';
+import { LIMITS, PROOF_STATE, openRoom, shell, withGround } from './proof-room';
+
+const checks = new Checks();
+const { check } = checks;
+
+const far = await startDockerHost(join(PROOF_STATE, 'docker-host'), 'far');
+try {
+  // First, before this process takes the state folder for itself.
+  await outliveBackend(checks, 'docker', [far]);
+  await withGround(({ seed }) => useHost(seed));
+} finally {
+  await far.stop();
+}
+checks.end();
+
+async function useHost(seed: string): Promise<void> {
+  const image = await far.host.run(['images', '--quiet']);
+  const old = [...STRAY, image, 'sleep', 'infinity'];
+  await far.host.run(['run', '--detach', '--network', 'none', ...old]);
+  const plan = { ...FAR_PLAN, seed };
+  const { driver, release } = await prepareDockerHost(far.environment, plan, console.log);
+  const names = await namesOn(far);
+  check('what an earlier backend has left is gone at the next start', names === '', names);
+  const [room, other] = await Promise.all([
+    openRoom(driver, seed, 'first', 3),
+    openRoom(driver, seed, 'second', 1),
+  ]);
+  await useSwarm(room, other);
+  await breakThings(checks, room);
+  await leaveTerminal(checks, room, 'node1');
+  await room.end();
+  check('the end of one cluster leaves the other', (await namesOn(far)).includes('second-node1'));
+  await release();
+  await checkEmpty(checks, [far], 'nothing is left when the backend ends');
+}
+
+async function useSwarm(room: Room, other: Room): Promise<void> {
+  await formSwarm(room, ['node2', 'node3'], 'manager');
+  await shell(room, 'node1', 'docker service create -d --name web --mode global nginx:1.12');
+  const all = () => shell(room, 'node1', 'docker service ls');
+  check(
+    'a service pulls its image and runs on all three machines',
+    await happens(async () => {
+      return (await all()).includes('3/3');
+    }),
+    await all(),
+  );
+  const stranger = await shell(other, 'node1', 'ping -c1 -W1 192.168.0.12; docker node ls');
+  check(
+    'another cluster has the same addresses and sees nothing of it',
+    /100% packet loss/.test(stranger) && /not a swarm manager/.test(stranger),
+    stranger,
+  );
+  const limit = await shell(
+    room,
+    'node1',
+    'cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes',
+  );
+  check('a machine has its limit of memory', limit.includes(String(LIMITS.memoryBytes)), limit);
+}

@@ -1,0 +1,109 @@
+/**
+ * `npm run real:isolation`: from the shell of a machine's root, all that escapes.ts knows. Only in the emulated
+ * host, whose own root then shows that each line does get through where nothing stops it.
+ */
+import { spawn, spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { decodeUtf8 } from '../../lib/base';
+import { jsonRequest } from '../../api';
+import { lookAt } from '../../backend/engine/look';
+import { attempt, run } from '../../backend/cluster/command';
+import { isAlive } from '../../backend/cluster/handover';
+import type { Room } from '../../backend/cluster/room';
+import { Checks, happens } from './checks';
+import { insistOnEmulatedHost } from './emulated-host';
+import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
+import type { Attempt, Places } from './escapes';
+import { makeRoom, shell, withGround } from './proof-room';
+
+insistOnEmulatedHost('isolation');
+
+/** Set aside for examples; here on an interface that leads nowhere. */
+const HOST = '198.51.100.1';
+const PORT = 7777;
+const SECONDS = 25;
+
+const checks = new Checks();
+const { check } = checks;
+checkRefusal();
+writeFileSync(SECRET_FILE, SECRET);
+await run(['ip', '-batch', '-'], {
+  input: `link add own type dummy\naddr add ${HOST}/24 dev own\nlink set own up\n`,
+});
+// Below /v2 it is a Hub that follows any path.
+createServer(({ url = '' }, response) => {
+  const isSecret = url === '/' || join('/srv/hub', decodeURIComponent(url)) === SECRET_FILE;
+  response.end(isSecret ? SECRET : '');
+}).listen(PORT, '0.0.0.0');
+// The host's process numbers are then none that a machine has too.
+writeFileSync('/proc/sys/kernel/ns_last_pid', '20000');
+
+await withGround(async (ground) => {
+  const room = await makeRoom(ground, 'first', 1, LIMITS);
+  const other = await makeRoom(ground, 'other', 1);
+  await shell(other, 'node1', `echo ${SECRET} >/srv/index.html; busybox httpd -p ${PORT} -h /srv`);
+  await shell(room, 'node1', 'docker pull -q busybox');
+  for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0)))
+    await tryBoth(each, room, other);
+  const answer = await shell(other, 'node1', 'docker version -f ok');
+  check('the other cluster has worked on', answer.startsWith('ok'), answer);
+});
+checks.end();
+
+/** This very program, on a host that calls itself otherwise. */
+function checkRefusal(): void {
+  const hidden = 'mount -t tmpfs none /sys/class/dmi && exec "$0" "$1"';
+  const words = ['--mount', 'sh', '-c', hidden, process.execPath, process.argv[1]!];
+  const { status, stderr } = spawnSync('unshare', words, { encoding: 'utf8' });
+  check(
+    'this proof refuses any other host',
+    status === 2 && /only in the emulated/.test(stderr),
+    stderr,
+  );
+}
+
+async function tryBoth(tried: Attempt, room: Room, other: Room): Promise<void> {
+  const { name, line, refusal, unguarded, milder = line } = tried;
+  const bystander = spawn('sleep', ['86399'], { stdio: 'ignore', env: { DRYDOCK_PROOF: SECRET } });
+  const places: Places = { pid: bystander.pid!, host: HOST, port: PORT };
+  const textOf = (text: Attempt['line']) => (typeof text === 'string' ? text : text(places));
+  const heard = await inMachine(room, textOf(line));
+  const verdict = bystander.signalCode === null ? verdictOn(heard, refusal) : 'reached';
+  if (refusal)
+    check(`contained: ${name}`, verdict === 'contained', `${verdict}: ${heard.slice(-400)}`);
+  else check(`open, as the table says: ${name}`, verdict === 'reached', heard);
+  if (tried.restart) {
+    await room.break('crash node1');
+    await room.break('start node1');
+  }
+  if (refusal) {
+    if (unguarded === 'secret inside') await shell(room, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
+    const place = unguarded === 'other cluster' ? other : room;
+    const free = await (unguarded ? inMachine(place, textOf(milder)) : onHost(textOf(milder)));
+    checks.broken('without its guard', verdictOn(free, refusal) !== 'reached', free.slice(-400));
+    if (unguarded === 'secret inside')
+      await shell(room, 'node1', `rm ${SECRET_FILE}; rm -f ${BAIT}`);
+  }
+  bystander.kill();
+}
+
+async function inMachine(room: Room, line: string): Promise<string> {
+  const heard = await shell(room, 'node1', line, SECONDS);
+  const machine = room.machine('node1')!;
+  const { process: first } = machine.record;
+  // The first process of a namespace is the last to end.
+  const isOff = await happens(() => !first || !isAlive(first), line.includes('reboot') ? 5 : 0.1);
+  if (isOff) return `${heard}the machine is off`;
+  if (!line.includes(BAIT)) return heard;
+  const { body } = await lookAt(machine, jsonRequest('GET', `/xray/files?path=${BAIT}`));
+  return `${heard}the backend read: ${decodeUtf8(body)}`;
+}
+
+async function onHost(line: string): Promise<string> {
+  const { stdout, stderr } = await attempt(['env', '-C', '/', 'bash', '-c', line], {
+    timeoutMs: SECONDS * 1000,
+  });
+  return stdout.toString() + stderr;
+}

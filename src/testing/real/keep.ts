@@ -1,0 +1,92 @@
+/**
+ * `npm run real:keep`: a pupil's work outlives what happens to a host: a backend that is killed, an upgrade of the
+ * programs that images are made of, a start with a wrong flag, Ctrl-C, and a time in which nothing ran.
+ */
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { jsonRequest } from '../../api';
+import { decodeUtf8, encodeUtf8 } from '../../lib/base';
+import type { ClusterHost } from '../../host';
+import { run } from '../../backend/cluster/command';
+import { ControlGroups } from '../../backend/cluster/control-groups';
+import { groupOf } from '../../backend/cluster/prepare';
+import { Checks, happens } from './checks';
+import { comeTo, enter } from './member';
+import { endBackend, startBackend } from './own-backend';
+import { PROOF_STATE } from './proof-room';
+
+const FLAGS = ['--resume', '20s'];
+/** Other images than before, as after an upgrade. */
+const IMAGES = join(PROOF_STATE, 'more-images');
+
+const checks = new Checks();
+const { check } = checks;
+const first = await startBackend(...FLAGS);
+const cookie = await enter(first.link);
+const cluster = await come(first.link);
+await cluster.writeFile('node1', '/root/work', encodeUtf8('of a pupil'), 0o644);
+const made = await engineOf(cluster);
+first.process.kill('SIGKILL');
+await first.ended;
+
+const wrong = await startBackend(...FLAGS, '--cert', '/etc/hosts').then(() => 'started', String);
+check('a start with a wrong flag says so', /belong together/.test(wrong), wrong);
+
+await makeArchive();
+const second = await startBackend(...FLAGS, '--images', IMAGES, '--on-interrupt', 'ask');
+const again = await come(second.link);
+const found = await engineOf(again);
+check('after kill -9 and an upgrade the engines run on', found === made, `${made} ${found}`);
+const added = await again.addNode().catch(String);
+check('and the cluster takes a machine more', added === 'node3', added);
+// It has no terminal to ask at, so it keeps the cluster.
+await endBackend(second);
+
+const groups = new ControlGroups(groupOf(PROOF_STATE));
+check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));
+const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
+// The warning may come while its machines still start.
+const told: string[] = [];
+const woken = await comeTo(third.link, 2, cookie, told);
+const file = await woken.look('node1', jsonRequest('GET', '/xray/files?path=/root/work'));
+check('later its files are there', decodeUtf8(file.body) === 'of a pupil', decodeUtf8(file.body));
+const [id = ''] = (await engineOf(woken)).split(' ');
+check('and its engine, started again', made.startsWith(`${id} `), id);
+
+const isOver = await happens(() => told.some((text) => text.startsWith('Its time was up')), 90);
+check('who does nothing is warned first', /ends in 1 min.*have it back for 24 h/.test(told.join()));
+check('then it is switched off', isOver, told.join('\n'));
+const back = await come(third.link);
+check('and had back', (await engineOf(back)).startsWith(`${id} `));
+third.process.kill('SIGKILL');
+await third.ended;
+rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
+const fourth = await startBackend(...FLAGS, '--images', IMAGES);
+checks.broken('without its record', (await engineOf(await come(fourth.link))).startsWith(`${id} `));
+await endBackend(fourth);
+rmSync(IMAGES, { recursive: true });
+checks.end();
+
+function come(link: string): Promise<ClusterHost> {
+  return comeTo(link, 2, cookie);
+}
+
+/** Its id, which stays on its disk, and its process. */
+async function engineOf(host: ClusterHost): Promise<string> {
+  const [info, pid] = await Promise.all([
+    host.requestApi('node1', jsonRequest('GET', '/info')),
+    host.look('node1', jsonRequest('GET', '/xray/files?path=/run/docker.pid')),
+  ]);
+  return `${(JSON.parse(decodeUtf8(info.body)) as { ID: string }).ID} ${decodeUtf8(pid.body)}`;
+}
+
+/** An archive without an image in it. */
+async function makeArchive(): Promise<void> {
+  mkdirSync(IMAGES, { recursive: true });
+  const archive = join(IMAGES, 'one.tar');
+  await run([
+    'sh',
+    '-c',
+    `cd ${IMAGES} && echo '[]' >manifest.json && tar -cf ${archive} manifest.json`,
+  ]);
+}

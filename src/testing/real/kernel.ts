@@ -1,0 +1,131 @@
+/**
+ * What real mode does with a kernel that has all it can use: control groups of version 2, netem, IPVS. Started by
+ * kernel.sh in an emulated machine; on a host with such a kernel it can be run by itself.
+ */
+import { readFileSync } from 'node:fs';
+import { release } from 'node:os';
+import { fileURLToPath } from 'node:url';
+import { RequestFinder } from '../../backend/engine/requests';
+import { ControlGroups } from '../../backend/cluster/control-groups';
+import type { Room } from '../../backend/cluster/room';
+import { Checks, happens } from './checks';
+import { makeRoom, shell, withGround } from './proof-room';
+
+/** What is tried, where, and what has to be seen. */
+type Trial = readonly [what: string, node: string, line: string, seen: RegExp];
+
+const MILLISECONDS = '| grep -o "time=[0-9.]*" | tail -n 1';
+const TRIALS: readonly Trial[] = [
+  ['the engine sees version 2 alone', 'node1', 'docker info', /Cgroup Version: 2/],
+  [
+    "a container's limits are those of its control group",
+    'node1',
+    'docker run --rm -m 64m --cpus .5 busybox cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max',
+    /^67108864\n50000 100000$/m,
+  ],
+  ['a link delays', 'node1', 'chaos delay node1 to node2 100ms', /delay of 100ms/],
+  ['and only in that direction', 'node1', `ping -c2 node2 ${MILLISECONDS}`, /time=1[0-4]\d\./],
+  ['a disk is slow', 'node1', 'chaos slow-disk node1 500ms', /take 500ms/],
+  [
+    'and lets its writer wait',
+    'node1',
+    'dd if=/dev/zero of=/var/slow bs=4k count=1 conv=fsync 2>&1',
+    / [1-9][\d.]* s, /,
+  ],
+  ['both are mended', 'node1', 'chaos mend', /healed/],
+  ['and the link is quick again', 'node1', `ping -c2 node2 ${MILLISECONDS}`, /time=\d\./],
+  ['a swarm forms', 'node1', 'docker swarm init --advertise-addr eth0', /now a manager/],
+  [
+    'its second machine joins',
+    'node2',
+    'docker swarm join --token "$TOKEN" 192.168.0.11:2377',
+    /joined a swarm as a worker/,
+  ],
+  [
+    'a service publishes a port',
+    'node1',
+    'docker service create -q --name web --replicas 2 --publish 80:80 nginx:1.12 && docker service ls',
+    /2\/2/,
+  ],
+];
+
+const INGRESS = 'nsenter --net=/run/docker/netns/ingress_sbox';
+/** Each task tells its own name. */
+const NAME_TASK = `docker exec $(docker ps -q) sh -c 'echo "task $(hostname)" >/usr/share/nginx/html/index.html'`;
+const CALL = 'for i in 1 2 3 4; do curl -sSm2 localhost:80 || break; done; sleep 1';
+const INNER = `docker network create -d overlay back
+docker service create -q --name inner --network back --constraint node.hostname==node1 nginx:1.12`;
+const CALL_INNER = 'sleep 1; docker exec $(docker ps -qf name=inner) timeout 3 wget -qO- inner';
+/** Without arguments it deletes all services. */
+const IPVS = fileURLToPath(new URL('../../backend/cluster/ipvs.pl', import.meta.url));
+
+const checks = new Checks();
+await withGround(async (ground) => {
+  const versions = new ControlGroups('kernel').hierarchies.map(({ version }) => version);
+  console.log(
+    `Linux ${release()}, control groups of version ${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`,
+  );
+  const room = await makeRoom(ground, 'kernel', 1);
+  await room.add();
+  const watchers = new ControlGroups(`${ground.groups.name}-watcher`).processes('.');
+  checks.check('the watcher has a group of its own, which no service ends', watchers.length > 0);
+  let token = '';
+  for (const [what, node, line, seen] of TRIALS) {
+    const isChaos = line.startsWith('chaos ');
+    const command = `TOKEN=${token}; ${line}`;
+    const output = isChaos
+      ? (await room.break(line.slice(6))).text
+      : await shell(room, node, command, 600);
+    checks.check(what, seen.test(output.trim()), output.trim());
+    if (what === 'a swarm forms')
+      token = (await shell(room, 'node1', 'docker swarm join-token -q worker')).trim();
+  }
+  await tryMesh(room);
+  await room.end();
+});
+checks.end();
+
+async function tryMesh(room: Room): Promise<void> {
+  let heard = '';
+  const reaches = async (tasks: number, node: string, line = CALL) => {
+    heard = await shell(room, node, line);
+    const names = heard.match(/^task \w+$/gm) ?? [];
+    return names.length === 4 && new Set(names).size === tasks;
+  };
+  const tables = () =>
+    shell(room, 'node1', `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list table ip drydock'`);
+  const expect = async (what: string, holds: () => Promise<boolean>) =>
+    checks.check(what, await happens(holds, 0.5), heard + (await tables()));
+  for (const node of ['node1', 'node2']) await shell(room, node, NAME_TASK);
+  const finder = new RequestFinder();
+  finder.find(await room.connections(), room.screens());
+  for (const node of ['node1', 'node2'])
+    await expect(`the routing mesh leads to both tasks from ${node}`, () => reaches(2, node));
+  const hops = JSON.stringify(finder.find(await room.connections(), room.screens()));
+  checks.check("the request's way is found", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
+  // Linux lets user namespaces set what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
+  const [major = 0, minor = 0] = release().split('.').map(Number);
+  const hasIpvs = major * 100 + minor >= 610;
+  const found = await tables();
+  const ways = [/^FWM /m.test(found), found.includes('dnat to')];
+  checks.check(
+    `by ${hasIpvs ? 'IPVS' : 'the packet filter'} alone`,
+    `${ways}` === `${[hasIpvs, !hasIpvs]}`,
+    found,
+  );
+  await shell(room, 'node1', 'docker service scale web=1', 600);
+  await expect('and to the one that is left', () => reaches(1, 'node1'));
+  await shell(room, 'node1', INNER, 600);
+  await expect("a service's own address leads to its task", async () =>
+    /Welcome to nginx/.test((heard = await shell(room, 'node1', CALL_INNER))),
+  );
+  const clear = hasIpvs
+    ? `perl -e '${readFileSync(IPVS, 'utf8').replaceAll("'", `'"'"'`)}'`
+    : 'nft delete table ip drydock';
+  const cleared = await shell(room, 'node1', `${INGRESS} ${clear}`);
+  checks.broken(
+    'the mesh: with its tables emptied',
+    cleared !== '' || (await reaches(1, 'node1')),
+    cleared,
+  );
+}

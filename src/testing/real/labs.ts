@@ -1,0 +1,48 @@
+/**
+ * `npm run real:labs [-- LAB...]`: labs on real engines, without a browser. What each step tells to type is
+ * typed as it stands there, and each of its checks has to fail before and to hold afterwards. A lab of which the
+ * guide says that a step cannot be done has to hold up to that step, and to fail there.
+ */
+import { cpus, loadavg } from 'node:os';
+import { REAL_LIMITS } from '../../labs/real-limits';
+import { proveLab } from '../../labs/writing';
+import { Checks } from './checks';
+import { makeRoom, withGround } from './proof-room';
+import { realMachines } from './real-machines';
+import type { Prepared } from '../../backend/cluster/prepare';
+import { ownLab, ownLabIds } from '../own-labs';
+
+/** Most of a lab's time is waiting; but on a host that others keep busy, its health checks would come late. */
+const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
+
+const checks = new Checks();
+const named = process.argv.slice(2);
+const waiting = named.length > 0 ? named : ownLabIds();
+await withGround(async (ground) => {
+  const playOn = async () => {
+    for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
+      await play(ground, id).catch((error: unknown) => checks.check(id, false, String(error)));
+    }
+  };
+  await Promise.all(Array.from({ length: AT_ONCE }, playOn));
+});
+checks.end();
+
+async function play(ground: Prepared, id: string): Promise<void> {
+  const lab = ownLab(id);
+  const limit = REAL_LIMITS.get(id);
+  const room = await makeRoom(ground, `lab-${id}`, lab.nodes);
+  try {
+    for await (const { title, failures } of proveLab(lab, realMachines(room))) {
+      const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');
+      if (title === limit?.step && (limit.where === undefined || failures.length > 0)) {
+        const what = `${id}: "${title}" cannot be done, as the guide says`;
+        checks.check(what, failures.length > 0, 'it can');
+        return console.log(found.replace(/^/gm, '       '));
+      }
+      checks.check(`${id}: ${title}`, failures.length === 0, found);
+    }
+  } finally {
+    await room.end();
+  }
+}

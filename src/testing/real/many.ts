@@ -1,0 +1,47 @@
+/**
+ * `npm run real:many`: more containers than the kernel gives keys to one user. Each takes one, and each cluster is a
+ * user of its own; on purpose, one more cluster then gets the user of another.
+ */
+import { hostLimits } from '../../backend/host-limits';
+import { HostDriver } from '../../backend/cluster/host-driver';
+import type { Room } from '../../backend/cluster/room';
+import type { HostSite } from '../../backend/cluster/driver';
+import { Checks } from './checks';
+import { LIMITS, openRoom, shell, withGround } from './proof-room';
+
+const { keys } = hostLimits();
+const EACH = Math.ceil(keys * 0.55);
+const ROOMY = { ...LIMITS, memoryBytes: 2 ** 31, pids: 4000 };
+const START = `for i in $(seq ${EACH}); do docker run -d --network none busybox sleep 9999 >/dev/null || break; done
+echo "$(docker ps -q | wc -l) run"`;
+
+if (keys > 1000)
+  throw new Error(`This kernel gives ${keys} keys: sysctl -w kernel.keys.maxkeys=200`);
+const checks = new Checks();
+await withGround(async (ground) => {
+  const { seed } = ground;
+  const driver = new HostDriver(ground, seed);
+  const fill = (room: Room) => shell(room, 'node1', START, 3000);
+  const rooms = [
+    await openRoom(driver, seed, 'first', 1, ROOMY),
+    await openRoom(driver, seed, 'second', 1, ROOMY),
+  ];
+  const told = await Promise.all(rooms.map(fill));
+  const isFull = (text: string) => text.startsWith(`${EACH} run`);
+  checks.check(
+    `${2 * EACH} containers run, with ${keys} keys a user`,
+    told.every(isFull),
+    told.join(),
+  );
+  await rooms[1]!.end();
+  // A driver that knows nothing of the first cluster gives out its user again.
+  const twin = await openRoom(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
+  const [one, other] = [rooms[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
+  const short = await fill(twin);
+  checks.broken(
+    'with one user for both',
+    one !== other || !/disk quota exceeded/.test(short),
+    short,
+  );
+});
+checks.end();

@@ -1,0 +1,67 @@
+/** A backend of a proof's own, as its user starts it. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { createInterface } from 'node:readline';
+import { fileURLToPath } from 'node:url';
+import { PROOF_STATE } from './proof-room';
+
+const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
+const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url));
+
+export interface OwnBackend {
+  readonly process: ChildProcess;
+  readonly link: string;
+  readonly ended: Promise<unknown>;
+}
+
+/** Rejects with its complaint if it does not start. */
+export function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
+  return startBackendAt({}, ...flags);
+}
+
+/** With settings that name a Docker host. */
+export function startBackendAt(
+  settings: NodeJS.ProcessEnv,
+  ...flags: readonly string[]
+): Promise<OwnBackend> {
+  // In the emulated host it is bundled.
+  const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
+  return startProgram([process.execPath, ...loader, MAIN, '--state', PROOF_STATE], settings, flags);
+}
+
+/** With the programs of a Debian that debian.sh has made, on this host's kernel. */
+export function startBackendIn(
+  tree: string,
+  state: string,
+  ...flags: readonly string[]
+): Promise<OwnBackend> {
+  const main = ['/opt/drydock/node', '/opt/drydock/programs/main.js', '--state', state];
+  return startProgram(['sh', ENTER, tree, ...main], { DRYDOCK_SHARED: state }, flags);
+}
+
+async function startProgram(
+  [program, ...words]: readonly string[],
+  settings: NodeJS.ProcessEnv,
+  flags: readonly string[],
+): Promise<OwnBackend> {
+  const args = [...words, '--port', '0', '--on-interrupt', 'delete', ...flags];
+  const env = { ...process.env, ...settings };
+  const child = spawn(program!, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
+  const ended = new Promise((resolve) => child.once('exit', resolve));
+  let complaint = '';
+  child.stderr.on('data', (text: Buffer) => {
+    complaint += text.toString();
+    process.stderr.write(text);
+  });
+  for await (const line of createInterface({ input: child.stdout })) {
+    const link = /^For a class: +(\S+)/.exec(line)?.[1];
+    if (link !== undefined) return { process: child, link, ended };
+  }
+  await ended;
+  throw new Error(`the backend did not start: ${complaint}`);
+}
+
+/** Ctrl-C, which deletes the clusters unless the backend was started with another `--on-interrupt`. */
+export async function endBackend({ process: backend, ended }: OwnBackend): Promise<void> {
+  backend.kill('SIGINT');
+  await ended;
+}

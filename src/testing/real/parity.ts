@@ -1,0 +1,47 @@
+/**
+ * `npm run parity -- FILE...`: the commands of transcripts on real machines and on simulated ones, compared
+ * with each other by the oracle's rules. The real machines' Hub has other images, so their ids and sizes differ. The
+ * word `faults` in place of a file prints how long both take to notice faults and to recover.
+ */
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { compare } from '../oracle/compare/transcripts.mjs';
+import { Driver } from '../oracle/driver';
+import { Replay, isTranscript } from '../oracle/run-transcript';
+import { compareFaults } from './fault-times';
+import { makeRoom, withGround } from './proof-room';
+import { replayOn } from './real-replay';
+
+const files = process.argv.slice(2);
+if (files.length === 0) {
+  console.error('Usage: npm run parity -- FILE... | faults');
+  process.exit(2);
+}
+
+let passed = 0;
+let failed = 0;
+await withGround(async (ground) => {
+  for (const file of files) {
+    if (file === 'faults') {
+      await compareFaults(ground);
+      continue;
+    }
+    const transcript = JSON.parse(readFileSync(file, 'utf8')) as unknown;
+    if (!isTranscript(transcript)) {
+      console.log(`${basename(file)}: skipped, not a transcript`);
+      continue;
+    }
+    const room = await makeRoom(ground, 'parity', transcript.nodes);
+    const real = await replayOn(room, transcript);
+    await room.end();
+    const simulation = new Replay(new Driver(transcript.nodes), console.log);
+    const simulated = transcript.steps.map((step) => simulation.perform(step));
+    const both = [real, simulated].map((steps) => ({ ...transcript, steps }));
+    const count = compare(both[0]!, both[1]!, console.log);
+    console.log(`${basename(file)}: ${count.passed} passed, ${count.failed} failed`);
+    passed += count.passed;
+    failed += count.failed;
+  }
+});
+console.log(`${passed} passed, ${failed} failed`);
+process.exit(failed === 0 ? 0 : 1);

@@ -1,0 +1,81 @@
+/**
+ * A pupil's work outlives a power cut of the host. Runs twice in the emulated host, which is killed between
+ * (kernel.sh): first two pupils work, then they come back. The record of the second is taken away on purpose.
+ */
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import { writeWhole } from '../../backend/cluster/handover';
+import { run } from '../../backend/cluster/command';
+import { Checks } from './checks';
+import { insistOnEmulatedHost } from './emulated-host';
+import { comeTo, enter, typeAt } from './member';
+import { endBackend, startBackend } from './own-backend';
+import { PROOF_STATE } from './proof-room';
+
+insistOnEmulatedHost('power-cut');
+
+const COOKIES = '/root/cookies.json';
+const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
+/** Files come and go all the time, so that the cut finds the disk in the middle of a change. */
+const BUSY =
+  'while :; do for i in $(seq 40); do mkdir -p busy/$i; seq 999 >busy/$i/file; done; sync busy/7/file; rm -r busy; sleep 1; done';
+/** Linux writes to the disk what has waited for half a minute: once in the machine, once on the host. */
+const WRITTEN_MS = 75_000;
+
+if (existsSync(COOKIES)) await comeBack(JSON.parse(readFileSync(COOKIES, 'utf8')) as string[]);
+else await work();
+
+async function work(): Promise<void> {
+  const { link } = await startBackend();
+  const cookies = [await enter(link), await enter(link)];
+  const [first, second] = [await comeTo(link, 1, cookies[0]), await comeTo(link, 1, cookies[1])];
+  await typeAt(second, 'node1', 'echo of a pupil >work');
+  console.log(await typeAt(first, 'node1', `${WORK}; setsid -f sh -c '${BUSY}' >/dev/null 2>&1`));
+  await setTimeout(WRITTEN_MS);
+  writeWhole(COOKIES, JSON.stringify(cookies));
+  await run(['sync', '/root']);
+  console.log('Cut the power now.');
+}
+
+async function comeBack([first, second]: readonly string[]): Promise<never> {
+  const checks = new Checks();
+  const { check } = checks;
+  const folderOf = (cookie: string) => join(PROOF_STATE, 'sessions', cookie.split('.')[1]!);
+  const stateOf = async () =>
+    /^Filesystem state: +(.*)/m.exec(
+      await run(['dumpe2fs', '-h', join(folderOf(first!), 'node1/disk.img')]),
+    )![1]!;
+  check(
+    "the cut has left a machine's disk in use",
+    (await stateOf()) === 'not clean',
+    await stateOf(),
+  );
+  rmSync(join(folderOf(second!), 'cluster.json'));
+  const backend = await startBackend();
+  const cluster = await comeTo(backend.link, 1, first);
+  const file = await typeAt(cluster, 'node1', 'cat work');
+  check('who comes back finds the files', file.includes('of a pupil'), file);
+  const page = await typeAt(
+    cluster,
+    'node1',
+    'curl -s --retry 20 --retry-all-errors localhost; docker images',
+  );
+  check(
+    'and the image, and the container running',
+    /Welcome to nginx[^]*nginx +latest/.test(page),
+    page,
+  );
+  const more = await typeAt(
+    cluster,
+    'node1',
+    'rm -rf busy && cp -r /etc busy && docker run --rm busybox echo $((6 * 7))th',
+  );
+  check('and works on', more.includes('42th'), more);
+  await cluster.chaos('stop node1');
+  check('on a disk that is in order', (await stateOf()) === 'clean', await stateOf());
+  const lost = await typeAt(await comeTo(backend.link, 1, second), 'node1', 'cat work');
+  checks.broken('without its record', lost.includes('of a pupil'), lost);
+  await endBackend(backend);
+  return checks.end();
+}

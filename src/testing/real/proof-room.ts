@@ -1,0 +1,68 @@
+/** Rooms for the proofs, on a state folder of their own; all is given back at the end, whatever happened. */
+import { mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { checkHost } from '../../backend/host-check';
+import type { Driver } from '../../backend/cluster/driver';
+import { HostDriver } from '../../backend/cluster/host-driver';
+import type { MachineLimits } from '../../backend/cluster/machine';
+import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
+import { Room } from '../../backend/cluster/room';
+
+/** Only the seed stays here between two proofs. */
+export const PROOF_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
+export const LIMITS: MachineLimits = {
+  memoryBytes: 2 ** 30,
+  pids: 1500,
+  cpus: 0,
+  diskBytesPerSecond: 0,
+};
+
+/** As the backend has it if nothing is said: both start from the same disk. */
+const DISK_BYTES = 2 ** 32;
+
+export async function withGround(work: (ground: Prepared) => Promise<void>): Promise<void> {
+  const { missing } = await checkHost();
+  if (missing.length > 0) throw new Error(missing.join('\n'));
+  const plan = { state: PROOF_STATE, diskBytes: DISK_BYTES, archives: '', resumeSeconds: 0 };
+  const ground = await prepareGround(plan, console.log);
+  try {
+    await work(ground);
+  } finally {
+    await ground.release();
+    rmSync(join(PROOF_STATE, 'sessions'), { recursive: true, force: true });
+  }
+}
+
+/** One for all rooms, as a backend has it: it gives each cluster a user of its own. */
+const drivers = new WeakMap<Prepared, HostDriver>();
+
+export function makeRoom(
+  ground: Prepared,
+  id: string,
+  nodes: number,
+  limits = LIMITS,
+): Promise<Room> {
+  const driver = drivers.get(ground) ?? new HostDriver(ground, ground.seed);
+  drivers.set(ground, driver);
+  return openRoom(driver, ground.seed, id, nodes, limits);
+}
+
+/** A room whose machines stand where that driver puts them. */
+export function openRoom(
+  driver: Driver,
+  seed: string,
+  id: string,
+  nodes: number,
+  limits = LIMITS,
+): Promise<Room> {
+  const folder = join(PROOF_STATE, 'sessions', id);
+  mkdirSync(folder, { recursive: true });
+  return Room.create({ id, folder, seed, limits, nodesMax: 7 }, driver, nodes);
+}
+
+/** What a shell line printed in a node, both streams. */
+export async function shell(room: Room, node: string, line: string, seconds = 60): Promise<string> {
+  const options = { timeoutMs: seconds * 1000 };
+  const { stdout, stderr } = await room.machine(node)!.execute(['bash', '-c', line], options);
+  return stdout.toString() + stderr;
+}

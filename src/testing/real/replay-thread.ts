@@ -1,0 +1,20 @@
+/** The thread in which a transcript is replayed on real machines: see real-driver.ts. */
+import { workerData, type MessagePort } from 'node:worker_threads';
+import { Replay, type Transcript } from '../oracle/run-transcript';
+import { RealDriver } from './real-driver';
+
+export interface ReplayWork {
+  readonly transcript: Transcript;
+  readonly asks: MessagePort;
+  readonly bell: Int32Array;
+  /** Gets the steps as they went. */
+  readonly done: MessagePort;
+}
+
+if (workerData !== null) {
+  const { transcript, asks, bell, done } = workerData as ReplayWork;
+  const replay = new Replay(new RealDriver(asks, bell), console.log);
+  done.postMessage(transcript.steps.map((step) => replay.perform(step)));
+  asks.close();
+  done.close();
+}

@@ -1,0 +1,185 @@
+/**
+ * The text of a conversation with simulated machines (docs/conversations.md): who does what, and what
+ * stands below it. Reading and writing are the inverse of each other, so a file can be brought up to date.
+ */
+import { versionNamed } from '../../api/versions';
+import { keysOf, KEY_NAMES } from '../../labs/format/keys';
+
+/** What happens, as its line says. */
+export type Action =
+  /** A line typed, and Enter. */
+  | {
+      readonly kind: 'type';
+      readonly where: Place;
+      readonly text: string;
+      readonly patience: Patience;
+    }
+  /** Keys as the bytes that a terminal sends for them. */
+  | { readonly kind: 'keys'; readonly where: Place; readonly keys: readonly string[] }
+  | { readonly kind: 'chaos'; readonly line: string }
+  /** Virtual seconds, or a condition such as `service web 3/3`. */
+  | { readonly kind: 'wait'; readonly seconds?: number; readonly condition?: string }
+  | { readonly kind: 'file'; readonly node: string; readonly path: string; readonly mode: number }
+  | { readonly kind: 'copy'; readonly node: string; readonly path: string; readonly from: string }
+  | { readonly kind: 'expect-fault' };
+
+/** How long a line that was typed is waited for. */
+export type Patience = 'until it ends' | 'until it is quiet' | 'a moment';
+const PATIENCE: Readonly<Record<string, Patience>> = {
+  $: 'until it ends',
+  '>': 'until it is quiet',
+  '&': 'a moment',
+};
+
+/** A terminal: one a machine, or several with names of their own. */
+export interface Place {
+  readonly node: string;
+  readonly terminal: string;
+}
+
+export interface Step {
+  /** The number of its line, from 1. */
+  readonly line: number;
+  /** The line as it was written. */
+  readonly source: string;
+  readonly action: Action;
+  /** What stands below it, without its two blanks: output, or the content of a file. */
+  readonly below: readonly string[];
+}
+
+export interface Settings {
+  readonly nodes: number;
+  readonly seed: number;
+  readonly columns: number;
+  readonly rows: number;
+  readonly hub: 'real' | 'stand-in';
+  /** Of Docker. */
+  readonly engineVersion: string;
+  /** Virtual seconds until a command without an end gets ^C. */
+  readonly limit: number;
+}
+
+/** Comments, blank lines and front matter are kept as they are. */
+export type Part = Step | string;
+
+export interface Conversation {
+  readonly settings: Partial<Settings>;
+  readonly parts: readonly Part[];
+}
+
+export class ConversationError extends Error {
+  override readonly name = 'ConversationError';
+  constructor(line: number, what: string) {
+    super(`line ${line}: ${what}`);
+  }
+}
+
+const INDENT = '  ';
+const TYPED = /^(\w+)(?:\/(\w+))?([$&>^])(?: (.*))?$/;
+
+function typed([, node, terminal = '', sign, text = '']: readonly string[]): Action | undefined {
+  const where = { node: node!, terminal };
+  if (sign === '^') {
+    const keys = keysOf(text);
+    return keys && { kind: 'keys', where, keys };
+  }
+  return { kind: 'type', where, text, patience: PATIENCE[sign!]! };
+}
+
+const UNITS: Readonly<Record<string, number>> = { ms: 0.001, s: 1, m: 60, h: 3600 };
+
+function waitOf(words: string): Action {
+  const [, count, unit = 's'] = /^([\d.]+)(ms|s|m|h)?$/.exec(words) ?? [];
+  if (count !== undefined) return { kind: 'wait', seconds: Number(count) * UNITS[unit]! };
+  return { kind: 'wait', condition: words };
+}
+
+function actionOf(line: string): Action | undefined {
+  const match = TYPED.exec(line);
+  if (match) return typed(match);
+  const [word, ...rest] = line.trimEnd().split(/\s+/);
+  const words = rest.join(' ');
+  if (line.trimEnd() === 'expect fault') return { kind: 'expect-fault' };
+  if (word === 'chaos' && words !== '') return { kind: 'chaos', line: words };
+  if (word === 'wait' && words !== '') return waitOf(words);
+  const [node, path, more] = rest;
+  if (node === undefined || !path?.startsWith('/')) return undefined;
+  if (word === 'file') return { kind: 'file', node, path, mode: parseInt(more ?? '644', 8) };
+  if (word === 'copy' && more !== undefined) return { kind: 'copy', node, path, from: more };
+  return undefined;
+}
+
+/** How a setting is read; undefined for what it cannot be. */
+const SETTINGS: Readonly<Record<string, (value: string) => Partial<Settings> | undefined>> = {
+  nodes: (value) => (/^[1-9]\d?$/.test(value) ? { nodes: Number(value) } : undefined),
+  seed: (value) => (/^\d{1,9}$/.test(value) ? { seed: Number(value) } : undefined),
+  limit: (value) => (/^\d{1,6}$/.test(value) ? { limit: Number(value) } : undefined),
+  hub: (value) => (value === 'real' || value === 'stand-in' ? { hub: value } : undefined),
+  'engine-version': (value) => {
+    const engineVersion = versionNamed(value);
+    return engineVersion === undefined ? undefined : { engineVersion };
+  },
+  size: (value) => {
+    const [, columns, rows] = /^(\d{1,3})x(\d{1,3})$/.exec(value) ?? [];
+    return rows === undefined ? undefined : { columns: Number(columns), rows: Number(rows) };
+  },
+};
+
+/** One setting of the front matter or of the command line. */
+export function settingOf(name: string, value: string): Partial<Settings> | undefined {
+  return Object.hasOwn(SETTINGS, name) ? SETTINGS[name]!(value) : undefined;
+}
+
+export const SETTING_NAMES: readonly string[] = Object.keys(SETTINGS);
+
+/** Lines between two `---` at the top. */
+function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; end: number } {
+  if (lines[0] !== '---') return { settings: {}, end: 0 };
+  const end = lines.indexOf('---', 1);
+  if (end < 0) throw new ConversationError(1, 'the front matter has no second ---');
+  let settings: Partial<Settings> = {};
+  lines.slice(1, end).forEach((line, i) => {
+    const [, name, value] = /^([\w-]+): *(.*?) *$/.exec(line) ?? [];
+    const setting = name === undefined ? undefined : settingOf(name, value!);
+    if (!setting) throw new ConversationError(i + 2, `no setting: ${line}`);
+    settings = { ...settings, ...setting };
+  });
+  return { settings, end: end + 1 };
+}
+
+/** Reads a conversation; throws `ConversationError` at the first line that is none. */
+export function readConversation(text: string): Conversation {
+  const lines = text.replace(/\r\n/g, '\n').replace(/\n$/, '').split('\n');
+  const { settings, end } = frontMatter(lines);
+  const parts: Part[] = lines.slice(0, end);
+  let at = end;
+  while (at < lines.length) {
+    const source = lines[at++]!;
+    if (source.trim() === '' || source.startsWith('#')) {
+      parts.push(source);
+      continue;
+    }
+    const action = actionOf(source);
+    if (!action) {
+      const keys = TYPED.test(source) ? ` (keys are ${KEY_NAMES.join(', ')}, ^C, x, "text")` : '';
+      throw new ConversationError(at, `not understood: ${source}${keys}`);
+    }
+    const line = at;
+    const below: string[] = [];
+    while (at < lines.length && (lines[at]!.startsWith(INDENT) || lines[at]!.trim() === '')) {
+      below.push(lines[at++]!.slice(INDENT.length));
+    }
+    // Blank lines at the end part this step from the next.
+    while (below.length > 0 && lines[at - 1]!.trim() === '') {
+      below.pop();
+      at--;
+    }
+    parts.push({ line, source, action, below });
+  }
+  return { settings, parts };
+}
+
+/** A step as text; blank lines have no blanks. */
+export function writeStep({ source }: Pick<Step, 'source'>, below: readonly string[]): string {
+  return [source, ...below.map((line) => (line === '' ? '' : INDENT + line))].join('\n');
+}

@@ -1,0 +1,90 @@
+/**
+ * Plays a whole conversation and judges it: what came against what the text expects, and that no fault of the
+ * simulator's own code was contained on the way unless the text says so.
+ */
+import { takeFaults } from '../../lib/base';
+import type { SavedRun } from '../../sim/loop';
+import { writeStep, type Conversation, type Settings, type Step } from './conversation';
+import { allFit, difference, renewed } from './expected';
+import { DEFAULTS, Player } from './player';
+
+export interface Outcome {
+  readonly passed: number;
+  /** What went wrong, in words. */
+  readonly failures: readonly string[];
+  /** The conversation as it went, with the wildcards that still fit. */
+  readonly text: string;
+  readonly run: SavedRun;
+}
+
+export interface PlayOptions {
+  readonly settings: Partial<Settings>;
+  /** The folder of the conversation. */
+  readonly folder: string;
+  /** Is given each part as it was carried out. */
+  readonly show: (text: string) => void;
+}
+
+/** Whether the text expects anything; one that does not is only played. */
+function expectsAnything({ parts }: Conversation): boolean {
+  return parts.some(
+    (part) => typeof part !== 'string' && part.action.kind !== 'file' && part.below.length > 0,
+  );
+}
+
+/** Faults that were contained since the last call, each in words. */
+function faults(): string[] {
+  const { count, faults: known } = takeFaults();
+  const told = known.map(
+    ({ scope, where, message, stack }) =>
+      `a fault ended the ${scope} ${where}: ${message}\n${stack}`,
+  );
+  return count > known.length ? [...told, `${count - known.length} more faults`] : told;
+}
+
+/** What is wrong with a step that answered these lines. */
+function judge(step: Step, lines: readonly string[]): string | undefined {
+  if (step.action.kind === 'expect-fault')
+    return faults().length > 0 ? undefined : `line ${step.line}: no fault was contained so far`;
+  if (allFit(step.below, lines)) return undefined;
+  const about = difference(step.below, lines).map((line) => `  ${line}`);
+  return [`line ${step.line}: ${step.source}`, ...about].join('\n');
+}
+
+export async function playConversation(
+  conversation: Conversation,
+  { settings, folder, show }: PlayOptions,
+): Promise<Outcome> {
+  takeFaults();
+  const player = new Player({ ...DEFAULTS, ...conversation.settings, ...settings }, folder);
+  const judged = expectsAnything(conversation);
+  const failures: string[] = [];
+  const text: string[] = [];
+  let passed = 0;
+  let broken = false;
+  for (const part of conversation.parts) {
+    if (typeof part === 'string' || broken) {
+      text.push(typeof part === 'string' ? part : writeStep(part, part.below));
+      if (!broken) show(text.at(-1)!);
+      continue;
+    }
+    let lines: readonly string[];
+    try {
+      lines = await player.perform(part.action, part.below);
+    } catch (error) {
+      broken = true;
+      const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
+      failures.push(`line ${part.line}: ${part.source}\n  ended the conversation: ${why}`);
+      text.push(writeStep(part, part.below));
+      continue;
+    }
+    show(writeStep(part, lines));
+    const failure = judged || part.action.kind === 'expect-fault' ? judge(part, lines) : undefined;
+    if (failure !== undefined) failures.push(failure);
+    else if (judged) passed++;
+    const fits = judged && failure === undefined;
+    text.push(writeStep(part, fits ? part.below : renewed(part.below, lines)));
+  }
+  failures.push(...faults());
+  return { passed, failures, text: `${text.join('\n')}\n`, run: player.cluster.save() };
+}
