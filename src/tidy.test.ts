@@ -17,29 +17,9 @@ import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Visitor, parseSync, type ESTree } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
+import { PURE_GROUPS, moduleOf } from './scripts/layers';
 
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
-const PURE = [
-  'base',
-  'go',
-  'releases',
-  'api',
-  'pki',
-  'raft',
-  'gossip',
-  'sim',
-  'experiments',
-  'kernel',
-  'content',
-  'hub',
-  'guests',
-  'engine',
-  'swarm',
-  'cli',
-  'shell',
-  'tools',
-  'node',
-];
 const MAX_FILE = 600;
 const MAX_LINE = 100;
 /** Prose that the formatter does not break may run a little over. */
@@ -47,7 +27,7 @@ const MAX_COMMENT = 115;
 
 /** Files that may be longer, and why. */
 const LONG_FILES: Readonly<Record<string, string>> = {
-  'raft/raft.ts': 'one protocol state machine with all its message handlers, as in etcd',
+  'cluster/raft/raft.ts': 'one protocol state machine with all its message handlers, as in etcd',
 };
 
 const BANS: readonly (readonly [RegExp, string])[] = [
@@ -70,7 +50,7 @@ function* sources(dir: string): Generator<string> {
 }
 
 const files = [...sources(ROOT)].map((path) => ({
-  name: relative(ROOT, path),
+  name: relative(ROOT, path).replaceAll('\\', '/'),
   text: readFileSync(path, 'utf8'),
 }));
 const isTest = (name: string) => /\.test\.tsx?$/.test(name);
@@ -114,7 +94,7 @@ test('every source file says what it is', () => {
 test('the pure part uses nothing that is banned', () => {
   const found: string[] = [];
   for (const { name, text } of files) {
-    if (isTest(name) || !PURE.includes(name.split('/')[0]!)) continue;
+    if (isTest(name) || !PURE_GROUPS.includes(name.split('/')[0]!)) continue;
     const code = codeOnly(text);
     for (const [ban, why] of BANS) {
       if (ban.test(code) && !ALLOWED.includes(`${name}:${why}`)) found.push(`${name}: ${why}`);
@@ -175,11 +155,11 @@ function engineDependent(name: string, text: string): string[] {
 }
 
 /** The files that implement the replacements. */
-const REPLACEMENTS = ['base/radix.ts', 'base/big-integers.ts'];
+const REPLACEMENTS = ['lib/base/radix.ts', 'lib/base/big-integers.ts'];
 
 test('the pure part gives the same results in every JavaScript engine', () => {
   const found = files
-    .filter(({ name }) => !isTest(name) && PURE.includes(name.split('/')[0]!))
+    .filter(({ name }) => !isTest(name) && PURE_GROUPS.includes(name.split('/')[0]!))
     .filter(({ name }) => !REPLACEMENTS.includes(name))
     .flatMap(({ name, text }) => engineDependent(name, text));
   expect(found).toEqual([]);
@@ -205,37 +185,37 @@ test('oxlint finds planted engine-dependent operations', () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-lint-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   cpSync(join(ROOT, '../.oxlintrc.json'), join(folder, '.oxlintrc.json'));
-  for (const layer of PURE) {
+  for (const layer of PURE_GROUPS) {
     mkdirSync(join(folder, 'src', layer), { recursive: true });
     writeFileSync(join(folder, 'src', layer, 'planted.ts'), `export const all = [${planted}];`);
   }
   const oxlint = join(ROOT, '../node_modules/oxlint/bin/oxlint');
   const { stdout } = spawnSync(process.execPath, [oxlint, '--format=unix'], { cwd: folder });
-  expect(String(stdout).match(/no-restricted-/g)).toHaveLength(planted.length * PURE.length);
+  expect(String(stdout).match(/no-restricted-/g)).toHaveLength(planted.length * PURE_GROUPS.length);
 });
 
 /** Files outside of the kernel that may catch a SysError, and why. */
 const SEVERAL = 'one catch for several kinds of failure';
 const CATCHES_SYS_ERROR: Readonly<Record<string, string>> = {
-  'cli/fake-kernel.ts': 'it makes the calls',
-  'cli/threads.ts': 'it makes the calls of its threads',
-  'engine/build/buildkit/exec-op.ts': SEVERAL,
-  'engine/containers/archive.ts': SEVERAL,
-  'engine/containers/launch.ts': SEVERAL,
-  'engine/images/hostile-lab.ts': SEVERAL,
+  'docker/cli/fake-kernel.ts': 'it makes the calls',
+  'docker/cli/threads.ts': 'it makes the calls of its threads',
+  'docker/engine/build/buildkit/exec-op.ts': SEVERAL,
+  'docker/engine/containers/archive.ts': SEVERAL,
+  'docker/engine/containers/launch.ts': SEVERAL,
+  'docker/engine/images/hostile-lab.ts': SEVERAL,
   'guests/go/run.ts': SEVERAL,
   'guests/javascript/node.ts': SEVERAL,
-  'headless/compose/run-config.ts': 'it makes the calls',
-  'tools/tool.ts': SEVERAL,
+  'testing/compose/run-config.ts': 'it makes the calls',
+  'linux/tools/tool.ts': SEVERAL,
 };
 
 test('failed system calls are values: sys.attempt, or attempt for calls of the machine itself', () => {
   const blocks = /^( *)\} catch \(\w+\) \{\n[\s\S]*?^\1\}/gm;
   const found = files
-    .filter(({ name }) => !isTest(name) && !name.startsWith('kernel/'))
+    .filter(({ name }) => !isTest(name) && !name.startsWith('linux/kernel/'))
     .filter(({ text }) => text.match(blocks)?.some((each) => /instanceof SysError/.test(each)))
     .map(({ name }) => name);
-  expect(found.toSorted()).toEqual(Object.keys(CATCHES_SYS_ERROR));
+  expect(found.toSorted()).toEqual(Object.keys(CATCHES_SYS_ERROR).toSorted());
 });
 
 test('no names that say nothing', () => {
@@ -243,6 +223,8 @@ test('no names that say nothing', () => {
   expect(files.map(({ name }) => name).filter((name) => vague.test(name))).toEqual([]);
 });
 
-test('folders are at most two levels below their layer', () => {
-  expect(files.map(({ name }) => name).filter((name) => name.split('/').length > 4)).toEqual([]);
+test('folders are at most two levels below their module', () => {
+  const depthOf = (name: string) =>
+    name.slice(moduleOf(`src/${name}`)?.length).split('/').length - 2;
+  expect(files.map(({ name }) => name).filter((name) => depthOf(name) > 2)).toEqual([]);
 });

@@ -1,8 +1,3 @@
 /** Types of install.mjs, which is plain JavaScript because it runs before the dependencies are installed. */
 export const root: string;
 export function installPackages(): void;
-export function browserCandidates(
-  platform: string,
-  env: Readonly<Record<string, string | undefined>>,
-): string[];
-export function findBrowser(): Promise<string | undefined>;

@@ -1,7 +1,7 @@
-/** Installs what is missing: the packages of the lock file, and a browser when tests need one. */
-import { execSync, spawnSync } from 'node:child_process';
+/** Installs the dependencies if they are missing. Plain JavaScript, because it runs before tsx is there. */
+import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, posix, win32 } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -25,63 +25,4 @@ export function installPackages() {
   // `npm install --global` passes down, and keep `prepare` from starting another build.
   const flags = '--ignore-scripts --include=dev --no-global --no-dry-run --no-audit --no-fund';
   execSync(`npm ci ${flags} --loglevel=error`, { cwd: root, stdio: 'inherit' });
-}
-
-/** The places where Chrome, Chromium or Edge may be installed, most likely first. */
-export function browserCandidates(platform, env) {
-  if (platform === 'win32') {
-    const folders = [env.PROGRAMFILES, env['PROGRAMFILES(X86)'], env.LOCALAPPDATA].filter(Boolean);
-    const programs = [
-      'Google/Chrome/Application/chrome.exe',
-      'Chromium/Application/chrome.exe',
-      'Microsoft/Edge/Application/msedge.exe',
-    ];
-    return programs.flatMap((program) => folders.map((folder) => win32.join(folder, program)));
-  }
-  if (platform === 'darwin') {
-    const folders = ['/Applications', `${env.HOME}/Applications`];
-    return ['Google Chrome', 'Chromium', 'Microsoft Edge'].flatMap((name) =>
-      folders.map((folder) => `${folder}/${name}.app/Contents/MacOS/${name}`),
-    );
-  }
-  const folders = [...(env.PATH ?? '').split(':').filter(Boolean), '/usr/bin'];
-  return [
-    'chromium',
-    'chromium-browser',
-    'google-chrome',
-    'google-chrome-stable',
-    'microsoft-edge',
-  ].flatMap((name) => folders.map((folder) => posix.join(folder, name)));
-}
-
-const systemBrowser = () =>
-  browserCandidates(process.platform, process.env).find((path) => existsSync(path));
-
-/**
- * The path of a browser for the tests, or undefined for Playwright's own. If there is none, it installs Debian's
- * Chromium (as root) or else Playwright's.
- */
-export async function findBrowser() {
-  if (process.env.DRYDOCK_BROWSER) return process.env.DRYDOCK_BROWSER;
-  const { chromium } = await import('@playwright/test');
-  const hasOwn = () =>
-    chromium.launch().then(
-      (browser) => browser.close().then(() => true),
-      () => false,
-    );
-  if (await hasOwn()) return undefined;
-  if (systemBrowser()) return systemBrowser();
-  console.log('Installing Chromium ...');
-  const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
-  const run = (program, ...args) => spawnSync(program, args, { stdio: 'inherit', env });
-  if (process.platform === 'linux' && process.getuid() === 0) {
-    run('apt-get', 'update', '-qq');
-    run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', 'chromium');
-    if (systemBrowser()) return systemBrowser();
-  }
-  run(process.execPath, join(root, 'node_modules/@playwright/test/cli.js'), 'install', 'chromium');
-  if (await hasOwn()) return undefined;
-  throw new Error(
-    'No browser found. Install Chrome, Chromium or Edge, or set DRYDOCK_BROWSER to its path.',
-  );
 }

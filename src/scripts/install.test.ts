@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import about from '../../package.json' with { type: 'json' };
 import { satisfies } from '../guests/javascript/npm/ranges';
-import { browserCandidates, root } from './install.mjs';
+import { root } from './install.mjs';
 
 test('every dependency supports the oldest Node that Drydock does', () => {
   const oldest = `${about.engines.node.replace('>=', '')}.0`;
@@ -15,25 +15,4 @@ test('every dependency supports the oldest Node that Drydock does', () => {
   );
   expect(oldest).toBe('20.19.0');
   expect(tooNew.map(([path]) => path)).toEqual([]);
-});
-
-test.each([
-  [
-    'win32',
-    { PROGRAMFILES: 'C:\\Program Files' },
-    'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
-  ],
-  [
-    'win32',
-    { 'PROGRAMFILES(X86)': 'C:\\P86' },
-    'C:\\P86\\Microsoft\\Edge\\Application\\msedge.exe',
-  ],
-  [
-    'darwin',
-    { HOME: '/Users/ada' },
-    '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
-  ],
-  ['linux', { PATH: '/snap/bin:/bin' }, '/snap/bin/chromium'],
-])('on %s with %o, the browser may be %s', (platform, env, path) => {
-  expect(browserCandidates(platform, env)).toContain(path);
 });

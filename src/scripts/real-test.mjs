@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findBrowser, installPackages, root } from './install.mjs';
+import { installPackages, root } from './install.mjs';
 
 function run(command, ...args) {
   const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit' });
@@ -28,6 +28,8 @@ if (!programs.every((path) => existsSync(join('/usr', path)))) {
 }
 // What stands behind `--` is for the backend: npm run real:test -- --driver docker
 process.env.DRYDOCK_REAL_FLAGS = process.argv.slice(2).join(' ');
+(await import('tsx/esm/api')).register();
+const { findBrowser } = await import('../testing/find-browser.ts');
 const browser = await findBrowser();
 if (browser) process.env.DRYDOCK_BROWSER = browser;
 const bin = join(root, 'node_modules/.bin');

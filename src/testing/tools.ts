@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { root } from '../scripts/install.mjs';
+
+const root = join(import.meta.dirname, '../..');
 
 const PACKAGE_OF: Readonly<Record<string, string>> = {
   tsc: 'typescript',

@@ -1,6 +1,5 @@
 /** The waits of recordings: conditions asked with docker commands, as the recorder asked them. */
 import { wordTable } from '../../lib/base';
-import type { Driver, ExecResult } from '../../testing/oracle/driver';
 
 /** How often a condition is asked, in seconds of virtual time, and for how long. */
 const ASK_EVERY = 0.25;
@@ -9,9 +8,18 @@ const GIVE_UP = 90;
 const ASKING_SECONDS = 0.08;
 
 /** What a wait needs of a cluster, simulated or real. */
-export type Asked = Pick<Driver, 'exec' | 'runSeconds' | 'nowSeconds'>;
+export interface Asked {
+  readonly nowSeconds: number;
+  exec(node: string, command: string): Answer;
+  runSeconds(seconds: number): void;
+}
 
-type Answer = Pick<ExecResult, 'stdout' | 'stderr' | 'exit'>;
+interface Answer {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exit: number;
+}
+
 /** Yields command lines, whose answers it gets, and seconds that are to pass. */
 export type Asking<T> = Generator<string | number, T, Answer | undefined>;
 

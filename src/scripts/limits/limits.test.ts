@@ -1,5 +1,5 @@
 /**
- * The list of what is not simulated is made of the code: `npx vitest run headless/limits -u` writes it anew, for the
+ * The list of what is not simulated is made of the code: `npx vitest run scripts/limits -u` writes it anew, for the
  * terminals (`chaos limits`) and into `docs/limits.md`.
  */
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ const SOURCES = fileURLToPath(new URL('../..', import.meta.url));
 const DOCS = fileURLToPath(new URL('../../../docs/limits.md', import.meta.url));
 const LIST_WIDTH = 98;
 const DOCS_WIDTH = 120;
-const BEGIN = '<!-- begin of the list: npx vitest run headless/limits -u -->\n';
+const BEGIN = '<!-- begin of the list: npx vitest run scripts/limits -u -->\n';
 const END = '<!-- end of the list -->\n';
 
 const SUBJECTS = limits(SOURCES);
@@ -32,11 +32,11 @@ test('terminals tell the list as it is', async () => {
     paragraph(`${name}: ${items.join('; ')}`, LIST_WIDTH, ''),
   ).join('\n');
   expect(text).not.toMatch(/[`\\]|\$\{/);
-  const file = `/** What is not simulated. Made of the code: \`npx vitest run headless/limits -u\`. */
+  const file = `/** What is not simulated. Made of the code: \`npx vitest run scripts/limits -u\`. */
 export const LIMITS = \`
 ${text}\`;
 `;
-  await expect(file).toMatchFileSnapshot('../../node/limits/list.ts');
+  await expect(file).toMatchFileSnapshot('../../sim/node/limits/list.ts');
 });
 
 test('the docs have the list as it is', async () => {

@@ -9,16 +9,16 @@ export interface Subject {
 
 /** Whose refusals those of a file are; '' for words that only go around others. The first that fits counts. */
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
-  [/^(api|kernel|hub|node|headless)\//, ''],
+  [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],
   [/^guests\/servers\/(unsimulated-server|greeters|packages|wordpress|voting|coins)/, ''],
-  [/^guests\/(builders|go)\/|^tools\/host-programs/, ''],
-  [/^(base\/allocation|guests\/interpreter\/heap)/, 'memory'],
-  [/^cli\/(compose|converge|commands\/compose)\//, 'docker compose'],
-  [/^cli\/(bake|buildx|buildkit|commands\/buildx)\//, 'docker buildx'],
-  [/^cli\//, 'docker'],
-  [/^engine\/build\//, 'builds'],
-  [/^swarm\//, 'swarm'],
-  [/^(engine|content|go)\//, 'the engine'],
+  [/^guests\/(builders|go)\/|^linux\/tools\/host-programs/, ''],
+  [/^(lib\/base\/allocation|guests\/interpreter\/heap)/, 'memory'],
+  [/^docker\/cli\/(compose|commands\/compose)\//, 'docker compose'],
+  [/^docker\/cli\/(bake|buildx|buildkit|commands\/buildx)\//, 'docker buildx'],
+  [/^docker\/cli\//, 'docker'],
+  [/^docker\/engine\/build\//, 'builds'],
+  [/^cluster\/swarm\//, 'swarm'],
+  [/^(docker\/(engine|content)|lib\/go-compat)\//, 'the engine'],
   [/^guests\/javascript\/(npm|yarn)/, 'npm'],
   [/^guests\/javascript\//, 'node'],
   [/^guests\/python\/(pip|requirements|uv|index-settings)/, 'pip'],
@@ -29,9 +29,9 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^guests\/servers\/postgres\/psql/, 'psql'],
   [/^guests\/servers\/(redis|lua)\//, 'redis'],
   [/^guests\/servers\/([a-z]+)/, '$1'],
-  [/^(shell|base)\//, 'the shell'],
-  [/^tools\/(git|openssl|ssh)\//, '$1'],
-  [/^tools\//, 'tools'],
+  [/^(linux\/shell|lib\/base)\//, 'the shell'],
+  [/^linux\/tools\/(?:net\/)?(git|openssl|ssh)\//, '$1'],
+  [/^linux\/tools\//, 'tools'],
 ];
 
 /** Programs of files that are not called like them. */
@@ -56,7 +56,8 @@ const subjectOf = (file: string): string => {
 
 function itemOf({ file, text }: Refusal, subject: string): string {
   if (subject !== 'tools') return text;
-  const [, folder = '', base = ''] = /^tools\/(?:([^/]+)\/)?([^/]+)\.ts$/.exec(file) ?? [];
+  const [, folder = '', base = ''] =
+    /^linux\/tools\/(?:(?:text|files|net|system)\/)?(?:([^/]+)\/)?([^/]+)\.ts$/.exec(file) ?? [];
   return `${PROGRAMS[base] ?? (folder || base)}: ${text}`;
 }
 

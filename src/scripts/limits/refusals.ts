@@ -5,7 +5,7 @@
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { parseSync } from 'vite';
+import { normalizePath, parseSync } from 'vite';
 
 export interface Refusal {
   /** Below `src`. */
@@ -101,7 +101,7 @@ export function refusalsOf(root: string): Refusal[] {
   for (const path of sources(root)) {
     const source = readFileSync(path, 'utf8');
     if (!/not ?simulated/i.test(source)) continue;
-    const file = relative(root, path);
+    const file = normalizePath(relative(root, path));
     for (const text of new Set(refusalsIn(path, source))) found.push({ file, text });
   }
   return found;

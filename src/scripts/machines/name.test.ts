@@ -22,7 +22,9 @@ test('whatever gets into the machines counts for their name', () => {
 test('what does not get into them leaves their name', () => {
   const root = join(import.meta.dirname, '../../..');
   const all = execFileSync('git', ['ls-files', 'src'], { cwd: root, encoding: 'utf8' }).split('\n');
-  const others = all.filter((file) => /^src\/(ui|labs|backend|headless)\/|\.test\.ts$/.test(file));
+  const others = all.filter((file) =>
+    /^src\/(ui|labs|backend|bin|testing|scripts)\/|\.test\.ts$/.test(file),
+  );
   expect(others.length).toBeGreaterThan(100);
   expect(others.filter(isPart)).toEqual(['src/scripts/generate/guest-texts.ts']);
   expect(isPart('src/base/.DS_Store')).toBe(false);

@@ -6,14 +6,18 @@ import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { LAYERS, SIMULATOR_GROUPS } from '../layers.ts';
 
-/** Folders of `src` from which nothing gets into the machines' built files. */
-const OTHERS = ['backend', 'experiments', 'headless', 'labs', 'tidy', 'ui'];
+/** Folders of `src` that don't get into the simulator build. The last three are those of earlier commits. */
+const OTHERS = [
+  ...LAYERS.flat().filter((group) => !SIMULATOR_GROUPS.includes(group)),
+  ...['experiments', 'headless', 'tidy'],
+];
 /** Those of the cluster; others serve the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const LETTERS = 12;
 /** Files outside those folders that still decide what the build contains. */
-const BUILD_INPUTS = ['package-lock.json', 'src/headless/generate/guest-texts.ts'];
+const BUILD_INPUTS = ['package-lock.json', 'src/scripts/generate/guest-texts.ts'];
 /** Made of other parts. Early commits contain them, and their names count them. */
 const GENERATED = /^src\/guests\/.*\/texts\.json$/;
 
@@ -22,7 +26,8 @@ export function isPart(path: string): boolean {
   if (BUILD_INPUTS.includes(path)) return true;
   // Such as the Finder's .DS_Store.
   if (path.includes('/.')) return false;
-  if (/\.test\.tsx?$|\/testdata\/|^src\/host\/(node|inline|kept)\//.test(path)) return false;
+  if (/\.test\.tsx?$|\/testdata\/|^src\/(host\/(node|inline)|sim\/experiments)\//.test(path))
+    return false;
   const [top, folder, file] = path.split('/');
   if (top === 'workers') return WORKERS.includes(folder!);
   return top === 'src' && file !== undefined && !OTHERS.includes(folder!);

@@ -7,7 +7,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { findBrowser, root } from '../install.mjs';
+import { findBrowser } from '../../testing/find-browser';
+import { root } from '../install.mjs';
 import { changedFiles, turnOfCommit, unpushedFiles } from './changes';
 import { playwrightOutcome, sampledLines, vitestOutcome, type Outcome } from './reports';
 import { isFull } from '../../testing/sample';
@@ -60,7 +61,7 @@ async function staticChecks(toLint: readonly string[]): Promise<void> {
     ['types, browser', types('browser')],
     ['dead code', tool('knip', '--no-progress')],
     ['types, pure part', types('pure')],
-    ['import rule', ['src/scripts/import-rule.mjs']],
+    ['import rule', tool('tsx', 'src/scripts/check-imports.ts')],
     ['format', tool('oxfmt', '--check', ...STYLED)],
   ];
   await check('generated files', tool('tsx', 'src/scripts/generate/all.ts'));

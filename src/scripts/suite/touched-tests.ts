@@ -11,7 +11,7 @@ const WHOLE = new Set([
   'src/sim/node/machine.ts',
   'src/sim/node/programs.ts',
 ]);
-const LONG = /[.]fuzz[.]test[.]ts$|^src\/headless\/oracle\//;
+const LONG = /[.]fuzz[.]test[.]ts$|^src\/testing\/oracle\//;
 
 /** A module and everything that it imports. */
 function reachOf(start: string, modules: ReturnType<typeof readModules>): string[] {

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { build, preview } from 'vite';
-import { findBrowser } from '../../scripts/install.mjs';
+import { findBrowser } from '../find-browser';
 
 export async function launchOptions(): Promise<{ args: string[]; executablePath?: string }> {
   const executablePath = await findBrowser();

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromium } from '@playwright/test';
-import { browserCandidates } from '../../scripts/install.mjs';
+import { browserCandidates } from '../find-browser';
 
 export interface Browser {
   /** The command line without the URL; undefined if the browser is not installed. */

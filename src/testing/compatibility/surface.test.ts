@@ -78,15 +78,15 @@ it('every flag of real mode', () => {
 });
 
 it.each([
-  ['trace.ts', 'seed nodes until host workers quiet engine-version'],
-  ['replay.ts', 'screens today'],
-  ['type.ts', 'update check'],
-  ['fuzz.ts', 'seeds lines verbose'],
-  ['memory.ts', 'hours'],
-  ['start.mjs', 'port host'],
-  ['suite/main.ts', 'fast'],
+  ['testing/trace.ts', 'seed nodes until host workers quiet engine-version'],
+  ['scripts/replay.ts', 'screens today'],
+  ['testing/type.ts', 'update check'],
+  ['testing/fuzz.ts', 'seeds lines verbose'],
+  ['testing/memory.ts', 'hours'],
+  ['scripts/start.mjs', 'port host'],
+  ['scripts/suite/main.ts', 'fast'],
 ])('%s knows the flags %s', (file, flags) => {
-  const source = readFileSync(join(import.meta.dirname, '..', file), 'utf8');
+  const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
   for (const flag of flags.split(' '))
     expect(source).toMatch(new RegExp(`[ ']${flag}'?: \\{ type: |'--${flag}'`));
 });

@@ -7,7 +7,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { tool } from '../tools';
 
 /** Who takes fast-check from there has no seed of its own. */
-const SOURCE = "headless/properties'";
+const SOURCE = "testing/properties'";
 
 /** Answers the exit code. */
 export function runPropertySeeds(from: number, to: number): number {

@@ -30,7 +30,8 @@ export interface Transcript {
   readonly steps: readonly Step[];
 }
 /** What a replay needs of a cluster, simulated or real. */
-export type ReplayDriver = Asked & Pick<Driver, 'writeFile' | 'power' | 'addInterface'>;
+export type ReplayDriver = Omit<Asked, 'exec'> &
+  Pick<Driver, 'exec' | 'writeFile' | 'power' | 'addInterface'>;
 
 export function isTranscript(value: unknown): value is Transcript {
   const v = value as Partial<Transcript> | null;

@@ -1,21 +1,6 @@
-/** Compose files: as `docker stack deploy` reads them, and as `docker compose` does. */
-export { ignoredAddresses } from '../stack/decode';
-export { parseCompose, isDict, type Dict } from '../stack/document';
+/** Compose files as `docker compose` reads them. `docker stack` has a different loader, in `../stack`. */
 export { yamlText } from './encoding';
-export {
-  absolute,
-  labelsOf,
-  loadCompose,
-  strings,
-  type Compose,
-  type ComposeFile,
-} from '../stack/load';
-export { Namespace } from '../stack/namespace';
-export { stackConfigText } from '../stack/stack-config';
-export { versionOf } from '../stack/validate';
 export { PROJECT_FILES, composeVariables, projectName } from './project-files';
-export { ignoredText } from '../stack/properties';
-export { LABEL_IMAGE, serviceSpec, type ServiceContext } from '../stack/service';
 export type * from './project';
 export { CONFIG_LISTS, configText } from './config-text';
 export {

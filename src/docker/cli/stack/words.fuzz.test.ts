@@ -7,7 +7,8 @@ import { RandomStream } from '../../../lib/base';
 import { Template, TemplateError } from '../../../lib/go-compat';
 import { CliError } from '../errors';
 import { oddComposeFile, oddTemplate } from '../testdata/odd-files';
-import { loadCompose, parseCompose, yamlText } from '../compose';
+import { yamlText } from '../compose';
+import { loadCompose, parseCompose } from '.';
 
 const [FIRST = 1, LAST = 20] = (process.env['SEEDS'] ?? '1-20').split('-').map(Number);
 const ROUNDS = 10;

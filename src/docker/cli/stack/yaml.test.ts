@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../lib/base';
 import { CliError } from '../errors';
-import { loadCompose, parseCompose, yamlText, type Dict } from '../compose';
+import { yamlText } from '../compose';
+import { loadCompose, parseCompose, type Dict } from '.';
 
 const HEAD = 'version: "3.8"\nservices:\n  w:\n    image: alpine\n';
 

@@ -1,4 +1,4 @@
-/** What is not simulated. Made of the code: `npx vitest run headless/limits -u`. */
+/** What is not simulated. Made of the code: `npx vitest run scripts/limits -u`. */
 export const LIMITS = `
 images that start nothing real: adminer; ajeetraina/... (5); alexellis2/href-counter;
 amazon/aws-cli; amazon/dynamodb-local; amazoncorretto; amouat/dnmonster; anchore/anchore-engine;
@@ -64,8 +64,7 @@ sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs
 terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
-memory: ... on more than 32 MiB of data; a buffer larger than 512 MiB; a collection of more than
-4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items
+swarm: a swarm with more than 10000 tasks; services that run plugins
 
 docker buildx: .... of an image in a registry; annotations of an image index; annotations of
 images; answers of several targets as JSON; bake files of other machines; bake files that reckon
@@ -97,6 +96,9 @@ networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
 
 builds: additional build context ...; solving a definition of the client; words nested more than
 500 deep
+
+memory: ... on more than 32 MiB of data; a buffer larger than 512 MiB; a collection of more than
+4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items
 
 npm and pip: logging in to a registry
 
@@ -231,8 +233,6 @@ checks; to_char of what is no number; triggers of views; triggers that fire late
 traefik: The dashboard
 
 the shell: bash --help; fc without -l
-
-swarm: a swarm with more than 10000 tasks; services that run plugins
 
 tools: ab: https; apt: for ...: of the machine's packages only ...; apt: for an engine that goes
 back to an older version; brctl: use 'ip link' or 'docker network'; cal: -j; chroot: --userspec

@@ -2,7 +2,7 @@
 import { inRelease } from '../../release';
 import { NO_COMPOSE_FILE } from '../../../../api/versions';
 import { noArgs, type Command } from '../../command';
-import { loadCompose, stackConfigText, versionOf } from '../../compose';
+import { loadCompose, stackConfigText, versionOf } from '../../stack';
 import { CliError } from '../../errors';
 import { out } from '../../invocation';
 import { readEnvFiles, readFiles } from './files';

@@ -28,7 +28,7 @@ import {
   type Compose,
   type Dict,
   type ServiceContext,
-} from '../../compose';
+} from '../../stack';
 import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
 import type { FlagSet } from '../../flags';

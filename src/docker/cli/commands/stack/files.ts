@@ -1,15 +1,15 @@
 /** Reads the Compose files of a stack, and what they name. */
 import { dirOf } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
+import { yamlText } from '../../compose';
 import {
   absolute,
   parseCompose,
   strings,
-  yamlText,
   type Compose,
   type ComposeFile,
   type ServiceContext,
-} from '../../compose';
+} from '../../stack';
 import { linesOf } from '../container/environment';
 import { CliError } from '../../errors';
 import { errnoText, readUserBytes } from '../../files';

@@ -1,0 +1,71 @@
+/**
+ * Checks every import against the import rule, and looks for cycles. `--types` also lists the cycles that only type
+ * imports close, which some modules still have.
+ */
+import { isTest, misplacement, violation } from './import-rule';
+import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';
+import { readModules } from './module-graph.mjs';
+
+/** A check that reads nothing finds nothing. */
+const MODULES_MIN = 500;
+const IMPORTS_MIN = 1000;
+
+type Graph = ReadonlyMap<string, readonly string[]>;
+
+/** Tarjan's strongly connected components: those of several files, or of one that imports itself. */
+function cycles(graph: Graph): string[][] {
+  const order = new Map<string, number>();
+  const low = new Map<string, number>();
+  const stack: string[] = [];
+  const found: string[][] = [];
+  const walk = (file: string) => {
+    low.set(file, order.size);
+    order.set(file, order.size);
+    stack.push(file);
+    const targets = graph.get(file)!.filter((next) => graph.has(next));
+    for (const next of targets) {
+      if (!order.has(next)) walk(next);
+      if (stack.includes(next)) low.set(file, Math.min(low.get(file)!, low.get(next)!));
+    }
+    if (low.get(file) !== order.get(file)) return;
+    const members = stack.splice(stack.indexOf(file));
+    if (members.length > 1 || targets.includes(file)) found.push(members);
+  };
+  for (const file of graph.keys()) if (!order.has(file)) walk(file);
+  return found;
+}
+
+const atRunTime = new Map<string, string[]>();
+const withTypes = new Map<string, string[]>();
+const errors: string[] = [];
+let count = 0;
+for (const [from, imports] of readModules(['src', 'workers'])) {
+  count += imports.length;
+  const misplaced = misplacement(from);
+  if (misplaced) errors.push(`${from}: ${misplaced}`);
+  for (const { specifier, to } of imports) {
+    const reason = to === undefined ? 'no such file' : violation(from, to);
+    if (reason) errors.push(`${from} -> ${to ?? specifier}: ${reason}`);
+  }
+  if (isTest(from) && !from.includes('/testdata/')) continue;
+  atRunTime.set(
+    from,
+    imports.flatMap(({ runs, to }) => (runs && to ? [to] : [])),
+  );
+  withTypes.set(
+    from,
+    imports.flatMap(({ to }) => to ?? []),
+  );
+}
+for (const members of cycles(atRunTime)) errors.push(`cycle: ${members.join(', ')}`);
+for (const members of cycles(withTypes)) {
+  const text = `cycle among types: ${members.join(', ')}`;
+  if (!members.every((file) => TYPE_CYCLES_ALLOWED.includes(moduleOf(file) ?? '')))
+    errors.push(text);
+  else if (process.argv.includes('--types')) console.log(text);
+}
+if (atRunTime.size < MODULES_MIN || count < IMPORTS_MIN)
+  errors.push(`fewer than ${MODULES_MIN} files or ${IMPORTS_MIN} imports were read`);
+for (const error of errors) console.error(error);
+console.log(`${atRunTime.size} files, ${count} imports, ${errors.length} violations`);
+process.exitCode = errors.length === 0 ? 0 : 1;

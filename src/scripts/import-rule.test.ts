@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import pure from '../tsconfig.pure.json' with { type: 'json' };
+import { misplacement, violation } from './import-rule';
+import { root } from './install.mjs';
+import { LAYERS, MODULES, PURE_GROUPS, groupOf, layerOf } from './layers';
+
+const ALL = [...new Set([...Object.keys(MODULES), 'backend', 'bin', 'testing', 'scripts'])];
+const indexOf = (module: string) => `src/${module}/index.ts`;
+
+test('every group has a module', () => {
+  expect(new Set(ALL.map(groupOf))).toEqual(new Set(LAYERS.flat()));
+});
+
+test.each(ALL)('%s cannot import a higher layer, or another group of its own layer', (module) => {
+  const forbidden = ALL.filter(
+    (other) => groupOf(other) !== groupOf(module) && layerOf(other) >= layerOf(module),
+  );
+  for (const other of forbidden)
+    expect(violation(`src/${module}/planted.ts`, indexOf(other))).toBe(
+      `${module} may not import ${other}`,
+    );
+});
+
+test.each([
+  ['src/cluster/raft/a.ts', 'src/cluster/swarm/index.ts', 'may not import'],
+  ['src/api/versions/a.ts', 'src/api/index.ts', 'may not import'],
+  ['src/docker/engine/a.ts', 'src/linux/kernel/scheduler.ts', 'through src/linux/kernel/index.ts'],
+  ['src/backend/a.ts', 'src/host/driver.ts', 'through src/host/index.ts'],
+  ['src/main.tsx', 'src/testing/sample.ts', 'may not import'],
+  ['workers/cluster.ts', 'src/testing/sample.ts', 'may not import'],
+  ['src/bin/a.ts', 'src/host/testdata/toy-node.ts', 'only for tests'],
+])('%s may not import %s', (from, to, reason) => {
+  expect(violation(from, to)).toContain(reason);
+});
+
+test.each([
+  ['src/docker/engine/a.ts', 'src/linux/kernel/index.ts'],
+  ['src/testing/a.ts', 'src/linux/kernel/scheduler.ts'],
+  ['src/lib/base/a.test.ts', 'src/testing/sample.ts'],
+])('%s may import %s', (from, to) => {
+  expect(violation(from, to)).toBeUndefined();
+});
+
+test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/a.ts'])('%s has no place', (file) => {
+  expect(misplacement(file)).toContain('no module');
+});
+
+test('the compiler and the linter guard the same pure part', () => {
+  expect(pure.include).toEqual([...PURE_GROUPS, 'pure.canary.ts']);
+  const lint = readFileSync(join(root, '.oxlintrc.json'), 'utf8');
+  expect(lint).toContain(`"src/{${PURE_GROUPS.join()}}/**/*.ts"`);
+});

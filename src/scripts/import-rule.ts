@@ -1,0 +1,42 @@
+/** The import rule: imports only go down the layers (layers.ts), and enter a module through its entry points. */
+import {
+  ENTRY_POINTS,
+  LAUNCHERS,
+  MODULES,
+  TOOL_GROUPS,
+  groupOf,
+  layerOf,
+  moduleOf,
+} from './layers';
+
+/** Tests and their fixtures may import anything. */
+export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.test(file);
+
+/** A group that consists of modules has no files of its own. */
+const isDivided = (group: string) =>
+  !Object.hasOwn(MODULES, group) && Object.keys(MODULES).some((name) => groupOf(name) === group);
+
+/** Why a file has no place in the layers, or undefined if it has one. */
+export function misplacement(file: string): string | undefined {
+  if (isTest(file) || file.startsWith('workers/') || file === 'src/pure.canary.ts')
+    return undefined;
+  const module = moduleOf(file);
+  return module === undefined || isDivided(module)
+    ? 'it belongs to no module of src/scripts/layers.ts'
+    : undefined;
+}
+
+/** Why an import breaks the rule, or undefined if it doesn't. */
+export function violation(from: string, to: string): string | undefined {
+  if (isTest(from) || LAUNCHERS.includes(from)) return undefined;
+  if (/\/testdata\/.*[.]tsx?$/.test(to)) return 'testdata is only for tests';
+  const [own, other] = [moduleOf(from), moduleOf(to)];
+  if (own === other || other === undefined) return undefined;
+  if (own === undefined)
+    return layerOf(other) > layerOf('host') ? `a worker may not import ${other}` : undefined;
+  const isAllowed = MODULES[own]?.includes(other) ?? layerOf(other) < layerOf(own);
+  if (!isAllowed) return `${own} may not import ${other}`;
+  if (TOOL_GROUPS.includes(own) || to === `src/${other}/index.ts` || ENTRY_POINTS.includes(to))
+    return undefined;
+  return `import it through src/${other}/index.ts`;
+}

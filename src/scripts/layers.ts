@@ -1,0 +1,107 @@
+/**
+ * The layers of the source tree, defined once. The import check, the style test and the name of the simulator
+ * build all read them here. ARCHITECTURE.md describes what each module does.
+ */
+
+/** Folders of `src`, from the bottom up. Groups in the same layer don't import each other. */
+export const LAYERS: readonly (readonly string[])[] = [
+  ['lib'],
+  ['api'],
+  ['cluster', 'linux'],
+  ['docker'],
+  ['guests'],
+  ['sim'],
+  ['host'],
+  ['labs'],
+  ['ui', 'backend'],
+  ['bin'],
+  ['testing'],
+  ['scripts'],
+];
+
+const GROUPS = LAYERS.flat();
+const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
+
+/** The deterministic part: no clock, shared randomness, promises or engine-dependent math. */
+export const PURE_GROUPS = groupsUpTo('sim');
+/** What the simulator's workers are built from. */
+export const SIMULATOR_GROUPS = groupsUpTo('host');
+/** They may import any file below them. All others enter a module through its entry points. */
+export const TOOL_GROUPS = ['bin', 'testing', 'scripts'];
+
+const [BASE, GO, PKI] = ['lib/base', 'lib/go-compat', 'lib/pki'];
+const [API, VERSIONS] = ['api', 'api/versions'];
+const [RAFT, GOSSIP, SWARM] = ['cluster/raft', 'cluster/gossip', 'cluster/swarm'];
+const [KERNEL, SHELL, TOOLS] = ['linux/kernel', 'linux/shell', 'linux/tools'];
+const [CONTENT, HUB, ENGINE, CLI] = ['docker/content', 'docker/hub', 'docker/engine', 'docker/cli'];
+const [LOOP, NODE, EXPERIMENTS] = ['sim/loop', 'sim/node', 'sim/experiments'];
+
+/** The finer rule: the modules that each module may import. Other groups may import every layer below them. */
+export const MODULES: Readonly<Record<string, readonly string[]>> = {
+  [BASE]: [],
+  [GO]: [BASE],
+  [PKI]: [BASE],
+  [VERSIONS]: [BASE, GO],
+  [API]: [BASE, GO, VERSIONS],
+  [RAFT]: [BASE],
+  [GOSSIP]: [BASE],
+  [SWARM]: [BASE, GO, PKI, VERSIONS, API],
+  [KERNEL]: [BASE, API],
+  [SHELL]: [BASE, API, KERNEL],
+  [TOOLS]: [BASE, GO, PKI, VERSIONS, API, KERNEL, SHELL],
+  [CONTENT]: [BASE, GO, API, KERNEL],
+  [HUB]: [BASE, GO, API, CONTENT],
+  [ENGINE]: [BASE, GO, PKI, VERSIONS, API, KERNEL, CONTENT, HUB],
+  [CLI]: [BASE, GO, PKI, VERSIONS, API, KERNEL],
+  guests: [BASE, GO, PKI, API, KERNEL, CONTENT, HUB],
+  [LOOP]: [BASE, VERSIONS, API],
+  [EXPERIMENTS]: [BASE, API, RAFT, GOSSIP, LOOP],
+  [NODE]: [BASE, GO, PKI, VERSIONS, API, RAFT, GOSSIP, SWARM, KERNEL, TOOLS, ENGINE, CLI, 'guests'],
+  host: [BASE, API, LOOP, NODE],
+  labs: [BASE, GO, VERSIONS, API, 'host'],
+  ui: [BASE, GO, VERSIONS, API, CONTENT, EXPERIMENTS, 'host', 'labs'],
+};
+
+/** Entry points beside each module's `index.ts`. They keep large code out of bundles that don't need it. */
+export const ENTRY_POINTS: readonly string[] = [
+  'src/host/create.ts',
+  'src/host/outside.ts',
+  'src/labs/markdown.ts',
+  'src/labs/real-limits.ts',
+  'src/labs/texts.ts',
+  'src/labs/writing.ts',
+  'src/guests/whole.ts',
+  'src/sim/node/whole.ts',
+];
+
+/** Launchers that installed systemd units start by their path. They stay where they are, and may import upward. */
+export const LAUNCHERS: readonly string[] = [
+  'src/backend/start.mjs',
+  'src/headless/package/command.js',
+];
+
+/** Modules in which type imports still form cycles. Names are only ever removed from this list. */
+export const TYPE_CYCLES_ALLOWED = [
+  LOOP,
+  NODE,
+  KERNEL,
+  SHELL,
+  TOOLS,
+  HUB,
+  CLI,
+  'guests',
+  'ui',
+  'backend',
+];
+
+/** The module of a file, given by its path from the project's root. Undefined outside the layers. */
+export function moduleOf(file: string): string | undefined {
+  if (file === 'src/main.tsx') return 'ui';
+  const [top, group = '', folder] = file.split('/');
+  if (top !== 'src' || !GROUPS.includes(group)) return undefined;
+  return Object.hasOwn(MODULES, `${group}/${folder}`) ? `${group}/${folder}` : group;
+}
+
+export const groupOf = (module: string): string => module.split('/')[0]!;
+export const layerOf = (module: string): number =>
+  LAYERS.findIndex((layer) => layer.includes(groupOf(module)));
