@@ -83,7 +83,7 @@ test(
   { tag: [FULL_ONLY.tag, inThird(2).tag] },
   async () => {
     const clone = installed.clone();
-    const keep = installed.start('npm ci --loglevel=error && npm run keep-machines -- HEAD', clone);
+    const keep = installed.start('npm ci --loglevel=error && npm run gen:release -- HEAD', clone);
     expect(await keep.ended, keep.output).toBe(0);
     const archive = `src/scripts/machines/released/${nameOfCommit(clone, 'HEAD')}.zip`;
     expect(existsSync(join(clone, archive))).toBe(true);

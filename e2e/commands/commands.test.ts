@@ -18,28 +18,28 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run bench -- --quick', /page load to the first prompt, cold +\d+ ms/],
   ['npm run check', PASSED],
   ['npm run test:browsers -- chromium', PASSED],
-  ['npm run fuzz -- --seeds 1 --lines 5', PASSED],
-  ['npm run packs', /make\.ts/],
+  ['npm run test:fuzz -- --seeds 1 --lines 5', PASSED],
+  ['npm run gen:packs', /make\.ts/],
   [`npm run build -- --outDir "${scratch}/dist" --emptyOutDir`, /built in/],
   ['npm run trace -- --seed 1 --nodes 2 --until 20 --host worker', HASH],
-  ['npm run memory -- --hours 0.01', PASSED],
+  ['npm run test:memory -- --hours 0.01', PASSED],
   [`npm run replay -- ${GOLDEN}/03-npm-express/link.txt`, /^219e35ce70f6279f\n$/m],
   [`npm run replay -- ${GOLDEN}/05-lab-half-done/link.txt --today --screens`, /5040 notes\/big/],
   ['npm run replay -- e2e/golden/752ef0b/07-back-in-time/link.txt', /^529c0eb403658f65\n$/m],
   ['npm run labs -- src/labs/content/01-first-container --engine 28', /^1 proved, 0 failed$/m],
-  ['npm run type -- e2e/conversations/build-cache.txt --check', PASSED],
-  ['npm run oracle -- transcript svc-01-basics', PASSED],
-  ['npm run projects -- "hello from alpine"', PASSED],
-  ['npm run packages -- markupsafe', PASSED],
-  ['npm run unit -- src/scripts/suite', /Tests +\d+ passed/],
-  ['npm run types', /tsconfig\.node\.json/],
+  ['npm run test:transcript -- e2e/conversations/build-cache.txt --check', PASSED],
+  ['npm run test:conformance -- transcript svc-01-basics', PASSED],
+  ['npm run test:projects -- "hello from alpine"', PASSED],
+  ['npm run test:packages -- markupsafe', PASSED],
+  ['npm run test:unit -- src/scripts/suite', /Tests +\d+ passed/],
+  ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
-  ['npm run pack', /preload/],
+  ['npm run gen:sources', /preload/],
   // These compare with real clients, which are seldom installed.
-  ['npm run clients -- dockerode', /^\d+ passed, 0 failed$/m],
-  ['npm run compose-files -- --program no-such-compose', /To get it: /, 2],
+  ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
+  ['npm run test:compose -- --program no-such-compose', /To get it: /, 2],
   // A whole run takes minutes; installed.spec.ts has it.
-  ['npm run keep-machines -- --help', /^usage: /m, 2],
+  ['npm run gen:release -- --help', /^usage: /m, 2],
   ['npm run real -- --help', /--sessions/],
   [`${DRYDOCK} --help`, /drydock labs/],
   [`${DRYDOCK} --version`, new RegExp(about.version)],
@@ -59,7 +59,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
   ];
 
 /** The test driver runs these itself, or they need real engines. */
-const ELSEWHERE = /^(test|package|prepare|parity|real:.*)$/;
+const ELSEWHERE = /^(test|package|prepare|real:.*)$/;
 
 const programs: Program[] = [];
 afterAll(async () => {
@@ -79,10 +79,14 @@ const scriptsIn = (text: string) =>
 
 test('every npm script is documented, and every documented one exists and is run', () => {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
-  const scripts = Object.keys(about.scripts).filter((name) => name !== 'prepare');
+  // An old name comes after the new one, and has the same command.
+  const commands = Object.values(about.scripts);
+  const scripts = Object.entries(about.scripts)
+    .filter(([name, command], at) => name !== 'prepare' && commands.indexOf(command) === at)
+    .map(([name]) => name);
   expect(scriptsIn(read('docs/commands.md'))).toEqual(expect.arrayContaining(scripts));
   const pages = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' });
-  const named = ['README.md', 'ARCHITECTURE.md', ...pages.map((page) => `docs/${page}`)]
+  const named = [...readdirSync(root), ...pages.map((page) => `docs/${page}`)]
     .filter((file) => file.endsWith('.md'))
     .flatMap((file) => scriptsIn(read(file)));
   expect(named.filter((name) => !scripts.includes(name))).toEqual([]);

@@ -1,5 +1,5 @@
 /**
- * `npm run keep-machines -- COMMIT`: builds the simulator of a release and archives it, so that runs saved with it
+ * `npm run gen:release -- COMMIT`: builds the simulator of a release and archives it, so that runs saved with it
  * open exactly in every later release. COMMIT may also be the name of a simulator build, as a saved run gives it;
  * the history is then searched for it. See docs/saved-runs.md.
  */
@@ -14,7 +14,7 @@ import { nameOfCommit } from './machines/name';
 
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
-const USAGE = 'usage: npm run keep-machines -- COMMIT';
+const USAGE = 'usage: npm run gen:release -- COMMIT';
 
 type File = readonly [path: string, bytes: Uint8Array];
 
@@ -66,7 +66,7 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
   return Buffer.from(output[0].code);
 }
 
-/** What `npm run packs` of that commit needs, at the paths where the script looks for it. */
+/** What `npm run gen:packs` of that commit needs, at the paths where the script looks for it. */
 async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
     readonly scripts: { readonly packs?: string };

@@ -87,7 +87,7 @@ async function main(): Promise<number> {
     if (error instanceof NoMachines) {
       console.error(
         `This run was made with machines ${error.machines}, which are not here. ` +
-          `"npm run keep-machines -- ${error.machines}" builds them, if this repository knows them; ` +
+          `"npm run gen:release -- ${error.machines}" builds them, if this repository knows them; ` +
           '--today goes on with those of today, which may show something else.',
       );
     } else console.error(error instanceof Error ? error.message : String(error));

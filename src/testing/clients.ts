@@ -1,9 +1,9 @@
 /**
- * `npm run clients`: real Docker clients, unmodified, at a served cluster: what each did, and what it did not.
+ * `npm run test:clients`: real Docker clients, unmodified, at a served cluster: what each did, and what it did not.
  * The lab's commands are then typed by docker 20.10 and by our own client, and compared. Ends with
  * `N passed, N failed`; a client that is not installed is named with the way to get it.
  *
- * `npm run clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` types plausible lines at docker 28 and at our own
+ * `npm run test:clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` types plausible lines at docker 28 and at our own
  * client, and compares each answer. `--from FILE` types the lines of a file instead, and `--fuzz compose` sessions in
  * the folders of Compose projects.
  */

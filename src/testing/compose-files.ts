@@ -1,8 +1,8 @@
 /**
- * `npm run compose-files`: `docker compose config` of ours beside the real `docker-compose`, over ordinary projects and
+ * `npm run test:compose`: `docker compose config` of ours beside the real `docker-compose`, over ordinary projects and
  * over files made by chance. `--record` keeps the real one's answers, which the tests play without it.
  *
- *     npm run compose-files -- [--program FILE] [--from N] [--count N] [--record]
+ *     npm run test:compose -- [--program FILE] [--from N] [--count N] [--record]
  */
 import { execFileSync } from 'node:child_process';
 import { parseArgs } from 'node:util';

@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz -- [KIND] [--seeds A..B] [--lines N] [--verbose]`. Kinds:
+ * `npm run test:fuzz -- [KIND] [--seeds A..B] [--lines N] [--verbose]`. Kinds:
  * - `lines`: random command lines, keystrokes and API requests thrown at swarms of three; 100,000 in all if not
  *   said otherwise
  * - `cluster`: whole swarms under random faults and commands with checkers looking on (fuzz/cluster)
@@ -34,7 +34,7 @@ const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
 /** Seeds of `properties` where it was not asked for: each takes ten seconds. */
 const PROPERTY_SEEDS = 20;
 const USAGE =
-  'usage: npm run fuzz -- [lines|cluster|images|contain|properties] [--seeds A..B] [--lines N] [--verbose] [--texts JSON] [--planted]';
+  'usage: npm run test:fuzz -- [lines|cluster|images|contain|properties] [--seeds A..B] [--lines N] [--verbose] [--texts JSON] [--planted]';
 
 type FromChild =
   | { readonly kind: 'given'; readonly seed: number; readonly given: Given }
@@ -83,7 +83,7 @@ function printFailure(seed: number, number: number, given: Given, why: string): 
   console.log(`FAILED seed ${seed}, input ${number}: ${given.kind} on ${given.node}`);
   console.log(`  ${JSON.stringify(given.text)}`);
   console.log(`  ${why}`);
-  console.log(`replay: npm run fuzz -- lines --seeds ${seed}..${seed} --lines ${number}`);
+  console.log(`replay: npm run test:fuzz -- lines --seeds ${seed}..${seed} --lines ${number}`);
 }
 
 function watch(): Promise<number> {

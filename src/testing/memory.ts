@@ -1,5 +1,5 @@
 /**
- * `npm run memory [-- --hours H]`: the lab's cluster, with its services, requests and a machine that comes and
+ * `npm run test:memory [-- --hours H]`: the lab's cluster, with its services, requests and a machine that comes and
  * goes, for an hour of virtual time at full speed. The JavaScript heap after collection must not grow by
  * more than 10 %. Ends with `N passed, N failed`.
  */

@@ -1,6 +1,6 @@
 /**
  * Holds examples of packages against what the real ones printed:
- *   npm run packages -- [--record] [WORD...]
+ *   npm run test:packages -- [--record] [WORD...]
  * plays those with one of the words in their name or their file's, or all. `--record` runs them with this
  * computer's own programs instead, and keeps what they print.
  */

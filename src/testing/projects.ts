@@ -1,6 +1,6 @@
 /**
  * Builds small projects as people have them, and asks them:
- *   npm run projects -- [WORD]
+ *   npm run test:projects -- [WORD]
  * plays those with the word in their name, or all.
  */
 import { ALL_PROJECTS, mistakes, newMachine } from './projects/play';

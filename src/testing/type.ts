@@ -1,5 +1,5 @@
 /**
- * `npm run type -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR] [--hub H] [--limit S]
+ * `npm run test:transcript -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR] [--hub H] [--limit S]
  * [--engine-version V]`: plays conversations with simulated machines (docs/conversations.md) and shows them as they
  * go. `-`, or no file, is standard input. `--update` writes what came into the file, `--check` shows only what is not as expected.
  * Ends with `N passed, N failed` and exit code 1 if anything failed, 2 on wrong usage.
@@ -16,7 +16,7 @@ import {
 } from './type/conversation';
 import { playConversation } from './type/play';
 
-const USAGE = `usage: npm run type -- [FILE...] [--update] [--check]
+const USAGE = `usage: npm run test:transcript -- [FILE...] [--update] [--check]
          [--nodes N] [--seed S] [--size COLUMNSxROWS] [--hub real|stand-in] [--limit SECONDS]
          [--engine-version VERSION]`;
 

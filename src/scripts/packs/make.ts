@@ -1,5 +1,5 @@
 /**
- * `npm run packs`: packs the npm packages that `src/scripts/packs/npm/package.json` pins into files that simulated machines
+ * `npm run gen:packs`: packs the npm packages that `src/scripts/packs/npm/package.json` pins into files that simulated machines
  * fetch when `npm install` asks for them, and writes the list of what is in them. The packages are as their makers
  * published them, with their licences. Each lies with the first package of the list that needs it, so that one
  * installation fetches few files.

@@ -1,6 +1,6 @@
 /**
- * Lines that the real client was given at a served machine (`npm run clients -- --fuzz --write`), typed by our own
- * client at a twin of that machine. It is `npm run oracle -- typed`, and needs no real client.
+ * Lines that the real client was given at a served machine (`npm run test:clients -- --fuzz --write`), typed by our own
+ * client at a twin of that machine. It is `npm run test:conformance -- typed`, and needs no real client.
  */
 import { createHost } from '../../host/create';
 import type { SimulatedHost } from '../../host/sim-host';

@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz -- properties`: the unit tests with random input, which take one fixed seed in `npm test`, with
+ * `npm run test:fuzz -- properties`: the unit tests with random input, which take one fixed seed in `npm test`, with
  * others.
  */
 import { spawnSync } from 'node:child_process';

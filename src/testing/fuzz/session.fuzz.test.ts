@@ -1,4 +1,4 @@
-/** A fixed small share of `npm run fuzz`: random lines, keystrokes and requests on a swarm of three. */
+/** A fixed small share of `npm run test:fuzz`: random lines, keystrokes and requests on a swarm of three. */
 import { expect, it } from 'vitest';
 import { FuzzFailure, FuzzSession, formSwarm } from './session';
 
@@ -14,7 +14,7 @@ it('survives whatever is typed', () => {
     } catch (error) {
       if (!(error instanceof FuzzFailure)) throw error;
       const { kind, node, text } = error.given;
-      const replay = `npm run fuzz -- --seeds ${seed} --lines ${number}`;
+      const replay = `npm run test:fuzz -- --seeds ${seed} --lines ${number}`;
       expect.fail(`${replay}: ${kind} on ${node}: ${JSON.stringify(text)}\n${error.why}`);
     }
   }

@@ -1,5 +1,5 @@
 /**
- * `npm run oracle [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]`: replays recordings of the real
+ * `npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]`: replays recordings of the real
  * system on the simulator and ends with `N passed, N failed`. Without FILE all of that kind that the
  * repository holds, without KIND all of them. Exit 1 if a case failed that is not known to, 2 on wrong usage.
  */
@@ -10,7 +10,7 @@ import { KINDS } from './kinds';
 import { play, recordingsOf } from './recordings';
 import type { OracleOptions } from './runner';
 
-const USAGE = `Usage: npm run oracle [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]
+const USAGE = `Usage: npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]
 KIND is one of ${Object.keys(KINDS).join(', ')}; all recordings of e2e/recordings without one`;
 
 /** A file as it is given, or the recording of that name: `svc-01-basics`. */

@@ -1,4 +1,4 @@
-/** `npm run oracle -- api`: raw exchanges with the Engine API, compared with a real engine's. */
+/** `npm run test:conformance -- api`: raw exchanges with the Engine API, compared with a real engine's. */
 import { STATUS_CODES } from 'node:http';
 import type { ApiRequest } from '../../api';
 import { compareRecordings } from './compare/exchanges.mjs';

@@ -1,5 +1,5 @@
 /**
- * `npm run oracle -- dockerfile`: Dockerfiles built by both builders, compared with the real ones' texts,
+ * `npm run test:conformance -- dockerfile`: Dockerfiles built by both builders, compared with the real ones' texts,
  * exit codes, cache hits and images. A case passes if both agree.
  */
 import {

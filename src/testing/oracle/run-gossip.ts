@@ -1,5 +1,5 @@
 /**
- * `npm run oracle -- gossip FILE`: holds our members against the figures of real and modelled ones:
+ * `npm run test:conformance -- gossip FILE`: holds our members against the figures of real and modelled ones:
  * formulas exactly, spreading and detection by their means and percentiles, times of real clusters by
  * the band in which they lie.
  */

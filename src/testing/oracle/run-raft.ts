@@ -1,4 +1,4 @@
-/** `npm run oracle -- raft`: counts cases. */
+/** `npm run test:conformance -- raft`: counts cases. */
 import type { OracleRunner } from './runner';
 import { isRaftFile, observeRaftCase, runRaftCase } from './raft';
 

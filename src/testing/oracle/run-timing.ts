@@ -1,5 +1,5 @@
 /**
- * `npm run oracle -- timing FILE`: measures on simulated clusters what was measured on a real swarm, and
+ * `npm run test:conformance -- timing FILE`: measures on simulated clusters what was measured on a real swarm, and
  * prints both side by side. What the simulator cannot be asked for is named as skipped, not counted.
  */
 import type { OracleRunner } from './runner';

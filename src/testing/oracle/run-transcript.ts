@@ -1,4 +1,4 @@
-/** `npm run oracle -- transcript`: command lines on fresh clusters, compared with real ones. */
+/** `npm run test:conformance -- transcript`: command lines on fresh clusters, compared with real ones. */
 import { compare } from './compare/transcripts.mjs';
 import { Driver } from './driver';
 import type { OracleRunner } from './runner';

@@ -1,5 +1,5 @@
 /**
- * `npm run oracle -- shell`: script, tool and terminal cases recorded from bash, dash and BusyBox, run
+ * `npm run test:conformance -- shell`: script, tool and terminal cases recorded from bash, dash and BusyBox, run
  * on the simulated kernel. A case counts once for each program that its record names.
  */
 import { readFileSync } from 'node:fs';

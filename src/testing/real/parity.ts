@@ -1,5 +1,5 @@
 /**
- * `npm run parity -- FILE...`: the commands of transcripts on real machines and on simulated ones, compared
+ * `npm run real:parity -- FILE...`: the commands of transcripts on real machines and on simulated ones, compared
  * with each other by the oracle's rules. The real machines' Hub has other images, so their ids and sizes differ. The
  * word `faults` in place of a file prints how long both take to notice faults and to recover.
  */
@@ -14,7 +14,7 @@ import { replayOn } from './real-replay';
 
 const files = process.argv.slice(2);
 if (files.length === 0) {
-  console.error('Usage: npm run parity -- FILE... | faults');
+  console.error('Usage: npm run real:parity -- FILE... | faults');
   process.exit(2);
 }
 

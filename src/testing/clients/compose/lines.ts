@@ -274,7 +274,7 @@ const BEFORE: readonly string[] = [
 ];
 
 const group = dockerCommands.commands.find(({ name }) => name === 'compose') as Group;
-/** They wait for somebody, or are compared elsewhere (`npm run compose-files`). */
+/** They wait for somebody, or are compared elsewhere (`npm run test:compose`). */
 const LEFT_OUT =
   /^(watch|publish|config|bridge|attach|stats|wait|events|logs|push|exec|run|up|export)$/;
 const COMMANDS = group.commands.flatMap((item) =>

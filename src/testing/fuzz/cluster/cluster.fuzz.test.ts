@@ -1,5 +1,5 @@
 /**
- * A small share of `npm run fuzz -- cluster`, and the proof that its checkers see what they are for: bugs
+ * A small share of `npm run test:fuzz -- cluster`, and the proof that its checkers see what they are for: bugs
  * planted on purpose are reported. `FUZZ_SEED` runs one seed.
  */
 import { expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-/** `npm run fuzz -- cluster --seeds A..B`: whole clusters under random faults, seed by seed. */
+/** `npm run test:fuzz -- cluster --seeds A..B`: whole clusters under random faults, seed by seed. */
 import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run';
 
 const SHOWN_LINES = 60;
@@ -19,7 +19,7 @@ export function runClusterSeeds(from: number, to: number, verbose: boolean): num
     else {
       failed++;
       console.log(`FAILED seed ${seed}: ${report.violation.message}`);
-      console.log(`replay: npm run fuzz -- cluster --seeds ${seed}..${seed} --verbose`);
+      console.log(`replay: npm run test:fuzz -- cluster --seeds ${seed}..${seed} --verbose`);
     }
     if (verbose) for (const line of report.story.slice(-SHOWN_LINES * 4)) console.log(`  ${line}`);
     if (seed % 25 === 0) {

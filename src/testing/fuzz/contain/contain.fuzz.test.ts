@@ -1,4 +1,4 @@
-/** A fixed small share of `npm run fuzz -- contain`, and the faults that are planted on purpose. */
+/** A fixed small share of `npm run test:fuzz -- contain`, and the faults that are planted on purpose. */
 import { expect, it } from 'vitest';
 import { RandomSource } from '../../../lib/base';
 import { sample } from '../../sample';

@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz -- contain`: random texts for everything that reads some, on running machines. A text may fail in
+ * `npm run test:fuzz -- contain`: random texts for everything that reads some, on running machines. A text may fail in
  * any way that the real program knows; nobody else may notice, and no fault of our own may be behind it. The
  * machines run in a process of their own, so that a hang or a full memory is seen from outside.
  */
@@ -151,10 +151,10 @@ async function culpritOf(batch: Batch, why: string): Promise<Found> {
 /** The command that gives those texts again. Long ones lie in a file; of others a shell makes one word. */
 function replayOf({ seed, kind, texts }: Found): string {
   const json = JSON.stringify({ kind, texts }).replaceAll("'", '\\u0027');
-  if (json.length <= SHOWN) return `npm run fuzz -- contain --texts '${json}'`;
+  if (json.length <= SHOWN) return `npm run test:fuzz -- contain --texts '${json}'`;
   const file = join(tmpdir(), `drydock-${kind}-${seed}-${json.length}.json`);
   writeFileSync(file, json);
-  return `npm run fuzz -- contain --texts ${file}`;
+  return `npm run test:fuzz -- contain --texts ${file}`;
 }
 
 function shown(text: string): string {

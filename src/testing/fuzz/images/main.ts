@@ -1,5 +1,5 @@
 /**
- * `npm run fuzz -- images`: Dockerfiles, build contexts, archives and file operations thrown at the parts
+ * `npm run test:fuzz -- images`: Dockerfiles, build contexts, archives and file operations thrown at the parts
  * that read them, without a cluster. What is refused must be refused in the real system's words; any other
  * exception, a layer that does not read back as it was written, or a case that takes seconds is a failure.
  */
@@ -108,7 +108,7 @@ export function runImageSeeds(from: number, to: number, cases: number): number {
   }
   const { seed, number, kind, why, input } = failure;
   console.log(`FAILED seed ${seed}, case ${number}: ${kind}\n  ${input}\n  ${why}`);
-  console.log(`replay: npm run fuzz -- images --seeds ${seed}..${seed} --lines ${number}`);
+  console.log(`replay: npm run test:fuzz -- images --seeds ${seed}..${seed} --lines ${number}`);
   console.log(`${(seed - from) * cases + number - 1} passed, 1 failed`);
   return 1;
 }
