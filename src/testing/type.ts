@@ -1,6 +1,6 @@
 /**
  * `npm run test:transcript -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR] [--hub H] [--limit S]
- * [--engine-version V]`: plays conversations with simulated machines (docs/conversations.md) and shows them as they
+ * [--engine-version V]`: plays conversations with simulated machines (docs/transcript-tests.md) and shows them as they
  * go. `-`, or no file, is standard input. `--update` writes what came into the file, `--check` shows only what is not as expected.
  * Ends with `N passed, N failed` and exit code 1 if anything failed, 2 on wrong usage.
  */

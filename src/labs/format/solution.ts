@@ -1,4 +1,4 @@
-/** What one types to get through a lab, line by line, as in a conversation (docs/conversations.md). */
+/** What one types to get through a lab, line by line, as in a conversation (docs/transcript-tests.md). */
 import { parseCheck, plainSentence } from '../check';
 import type { SolutionLine, Typed } from '../lab';
 import { keysOf, KEY_NAMES } from './keys';

@@ -1,5 +1,5 @@
 /**
- * The text of a conversation with simulated machines (docs/conversations.md): who does what, and what
+ * The text of a conversation with simulated machines (docs/transcript-tests.md): who does what, and what
  * stands below it. Reading and writing are the inverse of each other, so a file can be brought up to date.
  */
 import { versionNamed } from '../../api/versions';
