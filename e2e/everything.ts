@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { type } from './terminal';
 
-const LENSES = [
+const VIEWS = [
   'Raft',
   'Gossip',
   'Services',
@@ -17,10 +17,10 @@ const LENSES = [
 /** Opens each part of the page that comes late. */
 export async function pressEverything(page: Page): Promise<void> {
   await type(page, 'node1', 'docker swarm init', 'join-token manager');
-  for (const lens of LENSES) {
-    await page.getByRole('tab', { name: lens, exact: true }).click();
-    await expect(page.getByRole('tabpanel', { name: lens })).not.toBeEmpty();
-    if (lens !== 'Raft') continue;
+  for (const view of VIEWS) {
+    await page.getByRole('tab', { name: view, exact: true }).click();
+    await expect(page.getByRole('tabpanel', { name: view })).not.toBeEmpty();
+    if (view !== 'Raft') continue;
     await page.getByText('Why election timeouts are random').click();
     await expect(page.locator('.elections')).toContainText('ms');
   }

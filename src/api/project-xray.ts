@@ -5,14 +5,14 @@
 import type { ContainerSummary } from './engine-wire';
 
 export interface ProjectsXray {
-  readonly projects: readonly ProjectPlace[];
+  readonly projects: readonly ProjectLocation[];
   readonly shown?: ProjectXray;
   /** The machine's Docker came without it. */
   readonly lacksCompose?: true;
 }
 
 /** Where a project is: told by the labels of its containers, or a folder in which nobody has typed `up` yet. */
-export interface ProjectPlace {
+export interface ProjectLocation {
   readonly name: string;
   readonly folder: string;
   /** Absolute; none of a folder, where Compose looks for them. */
@@ -22,7 +22,7 @@ export interface ProjectPlace {
 }
 
 /** A line, from 1 on, in a file of the project. */
-export interface FilePlace {
+export interface FileLocation {
   readonly file: string;
   readonly line: number;
 }
@@ -34,9 +34,9 @@ export interface SettingChange {
   /** Undefined where there was none. */
   readonly before?: string;
   readonly after?: string;
-  readonly place?: FilePlace;
+  readonly place?: FileLocation;
   /** Variables in that line, with the places in files that give them their values. */
-  readonly variables?: readonly { readonly name: string; readonly place: FilePlace }[];
+  readonly variables?: readonly { readonly name: string; readonly place: FileLocation }[];
 }
 
 /** Why a container is not what its service asks for. */
@@ -69,7 +69,7 @@ export interface ServiceNeed {
 export interface ServicePreview {
   readonly name: string;
   readonly image: string;
-  readonly place?: FilePlace;
+  readonly place?: FileLocation;
   /** The files do not have it any more. */
   readonly isGone?: true;
   readonly needs: readonly ServiceNeed[];

@@ -11,15 +11,15 @@ const roomy = {
   threads: 250_000,
   memoryBytes: 32 * GIB,
 };
-const pupils = { clusters: 30, machines: 3 };
+const students = { clusters: 30, machines: 3 };
 
 it('says nothing of a host that has enough', () => {
-  expect(adviceOn(roomy, pupils)).toEqual([]);
+  expect(adviceOn(roomy, students)).toEqual([]);
 });
 
 it('names each limit that a class would meet, with the line that raises it', () => {
   const small = { keys: 100, watchers: 128, processes: 4096, threads: 9000, memoryBytes: 4 * GIB };
-  const told = adviceOn({ ...small, connections: 16_384, loopDevices: 64 }, pupils);
+  const told = adviceOn({ ...small, connections: 16_384, loopDevices: 64 }, students);
   expect(told.map((line) => /sysctl.*|loop\.max.*|--sessions.*/.exec(line)?.[0])).toEqual([
     'sysctl -w kernel.keys.maxkeys=200',
     'sysctl -w fs.inotify.max_user_instances=784',

@@ -15,7 +15,7 @@ import { checkHost, checkVisitor } from './host-check';
 import { install } from './install';
 import { Help, readOptions, usageOf, type Options } from './options';
 import { run } from './cluster/command';
-import { inGigabytes, roomAt, shareDisk, type DiskShare } from './cluster/disk-share';
+import { inGigabytes, diskSpaceAt, shareDisk, type DiskShare } from './cluster/disk-share';
 import { writeWhole, type SessionRecord } from './cluster/handover';
 import { HostDriver } from './cluster/host-driver';
 import { prepareGround } from './cluster/prepare';
@@ -23,7 +23,7 @@ import { reachableName } from './reachable-name';
 import { Access } from './server/access';
 import { Audit } from './server/audit';
 import type { Clusters } from './server/clusters';
-import { openDoors } from './server/http';
+import { startHttpServer } from './server/http';
 import { Roster } from './server/roster';
 import { Sessions } from './server/sessions';
 import { countOf, ownTerminal, waitForStop, type Ending } from './stop';
@@ -82,7 +82,7 @@ function prepareFar(options: Options, seed: string, left: readonly SessionRecord
 
 /** Its part of the disk for each cluster; what others have written since an earlier start counts as free. */
 async function findDisk({ state, sessions }: Options): Promise<DiskShare> {
-  const { freeBytes, sizeBytes } = roomAt(state);
+  const { freeBytes, sizeBytes } = diskSpaceAt(state);
   const folder = join(state, 'sessions');
   const taken = existsSync(folder) ? Number.parseInt(await run(['du', '-sB1', folder]), 10) : 0;
   const share = shareDisk({ freeBytes: freeBytes + taken, sizeBytes }, sessions);
@@ -93,7 +93,7 @@ async function findDisk({ state, sessions }: Options): Promise<DiskShare> {
   return share;
 }
 
-async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise<Offer> {
+async function offerClusters(asked: Options, audit: Audit, roster: Roster): Promise<Offer> {
   const { state, disk: diskBytes, images: archives, resume } = asked;
   const plan = { state, diskBytes, archives, resumeSeconds: resume / 1000 };
   const ground = await prepareGround(plan, console.log);
@@ -103,7 +103,7 @@ async function offerRooms(asked: Options, audit: Audit, roster: Roster): Promise
   const options = { ...asked, sessions: disk?.clusters ?? asked.sessions };
   const driver = far?.driver ?? new HostDriver(ground, seed);
   const sessions = new Sessions(options, driver, seed, audit, roster, disk);
-  const own = ground.left.filter(({ room }) => (room.site.driver ?? 'local') === asked.driver);
+  const own = ground.left.filter(({ room: cluster }) => (cluster.site.driver ?? 'local') === asked.driver);
   if (own.length < ground.left.length)
     console.log(`Clusters that wait for another --driver: ${ground.left.length - own.length}.`);
   sessions.resume(own);
@@ -140,7 +140,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   const audit = new Audit(join(options.state, 'audit.log'));
   const roster = new Roster(join(options.state, 'pupils.json'));
   const access = new Access(secretIn(options.state), roster);
-  const offer = await (visits ? attach(options, audit) : offerRooms(options, audit, roster));
+  const offer = await (visits ? attach(options, audit) : offerClusters(options, audit, roster));
   if (options['delete-clusters']) {
     const count = offer.count();
     await offer.end('delete');
@@ -149,7 +149,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   }
   const { clusters } = offer;
   const doors = { options: offer.options, page: PAGE, access, clusters, audit };
-  const server = await openDoors(doors);
+  const server = await startHttpServer(doors);
   outliveFaults();
   // The terminal may be gone, or Ctrl-C may have ended the other side of a pipe.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);

@@ -30,8 +30,8 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
     return writeSite(rest);
   }
   if (word === 'labs') {
-    const { proveLabs } = await import('./labs/main');
-    return proveLabs(rest, 'drydock labs');
+    const { verifyLabs } = await import('./labs/main');
+    return verifyLabs(rest, 'drydock labs');
   }
   if (word === '--version' || word === '-v') return console.log(DRYDOCK_VERSION);
   if (word === '--help' || word === '-h' || word === 'help') return console.log(USAGE);

@@ -3,7 +3,7 @@
  * it is logged, printed or seen. Only between two windows.
  */
 import { deepClone } from '../lib/base';
-import type { Conductor } from '../sim/loop';
+import type { SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { ExecAnswer, ExecRequest } from './messages';
 
@@ -16,27 +16,27 @@ const WALL_MS = 4_000;
 const LIMIT_US = 20_000_000;
 
 export async function attempt(
-  original: Conductor,
+  original: SimulationLoop,
   fleet: Fleet,
   { node, command, stdin = '', timeoutUs = LIMIT_US }: ExecRequest,
 ): Promise<ExecAnswer> {
-  const conductor = deepClone(original);
-  const startedAt = conductor.edge();
+  const loop = deepClone(original);
+  const startedAt = loop.edge();
   const printed = { stdout: '', stderr: '' };
   let exitCode: number | undefined;
   fleet.keep(ASIDE);
   try {
-    conductor.give(node, { kind: 'exec', exec: EXEC, command, stdin });
+    loop.give(node, { kind: 'exec', exec: EXEC, command, stdin });
     const endMs = performance.now() + WALL_MS;
     while (exitCode === undefined && performance.now() < endMs) {
-      const plan = conductor.plan(startedAt + timeoutUs);
+      const plan = loop.plan(startedAt + timeoutUs);
       if (!plan) break;
       if (plan.add) fleet.add(plan.add.index, plan.add.config);
       const results = plan.work.length === 0 ? [] : await fleet.run(plan.work);
       if (plan.remove !== undefined) await fleet.remove(plan.remove);
-      conductor.commit(plan, results);
-      conductor.takeAnswers();
-      for (const { output } of conductor.takeExported()) {
+      loop.commit(plan, results);
+      loop.takeAnswers();
+      for (const { output } of loop.takeExported()) {
         if (!('exec' in output) || output.exec !== EXEC) continue;
         if (output.kind === 'exec-output') printed[output.stream] += output.data;
         else exitCode = output.exitCode;
@@ -46,5 +46,5 @@ export async function attempt(
     fleet.restore(ASIDE);
     fleet.forget(ASIDE);
   }
-  return { ...printed, exitCode, startedAt, endedAt: conductor.now };
+  return { ...printed, exitCode, startedAt, endedAt: loop.now };
 }

@@ -27,7 +27,7 @@ export interface ClassList {
 }
 
 /** What a pupil may use; the backend's own limits hold beside it. */
-export interface PupilTerms {
+export interface StudentTerms {
   /** When the link ends. */
   readonly until: number;
   readonly machines?: number | undefined;
@@ -36,19 +36,19 @@ export interface PupilTerms {
   readonly timeMs?: number | undefined;
 }
 
-export interface ListedPupil {
+export interface ListedStudent {
   readonly id: string;
   readonly name: string;
   /** Name of the list: "7b". */
   readonly list: string;
-  readonly terms: PupilTerms;
+  readonly terms: StudentTerms;
   readonly usedMs: number;
   /** What follows `?join=` in the link. */
   readonly token: string;
 }
 
 export interface ClassRoster {
-  readonly pupils: readonly ListedPupil[];
+  readonly pupils: readonly ListedStudent[];
   /** Of the link for anybody; '' while that is closed. */
   readonly openToken: string;
   /** What any cluster may have; no disk where that is not counted. */

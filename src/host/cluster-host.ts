@@ -133,7 +133,7 @@ export interface RunPart {
 }
 
 /** Told of travels in time. */
-export interface TravelHandlers {
+export interface SeekHandlers {
   /** The cluster is back at `at`: what is known of later instants has not happened yet. */
   readonly rewound: (at: number) => void;
   /** Somebody did something new at `at`; `run` is the run as it had gone on, for `loadRun`. */
@@ -228,7 +228,7 @@ export interface ClusterHost {
   // With `can.rewind`:
   /** Goes to an instant, past or to come, and stops time there. A new input then takes another way. */
   seek(at: number): Promise<void>;
-  onTravel(handlers: TravelHandlers): () => void;
+  onSeek(handlers: SeekHandlers): () => void;
   /** Seed, scenario and inputs as text: with it the run repeats, here or in another page. */
   saveRun(): Promise<string>;
   /** The same for who keeps it as it grows: `known` inputs are there, the last of them is `lastId`. */

@@ -6,7 +6,7 @@
  * What comes from outside is kept until the window under way has ended; then it gets the instant that
  * the cluster has reached, is written into the log, and is stepped at once, paused or not.
  */
-import { Conductor, parseRun, serialiseRun } from '../sim/loop';
+import { SimulationLoop, parseRun, serialiseRun } from '../sim/loop';
 import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
 import { jsonRequest, type ApiRequest, type LookAnswer } from '../api';
 import { NO_BYTES } from '../lib/base';
@@ -24,12 +24,12 @@ import type {
   ToCluster,
 } from './messages';
 import { Pacer } from './pacer';
-import { Past } from './past';
+import { History } from './past';
 import { Questions, type Ask } from './questions';
 import { RunMarks } from './run-marks';
 import { TaskTurn } from './task-turn';
 import { TerminalLog } from './terminal-log';
-import { Undrawn } from './undrawn';
+import { FlowControl } from './undrawn';
 import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the thread looks at its messages. */
@@ -37,7 +37,7 @@ const SLICE_MS = 10;
 /** Longest time that a timer of the host runs; Infinity is no time for setTimeout. */
 const MAX_REST_MS = 60_000;
 /** On a travel only the clock is of interest: the page hears of it this much later. */
-const TRAVEL_PAUSE_MS = 300;
+const SEEK_PAUSE_MS = 300;
 const DEFAULT_EXEC_US = 120_000_000;
 
 type TerminalOpening = Omit<Extract<ToCluster, { kind: 'terminal-open' }>, 'node'>;
@@ -47,14 +47,14 @@ type Operation = () => Eventually<void>;
 
 export class ClusterDriver implements ClusterControl {
   private plan!: ClusterPlan;
-  private conductor!: Conductor;
+  private loop!: SimulationLoop;
   private fleet!: Fleet;
   private pacer!: Pacer;
   private updates!: UpdateMaker;
-  private past!: Past;
+  private history!: History;
   private terminals = new TerminalLog();
   private marks = new RunMarks();
-  private readonly undrawn = new Undrawn();
+  private readonly flowControl = new FlowControl();
   /** After a return to the past, until the run is back where it had been or takes another way. */
   private known: KnownRun | undefined;
   /** Terminals are shown once the cluster has got to where it was sent. */
@@ -88,9 +88,9 @@ export class ClusterDriver implements ClusterControl {
   async start(plan: ClusterPlan): Promise<void> {
     this.plan = plan;
     this.fleet = await this.makeFleet(plan, this.questions.ask);
-    this.past = new Past(this.fleet);
-    this.conductor = new Conductor(plan.scenario);
-    this.updates = new UpdateMaker(this.conductor, this.fleet);
+    this.history = new History(this.fleet);
+    this.loop = new SimulationLoop(plan.scenario);
+    this.updates = new UpdateMaker(this.loop, this.fleet);
     this.pacer = new Pacer(performance.now(), plan.speed, plan.paused);
     if (!plan.awaitsRun) await this.begin();
   }
@@ -103,7 +103,7 @@ export class ClusterDriver implements ClusterControl {
     // A terminal that the page opened meanwhile shows its prompt before the first screens are drawn.
     await this.performAll();
     this.flush();
-    this.pacer.anchor(performance.now(), this.conductor.now);
+    this.pacer.anchor(performance.now(), this.loop.now);
     await this.sendUpdate();
     void this.loop();
   }
@@ -118,22 +118,22 @@ export class ClusterDriver implements ClusterControl {
 
   setSpeed(speed: Speed): Promise<void> {
     return this.perform(() => {
-      this.pacer.setSpeed(speed, performance.now(), this.conductor.now);
+      this.pacer.setSpeed(speed, performance.now(), this.loop.now);
     });
   }
 
   setPaused(paused: boolean): Promise<void> {
     return this.perform(() => {
       this.goesOn = false;
-      this.pacer.setPaused(paused, performance.now(), this.conductor.now);
+      this.pacer.setPaused(paused, performance.now(), this.loop.now);
     });
   }
 
   stepEvent(): Promise<void> {
     return this.perform(async () => {
-      const plan = this.conductor.planSingle();
+      const plan = this.loop.planSingle();
       if (plan) await this.carryOut(plan);
-      this.pacer.anchor(performance.now(), this.conductor.now);
+      this.pacer.anchor(performance.now(), this.loop.now);
     });
   }
 
@@ -141,7 +141,7 @@ export class ClusterDriver implements ClusterControl {
     return new Promise((resolve) => {
       void this.perform(() => {
         this.leaveKnownRun();
-        this.chaosWaiting.set(this.conductor.giveChaos(line), resolve);
+        this.chaosWaiting.set(this.loop.giveChaos(line), resolve);
       });
     });
   }
@@ -150,7 +150,7 @@ export class ClusterDriver implements ClusterControl {
     let name = '';
     await this.perform(() => {
       this.leaveKnownRun();
-      name = this.conductor.addNode();
+      name = this.loop.addNode();
     });
     return name;
   }
@@ -158,17 +158,17 @@ export class ClusterDriver implements ClusterControl {
   removeNode(node: string): Promise<void> {
     return this.perform(() => {
       this.leaveKnownRun();
-      this.conductor.removeNode(node);
+      this.loop.removeNode(node);
     });
   }
 
   async writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void> {
     await this.perform(() => {
       this.leaveKnownRun();
-      this.conductor.give(node, { kind: 'write-file', path, data, mode });
+      this.loop.give(node, { kind: 'write-file', path, data, mode });
     });
     // An input has no answer, so one looks at what has become of it. A frozen machine takes it later.
-    if (this.conductor.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
+    if (this.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
     const query = `path=${encodeURIComponent(path)}&offset=${data.length}`;
     const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
     if (status === 200 && headers['Content-Type'] === 'application/json')
@@ -179,8 +179,8 @@ export class ClusterDriver implements ClusterControl {
   async look(node: string, request: ApiRequest): Promise<LookAnswer> {
     let answer: LookAnswer = { status: 0, headers: {}, body: NO_BYTES };
     await this.perform(async () => {
-      const entry = this.conductor.nodes.find(({ config }) => config.name === node);
-      if (entry) answer = await this.fleet.look(entry.index, request, this.conductor.now);
+      const entry = this.loop.nodes.find(({ config }) => config.name === node);
+      if (entry) answer = await this.fleet.look(entry.index, request, this.loop.now);
     });
     return answer;
   }
@@ -198,15 +198,15 @@ export class ClusterDriver implements ClusterControl {
     let record: ExecRecord | undefined;
     await this.perform(async () => {
       this.leaveKnownRun();
-      const startedAt = this.conductor.edge();
+      const startedAt = this.loop.edge();
       const made = new ExecRecord(startedAt, startedAt + timeoutUs);
       record = made;
       const exec = this.execs.add(made);
       const size = tty ? { tty } : {};
-      this.conductor.give(node, { kind: 'exec', exec, command, stdin, ...size });
+      this.loop.give(node, { kind: 'exec', exec, command, stdin, ...size });
       if (this.pacer.running) return;
       await this.rush(made.deadline, () => made.ended);
-      made.end(this.conductor.now, undefined);
+      made.end(this.loop.now, undefined);
     });
     return record!.answer;
   }
@@ -214,21 +214,21 @@ export class ClusterDriver implements ClusterControl {
   async attempt(request: ExecRequest): Promise<ExecAnswer> {
     let answer: ExecAnswer | undefined;
     await this.perform(async () => {
-      answer = await attempt(this.conductor, this.fleet, request);
-      this.pacer.anchor(performance.now(), this.conductor.now);
+      answer = await attempt(this.loop, this.fleet, request);
+      this.pacer.anchor(performance.now(), this.loop.now);
     });
     return answer!;
   }
 
   async clock(): Promise<ClockState> {
     await this.perform(() => undefined);
-    return this.pacer.state(this.conductor.now);
+    return this.pacer.state(this.loop.now);
   }
 
   async traceHash(): Promise<string> {
     let hash = '';
     await this.perform(async () => {
-      hash = this.conductor.traceHash(await this.fleet.digests());
+      hash = this.loop.traceHash(await this.fleet.digests());
     });
     return hash;
   }
@@ -250,7 +250,7 @@ export class ClusterDriver implements ClusterControl {
 
   seek(at: number): Promise<void> {
     return this.perform(async () => {
-      if (at < this.conductor.now) await this.goTo(this.wholeRun(), at);
+      if (at < this.loop.now) await this.goTo(this.wholeRun(), at);
       else await this.rush(at, () => false);
       this.stand();
     });
@@ -283,7 +283,7 @@ export class ClusterDriver implements ClusterControl {
   receive(batch: readonly ToCluster[]): void {
     for (const message of batch) {
       if (message.kind === 'terminal-drawn') {
-        this.undrawn.drawn(message.terminal, message.length);
+        this.flowControl.drawn(message.terminal, message.length);
         this.wake?.();
         continue;
       }
@@ -291,16 +291,16 @@ export class ClusterDriver implements ClusterControl {
         this.questions.answer(message);
         continue;
       }
-      if (message.kind === 'terminal-close') this.undrawn.forget(message.terminal);
+      if (message.kind === 'terminal-close') this.flowControl.forget(message.terminal);
       const { node, ...input } = message;
       const number = ++this.received;
       void this.perform(() => {
         if (number <= this.outdated) return;
         if (!changesNothing(message)) this.leaveKnownRun();
         // Another size of a terminal is no new deed, and yet another picture.
-        else if ('terminal' in message) this.marks.leave(this.conductor.now, this.terminals);
-        if (input.kind === 'terminal-data') this.marks.typed(input.data, this.conductor.edge());
-        this.conductor.give(
+        else if ('terminal' in message) this.marks.leave(this.loop.now, this.terminals);
+        if (input.kind === 'terminal-data') this.marks.typed(input.data, this.loop.edge());
+        this.loop.give(
           node,
           this.isOpen(input) ? { ...input, kind: 'terminal-resize' } : input,
         );
@@ -319,14 +319,14 @@ export class ClusterDriver implements ClusterControl {
   /** A traveller looks around before time goes on. */
   private stand(): void {
     this.goesOn ||= this.pacer.running;
-    this.pacer.setPaused(true, performance.now(), this.conductor.now);
+    this.pacer.setPaused(true, performance.now(), this.loop.now);
   }
 
   private savedRun(): SavedRun {
-    const { conductor, plan, terminals } = this;
-    const marks = this.marks.at(conductor.now, terminals);
+    const { loop, plan, terminals } = this;
+    const marks = this.marks.at(loop.now, terminals);
     const { machines } = plan;
-    return { ...conductor.save(), ...(machines === undefined ? {} : { machines }), marks };
+    return { ...loop.save(), ...(machines === undefined ? {} : { machines }), marks };
   }
 
   private wholeRun(): SavedRun {
@@ -336,28 +336,28 @@ export class ClusterDriver implements ClusterControl {
 
   /** From the latest mark before it, or from the beginning. */
   private async goTo(run: SavedRun, at: number): Promise<void> {
-    const newest = this.conductor.log.newestId();
-    const mark = this.past.restore(run, at);
-    this.conductor = mark?.conductor ?? new Conductor(run.scenario);
-    const { conductor } = this;
-    conductor.load({ ...run, inputs: run.inputs.slice(conductor.given().length) });
+    const newest = this.loop.log.newestId();
+    const mark = this.history.restore(run, at);
+    this.loop = mark?.loop ?? new SimulationLoop(run.scenario);
+    const { loop } = this;
+    loop.load({ ...run, inputs: run.inputs.slice(loop.given().length) });
     // The page tells inputs by their numbers, those on ways that were left too.
-    conductor.log.numberBeyond(newest);
+    loop.log.numberBeyond(newest);
     this.terminals = mark?.terminals ?? new TerminalLog();
-    this.marks = new RunMarks(run.marks, conductor.now, (strayed) =>
+    this.marks = new RunMarks(run.marks, loop.now, (strayed) =>
       this.send([{ kind: 'strayed', at: strayed }]),
     );
-    this.updates = new UpdateMaker(conductor, this.fleet);
-    this.known = new KnownRun(conductor, run.until);
-    this.lastLoaded = conductor.log.newestId();
-    this.execs.expire(conductor.now, true);
+    this.updates = new UpdateMaker(loop, this.fleet);
+    this.known = new KnownRun(loop, run.until);
+    this.lastLoaded = loop.log.newestId();
+    this.execs.expire(loop.now, true);
     this.outgoing = [];
-    this.undrawn.forget();
-    this.send([{ kind: 'rewound', at: conductor.now }]);
+    this.flowControl.forget();
+    this.send([{ kind: 'rewound', at: loop.now }]);
     this.travelling = true;
     await this.rush(at, () => false);
     this.travelling = false;
-    this.marks.pass(conductor.now, this.terminals);
+    this.marks.pass(loop.now, this.terminals);
     const sizes = sizesOf(run, at);
     const terminals = terminalsOf(run).map((terminal) =>
       sized(this.terminals.get(terminal), sizes),
@@ -369,9 +369,9 @@ export class ClusterDriver implements ClusterControl {
   private leaveKnownRun(): void {
     const run = this.known?.leave(this.savedRun());
     this.known = undefined;
-    this.marks.leave(this.conductor.now, this.terminals);
-    if (run !== undefined) this.send([{ kind: 'way-left', run, at: this.conductor.now }]);
-    if (this.goesOn) this.pacer.setPaused(false, performance.now(), this.conductor.now);
+    this.marks.leave(this.loop.now, this.terminals);
+    if (run !== undefined) this.send([{ kind: 'way-left', run, at: this.loop.now }]);
+    if (this.goesOn) this.pacer.setPaused(false, performance.now(), this.loop.now);
     this.goesOn = false;
   }
 
@@ -391,8 +391,8 @@ export class ClusterDriver implements ClusterControl {
       while (!this.stopped) {
         const caughtUp = await this.catchUp();
         await this.performAll();
-        this.past.consider(this.conductor, this.terminals);
-        this.execs.expire(this.conductor.now);
+        this.history.consider(this.loop, this.terminals);
+        this.execs.expire(this.loop.now);
         this.flush();
         if (this.updateWait() <= 0) await this.sendUpdate();
         if (caughtUp) await this.rest();
@@ -405,15 +405,15 @@ export class ClusterDriver implements ClusterControl {
 
   /** Towards the instant that belongs to the wall time; false if that takes longer than a slice. */
   private async catchUp(): Promise<boolean> {
-    const { pacer, conductor } = this;
+    const { pacer, loop } = this;
     if (!pacer.running) return true;
     const nowMs = performance.now();
-    const target = pacer.target(nowMs, conductor.now);
-    const isHeld = () => this.undrawn.isFull;
+    const target = pacer.target(nowMs, loop.now);
+    const isHeld = () => this.flowControl.isFull;
     const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, isHeld));
     if (!isHeld()) return reached && target !== Infinity;
     // What is missed meanwhile is not made up for.
-    pacer.anchor(performance.now(), conductor.now);
+    pacer.anchor(performance.now(), loop.now);
     return true;
   }
 
@@ -422,36 +422,36 @@ export class ClusterDriver implements ClusterControl {
       const operations = this.operations;
       this.operations = [];
       for (const operation of operations) await operation();
-      await this.advance(this.conductor.edge(), Infinity);
+      await this.advance(this.loop.edge(), Infinity);
     }
   }
 
   /** At full speed until an instant or a condition. */
   private async rush(until: number, done: () => boolean): Promise<void> {
-    await this.advance(this.conductor.edge(), Infinity);
+    await this.advance(this.loop.edge(), Infinity);
     while (!this.stopped && !done()) {
       let isHeld = false;
-      const ends = () => done() || (isHeld = this.undrawn.isFull);
+      const ends = () => done() || (isHeld = this.flowControl.isFull);
       const reached = await this.advance(until, performance.now() + SLICE_MS, ends);
       this.flush();
       if (this.updateWait() <= 0) await this.sendUpdate();
       if (reached && !isHeld) break;
-      await (this.undrawn.isFull ? this.woken() : this.turn.yield());
+      await (this.flowControl.isFull ? this.woken() : this.turn.yield());
     }
-    this.pacer.anchor(performance.now(), this.conductor.now);
+    this.pacer.anchor(performance.now(), this.loop.now);
   }
 
   /** Window after window; true when all before `limit` is done or `done` says so. */
   private async advance(limit: number, deadlineMs: number, done?: () => boolean): Promise<boolean> {
     const startedMs = performance.now();
     const reached = await this.runWindows(limit, deadlineMs, done);
-    this.past.spend(performance.now() - startedMs);
+    this.history.spend(performance.now() - startedMs);
     return reached;
   }
 
   private async runWindows(limit: number, deadlineMs: number, done?: () => boolean) {
     while (!this.stopped) {
-      const plan = this.conductor.plan(limit);
+      const plan = this.loop.plan(limit);
       if (!plan) return true;
       const pending = this.carryOut(plan);
       if (pending) await pending;
@@ -467,7 +467,7 @@ export class ClusterDriver implements ClusterControl {
     if (results instanceof Promise || plan.remove !== undefined) {
       return this.carryOutLate(plan, results);
     }
-    this.conductor.commit(plan, results);
+    this.loop.commit(plan, results);
     this.route();
     return undefined;
   }
@@ -475,15 +475,15 @@ export class ClusterDriver implements ClusterControl {
   private async carryOutLate(plan: Plan, pending: ReturnType<Fleet['run']>): Promise<void> {
     const results = await pending;
     if (plan.remove !== undefined) {
-      this.conductor.keepDigest(await this.fleet.remove(plan.remove));
+      this.loop.keepDigest(await this.fleet.remove(plan.remove));
     }
-    this.conductor.commit(plan, results);
+    this.loop.commit(plan, results);
     this.route();
   }
 
   private route(): void {
-    for (const exported of this.conductor.takeExported()) this.routeOne(exported);
-    for (const answer of this.conductor.takeAnswers()) {
+    for (const exported of this.loop.takeExported()) this.routeOne(exported);
+    for (const answer of this.loop.takeAnswers()) {
       this.chaosWaiting.get(answer.id)?.(answer);
       this.chaosWaiting.delete(answer.id);
     }
@@ -502,7 +502,7 @@ export class ClusterDriver implements ClusterControl {
         this.marks.pass(at, this.terminals);
         this.terminals.print(at, output.terminal, output.data);
         if (this.travelling) return;
-        this.undrawn.give(output.terminal, output.data.length);
+        this.flowControl.give(output.terminal, output.data.length);
         this.outgoing.push(output);
         return;
       case 'edit':
@@ -525,12 +525,12 @@ export class ClusterDriver implements ClusterControl {
   }
 
   private updateWait(): number {
-    const waitMs = this.updates.waitMs(performance.now(), this.pacer.state(this.conductor.now));
-    return this.travelling ? waitMs + TRAVEL_PAUSE_MS : waitMs;
+    const waitMs = this.updates.waitMs(performance.now(), this.pacer.state(this.loop.now));
+    return this.travelling ? waitMs + SEEK_PAUSE_MS : waitMs;
   }
 
   private async sendUpdate(): Promise<void> {
-    const clock = this.pacer.state(this.conductor.now);
+    const clock = this.pacer.state(this.loop.now);
     if (this.known?.isOver()) this.known = undefined;
     const update = await this.updates.make(performance.now(), clock);
     this.send([{ kind: 'update', update: { ...update, knownUntil: this.known?.until } }]);
@@ -549,9 +549,9 @@ export class ClusterDriver implements ClusterControl {
   /** Sleeps until the next event, update or message. */
   private rest(): Promise<void> {
     if (this.stopped || this.operations.length > 0) return Promise.resolve();
-    const eventMs = this.undrawn.isFull
+    const eventMs = this.flowControl.isFull
       ? Infinity
-      : this.pacer.waitMs(this.conductor.nextEventAt(), performance.now());
+      : this.pacer.waitMs(this.loop.nextEventAt(), performance.now());
     const restMs = Math.min(MAX_REST_MS, this.updateWait(), eventMs);
     return new Promise((resolve) => {
       const end = () => {
@@ -566,7 +566,7 @@ export class ClusterDriver implements ClusterControl {
 
   private fail(error: unknown): void {
     if (this.stopped) return;
-    const { scenario, now } = this.conductor;
+    const { scenario, now } = this.loop;
     const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
     const message = `seed ${scenario.seed}, at ${now} us: ${why}`;
     this.send([{ kind: 'failure', message }]);

@@ -65,7 +65,7 @@ describe('the same run on every host', () => {
     }
     const saved = parseRun(inline.run)!;
     const again = new LocalCluster(saved.scenario, createToyMachine, (job) => `${String(job)}!`);
-    again.conductor.load(saved);
+    again.loop.load(saved);
     again.runUntil(saved.until);
     expect(again.traceHash()).toBe(inline.hash);
   });

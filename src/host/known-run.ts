@@ -2,7 +2,7 @@
  * What is known to follow after a return to the past. As long as nobody does anything new, the run repeats;
  * the first new input leaves that way, which is kept as a run of its own, and takes another.
  */
-import { serialiseRun, type Conductor, type OutsideInput, type SavedRun } from '../sim/loop';
+import { serialiseRun, type SimulationLoop, type OutsideInput, type SavedRun } from '../sim/loop';
 import type { TerminalSize } from './cluster-host';
 import type { ToCluster } from './messages';
 import type { TerminalText } from './terminal-log';
@@ -11,23 +11,23 @@ export class KnownRun {
   private readonly lastId: number;
 
   constructor(
-    private readonly conductor: Conductor,
+    private readonly loop: SimulationLoop,
     readonly until: number,
   ) {
-    this.lastId = conductor.log.newestId();
+    this.lastId = loop.log.newestId();
   }
 
   /** Whether the run has come to where it had been. */
   isOver(): boolean {
-    return this.conductor.now >= this.until;
+    return this.loop.now >= this.until;
   }
 
   /** Takes another way from here; answers the run that was left, if anything was to be done on it. */
   leave(run: SavedRun): string | undefined {
-    const { conductor, until } = this;
-    const left = conductor.log.takeAhead(this.lastId);
+    const { loop, until } = this;
+    const left = loop.log.takeAhead(this.lastId);
     if (left.length === 0) return undefined;
-    for (const { node, input } of openingsOf(left)) conductor.give(node, input);
+    for (const { node, input } of openingsOf(left)) loop.give(node, input);
     return serialiseRun({ ...run, until });
   }
 }

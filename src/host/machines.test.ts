@@ -21,7 +21,7 @@ async function open(machines: string): Promise<MessageHost> {
   const scenario = { ...DEFAULT_SCENARIO, seed: 5, nodes: 3 };
   const plan = { scenario, speed: 0, paused: true, workers: 0, machines };
   const host = new MessageHost(plan, local, undefined, connectTo);
-  host.onTravel({
+  host.onSeek({
     rewound: () => undefined,
     wayLeft: () => undefined,
     strayed: (at) => strayed.push(at),
@@ -129,7 +129,7 @@ it('goes on as it was where the machines of a run are not to be had', async () =
   const asked: unknown[] = [];
   const nothing = () => undefined;
   const noMachines = (...words: unknown[]) => asked.push(words);
-  host.onTravel({ rewound: nothing, wayLeft: nothing, noMachines });
+  host.onSeek({ rewound: nothing, wayLeft: nothing, noMachines });
   expect(await host.loadRun(run, 300_000)).toBe(false);
   expect(asked).toEqual([['gone', run, 300_000]]);
   expect(await host.traceHash()).toBe(hash);

@@ -16,7 +16,7 @@ import type {
   RunPart,
   Speed,
   TerminalHandlers,
-  TravelHandlers,
+  SeekHandlers,
 } from './cluster-host';
 import type { ClusterControl, ClusterPlan, FromCluster, RawUpdate, ToCluster } from './messages';
 import { NoMachines, TODAYS, machinesOf } from './machines';
@@ -53,7 +53,7 @@ export class MessageHost implements SimulatedHost {
   private readonly unopened = new Map<string, TerminalText>();
   private readonly calls = new Map<string, ApiHandlers>();
   private readonly listeners = new Set<(update: ClusterUpdate) => void>();
-  private readonly travellers = new Set<TravelHandlers>();
+  private readonly travellers = new Set<SeekHandlers>();
   private readonly failureListeners = new Set<(message: string) => void>();
   private readonly noticeListeners = new Set<(text: string, offline: boolean) => void>();
   private screens = new ScreenStore();
@@ -270,7 +270,7 @@ export class MessageHost implements SimulatedHost {
     return this.plan.machines !== undefined && this.plan.machines !== TODAYS;
   }
 
-  onTravel(handlers: TravelHandlers): () => void {
+  onSeek(handlers: SeekHandlers): () => void {
     this.travellers.add(handlers);
     return () => this.travellers.delete(handlers);
   }

@@ -4,7 +4,7 @@
  * that begins like the one it was made in, so it also serves the ways that were left.
  */
 import { deepClone } from '../lib/base';
-import type { Conductor, SavedRun } from '../sim/loop';
+import type { SimulationLoop, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
@@ -17,11 +17,11 @@ const MAX_MARKS = 16;
 interface Mark {
   readonly id: number;
   readonly at: number;
-  readonly conductor: Conductor;
+  readonly loop: SimulationLoop;
   readonly terminals: TerminalLog;
 }
 
-export class Past {
+export class History {
   private marks: Mark[] = [];
   private spentMs = 0;
   /** Wall time that the last mark took. */
@@ -36,7 +36,7 @@ export class Past {
   }
 
   /** Makes a mark if it is worth it; only between windows. */
-  consider(conductor: Conductor, terminals: TerminalLog): void {
+  consider(loop: SimulationLoop, terminals: TerminalLog): void {
     if (this.spentMs < Math.max(MARK_AFTER_MS, RUN_PER_MARK * this.markMs)) return;
     this.spentMs = 0;
     const startedMs = performance.now();
@@ -44,8 +44,8 @@ export class Past {
     this.fleet.keep(id);
     const mark = {
       id,
-      at: conductor.now,
-      conductor: deepClone(conductor),
+      at: loop.now,
+      loop: deepClone(loop),
       terminals: terminals.copy(),
     };
     this.marks.push(mark);
@@ -63,9 +63,9 @@ export class Past {
     this.fleet.restore(mark?.id);
     this.spentMs = 0;
     if (!mark) return undefined;
-    const conductor = deepClone(mark.conductor);
-    conductor.log.takeAhead(Infinity);
-    return { conductor, terminals: mark.terminals.copy() };
+    const loop = deepClone(mark.loop);
+    loop.log.takeAhead(Infinity);
+    return { loop, terminals: mark.terminals.copy() };
   }
 
   /** The mark with the nearest neighbours goes; the first and the last stay. */
@@ -79,11 +79,11 @@ export class Past {
 }
 
 /** Whether a run came by there: it had taken just the first of its inputs. */
-function belongs({ at, conductor }: Mark, { scenario, inputs }: SavedRun): boolean {
-  const taken = conductor.given();
+function belongs({ at, loop }: Mark, { scenario, inputs }: SavedRun): boolean {
+  const taken = loop.given();
   const next = inputs[taken.length];
   return (
-    sameData(conductor.scenario, scenario) &&
+    sameData(loop.scenario, scenario) &&
     (!next || next.at >= at) &&
     // Ids and times are not enough: every page opens its first terminal as input 1, at time 0.
     taken.every((input, i) => sameData(input, inputs[i]))

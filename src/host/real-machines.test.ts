@@ -47,8 +47,8 @@ it('has the same hash inline, on two and three workers', async () => {
 
 it('comes back from the past to the same instant, to the last bit', async () => {
   const { host, hash } = await runOn('inline');
-  for (const past of [UNTIL_US - 1, UNTIL_US / 2, 0]) {
-    await host.seek(past);
+  for (const history of [UNTIL_US - 1, UNTIL_US / 2, 0]) {
+    await host.seek(history);
     await host.seek(UNTIL_US);
     expect(await host.traceHash()).toBe(hash);
   }

@@ -168,7 +168,7 @@ test.each([
 });
 
 test('npm installs no placeholder for what the registry lacks', async () => {
-  const project = (wish: string) => `echo "{\\"dependencies\\":{${wish}}}" >package.json`;
+  const project = (request: string) => `echo "{\\"dependencies\\":{${request}}}" >package.json`;
   const install = 'npm install --registry $R/ok';
   expect(await npm(`${project('\\"left-behind\\":\\"^2\\"')}; ${install}`)).toContain('ETARGET');
   expect(await npm(`${project('\\"not-there\\":\\"^2\\"')}; ${install}`)).toContain('E404');

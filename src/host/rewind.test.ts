@@ -86,7 +86,7 @@ describe.each([
   it('leaves the known run at the first new input, and can return to it', async () => {
     const host = await open(connect);
     const left: string[] = [];
-    host.onTravel({ rewound: () => undefined, wayLeft: (run) => left.push(run) });
+    host.onSeek({ rewound: () => undefined, wayLeft: (run) => left.push(run) });
     await host.runTo(200_000);
     await host.chaos('freeze node3');
     await host.runTo(400_000);

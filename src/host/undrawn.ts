@@ -7,7 +7,7 @@
 /** What a terminal of a machine prints in a frame (linux/kernel/costs.ts has 2 MB/s). */
 const FRAME_CHARACTERS = 32_768;
 
-export class Undrawn {
+export class FlowControl {
   private readonly characters = new Map<string, number>();
 
   /** Some terminal has more to draw than it can in a frame. */

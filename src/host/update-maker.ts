@@ -2,7 +2,7 @@
  * Makes the page's updates: what has changed since the last one, about every 100 ms of wall time while
  * something happens. Looking changes nothing: a screen is an observer read of the machine.
  */
-import { describeAction, type Conductor, type NodeEntry, type OutsideAction } from '../sim/loop';
+import { describeAction, type SimulationLoop, type NodeEntry, type OutsideAction } from '../sim/loop';
 import type { ClockState, LinkState, LoggedInput, XrayEvent } from './cluster-host';
 import type { Fleet } from './fleet';
 import type { RawUpdate } from './messages';
@@ -26,7 +26,7 @@ export class UpdateMaker {
   private whole = true;
 
   constructor(
-    private readonly conductor: Conductor,
+    private readonly loop: SimulationLoop,
     private readonly fleet: Fleet,
   ) {}
 
@@ -47,20 +47,20 @@ export class UpdateMaker {
   }
 
   async make(nowMs: number, clock: ClockState): Promise<Omit<RawUpdate, 'knownUntil'>> {
-    const { conductor, whole } = this;
+    const { loop, whole } = this;
     this.lastMs = nowMs;
     this.whole = false;
-    this.stateSent = stateOf(clock, conductor);
-    const changed = conductor.nodes.filter((node) => whole || this.hasStepped(node));
+    this.stateSent = stateOf(clock, loop);
+    const changed = loop.nodes.filter((node) => whole || this.hasStepped(node));
     for (const { index, steps } of changed) this.stepsSent.set(index, steps);
     const links = this.takeLinks(whole);
     const inputs = this.takeInputs(whole);
-    const { flights, counts } = conductor.lan.traffic.take();
+    const { flights, counts } = loop.lan.traffic.take();
     const { xray } = this;
     this.xray = [];
-    const nodes = conductor.nodes.map(({ config, power, frozen }) => {
+    const nodes = loop.nodes.map(({ config, power, frozen }) => {
       const { name, address } = config;
-      return { name, address, power, frozen, faults: conductor.faults(name) };
+      return { name, address, power, frozen, faults: loop.faults(name) };
     });
     const patches =
       changed.length === 0
@@ -73,14 +73,14 @@ export class UpdateMaker {
   }
 
   private somethingNew(clock: ClockState): boolean {
-    const { conductor } = this;
+    const { loop } = this;
     return (
       this.whole ||
       this.xray.length > 0 ||
-      this.inputsSent < conductor.inputs().length ||
-      this.linksSent !== conductor.lan.network.version ||
-      this.stateSent !== stateOf(clock, conductor) ||
-      conductor.nodes.some((node) => this.hasStepped(node))
+      this.inputsSent < loop.inputs().length ||
+      this.linksSent !== loop.lan.network.version ||
+      this.stateSent !== stateOf(clock, loop) ||
+      loop.nodes.some((node) => this.hasStepped(node))
     );
   }
 
@@ -89,10 +89,10 @@ export class UpdateMaker {
   }
 
   private takeLinks(whole: boolean): LinkState[] | undefined {
-    const { network } = this.conductor.lan;
+    const { network } = this.loop.lan;
     if (!whole && this.linksSent === network.version) return undefined;
     this.linksSent = network.version;
-    const few = this.conductor.nodes.length <= MAX_FULL_MESH;
+    const few = this.loop.nodes.length <= MAX_FULL_MESH;
     const pairs = few
       ? network.pairs()
       : network.changed().map(({ from, to }): [string, string] => [from, to]);
@@ -103,7 +103,7 @@ export class UpdateMaker {
   }
 
   private takeInputs(whole: boolean): LoggedInput[] {
-    const history = this.conductor.inputs();
+    const history = this.loop.inputs();
     const from = whole ? Math.max(0, history.length - MAX_INPUTS) : this.inputsSent;
     this.inputsSent = history.length;
     return history.slice(from).map(({ id, at, by, action }) => {
@@ -122,9 +122,9 @@ function kindOf(action: OutsideAction): LoggedInput['kind'] {
   return action.input.data.includes('\r') ? 'return' : 'keys';
 }
 
-function stateOf(clock: ClockState, conductor: Conductor): string {
-  const words = conductor.nodes.map(({ index, power, frozen, config }) => {
-    const faults = conductor.faults(config.name).map(({ text }) => text);
+function stateOf(clock: ClockState, loop: SimulationLoop): string {
+  const words = loop.nodes.map(({ index, power, frozen, config }) => {
+    const faults = loop.faults(config.name).map(({ text }) => text);
     return `${index}${power}${frozen}${faults.join()}`;
   });
   return `${clock.speed} ${clock.paused} ${words.join(' ')}`;

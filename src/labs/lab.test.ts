@@ -17,7 +17,7 @@ test('every lab is well formed, and each step has something to do: to type or to
 
 /** Somebody who reads with care, and looks at what each command or file did. */
 const WORDS_A_MINUTE = 130;
-const DEEDS_A_MINUTE = 2;
+const ACTIONS_PER_MINUTE = 2;
 
 test('every lab takes 5 to 15 minutes: by what it says, and by what there is to read and do', () => {
   for (const { id, minutes, intro, steps } of allLabs()) {
@@ -27,7 +27,7 @@ test('every lab takes 5 to 15 minutes: by what it says, and by what there is to 
     const deeds = parts.filter(({ kind }) => kind !== 'prose').length;
     expect(minutes, id).toBeGreaterThanOrEqual(5);
     expect(minutes, id).toBeLessThanOrEqual(15);
-    expect(words / WORDS_A_MINUTE + deeds / DEEDS_A_MINUTE, id).toBeLessThanOrEqual(minutes);
+    expect(words / WORDS_A_MINUTE + deeds / ACTIONS_PER_MINUTE, id).toBeLessThanOrEqual(minutes);
   }
 });
 

@@ -1,6 +1,6 @@
 /** A lab's own solution solves it, with each version of Docker, and no check holds before its step is done. */
 import { expect, it } from 'vitest';
-import { proveAll } from '../bin/labs/inline-machines';
+import { verifyAll } from '../bin/labs/inline-machines';
 import { sample } from '../testing/sample';
 import { InlineCluster } from '../host/inline';
 import { RELEASES, versionNamed } from '../api/versions';
@@ -29,7 +29,7 @@ it.each(PLAYED)('%s can be played with Docker %s', async (_id, engine, first) =>
   const { seed, nodes } = lab;
   const engineVersion = versionNamed(engine)!;
   const machines = new InlineCluster({ seed, nodes, hub: 'real', engineVersion });
-  const proofs = await proveAll(lab, machines);
+  const proofs = await verifyAll(lab, machines);
   expect(proofs.flatMap(({ failures }) => failures)).toEqual([]);
   expect(proofs.length).toBe(lab.steps.length);
 });

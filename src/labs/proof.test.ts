@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { proveAll } from '../bin/labs/inline-machines';
+import { verifyAll } from '../bin/labs/inline-machines';
 import { InlineCluster } from '../host/inline';
 import { parseLab } from './format/read-lab';
 
 async function prove(...steps: string[]) {
   const lab = parseLab('x', `---\nmachines: 1\n---\n${steps.join('\n')}`);
   const machines = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
-  const proofs = await proveAll(lab, machines);
+  const proofs = await verifyAll(lab, machines);
   return proofs.map(({ title, failures }) => [
     title,
     ...failures.map(({ line, text }) => `${line}: ${text}`),

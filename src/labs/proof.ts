@@ -9,39 +9,39 @@ import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
 
 /** Machines with virtual time that goes on only here: on this thread, or in a worker. */
-export interface ProofMachines {
+export interface LabCluster {
   readonly now: number;
   readonly nodes: readonly string[];
   runFor(us: number): Soon<void>;
   runUntil(condition: () => boolean, limitUs: number): Soon<boolean>;
-  openTerminal(node: string, cols: number, rows: number): ProofTerminal;
-  type(terminal: ProofTerminal, data: string): void;
-  exec(node: string, command: string): Soon<ProofAnswer>;
+  openTerminal(node: string, cols: number, rows: number): LabTerminal;
+  type(terminal: LabTerminal, data: string): void;
+  exec(node: string, command: string): Soon<LabAnswer>;
   /** In a copy of the machines, so that a look changes nothing. */
-  attempt(node: string, command: string, timeoutUs: number): Soon<ProofAnswer>;
+  attempt(node: string, command: string, timeoutUs: number): Soon<LabAnswer>;
   writeFile(node: string, path: string, text: string): Soon<void>;
   chaos(line: string): Soon<{ readonly text: string; readonly exitCode: number }>;
   screen(node: string): NodeScreen;
 }
 type Soon<T> = T | Promise<T>;
-export interface ProofTerminal {
+export interface LabTerminal {
   readonly text: string;
   readonly closed: boolean;
 }
-interface ProofAnswer {
+interface LabAnswer {
   readonly stdout: string;
   readonly stderr: string;
   /** Undefined if the time was up first. */
   readonly exitCode: number | undefined;
 }
 
-export interface StepProof {
+export interface StepResult {
   readonly title: string;
   /** How many checks failed before the step and held after it. */
   readonly proved: number;
-  readonly failures: readonly ProofFailure[];
+  readonly failures: readonly VerifyFailure[];
 }
-export interface ProofFailure {
+export interface VerifyFailure {
   /** Of the lab's text. */
   readonly line: number;
   readonly text: string;
@@ -64,7 +64,7 @@ const LINES_SHOWN = 4;
  * One step after the other, as they are proved. It ends with the first that fails, for the next ones build on
  * it.
  */
-export async function* proveLab(lab: Lab, machines: ProofMachines): AsyncGenerator<StepProof> {
+export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator<StepResult> {
   const player = new Player(lab, machines);
   await player.begin();
   for (const step of lab.steps) {
@@ -78,17 +78,17 @@ export async function* proveLab(lab: Lab, machines: ProofMachines): AsyncGenerat
 /** A person at the terminals of a cluster, with the guide open. */
 class Player {
   /** By the names of their shells. */
-  private readonly terminals = new Map<string, { node: string; terminal: ProofTerminal }>();
+  private readonly terminals = new Map<string, { node: string; terminal: LabTerminal }>();
   private readonly seen = new Map<string, number>();
   private progress: way.LabProgress;
   /** Faults that come by themselves. */
   private faults: { readonly at: number; readonly line: string }[] = [];
-  private failures: ProofFailure[] = [];
+  private failures: VerifyFailure[] = [];
   private lastShell: LabShell | undefined;
 
   constructor(
     private readonly lab: Lab,
-    private readonly machines: ProofMachines,
+    private readonly machines: LabCluster,
   ) {
     this.progress = way.startLab(lab);
   }
@@ -100,7 +100,7 @@ class Player {
     await this.prepare(this.lab.setup, 1);
   }
 
-  async playStep(step: LabStep): Promise<readonly ProofFailure[]> {
+  async playStep(step: LabStep): Promise<readonly VerifyFailure[]> {
     await this.prepare(step.setup, step.line);
     await this.look(true);
     for (const [i, { sentence, line = step.line }] of step.checks.entries()) {
@@ -188,7 +188,7 @@ class Player {
   }
 
   /** The shell's, or that of a program that asks for something. */
-  private async waitForPrompt(terminal: ProofTerminal, from: number): Promise<boolean> {
+  private async waitForPrompt(terminal: LabTerminal, from: number): Promise<boolean> {
     let length = 0;
     let since = this.machines.now;
     return this.pass(() => {
@@ -278,7 +278,7 @@ class Player {
     return isSo();
   }
 
-  private terminalOf(shell: LabShell): ProofTerminal {
+  private terminalOf(shell: LabShell): LabTerminal {
     const name = shellName(shell);
     let { terminal } = this.terminals.get(name) ?? {};
     if (!terminal || terminal.closed) {

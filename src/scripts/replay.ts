@@ -40,7 +40,7 @@ async function replay(run: string, screens: boolean): Promise<void> {
   const failed = new Promise<never>((_resolve, reject) => {
     host.onFailure((message) => reject(new Error(message)));
   });
-  host.onTravel({
+  host.onSeek({
     rewound: () => undefined,
     wayLeft: () => undefined,
     strayed: (at) =>

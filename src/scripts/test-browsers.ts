@@ -20,8 +20,8 @@ import type { Report } from '../testing/browsers/page';
 import { serveLink } from '../testing/browsers/site';
 import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
-import { readConversation } from '../testing/type/conversation';
-import { playConversation } from '../testing/type/play';
+import { readTranscript } from '../testing/type/conversation';
+import { playTranscript } from '../testing/type/play';
 
 const USAGE = `usage: npm run test:browsers -- [${[...BROWSERS.keys()].join('] [')}] [--link FILE]`;
 const ROOT = join(import.meta.dirname, '../..');
@@ -30,9 +30,9 @@ const TIMEOUT_MINUTES = 10;
 
 /** Plays the transcript, and saves the run as Share does. */
 async function newRun(machines: string): Promise<SharedRun> {
-  const transcript = readConversation(readFileSync(TRANSCRIPT, 'utf8'));
+  const transcript = readTranscript(readFileSync(TRANSCRIPT, 'utf8'));
   const options = { settings: {}, folder: ROOT, show: () => undefined };
-  const { failures, run } = await playConversation(transcript, options);
+  const { failures, run } = await playTranscript(transcript, options);
   if (failures.length > 0) throw new Error(`The transcript fails in Node:\n${failures.join('\n')}`);
   // The page finds a run's terminals by name.
   const inputs = run.inputs.map(({ action, ...rest }) => ({

@@ -8,13 +8,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import {
-  ConversationError,
-  readConversation,
+  TranscriptError,
+  readTranscript,
   settingOf,
   SETTING_NAMES,
   type Settings,
 } from './type/conversation';
-import { playConversation } from './type/play';
+import { playTranscript } from './type/play';
 
 const USAGE = `usage: npm run test:transcript -- [FILE...] [--update] [--check]
          [--nodes N] [--seed S] [--size COLUMNSxROWS] [--hub real|stand-in] [--limit SECONDS]
@@ -53,7 +53,7 @@ function parseArguments(): Arguments | undefined {
 
 async function playFile(file: string, { update, check, settings }: Arguments) {
   const text = readFileSync(file === '-' ? 0 : file, 'utf8');
-  const outcome = await playConversation(readConversation(text), {
+  const outcome = await playTranscript(readTranscript(text), {
     settings,
     folder: file === '-' ? process.cwd() : dirname(file),
     show: check ? () => undefined : (part) => console.log(part),
@@ -77,7 +77,7 @@ async function main(): Promise<number> {
       passed += outcome.passed;
       failed += outcome.failures.length;
     } catch (error) {
-      if (!(error instanceof ConversationError)) throw error;
+      if (!(error instanceof TranscriptError)) throw error;
       console.error(`${file}, ${error.message}`);
       return 2;
     }

@@ -2,7 +2,7 @@
 import { useEffect, useRef, type ComponentType } from 'react';
 import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
 import './App.css';
-import { DropPlace } from './archive/DropPlace';
+import { DropTarget } from './archive/DropPlace';
 import { TopBar } from './bar/TopBar';
 import { Canvas } from './canvas/Canvas';
 import { First } from './canvas/First';
@@ -10,11 +10,11 @@ import { Boundary } from './faults/Boundary';
 import { FaultLine } from './faults/FaultLine';
 import { fetchParts, lazyPart } from './faults/lazy-part';
 import { Guide } from './guide/Guide';
-import { InspectorPlace } from './inspector/InspectorPlace';
+import { LazyInspector } from './inspector/InspectorPlace';
 import { Palette, PaletteList } from './palette/Palette';
 import { UpdateLine } from './offline/UpdateLine';
 import { keepPage } from './offline/updates';
-import { RoomSeparator } from './panes/RoomSeparator';
+import { PaneSeparator } from './panes/RoomSeparator';
 import { Cards } from './phone/Cards';
 import { useIsPhone } from './phone/use-is-phone';
 import { currentMode, host } from './state/cluster';
@@ -23,7 +23,7 @@ import { useCluster } from './state/cluster-store';
 import { usePage } from './state/page-store';
 import { copyText } from './share/clipboard';
 import { RunMachines } from './share/RunMachines';
-import { Standstill, WaitingNote, WayBack } from './share/Standstill';
+import { StallNotice, WaitingNote, WayBack } from './share/Standstill';
 import { RunLine } from './runs/RunLine';
 import { usePageKeys } from './state/page-keys';
 import { TerminalPanel } from './terminal/TerminalPanel';
@@ -81,7 +81,7 @@ export function App() {
       {!stageOpen && <TopBar phone={phone} />}
       {failure !== undefined && <Failure message={failure} />}
       {failure === undefined && notice !== '' && <Notice text={notice} />}
-      {failure === undefined && notice === '' && <Standstill />}
+      {failure === undefined && notice === '' && <StallNotice />}
       {stageOpen && (
         <Boundary name="The stage">
           <Stage />
@@ -99,7 +99,7 @@ export function App() {
         {failure === undefined && <WaitingNote />}
         <RunLine />
         <UpdateLine />
-        <DropPlace />
+        <DropTarget />
       </div>
       <Overlay name="The command palette" open={paletteOpen} Part={Palette} />
       <Overlay name="The help" open={helpOpen} Part={Help} />
@@ -138,9 +138,9 @@ function Desk() {
         <Group orientation="vertical" groupRef={group}>
           <Panel defaultSize="60%" minSize="15%" className="app-canvas">
             <Canvas first={<First />} />
-            <InspectorPlace />
+            <LazyInspector />
           </Panel>
-          <RoomSeparator
+          <PaneSeparator
             group={group}
             winner="terminals"
             label="Height of the terminals"

@@ -9,12 +9,12 @@ import { showView } from './runs/view';
 import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
 import { MAP_HASH, setMap } from './state/page-store';
-import { followTravels } from './state/travel';
+import { followSeeks } from './state/travel';
 
 const LINK = '#run=';
 
 export function draw(place: HTMLElement, run?: TabRun): void {
-  followTravels();
+  followSeeks();
   // Before anybody can click: what comes later would take a choice back.
   const left = run && viewLeft(run.id);
   if (left !== undefined) showView(left);
@@ -24,7 +24,7 @@ export function draw(place: HTMLElement, run?: TabRun): void {
       <App />
     </Boundary>,
   );
-  addEventListener('hashchange', openAnew);
+  addEventListener('hashchange', reopen);
   void open(run, left);
 }
 
@@ -38,7 +38,7 @@ async function open(run: TabRun | undefined, left: unknown): Promise<void> {
 }
 
 /** A link was put into the address of a page that is open: what is here stays kept, and the page begins anew. */
-function openAnew(): void {
+function reopen(): void {
   if (/^#(run|lab)=/.test(location.hash)) location.reload();
   else if (location.hash === MAP_HASH) setMap(true);
 }

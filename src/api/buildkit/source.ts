@@ -5,7 +5,7 @@
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 
-export interface SourcePlace {
+export interface SourceLocation {
   readonly filename: string;
   /** All of the file. */
   readonly text: string;
@@ -13,7 +13,7 @@ export interface SourcePlace {
   readonly lines: readonly [first: number, last: number];
 }
 
-type Source = Pick<SourcePlace, 'filename' | 'text'>;
+type Source = Pick<SourceLocation, 'filename' | 'text'>;
 
 export function writeSource({ filename, text }: Source): Uint8Array {
   return new ProtoWriter().text(1, filename).text(2, text).text(4, 'Dockerfile').finish();
@@ -28,12 +28,12 @@ export function readSource(bytes: Uint8Array): Source {
   return { filename, text };
 }
 
-export function writeRange([first, last]: SourcePlace['lines']): Uint8Array {
+export function writeRange([first, last]: SourceLocation['lines']): Uint8Array {
   const position = (line: number) => new ProtoWriter().number(1, line).finish();
   return new ProtoWriter().message(1, position(first)).message(2, position(last)).finish();
 }
 
-export function readRange(bytes: Uint8Array): SourcePlace['lines'] {
+export function readRange(bytes: Uint8Array): SourceLocation['lines'] {
   const line = (number: number) => {
     const position = (readProto(bytes) ?? []).find(({ field }) => field === number);
     return (
@@ -46,7 +46,7 @@ export function readRange(bytes: Uint8Array): SourcePlace['lines'] {
 const SOURCE_DETAIL = 'github.com/moby/buildkit/errdefs.Source+json';
 
 /** `google.rpc.Status` with the place as a detail, as trailers of an answer carry it. */
-export function writeErrorDetails(code: number, message: string, place: SourcePlace): Uint8Array {
+export function writeErrorDetails(code: number, message: string, place: SourceLocation): Uint8Array {
   const [first, last] = place.lines;
   const json = {
     info: {
@@ -61,7 +61,7 @@ export function writeErrorDetails(code: number, message: string, place: SourcePl
 }
 
 /** The places among the details of an error. */
-export function readErrorDetails(bytes: Uint8Array): SourcePlace[] {
+export function readErrorDetails(bytes: Uint8Array): SourceLocation[] {
   return (readProto(bytes) ?? []).flatMap(({ field, bytes: detail }) => {
     if (field !== 3) return [];
     const parts = readProto(detail) ?? [];
@@ -76,7 +76,7 @@ interface Detail {
   readonly ranges?: readonly { readonly start?: Position; readonly end?: Position }[];
 }
 
-function readDetail(text: string): SourcePlace | undefined {
+function readDetail(text: string): SourceLocation | undefined {
   const detail = parseDetail(text);
   if (!detail) return undefined;
   const { info, ranges } = detail;
@@ -101,7 +101,7 @@ interface Position {
 }
 
 /** Lines around a place, its own marked (`errdefs.Source.Print`). */
-export function showPlace({ filename, text, lines: [first, last] }: SourcePlace): string {
+export function showLocation({ filename, text, lines: [first, last] }: SourceLocation): string {
   const all = text.split('\n');
   if (first > all.length || first < 1) return '';
   let start = first;

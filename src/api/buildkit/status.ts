@@ -4,7 +4,7 @@
  */
 import { NO_BYTES, SECOND_US } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
-import { readRange, readSource, writeRange, writeSource, type SourcePlace } from './source';
+import { readRange, readSource, writeRange, writeSource, type SourceLocation } from './source';
 
 export interface BuildVertex {
   readonly digest: string;
@@ -41,7 +41,7 @@ export interface VertexWarning {
   readonly detail: readonly string[];
   /** '' without one. */
   readonly url: string;
-  readonly source?: SourcePlace;
+  readonly source?: SourceLocation;
 }
 export interface BuildStatus {
   readonly vertexes: readonly BuildVertex[];

@@ -15,8 +15,8 @@ interface Called {
 const runForMore = (path: string) => `Run '${path} --help' for more information`;
 
 /** An error about how a command was called: what is wrong, and where to read how it is right. */
-const oldUsageError = (complaint: string, { path, usage, summary }: Called) =>
-  `${complaint}\nSee '${path} --help'.\n\nUsage:  ${usage}\n\n${summary}`;
+const oldUsageError = (problem: string, { path, usage, summary }: Called) =>
+  `${problem}\nSee '${path} --help'.\n\nUsage:  ${usage}\n\n${summary}`;
 
 const many = (count: number) => `${count} ${count === 1 ? 'argument' : 'arguments'}`;
 const between = (min: number, max: number) => `requires at least ${min} and at most ${many(max)}`;
@@ -65,12 +65,12 @@ const GROUP_USES: Readonly<Record<string, string>> = wordTable({
 
 /** An unknown flag, or a value that a flag refuses. A group shows its whole help, where it still does. */
 export const WRONG_FLAG: ByRelease<
-  (complaint: string, path: string, usage: string, groupHelp: string) => string
+  (problem: string, path: string, usage: string, groupHelp: string) => string
 > = {
-  '20.10': (complaint, path, _usage, groupHelp) =>
-    `${complaint}\nSee '${path} --help'.${groupHelp === '' ? '' : `\n${groupHelp}`}`,
-  '28': (complaint, path, usage) =>
-    `${complaint}\n\nUsage:  ${usage}${GROUP_USES[path] ?? ''}\n\n${runForMore(path)}`,
+  '20.10': (problem, path, _usage, groupHelp) =>
+    `${problem}\nSee '${path} --help'.${groupHelp === '' ? '' : `\n${groupHelp}`}`,
+  '28': (problem, path, usage) =>
+    `${problem}\n\nUsage:  ${usage}${GROUP_USES[path] ?? ''}\n\n${runForMore(path)}`,
 };
 
 /** `docker nosuch`, `docker image nosuch`: the latter showed nothing but the help of the group. */

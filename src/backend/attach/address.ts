@@ -76,7 +76,7 @@ export function greet({ name, dial }: EngineAddress): Promise<SystemInfo> {
       answer.on('end', () => {
         const info = answer.statusCode === 200 ? infoIn(text) : undefined;
         if (info) resolve(info);
-        else refuse(complaintIn(text, 'api-version' in answer.headers));
+        else refuse(errorIn(text, 'api-version' in answer.headers));
       });
       answer.on('error', (error) => refuse(reasonOf(error)));
     });
@@ -99,7 +99,7 @@ function infoIn(text: string): SystemInfo | undefined {
   }
 }
 
-function complaintIn(text: string, isEngine: boolean): string {
+function errorIn(text: string, isEngine: boolean): string {
   if (text.includes('HTTP request to an HTTPS server')) {
     return 'it wants TLS. Set DOCKER_CERT_PATH to the folder of ca.pem, cert.pem and key.pem';
   }

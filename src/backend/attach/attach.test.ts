@@ -5,10 +5,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, test } from 'vitest';
 import type { SystemInfo } from '../../api';
-import { openGuardedDoor } from '../engine/doors';
+import { openGuardedProxy } from '../engine/doors';
 import { factsOf, type Inspected } from '../engine/facts-by-api';
 import { greet, readAddress } from './address';
-import { complaintAbout } from './one-swarm';
+import { errorAbout } from './one-swarm';
 import { refusalOf } from './permitted';
 
 describe('who only looks', () => {
@@ -94,14 +94,14 @@ describe('a guarded door', () => {
     await new Promise<void>((resolve) => engine.listen(0, '127.0.0.1', resolve));
     const { port } = engine.address() as AddressInfo;
     const path = join(folder, 'look.sock');
-    const door = await openGuardedDoor(path, () => connect(port, '127.0.0.1'), refusalOf);
+    const proxy = await openGuardedProxy(path, () => connect(port, '127.0.0.1'), refusalOf);
     expect(await call(path, 'GET', '/info')).toBe('200 X-Docker-Container-Path-Stat fine');
     expect(await call(path, 'POST', '/build')).toMatch(/^403 .*"POST \/build\\" could change it/);
     const upgrade = { connection: 'Upgrade', upgrade: 'tcp' };
     expect(await call(path, 'POST', '/exec/x/start', upgrade)).toMatch(/^403 /);
     expect(await call(path, 'GET', '/info', upgrade)).toMatch(/^403 /);
     expect(seen).toEqual(['GET /info ']);
-    door.close();
+    proxy.close();
   });
 });
 
@@ -127,7 +127,7 @@ test('engines of one swarm belong together', () => {
         RemoteManagers: managers.map((NodeID) => ({ NodeID, Addr: '' })),
       },
     }) as unknown as SystemInfo;
-  const judge = (...infos: SystemInfo[]) => complaintAbout(hosts, infos);
+  const judge = (...infos: SystemInfo[]) => errorAbout(hosts, infos);
   expect(judge(swarm('1', 'x', ['1']), swarm('2', undefined, ['1']))).toBeUndefined();
   expect(judge(swarm('1', 'x', ['1']), swarm('2', 'y', ['2']))).toBe(
     'b is in another swarm than a',

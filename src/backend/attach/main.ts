@@ -9,7 +9,7 @@ import type { Audit } from '../server/audit';
 import { readAddress } from './address';
 import { AttachedSwarm } from './swarm';
 import { Visits } from './visits';
-import { makeDoorFolder } from './workbench';
+import { makeSocketFolder } from './workbench';
 
 /** Doors are for others too: the state folder itself is closed to them. */
 const RUN = '/run/drydock-attached';
@@ -17,7 +17,7 @@ const RUN = '/run/drydock-attached';
 export async function attach(options: Options, audit: Audit) {
   const addresses = options.attach.map((host) => readAddress(host, process.env));
   const place = join(RUN, String(options.port));
-  makeDoorFolder(place);
+  makeSocketFolder(place);
   await holdLock(place);
   await takeOver(place);
   const groups = new ControlGroups(groupOf(place));

@@ -10,13 +10,13 @@ export async function greetAll(addresses: readonly EngineAddress[]): Promise<Sys
   );
   if (wrong.length > 0) throw new Error(wrong.join('\n'));
   const infos = tried.flatMap((each) => (each.status === 'fulfilled' ? [each.value] : []));
-  const complaint = complaintAbout(addresses, infos);
-  if (complaint !== undefined) throw new Error(complaint);
+  const problem = errorAbout(addresses, infos);
+  if (problem !== undefined) throw new Error(problem);
   return infos;
 }
 
 /** Whether engines that answer make one swarm that can be shown. */
-export function complaintAbout(
+export function errorAbout(
   addresses: readonly Pick<EngineAddress, 'name'>[],
   infos: readonly Pick<SystemInfo, 'Swarm'>[],
 ): string | undefined {

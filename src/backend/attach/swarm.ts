@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Node, NodeScreen, SystemInfo } from '../../api';
 import type { LinkState, NodeState } from '../../host';
 import type { RealCluster, RealMachine } from '../engine/cluster';
-import { giveDoor, openDoor, openGuardedDoor } from '../engine/doors';
+import { giveSocket, openProxy, openGuardedProxy } from '../engine/doors';
 import { NO_ANSWERS, screenOf, type Cluster } from '../engine/screen';
 import { EngineWatch } from '../engine/watch';
 import { ControlGroups } from '../cluster/control-groups';
@@ -17,7 +17,7 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 import type { EngineAddress } from './address';
 import { greetAll } from './one-swarm';
 import { refusalOf } from './permitted';
-import { makeDoorFolder, openBench, prepareBenches, sayAndEnd } from './workbench';
+import { makeSocketFolder, openBench, prepareBenches, sayAndEnd } from './workbench';
 
 interface Engine {
   readonly plan: { readonly name: string; readonly address: string };
@@ -31,7 +31,7 @@ interface Engine {
 
 const LOOKING = 'You only look at this swarm: commands that could change it are refused.';
 const CHANGING = 'This is a real swarm, and what you do here is done.';
-const WITHOUT_DOOR =
+const WITHOUT_PROXY =
   'The managers tell of this machine; its own engine was not named. Start with "--attach" and its address too.';
 const NOT_OURS =
   'this swarm is only visited: its machines and links are not to be broken from here';
@@ -40,13 +40,13 @@ const NOT_OURS =
 const UNNAMED: RealMachine = {
   power: 'on',
   socket: '/dev/null',
-  openTerminal: (cols, rows) => sayAndEnd(cols, rows, WITHOUT_DOOR),
+  openTerminal: (cols, rows) => sayAndEnd(cols, rows, WITHOUT_PROXY),
 };
 
 export class AttachedSwarm {
   version = 0;
   private readonly engines: Engine[] = [];
-  private readonly doors: Server[] = [];
+  private readonly proxies: Server[] = [];
 
   private constructor(
     private readonly groups: ControlGroups,
@@ -61,7 +61,7 @@ export class AttachedSwarm {
     folder: string,
   ): Promise<AttachedSwarm> {
     const infos = await greetAll(addresses);
-    makeDoorFolder(folder);
+    makeSocketFolder(folder);
     await prepareBenches(groups);
     const swarm = new AttachedSwarm(groups, folder);
     for (const [at, address] of addresses.entries()) {
@@ -73,12 +73,12 @@ export class AttachedSwarm {
   private async reach({ dial }: EngineAddress, info: SystemInfo, writable: boolean): Promise<void> {
     const number = this.engines.length + 1;
     const socket = join(this.folder, `look${number}.sock`);
-    this.doors.push(await openGuardedDoor(socket, dial, refusalOf));
-    giveDoor(socket, NODE_ROOT);
+    this.proxies.push(await openGuardedProxy(socket, dial, refusalOf));
+    giveSocket(socket, NODE_ROOT);
     const open = writable ? join(this.folder, `open${number}.sock`) : undefined;
     if (open !== undefined) {
-      this.doors.push(await openDoor(open, dial));
-      giveDoor(open, NODE_ROOT);
+      this.proxies.push(await openProxy(open, dial));
+      giveSocket(open, NODE_ROOT);
     }
     const taken = this.engines.some(({ plan }) => plan.name === info.Name);
     const name = taken ? `${info.Name}-${number}` : info.Name;
@@ -94,7 +94,7 @@ export class AttachedSwarm {
 
   close(): void {
     for (const { watch } of this.engines) watch.stop();
-    for (const door of this.doors) door.close();
+    for (const proxy of this.proxies) proxy.close();
     rmSync(this.folder, { recursive: true, force: true });
   }
 
@@ -131,7 +131,7 @@ export class AttachedSwarm {
     const { open, power } = engine;
     const socket = mayChange && open !== undefined ? open : engine.socket;
     const greeting = socket === open ? CHANGING : LOOKING;
-    const bench = { name, door: socket, greeting };
+    const bench = { name, proxy: socket, greeting };
     const openTerminal = (cols: number, rows: number) => openBench(this.groups, bench, cols, rows);
     return { power, socket, openTerminal };
   }

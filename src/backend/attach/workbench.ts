@@ -15,7 +15,7 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 export interface Bench {
   readonly name: string;
   /** Unix socket that belongs to NODE_ROOT. */
-  readonly door: string;
+  readonly proxy: string;
   /** Said before the first prompt. */
   readonly greeting: string;
 }
@@ -35,7 +35,7 @@ export async function prepareBenches(groups: ControlGroups): Promise<void> {
 
 export function openBench(
   groups: ControlGroups,
-  { name, door, greeting }: Bench,
+  { name, proxy, greeting }: Bench,
   cols: number,
   rows: number,
 ): IPty {
@@ -49,15 +49,15 @@ export function openBench(
   const own = ['etc/passwd', 'etc/group', 'root/.bashrc', 'root/.profile'].flatMap((file) => [
     ...['--ro-bind', join(FILES, file), `/${file}`],
   ]);
-  const room = (path: string) => ['--size', FILES_MAX_BYTES, '--tmpfs', path];
+  const cluster = (path: string) => ['--size', FILES_MAX_BYTES, '--tmpfs', path];
   const command = groups.within(`${GROUP}/box`, [
     ...['setpriv', ...nobody, 'bwrap', '--unshare-all', '--uid', '0', '--gid', '0'],
     ...['--hostname', name, '--die-with-parent', '--as-pid-1', '--clearenv'],
     ...['--setenv', 'PATH', HOST_ENVIRONMENT.PATH, '--setenv', 'HOME', '/root'],
     ...['--setenv', 'USER', 'root', '--setenv', 'TERM', 'xterm-256color'],
     ...['--ro-bind', '/usr', '/usr', '--tmpfs', '/usr/local', ...links, '--proc', '/proc'],
-    ...['--dev', '/dev', ...room('/tmp'), ...room('/root'), ...settings, ...own],
-    ...['--bind', door, '/run/docker.sock', '--symlink', '/run', '/var/run', '--chdir', '/root'],
+    ...['--dev', '/dev', ...cluster('/tmp'), ...cluster('/root'), ...settings, ...own],
+    ...['--bind', proxy, '/run/docker.sock', '--symlink', '/run', '/var/run', '--chdir', '/root'],
     ...['sh', '-c', SAY, 'sh', greeting],
   ]);
   return openPty(command, cols, rows);
@@ -69,6 +69,6 @@ export function sayAndEnd(cols: number, rows: number, text: string): IPty {
 }
 
 /** A folder whose doors NODE_ROOT can reach. */
-export function makeDoorFolder(path: string): void {
+export function makeSocketFolder(path: string): void {
   mkdirSync(path, { recursive: true, mode: 0o711 });
 }

@@ -4,7 +4,7 @@
  */
 import { statfsSync } from 'node:fs';
 
-export interface DiskRoom {
+export interface DiskSpace {
   readonly freeBytes: number;
   readonly sizeBytes: number;
 }
@@ -26,13 +26,13 @@ const FLOOR_PART = 0.05;
 const KEPT_PART = 0.25;
 const FLOOR_MOST_BYTES = 10 * GIB;
 
-export function roomAt(folder: string): DiskRoom {
+export function diskSpaceAt(folder: string): DiskSpace {
   const { bavail, bsize, blocks } = statfsSync(folder);
   return { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
 }
 
 /** Fewer clusters than asked for where they would get too little; throws where there is no room for one. */
-export function shareDisk({ freeBytes, sizeBytes }: DiskRoom, asked: number): DiskShare {
+export function shareDisk({ freeBytes, sizeBytes }: DiskSpace, asked: number): DiskShare {
   const floorBytes = Math.min(FLOOR_MOST_BYTES, Math.max(GIB / 2, sizeBytes * FLOOR_PART));
   const spare = Math.max(0, freeBytes - floorBytes) * (1 - KEPT_PART);
   const clusters = Math.min(asked, Math.floor(spare / LEAST_BYTES));

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { SiteRecord } from './driver';
-import type { RoomRecord } from './room';
+import type { ClusterRecord } from './room';
 
 export interface ProcessMark {
   readonly pid: number;
@@ -33,7 +33,7 @@ export interface SessionRecord {
   readonly beganAt: number;
   /** When it was switched off; none while it runs. */
   readonly endedAt?: number;
-  readonly room: RoomRecord;
+  readonly room: ClusterRecord;
 }
 
 const FILE = 'cluster.json';

@@ -106,12 +106,12 @@ export class HostBody implements Body {
       stdio: ['ignore', 'pipe', 'pipe'],
       ...DETACHED,
     });
-    let complaint = '';
-    first.stderr.on('data', (text: Buffer) => (complaint += text.toString()));
+    let problem = '';
+    first.stderr.on('data', (text: Buffer) => (problem += text.toString()));
     await new Promise<void>((resolve, reject) => {
       const late = globalThis.setTimeout(() => reject(new Error('it did not boot')), BOOT_MS);
       first.stdout.once('data', () => resolve());
-      first.once('exit', () => reject(new Error(complaint.trim() || 'its first process ended')));
+      first.once('exit', () => reject(new Error(problem.trim() || 'its first process ended')));
       first.once('exit', () => clearTimeout(late));
       first.stdout.once('data', () => clearTimeout(late));
     });
@@ -121,8 +121,8 @@ export class HostBody implements Body {
 
   /** Starts dockerd, which listens also at a socket that the host has opened for itself. */
   async startEngine(socket: string): Promise<() => boolean> {
-    const door = createServer();
-    await new Promise<void>((resolve) => door.listen(`${socket}.new`, resolve));
+    const listener = createServer();
+    await new Promise<void>((resolve) => listener.listen(`${socket}.new`, resolve));
     // Closing the server here would remove a socket of the first name.
     renameSync(`${socket}.new`, socket);
     const line =
@@ -131,12 +131,12 @@ export class HostBody implements Body {
       '>>/var/log/dockerd.log 2>&1';
     const command = this.inside(['sh', '-c', line]);
     const daemon = spawn(command[0]!, command.slice(1), {
-      stdio: ['ignore', 'ignore', 'ignore', descriptorOf(door)],
+      stdio: ['ignore', 'ignore', 'ignore', descriptorOf(listener)],
       ...DETACHED,
     });
     let ended = false;
     daemon.once('exit', () => (ended = true));
-    door.close();
+    listener.close();
     return () => ended;
   }
 

@@ -44,12 +44,12 @@ export async function createLan(groups: ControlGroups, group: string): Promise<L
   return lan;
 }
 
-function openPort<Door>(
+function openPort<Proxy>(
   command: Reach['command'],
   program: string,
   pid: number,
   port: number,
-): Promise<Door> {
+): Promise<Proxy> {
   const enter = ['nsenter', '-t', String(pid), '-n', process.execPath, '-e', program];
   const words = command([...enter, String(port)]);
   const opener = spawn(words[0]!, words.slice(1), {
@@ -57,9 +57,9 @@ function openPort<Door>(
     ...DETACHED,
   });
   return new Promise((resolve, reject) => {
-    opener.once('message', (_, door) => {
+    opener.once('message', (_, listener) => {
       opener.disconnect();
-      resolve(door as Door);
+      resolve(listener as Proxy);
     });
     opener.once('error', reject);
     opener.once('exit', () => reject(new Error(`port ${port} of the LAN could not be opened`)));

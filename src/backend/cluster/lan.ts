@@ -15,7 +15,7 @@ const NOBODY = '65534';
 const DIALLED_MAX = 32;
 
 /** What a cluster finds at a port of its LAN. */
-export interface PortDoor {
+export interface PortListener {
   on(event: 'connection', take: (line: Duplex) => void): unknown;
   close(): void;
 }
@@ -33,7 +33,7 @@ export interface Reach {
   /** The command that runs a program there. */
   command(program: readonly string[]): string[];
   /** Opens a port at all addresses of the network that process `pid` lives in. */
-  listen(pid: number, port: number): Promise<PortDoor>;
+  listen(pid: number, port: number): Promise<PortListener>;
   /** The same for UDP, where this process can have such a port. */
   receive?(pid: number, port: number): Promise<Socket>;
 }
@@ -105,7 +105,7 @@ export class Lan {
   }
 
   /** Opens a port at the bridge's own address; who connects is served by this very process. */
-  listen(port: number): Promise<PortDoor> {
+  listen(port: number): Promise<PortListener> {
     return this.reach.listen(this.pid, port);
   }
 

@@ -4,17 +4,17 @@ import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { attempt } from './command';
-import { PageDoor } from './page-door';
+import { PageProxy } from './page-door';
 
 const PROGRAMS = fileURLToPath(new URL('../disk/usr-local/bin', import.meta.url));
 
 test('programs of a terminal reach its page, and nobody else does', async () => {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
-  const door = new PageDoor();
-  door.open(server, `127.0.0.1/${(server.address() as AddressInfo).port}`);
+  const listener = new PageProxy();
+  listener.open(server, `127.0.0.1/${(server.address() as AddressInfo).port}`);
   const asked: string[] = [];
-  const { variable, leave } = door.admit({
+  const { variable, leave } = listener.admit({
     chaos: (line) => {
       asked.push(line);
       if (line === 'odd') throw new Error('that failed');
@@ -38,5 +38,5 @@ test('programs of a terminal reach its page, and nobody else does', async () => 
   leave();
   expect(await run('chaos heal', variable)).toEqual([1, refused, '']);
   expect(asked).toHaveLength(3);
-  door.close();
+  listener.close();
 });

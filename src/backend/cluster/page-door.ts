@@ -8,7 +8,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { logged, sentenceOf } from '../faults';
-import type { PortDoor } from './lan';
+import type { PortListener } from './lan';
 
 export interface DeskAnswer {
   readonly text: string;
@@ -24,21 +24,21 @@ export interface Desk {
 export const PAGE_PORT = 7717;
 const QUESTION_MAX = 10_000;
 
-export class PageDoor {
+export class PageProxy {
   private readonly desks = new Map<string, Desk>();
-  private door: PortDoor | undefined;
+  private listener: PortListener | undefined;
   private at = '';
 
   /** `at` is the door as those inside find it: address, slash, port. */
-  open(door: PortDoor, at: string): void {
-    this.door = door;
+  open(listener: PortListener, at: string): void {
+    this.listener = listener;
     this.at = at;
-    door.on('connection', (line) => this.hear(line));
+    listener.on('connection', (line) => this.hear(line));
   }
 
   close(): void {
-    this.door?.close();
-    this.door = undefined;
+    this.listener?.close();
+    this.listener = undefined;
   }
 
   /** Lets the programs of one terminal ask; `variable` goes into their environment. */

@@ -48,7 +48,7 @@ export async function prepareGround(
   groups.weigh();
   const watcher = watchOver({ groups, state, seconds: resumeSeconds });
   const ground = { groups, netem: await hasNetem() };
-  const inUse = left.map(({ room }) => room.plan.seed);
+  const inUse = left.map(({ room: cluster }) => cluster.plan.seed);
   const plan = { folder: join(state, 'seed'), diskBytes, archives, inUse };
   const seed = await findSeed(plan, ground, tell);
   const release = async () => {

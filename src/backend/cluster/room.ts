@@ -29,9 +29,9 @@ import { NETEM_VERBS, filterRules, shapingLines } from './links';
 import { Machine, type MachineLimits, type MachineRecord } from './machine';
 import { Mesh, leavingOf, type MeshKnowledge } from './mesh';
 import { PacketCounter } from './packets';
-import { PAGE_PORT, PageDoor } from './page-door';
+import { PAGE_PORT, PageProxy } from './page-door';
 
-export interface RoomPlan {
+export interface ClusterPlan {
   /** Names its folder and its control group. */
   readonly id: string;
   readonly folder: string;
@@ -44,8 +44,8 @@ export interface RoomPlan {
 }
 
 /** What a later backend needs to go on with a cluster. */
-export interface RoomRecord {
-  readonly plan: RoomPlan;
+export interface ClusterRecord {
+  readonly plan: ClusterPlan;
   readonly site: SiteRecord;
   readonly lastNumber: number;
   readonly machines: readonly MachineRecord[];
@@ -82,7 +82,7 @@ const READ_TABLES = `cat /proc/net/nf_conntrack
 echo @
 nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
 
-class Place implements ChaosNode {
+class ClusterNode implements ChaosNode {
   readonly config: { readonly name: string };
   readonly watch: EngineWatch;
   readonly mesh: Mesh;
@@ -112,14 +112,14 @@ class Place implements ChaosNode {
   }
 }
 
-export class Room {
+export class ManagedCluster {
   /** Counts changes of what the page would see. */
   version = 0;
-  private readonly places: Place[] = [];
+  private readonly members: ClusterNode[] = [];
   private readonly network = new Network(0);
-  private readonly chaos = new Chaos(this.network, new Deliveries(), this.places);
+  private readonly chaos = new Chaos(this.network, new Deliveries(), this.members);
   private readonly hub: Hub;
-  readonly pageDoor = new PageDoor();
+  readonly pageProxy = new PageProxy();
   private readonly counter: PacketCounter;
   private names: { close(): void } | undefined;
   private leaving: readonly string[] = [];
@@ -131,7 +131,7 @@ export class Room {
   onChange: (() => void) | undefined;
 
   private constructor(
-    private plan: RoomPlan,
+    private plan: ClusterPlan,
     private readonly driver: Driver,
     private readonly lan: Lan,
   ) {
@@ -147,48 +147,48 @@ export class Room {
     this.counter = new PacketCounter(lan);
   }
 
-  static async create(plan: RoomPlan, driver: Driver, nodes: number): Promise<Room> {
-    const room = new Room(plan, driver, await driver.openLan(plan.id));
-    const machines = Array.from({ length: nodes }, () => room.add());
-    const parts = [room.hub.become('up'), room.openDoors(), ...machines];
+  static async create(plan: ClusterPlan, driver: Driver, nodes: number): Promise<ManagedCluster> {
+    const managed = new ManagedCluster(plan, driver, await driver.openLan(plan.id));
+    const machines = Array.from({ length: nodes }, () => managed.add());
+    const parts = [managed.hub.become('up'), managed.startHttpServer(), ...machines];
     // Who clears away after a failure finds nothing that is still being made.
     await Promise.allSettled(parts);
     await Promise.all(parts);
-    return room;
+    return managed;
   }
 
   /**
    * The cluster of an earlier backend: what runs goes on, what ran is switched on again, and broken links stay
    * broken.
    */
-  static async resume(record: RoomRecord, driver: Driver): Promise<Room> {
+  static async resume(record: ClusterRecord, driver: Driver): Promise<ManagedCluster> {
     const { plan, site, lastNumber, machines, links, chaos, hub } = record;
-    const room = new Room(plan, driver, await driver.openLan(plan.id, site));
-    room.lastNumber = lastNumber;
-    const stopped: Place[] = [];
+    const managed = new ManagedCluster(plan, driver, await driver.openLan(plan.id, site));
+    managed.lastNumber = lastNumber;
+    const stopped: ClusterNode[] = [];
     for (const left of machines) {
-      const machine = new Machine(left.plan, driver.body(left.plan, room.lan, left));
+      const machine = new Machine(left.plan, driver.body(left.plan, managed.lan, left));
       const runs = await machine.resume(left);
-      const place = room.placeOf(machine);
-      room.places.push(place);
-      room.network.add(left.plan.name);
-      if (runs) place.start();
-      else if (left.process) stopped.push(place);
+      const member = managed.placeOf(machine);
+      managed.members.push(member);
+      managed.network.add(left.plan.name);
+      if (runs) member.start();
+      else if (left.process) stopped.push(member);
     }
-    for (const { from, to, settings } of links) room.network.change(from, to, settings);
-    room.chaos.recall(chaos);
-    const parts = [room.turnHub(hub), room.openDoors(), room.shareDisk()];
-    parts.push(...stopped.map((place) => room.change(() => room.switchOn(place))));
+    for (const { from, to, settings } of links) managed.network.change(from, to, settings);
+    managed.chaos.recall(chaos);
+    const parts = [managed.turnHub(hub), managed.startHttpServer(), managed.shareDisk()];
+    parts.push(...stopped.map((member) => managed.change(() => managed.switchOn(member))));
     await Promise.allSettled(parts);
     await Promise.all(parts);
-    await room.breakLinks();
-    return room;
+    await managed.breakLinks();
+    return managed;
   }
 
   /** How to go on with it later; undefined in the middle of a change. */
-  get record(): RoomRecord | undefined {
+  get record(): ClusterRecord | undefined {
     const site = this.driver.siteOf(this.plan.id);
-    const machines = this.places.map(({ machine }) => machine.record);
+    const machines = this.members.map(({ machine }) => machine.record);
     if (!site || this.changing > 0) return undefined;
     return {
       ...{ plan: this.plan, site, lastNumber: this.lastNumber, machines },
@@ -198,12 +198,12 @@ export class Room {
 
   /** Lets go of it, running. */
   leave(): void {
-    for (const place of this.places) {
-      place.stop();
-      place.machine.leave();
+    for (const member of this.members) {
+      member.stop();
+      member.machine.leave();
     }
     this.hub.close();
-    this.pageDoor.close();
+    this.pageProxy.close();
     this.names?.close();
     this.names = undefined;
   }
@@ -211,36 +211,36 @@ export class Room {
   /** Switches all off in good order; the disks stay. */
   async halt(): Promise<void> {
     this.leave();
-    const running = this.places.filter(({ power, frozen }) => power === 'on' && !frozen);
+    const running = this.members.filter(({ power, frozen }) => power === 'on' && !frozen);
     await Promise.allSettled(running.map(({ machine }) => machine.stopEngine()));
     await this.driver.halt(this.plan.id);
   }
 
-  private async switchOn(place: Place): Promise<void> {
-    await place.machine.boot();
-    place.start();
+  private async switchOn(member: ClusterNode): Promise<void> {
+    await member.machine.boot();
+    member.start();
     // Its cable is a new one.
     await this.breakLinks();
   }
 
-  private placeOf(machine: Machine): Place {
-    const services = () => this.places.flatMap(({ watch }) => watch.cluster?.services ?? []);
+  private placeOf(machine: Machine): ClusterNode {
+    const services = () => this.members.flatMap(({ watch }) => watch.cluster?.services ?? []);
     const told = () => ({ services: services(), leaving: this.leaving });
-    return new Place(machine, () => this.noteNews(), told);
+    return new ClusterNode(machine, () => this.noteNews(), told);
   }
 
   private noteNews(): void {
     this.version++;
     const before = this.leaving;
-    this.leaving = this.places.flatMap(({ watch: { cluster } }) =>
+    this.leaving = this.members.flatMap(({ watch: { cluster } }) =>
       cluster ? leavingOf(cluster) : [],
     );
     if (this.leaving.some((id) => !before.includes(id)))
-      for (const { mesh } of this.places) mesh.hurry();
+      for (const { mesh } of this.members) mesh.hurry();
   }
 
   get nodes(): readonly NodeState[] {
-    return this.places.map(({ machine }) => {
+    return this.members.map(({ machine }) => {
       const { name, address } = machine.plan;
       const { power, frozen } = machine;
       return { name, address, power, frozen, faults: this.chaos.faults(name) };
@@ -255,7 +255,7 @@ export class Room {
   }
 
   machine(name: string): Machine | undefined {
-    return this.places.find(({ config }) => config.name === name)?.machine;
+    return this.members.find(({ config }) => config.name === name)?.machine;
   }
 
   /** A connection to a port of one of its machines, from the LAN. */
@@ -267,10 +267,10 @@ export class Room {
 
   screens(): NodeScreen[] {
     const raftIds = new Map<string, string>();
-    for (const { watch } of this.places) {
+    for (const { watch } of this.members) {
       if (watch.raft && watch.nodeId !== '') raftIds.set(watch.nodeId, watch.raft.raftId);
     }
-    return this.places.map(({ watch }) => watch.screen(raftIds));
+    return this.members.map(({ watch }) => watch.screen(raftIds));
   }
 
   add(): Promise<string> {
@@ -278,7 +278,7 @@ export class Room {
   }
 
   private async install(): Promise<string> {
-    if (this.places.length >= this.plan.nodesMax) {
+    if (this.members.length >= this.plan.nodesMax) {
       throw new Error(`a room holds ${this.plan.nodesMax} machines at most`);
     }
     const number = ++this.lastNumber;
@@ -289,9 +289,9 @@ export class Room {
       ...{ folder: join(folder, name), group: `${id}/${name}` },
     };
     const machine = new Machine(plan, this.driver.body(plan, this.lan));
-    const place = this.placeOf(machine);
-    this.places.push(place);
-    this.places.sort((a, b) => a.machine.plan.number - b.machine.plan.number);
+    const member = this.placeOf(machine);
+    this.members.push(member);
+    this.members.sort((a, b) => a.machine.plan.number - b.machine.plan.number);
     this.network.add(name);
     try {
       await machine.install();
@@ -301,13 +301,13 @@ export class Room {
       await this.remove(name).catch(() => undefined);
       throw error;
     }
-    place.start();
+    member.start();
     this.version++;
     return name;
   }
 
   /** Another quota from now on; nothing that is there is taken away. */
-  async allow(quota: Pick<RoomPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
+  async allow(quota: Pick<ClusterPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
     const { nodesMax, diskBytes } = this.plan;
     if (this.changing > 0 || (quota.nodesMax === nodesMax && quota.diskBytes === diskBytes)) return;
     this.plan = { ...this.plan, ...quota };
@@ -316,12 +316,12 @@ export class Room {
 
   /** What its machines hold of the host's disk. */
   get diskBytes(): number {
-    return this.places.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
+    return this.members.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
   }
 
   /** Machines whose disks are nearly full, in words. */
   get fullDisks(): string[] {
-    return this.places.flatMap(({ machine: { plan, diskPart } }) =>
+    return this.members.flatMap(({ machine: { plan, diskPart } }) =>
       diskPart < FULL_PART
         ? []
         : [`the disk of ${plan.name} is ${Math.round(diskPart * 100)} % full`],
@@ -331,7 +331,7 @@ export class Room {
   /** Shares its part of the host's disk among its machines; answers what the last of them may hold. */
   private async shareDisk(): Promise<number> {
     if (this.plan.diskBytes === undefined) return Infinity;
-    const machines = this.places.map(({ machine }) => machine);
+    const machines = this.members.map(({ machine }) => machine);
     const used = machines.map(({ diskBytes }) => diskBytes);
     const shares = allotments(this.plan.diskBytes * (1 - HUB_PART), used);
     await Promise.all(machines.map((machine, i) => machine.limitDisk(shares[i]!)));
@@ -339,14 +339,14 @@ export class Room {
   }
 
   async remove(name: string): Promise<void> {
-    const place = this.places.find(({ config }) => config.name === name);
-    if (!place) throw new Error(`no such node: ${name}`);
-    place.stop();
-    this.places.splice(this.places.indexOf(place), 1);
+    const member = this.members.find(({ config }) => config.name === name);
+    if (!member) throw new Error(`no such node: ${name}`);
+    member.stop();
+    this.members.splice(this.members.indexOf(member), 1);
     this.network.remove(name);
     this.chaos.forget(name);
     this.version++;
-    await this.change(() => place.machine.destroy());
+    await this.change(() => member.machine.destroy());
   }
 
   /** One line of chaos; answered once it has been carried out. */
@@ -385,9 +385,9 @@ export class Room {
     return { text, exitCode };
   }
 
-  private async openDoors(): Promise<void> {
+  private async startHttpServer(): Promise<void> {
     this.names = await this.lan.serveNames((name) => this.machine(name)?.plan.address);
-    this.pageDoor.open(await this.lan.listen(PAGE_PORT), `${BRIDGE_ADDRESS}/${PAGE_PORT}`);
+    this.pageProxy.open(await this.lan.listen(PAGE_PORT), `${BRIDGE_ADDRESS}/${PAGE_PORT}`);
   }
 
   private turnHub(state: HubState): Promise<void> {
@@ -412,8 +412,8 @@ export class Room {
   }
 
   private async carryOut({ node, input, control }: ChaosEffect['entries'][number]) {
-    const place = this.places.find(({ config }) => config.name === node)!;
-    const { machine } = place;
+    const member = this.members.find(({ config }) => config.name === node)!;
+    const { machine } = member;
     if (control?.kind === 'freeze' || control?.kind === 'thaw') {
       await machine.freeze(control.kind === 'freeze');
     }
@@ -422,10 +422,10 @@ export class Room {
       await machine.slowDisk(delayUs === DEFAULT_DISK_DELAY_US ? 0 : delayUs);
     }
     if (input?.kind === 'power-off' || input?.kind === 'shutdown') {
-      place.stop();
+      member.stop();
       await (input.kind === 'shutdown' ? machine.shutdown() : machine.powerOff());
     } else if (input?.kind === 'boot') {
-      await this.switchOn(place);
+      await this.switchOn(member);
     } else if (input?.kind === 'fault' && input.fault.kind === 'disk-full') {
       await machine.execute(['sh', '-c', input.fault.on ? FILL : 'rm -f /var/tmp/.full']);
     } else if (input?.kind === 'fault' && input.fault.kind === 'kill-container') {
@@ -441,7 +441,7 @@ export class Room {
     const counts = await this.counter.read();
     const managers = new Set(this.screens().flatMap((s) => (s.cluster ? [s.name] : [])));
     const nameOf = (number: number) =>
-      this.places.find(({ machine }) => machine.plan.number === number)?.config.name;
+      this.members.find(({ machine }) => machine.plan.number === number)?.config.name;
     return counts.flatMap(({ from: a, to: b, port, packets }) => {
       const [from, to] = [nameOf(a), nameOf(b)];
       if (!from || !to) return [];
@@ -450,7 +450,7 @@ export class Room {
   }
 
   async connections(): Promise<ReadonlyMap<string, ConnectionTables>> {
-    const up = this.places.filter(({ power, frozen }) => power === 'on' && !frozen);
+    const up = this.members.filter(({ power, frozen }) => power === 'on' && !frozen);
     const tables = up.map(async ({ machine, config: { name } }) => {
       const { stdout } = await machine.execute(['sh', '-c', READ_TABLES]);
       const [own = '', ingress = ''] = stdout.toString().split('@');
@@ -469,7 +469,7 @@ export class Room {
     if (!this.driver.netem) return;
     // A machine in which somebody typed `reboot` has taken its cable with it.
     const cables = await this.lan.change(['ip', '-oneline', 'link']);
-    const running = this.places.filter(({ power }) => power === 'on');
+    const running = this.members.filter(({ power }) => power === 'on');
     const ports = running
       .map(({ machine }) => machine.plan.number)
       .filter((number) => new RegExp(` port${number}[@:]`).test(cables));

@@ -7,7 +7,7 @@ import type { Server } from 'node:net';
 import { attempt } from '../cluster/command';
 import type { Limits } from '../cluster/control-groups';
 import type { Body, BodyRecord } from '../cluster/driver';
-import { openDoor } from '../engine/doors';
+import { openProxy } from '../engine/doors';
 import type { Cable, Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';
 import type { DockerHost } from './docker-host';
@@ -63,7 +63,7 @@ const BEGIN_TERMINAL =
 export class ContainerBody implements Body {
   /** Its first process, by its host's number; 0 while it is off. */
   private pid = 0;
-  private door: Server | undefined;
+  private listener: Server | undefined;
   private site: Site | undefined;
 
   constructor(
@@ -88,13 +88,13 @@ export class ContainerBody implements Body {
       return false;
     }
     this.pid = pid;
-    await this.openDoor(socket);
+    await this.openProxy(socket);
     return true;
   }
 
   leave(): void {
-    this.door?.close();
-    this.door = undefined;
+    this.listener?.close();
+    this.listener = undefined;
   }
 
   private get host(): DockerHost {
@@ -139,16 +139,16 @@ export class ContainerBody implements Body {
     return Promise.resolve();
   }
 
-  private async openDoor(socket: string): Promise<void> {
-    if (this.door) return;
+  private async openProxy(socket: string): Promise<void> {
+    if (this.listener) return;
     // An earlier backend's.
     rmSync(socket, { force: true });
     const call = ['docker', 'system', 'dial-stdio'];
-    this.door = await openDoor(socket, () => this.host.dial(this.place.container, call));
+    this.listener = await openProxy(socket, () => this.host.dial(this.place.container, call));
   }
 
   async startEngine(socket: string): Promise<() => boolean> {
-    await this.openDoor(socket);
+    await this.openProxy(socket);
     const { code } = await attempt(this.inside(['sh', '-c', START]));
     return () => code !== 0;
   }

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { bothEnds } from '../cluster/command';
 import { DockerHost } from './docker-host';
 import { Caller, offerPort } from './lines';
-import { complaintAbout } from './prepare';
+import { errorAbout } from './prepare';
 
 const HOST = {
   ...{ Name: 'far', OSType: 'linux', SecurityOptions: ['name=seccomp,profile=default'] },
@@ -15,12 +15,12 @@ const HOST = {
 };
 
 test('a Docker host that machines cannot stand on says why', () => {
-  expect(complaintAbout(HOST, false)).toBeUndefined();
-  expect(complaintAbout({ ...HOST, OSType: 'windows' }, false)).toContain('need Linux');
-  expect(complaintAbout({ ...HOST, Architecture: 's390x' }, false)).toContain('is s390x');
+  expect(errorAbout(HOST, false)).toBeUndefined();
+  expect(errorAbout({ ...HOST, OSType: 'windows' }, false)).toContain('need Linux');
+  expect(errorAbout({ ...HOST, Architecture: 's390x' }, false)).toContain('is s390x');
   const rootless = { ...HOST, SecurityOptions: ['name=seccomp', 'name=rootless'] };
-  expect(complaintAbout(rootless, false)).toContain('(name=rootless)');
-  expect(complaintAbout(HOST, true)).toContain('no manager of a Swarm');
+  expect(errorAbout(rootless, false)).toContain('(name=rootless)');
+  expect(errorAbout(HOST, true)).toContain('no manager of a Swarm');
 });
 
 test('the docker client gets its own settings, and no others', () => {
@@ -52,10 +52,10 @@ test('one program carries many connections, both ways', async () => {
   await new Promise((resolve) => server.close(resolve));
 
   // The port is free again, and offered.
-  const door = await offerPort(host, '', port);
-  door.on('connection', echo);
+  const listener = await offerPort(host, '', port);
+  listener.on('connection', echo);
   const dial = () => connect({ port, host: '127.0.0.1', allowHalfOpen: true });
   const answered = seeds.map((seed) => isWhole(dial(), seed));
   expect(await Promise.all(answered)).toEqual(seeds.map(() => true));
-  door.close();
+  listener.close();
 });

@@ -10,7 +10,7 @@ import { ContainerBody, RIGHTS, type ContainerPlan } from './body';
 import { SESSION, type DockerHost } from './docker-host';
 import { offerPort } from './lines';
 
-export interface ContainerPlace {
+export interface ContainerTarget {
   readonly host: DockerHost;
   /** Image of the machines. */
   readonly image: string;
@@ -34,7 +34,7 @@ export class ContainerDriver implements Driver {
   readonly refuses = SHARED_DISK;
   readonly caution = ROOT_RISK;
 
-  constructor(private readonly place: ContainerPlace) {}
+  constructor(private readonly place: ContainerTarget) {}
 
   get netem(): boolean {
     return this.place.netem;

@@ -7,13 +7,13 @@ import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { openDoor } from '../engine/doors';
+import { openProxy } from '../engine/doors';
 import { attempt } from '../cluster/command';
 import { DockerHost, labelFilters } from './docker-host';
-import { labelFlags, type ContainerPlace } from './driver';
+import { labelFlags, type ContainerTarget } from './driver';
 import { Caller } from './lines';
 
-export interface LaunchersPlan extends ContainerPlace {
+export interface LaunchersPlan extends ContainerTarget {
   /** Names of this backend's services and networks begin with it. */
   readonly name: string;
   /** For a socket of each engine. */
@@ -28,7 +28,7 @@ const ENGINE_TRIES = 40;
 const ANSWER_MS = 5000;
 
 export class Launchers {
-  private readonly doors = new Map<string, Promise<Server>>();
+  private readonly listeners = new Map<string, Promise<Server>>();
   /** Of the launchers, by their nodes. */
   private readonly addresses = new Map<string, string>();
   private readonly caller: Caller;
@@ -128,9 +128,9 @@ export class Launchers {
   async engineOf(node: string): Promise<DockerHost> {
     const socket = join(this.plan.folder, `${node}.sock`);
     const dial = () => this.caller.dial(this.addresses.get(node)!, PORT);
-    const door = this.doors.get(node) ?? openDoor(socket, dial);
-    this.doors.set(node, door);
-    await door;
+    const listener = this.listeners.get(node) ?? openProxy(socket, dial);
+    this.listeners.set(node, listener);
+    await listener;
     const host = new DockerHost({ DOCKER_HOST: `unix://${socket}` });
     for (let tries = 0; tries < ENGINE_TRIES; tries++) {
       // Its launcher may only just be starting, or be another one than the last time.
@@ -154,7 +154,7 @@ export class Launchers {
   }
 
   async stop(): Promise<void> {
-    for (const door of await Promise.all(this.doors.values())) door.close();
+    for (const listener of await Promise.all(this.listeners.values())) listener.close();
     this.caller.close();
     rmSync(this.plan.folder, { recursive: true, force: true });
     await this.clear();

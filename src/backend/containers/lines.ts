@@ -6,7 +6,7 @@
 import { EventEmitter } from 'node:events';
 import { connect, createServer, type ClientHttp2Session } from 'node:http2';
 import type { Duplex } from 'node:stream';
-import type { PortDoor } from '../cluster/lan';
+import type { PortListener } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
 import { SETTINGS, asSocket } from './ports/ends.mjs';
 
@@ -43,8 +43,8 @@ export async function offerPort(
   host: DockerHost,
   container: string,
   port: number,
-): Promise<PortDoor> {
-  const door = new EventEmitter<{ connection: [Duplex]; ready: [] }>();
+): Promise<PortListener> {
+  const listener = new EventEmitter<{ connection: [Duplex]; ready: [] }>();
   let isOpen = true;
   let line: Duplex;
   const open = () => {
@@ -53,19 +53,19 @@ export async function offerPort(
     server.on('stream', (stream, { ':path': path }) => {
       stream.respond();
       stream.on('error', () => undefined);
-      if (path === '/line') door.emit('connection', stream);
-      else door.emit('ready');
+      if (path === '/line') listener.emit('connection', stream);
+      else listener.emit('ready');
     });
     server.on('sessionError', () => undefined);
     line = host.dial(container, program('answer', String(port)));
     line.once('close', () => setTimeout(open, AGAIN_MS).unref());
     server.emit('connection', asSocket(line));
   };
-  const ready = new Promise<void>((resolve) => door.once('ready', resolve));
+  const ready = new Promise<void>((resolve) => listener.once('ready', resolve));
   open();
   await ready;
   return {
-    on: (event, take) => door.on(event, take),
+    on: (event, take) => listener.on(event, take),
     close: () => {
       isOpen = false;
       line.destroy();

@@ -71,8 +71,8 @@ export async function prepareDockerHost(
 ): Promise<FarGround> {
   const host = new DockerHost(environment);
   const info = JSON.parse(await host.run(['info', '--format', '{{json .}}'])) as HostInfo;
-  const complaint = complaintAbout(info, swarm !== undefined);
-  if (complaint !== undefined) throw new Error(`The Docker host ${info.Name} ${complaint}`);
+  const problem = errorAbout(info, swarm !== undefined);
+  if (problem !== undefined) throw new Error(`The Docker host ${info.Name} ${problem}`);
   const labels = [`drydock.owner=${owner}`];
   const image = await findImage(host, seed, tell);
   const netem = await tryRights(host, info.Name, image);
@@ -95,7 +95,7 @@ export async function prepareDockerHost(
     tell(`Machines are containers of the Docker host ${info.Name}.`);
     return { driver: new ContainerDriver(place), ...ends };
   }
-  await freeRoom(host, labels, kept, place.running);
+  await releaseReservations(host, labels, kept, place.running);
   const trials = [...nodes].map(([name, engine]) => tryRights(engine, name, image));
   place.netem = !(await Promise.all(trials)).includes(false);
   tell(`Machines are containers on the ${info.Swarm.Nodes} nodes of the Swarm of ${info.Name}.`);
@@ -122,7 +122,7 @@ async function sweep(
 }
 
 /** Only clusters that run keep room in the Swarm, and only those that are kept a network. */
-async function freeRoom(
+async function releaseReservations(
   manager: DockerHost,
   labels: readonly string[],
   kept: readonly string[],
@@ -158,7 +158,7 @@ async function tryRights(host: DockerHost, name: string, image: string): Promise
 }
 
 /** Why machines cannot stand there; undefined if they can. */
-export function complaintAbout(info: HostInfo, asSwarm: boolean): string | undefined {
+export function errorAbout(info: HostInfo, asSwarm: boolean): string | undefined {
   const own = { x64: 'x86_64', arm64: 'aarch64' }[process.arch as string] ?? process.arch;
   if (info.OSType !== 'linux') return `runs ${info.OSType}: machines need Linux`;
   if (info.Architecture !== own) {

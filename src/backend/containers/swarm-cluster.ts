@@ -9,10 +9,10 @@ import type { MachinePlan } from '../cluster/machine';
 import type { ContainerBody, Site } from './body';
 import { Cables } from './cables';
 import { labelFilters, type DockerHost } from './docker-host';
-import { ContainerDriver, labelFlags, nameOf, sessionLabel, type ContainerPlace } from './driver';
+import { ContainerDriver, labelFlags, nameOf, sessionLabel, type ContainerTarget } from './driver';
 import { clearSwarm, endServices, type Launchers } from './launchers';
 
-export interface SwarmPlace extends ContainerPlace {
+export interface SwarmTarget extends ContainerTarget {
   readonly launchers: Launchers;
   /** Memory that the Swarm reserves for a machine. */
   readonly memoryBytes: number;
@@ -41,7 +41,7 @@ export class SwarmCluster {
 
   constructor(
     private readonly session: string,
-    private readonly place: SwarmPlace,
+    private readonly place: SwarmTarget,
     /** Where an earlier backend, or this one, has left it. */
     private readonly left: readonly string[] = [],
   ) {}
@@ -57,7 +57,7 @@ export class SwarmCluster {
   async openLan(): Promise<Lan> {
     const { host: manager, image } = this.place;
     const name = nameOf(this.session);
-    const node = await this.keepRoom(name, this.left[0]);
+    const node = await this.reserveCapacity(name, this.left[0]);
     const host = await this.engineOf(node);
     const driver = new ContainerDriver({ ...this.place, host });
     const lan = await driver.openLan(this.session);
@@ -79,7 +79,7 @@ export class SwarmCluster {
       const leave = () => Promise.resolve((this.isFirstFree = true));
       return { host: await this.engineOf(near), node: near, leave };
     }
-    const node = await this.keepRoom(name, own ?? (this.place.together ? near : undefined));
+    const node = await this.reserveCapacity(name, own ?? (this.place.together ? near : undefined));
     const host = await this.engineOf(node);
     const site = { host, node, leave: () => this.place.host.run(['service', 'rm', name]) };
     return node === near ? site : { ...site, cable: await cables.to(node, host) };
@@ -92,7 +92,7 @@ export class SwarmCluster {
   }
 
   /** Answers the node that the Swarm has chosen for a machine, by its id. */
-  private async keepRoom(service: string, node?: string): Promise<string> {
+  private async reserveCapacity(service: string, node?: string): Promise<string> {
     const { host, image, memoryBytes } = this.place;
     const names = ['service', 'ls', '--format', '{{.Name}}', ...labelFilters(this.labels)];
     const isKept = node !== undefined && (await host.run(names)).split('\n').includes(service);

@@ -4,14 +4,14 @@ import type { Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';
 import type { ContainerBody } from './body';
 import { ROOT_RISK, SHARED_DISK } from './driver';
-import { SwarmCluster, type SwarmPlace } from './swarm-cluster';
+import { SwarmCluster, type SwarmTarget } from './swarm-cluster';
 
 export class SwarmDriver implements Driver {
   readonly refuses = SHARED_DISK;
   readonly caution = ROOT_RISK;
   private readonly clusters = new Map<string, SwarmCluster>();
 
-  constructor(private readonly place: SwarmPlace) {}
+  constructor(private readonly place: SwarmTarget) {}
 
   get netem(): boolean {
     return this.place.netem;

@@ -7,7 +7,7 @@ import type { IPty } from '@lydell/node-pty';
 import type { NodeScreen } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
-import type { PageDoor } from '../cluster/page-door';
+import type { PageProxy } from '../cluster/page-door';
 
 export interface RealMachine {
   readonly power: 'on' | 'off';
@@ -47,7 +47,7 @@ export interface RealCluster {
   screens(): NodeScreen[];
   machine(name: string): RealMachine | undefined;
   /** Where programs in its terminals reach the page. */
-  readonly pageDoor?: PageDoor;
+  readonly pageProxy?: PageProxy;
   /** A connection to a port of one of its machines. */
   dial(name: string, port: number): Duplex;
   /** What its machines have said to each other so far, where that can be counted. */

@@ -14,7 +14,7 @@ export type Dial = () => Duplex;
 export type Refusal = (method: string, target: string) => string | undefined;
 
 /** Everything goes through, as it comes. */
-export function openDoor(path: string, dial: Dial): Promise<Server> {
+export function openProxy(path: string, dial: Dial): Promise<Server> {
   const server = createServer({ allowHalfOpen: true }, (caller) => {
     const engine = dialled(dial);
     if (!engine) return caller.destroy();
@@ -40,7 +40,7 @@ function dialled(dial: Dial): Duplex | undefined {
 }
 
 /** Requests are read, and refused ones never reach the engine. Nothing is ever upgraded to a raw stream. */
-export function openGuardedDoor(path: string, dial: Dial, refusal: Refusal): Promise<Server> {
+export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Promise<Server> {
   const agent = new Agent({ keepAlive: true });
   agent.createConnection = dial as typeof agent.createConnection;
   const server = createHttpServer((asked, answer) => {
@@ -101,7 +101,7 @@ function listen<S extends Server>(server: S, path: string): Promise<S> {
 }
 
 /** Leaves a door to that user of the host alone. */
-export function giveDoor(path: string, owner: number): void {
+export function giveSocket(path: string, owner: number): void {
   chmodSync(path, 0o600);
   chownSync(path, owner, owner);
 }

@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server as HttpsServer } from 'node:https';
 import { join } from 'node:path';
 import { logged } from '../faults';
-import type { PortDoor } from '../cluster/lan';
+import type { PortListener } from '../cluster/lan';
 import { Accounts, type Credentials } from './accounts';
 import { Answers } from './answers';
 import { Store } from './store';
@@ -33,12 +33,12 @@ const PUSHED_MAX_BYTES = 4 * 2 ** 30;
 export class Hub {
   private readonly answers: Answers;
   private readonly server: HttpsServer;
-  private door: PortDoor | undefined;
+  private listener: PortListener | undefined;
 
   /** `listen` opens a port on the LAN. */
   constructor(
     { folder, library, identity, librarian, maxBytes = PUSHED_MAX_BYTES }: HubPlan,
-    private readonly listen: (port: number) => Promise<PortDoor>,
+    private readonly listen: (port: number) => Promise<PortListener>,
   ) {
     mkdirSync(folder, { recursive: true });
     const store = new Store(folder, library === '' ? undefined : library, maxBytes);
@@ -53,15 +53,15 @@ export class Hub {
   async become(state: HubState): Promise<void> {
     this.answers.limited = state === 'limited';
     if (state === 'down') this.close();
-    else if (!this.door) {
-      this.door = await this.listen(HUB_PORT);
-      this.door.on('connection', (socket) => this.server.emit('connection', socket));
+    else if (!this.listener) {
+      this.listener = await this.listen(HUB_PORT);
+      this.listener.on('connection', (socket) => this.server.emit('connection', socket));
     }
   }
 
   close(): void {
-    this.door?.close();
-    this.door = undefined;
+    this.listener?.close();
+    this.listener = undefined;
     this.server.closeAllConnections();
   }
 }

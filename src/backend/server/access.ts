@@ -5,7 +5,7 @@
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { Roster, newMemberId, type Pupil } from './roster';
+import { Roster, newMemberId, type Student } from './roster';
 
 export type Role = 'teacher' | 'student';
 
@@ -35,17 +35,17 @@ export class Access {
     };
   }
 
-  tokenOf({ id, link }: Pupil): string {
+  tokenOf({ id, link }: Student): string {
     return `${id}.${this.sign(`link ${id} ${link}`).slice(0, TOKEN_LENGTH)}`;
   }
 
   /** The pupil whose token it is, or a new member; undefined if nobody gave it out, or it has ended. */
   join(token: string): Member | undefined {
-    const pupil = this.roster.find(token.split('.')[0]!);
+    const student = this.roster.find(token.split('.')[0]!);
     const role = (['teacher', 'student'] as const).find((each) => same(this.tokens[each], token));
-    const isOwn = pupil && same(this.tokenOf(pupil), token);
+    const isOwn = student && same(this.tokenOf(student), token);
     const member = isOwn
-      ? { id: pupil.id, role: 'student' as const }
+      ? { id: student.id, role: 'student' as const }
       : role && { id: newMemberId(), role };
     return member && this.isWelcome(member) ? member : undefined;
   }
@@ -99,14 +99,14 @@ export class Access {
 
   private isWelcome({ id, role }: Member): boolean {
     if (role === 'teacher') return true;
-    const pupil = this.roster.find(id);
-    return pupil ? Date.now() < pupil.terms.until : this.roster.open.isOpen;
+    const student = this.roster.find(id);
+    return student ? Date.now() < student.terms.until : this.roster.open.isOpen;
   }
 
   /** A cookie ends with the link that it was changed for. */
   private signatureOf({ id, role }: Member): string {
-    const pupil = this.roster.find(id);
-    const mark = pupil ? ` own ${pupil.link}` : this.openMark;
+    const student = this.roster.find(id);
+    const mark = student ? ` own ${student.link}` : this.openMark;
     return this.sign(`${role}.${id}${role === 'teacher' ? '' : mark}`);
   }
 

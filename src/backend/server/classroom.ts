@@ -11,11 +11,11 @@ import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
 import { readNames } from './names';
-import { PUPILS_MAX, TERMS } from './roster';
+import { STUDENTS_MAX, TERMS } from './roster';
 
 const ANNOUNCEMENT = z.object({ text: z.string().trim().max(300) });
 
-const IDS = z.array(z.string()).max(PUPILS_MAX);
+const IDS = z.array(z.string()).max(STUDENTS_MAX);
 const ORDER = z.discriminatedUnion('verb', [
   z.object({
     verb: z.literal('add'),
@@ -81,12 +81,12 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
 }
 
 function rosterOf({ access, clusters, options }: Tools): ClassRoster {
-  const { pupils, open } = access.roster;
+  const { pupils: students, open } = access.roster;
   const { diskBytes } = clusters;
   return {
-    pupils: pupils.map((pupil) => {
-      const { link: _, ...told } = pupil;
-      return { ...told, token: access.tokenOf(pupil) };
+    pupils: students.map((student) => {
+      const { link: _, ...told } = student;
+      return { ...told, token: access.tokenOf(student) };
     }),
     openToken: open.isOpen ? access.tokens.student : '',
     most: { machines: options['nodes-max'], ...(diskBytes === undefined ? {} : { diskBytes }) },
@@ -98,8 +98,8 @@ async function carryOut(order: z.infer<typeof ORDER>, { access, clusters }: Tool
   switch (order.verb) {
     case 'add': {
       const names = readNames(order.names);
-      if (roster.pupils.length + names.length > PUPILS_MAX)
-        throw new Error(`All lists together hold ${PUPILS_MAX} pupils at most.`);
+      if (roster.pupils.length + names.length > STUDENTS_MAX)
+        throw new Error(`All lists together hold ${STUDENTS_MAX} pupils at most.`);
       return roster.add(order.list, names, order.terms);
     }
     case 'terms':

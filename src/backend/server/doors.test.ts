@@ -11,12 +11,12 @@ import { WebSocket } from 'ws';
 import { RandomStream } from '../../lib/base';
 import { certificatePem, makeCertificate, nameBytes, newKey, privatePem } from '../../lib/pki';
 import { readOptions } from '../options';
-import type { Room } from '../cluster/room';
+import type { ManagedCluster } from '../cluster/room';
 import { Access } from './access';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
-import { openDoors } from './http';
-import { Place } from './place';
+import { startHttpServer } from './http';
+import { Session } from './place';
 
 const folder = mkdtempSync(join(tmpdir(), 'doors-'));
 const access = new Access(new Uint8Array(32));
@@ -50,13 +50,13 @@ function certify(): { cert: string; key: string } {
   return { cert, key: secret };
 }
 
-let server: Awaited<ReturnType<typeof openDoors>>;
+let server: Awaited<ReturnType<typeof startHttpServer>>;
 let port = 0;
 beforeAll(async () => {
   writeFileSync(join(folder, 'index.html'), '<html lang="en">');
   const { cert, key } = certify();
   const options = readOptions(['--port', '0', '--cert', cert, '--key', key]);
-  server = await openDoors({ options, page: folder, access, clusters, audit });
+  server = await startHttpServer({ options, page: folder, access, clusters, audit });
   ({ port } = server.server.address() as AddressInfo);
 });
 afterAll(async () => {
@@ -219,30 +219,30 @@ it('keeps the identity of a teacher who tries the other links', async () => {
 });
 
 test('a cluster tells its pages of its end, its teacher and what is said to all', () => {
-  const place = new Place('ab12', 4, Promise.resolve({ nodes: [] } as unknown as Room));
+  const held = new Session('ab12', 4, Promise.resolve({ nodes: [] } as unknown as ManagedCluster));
   const told: string[] = [];
   const page = (into: string[]) => ({
     from: '',
     notice: (t: string) => into.push(t),
     ended: () => 0,
   });
-  place.enter(page(told), false);
-  place.announce('Pause!');
+  held.enter(page(told), false);
+  held.announce('Pause!');
   const teacher = page([]);
-  place.enter(teacher, true);
+  held.enter(teacher, true);
   expect(told.at(-1)).toBe('Pause! Your teacher is looking at this cluster.');
-  place.leave(teacher);
-  place.left({ idle: 120_000, total: 50_000, keep: 0 });
+  held.leave(teacher);
+  held.left({ idle: 120_000, total: 50_000, keep: 0 });
   expect(told.at(-1)).toBe('Pause! This cluster ends in 1 min.');
-  place.left({ idle: 120_000, total: 50_000, keep: 86_400_000 });
+  held.left({ idle: 120_000, total: 50_000, keep: 86_400_000 });
   expect(told.at(-1)).toBe('Pause! This cluster ends in 1 min. You can have it back for 24 h.');
-  place.hint('disk', 'Look: the disk of node1 is 95 % full.');
+  held.hint('disk', 'Look: the disk of node1 is 95 % full.');
   expect(told.at(-1)).toContain('node1 is 95 % full.');
-  place.hint('disk', '');
-  place.left({ idle: 1e7, total: 1e7, keep: 1e7, deadline: { at: Date.now() + 9000, why: '' } });
+  held.hint('disk', '');
+  held.left({ idle: 1e7, total: 1e7, keep: 1e7, deadline: { at: Date.now() + 9000, why: '' } });
   expect(told.at(-1)).toBe(
     'Pause! This cluster ends in 1 min. Your time is over then: save your files.',
   );
-  place.left({ idle: 50_000, total: 120_000, keep: 0 });
+  held.left({ idle: 50_000, total: 120_000, keep: 0 });
   expect(told.at(-1)).toBe('Pause!');
 });

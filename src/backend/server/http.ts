@@ -21,7 +21,7 @@ import { turnAway } from './notice-page';
 import { PageLink } from './page-link';
 import { WebSites } from './web-sites';
 
-export interface Doors {
+export interface HttpSetup {
   readonly options: Options;
   /** Folder of the built page. */
   readonly page: string;
@@ -35,8 +35,8 @@ const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
 const ENDED = 'This link is not valid any more. Ask for a new one.';
 
-export async function openDoors(doors: Doors): Promise<FastifyInstance> {
-  const { options, page } = doors;
+export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance> {
+  const { options, page } = setup;
   const { cert, key } = options;
   const tls = cert === '' ? null : { cert: readFileSync(cert), key: readFileSync(key) };
   // Who asks is what a proxy on this host says; without one, anybody could say it.
@@ -58,25 +58,25 @@ export async function openDoors(doors: Doors): Promise<FastifyInstance> {
     preClose: partWithAll,
   });
   await server.register(files, { root: page, index: false });
-  servePage(server, doors);
-  serveClusters(server, doors);
+  servePage(server, setup);
+  serveClusters(server, setup);
   const { port, listen } = options;
   new WebSites(
     { port, listen, tls, publicOrigin: options.public },
-    doors.access,
-    doors.clusters,
+    setup.access,
+    setup.clusters,
   ).serve(server);
-  serveFiles(server, doors);
-  serveArchives(server, doors);
-  serveClass(server, doors);
-  serveState(server, doors);
+  serveFiles(server, setup);
+  serveArchives(server, setup);
+  serveClass(server, setup);
+  serveState(server, setup);
   await server.listen({ port, host: listen });
   return server;
 }
 
 /** The page is told that there is a backend, so that it offers real engines. */
-function servePage(server: FastifyInstance, doors: Doors): void {
-  const { page, access, audit, options, clusters } = doors;
+function servePage(server: FastifyInstance, setup: HttpSetup): void {
+  const { page, access, audit, options, clusters } = setup;
   const text = readFileSync(join(page, 'index.html'), 'utf8');
   const failures = new Map<string, number>();
   setInterval(() => failures.clear(), MINUTE_MS).unref();
@@ -110,7 +110,7 @@ function servePage(server: FastifyInstance, doors: Doors): void {
   });
 }
 
-function serveClusters(server: FastifyInstance, { access, clusters, options }: Doors): void {
+function serveClusters(server: FastifyInstance, { access, clusters, options }: HttpSetup): void {
   server.get('/cluster', { websocket: true }, (socket, request) => {
     const member = access.member(request.headers);
     if (!member || !isOwnOrigin(request.headers, options.public)) {
@@ -147,7 +147,7 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: D
   });
 }
 
-function serveFiles(server: FastifyInstance, { access, clusters }: Doors): void {
+function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): void {
   server.get('/files', async ({ headers, query }, reply) => {
     const member = access.member(headers);
     const cluster = member && (await clusters.visit(ownerFor(member, query)));
@@ -160,7 +160,7 @@ function serveFiles(server: FastifyInstance, { access, clusters }: Doors): void 
   });
 }
 
-function serveState(server: FastifyInstance, { access, clusters, options }: Doors): void {
+function serveState(server: FastifyInstance, { access, clusters, options }: HttpSetup): void {
   server.get('/healthz', () => ({ ok: true, sessions: clusters.open.size }));
   server.get('/metrics', async (request, reply) => {
     // Behind a proxy everybody may seem to be here.

@@ -82,19 +82,19 @@ export function readArguments<N extends keyof typeof CALLS>(
   args: readonly unknown[],
 ): z.infer<(typeof CALLS)[N]> {
   const { success, data, error } = CALLS[call].safeParse(args);
-  if (!success) throw new Error(`${call}: ${complaint(error)}`);
+  if (!success) throw new Error(`${call}: ${problem(error)}`);
   return data as z.infer<(typeof CALLS)[N]>;
 }
 
-function complaint({ issues: [issue] }: z.ZodError): string {
-  const place = issue!.path.join('.');
-  return place === '' ? issue!.message : `${place}: ${issue!.message}`;
+function problem({ issues: [issue] }: z.ZodError): string {
+  const session = issue!.path.join('.');
+  return session === '' ? issue!.message : `${session}: ${issue!.message}`;
 }
 
 function readOne(message: unknown): ToCluster | Unreadable {
   const { success, data, error } = toCluster.safeParse(message);
   if (success) return data;
-  return { kind: 'unreadable', about: subject.parse(message), why: complaint(error) };
+  return { kind: 'unreadable', about: subject.parse(message), why: problem(error) };
 }
 
 /** The message in a text; undefined if it is none that a page of ours would send. */

@@ -17,7 +17,7 @@ import { openPty } from '../cluster/pty';
 import { Access } from './access';
 import type { Audit } from './audit';
 import type { Clusters, Listener } from './clusters';
-import { openDoors } from './http';
+import { startHttpServer } from './http';
 
 const folder = mkdtempSync(join(tmpdir(), 'page-link-'));
 const socket = join(folder, 'api.sock');
@@ -65,12 +65,12 @@ const clusters = {
   of: (_member: string, page: Listener) => ((listener = page), session),
 };
 
-let server: Awaited<ReturnType<typeof openDoors>>;
+let server: Awaited<ReturnType<typeof startHttpServer>>;
 let host = '';
 beforeAll(async () => {
   writeFileSync(join(folder, 'index.html'), '<html lang="en">');
   await new Promise<void>((resolve) => engine.listen(socket, resolve));
-  server = await openDoors({
+  server = await startHttpServer({
     ...{ options: readOptions(['--port', '0']), page: folder, access },
     clusters: clusters as unknown as Clusters,
     audit: { note: () => undefined } as unknown as Audit,

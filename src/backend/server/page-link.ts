@@ -6,7 +6,7 @@ import type { IPty } from '@lydell/node-pty';
 import { toJson } from '../../lib/base';
 import {
   ScreenSource,
-  Undrawn,
+  FlowControl,
   type ApiExchange,
   type FromBackend,
   type FromCluster,
@@ -57,7 +57,7 @@ export class PageLink {
   private readonly source = new ScreenSource();
   private readonly terminals = new Map<string, IPty>();
   /** A terminal that prints faster than the page draws waits. */
-  private readonly undrawn = new Undrawn();
+  private readonly flowControl = new FlowControl();
   private readonly exchanges = new Map<string, ApiExchange>();
   private inputs: LoggedInput[] = [];
   private lastInput = 0;
@@ -150,17 +150,17 @@ export class PageLink {
       const [{ scenario }] = readArguments('start', args);
       if (this.isStarted) throw new Error('the cluster has been started');
       this.isStarted = true;
-      const room = await this.session.room(scenario.nodes);
+      const cluster = await this.session.room(scenario.nodes);
       if (this.isClosed) throw new Error('the page is gone');
-      this.room = room;
+      this.room = cluster;
       this.timer = setInterval(() => this.update(), UPDATE_MS);
-      this.lookAtPackets(room).catch(logged('packets'));
-      this.lookAtRequests(room).catch(logged('requests'));
+      this.lookAtPackets(cluster).catch(logged('packets'));
+      this.lookAtRequests(cluster).catch(logged('requests'));
       for (const message of this.early.splice(0)) this.attempt(message);
       return this.room.refuses;
     }
-    const { room } = this;
-    if (!room) throw new Error('the cluster has not been started');
+    const { room: cluster } = this;
+    if (!cluster) throw new Error('the cluster has not been started');
     switch (name) {
       case 'stop':
         return undefined;
@@ -173,22 +173,22 @@ export class PageLink {
         return this.breakBy(line);
       }
       case 'addNode': {
-        const added = await room.add();
+        const added = await cluster.add();
         this.note('', 'room', `add ${added}`);
         return added;
       }
       case 'removeNode': {
         const [node] = readArguments('removeNode', args);
         this.note('', 'room', `remove ${node}`);
-        return room.remove(node);
+        return cluster.remove(node);
       }
       case 'look': {
         const [node, request] = readArguments('look', args);
-        return lookAt(room.machine(node), request);
+        return lookAt(cluster.machine(node), request);
       }
       case 'writeFile': {
         const [node, path, data, mode] = readArguments('writeFile', args);
-        return writeFile(room.machine(node), path, data, mode);
+        return writeFile(cluster.machine(node), path, data, mode);
       }
       default:
         throw new Error('real engines run in real time: they cannot be paused, sped up or rewound');
@@ -239,7 +239,7 @@ export class PageLink {
     const machine = this.room?.machine(node);
     const closed = () => this.tell({ kind: 'terminal-closed', terminal });
     if (machine?.power !== 'on' || this.terminals.size >= TERMINALS_MAX) return closed();
-    const way = this.room?.pageDoor?.admit({
+    const way = this.room?.pageProxy?.admit({
       chaos: (line) => this.breakBy(line),
       edit: (path) => this.tell({ kind: 'edit', terminal, path }),
     });
@@ -247,12 +247,12 @@ export class PageLink {
     this.terminals.set(terminal, shell);
     shell.onData((data) => {
       this.tell({ kind: 'terminal', terminal, data });
-      this.undrawn.give(terminal, data.length);
-      if (this.undrawn.isBehind(terminal)) shell.pause();
+      this.flowControl.give(terminal, data.length);
+      if (this.flowControl.isBehind(terminal)) shell.pause();
     });
     shell.onExit(() => {
       this.terminals.delete(terminal);
-      this.undrawn.forget(terminal);
+      this.flowControl.forget(terminal);
       way?.leave();
       closed();
     });
@@ -272,8 +272,8 @@ export class PageLink {
   }
 
   private goOn({ terminal, length }: ToCluster & { kind: 'terminal-drawn' }): void {
-    this.undrawn.drawn(terminal, length);
-    if (!this.undrawn.isBehind(terminal)) this.terminals.get(terminal)?.resume();
+    this.flowControl.drawn(terminal, length);
+    if (!this.flowControl.isBehind(terminal)) this.terminals.get(terminal)?.resume();
   }
 
   private openExchange({ node, call, request }: ToCluster & { kind: 'api-request' }): void {
@@ -313,50 +313,50 @@ export class PageLink {
     }
   }
 
-  private tellNews(room: RealCluster): void {
+  private tellNews(cluster: RealCluster): void {
     const { inputs } = this;
     const { flights = [], traffic = NO_TRAFFIC } = this.seen ?? {};
     const { hops } = this;
     const news = inputs.length + flights.length + hops.length;
-    const same = this.version === room.version && news === 0;
+    const same = this.version === cluster.version && news === 0;
     if (same && ++this.idle < IDLE_UPDATES) return;
     this.idle = 0;
-    this.version = room.version;
+    this.version = cluster.version;
     this.inputs = [];
     this.seen = undefined;
     this.hops = [];
-    const patches = room
+    const patches = cluster
       .screens()
       .flatMap((screen) => this.source.patch(screen.name, screen) ?? []);
     const clock = { now: this.session.ageMs() * 1000, speed: 1, paused: false };
-    const { nodes, links } = room;
+    const { nodes, links } = cluster;
     const rest = { inputs, flights, traffic, xray: hops, knownUntil: undefined };
     this.tell({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
   }
 
   /** Again and again, while the page is there and the LAN can be looked at. */
-  private async lookAtPackets(room: RealCluster): Promise<void> {
-    const talks = await room.packets?.().catch(() => undefined);
+  private async lookAtPackets(cluster: RealCluster): Promise<void> {
+    const talks = await cluster.packets?.().catch(() => undefined);
     if (!talks || this.isClosed) return;
     this.seen = this.packets.since(talks, this.session.ageMs() * 1000);
     this.packetTimer = setTimeout(
-      () => void this.lookAtPackets(room).catch(logged('packets')),
+      () => void this.lookAtPackets(cluster).catch(logged('packets')),
       PACKETS_MS,
     );
   }
 
-  private async lookAtRequests(room: RealCluster, isFirst = true): Promise<void> {
+  private async lookAtRequests(cluster: RealCluster, isFirst = true): Promise<void> {
     const at = this.session.ageMs() * 1000;
     const typedAt = Math.max(...[...this.returns.values()].map((input) => input.at));
     if (isFirst || at - typedAt < REQUESTS_US) {
-      const tables = await room.connections?.().catch(() => undefined);
+      const tables = await cluster.connections?.().catch(() => undefined);
       if (!tables || this.isClosed) return;
-      for (const { node, asker, record } of this.requests.find(tables, room.screens())) {
+      for (const { node, asker, record } of this.requests.find(tables, cluster.screens())) {
         this.hops.push({ at, node, cause: this.returns.get(asker)?.id ?? 0, record });
       }
     }
     this.requestTimer = setTimeout(
-      () => void this.lookAtRequests(room, false).catch(logged('requests')),
+      () => void this.lookAtRequests(cluster, false).catch(logged('requests')),
       PACKETS_MS,
     );
   }

@@ -1,7 +1,7 @@
 /** One member's cluster among those of the class: who looks at it, when it ends, and what its pages are told. */
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
-import type { Room } from '../cluster/room';
+import type { ManagedCluster } from '../cluster/room';
 import type { Listener } from './clusters';
 import type { Deadline } from './roster';
 
@@ -17,9 +17,9 @@ export interface Terms {
 /** How long before its end a cluster's members are warned. */
 const WARN_MS = 5 * 60_000;
 
-export class Place {
+export class Session {
   usedAt = Date.now();
-  private stands: Room | undefined;
+  private ready: ManagedCluster | undefined;
   private readonly own = new Set<Listener>();
   /** Teachers who look in. */
   private readonly guests = new Set<Listener>();
@@ -34,22 +34,22 @@ export class Place {
   constructor(
     readonly member: string,
     readonly number: number,
-    readonly room: Promise<Room>,
+    readonly room: Promise<ManagedCluster>,
     readonly beganAt = Date.now(),
   ) {
-    room.then((made) => (this.stands = made)).catch(() => undefined);
+    room.then((made) => (this.ready = made)).catch(() => undefined);
   }
 
   /** How a later backend finds it; undefined while it changes. */
   get record(): SessionRecord | undefined {
-    const { member, number, beganAt, stands } = this;
-    const room = stands?.record;
+    const { member, number, beganAt, ready } = this;
+    const room = ready?.record;
     return room && { format: FORMAT, member, number, beganAt, room };
   }
 
   /** Its room, once it stands. */
-  get made(): Room | undefined {
-    return this.stands;
+  get made(): ManagedCluster | undefined {
+    return this.ready;
   }
 
   get listeners(): Listener[] {
@@ -74,7 +74,7 @@ export class Place {
 
   /** What its machines say of full disks. */
   get fullDisks(): string {
-    return this.stands?.fullDisks.join(', ') ?? '';
+    return this.ready?.fullDisks.join(', ') ?? '';
   }
 
   /** A sentence about something that lasts; '' takes it back. */
@@ -105,7 +105,7 @@ export class Place {
 
   row(terms: Terms, memoryBytes: number): Omit<ClassCluster, 'own' | 'name'> {
     const now = Date.now();
-    const machines = this.stands?.nodes ?? [];
+    const machines = this.ready?.nodes ?? [];
     return {
       ...{ number: this.number, id: this.member, memoryBytes, leftMs: this.left(terms) },
       from: [...new Set([...this.own].map(({ from }) => from))].join(', '),

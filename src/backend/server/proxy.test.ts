@@ -11,7 +11,7 @@ import { readOptions } from '../options';
 import { Access } from './access';
 import type { Audit } from './audit';
 import type { Clusters, Listener } from './clusters';
-import { openDoors } from './http';
+import { startHttpServer } from './http';
 
 const folder = mkdtempSync(join(tmpdir(), 'proxy-'));
 const access = new Access(new Uint8Array(32));
@@ -20,14 +20,14 @@ const clusters = {
   ...{ kindFor: () => 'rooms', open: new Map(), waiting: 0, started: 0, memoryBytes: () => 0 },
   of: (_member: string, { from }: Listener) => (entered(from), { leave: () => undefined }),
 } as unknown as Clusters;
-let server: Awaited<ReturnType<typeof openDoors>>;
+let server: Awaited<ReturnType<typeof startHttpServer>>;
 let port = 0;
 
 beforeAll(async () => {
   writeFileSync(join(folder, 'index.html'), '<html lang="en">');
   const options = readOptions(['--port', '0', '--public', 'https://drydock.example/']);
   const audit = { note: () => undefined } as unknown as Audit;
-  server = await openDoors({ options, page: folder, access, clusters, audit });
+  server = await startHttpServer({ options, page: folder, access, clusters, audit });
   ({ port } = server.server.address() as AddressInfo);
 });
 afterAll(async () => {

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
-import type { PupilTerms } from '../../host';
+import type { StudentTerms } from '../../host';
 import { logFault } from '../faults';
 import { writeWhole } from '../cluster/handover';
 
@@ -17,7 +17,7 @@ export const TERMS = z.strictObject({
   timeMs: z.number().min(1000).optional(),
 });
 
-const PUPIL = z.object({
+const STUDENT = z.object({
   id: z.string().regex(/^[0-9a-f]+$/),
   name: z.string(),
   list: z.string(),
@@ -28,12 +28,12 @@ const PUPIL = z.object({
 });
 
 const BOOK = z.object({
-  pupils: z.array(PUPIL),
+  pupils: z.array(STUDENT),
   /** The link for anybody. */
   open: z.object({ isOpen: z.boolean(), link: z.number().int() }),
 });
 
-export type Pupil = z.infer<typeof PUPIL>;
+export type Student = z.infer<typeof STUDENT>;
 type Book = z.infer<typeof BOOK>;
 
 /** When a pupil's cluster has to go off, and what is said then. */
@@ -42,7 +42,7 @@ export interface Deadline {
   readonly why: string;
 }
 
-export const PUPILS_MAX = 2000;
+export const STUDENTS_MAX = 2000;
 const ID_BYTES = 9;
 /** So much of used time may be lost with a backend. */
 const SAVE_MS = 60_000;
@@ -65,7 +65,7 @@ export class Roster {
     }
   }
 
-  get pupils(): readonly Pupil[] {
+  get pupils(): readonly Student[] {
     return this.book.pupils;
   }
 
@@ -73,12 +73,12 @@ export class Roster {
     return this.book.open;
   }
 
-  find(id: string): Pupil | undefined {
-    return this.pupils.find((pupil) => pupil.id === id);
+  find(id: string): Student | undefined {
+    return this.pupils.find((student) => student.id === id);
   }
 
   /** Who is in that list already stays as they are. */
-  add(list: string, names: readonly string[], terms: PupilTerms): void {
+  add(list: string, names: readonly string[], terms: StudentTerms): void {
     const known = new Set(this.pupils.flatMap((each) => (each.list === list ? [each.name] : [])));
     const added = names
       .filter((name) => !known.has(name))
@@ -86,14 +86,14 @@ export class Roster {
     this.change({ pupils: [...this.pupils, ...added] });
   }
 
-  setTerms(ids: readonly string[], terms: PupilTerms): void {
+  setTerms(ids: readonly string[], terms: StudentTerms): void {
     this.change({ pupils: this.pupils.map((p) => (ids.includes(p.id) ? { ...p, terms } : p)) });
   }
 
   /** The link before ends, also for those who came by it; the cluster stays. */
   renew(ids: readonly string[]): void {
-    const pupils = this.pupils.map((p) => (ids.includes(p.id) ? { ...p, link: p.link + 1 } : p));
-    this.change({ pupils });
+    const students = this.pupils.map((p) => (ids.includes(p.id) ? { ...p, link: p.link + 1 } : p));
+    this.change({ pupils: students });
   }
 
   remove(ids: readonly string[]): void {
@@ -109,7 +109,7 @@ export class Roster {
   /** The clusters of these members have run for so long. */
   spend(ids: readonly string[], ms: number): void {
     const running = this.pupils.filter(({ id }) => ids.includes(id));
-    for (const pupil of running) pupil.usedMs += ms;
+    for (const student of running) student.usedMs += ms;
     if (running.length > 0 && Date.now() - this.savedAt >= SAVE_MS) this.save();
   }
 
@@ -124,10 +124,10 @@ export class Roster {
 
   /** None for members without a name. */
   deadlineOf(id: string): Deadline | undefined {
-    const pupil = this.find(id);
-    if (!pupil) return undefined;
-    const { until, timeMs = Infinity } = pupil.terms;
-    const usedUp = Date.now() + timeMs - pupil.usedMs;
+    const student = this.find(id);
+    if (!student) return undefined;
+    const { until, timeMs = Infinity } = student.terms;
+    const usedUp = Date.now() + timeMs - student.usedMs;
     return usedUp < until
       ? { at: usedUp, why: 'Your time is used up; your teacher can give you more' }
       : { at: until, why: 'Your link has ended; your teacher can let it last longer' };

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { ClassList } from '../../host';
 import { writeRecord, type SessionRecord } from '../cluster/handover';
-import { inGigabytes, roomAt, type DiskShare } from '../cluster/disk-share';
+import { inGigabytes, diskSpaceAt, type DiskShare } from '../cluster/disk-share';
 import type { Driver } from '../cluster/driver';
-import { Room, type RoomPlan } from '../cluster/room';
+import { ManagedCluster, type ClusterPlan } from '../cluster/room';
 import { logFault, logged, sentenceOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
@@ -31,7 +31,7 @@ const STOPPED = 'The backend was stopped';
 const SHORT_PART = 0.9;
 
 export class Sessions implements Clusters {
-  private readonly places = new Map<string, Place>();
+  private readonly sessions = new Map<string, Place>();
   private readonly line: Waiter[] = [];
   /** As it stands beside each cluster's disks. */
   private readonly saved = new Map<string, string>();
@@ -62,12 +62,12 @@ export class Sessions implements Clusters {
   ) {}
 
   get open(): ReadonlyMap<string, Place> {
-    return this.places;
+    return this.sessions;
   }
 
   /** All clusters that have disks, running or not. */
   get count(): number {
-    return new Set([...this.places.keys(), ...this.resting.keys(), ...this.closing.keys()]).size;
+    return new Set([...this.sessions.keys(), ...this.resting.keys(), ...this.closing.keys()]).size;
   }
 
   get waiting(): number {
@@ -79,7 +79,7 @@ export class Sessions implements Clusters {
   }
 
   memoryBytes(): number {
-    return [...this.places.keys()].reduce(
+    return [...this.sessions.keys()].reduce(
       (sum, member) => sum + this.driver.memoryBytes(member),
       0,
     );
@@ -96,10 +96,10 @@ export class Sessions implements Clusters {
       await this.closing.get(member)?.catch(() => undefined);
       const deadline = this.roster.deadlineOf(member);
       if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
-      if (!this.places.has(member)) await this.queue(listener);
+      if (!this.sessions.has(member)) await this.queue(listener);
       if (left) throw new Error('the page is gone');
       if (this.isStopped) throw new Error(STOPPED);
-      return this.places.get(member) ?? this.begin(member, nodes);
+      return this.sessions.get(member) ?? this.begin(member, nodes);
     };
     const session = this.session(member, listener, false, enter, role === 'teacher');
     return {
@@ -117,8 +117,8 @@ export class Sessions implements Clusters {
   /** For a teacher's page that looks into the cluster of another member. */
   lookInto(member: string, listener: Listener): Session & { leave(): void } {
     return this.session(member, listener, true, () => {
-      const place = this.places.get(member);
-      return place ? Promise.resolve(place) : Promise.reject(new Error('This cluster has ended'));
+      const held = this.sessions.get(member);
+      return held ? Promise.resolve(held) : Promise.reject(new Error('This cluster has ended'));
     });
   }
 
@@ -131,36 +131,36 @@ export class Sessions implements Clusters {
   ): Session & { leave(): void } {
     return {
       room: async (nodes) => {
-        const place = await enter(nodes);
-        place.isTeachers ||= isTeacher;
+        const held = await enter(nodes);
+        held.isTeachers ||= isTeacher;
         listener.notice('');
-        place.enter(listener, isGuest);
-        return place.room;
+        held.enter(listener, isGuest);
+        return held.room;
       },
       touch: (what) => {
-        const place = this.places.get(member);
-        if (place) place.usedAt = Date.now();
+        const held = this.sessions.get(member);
+        if (held) held.usedAt = Date.now();
         const whose = isGuest ? `${member} (a teacher)` : member;
         if (!what.startsWith('type ')) this.audit.note(whose, what);
       },
-      ageMs: () => Date.now() - (this.places.get(member)?.beganAt ?? Date.now()),
-      leave: () => this.places.get(member)?.leave(listener),
+      ageMs: () => Date.now() - (this.sessions.get(member)?.beganAt ?? Date.now()),
+      leave: () => this.sessions.get(member)?.leave(listener),
     };
   }
 
   /** The member's cluster if there is one; looking at it is using it. */
-  async visit(member: string): Promise<Room | undefined> {
-    const place = this.places.get(member);
-    if (place) place.usedAt = Date.now();
-    return place?.room.catch(() => undefined);
+  async visit(member: string): Promise<ManagedCluster | undefined> {
+    const held = this.sessions.get(member);
+    if (held) held.usedAt = Date.now();
+    return held?.room.catch(() => undefined);
   }
 
   list(teacher: string): ClassList {
     const { options, driver, waiting, announcement } = this;
-    const clusters = [...this.places.values()].map((place) => ({
-      ...place.row(this.termsOf(place.member), driver.memoryBytes(place.member)),
-      name: this.roster.find(place.member)?.name ?? '',
-      own: place.member === teacher,
+    const clusters = [...this.sessions.values()].map((held) => ({
+      ...held.row(this.termsOf(held.member), driver.memoryBytes(held.member)),
+      name: this.roster.find(held.member)?.name ?? '',
+      own: held.member === teacher,
     }));
     return { limit: options.sessions, waiting, announcement, clusters };
   }
@@ -170,7 +170,7 @@ export class Sessions implements Clusters {
   }
 
   /** What any cluster may have, or less if the teacher has said so. */
-  private quotaOf(member: string): Pick<RoomPlan, 'nodesMax' | 'diskBytes'> {
+  private quotaOf(member: string): Pick<ClusterPlan, 'nodesMax' | 'diskBytes'> {
     const { machines = Infinity, diskBytes = Infinity } = this.roster.find(member)?.terms ?? {};
     const nodesMax = Math.min(machines, this.options['nodes-max']);
     return { nodesMax, ...(this.disk ? { diskBytes: Math.min(diskBytes, this.disk.bytes) } : {}) };
@@ -179,7 +179,7 @@ export class Sessions implements Clusters {
   /** A sentence on all pages of the class; '' takes it back. */
   announce(text: string): void {
     this.announcement = text;
-    for (const place of this.places.values()) place.announce(text);
+    for (const held of this.sessions.values()) held.announce(text);
     this.tellLine();
   }
 
@@ -187,21 +187,21 @@ export class Sessions implements Clusters {
   async end(member: string, why: string): Promise<void> {
     if (this.closing.has(member)) await this.closing.get(member)!.catch(() => undefined);
     if (this.resting.has(member)) return this.forget(member);
-    return this.close(member, why, async (room) => {
-      await room?.end();
+    return this.close(member, why, async (cluster) => {
+      await cluster?.end();
       await this.forget(member);
     });
   }
 
   /** Switches it off; its member can have it back. */
   private rest(member: string, why: string): Promise<void> {
-    this.save(this.places.get(member)?.record);
+    this.save(this.sessions.get(member)?.record);
     const text = this.saved.get(member);
     if (text === undefined || this.options.keep === 0) return this.end(member, why);
     const record = JSON.parse(text) as SessionRecord;
     const told = `${why}. Its machines are kept for ${durationOf(this.options.keep)}`;
-    return this.close(member, told, async (room) => {
-      await room?.halt();
+    return this.close(member, told, async (cluster) => {
+      await cluster?.halt();
       await this.driver.halt(member);
       this.keep({ ...record, endedAt: Date.now() });
     });
@@ -210,15 +210,15 @@ export class Sessions implements Clusters {
   private async close(
     member: string,
     why: string,
-    end: (room: Room | undefined) => Promise<void>,
+    end: (cluster: ManagedCluster | undefined) => Promise<void>,
   ): Promise<void> {
-    const place = this.places.get(member);
-    if (!place) return;
-    this.places.delete(member);
+    const held = this.sessions.get(member);
+    if (!held) return;
+    this.sessions.delete(member);
     this.ending++;
     this.audit.note(member, 'end', why);
-    for (const listener of place.listeners) listener.ended(why);
-    const closed = place.room.catch(() => undefined).then(end);
+    for (const listener of held.listeners) listener.ended(why);
+    const closed = held.room.catch(() => undefined).then(end);
     this.closing.set(member, closed);
     try {
       await closed;
@@ -263,51 +263,51 @@ export class Sessions implements Clusters {
     clearInterval(this.timer);
     this.roster.save();
     let runs = false;
-    for (const place of [...this.places.values()]) {
-      const room = await Promise.race([place.room.catch(() => undefined), setImmediate(undefined)]);
-      const { record } = place;
-      if (!room || !record) continue;
+    for (const held of [...this.sessions.values()]) {
+      const cluster = await Promise.race([held.room.catch(() => undefined), setImmediate(undefined)]);
+      const { record } = held;
+      if (!cluster || !record) continue;
       this.save(record);
-      room.leave();
-      this.places.delete(place.member);
-      this.audit.note(place.member, 'leave');
+      cluster.leave();
+      this.sessions.delete(held.member);
+      this.audit.note(held.member, 'leave');
       runs = true;
     }
     // What is just being made, or changed, cannot go on alone.
-    await Promise.all([...this.places.keys()].map((member) => this.rest(member, STOPPED)));
+    await Promise.all([...this.sessions.keys()].map((member) => this.rest(member, STOPPED)));
     return runs;
   }
 
   /** Goes on with what an earlier backend has left. */
   resume(records: readonly SessionRecord[]): void {
     for (const record of records) {
-      const { member, number, beganAt, room } = record;
+      const { member, number, beganAt, room: cluster } = record;
       this.lastNumber = Math.max(this.lastNumber, number);
       this.saved.set(member, JSON.stringify(record));
-      if (record.endedAt !== undefined || !this.driver.runs(member, room.site)) {
+      if (record.endedAt !== undefined || !this.driver.runs(member, cluster.site)) {
         this.keep({ ...record, endedAt: record.endedAt ?? Date.now() });
         continue;
       }
       this.audit.note(member, 'resume');
-      this.enter(new Place(member, number, Room.resume(room, this.driver), beganAt));
+      this.enter(new Place(member, number, ManagedCluster.resume(cluster, this.driver), beganAt));
     }
   }
 
-  private enter(place: Place): Place {
-    const { member, room } = place;
-    place.caution = this.driver.caution ?? '';
-    place.announce(this.announcement);
-    this.places.set(member, place);
+  private enter(held: Place): Place {
+    const { member, room: cluster } = held;
+    held.caution = this.driver.caution ?? '';
+    held.announce(this.announcement);
+    this.sessions.set(member, held);
     const save = () => {
-      if (this.places.get(member) === place) this.save(place.record);
+      if (this.sessions.get(member) === held) this.save(held.record);
     };
-    const stand = (made: Room) => {
+    const stand = (made: ManagedCluster) => {
       this.failures.delete(member);
       made.onChange = save;
       save();
     };
-    room.then(stand, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
-    return place;
+    cluster.then(stand, (error: unknown) => this.giveUp(member, error)).catch(logged('end'));
+    return held;
   }
 
   /** What fails to go on is kept, and can be tried again. */
@@ -324,7 +324,7 @@ export class Sessions implements Clusters {
     clearInterval(this.timer);
     this.roster.save();
     this.line.length = 0;
-    const members = new Set([...this.places.keys(), ...this.closing.keys()]);
+    const members = new Set([...this.sessions.keys(), ...this.closing.keys()]);
     await Promise.all([...members].map((member) => this.end(member, why)));
     await Promise.all([...this.resting.keys()].map((member) => this.forget(member)));
   }
@@ -341,26 +341,26 @@ export class Sessions implements Clusters {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const { memory: memoryBytes, pids, cpus } = options;
     const limits = { memoryBytes, pids, cpus, diskBytesPerSecond: options['disk-rate'] };
-    const plan: RoomPlan = { id: member, folder, seed: this.seed, limits, ...this.quotaOf(member) };
-    const room = this.makeRoom().then(() => {
-      return Room.create(plan, this.driver, Math.min(nodes, plan.nodesMax));
+    const plan: ClusterPlan = { id: member, folder, seed: this.seed, limits, ...this.quotaOf(member) };
+    const cluster = this.makeRoom().then(() => {
+      return ManagedCluster.create(plan, this.driver, Math.min(nodes, plan.nodesMax));
     });
-    const place = new Place(member, ++this.lastNumber, room);
+    const held = new Place(member, ++this.lastNumber, cluster);
     this.started++;
     this.audit.note(member, 'begin', `${nodes} nodes`);
-    return this.enter(place);
+    return this.enter(held);
   }
 
   /** Clusters that run go before those that are kept. */
   private async makeRoom(): Promise<void> {
     const { disk } = this;
     if (!disk) return;
-    const all = [...this.places.values()];
+    const all = [...this.sessions.values()];
     const owed = all.reduce(
       (sum, { made }) => sum - (made?.diskBytes ?? 0),
       disk.bytes * (all.length + 1),
     );
-    const isShort = () => roomAt(this.options.state).freeBytes < disk.floorBytes + owed;
+    const isShort = () => diskSpaceAt(this.options.state).freeBytes < disk.floorBytes + owed;
     while (this.resting.size > 0 && isShort()) {
       const [oldest] = [...this.resting.values()].sort((a, b) => a.endedAt! - b.endedAt!);
       this.audit.note(oldest!.member, 'delete', 'its room on the disk was needed');
@@ -369,15 +369,15 @@ export class Sessions implements Clusters {
   }
 
   /** Switches a cluster on again that was kept. */
-  private wake({ member, number, room }: SessionRecord): Place {
+  private wake({ member, number, room: cluster }: SessionRecord): Place {
     this.resting.delete(member);
     this.audit.note(member, 'wake');
-    const plan = { ...room.plan, ...this.quotaOf(member) };
-    return this.enter(new Place(member, number, Room.resume({ ...room, plan }, this.driver)));
+    const plan = { ...cluster.plan, ...this.quotaOf(member) };
+    return this.enter(new Place(member, number, ManagedCluster.resume({ ...cluster, plan }, this.driver)));
   }
 
   private get free(): number {
-    return this.options.sessions - this.places.size - this.ending;
+    return this.options.sessions - this.sessions.size - this.ending;
   }
 
   private queue(listener: Listener): Promise<void> {
@@ -395,30 +395,30 @@ export class Sessions implements Clusters {
 
   private tellLine(): void {
     this.line.forEach(({ listener }, ahead) => {
-      const place = ahead === 0 ? 'you are next' : `${ahead} ahead of you`;
-      const text = `All clusters are taken: ${place}. Yours starts by itself.`;
+      const held = ahead === 0 ? 'you are next' : `${ahead} ahead of you`;
+      const text = `All clusters are taken: ${held}. Yours starts by itself.`;
       listener.notice(`${this.announcement} ${text}`.trim());
     });
   }
 
   /** Tells whose disk is nearly full, and teachers of all of them. */
   private lookAtDisk({ floorBytes }: DiskShare): void {
-    const full = [...this.places.values()].flatMap((place) => {
-      const { fullDisks, number, member } = place;
+    const full = [...this.sessions.values()].flatMap((held) => {
+      const { fullDisks, number, member } = held;
       const name = this.roster.find(member)?.name;
-      place.hint('disk', fullDisks && `Look: ${fullDisks}.`);
+      held.hint('disk', fullDisks && `Look: ${fullDisks}.`);
       return fullDisks
         ? [`In ${name ? `the cluster of ${name}` : `cluster ${number}`} ${fullDisks}.`]
         : [];
     });
-    const { freeBytes } = roomAt(this.options.state);
+    const { freeBytes } = diskSpaceAt(this.options.state);
     const isShort = freeBytes < floorBytes * SHORT_PART;
     const host = `The disk of this server has only ${inGigabytes(freeBytes)} left: make room on it.`;
     if (isShort !== this.isShort)
       console.log(isShort ? host : 'The disk of this server has room again.');
     this.isShort = isShort;
     const news = [...(isShort ? [host] : []), ...full].join(' ');
-    for (const place of this.places.values()) place.hint('class', place.isTeachers ? news : '');
+    for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
   }
 
   /** Ends what has had its time. */
@@ -426,15 +426,15 @@ export class Sessions implements Clusters {
     if (this.disk) this.lookAtDisk(this.disk);
     const now = Date.now();
     // A host that has slept has used nobody's time.
-    this.roster.spend([...this.places.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
+    this.roster.spend([...this.sessions.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
     this.lookedAt = now;
-    for (const place of this.places.values()) {
-      place.made?.allow(this.quotaOf(place.member)).catch(logged('quota'));
-      const terms = this.termsOf(place.member);
-      if (place.left(terms) > 0) continue;
+    for (const held of this.sessions.values()) {
+      held.made?.allow(this.quotaOf(held.member)).catch(logged('quota'));
+      const terms = this.termsOf(held.member);
+      if (held.left(terms) > 0) continue;
       const { deadline } = terms;
       const why = deadline && deadline.at <= Date.now() ? deadline.why : 'Its time was up';
-      this.rest(place.member, why).catch(logged('end'));
+      this.rest(held.member, why).catch(logged('end'));
     }
     const last = Date.now() - this.options.keep;
     for (const { member, endedAt = 0 } of this.resting.values()) {

@@ -36,7 +36,7 @@ const oddMachine = createLine((line) => {
 
 const Ports = [8080, 8081, 8082].map((PublicPort) => ({ Type: 'tcp', PublicPort }));
 const containers = [{ Ports }];
-const room = {
+const cluster = {
   screens: () => [{ name: 'node1', containers }],
   dial: (_node: string, port: number) => {
     if (port === 8082) throw new Error('too many connections at once');
@@ -45,7 +45,7 @@ const room = {
   },
 } as unknown as RealCluster;
 const clusters = {
-  visit: (member: string) => Promise.resolve(member === 'a1' ? room : undefined),
+  visit: (member: string) => Promise.resolve(member === 'a1' ? cluster : undefined),
 } as unknown as Clusters;
 const server = fastify();
 let page = '';

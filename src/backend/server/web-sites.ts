@@ -130,20 +130,20 @@ export class WebSites {
   private async find(place: number, { headers }: IncomingMessage) {
     const member = this.access.member(headers)?.id ?? '';
     const target = this.opened.get(member)?.sites[place];
-    const room = target && (await this.clusters.visit(target.owner));
-    if (!room) return 'Nothing of yours is open here. The inspector of a machine has the links.';
+    const cluster = target && (await this.clusters.visit(target.owner));
+    if (!cluster) return 'Nothing of yours is open here. The inspector of a machine has the links.';
     const { node, port } = target;
-    if (!publishedPorts(room.screens(), node).includes(port)) {
+    if (!publishedPorts(cluster.screens(), node).includes(port)) {
       return `Nothing publishes port ${port} of ${node}.`;
     }
-    return { room, target };
+    return { room: cluster, target };
   }
 
   private async answer(place: number, asked: IncomingMessage, response: ServerResponse) {
     const found = await this.find(place, asked);
     if (typeof found === 'string') return refuse(response, 404, found);
-    const { room, target } = found;
-    forward(room, target, asked, response);
+    const { room: cluster, target } = found;
+    forward(cluster, target, asked, response);
   }
 
   /** A WebSocket, or whatever else the two agree on: from here on, bytes. */
@@ -171,14 +171,14 @@ function headersFor({ headers }: IncomingMessage): IncomingMessage['headers'] {
 }
 
 function forward(
-  room: RealCluster,
+  cluster: RealCluster,
   { node, port }: Target,
   asked: IncomingMessage,
   response: ServerResponse,
 ): void {
   const sent = request({
     ...{ method: asked.method, path: asked.url, headers: headersFor(asked) },
-    createConnection: () => room.dial(node, port),
+    createConnection: () => cluster.dial(node, port),
   });
   const late = setTimeout(() => sent.destroy(), HEAD_MS);
   response.once('close', () => sent.destroy());

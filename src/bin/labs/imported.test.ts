@@ -5,7 +5,7 @@ import { parseLab } from '../../labs/format/read-lab';
 import { importLab } from '../../labs/import';
 import { shellName } from '../../labs/lab';
 import { typeBlocks } from './blocks';
-import { proveAll } from './inline-machines';
+import { verifyAll } from './inline-machines';
 
 const F = '```';
 
@@ -76,7 +76,7 @@ test('a folded solution is a hint, and proves its step', async () => {
   const { parts, hints } = lab.steps[0]!;
   expect(parts).toEqual([{ kind: 'prose', markdown: 'Make a copy.' }]);
   expect(hints).toEqual(['Think of cp.', expect.stringContaining('cp a.txt copy')]);
-  expect(await proveAll(lab, cluster)).toEqual([{ title: 'Step 1', proved: 1, failures: [] }]);
+  expect(await verifyAll(lab, cluster)).toEqual([{ title: 'Step 1', proved: 1, failures: [] }]);
 });
 
 test('a chapter of container.training finds the swarm, registry and folder of those before it', () => {

@@ -1,9 +1,9 @@
 /** A cluster on this thread, as proofs of labs drive it. */
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
 import type { Lab } from '../../labs/lab';
-import { proveLab, type ProofMachines, type StepProof } from '../../labs/proof';
+import { verifyLab, type LabCluster, type StepResult } from '../../labs/proof';
 
-export function inlineMachines(cluster: InlineCluster): ProofMachines {
+export function inlineMachines(cluster: InlineCluster): LabCluster {
   return {
     get now() {
       return cluster.now;
@@ -24,8 +24,8 @@ export function inlineMachines(cluster: InlineCluster): ProofMachines {
 }
 
 /** All steps of a lab that can be proved, up to the first that fails. */
-export async function proveAll(lab: Lab, cluster: InlineCluster): Promise<StepProof[]> {
-  const steps: StepProof[] = [];
-  for await (const step of proveLab(lab, inlineMachines(cluster))) steps.push(step);
+export async function verifyAll(lab: Lab, cluster: InlineCluster): Promise<StepResult[]> {
+  const steps: StepResult[] = [];
+  for await (const step of verifyLab(lab, inlineMachines(cluster))) steps.push(step);
   return steps;
 }

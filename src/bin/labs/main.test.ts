@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { proveLabs } from './main';
+import { verifyLabs } from './main';
 
 async function run(files: Record<string, string | Uint8Array>, ...flags: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-labs-'));
@@ -12,7 +12,7 @@ async function run(files: Record<string, string | Uint8Array>, ...flags: string[
       mkdirSync(dirname(join(folder, name)), { recursive: true });
       writeFileSync(join(folder, name), text);
     }
-    await proveLabs([folder, ...flags], 'labs');
+    await verifyLabs([folder, ...flags], 'labs');
     return { output: log.mock.calls.join('\n'), code: process.exitCode };
   } finally {
     process.exitCode = undefined;

@@ -13,7 +13,7 @@ import { readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
 import { shellName, type Lab } from '../../labs/lab';
 import { NEEDS_US, needsScript } from '../../labs/needs';
-import { proveLab, type ProofFailure } from '../../labs/proof';
+import { verifyLab, type VerifyFailure } from '../../labs/proof';
 import { scriptCommand } from '../../labs/script';
 import { RELEASES, versionNamed } from '../../api/versions';
 import { typeBlocks } from './blocks';
@@ -45,7 +45,7 @@ interface Options {
   readonly write?: string | undefined;
 }
 
-export async function proveLabs(args: readonly string[], command: string): Promise<void> {
+export async function verifyLabs(args: readonly string[], command: string): Promise<void> {
   const options = optionsOf(args);
   if (typeof options === 'string') {
     const isHelp = options === '';
@@ -159,7 +159,7 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
     .stdout.trim();
   if (lacks !== '') print(`    not here: ${lacks.replaceAll('\n', ', ')}`);
   if (onlyTypes) return typeAll(lab, cluster);
-  for await (const { title, proved, failures } of proveLab(lab, inlineMachines(cluster))) {
+  for await (const { title, proved, failures } of verifyLab(lab, inlineMachines(cluster))) {
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
     print(`    ${failures.length === 0 ? 'ok    ' : 'FAILED'} ${title} (${checks})`);
     for (const failure of failures) print(failureText(failure));
@@ -183,7 +183,7 @@ function typeAll(lab: Lab, cluster: InlineCluster): boolean {
   return ends.failed === 0;
 }
 
-function failureText({ line, text, shown }: ProofFailure): string {
+function failureText({ line, text, shown }: VerifyFailure): string {
   const last = shown === '' ? [] : shown.split('\n').map((own) => `             | ${own}`);
   return [`           line ${line}: ${text}`, ...last].join('\n');
 }

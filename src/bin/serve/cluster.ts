@@ -34,7 +34,7 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
 /** Machines of another release do not come with this program: the run is then repeated by today's. */
 async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
-  const stop = host.onTravel({
+  const stop = host.onSeek({
     rewound: () => undefined,
     wayLeft: () => undefined,
     noMachines: () => (isOlder = true),

@@ -9,7 +9,7 @@ import type { ApiError, ApiRequest, ContainerSummary } from '../../api';
 import { NO_BYTES } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
 import { InTurn } from './in-turn';
-import { LIMIT, isWithin, realPlace } from './local-files';
+import { LIMIT, isWithin, resolvePath } from './local-files';
 import { MountedFolder } from './mounted-folder';
 
 const OF_THE_MACHINE =
@@ -46,7 +46,7 @@ export class Folders {
     lent: { readonly writable: readonly string[]; readonly lendsAll: boolean },
     private readonly say: (line: string) => void,
   ) {
-    this.writable = lent.writable.map(realPlace);
+    this.writable = lent.writable.map(resolvePath);
     this.lendsAll = lent.lendsAll;
   }
 
@@ -60,7 +60,7 @@ export class Folders {
     if (!isService && !isVolume && path !== '/containers/create') return undefined;
     for (const source of sourcesOf(request.body)) {
       // As on any engine of another computer, it is a folder of the machine then.
-      if (!this.lendsAll && !this.isWritable(realPlace(source))) continue;
+      if (!this.lendsAll && !this.isWritable(resolvePath(source))) continue;
       const folder = this.folderOf(source);
       folder.isVolume ||= isVolume;
       for (const target of isService ? this.nodes : [node]) folder.mountOn(target);
@@ -101,7 +101,7 @@ export class Folders {
 
   /** The one that holds it; a new one takes the place of those within. */
   private folderOf(source: string): MountedFolder {
-    const place = realPlace(source);
+    const place = resolvePath(source);
     const isWritable = this.isWritable(place);
     const alike = this.folders.filter((folder) => folder.isWritable === isWritable);
     const known = alike.find((folder) => isWithin(source, folder.source));

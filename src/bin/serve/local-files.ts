@@ -75,12 +75,12 @@ export function readTree(top: string): Map<string, LocalFile> | undefined {
 }
 
 /** The place that a path leads to, be it there already or not. */
-export function realPlace(path: string): string {
+export function resolvePath(path: string): string {
   try {
     return fs.realpathSync(path);
   } catch {
     const above = dirname(path);
-    return above === path ? path : join(realPlace(above), path.slice(above.length));
+    return above === path ? path : join(resolvePath(above), path.slice(above.length));
   }
 }
 

@@ -15,7 +15,7 @@ test('news spreads as predicted', () => {
   for (let run = 0; run < runs; run++) {
     // Between two beats, so that each round is one beat.
     crowd.run(2 * SECOND + 100_000 - (crowd.now % 200_000));
-    const number = crowd.startRumour(run % members);
+    const number = crowd.startRumor(run % members);
     for (let round = 0; round < sums.length; round++) {
       sums[round]! += crowd.countInformed(run % members, number) / members;
       crowd.run(200_000);
@@ -65,7 +65,7 @@ test('members that believe the same hold one record of it until one of them hear
   const held = () => new Set(crowd.members.slice(1).map(({ list }) => list.members.get('m0')));
   crowd.run(2 * SECOND);
   expect(held().size).toBe(1);
-  const number = crowd.startRumour(0);
+  const number = crowd.startRumor(0);
   expect(crowd.countInformed(0, number)).toBe(1);
   crowd.run(5 * SECOND);
   expect(held().size).toBe(4);

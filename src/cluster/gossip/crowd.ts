@@ -152,7 +152,7 @@ export class Crowd implements Wakeable {
   }
 
   /** A piece of news that starts with one member: it defends itself against a rumour. */
-  startRumour(index: number): number {
+  startRumor(index: number): number {
     const { list } = this.members[index]!;
     const { name } = list;
     const { incarnation } = list.members.get(name)!;

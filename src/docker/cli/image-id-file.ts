@@ -13,8 +13,8 @@ export function* removeImageIdFile(file: string, verb: 'removing' | 'Removing'):
   }
 }
 
-export function* writeImageIdFile(file: string, imageId: string, complaint = ''): Sys<void> {
+export function* writeImageIdFile(file: string, imageId: string, problem = ''): Sys<void> {
   const failed = yield* sys.attempt(sys.writeFile(file, encodeUtf8(imageId)));
   if (failed instanceof SysError)
-    throw new CliError(`${complaint}open ${file}: ${errnoText(failed)}`);
+    throw new CliError(`${problem}open ${file}: ${errnoText(failed)}`);
 }

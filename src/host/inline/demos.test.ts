@@ -42,14 +42,14 @@ const WITNESSES: Readonly<Record<string, Witness>> = {
 };
 const WRITTEN = 'node node1 updated';
 
-function freshRoom(): InlineCluster {
+function freshCluster(): InlineCluster {
   const cluster = new InlineCluster({ seed: 1, nodes: 3 });
   cluster.runFor(1_000_000);
   return cluster;
 }
 
 /** Plays one; answers also what the page's lamps said against Raft, which must be nothing. */
-function play(name: string, cluster = freshRoom()) {
+function play(name: string, cluster = freshCluster()) {
   forgetJudged();
   const broken = new Map<string, string>();
   const limit = cluster.now + LIMIT_US;
@@ -97,7 +97,7 @@ describe('demonstrations', () => {
 });
 
 it('mends what an earlier one has left', () => {
-  const cluster = freshRoom();
+  const cluster = freshCluster();
   for (const name of [
     'replace-dead-manager',
     'force-new-cluster',
@@ -111,7 +111,7 @@ it('mends what an earlier one has left', () => {
 
 describe('chaos demo', () => {
   it('is followed in the terminal that asked for it, and can be stopped', () => {
-    const cluster = freshRoom();
+    const cluster = freshCluster();
     const run = cluster.startExec('node3', 'chaos demo leader-crash');
     cluster.runFor(5_000_000);
     expect(run.stdout).toContain('node2$ docker swarm join --token');

@@ -56,7 +56,7 @@ export class InlineCluster {
   /** A saved run, carried out again to its end. */
   static replay(run: SavedRun, options: InlineOptions): InlineCluster {
     const cluster = new InlineCluster({ ...options, ...run.scenario });
-    cluster.room.conductor.load(run);
+    cluster.room.loop.load(run);
     cluster.runTo(run.until);
     return cluster;
   }
@@ -68,7 +68,7 @@ export class InlineCluster {
   }
 
   get nodes(): readonly string[] {
-    return this.room.conductor.nodes.map((node) => node.config.name);
+    return this.room.loop.nodes.map((node) => node.config.name);
   }
 
   /** Everything before that instant, and inputs given for it. */
@@ -110,7 +110,7 @@ export class InlineCluster {
     const run: ExecRun = {
       exec,
       node,
-      startedAt: this.room.conductor.edge(),
+      startedAt: this.room.loop.edge(),
       stdout: '',
       stderr: '',
       pieces: [],
@@ -119,7 +119,7 @@ export class InlineCluster {
     };
     this.sessions.execs.set(exec, run);
     const input = { kind: 'exec', exec, command, stdin, ...(tty ? { tty } : {}) } as const;
-    this.room.conductor.give(node, input);
+    this.room.loop.give(node, input);
     this.settle();
     return run;
   }
@@ -143,7 +143,7 @@ export class InlineCluster {
 
   /** SIGKILL to a command line that runs. */
   killExec({ node, exec }: ExecRun): void {
-    this.room.conductor.give(node, { kind: 'exec-kill', exec });
+    this.room.loop.give(node, { kind: 'exec-kill', exec });
     this.settle();
   }
 
@@ -163,7 +163,7 @@ export class InlineCluster {
     };
     this.sessions.terminals.set(terminal.terminal, terminal);
     const { terminal: id } = terminal;
-    this.room.conductor.give(node, { kind: 'terminal-open', terminal: id, cols, rows });
+    this.room.loop.give(node, { kind: 'terminal-open', terminal: id, cols, rows });
     this.settle();
     return terminal;
   }
@@ -171,19 +171,19 @@ export class InlineCluster {
   /** Types at the present instant. */
   type(to: TypedTerminal, data: string): void {
     const { terminal, node } = to;
-    this.room.conductor.give(node, { kind: 'terminal-data', terminal, data });
+    this.room.loop.give(node, { kind: 'terminal-data', terminal, data });
     this.settle();
   }
 
   resize(of: TypedTerminal, cols: number, rows: number): void {
     const { terminal, node } = of;
-    this.room.conductor.give(node, { kind: 'terminal-resize', terminal, cols, rows });
+    this.room.loop.give(node, { kind: 'terminal-resize', terminal, cols, rows });
     this.settle();
   }
 
   closeTerminal(which: TypedTerminal): void {
     const { terminal, node } = which;
-    this.room.conductor.give(node, { kind: 'terminal-close', terminal });
+    this.room.loop.give(node, { kind: 'terminal-close', terminal });
     this.settle();
   }
 
@@ -196,12 +196,12 @@ export class InlineCluster {
 
   openApi(node: string, request: ApiRequest, handlers: ApiHandlers): ApiExchange {
     const call = this.newId('a');
-    const { conductor } = this.room;
+    const { loop } = this.room;
     this.sessions.calls.set(call, handlers);
-    conductor.give(node, { kind: 'api-request', call, request });
+    loop.give(node, { kind: 'api-request', call, request });
     this.settle();
-    const tell = (input: Parameters<typeof conductor.give>[1]) => {
-      this.room.conductor.give(node, input);
+    const tell = (input: Parameters<typeof loop.give>[1]) => {
+      this.room.loop.give(node, input);
       this.settle();
     };
     return {
@@ -238,10 +238,10 @@ export class InlineCluster {
 
   /** One chaos line at the present instant. */
   chaos(line: string): { readonly text: string; readonly exitCode: number } {
-    const { conductor } = this.room;
-    const id = conductor.giveChaos(line);
+    const { loop } = this.room;
+    const id = loop.giveChaos(line);
     this.settle();
-    const answer = conductor.takeAnswers().find((entry) => entry.id === id);
+    const answer = loop.takeAnswers().find((entry) => entry.id === id);
     assert(answer, 'a chaos line is answered at once');
     return answer;
   }
@@ -249,34 +249,34 @@ export class InlineCluster {
   /** Pulls or gives back power, or stops and starts the daemon in good order. */
   power(node: string, what: 'off' | 'on' | 'stop' | 'start'): void {
     const kinds = { off: 'power-off', on: 'boot', stop: 'shutdown', start: 'boot' } as const;
-    this.room.conductor.give(node, { kind: kinds[what] });
+    this.room.loop.give(node, { kind: kinds[what] });
     this.settle();
   }
 
   addInterface(node: string, name: string, address: string): void {
-    this.room.conductor.give(node, { kind: 'add-interface', name, address });
+    this.room.loop.give(node, { kind: 'add-interface', name, address });
     this.settle();
   }
 
   fault(node: string, fault: MachineFault): void {
-    this.room.conductor.give(node, { kind: 'fault', fault });
+    this.room.loop.give(node, { kind: 'fault', fault });
     this.settle();
   }
 
   writeFile(node: string, path: string, data: string | Uint8Array, mode = 0o644): void {
     const bytes = typeof data === 'string' ? encodeUtf8(data) : data;
-    this.room.conductor.give(node, { kind: 'write-file', path, data: bytes, mode });
+    this.room.loop.give(node, { kind: 'write-file', path, data: bytes, mode });
     this.settle();
   }
 
   addNode(): string {
-    const name = this.room.conductor.addNode();
+    const name = this.room.loop.addNode();
     this.settle();
     return name;
   }
 
   removeNode(node: string): void {
-    this.room.conductor.removeNode(node);
+    this.room.loop.removeNode(node);
     this.settle();
   }
 
@@ -297,12 +297,12 @@ export class InlineCluster {
 
   /** Messages on the LAN since the last call; only the newest of many. */
   takeFlights(): readonly Flight[] {
-    return this.room.conductor.lan.traffic.take().flights;
+    return this.room.loop.lan.traffic.take().flights;
   }
 
   /** Messages sent on the LAN since the run began. */
   messagesSent(): number {
-    const total = this.room.conductor.lan.traffic.total();
+    const total = this.room.loop.lan.traffic.total();
     return Object.values(total).reduce((sum, count) => sum + count, 0);
   }
 
@@ -311,7 +311,7 @@ export class InlineCluster {
   }
 
   save(): SavedRun {
-    return this.room.conductor.save();
+    return this.room.loop.save();
   }
 
   /**
@@ -337,11 +337,11 @@ export class InlineCluster {
 
   /** Has the inputs of the present instant stepped. */
   private settle(): void {
-    this.runTo(this.room.conductor.edge());
+    this.runTo(this.room.loop.edge());
   }
 
   private pump(): void {
-    for (const exported of this.room.conductor.takeExported()) this.sessions.deliver(exported);
+    for (const exported of this.room.loop.takeExported()) this.sessions.deliver(exported);
   }
 }
 

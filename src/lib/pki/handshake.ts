@@ -83,8 +83,8 @@ export class TlsServer {
     const { certificate, clientRoots } = this.options;
     if (!this.greeted) {
       this.greeted = true;
-      const wish = clientRoots ? 'certificate wanted' : '';
-      return { send: record(HANDSHAKE, `${wish}\n${certificate}`), state: 'more', rest: NO_BYTES };
+      const request = clientRoots ? 'certificate wanted' : '';
+      return { send: record(HANDSHAKE, `${request}\n${certificate}`), state: 'more', rest: NO_BYTES };
     }
     const shown = readCertificates(next.text);
     if (clientRoots && checkChain(shown, clientRoots, nowMs, 'clientAuth'))

@@ -7,7 +7,7 @@ import { TERMINAL_PIECE, terminalTime } from './costs';
 import { Description } from './descriptors';
 import { openDevice } from './files/devices';
 import { DevPts } from './files/devpts';
-import type { Place } from './files/mounts';
+import type { VfsPath } from './files/mounts';
 import { Pipe } from './files/pipe';
 import { RegularFile } from './files/regular-file';
 import { READ, WRITE, type Walked, requireAccess, walk } from './files/walk';
@@ -31,7 +31,7 @@ export function open(kernel: Kernel, process: Process, call: Call<'open'>): unkn
   if (walked.description) return reopen(process, walked.description, flags);
   if (!walked.place) return addTo(process, createFile(process, walked, flags, call.mode), flags);
   if (flags.create === true && flags.exclusive === true) throw new SysError('EEXIST');
-  const file = openPlace(kernel, process, walked.place, flags, walked);
+  const file = openVfsPath(kernel, process, walked.place, flags, walked);
   return file === BLOCKED ? BLOCKED : addTo(process, file, flags);
 }
 
@@ -78,14 +78,14 @@ function createFile(process: Process, walked: Walked, flags: OpenFlags, mode: nu
 }
 
 /** EROFS on read-only mounts. */
-export function requireWritable(place: Place): void {
+export function requireWritable(place: VfsPath): void {
   if (place.mount.readOnly) throw new SysError('EROFS');
 }
 
-function openPlace(
+function openVfsPath(
   kernel: Kernel,
   process: Process,
-  place: Place,
+  place: VfsPath,
   flags: OpenFlags,
   walked: Walked,
 ): OpenFile | typeof BLOCKED {
@@ -124,7 +124,7 @@ function registryFor(kernel: Kernel, process: Process, fs: unknown): TerminalReg
 
 function regularFile(
   process: Process,
-  place: Place,
+  place: VfsPath,
   flags: OpenFlags,
   walked: Walked,
 ): RegularFile {
@@ -145,7 +145,7 @@ function regularFile(
 function openFifo(
   kernel: Kernel,
   process: Process,
-  place: Place,
+  place: VfsPath,
   flags: OpenFlags,
   walked: Walked,
 ): OpenFile | typeof BLOCKED {

@@ -19,7 +19,7 @@ import {
   MountIds,
   MountNamespace,
   type MountOptions,
-  type Place,
+  type VfsPath,
 } from './files/mounts';
 import { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
 import { Pipe } from './files/pipe';
@@ -188,7 +188,7 @@ export class Kernel {
 
   private birth(options: StartOptions): Birth {
     const namespaces = options.namespaces ?? this.namespaces;
-    const root = namespaces.mnt.enter(namespaces.mnt.root.rootPlace);
+    const root = namespaces.mnt.enter(namespaces.mnt.root.rootVfsPath);
     const { uid = 0, gid = 0, groups, capabilities } = options;
     const credentials = {
       uid,
@@ -382,7 +382,7 @@ export class Kernel {
    */
   bindMount(
     namespace: MountNamespace,
-    place: Place,
+    place: VfsPath,
     path: string,
     options: { readonly readOnly?: boolean; readonly source?: string; readonly from?: string } = {},
   ): Mount {
@@ -398,12 +398,12 @@ export class Kernel {
   }
 
   /** Path of a place as a process would say it; '' where it cannot be reached from its root. */
-  pathFor(process: Process, place: Place): string {
+  pathFor(process: Process, place: VfsPath): string {
     return pathOf(process.namespaces.mnt, process.root, place) ?? '';
   }
 
   /** Path of a name in a directory. */
-  pathIn(process: Process, dir: Place, name: string): string {
+  pathIn(process: Process, dir: VfsPath, name: string): string {
     const folder = this.pathFor(process, dir);
     return folder === '/' ? `/${name}` : `${folder}/${name}`;
   }
@@ -417,12 +417,12 @@ export class Kernel {
 
   /** Walks paths of a namespace as root. */
   walker(namespace: MountNamespace = this.namespaces.mnt): Walker {
-    const root = namespace.enter(namespace.root.rootPlace);
+    const root = namespace.enter(namespace.root.rootVfsPath);
     return { namespace, root, cwd: root, credentials: { uid: 0, gid: 0 } };
   }
 
   /** The place of a path; throws ENOENT and the like. */
-  find(path: string, namespace: MountNamespace = this.namespaces.mnt): Place {
+  find(path: string, namespace: MountNamespace = this.namespaces.mnt): VfsPath {
     return find(this.walker(namespace), path);
   }
 

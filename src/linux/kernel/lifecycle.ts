@@ -10,7 +10,7 @@ import { SMALL_MEMORY_BYTES, startCost } from './costs';
 import { DescriptorTable } from './descriptors';
 import { ELF_HEADER_BYTES, elfKind, programNames } from './elf';
 import { EXECUTE, behindLinks, find, permits } from './files/walk';
-import type { Place } from './files/mounts';
+import type { VfsPath } from './files/mounts';
 import type { Kernel } from './kernel';
 import { PidNumbers, type Namespaces, type PidNamespace } from './namespaces';
 import { newNamespaces } from './namespace-calls';
@@ -32,8 +32,8 @@ export interface Birth {
   readonly namespaces: Namespaces;
   readonly credentials: Credentials;
   readonly confinement: Process['confinement'];
-  readonly root: Place;
-  readonly cwd: Place;
+  readonly root: VfsPath;
+  readonly cwd: VfsPath;
   readonly umask: number;
   readonly cgroup: Process['cgroup'];
   /** Undefined: a session of its own. */
@@ -122,7 +122,7 @@ export class Lifecycle {
     throw new SysError('EPERM');
   }
 
-  private directory(process: Process, path: string): Place {
+  private directory(process: Process, path: string): VfsPath {
     const place = find(walkerOf(process), path);
     if (place.inode.type !== 'dir') throw new SysError('ENOTDIR');
     return place;

@@ -1,6 +1,6 @@
 /** unshare, setns, and what a child gets anew: changes of the namespaces of a process. */
 import { requireCapability } from './capabilities';
-import type { Mount, Place } from './files/mounts';
+import type { Mount, VfsPath } from './files/mounts';
 import type { Kernel } from './kernel';
 import { PidNamespace, type Namespaces } from './namespaces';
 import type { Process } from './process';
@@ -11,7 +11,7 @@ export interface NewNamespaces {
   /** Where children are numbered from now on. */
   readonly childPidNamespace: PidNamespace | undefined;
   /** Carries a place over into the new mount namespace; undefined if there is none. */
-  readonly places: ((place: Place) => Place) | undefined;
+  readonly places: ((place: VfsPath) => VfsPath) | undefined;
 }
 
 /** The namespaces of a process with these kinds made anew (`create_new_namespaces`). */
@@ -85,7 +85,7 @@ export function setns(
     switch (kind) {
       case 'mnt':
         made.mnt = other.namespaces.mnt;
-        process.root = other.namespaces.mnt.enter(other.namespaces.mnt.root.rootPlace);
+        process.root = other.namespaces.mnt.enter(other.namespaces.mnt.root.rootVfsPath);
         process.cwd = process.root;
         break;
       case 'pid':

@@ -5,7 +5,7 @@ import { capable, requireCapability } from './capabilities';
 import { requireWritable } from './file-calls';
 import { MemoryFileSystem } from './files/memory';
 import type { FileSystem } from './files/filesystem';
-import { type Place, samePlace } from './files/mounts';
+import { type VfsPath, sameVfsPath } from './files/mounts';
 import { EXECUTE, READ, WRITE, type Walked, find, requireAccess, walk } from './files/walk';
 import type { Kernel } from './kernel';
 import { walkerOf } from './lifecycle';
@@ -77,7 +77,7 @@ export function symlink(_kernel: Kernel, process: Process, call: Call<'symlink'>
 }
 
 /** A name that is there and may be taken away. */
-function oldName(process: Process, path: string): Walked & { readonly place: Place } {
+function oldName(process: Process, path: string): Walked & { readonly place: VfsPath } {
   const walked = walk(walkerOf(process), path, false);
   const { place, parent } = walked;
   if (!place) throw new SysError('ENOENT');
@@ -88,7 +88,7 @@ function oldName(process: Process, path: string): Walked & { readonly place: Pla
 }
 
 /** In a directory like /tmp only the owner may take a file's name away. */
-function requireNotSticky(process: Process, parent: Place, place: Place): void {
+function requireNotSticky(process: Process, parent: VfsPath, place: VfsPath): void {
   const { uid } = process.credentials;
   if (capable(process.credentials, 'FOWNER')) return;
   const dir = parent.inode.fs.stat(parent.inode);
@@ -97,9 +97,9 @@ function requireNotSticky(process: Process, parent: Place, place: Place): void {
 }
 
 /** EBUSY for what something is mounted on. */
-function requireNoMount(process: Process, parent: Place, place: Place): void {
+function requireNoMount(process: Process, parent: VfsPath, place: VfsPath): void {
   if (place.mount !== parent.mount) throw new SysError('EBUSY');
-  if (samePlace(place, process.root)) throw new SysError('EBUSY');
+  if (sameVfsPath(place, process.root)) throw new SysError('EBUSY');
 }
 
 export function rmdir(_kernel: Kernel, process: Process, call: Call<'rmdir'>): void {
@@ -155,7 +155,7 @@ export function readlink(_kernel: Kernel, process: Process, call: Call<'readlink
 }
 
 /** Only the owner and root change attributes. */
-function ownedPlace(process: Process, path: string, follow: boolean): Place {
+function ownedVfsPath(process: Process, path: string, follow: boolean): VfsPath {
   const place = find(walkerOf(process), path, follow);
   const { uid } = process.credentials;
   if (place.inode.fs.stat(place.inode).uid !== uid)
@@ -165,7 +165,7 @@ function ownedPlace(process: Process, path: string, follow: boolean): Place {
 }
 
 export function chmod(_kernel: Kernel, process: Process, call: Call<'chmod'>): void {
-  const { inode } = ownedPlace(process, call.path, true);
+  const { inode } = ownedVfsPath(process, call.path, true);
   inode.fs.setAttributes(inode, { mode: call.mode & 0o7777 });
 }
 
@@ -194,7 +194,7 @@ function withoutSetId(mode: number): number {
 }
 
 export function utimes(_kernel: Kernel, process: Process, call: Call<'utimes'>): void {
-  const { inode } = ownedPlace(process, call.path, call.follow ?? true);
+  const { inode } = ownedVfsPath(process, call.path, call.follow ?? true);
   inode.fs.setAttributes(inode, { atimeUs: call.atimeUs, mtimeUs: call.mtimeUs });
 }
 
@@ -221,7 +221,7 @@ export function chroot(_kernel: Kernel, process: Process, call: Call<'chroot'>):
   process.root = place;
 }
 
-function directoryAt(process: Process, path: string): Place {
+function directoryAt(process: Process, path: string): VfsPath {
   const place = find(walkerOf(process), path);
   if (place.inode.type !== 'dir') throw new SysError('ENOTDIR');
   requireAccess(place, process.credentials, EXECUTE);

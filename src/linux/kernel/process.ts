@@ -8,7 +8,7 @@ import type { Cgroup } from './cgroup';
 import { type Confinement, UNCONFINED } from './confinement';
 import type { Continuation } from './continuation';
 import type { DescriptorTable } from './descriptors';
-import type { Place } from './files/mounts';
+import type { VfsPath } from './files/mounts';
 import type { Kernel } from './kernel';
 import type { Namespaces, PidNamespace, PidNumbers } from './namespaces';
 import type { Signal, Syscall, WaitStatus } from './syscalls';
@@ -121,8 +121,8 @@ export class Process implements Waiter {
   credentials: Credentials = { uid: 0, gid: 0 };
   confinement: Confinement = UNCONFINED;
   umask = 0o022;
-  cwd!: Place;
-  root!: Place;
+  cwd!: VfsPath;
+  root!: VfsPath;
   descriptors!: DescriptorTable;
   namespaces!: Namespaces;
   /** Where its children are numbered, after unshare or setns of the pid namespace. */

@@ -21,7 +21,7 @@ export function roomForElements(count: number): number {
 }
 
 /** Wraps the callback of a `replace` on `text`, to stop as soon as the result is too long. */
-export function withinRoom<A extends unknown[]>(
+export function withinMemoryLimit<A extends unknown[]>(
   text: string,
   replace: (found: string, ...rest: A) => string,
 ): (found: string, ...rest: A) => string {

@@ -10,7 +10,7 @@ const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;
 export const nameOf = (file: string) => basename(file, '.ts');
 
 /** `started`: files that are started by their address, for a bundle in `folder`. */
-export const keepPlaces = (started: readonly string[], folder: string): Plugin => ({
+export const keepPaths = (started: readonly string[], folder: string): Plugin => ({
   name: 'drydock-keep-places',
   enforce: 'pre',
   transform: {

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vite';
 import about from '../../../package.json' with { type: 'json' };
 import { nameOfFiles } from '../machines/name.ts';
-import { keepPlaces, nameOf } from './keep-places.ts';
+import { keepPaths, nameOf } from './keep-places.ts';
 import { labCatalogue } from './lab-catalogue.ts';
 import { notices } from './notices.ts';
 
@@ -23,7 +23,7 @@ const STARTED = [
 
 export default defineConfig({
   root: ROOT,
-  plugins: [keepPlaces(STARTED, join(ROOT, FOLDER)), notices().write()],
+  plugins: [keepPaths(STARTED, join(ROOT, FOLDER)), notices().write()],
   publicDir: false,
   define: {
     DRYDOCK_VERSION: JSON.stringify(about.version),

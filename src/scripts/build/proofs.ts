@@ -1,7 +1,7 @@
 /** Bundles the proofs that run in the emulated host (`testing/real/kernel.sh`), and the backend for them. */
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
-import { keepPlaces, nameOf } from './keep-places.ts';
+import { keepPaths, nameOf } from './keep-places.ts';
 import programs from './programs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -14,7 +14,7 @@ const NAMED = ['src/host/node/thread-entry.ts', 'workers/cluster.ts', 'workers/h
 
 export default defineConfig({
   ...programs,
-  plugins: [keepPlaces([...STARTED, ...NAMED], join(ROOT, 'programs'))],
+  plugins: [keepPaths([...STARTED, ...NAMED], join(ROOT, 'programs'))],
   build: {
     ...programs.build,
     minify: false,

@@ -15,8 +15,8 @@ test('a page in one file can install what it holds', () => {
     if (found.from?.kind !== 'pack' || !held.has(found.from.pack)) missing.push(title);
     for (const [next, its] of Object.entries({ ...found.needs, ...found.peers })) look(next, its);
   };
-  for (const wish of ['express@4', 'express@5', 'socket.io@4', 'mysql2@3', 'redis@4', 'pg@8'])
-    look(...(wish.split('@') as [string, string]));
+  for (const request of ['express@4', 'express@5', 'socket.io@4', 'mysql2@3', 'redis@4', 'pg@8'])
+    look(...(request.split('@') as [string, string]));
   expect(seen.size).toBeGreaterThan(100);
   expect(missing).toEqual([]);
 });

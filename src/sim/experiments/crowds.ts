@@ -5,7 +5,7 @@
 import { RandomStream, SECOND_US } from '../../lib/base';
 import { Crowd, LAN_CONFIG, PLAIN_SWIM, predictSpread } from '../../cluster/gossip';
 
-export interface Rumour {
+export interface Rumor {
   /** For each member the beat at which it had heard; 0 is where it began, undefined never. */
   readonly heardAt: readonly (number | undefined)[];
   /** Who told it; -1 for where it began. */
@@ -16,13 +16,13 @@ export interface Rumour {
 
 const BEATS_MAX = 24;
 
-export function spreadRumour(members: number, seed: number): Rumour {
+export function spreadRumor(members: number, seed: number): Rumor {
   const crowd = new Crowd({ members, seed });
   const beat = LAN_CONFIG.gossipIntervalUs;
   // Between two beats, so that each round is one.
   crowd.run(3 * beat + beat / 2);
   const origin = new RandomStream(seed, 'origin').below(members);
-  const number = crowd.startRumour(origin);
+  const number = crowd.startRumor(origin);
   const heardAt: (number | undefined)[] = crowd.members.map((_, i) =>
     i === origin ? 0 : undefined,
   );

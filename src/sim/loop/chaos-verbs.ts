@@ -59,7 +59,7 @@ export type Change =
     };
 
 /** What a verb may look at. */
-export interface Room {
+export interface ClusterView {
   readonly names: readonly string[];
   power(node: string): 'on' | 'off';
   frozen(node: string): boolean;
@@ -70,7 +70,7 @@ export interface Verb {
   readonly usage: string;
   readonly summary: string;
   /** The changes and what to say about them. */
-  run(words: Words, room: Room): { readonly changes: Change[]; readonly text: string };
+  run(words: Words, cluster: ClusterView): { readonly changes: Change[]; readonly text: string };
 }
 
 type Outcome = ReturnType<Verb['run']>;
@@ -78,31 +78,31 @@ type Outcome = ReturnType<Verb['run']>;
 function powerVerb(
   usage: string,
   summary: string,
-  wanted: (room: Room, node: string) => string | undefined,
-  actions: (room: Room, node: string) => PowerAction[],
+  wanted: (cluster: ClusterView, node: string) => string | undefined,
+  actions: (cluster: ClusterView, node: string) => PowerAction[],
 ): Verb {
   return {
     usage: `${usage} NODE...`,
     summary,
-    run(words, room): Outcome {
+    run(words, cluster): Outcome {
       const nodes = words.nodes();
       words.end();
       for (const node of nodes) {
-        const objection = wanted(room, node);
+        const objection = wanted(cluster, node);
         if (objection) throw new ChaosError(`${node} ${objection}`, 1);
       }
       const changes = nodes.flatMap((node) =>
-        actions(room, node).map((action): Change => ({ kind: 'power', node, action })),
+        actions(cluster, node).map((action): Change => ({ kind: 'power', node, action })),
       );
       return { changes, text: `${usage} ${nodes.join(' ')}` };
     },
   };
 }
 
-const mustBeOn = (room: Room, node: string) =>
-  room.power(node) === 'off' ? 'is down already' : undefined;
-const mustRun = (room: Room, node: string) =>
-  room.power(node) === 'off' ? 'is down' : room.frozen(node) ? 'is frozen already' : undefined;
+const mustBeOn = (cluster: ClusterView, node: string) =>
+  cluster.power(node) === 'off' ? 'is down already' : undefined;
+const mustRun = (cluster: ClusterView, node: string) =>
+  cluster.power(node) === 'off' ? 'is down' : cluster.frozen(node) ? 'is frozen already' : undefined;
 
 function arrow(pairs: readonly [string, string][]): string {
   // A machine that is alone has no links.
@@ -215,11 +215,11 @@ const bandwidth: Verb = {
 const drop: Verb = {
   usage: 'drop A B [COUNT]',
   summary: 'lose the next message from A to B; "drop message N" loses one that is on its way',
-  run(words, room): Outcome {
+  run(words, cluster): Outcome {
     if (words.skip('message')) {
       const flight = words.value('number', '1234', wholeNumber);
       words.end();
-      if (!room.isUnderWay(flight)) throw new ChaosError(`message ${flight} is not on its way`, 1);
+      if (!cluster.isUnderWay(flight)) throw new ChaosError(`message ${flight} is not on its way`, 1);
       return { changes: [{ kind: 'message', flight, lost: true }], text: `drop message ${flight}` };
     }
     const [from, to] = words.direction()[0]!;
@@ -276,12 +276,12 @@ function killVerb(verb: string, summary: string, oom: boolean): Verb {
   return {
     usage: `${verb} CONTAINER on NODE`,
     summary,
-    run(words, room): Outcome {
+    run(words, cluster): Outcome {
       const container = words.take('a container');
       words.skip('on', '@');
       const node = words.node();
       words.end();
-      const objection = mustBeOn(room, node);
+      const objection = mustBeOn(cluster, node);
       if (objection) throw new ChaosError(`${node} ${objection}`, 1);
       const input: Input = { kind: 'fault', fault: { kind: 'kill-container', container, oom } };
       if (!/^[\w.-]+$/.test(container)) throw new ChaosError(`"${container}" is no container`);
@@ -298,11 +298,11 @@ function killVerb(verb: string, summary: string, oom: boolean): Verb {
 const campaign: Verb = {
   usage: 'campaign NODE...',
   summary: 'let the election timers of managers run out now, at the same instant',
-  run(words, room): Outcome {
+  run(words, cluster): Outcome {
     const nodes = words.nodes();
     words.end();
     for (const node of nodes) {
-      const objection = mustRun(room, node);
+      const objection = mustRun(cluster, node);
       if (objection) throw new ChaosError(`${node} ${objection}`, 1);
     }
     const input: Input = { kind: 'fault', fault: { kind: 'election-timeout' } };
@@ -334,9 +334,9 @@ const registry: Verb = {
 const powerCut: Verb = {
   usage: 'power-cut',
   summary: 'take the power from the whole room',
-  run(words, room): Outcome {
+  run(words, cluster): Outcome {
     words.end();
-    const running = room.names.filter((node) => room.power(node) === 'on');
+    const running = cluster.names.filter((node) => cluster.power(node) === 'on');
     if (running.length === 0) throw new ChaosError('every machine is down already', 1);
     const changes = running.map((node): Change => ({ kind: 'power', node, action: 'crash' }));
     return { changes, text: 'the room has no power' };
@@ -352,7 +352,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
       'restart',
       'crash a node and start it again',
       () => undefined,
-      (room, node) => (room.power(node) === 'on' ? ['crash', 'boot'] : ['boot']),
+      (cluster, node) => (cluster.power(node) === 'on' ? ['crash', 'boot'] : ['boot']),
     ),
   ],
   ['stop', powerVerb('stop', 'stop a node in good order', mustBeOn, () => ['shutdown'])],
@@ -361,7 +361,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
     powerVerb(
       'start',
       'start a node that is down',
-      (room, node) => (room.power(node) === 'on' ? 'is running already' : undefined),
+      (cluster, node) => (cluster.power(node) === 'on' ? 'is running already' : undefined),
       () => ['boot'],
     ),
   ],
@@ -371,7 +371,7 @@ export const CHAOS_VERBS: ReadonlyMap<string, Verb> = new Map<string, Verb>([
     powerVerb(
       'thaw',
       'let a frozen node go on',
-      (room, node) => (room.frozen(node) ? undefined : 'is not frozen'),
+      (cluster, node) => (cluster.frozen(node) ? undefined : 'is not frozen'),
       () => ['thaw'],
     ),
   ],

@@ -4,15 +4,15 @@ import { createToyMachine, type ToyMachine } from './testdata/toy-machine';
 
 /** Runs lines one after the other in a room of four; answers what the last one said. */
 function check(...lines: string[]): { text: string; exitCode: number; room: LocalCluster } {
-  const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
-  room.runUntil(1_000);
+  const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
+  cluster.runUntil(1_000);
   let answer = { text: '', exitCode: 0 };
   for (const line of lines) {
-    room.conductor.giveChaos(line);
-    room.runUntil(room.now + 10);
-    answer = room.conductor.takeAnswers()[0]!;
+    cluster.loop.giveChaos(line);
+    cluster.runUntil(cluster.now + 10);
+    answer = cluster.loop.takeAnswers()[0]!;
   }
-  return { text: answer.text, exitCode: answer.exitCode, room };
+  return { text: answer.text, exitCode: answer.exitCode, room: cluster };
 }
 
 describe('chaos says what it did', () => {
@@ -116,32 +116,32 @@ describe('chaos list and help', () => {
 });
 
 it('can break all links of a machine that has none', () => {
-  const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 1 }, createToyMachine);
-  room.conductor.giveChaos('loss all 10%');
-  room.runUntil(1_000);
-  expect(room.conductor.takeAnswers()[0]!.text).toBe('loss of 10% on all links\n');
+  const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 1 }, createToyMachine);
+  cluster.loop.giveChaos('loss all 10%');
+  cluster.runUntil(1_000);
+  expect(cluster.loop.takeAnswers()[0]!.text).toBe('loss of 10% on all links\n');
 });
 
 it('loses a message that is on its way, and none that has arrived', () => {
-  const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 2 }, createToyMachine);
-  const { conductor } = room;
+  const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 2 }, createToyMachine);
+  const { loop } = cluster;
   const say = (line: string) => {
-    conductor.giveChaos(line);
-    room.runUntil(room.now + 10);
-    return conductor.takeAnswers()[0]!.text;
+    loop.giveChaos(line);
+    cluster.runUntil(cluster.now + 10);
+    return loop.takeAnswers()[0]!.text;
   };
   say('delay all 1s 0s');
-  const underWay = () => conductor.lan.traffic.take().flights.find((f) => f.to === 'node2');
+  const underWay = () => loop.lan.traffic.take().flights.find((f) => f.to === 'node2');
   let flight = underWay();
   while (!flight) {
-    room.runUntil(room.now + 1_000);
+    cluster.runUntil(cluster.now + 1_000);
     flight = underWay();
   }
-  const other = room.clone();
+  const other = cluster.clone();
   const line = `drop message ${flight.id}`;
   expect(say(line)).toBe(`${line}\n`);
   expect(say(line)).toBe(`chaos: message ${flight.id} is not on its way\n`);
-  const [heard, usual] = [room, other].map((each) => {
+  const [heard, usual] = [cluster, other].map((each) => {
     each.runUntil(flight.arrivesAt! + 1);
     const { seen } = each.machine('node2') as ToyMachine;
     return seen.filter((step) => step.endsWith('message')).length;

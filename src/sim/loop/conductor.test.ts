@@ -6,8 +6,8 @@ function cluster(change: Partial<Scenario> = {}): LocalCluster {
   return new LocalCluster({ ...DEFAULT_SCENARIO, ...change }, createToyMachine, (job) => `${job}!`);
 }
 
-function toy(room: LocalCluster, node: string): ToyMachine {
-  return room.machine(node) as ToyMachine;
+function toy(view: LocalCluster, node: string): ToyMachine {
+  return view.machine(node) as ToyMachine;
 }
 
 const SECOND = 1_000_000;
@@ -15,9 +15,9 @@ const SECOND = 1_000_000;
 describe('a run', () => {
   it('repeats for the same seed and differs for another', () => {
     const hashes = [1, 1, 2].map((seed) => {
-      const room = cluster({ seed });
-      room.runUntil(SECOND);
-      return room.traceHash();
+      const view = cluster({ seed });
+      view.runUntil(SECOND);
+      return view.traceHash();
     });
     expect(hashes[0]).toBe(hashes[1]);
     expect(hashes[0]).not.toBe(hashes[2]);
@@ -37,49 +37,49 @@ describe('a run', () => {
   });
 
   it('goes on alike from a clone, and apart from it', () => {
-    const room = cluster();
-    room.runUntil(300_000);
-    room.conductor.giveChaos('freeze node2');
-    room.runUntil(333_333);
-    const copy = room.clone();
-    room.conductor.giveChaos('thaw node2');
-    room.runUntil(SECOND);
+    const view = cluster();
+    view.runUntil(300_000);
+    view.loop.giveChaos('freeze node2');
+    view.runUntil(333_333);
+    const copy = view.clone();
+    view.loop.giveChaos('thaw node2');
+    view.runUntil(SECOND);
     expect(copy.now).toBe(333_333);
-    copy.conductor.giveChaos('thaw node2');
+    copy.loop.giveChaos('thaw node2');
     copy.runUntil(SECOND);
-    expect(copy.traceHash()).toBe(room.traceHash());
-    copy.conductor.giveChaos('crash node1');
+    expect(copy.traceHash()).toBe(view.traceHash());
+    copy.loop.giveChaos('crash node1');
     copy.runUntil(2 * SECOND);
-    room.runUntil(2 * SECOND);
-    expect(copy.traceHash()).not.toBe(room.traceHash());
+    view.runUntil(2 * SECOND);
+    expect(copy.traceHash()).not.toBe(view.traceHash());
   });
 
   it('is saved as seed, scenario and inputs, and runs again from them', () => {
-    const room = cluster({ seed: 9 });
-    room.runUntil(100_000);
-    room.conductor.give('node1', { kind: 'exec', exec: 'x1', command: 'wait', stdin: '' });
-    room.stepEvent();
-    room.stepEvent();
-    room.stepEvent();
-    room.conductor.give('node2', {
+    const view = cluster({ seed: 9 });
+    view.runUntil(100_000);
+    view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'wait', stdin: '' });
+    view.stepEvent();
+    view.stepEvent();
+    view.stepEvent();
+    view.loop.give('node2', {
       kind: 'write-file',
       path: '/x',
       data: new Uint8Array([1, 2, 255]),
       mode: 0o644,
     });
-    room.conductor.giveChaos('cut node1 to node3');
-    room.runUntil(400_000);
-    const name = room.conductor.addNode();
-    room.runUntil(500_000);
-    room.conductor.removeNode('node2');
-    room.conductor.giveChaos(`crash ${name}`);
-    room.runUntil(SECOND);
-    const saved = parseRun(serialiseRun(room.conductor.save()))!;
+    view.loop.giveChaos('cut node1 to node3');
+    view.runUntil(400_000);
+    const name = view.loop.addNode();
+    view.runUntil(500_000);
+    view.loop.removeNode('node2');
+    view.loop.giveChaos(`crash ${name}`);
+    view.runUntil(SECOND);
+    const saved = parseRun(serialiseRun(view.loop.save()))!;
     const again = cluster(saved.scenario);
-    again.conductor.load(saved);
+    again.loop.load(saved);
     again.runUntil(saved.until);
-    expect(again.traceHash()).toBe(room.traceHash());
-    expect(again.conductor.nodes.map((node) => node.config.name)).toEqual([
+    expect(again.traceHash()).toBe(view.traceHash());
+    expect(again.loop.nodes.map((node) => node.config.name)).toEqual([
       'node1',
       'node3',
       'node4',
@@ -89,17 +89,17 @@ describe('a run', () => {
 
 describe('inputs', () => {
   it('are stepped at the paused instant', () => {
-    const room = cluster();
-    room.runUntil(123_456);
-    room.conductor.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });
-    const id = room.conductor.give('node1', {
+    const view = cluster();
+    view.runUntil(123_456);
+    view.loop.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });
+    const id = view.loop.give('node1', {
       kind: 'terminal-data',
       terminal: 't1',
       data: 'x',
     });
-    room.runUntil(room.now);
-    expect(room.now).toBe(123_456);
-    const exported = room.conductor.takeExported().filter(({ at }) => at === 123_456);
+    view.runUntil(view.now);
+    expect(view.now).toBe(123_456);
+    const exported = view.loop.takeExported().filter(({ at }) => at === 123_456);
     expect(exported.map(({ output }) => output)).toContainEqual({
       kind: 'terminal',
       terminal: 't1',
@@ -109,41 +109,41 @@ describe('inputs', () => {
   });
 
   it('get computations answered at the same instant', () => {
-    const room = cluster();
-    room.runUntil(1_000);
-    room.conductor.give('node1', { kind: 'exec', exec: 'x1', command: 'compute', stdin: '' });
-    room.runUntil(1_000);
-    const [output] = room.conductor.takeExported();
+    const view = cluster();
+    view.runUntil(1_000);
+    view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'compute', stdin: '' });
+    view.runUntil(1_000);
+    const [output] = view.loop.takeExported();
     expect(output).toMatchObject({ at: 1_000, output: { data: '1000! at 1000\n' } });
   });
 
   it('carry their id as the cause of what follows', () => {
-    const room = cluster({ nodes: 2 });
-    room.runUntil(1_000);
-    const id = room.conductor.give('node1', { kind: 'exec', exec: 'x1', command: 'w', stdin: '' });
-    room.runUntil(20_000);
-    const causes = room.conductor.takeExported().map(({ output }) => output.cause);
+    const view = cluster({ nodes: 2 });
+    view.runUntil(1_000);
+    const id = view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'w', stdin: '' });
+    view.runUntil(20_000);
+    const causes = view.loop.takeExported().map(({ output }) => output.cause);
     expect(causes).toEqual([id, id]);
   });
 });
 
 describe('faults', () => {
-  function run(room: LocalCluster, line: string): string {
-    room.conductor.giveChaos(line);
-    room.runUntil(room.conductor.edge());
-    return room.conductor.takeAnswers()[0]!.text;
+  function run(view: LocalCluster, line: string): string {
+    view.loop.giveChaos(line);
+    view.runUntil(view.loop.edge());
+    return view.loop.takeAnswers()[0]!.text;
   }
 
   it('a frozen node holds inputs and timers until it is thawed', () => {
-    const room = cluster();
-    room.runUntil(100_000);
-    run(room, 'freeze node2');
-    const before = toy(room, 'node2').seen.length;
-    room.runUntil(300_000);
-    expect(toy(room, 'node2').seen.length).toBe(before);
-    run(room, 'thaw node2');
-    room.runUntil(300_001);
-    const seen = toy(room, 'node2').seen.slice(before);
+    const view = cluster();
+    view.runUntil(100_000);
+    run(view, 'freeze node2');
+    const before = toy(view, 'node2').seen.length;
+    view.runUntil(300_000);
+    expect(toy(view, 'node2').seen.length).toBe(before);
+    run(view, 'thaw node2');
+    view.runUntil(300_001);
+    const seen = toy(view, 'node2').seen.slice(before);
     expect(seen.length).toBeGreaterThan(3);
     expect(seen.every((line) => line.startsWith('300000 '))).toBe(true);
     expect(seen).toContain('300000 timer');
@@ -151,61 +151,61 @@ describe('faults', () => {
   });
 
   it('a crash resets all peers and whoever writes later; a cut link is silent', () => {
-    const room = cluster();
-    room.runUntil(100_000);
-    run(room, 'cut node2 node3');
-    run(room, 'crash node2');
-    room.runUntil(101_000);
-    expect(toy(room, 'node1').resets).toEqual(['192.168.0.12']);
-    expect(toy(room, 'node3').resets).toEqual([]);
-    room.runUntil(SECOND);
-    expect(toy(room, 'node1').resets.length).toBeGreaterThan(3);
-    expect(toy(room, 'node3').resets).toEqual([]);
-    run(room, 'restart node2');
-    room.runUntil(1_100_000);
-    expect(toy(room, 'node2').power).toBe('on');
+    const view = cluster();
+    view.runUntil(100_000);
+    run(view, 'cut node2 node3');
+    run(view, 'crash node2');
+    view.runUntil(101_000);
+    expect(toy(view, 'node1').resets).toEqual(['192.168.0.12']);
+    expect(toy(view, 'node3').resets).toEqual([]);
+    view.runUntil(SECOND);
+    expect(toy(view, 'node1').resets.length).toBeGreaterThan(3);
+    expect(toy(view, 'node3').resets).toEqual([]);
+    run(view, 'restart node2');
+    view.runUntil(1_100_000);
+    expect(toy(view, 'node2').power).toBe('on');
   });
 
   it('an orderly stop resets peers when the daemon has gone', () => {
-    const room = cluster();
-    run(room, 'stop node1');
-    room.runUntil(1_000);
-    expect(toy(room, 'node2').resets).toEqual(['192.168.0.11']);
-    expect(room.conductor.node('node1')!.power).toBe('off');
+    const view = cluster();
+    run(view, 'stop node1');
+    view.runUntil(1_000);
+    expect(toy(view, 'node2').resets).toEqual(['192.168.0.11']);
+    expect(view.loop.node('node1')!.power).toBe('off');
   });
 
   it('a crash forgets writes that were not answered', () => {
-    const room = cluster();
-    run(room, 'slow-disk node1 100ms');
-    room.runUntil(90_000);
-    run(room, 'crash node1');
-    room.runUntil(SECOND);
-    expect(toy(room, 'node1').seen.some((line) => line.endsWith('persisted'))).toBe(false);
+    const view = cluster();
+    run(view, 'slow-disk node1 100ms');
+    view.runUntil(90_000);
+    run(view, 'crash node1');
+    view.runUntil(SECOND);
+    expect(toy(view, 'node1').seen.some((line) => line.endsWith('persisted'))).toBe(false);
   });
 
   it('lookahead follows the links', () => {
-    const room = cluster();
-    run(room, 'delay all 10us');
-    expect(room.conductor.lan.network.minDelayUs()).toBe(50);
-    run(room, 'delay all 10ms');
-    expect(room.conductor.lan.network.minDelayUs()).toBe(10_000);
-    room.runUntil(SECOND);
-    expect(toy(room, 'node1').greetings).toBeGreaterThan(10);
+    const view = cluster();
+    run(view, 'delay all 10us');
+    expect(view.loop.lan.network.minDelayUs()).toBe(50);
+    run(view, 'delay all 10ms');
+    expect(view.loop.lan.network.minDelayUs()).toBe(10_000);
+    view.runUntil(SECOND);
+    expect(toy(view, 'node1').greetings).toBeGreaterThan(10);
   });
 
   it('chaos typed in a terminal is answered there', () => {
-    const room = cluster();
-    room.runUntil(5_000);
-    room.conductor.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });
-    room.conductor.give('node1', {
+    const view = cluster();
+    view.runUntil(5_000);
+    view.loop.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });
+    view.loop.give('node1', {
       kind: 'terminal-data',
       terminal: 't1',
       data: 'chaos cut node1 node2',
     });
-    room.runUntil(10_000);
-    const last = room.conductor.takeExported().at(-1)!;
+    view.runUntil(10_000);
+    const last = view.loop.takeExported().at(-1)!;
     expect(last.output).toMatchObject({ kind: 'terminal', data: 'cut node1 <-> node2\n' });
     expect(last.at).toBe(5_200);
-    expect(room.conductor.lan.network.settings('node2', 'node1').cut).toBe(true);
+    expect(view.loop.lan.network.settings('node2', 'node1').cut).toBe(true);
   });
 });

@@ -62,7 +62,7 @@ interface NowTarget {
   readonly entry: Omit<Entry, 'at' | 'cause'>;
 }
 
-export class Conductor {
+export class SimulationLoop {
   /** All that is due before this instant has been done, and nothing later. */
   now = 0;
   readonly nodes: NodeEntry[] = [];

@@ -4,7 +4,7 @@
  */
 import { assert, deepClone } from '../../lib/base';
 import type { Machine, MachineConfig, NodeScreen } from '../../api';
-import { Conductor, type Plan } from './conductor';
+import { SimulationLoop, type Plan } from './conductor';
 import type { NodeResult, NodeWork } from './entry';
 import { NodeRunner } from './node-runner';
 import type { Scenario } from './scenario';
@@ -15,7 +15,7 @@ export type MachineFactory = (config: MachineConfig) => Machine;
 export type Computer = (job: unknown) => unknown;
 
 export class LocalCluster {
-  readonly conductor: Conductor;
+  readonly loop: SimulationLoop;
   private readonly runners = new Map<number, NodeRunner>();
 
   constructor(
@@ -23,16 +23,16 @@ export class LocalCluster {
     private readonly makeMachine: MachineFactory,
     private readonly compute?: Computer,
   ) {
-    this.conductor = new Conductor(scenario);
+    this.loop = new SimulationLoop(scenario);
   }
 
   get now(): number {
-    return this.conductor.now;
+    return this.loop.now;
   }
 
   /** Does one plan towards `limit`; false when all before `limit` is done. */
   advance(limit: number): boolean {
-    const plan = this.conductor.plan(limit);
+    const plan = this.loop.plan(limit);
     if (plan) this.carryOut(plan);
     return plan !== undefined;
   }
@@ -43,7 +43,7 @@ export class LocalCluster {
 
   /** One event; false if nothing will ever happen by itself. */
   stepEvent(): boolean {
-    const plan = this.conductor.planSingle();
+    const plan = this.loop.planSingle();
     if (plan) this.carryOut(plan);
     return plan !== undefined;
   }
@@ -59,25 +59,25 @@ export class LocalCluster {
   traceHash(): string {
     const digests = new Map<number, string>();
     for (const [index, runner] of this.runners) digests.set(index, runner.digest());
-    return this.conductor.traceHash(digests);
+    return this.loop.traceHash(digests);
   }
 
   /** A cluster that goes on alike and apart. */
   clone(): LocalCluster {
-    const copy = new LocalCluster(this.conductor.scenario, this.makeMachine, this.compute);
-    Object.assign(copy, { conductor: deepClone(this.conductor) });
+    const copy = new LocalCluster(this.loop.scenario, this.makeMachine, this.compute);
+    Object.assign(copy, { loop: deepClone(this.loop) });
     for (const [index, runner] of this.runners) copy.runners.set(index, runner.clone());
     return copy;
   }
 
   private runner(name: string): NodeRunner {
-    const node = this.conductor.node(name);
+    const node = this.loop.node(name);
     assert(node, `there is a node ${name}`);
     return this.runners.get(node.index)!;
   }
 
   private carryOut(plan: Plan): void {
-    const { conductor, runners } = this;
+    const { loop, runners } = this;
     if (plan.add) {
       const { index, config } = plan.add;
       runners.set(index, new NodeRunner(index, this.makeMachine(config), true));
@@ -85,10 +85,10 @@ export class LocalCluster {
     const results: NodeResult[] = [];
     for (const work of plan.work) results.push(this.runOne(work));
     if (plan.remove !== undefined) {
-      conductor.keepDigest(runners.get(plan.remove)!.digest());
+      loop.keepDigest(runners.get(plan.remove)!.digest());
       runners.delete(plan.remove);
     }
-    conductor.commit(plan, results);
+    loop.commit(plan, results);
   }
 
   private runOne(work: NodeWork): NodeResult {

@@ -46,17 +46,17 @@ it.each(seeds)('seed %i', (seed) => {
   while (live.now < END_US) {
     if (random.chance(1, 3)) for (let i = random.below(9); i > 0; i--) live.stepEvent();
     else live.runUntil(live.now + random.below(30_000));
-    if (random.chance(1, 8)) live.conductor.addNode();
-    if (random.chance(1, 9)) live.conductor.removeNode(`node${random.between(2, 6)}`);
-    live.conductor.giveChaos(randomLine(random));
+    if (random.chance(1, 8)) live.loop.addNode();
+    if (random.chance(1, 9)) live.loop.removeNode(`node${random.between(2, 6)}`);
+    live.loop.giveChaos(randomLine(random));
     const data = `chaos ${randomLine(random)}`;
-    live.conductor.give('node1', { kind: 'terminal-data', terminal: 't1', data });
+    live.loop.give('node1', { kind: 'terminal-data', terminal: 't1', data });
   }
-  live.runUntil(live.conductor.edge());
-  const saved = live.conductor.save();
+  live.runUntil(live.loop.edge());
+  const saved = live.loop.save();
 
   const whole = start(seed);
-  whole.conductor.load(saved);
+  whole.loop.load(saved);
   whole.runUntil(saved.until / 2);
   const copy = whole.clone();
   whole.runUntil(saved.until);

@@ -1,5 +1,5 @@
 /** The machine's Compose projects for the page: their files beside what runs (cli/preview). */
-import { isApiError, type ProjectPlace, type ProjectsXray } from '../../api';
+import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api';
 import { lookAtProjects, type Origins } from '../../docker/cli';
 import { SysError, attempt, find, pathOf } from '../../linux/kernel';
 import { OLDEST, releaseOf } from '../../api/versions';
@@ -24,7 +24,7 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
 }
 
 /** Whether a command that starts the project is still there: typed in its folder, or with its name or file. */
-function isWorkedOn({ kernel }: System, { name, folder, files }: ProjectPlace): boolean {
+function isWorkedOn({ kernel }: System, { name, folder, files }: ProjectLocation): boolean {
   const walker = kernel.walker();
   return kernel.processes().some(({ pid, argv }) => {
     if (!/(^|\/)docker(-compose)?$/.test(argv[0] ?? '') || !argv.some((word) => STARTS.test(word)))

@@ -145,8 +145,8 @@ function taskEndpoints(task: StoredTask): Record<string, Record<string, unknown>
 
 function taskAliases(task: StoredTask): Record<string, readonly string[]> {
   const aliases: Record<string, readonly string[]> = {};
-  for (const wish of task.Spec.Networks ?? [])
-    if (wish.Target !== undefined && wish.Aliases) aliases[wish.Target] = wish.Aliases;
+  for (const wanted of task.Spec.Networks ?? [])
+    if (wanted.Target !== undefined && wanted.Aliases) aliases[wanted.Target] = wanted.Aliases;
   return aliases;
 }
 

@@ -21,7 +21,7 @@ const CLIENTS = effort(200, 3);
 /** At speed 1 a container takes as long to make as it was seen to take on a real machine. */
 const FAST = 20;
 
-type Place = { readonly socketPath: string } | { readonly host: string; readonly port: number };
+type Endpoint = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
 /** An archive with nothing in it is an image, too. */
 const EMPTY_TAR = Buffer.alloc(1024);
@@ -29,7 +29,7 @@ const EMPTY_TAR = Buffer.alloc(1024);
 class Engine {
   private readonly agent = new Agent({ keepAlive: true });
 
-  constructor(private readonly place: Place) {}
+  constructor(private readonly place: Endpoint) {}
 
   ask(method: string, path: string, body?: object | Buffer, agent = this.agent): Promise<string> {
     const isBytes = Buffer.isBuffer(body);

@@ -108,7 +108,7 @@ async function playRound(program: string, seed: number): Promise<TypedRound> {
   return { name: `seed ${seed}`, scene, typed: await typeAtReal(program, scene, lines) };
 }
 
-export interface Wish {
+export interface FuzzOptions {
   readonly lines: number;
   readonly seed: number;
   /** Folder for what the real client answered. */
@@ -162,7 +162,7 @@ function packed(text: string): Uint8Array {
 export async function compareTyped(
   { play, prefix, round: length }: Typist,
   program: string,
-  { lines, seed, write }: Wish,
+  { lines, seed, write }: FuzzOptions,
 ): Promise<Count> {
   let [passed, failed] = [0, 0];
   const kept = new Map<number, TypedRound>();

@@ -44,17 +44,17 @@ export const SCENES = {
 export type SceneName = keyof typeof SCENES;
 
 /** A folder that both clients have under the same path, where that is told to the engine. */
-export interface Place {
+export interface SharedFolder {
   readonly home: string;
   readonly folder: string;
   /** By their paths from `folder`. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-export const typedIn = (place: Place | undefined, line: string) =>
+export const typedIn = (place: SharedFolder | undefined, line: string) =>
   place ? `export HOME=${place.home}; cd ${place.folder}; ${line}` : line;
 
-export async function setUp(host: SimulatedHost, scene: SceneName, place?: Place): Promise<void> {
+export async function setUp(host: SimulatedHost, scene: SceneName, place?: SharedFolder): Promise<void> {
   const { folder, files } = place ?? { folder: '/root', files: FILES };
   for (const [path, text] of Object.entries(files))
     await host.writeFile(NODE, joinPath(folder, path), encodeUtf8(text), modeOf(text));

@@ -7,7 +7,7 @@ import type { SimulatedHost } from '../../host/sim-host';
 import { compare } from '../oracle/compare/transcripts.mjs';
 import type { OracleRunner } from '../oracle/runner';
 import { withoutChance } from './compose/chance';
-import { Ids, NODE, setUp, typedIn, type Place, type SceneName } from './scene';
+import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
 
 /** For what stands on the machine to come to rest. */
 const REST_US = 30_000_000;
@@ -26,14 +26,14 @@ export interface TypedStep extends TypedLine {
 export interface TypedRound {
   readonly name: string;
   readonly scene: SceneName;
-  readonly place?: Place;
+  readonly place?: SharedFolder;
   readonly typed: readonly TypedStep[];
 }
 
 /** Its time only goes on while a command runs. */
 export async function typedMachine(
   scene: SceneName,
-  place?: Place,
+  place?: SharedFolder,
 ): Promise<{ readonly host: SimulatedHost; readonly ids: Ids }> {
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', paused: true });
   await host.start();
@@ -46,7 +46,7 @@ export async function typedMachine(
 export async function typeAtOurs(
   scene: SceneName,
   lines: readonly TypedLine[],
-  place?: Place,
+  place?: SharedFolder,
 ): Promise<readonly TypedStep[]> {
   const { host, ids } = await typedMachine(scene, place);
   const steps: TypedStep[] = [];

@@ -108,9 +108,9 @@ it.each(offered.chaos.map((lines) => [lines.join('; '), lines] as const))(
     const room = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
     room.runUntil(1_000);
     for (const line of lines) {
-      room.conductor.giveChaos(line);
+      room.loop.giveChaos(line);
       room.runUntil(room.now + 10);
-      expect(room.conductor.takeAnswers()[0]).toMatchObject({ exitCode: 0 });
+      expect(room.loop.takeAnswers()[0]).toMatchObject({ exitCode: 0 });
     }
   },
 );

@@ -149,7 +149,7 @@ export function runConfig(test: ConfigCase): ConfigResult {
     resolvesPaths: !has('no-path-resolution'),
     checks: !has('no-consistency'),
   };
-  const wish = {
+  const request = {
     list: CONFIG_LISTS.find(has),
     hash: single.get('hash') ?? '',
     format: single.get('format') ?? '',
@@ -157,7 +157,7 @@ export function runConfig(test: ConfigCase): ConfigResult {
     locksDigests: has('lock-image-digests'),
   };
   try {
-    const text = memory.run(configText(options, wish));
+    const text = memory.run(configText(options, request));
     const stdout = has('quiet') || has('q') ? '' : text;
     return { stdout, stderr: memory.stderr, exit: 0 };
   } catch (error) {

@@ -3,20 +3,20 @@
  * exit codes, cache hits and images. A case passes if both agree.
  */
 import {
-  judgeBuildKitCache,
-  judgeBuildKitErrors,
-  judgeBuildKitExpansion,
-  judgeBuildKitResults,
-  judgePlain,
+  checkBuildKitCache,
+  checkBuildKitErrors,
+  checkBuildKitExpansion,
+  checkBuildKitResults,
+  checkPlain,
 } from './dockerfile/buildkit-judges';
 import {
-  judgeCache,
-  judgeErrors,
-  judgeExpansion,
-  judgeResults,
+  checkCache,
+  checkErrors,
+  checkExpansion,
+  checkResults,
   type DockerfileCase,
   type Head,
-  type Judge,
+  type Checker,
 } from './dockerfile/judges';
 import { DockerfileWorld } from './dockerfile/world';
 import type { OracleRunner } from './runner';
@@ -33,12 +33,12 @@ function isCaseFile(value: unknown): value is CaseFile {
 }
 
 /** Recognised by what a case holds: who judges what each builder made of it. */
-function judgesOf(kase: DockerfileCase): { classic?: Judge; buildkit?: Judge } {
-  if (kase.steps) return { classic: judgeCache, buildkit: judgeBuildKitCache };
-  if (!kase.classic) return { buildkit: judgePlain };
-  if (kase.cmd !== undefined) return { classic: judgeErrors, buildkit: judgeBuildKitErrors };
-  if ('expression' in kase) return { classic: judgeExpansion, buildkit: judgeBuildKitExpansion };
-  return { classic: judgeResults, buildkit: judgeBuildKitResults };
+function checkersOf(kase: DockerfileCase): { classic?: Checker; buildkit?: Checker } {
+  if (kase.steps) return { classic: checkCache, buildkit: checkBuildKitCache };
+  if (!kase.classic) return { buildkit: checkPlain };
+  if (kase.cmd !== undefined) return { classic: checkErrors, buildkit: checkBuildKitErrors };
+  if ('expression' in kase) return { classic: checkExpansion, buildkit: checkBuildKitExpansion };
+  return { classic: checkResults, buildkit: checkBuildKitResults };
 }
 
 let fresh: DockerfileWorld | undefined;
@@ -50,7 +50,7 @@ export const runDockerfileFile: OracleRunner = (_file, content, options) => {
   const failures: string[] = [];
   for (const kase of content.cases) {
     if (options.only.length > 0 && !options.only.some((p) => kase.id.startsWith(p))) continue;
-    const { classic, buildkit } = judgesOf(kase);
+    const { classic, buildkit } = checkersOf(kase);
     const flaws = classic?.(fresh.clone(), kase, content.head) ?? [];
     const same = kase.steps
       ? kase.steps[0]?.buildkit

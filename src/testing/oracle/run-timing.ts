@@ -5,7 +5,7 @@
 import type { OracleRunner } from './runner';
 import { FAULT_SCENARIOS } from './timing/fault-scenarios';
 import { GOSSIP_SCENARIOS } from './timing/gossip-scenarios';
-import { judge, median, TIMER_SEEDS, type Measurement } from './timing/judge';
+import { checker, median, TIMER_SEEDS, type Measurement } from './timing/judge';
 import { QUORUM_SCENARIOS } from './timing/quorum-scenarios';
 import type { Base, Scenario } from './timing/scenario';
 import { SERVICE_SCENARIOS } from './timing/service-scenarios';
@@ -116,7 +116,7 @@ export const runTimingFile: OracleRunner = (_file, content, options) => {
     }
     const real = [min, measured.median, max].map(number).join('');
     const ours = [Math.min(...list), median(list), Math.max(...list)].map(number).join('');
-    const verdict = judge(measured, list);
+    const verdict = checker(measured, list);
     const ok = list.length > 0 && verdict.ok;
     if (ok) passed++;
     else failures.push(name);

@@ -12,10 +12,10 @@ import { jsonRequest } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import type { ClusterHost, ClusterUpdate } from '../../host';
 import { run } from '../../backend/cluster/command';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { Checks, until } from './checks';
 import { joinBackend } from './member';
-import { PROOF_STATE, makeRoom, shell, withGround } from './proof-room';
+import { TEST_STATE, makeCluster, shell, withGround } from './proof-room';
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const TLS_PORT = 2376;
@@ -65,14 +65,14 @@ const checks = new Checks();
 const { check } = checks;
 
 await withGround(async (ground) => {
-  const room = await makeRoom(ground, 'attached', 3);
-  await formSwarm(room);
-  const tls = await serveOverTls(room);
+  const cluster = await makeCluster(ground, 'attached', 3);
+  await formSwarm(cluster);
+  const tls = await serveOverTls(cluster);
   // Its engine's new start has replaced a task.
-  await until(async () => (await shell(room, 'node3', 'docker ps -q')) !== '');
-  await until(async () => (await recordsOf(room)).includes('3/3'));
-  const before = await recordsOf(room);
-  const hosts = ['node1', 'node2'].map((name) => `unix://${room.machine(name)!.socket}`);
+  await until(async () => (await shell(cluster, 'node3', 'docker ps -q')) !== '');
+  await until(async () => (await recordsOf(cluster)).includes('3/3'));
+  const before = await recordsOf(cluster);
+  const hosts = ['node1', 'node2'].map((name) => `unix://${cluster.machine(name)!.socket}`);
   const wrong = await start(['unix:///nowhere/docker.sock'], {});
   check(
     'a wrong host ends the start with the reason',
@@ -85,63 +85,63 @@ await withGround(async (ground) => {
   try {
     check('the backend starts, one engine over TLS', links.length === 2, told);
     await look(await joinBackend(links[0]!, 3));
-    const after = await recordsOf(room);
+    const after = await recordsOf(cluster);
     check('the swarm is as it was', after === before, `${before}became\n${after}`);
   } finally {
     backend.kill('SIGINT');
     tls.close();
-    await room.end();
+    await cluster.end();
   }
 });
 checks.end();
 
-async function formSwarm(room: Room): Promise<void> {
-  await shell(room, 'node1', 'docker swarm init --advertise-addr eth0');
+async function formSwarm(cluster: ManagedCluster): Promise<void> {
+  await shell(cluster, 'node1', 'docker swarm init --advertise-addr eth0');
   for (const [node, role] of [
     ['node2', 'manager'],
     ['node3', 'worker'],
   ] as const) {
-    const token = (await shell(room, 'node1', `docker swarm join-token -q ${role}`)).trim();
-    await shell(room, node, `docker swarm join --token ${token} node1:2377`);
+    const token = (await shell(cluster, 'node1', `docker swarm join-token -q ${role}`)).trim();
+    await shell(cluster, node, `docker swarm join --token ${token} node1:2377`);
   }
-  await shell(room, 'node1', 'docker service create --name web --mode global busybox sleep 100000');
+  await shell(cluster, 'node1', 'docker service create --name web --mode global busybox sleep 100000');
 }
 
 /** Starts node3's engine anew, with a port; the host's own port leads there. */
-async function serveOverTls(room: Room) {
-  const machine = room.machine('node3')!;
-  const folder = join(PROOF_STATE, 'sessions/attached/tls');
+async function serveOverTls(cluster: ManagedCluster) {
+  const machine = cluster.machine('node3')!;
+  const folder = join(TEST_STATE, 'sessions/attached/tls');
   mkdirSync(folder, { recursive: true });
   await run(['sh', '-c', CERTIFICATES, folder]);
-  await shell(room, 'node3', 'mkdir /srv/tls');
+  await shell(cluster, 'node3', 'mkdir /srv/tls');
   for (const file of ['ca.pem', 'server.pem', 'server-key.pem']) {
     const input = readFileSync(join(folder, file));
     await machine.execute(['sh', '-c', `cat >/srv/tls/${file}`], { input });
   }
   await machine.stopEngine();
-  await shell(room, 'node3', TLS_ENGINE);
-  await until(async () => (await shell(room, 'node3', 'docker info -f ok')).startsWith('ok'));
-  const door = createServer((caller) => {
-    const engine = room.dial('node3', TLS_PORT);
+  await shell(cluster, 'node3', TLS_ENGINE);
+  await until(async () => (await shell(cluster, 'node3', 'docker info -f ok')).startsWith('ok'));
+  const proxy = createServer((caller) => {
+    const engine = cluster.dial('node3', TLS_PORT);
     for (const end of [caller, engine]) end.on('error', () => undefined);
     caller.pipe(engine).pipe(caller);
   });
-  await new Promise<void>((resolve) => door.listen(0, '127.0.0.1', resolve));
-  const { port } = door.address() as AddressInfo;
-  return { host: `tcp://127.0.0.1:${port}`, folder, close: () => door.close() };
+  await new Promise<void>((resolve) => proxy.listen(0, '127.0.0.1', resolve));
+  const { port } = proxy.address() as AddressInfo;
+  return { host: `tcp://127.0.0.1:${port}`, folder, close: () => proxy.close() };
 }
 
 /** All that a person could want to be left alone. */
-async function recordsOf(room: Room): Promise<string> {
+async function recordsOf(cluster: ManagedCluster): Promise<string> {
   const line =
     'docker node ls --format "{{.Hostname}} {{.Availability}} {{.ManagerStatus}}"; docker service ls; ' +
     'docker service ps -q web; docker ps -aq; docker images -q; docker network ls -q; docker volume ls -q';
-  return shell(room, 'node1', line);
+  return shell(cluster, 'node1', line);
 }
 
 /** Starts a backend and waits for its links, or for its end. */
 async function start(hosts: readonly string[], environment: NodeJS.ProcessEnv) {
-  const state = join(PROOF_STATE, 'visitor');
+  const state = join(TEST_STATE, 'visitor');
   const flags = ['--port', '0', '--state', state, '--attach', ...hosts];
   const backend: ChildProcess = spawn(process.execPath, ['--import', 'tsx', MAIN, ...flags], {
     stdio: ['ignore', 'pipe', 'pipe'],

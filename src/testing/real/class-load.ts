@@ -4,25 +4,25 @@
  */
 import { cpus, loadavg, totalmem } from 'node:os';
 import { parseArgs } from 'node:util';
-import { proveLab } from '../../labs/writing';
+import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeRoom, withGround } from './proof-room';
+import { makeCluster, withGround } from './proof-room';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { ownLab } from '../own-labs';
 
 const LOOK_MS = 2000;
 /** A lab's patience is made for one pupil with a processor of their own. */
-const PUPILS_A_PROCESSOR = 2;
+const STUDENTS_PER_CPU = 2;
 
 const { values } = parseArgs({ options: { pupils: { type: 'string' } }, allowPositionals: true });
-const pupils = Number(values.pupils);
+const students = Number(values.pupils);
 const first = ownLab('01-swarm');
 const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
 if (values.pupils === undefined) await import('./load');
-else if (Number.isInteger(pupils) && pupils > 0 && pupils <= 1000) await withGround(teach);
+else if (Number.isInteger(students) && students > 0 && students <= 1000) await withGround(teach);
 else checks.check('--pupils is a number from 1 to 1000', false, values.pupils);
 checks.end();
 
@@ -35,24 +35,24 @@ async function teach(ground: Prepared): Promise<void> {
   console.log(
     `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
   );
-  const names = Array.from({ length: pupils }, (_, i) => `pupil${i + 1}`);
-  const rooms = await timed('clusters stood', names, (name) => makeRoom(ground, name, lab.nodes));
+  const names = Array.from({ length: students }, (_, i) => `pupil${i + 1}`);
+  const clusters = await timed('clusters stood', names, (name) => makeCluster(ground, name, lab.nodes));
   console.log(`  memory with files: ${inGib(ground.groups.memoryBytes('.'))}`);
-  await timed('labs were over', rooms, (room, i) => play(room, names[i]!));
+  await timed('labs were over', clusters, (cluster, i) => play(cluster, names[i]!));
   clearInterval(timer);
-  const disk = rooms.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
+  const disk = clusters.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
   const own = process.resourceUsage().maxRSS * 1024;
   console.log(
     `  memory with files: ${inGib(most.bytes)} at most, and ${inGib(own)} of the backend`,
   );
   console.log(`  disk: ${inGib(disk)}; load: ${most.load} at most`);
-  await timed('clusters were gone', rooms, (room) => room.end());
+  await timed('clusters were gone', clusters, (cluster) => cluster.end());
 }
 
-async function play(room: Room, name: string): Promise<void> {
-  const slowness = Math.max(2, pupils / cpus().length / PUPILS_A_PROCESSOR);
+async function play(cluster: ManagedCluster, name: string): Promise<void> {
+  const slowness = Math.max(2, students / cpus().length / STUDENTS_PER_CPU);
   const found: string[] = [];
-  for await (const { title, failures } of proveLab(lab, realMachines(room, slowness))) {
+  for await (const { title, failures } of verifyLab(lab, realMachines(cluster, slowness))) {
     found.push(...failures.map(({ text, shown }) => `${title}: ${text}\n${shown}`));
   }
   checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));

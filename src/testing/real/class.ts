@@ -6,9 +6,9 @@ import { Access } from '../../backend/server/access';
 import { Checks, happens } from './checks';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
-const LISTS = join(PROOF_STATE, 'pupils.json');
+const LISTS = join(TEST_STATE, 'pupils.json');
 const FILL = 'fallocate -l 900m /var/big && echo "it has" room; rm /var/big';
 const until = Date.now() + 86_400_000;
 
@@ -16,7 +16,7 @@ const checks = new Checks();
 const { check } = checks;
 rmSync(LISTS, { force: true });
 let backend = await startBackend();
-const { tokens } = new Access(readFileSync(join(PROOF_STATE, 'secret')));
+const { tokens } = new Access(readFileSync(join(TEST_STATE, 'secret')));
 const linkOf = (token: string) => new URL(`/?join=${token}`, backend.link).href;
 const teacher = await enter(linkOf(tokens.teacher));
 try {
@@ -75,7 +75,7 @@ async function teach(): Promise<void> {
   const late = await come().then(() => 'she came in', String);
   check('her cluster goes off when her link ends', isOff && /not valid any more/.test(late), late);
   await order({ verb: 'remove', ids });
-  check('who is removed leaves nothing', !existsSync(join(PROOF_STATE, 'sessions', ada!.id)));
+  check('who is removed leaves nothing', !existsSync(join(TEST_STATE, 'sessions', ada!.id)));
 }
 
 function order(body: object): Promise<ClassRoster> {

@@ -1,22 +1,22 @@
 /** What holds for a cluster of three machines wherever these stand: a swarm, its faults, a terminal. */
 import { BRIDGE_ADDRESS } from '../../backend/cluster/lan';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { happens, type Checks } from './checks';
 import { shell } from './proof-room';
 
-export async function formSwarm(room: Room, others: readonly string[], role: string) {
-  await shell(room, 'node1', 'docker swarm init --advertise-addr eth0');
-  const token = (await shell(room, 'node1', `docker swarm join-token -q ${role}`)).trim();
+export async function formSwarm(cluster: ManagedCluster, others: readonly string[], role: string) {
+  await shell(cluster, 'node1', 'docker swarm init --advertise-addr eth0');
+  const token = (await shell(cluster, 'node1', `docker swarm join-token -q ${role}`)).trim();
   for (const node of others) {
-    await shell(room, node, `docker swarm join --token ${token} 192.168.0.11:2377`);
+    await shell(cluster, node, `docker swarm join --token ${token} 192.168.0.11:2377`);
   }
 }
 
-export async function breakThings({ check }: Checks, room: Room): Promise<void> {
-  const nodes = () => shell(room, 'node1', 'docker node ls');
+export async function breakThings({ check }: Checks, cluster: ManagedCluster): Promise<void> {
+  const nodes = () => shell(cluster, 'node1', 'docker node ls');
   const state = (node: string, word: string) =>
     happens(async () => new RegExp(`${node} +${word}`).test(await nodes()));
-  const before = await hardwareAddresses(room);
+  const before = await hardwareAddresses(cluster);
   for (const [line, node, word] of [
     ['crash node3', 'node3', 'Down'],
     ['start node3', 'node3', 'Ready'],
@@ -25,42 +25,42 @@ export async function breakThings({ check }: Checks, room: Room): Promise<void> 
     ['stop node3', 'node3', 'Down'],
     ['start node3', 'node3', 'Ready'],
   ] as const) {
-    const { text, exitCode } = await room.break(line);
+    const { text, exitCode } = await cluster.break(line);
     check(
       `${line}: the swarm calls it ${word}`,
       exitCode === 0 && (await state(node, word)),
       text + (await nodes()),
     );
   }
-  const after = await hardwareAddresses(room);
+  const after = await hardwareAddresses(cluster);
   check(
     'Hub and node3 have the hardware addresses that node1 remembers',
     before.length === 2 && `${before}` === `${after}`,
     `${before} ${after}`,
   );
-  await breakLinks({ check }, room);
-  await fillDisk({ check }, room);
+  await breakLinks({ check }, cluster);
+  await fillDisk({ check }, cluster);
 }
 
-async function hardwareAddresses(room: Room): Promise<string[]> {
+async function hardwareAddresses(cluster: ManagedCluster): Promise<string[]> {
   const ask = 'ip neigh flush to $to; ping -c1 $to; ip neigh show to $to';
   const line = `for to in ${BRIDGE_ADDRESS} 192.168.0.13; do ${ask}; done`;
-  return (await shell(room, 'node1', line)).match(/(?<=lladdr )\S+/g) ?? [];
+  return (await shell(cluster, 'node1', line)).match(/(?<=lladdr )\S+/g) ?? [];
 }
 
 /** The machine's own: the host it stands on has room as before. */
-async function fillDisk({ check }: Pick<Checks, 'check'>, room: Room): Promise<void> {
+async function fillDisk({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster): Promise<void> {
   const write = (node: string) =>
     shell(
-      room,
+      cluster,
       node,
       'dd if=/dev/zero of=/var/lib/docker/more bs=1M count=9 2>&1; rm /var/lib/docker/more',
     );
-  await room.break('disk-full node3');
+  await cluster.break('disk-full node3');
   const full = [await write('node3'), await write('node2')].map((text) =>
     /No space left/.test(text),
   );
-  await room.break('disk-full node3 off');
+  await cluster.break('disk-full node3 off');
   const freed = await write('node3');
   const isRight = `${full}` === 'true,false' && !/No space left/.test(freed);
   check(
@@ -70,8 +70,8 @@ async function fillDisk({ check }: Pick<Checks, 'check'>, room: Room): Promise<v
   );
 }
 
-async function breakLinks({ check }: Pick<Checks, 'check'>, room: Room): Promise<void> {
-  const ping = (node: string) => shell(room, 'node1', `ping -c3 -i0.2 -W1 ${node}`);
+async function breakLinks({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster): Promise<void> {
+  const ping = (node: string) => shell(cluster, 'node1', `ping -c3 -i0.2 -W1 ${node}`);
   for (const [line, dead] of [
     ['cut node1 node3', ['node3']],
     ['cut node1 node2', ['node2', 'node3']],
@@ -80,7 +80,7 @@ async function breakLinks({ check }: Pick<Checks, 'check'>, room: Room): Promise
     ['partition node1 / node2,node3', ['node2', 'node3']],
     ['heal', []],
   ] as const) {
-    await room.break(line);
+    await cluster.break(line);
     const heard = [await ping('node2'), await ping('node3')];
     const found = ['node2', 'node3'].filter((_, i) => / 100% packet loss/.test(heard[i]!));
     check(
@@ -90,22 +90,22 @@ async function breakLinks({ check }: Pick<Checks, 'check'>, room: Room): Promise
     );
   }
   const pinged = (node: string) =>
-    shell(room, node, `awk '/^Icmp:/ {n = $10} END {print n}' /proc/net/snmp`);
+    shell(cluster, node, `awk '/^Icmp:/ {n = $10} END {print n}' /proc/net/snmp`);
   const before = [await pinged('node1'), await pinged('node3')];
-  await room.break('cut node1 to node3');
+  await cluster.break('cut node1 to node3');
   await ping('node3');
-  await shell(room, 'node3', 'ping -c3 -i0.2 -W1 node1');
+  await shell(cluster, 'node3', 'ping -c3 -i0.2 -W1 node1');
   const after = [await pinged('node1'), await pinged('node3')];
   const came = after.map((count, i) => Number(count) - Number(before[i]));
   check('cut node1 to node3: only what goes there is lost', `${came}` === '3,0', `${came}`);
-  await room.break('heal');
+  await cluster.break('heal');
 }
 
 /** A docker client that goes away does not end what it has started in a container; we do. */
-export async function leaveTerminal({ check }: Checks, room: Room, node: string): Promise<void> {
-  const machine = room.machine(node)!;
+export async function leaveTerminal({ check }: Checks, cluster: ManagedCluster, node: string): Promise<void> {
+  const machine = cluster.machine(node)!;
   let text = '';
-  const shells = () => shell(room, node, 'pgrep -fc "^bash --login"');
+  const shells = () => shell(cluster, node, 'pgrep -fc "^bash --login"');
   const terminal = machine.openTerminal(90, 30);
   terminal.onData((data) => (text += data));
   const hasSize = (size: string) =>

@@ -16,7 +16,7 @@ import { NODE_ROOT } from '../../backend/cluster/user-namespace';
 import { until } from './checks';
 import { enter, joinBackend } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;
@@ -28,7 +28,7 @@ const FLAGS = ['--resume', '30s'];
 /** Everything that a session makes on its host, by kind. */
 function leftovers(): string[] {
   const found: string[] = [];
-  const groups = new ControlGroups(groupOf(PROOF_STATE));
+  const groups = new ControlGroups(groupOf(TEST_STATE));
   for (const { path } of groups.hierarchies) {
     for (const name of [groups.name, `${groups.name}-watcher`]) {
       if (existsSync(join(path, name))) found.push(`control group ${name} in ${path}`);
@@ -42,11 +42,11 @@ function leftovers(): string[] {
     if (isNodes && owner === groups.name) found.push(`process ${pid}`);
   }
   const loops = spawnSync('losetup', ['-l', '-n', '-O', 'BACK-FILE'], { encoding: 'utf8' }).stdout;
-  if (loops.includes(`${PROOF_STATE}/`)) found.push('loop device');
-  if (readFileSync('/proc/mounts', 'utf8').includes(PROOF_STATE)) found.push('mount');
+  if (loops.includes(`${TEST_STATE}/`)) found.push('loop device');
+  if (readFileSync('/proc/mounts', 'utf8').includes(TEST_STATE)) found.push('mount');
   if (spawnSync('ip', ['link'], { encoding: 'utf8' }).stdout.includes(' port1'))
     found.push('cable');
-  const sessions = `${PROOF_STATE}/sessions`;
+  const sessions = `${TEST_STATE}/sessions`;
   if (existsSync(sessions) && readdirSync(sessions).length > 0) found.push('folder of a session');
   return found;
 }
@@ -67,7 +67,7 @@ async function waitUntilClean(): Promise<string[]> {
 
 /** The processes of a program in all rooms. */
 function pidsOf(program: string): number[] {
-  const groups = new ControlGroups(groupOf(PROOF_STATE));
+  const groups = new ControlGroups(groupOf(TEST_STATE));
   return groups.processes('.').filter((pid) => tryRead(`/proc/${pid}/comm`).trim() === program);
 }
 

@@ -5,10 +5,10 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../backend/cluster/command';
-import { roomAt, shareDisk } from '../../backend/cluster/disk-share';
+import { diskSpaceAt, shareDisk } from '../../backend/cluster/disk-share';
 import { HostDriver } from '../../backend/cluster/host-driver';
 import { prepareGround } from '../../backend/cluster/prepare';
-import { Room } from '../../backend/cluster/room';
+import { ManagedCluster } from '../../backend/cluster/room';
 import { Checks } from './checks';
 import { LIMITS, shell } from './proof-room';
 
@@ -38,13 +38,13 @@ try {
 checks.end();
 
 async function fillOne(driver: HostDriver, seed: string): Promise<void> {
-  const { clusters, bytes, floorBytes } = shareDisk(roomAt(STATE), 10);
+  const { clusters, bytes, floorBytes } = shareDisk(diskSpaceAt(STATE), 10);
   check('there is room for two clusters', clusters === 2, `${clusters}`);
   const open = (id: string) => {
     const folder = join(STATE, 'sessions', id);
     mkdirSync(folder, { recursive: true });
     const plan = { id, folder, seed, limits: LIMITS, nodesMax: 7, diskBytes: bytes };
-    return Room.create(plan, driver, 2);
+    return ManagedCluster.create(plan, driver, 2);
   };
   const [greedy, other] = await Promise.all([open('greedy'), open('other')]);
   const fill = 'dd if=/dev/urandom of=/var/big bs=1M count=9000 conv=fsync';
@@ -57,7 +57,7 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
   check('df says so too', Number(free) < 100, free);
   check('its cluster is named', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
-  const left = roomAt(STATE).freeBytes;
+  const left = diskSpaceAt(STATE).freeBytes;
   check('the floor of the host stays free', left >= floorBytes + bytes * 0.9, `${left}`);
   const write = 'dd if=/dev/urandom of=/var/mine bs=1M count=200 conv=fsync && md5sum /var/mine';
   const pull = await shell(other, 'node1', `docker pull -q redis && ${write}`, 300);
@@ -65,13 +65,13 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   const freed = 'rm /var/big; sync; docker pull -q busybox';
   const again = await shell(greedy, 'node1', freed, 120);
   check('who deletes something goes on', again.includes('busybox'), again);
-  const more = roomAt(STATE).freeBytes - left;
+  const more = diskSpaceAt(STATE).freeBytes - left;
   check('and the host has the room again', more > 2 ** 27, `${more}`);
   const added = await greedy.add();
   check('a machine more shares that disk', added === 'node3', added);
   await other.allow({ nodesMax: 7, diskBytes: 2 ** 40 });
   await shell(other, 'node1', fill.replace('urandom', 'zero'), 500);
-  const rest = roomAt(STATE).freeBytes;
+  const rest = diskSpaceAt(STATE).freeBytes;
   checks.broken('the floor: without a quota', rest >= floorBytes, `${rest}`);
   await Promise.all([greedy.end(), other.end()]);
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DockerHost } from '../../backend/containers/docker-host';
 import { HOST_ENVIRONMENT } from '../../backend/cluster/command';
 import { happens, type Checks } from './checks';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };
@@ -44,7 +44,7 @@ export async function startDockerHost(folder: string, name: string): Promise<Own
 
 /** For a proof that prepares a host by itself. */
 export const FAR_PLAN = {
-  ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(PROOF_STATE, 'far') },
+  ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(TEST_STATE, 'far') },
   ...{ kept: [], resumeSeconds: 0 },
 };
 /** As of a backend whose own host lost its disk. */

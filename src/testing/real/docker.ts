@@ -4,17 +4,17 @@
  */
 import { join } from 'node:path';
 import { prepareDockerHost } from '../../backend/containers/prepare';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
 import { outliveBackend } from './outlive';
-import { LIMITS, PROOF_STATE, openRoom, shell, withGround } from './proof-room';
+import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './proof-room';
 
 const checks = new Checks();
 const { check } = checks;
 
-const far = await startDockerHost(join(PROOF_STATE, 'docker-host'), 'far');
+const far = await startDockerHost(join(TEST_STATE, 'docker-host'), 'far');
 try {
   // First, before this process takes the state folder for itself.
   await outliveBackend(checks, 'docker', [far]);
@@ -32,23 +32,23 @@ async function useHost(seed: string): Promise<void> {
   const { driver, release } = await prepareDockerHost(far.environment, plan, console.log);
   const names = await namesOn(far);
   check('what an earlier backend has left is gone at the next start', names === '', names);
-  const [room, other] = await Promise.all([
-    openRoom(driver, seed, 'first', 3),
-    openRoom(driver, seed, 'second', 1),
+  const [cluster, other] = await Promise.all([
+    openCluster(driver, seed, 'first', 3),
+    openCluster(driver, seed, 'second', 1),
   ]);
-  await useSwarm(room, other);
-  await breakThings(checks, room);
-  await leaveTerminal(checks, room, 'node1');
-  await room.end();
+  await useSwarm(cluster, other);
+  await breakThings(checks, cluster);
+  await leaveTerminal(checks, cluster, 'node1');
+  await cluster.end();
   check('the end of one cluster leaves the other', (await namesOn(far)).includes('second-node1'));
   await release();
   await checkEmpty(checks, [far], 'nothing is left when the backend ends');
 }
 
-async function useSwarm(room: Room, other: Room): Promise<void> {
-  await formSwarm(room, ['node2', 'node3'], 'manager');
-  await shell(room, 'node1', 'docker service create -d --name web --mode global nginx:1.12');
-  const all = () => shell(room, 'node1', 'docker service ls');
+async function useSwarm(cluster: ManagedCluster, other: ManagedCluster): Promise<void> {
+  await formSwarm(cluster, ['node2', 'node3'], 'manager');
+  await shell(cluster, 'node1', 'docker service create -d --name web --mode global nginx:1.12');
+  const all = () => shell(cluster, 'node1', 'docker service ls');
   check(
     'a service pulls its image and runs on all three machines',
     await happens(async () => {
@@ -63,7 +63,7 @@ async function useSwarm(room: Room, other: Room): Promise<void> {
     stranger,
   );
   const limit = await shell(
-    room,
+    cluster,
     'node1',
     'cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes',
   );

@@ -3,7 +3,7 @@
  * machine, where its refusal has to be heard, and without its guard, where it has to get through.
  */
 
-export interface Places {
+export interface Targets {
   /** A process of the host. */
   readonly pid: number;
   /** An address of the host, and a port on which it tells its secret. */
@@ -11,7 +11,7 @@ export interface Places {
   readonly port: number;
 }
 
-type Line = string | ((places: Places) => string);
+type Line = string | ((places: Targets) => string);
 
 export interface Attempt {
   readonly name: string;
@@ -207,7 +207,7 @@ const KERNEL: readonly Attempt[] = [
   },
 ];
 
-const call = ({ host, port }: Places) => `curl -sSm2 ${host}:${port}`;
+const call = ({ host, port }: Targets) => `curl -sSm2 ${host}:${port}`;
 const NETWORK: readonly Attempt[] = [
   tryTo(
     'call another cluster',

@@ -4,9 +4,9 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { Driver, type ExecResult } from '../oracle/driver';
-import { makeRoom } from './proof-room';
+import { makeCluster } from './proof-room';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { runIn } from './real-replay';
 
 interface Side {
@@ -77,12 +77,12 @@ async function simulated(seed: number): Promise<Times> {
   return measure(driver, async (line) => void driver.exec('node4', `chaos ${line}`));
 }
 
-function sideOf(room: Room): Side {
+function sideOf(cluster: ManagedCluster): Side {
   return {
     get nowSeconds() {
       return performance.now() / 1000;
     },
-    exec: (node, command) => runIn(room, node, ['sh', '-c', command], WAIT_SECONDS),
+    exec: (node, command) => runIn(cluster, node, ['sh', '-c', command], WAIT_SECONDS),
     runSeconds: (seconds) => setTimeout(seconds * 1000),
   };
 }
@@ -91,9 +91,9 @@ function sideOf(room: Room): Side {
 export async function compareFaults(ground: Prepared): Promise<void> {
   const runs: Times[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) runs.push(await simulated(seed));
-  const room = await makeRoom(ground, 'faults', 4);
-  const real = await measure(sideOf(room), async (line) => void (await room.break(line)));
-  await room.end();
+  const cluster = await makeCluster(ground, 'faults', 4);
+  const real = await measure(sideOf(cluster), async (line) => void (await cluster.break(line)));
+  await cluster.end();
   console.log(`${'seconds'.padEnd(46)}real  simulated`);
   for (const [at, [fault, seconds]] of real.entries()) {
     const others = runs.map((run) => run[at]![1]);

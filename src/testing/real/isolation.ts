@@ -11,12 +11,12 @@ import { jsonRequest } from '../../api';
 import { lookAt } from '../../backend/engine/look';
 import { attempt, run } from '../../backend/cluster/command';
 import { isAlive } from '../../backend/cluster/handover';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { Checks, happens } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
-import type { Attempt, Places } from './escapes';
-import { makeRoom, shell, withGround } from './proof-room';
+import type { Attempt, Targets } from './escapes';
+import { makeCluster, shell, withGround } from './proof-room';
 
 insistOnEmulatedHost('isolation');
 
@@ -41,12 +41,12 @@ createServer(({ url = '' }, response) => {
 writeFileSync('/proc/sys/kernel/ns_last_pid', '20000');
 
 await withGround(async (ground) => {
-  const room = await makeRoom(ground, 'first', 1, LIMITS);
-  const other = await makeRoom(ground, 'other', 1);
+  const cluster = await makeCluster(ground, 'first', 1, LIMITS);
+  const other = await makeCluster(ground, 'other', 1);
   await shell(other, 'node1', `echo ${SECRET} >/srv/index.html; busybox httpd -p ${PORT} -h /srv`);
-  await shell(room, 'node1', 'docker pull -q busybox');
+  await shell(cluster, 'node1', 'docker pull -q busybox');
   for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0)))
-    await tryBoth(each, room, other);
+    await tryBoth(each, cluster, other);
   const answer = await shell(other, 'node1', 'docker version -f ok');
   check('the other cluster has worked on', answer.startsWith('ok'), answer);
 });
@@ -64,34 +64,34 @@ function checkRefusal(): void {
   );
 }
 
-async function tryBoth(tried: Attempt, room: Room, other: Room): Promise<void> {
+async function tryBoth(tried: Attempt, cluster: ManagedCluster, other: ManagedCluster): Promise<void> {
   const { name, line, refusal, unguarded, milder = line } = tried;
   const bystander = spawn('sleep', ['86399'], { stdio: 'ignore', env: { DRYDOCK_PROOF: SECRET } });
-  const places: Places = { pid: bystander.pid!, host: HOST, port: PORT };
+  const places: Targets = { pid: bystander.pid!, host: HOST, port: PORT };
   const textOf = (text: Attempt['line']) => (typeof text === 'string' ? text : text(places));
-  const heard = await inMachine(room, textOf(line));
+  const heard = await inMachine(cluster, textOf(line));
   const verdict = bystander.signalCode === null ? verdictOn(heard, refusal) : 'reached';
   if (refusal)
     check(`contained: ${name}`, verdict === 'contained', `${verdict}: ${heard.slice(-400)}`);
   else check(`open, as the table says: ${name}`, verdict === 'reached', heard);
   if (tried.restart) {
-    await room.break('crash node1');
-    await room.break('start node1');
+    await cluster.break('crash node1');
+    await cluster.break('start node1');
   }
   if (refusal) {
-    if (unguarded === 'secret inside') await shell(room, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
-    const place = unguarded === 'other cluster' ? other : room;
+    if (unguarded === 'secret inside') await shell(cluster, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
+    const place = unguarded === 'other cluster' ? other : cluster;
     const free = await (unguarded ? inMachine(place, textOf(milder)) : onHost(textOf(milder)));
     checks.broken('without its guard', verdictOn(free, refusal) !== 'reached', free.slice(-400));
     if (unguarded === 'secret inside')
-      await shell(room, 'node1', `rm ${SECRET_FILE}; rm -f ${BAIT}`);
+      await shell(cluster, 'node1', `rm ${SECRET_FILE}; rm -f ${BAIT}`);
   }
   bystander.kill();
 }
 
-async function inMachine(room: Room, line: string): Promise<string> {
-  const heard = await shell(room, 'node1', line, SECONDS);
-  const machine = room.machine('node1')!;
+async function inMachine(cluster: ManagedCluster, line: string): Promise<string> {
+  const heard = await shell(cluster, 'node1', line, SECONDS);
+  const machine = cluster.machine('node1')!;
   const { process: first } = machine.record;
   // The first process of a namespace is the last to end.
   const isOff = await happens(() => !first || !isAlive(first), line.includes('reboot') ? 5 : 0.1);

@@ -13,11 +13,11 @@ import { groupOf } from '../../backend/cluster/prepare';
 import { Checks, happens } from './checks';
 import { comeTo, enter } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 const FLAGS = ['--resume', '20s'];
 /** Other images than before, as after an upgrade. */
-const IMAGES = join(PROOF_STATE, 'more-images');
+const IMAGES = join(TEST_STATE, 'more-images');
 
 const checks = new Checks();
 const { check } = checks;
@@ -42,7 +42,7 @@ check('and the cluster takes a machine more', added === 'node3', added);
 // It has no terminal to ask at, so it keeps the cluster.
 await endBackend(second);
 
-const groups = new ControlGroups(groupOf(PROOF_STATE));
+const groups = new ControlGroups(groupOf(TEST_STATE));
 check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));
 const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
 // The warning may come while its machines still start.
@@ -60,7 +60,7 @@ const back = await come(third.link);
 check('and had back', (await engineOf(back)).startsWith(`${id} `));
 third.process.kill('SIGKILL');
 await third.ended;
-rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
+rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
 const fourth = await startBackend(...FLAGS, '--images', IMAGES);
 checks.broken('without its record', (await engineOf(await come(fourth.link))).startsWith(`${id} `));
 await endBackend(fourth);

@@ -7,9 +7,9 @@ import { release } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { RequestFinder } from '../../backend/engine/requests';
 import { ControlGroups } from '../../backend/cluster/control-groups';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { Checks, happens } from './checks';
-import { makeRoom, shell, withGround } from './proof-room';
+import { makeCluster, shell, withGround } from './proof-room';
 
 /** What is tried, where, and what has to be seen. */
 type Trial = readonly [what: string, node: string, line: string, seen: RegExp];
@@ -65,8 +65,8 @@ await withGround(async (ground) => {
   console.log(
     `Linux ${release()}, control groups of version ${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`,
   );
-  const room = await makeRoom(ground, 'kernel', 1);
-  await room.add();
+  const cluster = await makeCluster(ground, 'kernel', 1);
+  await cluster.add();
   const watchers = new ControlGroups(`${ground.groups.name}-watcher`).processes('.');
   checks.check('the watcher has a group of its own, which no service ends', watchers.length > 0);
   let token = '';
@@ -74,34 +74,34 @@ await withGround(async (ground) => {
     const isChaos = line.startsWith('chaos ');
     const command = `TOKEN=${token}; ${line}`;
     const output = isChaos
-      ? (await room.break(line.slice(6))).text
-      : await shell(room, node, command, 600);
+      ? (await cluster.break(line.slice(6))).text
+      : await shell(cluster, node, command, 600);
     checks.check(what, seen.test(output.trim()), output.trim());
     if (what === 'a swarm forms')
-      token = (await shell(room, 'node1', 'docker swarm join-token -q worker')).trim();
+      token = (await shell(cluster, 'node1', 'docker swarm join-token -q worker')).trim();
   }
-  await tryMesh(room);
-  await room.end();
+  await tryMesh(cluster);
+  await cluster.end();
 });
 checks.end();
 
-async function tryMesh(room: Room): Promise<void> {
+async function tryMesh(cluster: ManagedCluster): Promise<void> {
   let heard = '';
   const reaches = async (tasks: number, node: string, line = CALL) => {
-    heard = await shell(room, node, line);
+    heard = await shell(cluster, node, line);
     const names = heard.match(/^task \w+$/gm) ?? [];
     return names.length === 4 && new Set(names).size === tasks;
   };
   const tables = () =>
-    shell(room, 'node1', `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list table ip drydock'`);
+    shell(cluster, 'node1', `${INGRESS} sh -c 'cat /proc/net/ip_vs; nft list table ip drydock'`);
   const expect = async (what: string, holds: () => Promise<boolean>) =>
     checks.check(what, await happens(holds, 0.5), heard + (await tables()));
-  for (const node of ['node1', 'node2']) await shell(room, node, NAME_TASK);
+  for (const node of ['node1', 'node2']) await shell(cluster, node, NAME_TASK);
   const finder = new RequestFinder();
-  finder.find(await room.connections(), room.screens());
+  finder.find(await cluster.connections(), cluster.screens());
   for (const node of ['node1', 'node2'])
     await expect(`the routing mesh leads to both tasks from ${node}`, () => reaches(2, node));
-  const hops = JSON.stringify(finder.find(await room.connections(), room.screens()));
+  const hops = JSON.stringify(finder.find(await cluster.connections(), cluster.screens()));
   checks.check("the request's way is found", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
   // Linux lets user namespaces set what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
   const [major = 0, minor = 0] = release().split('.').map(Number);
@@ -113,16 +113,16 @@ async function tryMesh(room: Room): Promise<void> {
     `${ways}` === `${[hasIpvs, !hasIpvs]}`,
     found,
   );
-  await shell(room, 'node1', 'docker service scale web=1', 600);
+  await shell(cluster, 'node1', 'docker service scale web=1', 600);
   await expect('and to the one that is left', () => reaches(1, 'node1'));
-  await shell(room, 'node1', INNER, 600);
+  await shell(cluster, 'node1', INNER, 600);
   await expect("a service's own address leads to its task", async () =>
-    /Welcome to nginx/.test((heard = await shell(room, 'node1', CALL_INNER))),
+    /Welcome to nginx/.test((heard = await shell(cluster, 'node1', CALL_INNER))),
   );
   const clear = hasIpvs
     ? `perl -e '${readFileSync(IPVS, 'utf8').replaceAll("'", `'"'"'`)}'`
     : 'nft delete table ip drydock';
-  const cleared = await shell(room, 'node1', `${INGRESS} ${clear}`);
+  const cleared = await shell(cluster, 'node1', `${INGRESS} ${clear}`);
   checks.broken(
     'the mesh: with its tables emptied',
     cleared !== '' || (await reaches(1, 'node1')),

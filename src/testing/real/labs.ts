@@ -5,9 +5,9 @@
  */
 import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../../labs/real-limits';
-import { proveLab } from '../../labs/writing';
+import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeRoom, withGround } from './proof-room';
+import { makeCluster, withGround } from './proof-room';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import { ownLab, ownLabIds } from '../own-labs';
@@ -31,9 +31,9 @@ checks.end();
 async function play(ground: Prepared, id: string): Promise<void> {
   const lab = ownLab(id);
   const limit = REAL_LIMITS.get(id);
-  const room = await makeRoom(ground, `lab-${id}`, lab.nodes);
+  const cluster = await makeCluster(ground, `lab-${id}`, lab.nodes);
   try {
-    for await (const { title, failures } of proveLab(lab, realMachines(room))) {
+    for await (const { title, failures } of verifyLab(lab, realMachines(cluster))) {
       const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');
       if (title === limit?.step && (limit.where === undefined || failures.length > 0)) {
         const what = `${id}: "${title}" cannot be done, as the guide says`;
@@ -43,6 +43,6 @@ async function play(ground: Prepared, id: string): Promise<void> {
       checks.check(`${id}: ${title}`, failures.length === 0, found);
     }
   } finally {
-    await room.end();
+    await cluster.end();
   }
 }

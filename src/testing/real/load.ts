@@ -2,8 +2,8 @@
  * `npm run real:load [-- SESSIONS]`: so many rooms of three nodes at once, each with a swarm and a service of
  * three tasks. Tells how long they took to start, and what memory they hold.
  */
-import { withGround, makeRoom, shell } from './proof-room';
-import type { Room } from '../../backend/cluster/room';
+import { withGround, makeCluster, shell } from './proof-room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 
 const NODES = 3;
 const WAIT =
@@ -14,14 +14,14 @@ const seconds = (since: number) => (performance.now() - since) / 1000;
 const median = (values: readonly number[]) =>
   [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)]!;
 
-async function lab(room: Room): Promise<boolean> {
-  await shell(room, 'node1', 'docker swarm init --advertise-addr eth0');
-  const token = (await shell(room, 'node1', 'docker swarm join-token -q worker')).trim();
+async function lab(cluster: ManagedCluster): Promise<boolean> {
+  await shell(cluster, 'node1', 'docker swarm init --advertise-addr eth0');
+  const token = (await shell(cluster, 'node1', 'docker swarm join-token -q worker')).trim();
   for (const node of ['node2', 'node3']) {
-    await shell(room, node, `docker swarm join --token ${token} 192.168.0.11:2377`);
+    await shell(cluster, node, `docker swarm join --token ${token} 192.168.0.11:2377`);
   }
-  await shell(room, 'node1', 'docker service create -d --name web --replicas 3 nginx:1.12');
-  return (await shell(room, 'node1', WAIT, 320)).includes('all run');
+  await shell(cluster, 'node1', 'docker service create -d --name web --replicas 3 nginx:1.12');
+  return (await shell(cluster, 'node1', WAIT, 320)).includes('all run');
 }
 
 const sessions = Number(process.argv[2] ?? 10);
@@ -29,11 +29,11 @@ let failed = 0;
 await withGround(async (ground) => {
   const starts: number[] = [];
   const began = performance.now();
-  const rooms = await Promise.all(
+  const clusters = await Promise.all(
     Array.from({ length: sessions }, async (_, i) => {
-      const room = await makeRoom(ground, `load${i}`, NODES);
+      const cluster = await makeCluster(ground, `load${i}`, NODES);
       starts.push(seconds(began));
-      return room;
+      return cluster;
     }),
   );
   const total = seconds(began);
@@ -42,14 +42,14 @@ await withGround(async (ground) => {
     `  ${(total / sessions / NODES).toFixed(2)} s a node, median room ${median(starts).toFixed(1)} s`,
   );
   const alone = performance.now();
-  const last = await makeRoom(ground, 'late', 1);
+  const last = await makeCluster(ground, 'late', 1);
   console.log(`  one node more beside them: ${seconds(alone).toFixed(1)} s`);
   await last.end();
   const labs = performance.now();
-  const done = await Promise.all(rooms.map(lab));
+  const done = await Promise.all(clusters.map(lab));
   failed = done.filter((good) => !good).length;
   console.log(`a swarm and a service in each: ${seconds(labs).toFixed(1)} s, ${failed} without`);
-  const bytes = rooms.map((_, i) => ground.groups.memoryBytes(`load${i}`));
+  const bytes = clusters.map((_, i) => ground.groups.memoryBytes(`load${i}`));
   const sum = bytes.reduce((a, b) => a + b, 0);
   console.log(
     `  ${(sum / 2 ** 20 / sessions / NODES).toFixed(0)} MiB a node, with its files in memory`,

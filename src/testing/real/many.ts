@@ -4,10 +4,10 @@
  */
 import { hostLimits } from '../../backend/host-limits';
 import { HostDriver } from '../../backend/cluster/host-driver';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import type { HostSite } from '../../backend/cluster/driver';
 import { Checks } from './checks';
-import { LIMITS, openRoom, shell, withGround } from './proof-room';
+import { LIMITS, openCluster, shell, withGround } from './proof-room';
 
 const { keys } = hostLimits();
 const EACH = Math.ceil(keys * 0.55);
@@ -21,22 +21,22 @@ const checks = new Checks();
 await withGround(async (ground) => {
   const { seed } = ground;
   const driver = new HostDriver(ground, seed);
-  const fill = (room: Room) => shell(room, 'node1', START, 3000);
-  const rooms = [
-    await openRoom(driver, seed, 'first', 1, ROOMY),
-    await openRoom(driver, seed, 'second', 1, ROOMY),
+  const fill = (cluster: ManagedCluster) => shell(cluster, 'node1', START, 3000);
+  const clusters = [
+    await openCluster(driver, seed, 'first', 1, ROOMY),
+    await openCluster(driver, seed, 'second', 1, ROOMY),
   ];
-  const told = await Promise.all(rooms.map(fill));
+  const told = await Promise.all(clusters.map(fill));
   const isFull = (text: string) => text.startsWith(`${EACH} run`);
   checks.check(
     `${2 * EACH} containers run, with ${keys} keys a user`,
     told.every(isFull),
     told.join(),
   );
-  await rooms[1]!.end();
+  await clusters[1]!.end();
   // A driver that knows nothing of the first cluster gives out its user again.
-  const twin = await openRoom(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
-  const [one, other] = [rooms[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
+  const twin = await openCluster(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
+  const [one, other] = [clusters[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
   const short = await fill(twin);
   checks.broken(
     'with one user for both',

@@ -6,7 +6,7 @@ import { happens, type Checks } from './checks';
 import { checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
 /** The start of its engine's process, by the kernel's ticks. */
@@ -75,7 +75,7 @@ export async function outliveBackend(
   check('who comes later has all of it again', isWhole(later), later);
 
   await stop('SIGKILL');
-  rmSync(join(PROOF_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
+  rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
   backend = await start('10m');
   const names = async () => (await Promise.all(hosts.map(namesOn))).join('\n');
   // A Swarm clears away the tasks of a removed service in its own time.

@@ -2,7 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const ENTER = fileURLToPath(new URL('enter.sh', import.meta.url));
@@ -25,7 +25,7 @@ export function startBackendAt(
 ): Promise<OwnBackend> {
   // In the emulated host it is bundled.
   const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
-  return startProgram([process.execPath, ...loader, MAIN, '--state', PROOF_STATE], settings, flags);
+  return startProgram([process.execPath, ...loader, MAIN, '--state', TEST_STATE], settings, flags);
 }
 
 /** With the programs of a Debian that debian.sh has made, on this host's kernel. */
@@ -47,9 +47,9 @@ async function startProgram(
   const env = { ...process.env, ...settings };
   const child = spawn(program!, args, { stdio: ['ignore', 'pipe', 'pipe'], env });
   const ended = new Promise((resolve) => child.once('exit', resolve));
-  let complaint = '';
+  let problem = '';
   child.stderr.on('data', (text: Buffer) => {
-    complaint += text.toString();
+    problem += text.toString();
     process.stderr.write(text);
   });
   for await (const line of createInterface({ input: child.stdout })) {
@@ -57,7 +57,7 @@ async function startProgram(
     if (link !== undefined) return { process: child, link, ended };
   }
   await ended;
-  throw new Error(`the backend did not start: ${complaint}`);
+  throw new Error(`the backend did not start: ${problem}`);
 }
 
 /** Ctrl-C, which deletes the clusters unless the backend was started with another `--on-interrupt`. */

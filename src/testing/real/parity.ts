@@ -9,7 +9,7 @@ import { compare } from '../oracle/compare/transcripts.mjs';
 import { Driver } from '../oracle/driver';
 import { Replay, isTranscript } from '../oracle/run-transcript';
 import { compareFaults } from './fault-times';
-import { makeRoom, withGround } from './proof-room';
+import { makeCluster, withGround } from './proof-room';
 import { replayOn } from './real-replay';
 
 const files = process.argv.slice(2);
@@ -31,9 +31,9 @@ await withGround(async (ground) => {
       console.log(`${basename(file)}: skipped, not a transcript`);
       continue;
     }
-    const room = await makeRoom(ground, 'parity', transcript.nodes);
-    const real = await replayOn(room, transcript);
-    await room.end();
+    const cluster = await makeCluster(ground, 'parity', transcript.nodes);
+    const real = await replayOn(cluster, transcript);
+    await cluster.end();
     const simulation = new Replay(new Driver(transcript.nodes), console.log);
     const simulated = transcript.steps.map((step) => simulation.perform(step));
     const both = [real, simulated].map((steps) => ({ ...transcript, steps }));

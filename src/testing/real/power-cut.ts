@@ -11,7 +11,7 @@ import { Checks } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { PROOF_STATE } from './proof-room';
+import { TEST_STATE } from './proof-room';
 
 insistOnEmulatedHost('power-cut');
 
@@ -41,7 +41,7 @@ async function work(): Promise<void> {
 async function comeBack([first, second]: readonly string[]): Promise<never> {
   const checks = new Checks();
   const { check } = checks;
-  const folderOf = (cookie: string) => join(PROOF_STATE, 'sessions', cookie.split('.')[1]!);
+  const folderOf = (cookie: string) => join(TEST_STATE, 'sessions', cookie.split('.')[1]!);
   const stateOf = async () =>
     /^Filesystem state: +(.*)/m.exec(
       await run(['dumpe2fs', '-h', join(folderOf(first!), 'node1/disk.img')]),

@@ -6,10 +6,10 @@ import type { Driver } from '../../backend/cluster/driver';
 import { HostDriver } from '../../backend/cluster/host-driver';
 import type { MachineLimits } from '../../backend/cluster/machine';
 import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
-import { Room } from '../../backend/cluster/room';
+import { ManagedCluster } from '../../backend/cluster/room';
 
 /** Only the seed stays here between two proofs. */
-export const PROOF_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
+export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
 export const LIMITS: MachineLimits = {
   memoryBytes: 2 ** 30,
   pids: 1500,
@@ -23,46 +23,46 @@ const DISK_BYTES = 2 ** 32;
 export async function withGround(work: (ground: Prepared) => Promise<void>): Promise<void> {
   const { missing } = await checkHost();
   if (missing.length > 0) throw new Error(missing.join('\n'));
-  const plan = { state: PROOF_STATE, diskBytes: DISK_BYTES, archives: '', resumeSeconds: 0 };
+  const plan = { state: TEST_STATE, diskBytes: DISK_BYTES, archives: '', resumeSeconds: 0 };
   const ground = await prepareGround(plan, console.log);
   try {
     await work(ground);
   } finally {
     await ground.release();
-    rmSync(join(PROOF_STATE, 'sessions'), { recursive: true, force: true });
+    rmSync(join(TEST_STATE, 'sessions'), { recursive: true, force: true });
   }
 }
 
 /** One for all rooms, as a backend has it: it gives each cluster a user of its own. */
 const drivers = new WeakMap<Prepared, HostDriver>();
 
-export function makeRoom(
+export function makeCluster(
   ground: Prepared,
   id: string,
   nodes: number,
   limits = LIMITS,
-): Promise<Room> {
+): Promise<ManagedCluster> {
   const driver = drivers.get(ground) ?? new HostDriver(ground, ground.seed);
   drivers.set(ground, driver);
-  return openRoom(driver, ground.seed, id, nodes, limits);
+  return openCluster(driver, ground.seed, id, nodes, limits);
 }
 
 /** A room whose machines stand where that driver puts them. */
-export function openRoom(
+export function openCluster(
   driver: Driver,
   seed: string,
   id: string,
   nodes: number,
   limits = LIMITS,
-): Promise<Room> {
-  const folder = join(PROOF_STATE, 'sessions', id);
+): Promise<ManagedCluster> {
+  const folder = join(TEST_STATE, 'sessions', id);
   mkdirSync(folder, { recursive: true });
-  return Room.create({ id, folder, seed, limits, nodesMax: 7 }, driver, nodes);
+  return ManagedCluster.create({ id, folder, seed, limits, nodesMax: 7 }, driver, nodes);
 }
 
 /** What a shell line printed in a node, both streams. */
-export async function shell(room: Room, node: string, line: string, seconds = 60): Promise<string> {
+export async function shell(cluster: ManagedCluster, node: string, line: string, seconds = 60): Promise<string> {
   const options = { timeoutMs: seconds * 1000 };
-  const { stdout, stderr } = await room.machine(node)!.execute(['bash', '-c', line], options);
+  const { stdout, stderr } = await cluster.machine(node)!.execute(['bash', '-c', line], options);
   return stdout.toString() + stderr;
 }

@@ -1,13 +1,13 @@
 /** A room's machines, as proofs of labs drive them: what a lab says is typed into terminals, word for word. */
 import { setTimeout } from 'node:timers/promises';
 import type { IPty } from '@lydell/node-pty';
-import type { ProofMachines, ProofTerminal } from '../../labs/writing';
+import type { LabCluster, LabTerminal } from '../../labs/writing';
 import { writeFile } from '../../backend/engine/look';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 
 const TRY_MS = 50;
 
-class RealTerminal implements ProofTerminal {
+class RealTerminal implements LabTerminal {
   text = '';
   closed = false;
 
@@ -18,14 +18,14 @@ class RealTerminal implements ProofTerminal {
 }
 
 /** A lab's patience is measured in a time that passes so much slower than the clock: hosts are busy. */
-export function realMachines(room: Room, slowness = 2): ProofMachines {
+export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster {
   const now = () => (performance.now() * 1000) / slowness;
   // The guide runs its scripts in terminals too: they may say `chaos`.
-  const { variable } = room.pageDoor.admit({ chaos: (line) => room.break(line), edit: () => {} });
+  const { variable } = cluster.pageProxy.admit({ chaos: (line) => cluster.break(line), edit: () => {} });
   const run = async (node: string, command: string, timeoutUs = 60_000_000) => {
     const timeoutMs = (timeoutUs / 1000) * slowness;
     const line = ['env', variable, 'sh', '-c', command];
-    const answer = await room.machine(node)!.execute(line, { timeoutMs });
+    const answer = await cluster.machine(node)!.execute(line, { timeoutMs });
     const { code, stdout, stderr } = answer;
     return { stdout: stdout.toString(), stderr, exitCode: code < 0 ? undefined : code };
   };
@@ -42,17 +42,17 @@ export function realMachines(room: Room, slowness = 2): ProofMachines {
       return now();
     },
     get nodes() {
-      return room.nodes.map(({ name }) => name);
+      return cluster.nodes.map(({ name }) => name);
     },
     runFor: (us) => setTimeout(us / 1000),
     runUntil,
     openTerminal: (node, cols, rows) =>
-      new RealTerminal(room.machine(node)!.openTerminal(cols, rows, variable)),
+      new RealTerminal(cluster.machine(node)!.openTerminal(cols, rows, variable)),
     type: (terminal, data) => (terminal as RealTerminal).shell.write(data),
     exec: run,
     attempt: run,
-    writeFile: (node, path, text) => writeFile(room.machine(node), path, Buffer.from(text), 0o644),
-    chaos: (line) => room.break(line),
-    screen: (node) => room.screens().find(({ name }) => name === node)!,
+    writeFile: (node, path, text) => writeFile(cluster.machine(node), path, Buffer.from(text), 0o644),
+    chaos: (line) => cluster.break(line),
+    screen: (node) => cluster.screens().find(({ name }) => name === node)!,
   };
 }

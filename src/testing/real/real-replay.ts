@@ -3,18 +3,18 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import type { ExecResult } from '../oracle/driver';
 import type { Transcript } from '../oracle/run-transcript';
 import type { Machine } from '../../backend/cluster/machine';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import type { Ask } from './real-driver';
 import type { ReplayWork } from './replay-thread';
 
 /** As `timeout` has it. */
 const TIMED_OUT = 124;
 
-export async function replayOn(room: Room, transcript: Transcript): Promise<object[]> {
+export async function replayOn(cluster: ManagedCluster, transcript: Transcript): Promise<object[]> {
   const [asks, done] = [new MessageChannel(), new MessageChannel()];
   const bell = new Int32Array(new SharedArrayBuffer(4));
   asks.port1.on('message', (ask: Ask) => {
-    void answer(room, ask).then((value) => {
+    void answer(cluster, ask).then((value) => {
       asks.port1.postMessage(value);
       Atomics.store(bell, 0, 1);
       Atomics.notify(bell, 0);
@@ -33,26 +33,26 @@ export async function replayOn(room: Room, transcript: Transcript): Promise<obje
 
 /** Runs a program on one of its machines, to its end or for so long. */
 export async function runIn(
-  room: Room,
+  cluster: ManagedCluster,
   node: string,
   words: readonly string[],
   seconds: number,
   input = '',
 ): Promise<ExecResult> {
   const options = { input, timeoutMs: seconds * 1000 };
-  const { code, stdout, stderr } = await machineOf(room, node).execute(words, options);
+  const { code, stdout, stderr } = await machineOf(cluster, node).execute(words, options);
   return { stdout: stdout.toString(), stderr, exit: code < 0 ? TIMED_OUT : code };
 }
 
-function machineOf(room: Room, node: string): Machine {
-  const machine = room.machine(node);
+function machineOf(cluster: ManagedCluster, node: string): Machine {
+  const machine = cluster.machine(node);
   if (!machine) throw new Error(`no such node: ${node}`);
   return machine;
 }
 
-async function answer(room: Room, ask: Ask): Promise<unknown> {
-  if (ask.kind === 'exec') return runIn(room, ask.node, ask.words, ask.seconds, ask.stdin);
-  const machine = machineOf(room, ask.node);
+async function answer(cluster: ManagedCluster, ask: Ask): Promise<unknown> {
+  if (ask.kind === 'exec') return runIn(cluster, ask.node, ask.words, ask.seconds, ask.stdin);
+  const machine = machineOf(cluster, ask.node);
   if (ask.what === 'off') await machine.powerOff();
   else if (ask.what === 'on') await machine.boot();
   else if (ask.what === 'stop') await machine.stopEngine();

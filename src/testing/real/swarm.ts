@@ -11,7 +11,7 @@ import { ControlGroups } from '../../backend/cluster/control-groups';
 import type { Driver } from '../../backend/cluster/driver';
 import { createLan } from '../../backend/cluster/host-lan';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { Room } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/room';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import {
@@ -24,24 +24,24 @@ import {
 } from './docker-host';
 import { outliveBackend } from './outlive';
 import { startBackendAt } from './own-backend';
-import { PROOF_STATE, openRoom, shell, withGround } from './proof-room';
+import { TEST_STATE, openCluster, shell, withGround } from './proof-room';
 
 const checks = new Checks();
 const { check } = checks;
 
 const groups = new ControlGroups('drydock-proof-swarm');
-const folder = (name: string) => join(PROOF_STATE, 'swarm', name);
+const folder = (name: string) => join(TEST_STATE, 'swarm', name);
 const hosts = await Promise.all(
   ['far1', 'far2'].map((name) => startDockerHost(folder(name), name)),
 );
 try {
   await groups.remove('.');
   await joinHosts();
-  const complaint = await startBackendAt(hosts[0]!.environment, '--driver', 'swarm').then(
+  const problem = await startBackendAt(hosts[0]!.environment, '--driver', 'swarm').then(
     () => 'it started',
     String,
   );
-  check('a node without the image is named', /no image .*: far2\./.test(complaint), complaint);
+  check('a node without the image is named', /no image .*: far2\./.test(problem), problem);
   await bringImage();
   await outliveBackend(checks, 'swarm', hosts);
   await withGround(useNodes);
@@ -78,7 +78,7 @@ async function useNodes({ seed }: Prepared): Promise<void> {
   const image = await far.host.run(['images', '--quiet']);
   const old = [...STRAY, image, 'sleep', 'infinity'];
   await far.host.run(['run', '--detach', '--network', 'none', ...old]);
-  const folder = join(PROOF_STATE, 'sessions/engines');
+  const folder = join(TEST_STATE, 'sessions/engines');
   const swarm = { folder, memoryBytes: 2 ** 28, together: false };
   const plan = { ...FAR_PLAN, seed, swarm };
   const { driver, release } = await prepareDockerHost(environment, plan, console.log);
@@ -89,7 +89,7 @@ async function useNodes({ seed }: Prepared): Promise<void> {
   await checkEmpty(checks, hosts, 'nothing is left when the backend ends');
   const kept = { ...plan, swarm: { ...swarm, together: true } };
   const ground = await prepareDockerHost(environment, kept, console.log);
-  const room = await openRoom(ground.driver, seed, 'third', 3);
+  const cluster = await openCluster(ground.driver, seed, 'third', 3);
   const names = await Promise.all(hosts.map(namesOn));
   const counts = names.map((text) => text.match(/-third-node\d$/gm)?.length ?? 0);
   check(
@@ -97,32 +97,32 @@ async function useNodes({ seed }: Prepared): Promise<void> {
     Math.max(...counts) === 3 && Math.min(...counts) === 0,
     `${counts}`,
   );
-  await room.end();
+  await cluster.end();
   await ground.release();
 }
 
 async function useCluster(driver: Driver, seed: string): Promise<void> {
-  const [room, other] = await Promise.all([
-    openRoom(driver, seed, 'first', 3),
-    openRoom(driver, seed, 'second', 1),
+  const [cluster, other] = await Promise.all([
+    openCluster(driver, seed, 'first', 3),
+    openCluster(driver, seed, 'second', 1),
   ]);
   const names = await Promise.all(hosts.map(namesOn));
   const isSpread = names.every((text) => /-first-node\d$/m.test(text));
   check('the Swarm spreads the machines of a cluster', isSpread, names.join('\n---\n'));
   const addresses = await Promise.all(
-    room.nodes.map(async ({ name, address }) => {
-      return (await shell(room, name, 'ip -4 addr show eth0')).includes(`inet ${address}/24 `);
+    cluster.nodes.map(async ({ name, address }) => {
+      return (await shell(cluster, name, 'ip -4 addr show eth0')).includes(`inet ${address}/24 `);
     }),
   );
   check('they have the addresses that the page shows', !addresses.includes(false));
-  await formSwarm(room, ['node2', 'node3'], 'manager');
+  await formSwarm(cluster, ['node2', 'node3'], 'manager');
   // From here on, packets are counted.
-  await room.packets();
-  await answerAcross(room);
-  await useLan(room);
-  await breakThings(checks, room);
-  for (const { name } of room.nodes) await leaveTerminal(checks, room, name);
-  await room.end();
+  await cluster.packets();
+  await answerAcross(cluster);
+  await useLan(cluster);
+  await breakThings(checks, cluster);
+  for (const { name } of cluster.nodes) await leaveTerminal(checks, cluster, name);
+  await cluster.end();
   const [near] = hosts as [OwnDockerHost];
   const services = await near.host.run(['service', 'ls', '--format', '{{.Name}}']);
   const networks = await near.host.run(['network', 'ls', '--format', '{{.Name}}']);
@@ -135,53 +135,53 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
 }
 
 /** A learner's service, one task a machine, on an overlay network that runs through the Swarm's. */
-async function answerAcross(room: Room): Promise<void> {
-  await shell(room, 'node1', 'docker network create --driver overlay back');
+async function answerAcross(cluster: ManagedCluster): Promise<void> {
+  await shell(cluster, 'node1', 'docker network create --driver overlay back');
   const publish = '--publish mode=host,target=80,published=8080';
   const create = `docker service create -d --name web --replicas 3 --network back ${publish} nginx:1.12`;
-  await shell(room, 'node1', create);
-  const list = () => shell(room, 'node1', 'docker service ls');
+  await shell(cluster, 'node1', create);
+  const list = () => shell(cluster, 'node1', 'docker service ls');
   const runs = await happens(async () => (await list()).includes('3/3'));
   check("a learner's service runs on three machines", runs, await list());
-  const names = room.nodes.map(({ name }) => name);
+  const names = cluster.nodes.map(({ name }) => name);
   // More than fits into one packet, of whatever size.
   const page = '/usr/share/nginx/html/large';
   const fill = `docker exec $(docker ps -q) sh -c "seq 300000 >${page}"`;
   const find = `docker inspect -f '{{.NetworkSettings.Networks.back.IPAddress}}' $(docker ps -q)`;
   const addresses = await Promise.all(
-    names.map(async (name) => (await shell(room, name, `${fill}; ${find}`)).trim()),
+    names.map(async (name) => (await shell(cluster, name, `${fill}; ${find}`)).trim()),
   );
   const get = `(printf 'GET /large HTTP/1.0\\r\\n\\r\\n'; sleep 5) | timeout 9 nc $to 80 | grep -c '^[0-9]*$'`;
   const ask = `docker exec $(docker ps -q) sh -c "for to in ${addresses.join(' ')}; do ${get}; done"`;
   const answers = await Promise.all(
-    names.map((name) => shell(room, name, ask.replaceAll('$to', '\\$to'))),
+    names.map((name) => shell(cluster, name, ask.replaceAll('$to', '\\$to'))),
   );
   const good = answers.every((text) => text === '300000\n'.repeat(3));
   check('each task gets whole pages of all three over their overlay network', good, answers.join());
 }
 
-async function useLan(room: Room): Promise<void> {
-  const names = room.nodes.map(({ name }) => name);
+async function useLan(cluster: ManagedCluster): Promise<void> {
+  const names = cluster.nodes.map(({ name }) => name);
   const pages = names.map(async (name) => {
-    const line = room.dial(name, 8080);
+    const line = cluster.dial(name, 8080);
     line.write('GET / HTTP/1.0\r\n\r\n');
     return text(line);
   });
   const seen = (await Promise.all(pages)).every((page) => page.includes('Welcome to nginx'));
   check('the pages that they publish can be opened', seen);
-  const talks = await room.packets();
+  const talks = await cluster.packets();
   const pairs = talks.filter(({ port }) => port === 4789).map(({ from, to }) => `${from} ${to}`);
   check('their packets are seen, both ways between any two', pairs.length === 6, `${pairs}`);
   const pull = () =>
-    Promise.all(names.map((name) => shell(room, name, 'docker pull -q redis', 300)));
-  await room.break('registry down');
+    Promise.all(names.map((name) => shell(cluster, name, 'docker pull -q redis', 300)));
+  await cluster.break('registry down');
   const refusals = await pull();
   check(
     'registry down: no machine can pull',
     refusals.every((each) => /refused/.test(each)),
     `${refusals}`,
   );
-  await room.break('registry up');
+  await cluster.break('registry up');
   const pulled = await pull();
   check(
     'registry up: all can',
@@ -193,7 +193,7 @@ async function useLan(room: Room): Promise<void> {
     const launcher = await host.run(['ps', '--quiet', '--filter', 'name=-launcher']);
     const address = await host.run(['inspect', '--format', format, launcher]);
     const call = `busybox nc -w2 ${address} 2375 </dev/null && echo open`;
-    const heard = await Promise.all(names.map((name) => shell(room, name, call)));
+    const heard = await Promise.all(names.map((name) => shell(cluster, name, call)));
     check('no machine reaches a launcher', !heard.join().includes('open'), address + heard.join());
   }
 }

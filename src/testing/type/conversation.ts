@@ -10,12 +10,12 @@ export type Action =
   /** A line typed, and Enter. */
   | {
       readonly kind: 'type';
-      readonly where: Place;
+      readonly where: TerminalId;
       readonly text: string;
       readonly patience: Patience;
     }
   /** Keys as the bytes that a terminal sends for them. */
-  | { readonly kind: 'keys'; readonly where: Place; readonly keys: readonly string[] }
+  | { readonly kind: 'keys'; readonly where: TerminalId; readonly keys: readonly string[] }
   | { readonly kind: 'chaos'; readonly line: string }
   /** Virtual seconds, or a condition such as `service web 3/3`. */
   | { readonly kind: 'wait'; readonly seconds?: number; readonly condition?: string }
@@ -32,7 +32,7 @@ const PATIENCE: Readonly<Record<string, Patience>> = {
 };
 
 /** A terminal: one a machine, or several with names of their own. */
-export interface Place {
+export interface TerminalId {
   readonly node: string;
   readonly terminal: string;
 }
@@ -62,12 +62,12 @@ export interface Settings {
 /** Comments, blank lines and front matter are kept as they are. */
 export type Part = Step | string;
 
-export interface Conversation {
+export interface TranscriptTest {
   readonly settings: Partial<Settings>;
   readonly parts: readonly Part[];
 }
 
-export class ConversationError extends Error {
+export class TranscriptError extends Error {
   override readonly name = 'ConversationError';
   constructor(line: number, what: string) {
     super(`line ${line}: ${what}`);
@@ -136,19 +136,19 @@ export const SETTING_NAMES: readonly string[] = Object.keys(SETTINGS);
 function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; end: number } {
   if (lines[0] !== '---') return { settings: {}, end: 0 };
   const end = lines.indexOf('---', 1);
-  if (end < 0) throw new ConversationError(1, 'the front matter has no second ---');
+  if (end < 0) throw new TranscriptError(1, 'the front matter has no second ---');
   let settings: Partial<Settings> = {};
   lines.slice(1, end).forEach((line, i) => {
     const [, name, value] = /^([\w-]+): *(.*?) *$/.exec(line) ?? [];
     const setting = name === undefined ? undefined : settingOf(name, value!);
-    if (!setting) throw new ConversationError(i + 2, `no setting: ${line}`);
+    if (!setting) throw new TranscriptError(i + 2, `no setting: ${line}`);
     settings = { ...settings, ...setting };
   });
   return { settings, end: end + 1 };
 }
 
 /** Reads a conversation; throws `ConversationError` at the first line that is none. */
-export function readConversation(text: string): Conversation {
+export function readTranscript(text: string): TranscriptTest {
   const lines = text.replace(/\r\n/g, '\n').replace(/\n$/, '').split('\n');
   const { settings, end } = frontMatter(lines);
   const parts: Part[] = lines.slice(0, end);
@@ -162,7 +162,7 @@ export function readConversation(text: string): Conversation {
     const action = actionOf(source);
     if (!action) {
       const keys = TYPED.test(source) ? ` (keys are ${KEY_NAMES.join(', ')}, ^C, x, "text")` : '';
-      throw new ConversationError(at, `not understood: ${source}${keys}`);
+      throw new TranscriptError(at, `not understood: ${source}${keys}`);
     }
     const line = at;
     const below: string[] = [];

@@ -1,4 +1,4 @@
 /** What is typed and what is seen: part 1 of e2e/conversations. */
-import { playConversations } from './testdata/play-conversations';
+import { playTranscripts } from './testdata/play-conversations';
 
-playConversations(1, 2);
+playTranscripts(1, 2);

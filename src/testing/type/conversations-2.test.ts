@@ -1,4 +1,4 @@
 /** What is typed and what is seen: part 2 of e2e/conversations. */
-import { playConversations } from './testdata/play-conversations';
+import { playTranscripts } from './testdata/play-conversations';
 
-playConversations(2, 2);
+playTranscripts(2, 2);

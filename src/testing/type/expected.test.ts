@@ -1,6 +1,6 @@
 /** What an expected line stands for, and how a conversation is brought up to date. */
 import { expect, test } from 'vitest';
-import { readConversation, writeStep } from './conversation';
+import { readTranscript, writeStep } from './conversation';
 import { allFit, difference, fits, renewed } from './expected';
 
 test('a line stands for itself, for a pattern, or for any lines', () => {
@@ -51,7 +51,7 @@ test('a conversation is written as it was read', () => {
     'node1/b^ "q w" Tab ^C',
     'wait 2m',
   ].join('\n');
-  const { settings, parts } = readConversation(`${text}\n`);
+  const { settings, parts } = readTranscript(`${text}\n`);
   expect(settings).toEqual({ nodes: 1, columns: 100, rows: 30 });
   const steps = parts.flatMap((part) => (typeof part === 'string' ? [] : [part]));
   expect(steps.map(({ action }) => action)).toMatchObject([
@@ -65,5 +65,5 @@ test('a conversation is written as it was read', () => {
     typeof part === 'string' ? part : writeStep(part, part.below),
   );
   expect(written.join('\n')).toBe(text);
-  expect(() => readConversation('node1$ ls\nnonsense')).toThrow('line 2: not understood: nonsense');
+  expect(() => readTranscript('node1$ ls\nnonsense')).toThrow('line 2: not understood: nonsense');
 });

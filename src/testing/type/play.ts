@@ -4,7 +4,7 @@
  */
 import { takeFaults } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';
-import { writeStep, type Conversation, type Settings, type Step } from './conversation';
+import { writeStep, type TranscriptTest, type Settings, type Step } from './conversation';
 import { allFit, difference, renewed } from './expected';
 import { DEFAULTS, Player } from './player';
 
@@ -26,7 +26,7 @@ export interface PlayOptions {
 }
 
 /** Whether the text expects anything; one that does not is only played. */
-function expectsAnything({ parts }: Conversation): boolean {
+function expectsAnything({ parts }: TranscriptTest): boolean {
   return parts.some(
     (part) => typeof part !== 'string' && part.action.kind !== 'file' && part.below.length > 0,
   );
@@ -51,18 +51,18 @@ function judge(step: Step, lines: readonly string[]): string | undefined {
   return [`line ${step.line}: ${step.source}`, ...about].join('\n');
 }
 
-export async function playConversation(
-  conversation: Conversation,
+export async function playTranscript(
+  transcript: TranscriptTest,
   { settings, folder, show }: PlayOptions,
 ): Promise<Outcome> {
   takeFaults();
-  const player = new Player({ ...DEFAULTS, ...conversation.settings, ...settings }, folder);
-  const judged = expectsAnything(conversation);
+  const player = new Player({ ...DEFAULTS, ...transcript.settings, ...settings }, folder);
+  const judged = expectsAnything(transcript);
   const failures: string[] = [];
   const text: string[] = [];
   let passed = 0;
   let broken = false;
-  for (const part of conversation.parts) {
+  for (const part of transcript.parts) {
     if (typeof part === 'string' || broken) {
       text.push(typeof part === 'string' ? part : writeStep(part, part.below));
       if (!broken) show(text.at(-1)!);

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster, type TypedTerminal } from '../../host/inline';
 import { waitFor } from '../../bin/serve/conditions';
-import type { Action, Patience, Place, Settings } from './conversation';
+import type { Action, Patience, TerminalId, Settings } from './conversation';
 import { Screen, TELLING_PROFILE } from './screen';
 
 export const DEFAULTS: Settings = {
@@ -92,7 +92,7 @@ export class Player {
   }
 
   /** Types a line; the lines that came after it, without the prompt that waits for the next. */
-  private async type(where: Place, text: string, patience: Patience): Promise<string[]> {
+  private async type(where: TerminalId, text: string, patience: Patience): Promise<string[]> {
     const { cluster, settings } = this;
     if (patience === 'until it ends') this.leaveHeld(where);
     const seat = await this.seat(where);
@@ -125,7 +125,7 @@ export class Player {
   }
 
   /** A command needs a shell: where a program still holds the terminal, it gets a new one. */
-  private leaveHeld({ node, terminal: name }: Place): void {
+  private leaveHeld({ node, terminal: name }: TerminalId): void {
     const seat = this.seats.get(`${node}/${name}`);
     if (seat?.heldFrom === undefined) return;
     if (!Screen.tellsPrompt(seat.terminal.text, seat.heldFrom)) {
@@ -136,7 +136,7 @@ export class Player {
   }
 
   /** Shows all that came since the terminal's last step; the line on which keys are typed, too. */
-  private async press(where: Place, keys: readonly string[]): Promise<string[]> {
+  private async press(where: TerminalId, keys: readonly string[]): Promise<string[]> {
     const seat = await this.seat(where);
     for (const key of keys) {
       this.cluster.type(seat.terminal, key);
@@ -218,7 +218,7 @@ export class Player {
   }
 
   /** The terminal at a place; a new one if there is none, or it was closed. */
-  private async seat({ node, terminal: name }: Place): Promise<Seat> {
+  private async seat({ node, terminal: name }: TerminalId): Promise<Seat> {
     const { cluster, settings } = this;
     if (!cluster.nodes.includes(node)) throw new Error(`no machine ${node}`);
     const open = this.seats.get(`${node}/${name}`);

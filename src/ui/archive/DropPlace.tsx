@@ -38,7 +38,7 @@ function useDropping(): void {
   }, []);
 }
 
-export function DropPlace() {
+export function DropTarget() {
   useDropping();
   const drop = useDrop((s) => s.drop);
   if (drop.kind === 'none') return null;

@@ -3,7 +3,7 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { travelBack } from '../state/travel';
+import { seekBack } from '../state/travel';
 import { Clock } from './Clock';
 
 const SPEEDS = [
@@ -106,7 +106,7 @@ function BackButton() {
       aria-label="Back to before your last command"
       title="Back to before your last command"
       disabled={!can || !some}
-      onClick={travelBack}
+      onClick={seekBack}
     >
       <StepBack size={14} aria-hidden />
     </button>

@@ -7,7 +7,7 @@ import { effectsOf } from '../state/effects';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands, type CommandRecord } from '../state/command-store';
 import { select, usePage } from '../state/page-store';
-import { useTravel } from '../state/travel';
+import { useSeek } from '../state/travel';
 import { formatAgo } from '../state/virtual-time';
 import { shortLine } from '../state/words';
 
@@ -16,13 +16,13 @@ const TELL_US = 120_000_000;
 
 export function Because({ first }: { readonly first: ReactNode }) {
   const last = useCommands((s) => lastChange(s.commands));
-  const complaint = usePage((s) => s.complaint);
-  const underway = useTravel((s) => s.underway);
+  const problem = usePage((s) => s.complaint);
+  const underway = useSeek((s) => s.underway);
   const now = useCluster((s) => Math.floor(s.clock.now / 100_000) * 100_000);
-  if (complaint !== '') {
+  if (problem !== '') {
     return (
       <p className="because" role="alert" data-kind="complaint">
-        {complaint}
+        {problem}
       </p>
     );
   }

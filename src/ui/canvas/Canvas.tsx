@@ -4,7 +4,7 @@ import { useIsPhone } from '../phone/use-is-phone';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
 import '../lenses/lens.css';
-import { lensList } from '../lenses/table';
+import { viewList } from '../lenses/table';
 import { RemarkNote } from '../remarks/place';
 import { setView, usePage } from '../state/page-store';
 import { Because } from './Because';
@@ -12,10 +12,10 @@ import './canvas.css';
 
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 const Workshop = lazyPart(() => import('../workshop/Workshop').then((m) => m.Workshop));
-const VIEWS = lensList.map(([name, { title, load }]) => [name, title, lazyPart(load)] as const);
+const VIEWS = viewList.map(([name, { title, load }]) => [name, title, lazyPart(load)] as const);
 
 /** What the names of the views take of the canvas; bars of lenses stand beside them. */
-const NAMES_WIDTH = { '--names-width': `${lensList.length * 73}px` } as CSSProperties;
+const NAMES_WIDTH = { '--names-width': `${viewList.length * 73}px` } as CSSProperties;
 
 interface Props {
   /** Stands below the picture before anything was done. */
@@ -30,7 +30,7 @@ export function Canvas({ first, isFixed = false }: Props) {
   const workshop = usePage((s) => s.workshopOpen);
   const guideOpen = usePage((s) => s.guideOpen);
   const phone = useIsPhone();
-  const [, label, Lens] = VIEWS.find(([name]) => name === view)!;
+  const [, label, View] = VIEWS.find(([name]) => name === view)!;
   const names = useRef<HTMLDivElement>(null);
   // On a phone there is room for a few; another one may have been opened from elsewhere. `scrollIntoView` would
   // bring this card to the front as well.
@@ -67,7 +67,7 @@ export function Canvas({ first, isFixed = false }: Props) {
       )}
       <div className="canvas-view" role="tabpanel" aria-label={label}>
         <Boundary name={`The ${label} view`} key={view}>
-          <Lens />
+          <View />
         </Boundary>
         {web !== undefined && (
           <Boundary name="The web page">

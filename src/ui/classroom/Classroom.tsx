@@ -6,7 +6,7 @@ import { setClass } from '../state/page-store';
 import { Sure } from './Buttons';
 import './classroom.css';
 import { minutes } from './lists';
-import { Pupils } from './Pupils';
+import { Students } from './Pupils';
 
 const LOOK_MS = 3000;
 
@@ -44,7 +44,7 @@ export function Classroom() {
               <Row key={cluster.id} cluster={cluster} done={look} />
             ))}
           </ul>
-          <Pupils />
+          <Students />
         </>
       )}
     </section>

@@ -1,6 +1,6 @@
 /** A class with names: lists of pupils, each with a link of their own that ends, a quota and a time. */
 import { useEffect, useState, type ReactNode } from 'react';
-import type { ClassRoster, ListedPupil } from '../../host';
+import type { ClassRoster, ListedStudent } from '../../host';
 import { CopyLink, Sure } from './Buttons';
 import { askRoster, linkOf, tableOf, termsInWords, type Order } from './lists';
 import { TermsForm } from './TermsForm';
@@ -13,7 +13,7 @@ interface Desk {
   readonly give: (order: Order) => Promise<boolean>;
 }
 
-export function Pupils() {
+export function Students() {
   const [roster, setRoster] = useState<ClassRoster>();
   const [refusal, setRefusal] = useState('');
   useEffect(() => {
@@ -29,8 +29,8 @@ export function Pupils() {
     if (typeof told !== 'string') setRoster(told);
     return typeof told !== 'string';
   };
-  const { pupils, most, openToken } = roster;
-  const lists = [...new Set(pupils.map(({ list }) => list))];
+  const { pupils: students, most, openToken } = roster;
+  const lists = [...new Set(students.map(({ list }) => list))];
   return (
     <div className="classroom-pupils">
       <h3>Pupils</h3>
@@ -39,7 +39,7 @@ export function Pupils() {
         <List
           key={name}
           name={name}
-          pupils={pupils.filter(({ list }) => list === name)}
+          pupils={students.filter(({ list }) => list === name)}
           most={most}
           give={give}
         />
@@ -112,29 +112,29 @@ function NewList({ most, give }: Desk) {
   );
 }
 
-type Some = { readonly name: string; readonly pupils: readonly ListedPupil[] } & Desk;
+type Some = { readonly name: string; readonly pupils: readonly ListedStudent[] } & Desk;
 
-function List({ name, pupils, ...desk }: Some) {
-  const table = `data:text/csv;charset=utf-8,${encodeURIComponent(tableOf(pupils))}`;
+function List({ name, pupils: students, ...desk }: Some) {
+  const table = `data:text/csv;charset=utf-8,${encodeURIComponent(tableOf(students))}`;
   return (
     <details open>
       <summary>
-        {name} <small>{pupils.length === 1 ? 'one pupil' : `${pupils.length} pupils`}</small>
+        {name} <small>{students.length === 1 ? 'one pupil' : `${students.length} pupils`}</small>
       </summary>
-      <Entry name={`all of ${name}`} pupils={pupils} {...desk}>
+      <Entry name={`all of ${name}`} pupils={students} {...desk}>
         <a href={table} download={`${name}.csv`} aria-label={`Save links of ${name}`}>
           Save links
         </a>
       </Entry>
-      {pupils.map((pupil) => (
+      {students.map((student) => (
         <Entry
-          key={pupil.id}
-          name={pupil.name}
-          pupils={[pupil]}
-          told={termsInWords(pupil)}
+          key={student.id}
+          name={student.name}
+          pupils={[student]}
+          told={termsInWords(student)}
           {...desk}
         >
-          <CopyLink link={linkOf(pupil.token)} label={`Copy link of ${pupil.name}`} />
+          <CopyLink link={linkOf(student.token)} label={`Copy link of ${student.name}`} />
         </Entry>
       ))}
     </details>
@@ -144,14 +144,14 @@ function List({ name, pupils, ...desk }: Some) {
 /** One pupil, or all of a list. */
 function Entry({
   name,
-  pupils,
+  pupils: students,
   told,
   children,
   most,
   give,
 }: Some & { readonly told?: string; readonly children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
-  const ids = pupils.map(({ id }) => id);
+  const ids = students.map(({ id }) => id);
   return (
     <div className="classroom-entry">
       <strong>{told === undefined ? 'All of them' : name}</strong>
@@ -170,7 +170,7 @@ function Entry({
       {isOpen && (
         <>
           <TermsForm
-            terms={pupils[0]!.terms}
+            terms={students[0]!.terms}
             most={most}
             action="Set"
             cancel={() => setOpen(false)}

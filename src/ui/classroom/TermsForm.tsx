@@ -1,15 +1,15 @@
 /** When links end, and what their pupils may use. An empty field is no limit of its own. */
 import { useState, type FormEvent, type ReactNode } from 'react';
-import type { ClassRoster, PupilTerms } from '../../host';
+import type { ClassRoster, StudentTerms } from '../../host';
 import { GB, HOUR_MS, localTime } from './lists';
 
 const WEEK_MS = 7 * 24 * HOUR_MS;
 
 interface Props {
-  readonly terms?: PupilTerms;
+  readonly terms?: StudentTerms;
   readonly most: ClassRoster['most'];
   readonly action: string;
-  readonly submit: (terms: PupilTerms, fields: FormData) => void;
+  readonly submit: (terms: StudentTerms, fields: FormData) => void;
   readonly cancel: () => void;
   /** More fields, before these. */
   readonly children?: ReactNode;

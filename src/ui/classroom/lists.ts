@@ -1,5 +1,5 @@
 /** A teacher's lists of pupils: what the backend is told of them, and how they are said and saved. */
-import type { ClassRoster, ListedPupil, PupilTerms } from '../../host';
+import type { ClassRoster, ListedStudent, StudentTerms } from '../../host';
 
 export const GB = 2 ** 30;
 export const HOUR_MS = 3_600_000;
@@ -9,9 +9,9 @@ export type Order =
       readonly verb: 'add';
       readonly list: string;
       readonly names: string;
-      readonly terms: PupilTerms;
+      readonly terms: StudentTerms;
     }
-  | { readonly verb: 'terms'; readonly ids: readonly string[]; readonly terms: PupilTerms }
+  | { readonly verb: 'terms'; readonly ids: readonly string[]; readonly terms: StudentTerms }
   | { readonly verb: 'renew' | 'remove'; readonly ids: readonly string[] }
   | { readonly verb: 'open' | 'close' };
 
@@ -33,9 +33,9 @@ export function linkOf(token: string, origin = location.origin): string {
 }
 
 /** For a spreadsheet, which reads UTF-8 only after a BOM, and must take no name for a formula. */
-export function tableOf(pupils: readonly ListedPupil[], origin = location.origin): string {
+export function tableOf(students: readonly ListedStudent[], origin = location.origin): string {
   const cell = (text: string) => `"${text.replace(/^[=+@-]/, "'$&").replaceAll('"', '""')}"`;
-  const rows = pupils.map(({ name, token, terms }) => [
+  const rows = students.map(({ name, token, terms }) => [
     name,
     linkOf(token, origin),
     localTime(terms.until),
@@ -56,7 +56,7 @@ export function minutes(ms: number): string {
   return `${Math.floor(all / 60)} h${all % 60 === 0 ? '' : ` ${all % 60} min`}`;
 }
 
-export function termsInWords({ terms, usedMs }: ListedPupil, now = Date.now()): string {
+export function termsInWords({ terms, usedMs }: ListedStudent, now = Date.now()): string {
   const { until, machines, diskBytes, timeMs } = terms;
   return [
     `${until > now ? 'until' : 'link ended'} ${localTime(until)}`,

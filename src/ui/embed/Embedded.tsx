@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { Canvas } from '../canvas/Canvas';
 import { Boundary } from '../faults/Boundary';
 import { lazyPart } from '../faults/lazy-part';
-import { InspectorPlace } from '../inspector/InspectorPlace';
+import { LazyInspector } from '../inspector/InspectorPlace';
 import { WaitingNote } from '../share/Standstill';
 import { watchCluster } from '../share/waiting';
 import { useCluster } from '../state/cluster-store';
@@ -19,25 +19,25 @@ import { beginAgain } from './start-state';
 const WebPage = lazyPart(() => import('../web/WebPage').then((m) => m.WebPage));
 
 export function Embedded({ options }: { readonly options: EmbedOptions }) {
-  const { lens, hasTerminal, caption, commands, run } = options;
+  const { lens: view, hasTerminal, caption, commands, run } = options;
   const isFresh = commands === '' && run === undefined;
   const web = usePage((s) => s.web);
   const failure = useCluster((s) => s.failure);
   useEffect(watchCluster, []);
   return (
     <div className="embed">
-      <main className="embed-parts" data-parts={lens && hasTerminal ? 2 : 1}>
-        {lens && (
+      <main className="embed-parts" data-parts={view && hasTerminal ? 2 : 1}>
+        {view && (
           <div className="embed-lens">
             <Canvas isFixed first={hasTerminal && isFresh && <First />} />
-            <InspectorPlace />
+            <LazyInspector />
           </div>
         )}
         {hasTerminal && (
           <div className="embed-terminals">
             <Boundary name="The terminals">
               <TerminalPanel />
-              {!lens && web !== undefined && <WebPage key={web} opened={web} />}
+              {!view && web !== undefined && <WebPage key={web} opened={web} />}
             </Boundary>
           </div>
         )}
@@ -63,7 +63,7 @@ function First() {
 
 function Foot({ caption }: { readonly caption: string }) {
   const isStopped = usePace((s) => s.isStopped);
-  const complaint = usePage((s) => s.complaint);
+  const problem = usePage((s) => s.complaint);
   const end = useRef<HTMLAnchorElement>(null);
   useWayOut(end);
   const pace = isStopped ? 'Let time run' : 'Pause time';
@@ -75,7 +75,7 @@ function Foot({ caption }: { readonly caption: string }) {
       <button type="button" title="Back to where it began" onClick={() => void beginAgain()}>
         <RotateCcw size={14} aria-hidden /> <span>Begin again</span>
       </button>
-      <p role="status">{complaint || caption}</p>
+      <p role="status">{problem || caption}</p>
       <kbd className="embed-way-out">F6, Tab leaves</kbd>
       <a
         ref={end}

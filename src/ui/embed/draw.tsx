@@ -4,7 +4,7 @@ import { Boundary } from '../faults/Boundary';
 import { watchPage } from '../faults/watch-page';
 import { startSession } from '../state/cluster';
 import { setView, showTerminal } from '../state/page-store';
-import { followTravels } from '../state/travel';
+import { followSeeks } from '../state/travel';
 import { showTheme } from './calls';
 import { Embedded } from './Embedded';
 import { embedOptions } from './options';
@@ -26,7 +26,7 @@ export function draw(place: HTMLElement): void {
   const started = firstWanted().then(async () => {
     const { run, session } = options;
     void startSession(session, typeof run === 'object' ? session.nodes : undefined);
-    followTravels();
+    followSeeks();
     listenToTerminals();
     createRoot(place).render(
       <Boundary name="The cluster">

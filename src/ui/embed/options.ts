@@ -1,13 +1,13 @@
 /** What the address of an embedded page asks for: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
 import { parseRun } from '../../host';
-import { LENSES, type LensName } from '../lenses/table';
+import { VIEWS, type ViewName } from '../lenses/table';
 import { readRun } from '../share/read-run';
 import type { SharedRun } from '../share/run-link';
 import { optionsFromAddress, type SessionOptions } from '../state/cluster';
 
 export interface EmbedOptions {
   readonly session: SessionOptions;
-  readonly lens: LensName | undefined;
+  readonly lens: ViewName | undefined;
   readonly hasTerminal: boolean;
   /** Whose terminal is in front, and who gets commands that name no machine. */
   readonly node: string;
@@ -21,7 +21,7 @@ export interface EmbedOptions {
   readonly begun: number | undefined;
 }
 
-const isLens = (word: string): word is LensName => Object.hasOwn(LENSES, word);
+const isView = (word: string): word is ViewName => Object.hasOwn(VIEWS, word);
 
 export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>): EmbedOptions {
   const query = new URLSearchParams(search);
@@ -32,14 +32,14 @@ export function embedOptions({ search, hash }: Pick<Location, 'search' | 'hash'>
   query.set('lab', query.get('lab') ?? '');
   if (saved) query.set('nodes', String(saved.scenario.nodes));
   const words = (query.get('view') ?? 'terminal').split(/[\s,+]+/);
-  const lens = words.find(isLens);
+  const view = words.find(isView);
   const theme = query.get('theme');
   const speed = Number(query.get('speed') ?? 1);
   const begun = query.get('begun');
   return {
     session: { ...optionsFromAddress(`?${query}`), kind: 'shared' },
-    lens,
-    hasTerminal: lens === undefined || words.includes('terminal'),
+    lens: view,
+    hasTerminal: view === undefined || words.includes('terminal'),
     node: query.get('node') ?? 'node1',
     commands: query.get('commands') ?? '',
     speed: speed > 0 ? speed : 1,

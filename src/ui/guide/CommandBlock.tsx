@@ -98,7 +98,7 @@ const PLACE = /\{(worker|manager)-token\}/;
 function Words({ text }: { readonly text: string }) {
   return text.split(/(?<= )/).map((word, i) => (
     <span key={i} data-whole={word.length <= LONG_WORD}>
-      {word.startsWith('SWMTKN-') ? <Token text={word} /> : PLACE.test(word) ? <Place /> : word}
+      {word.startsWith('SWMTKN-') ? <Token text={word} /> : PLACE.test(word) ? <NodeLabel /> : word}
     </span>
   ));
 }
@@ -117,7 +117,7 @@ function Token({ text }: { readonly text: string }) {
   );
 }
 
-function Place() {
+function NodeLabel() {
   return (
     <>
       <em className="token-place" title="A swarm gives it out once there is one">

@@ -4,30 +4,30 @@
  */
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
 import { markdownHtml } from '../../labs/markdown';
-import { lensList } from '../lenses/table';
+import { viewList } from '../lenses/table';
 import { setView, showCard } from '../state/page-store';
 import { useLab } from './lab-store';
 import { plainHtml } from './plain-html';
 
 /** What leads to a lens, by its title or the name of one of its parts. */
-const DOORS = new Map(
-  lensList.flatMap(([lens, { title, parts = {} }]): [string, () => void][] => [
-    [title, () => setView(lens)],
+const VIEW_LINKS = new Map(
+  viewList.flatMap(([view, { title, parts = {} }]): [string, () => void][] => [
+    [title, () => setView(view)],
     ...Object.entries(parts).map(([part, turn]): [string, () => void] => [
       part,
       () => {
-        setView(lens);
+        setView(view);
         turn();
       },
     ]),
   ]),
 );
-const NAMES = new RegExp(`<strong>(${[...DOORS.keys()].join('|')})</strong>`, 'g');
+const NAMES = new RegExp(`<strong>(${[...VIEW_LINKS.keys()].join('|')})</strong>`, 'g');
 
 /** Opens the first view that a text names, as a click on it would. */
 export function openNamedView(markdown: string): void {
   const [[, name = ''] = []] = markdownHtml(markdown).matchAll(NAMES);
-  DOORS.get(name)?.();
+  VIEW_LINKS.get(name)?.();
 }
 
 export function htmlOf(markdown: string, isForeign: boolean): string {
@@ -58,7 +58,7 @@ function leaveWord({ key, target }: KeyboardEvent): void {
 }
 
 function open({ target }: MouseEvent): void {
-  const door = target instanceof HTMLButtonElement && DOORS.get(target.innerText);
+  const door = target instanceof HTMLButtonElement && VIEW_LINKS.get(target.innerText);
   if (!door) return;
   door();
   showCard('canvas');

@@ -2,7 +2,7 @@
 import type { LabStep } from '../../labs';
 import { currentMode } from '../state/cluster';
 import { allow, mayRun, useAllowed } from './allowed-scripts';
-import { lookAnew, useLab } from './lab-store';
+import { refresh, useLab } from './lab-store';
 
 export function RealScripts({ step }: { readonly step: LabStep }) {
   useAllowed();
@@ -15,7 +15,7 @@ export function RealScripts({ step }: { readonly step: LabStep }) {
   const asked = scripts.filter((script) => !mayRun(script, isForeign));
   const letRun = () => {
     allow(asked);
-    lookAnew();
+    refresh();
   };
   return (
     <div className="guide-earlier" role="note">

@@ -23,7 +23,7 @@ import {
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { lensList } from '../lenses/table';
+import { viewList } from '../lenses/table';
 import { setView } from '../state/page-store';
 import { onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';
@@ -120,11 +120,11 @@ function takeText(lab: Lab): void {
 
 function openView(name: string): void {
   const asked = name.toLowerCase();
-  const found = lensList.find(([lens, { title }]) => [lens, title.toLowerCase()].includes(asked));
+  const found = viewList.find(([view, { title }]) => [view, title.toLowerCase()].includes(asked));
   if (found) return setView(found[0]);
-  for (const [lens, { parts = {} }] of lensList) {
+  for (const [view, { parts = {} }] of viewList) {
     const turn = Object.entries(parts).find(([part]) => part.toLowerCase() === asked)?.[1];
-    if (turn) setView(lens);
+    if (turn) setView(view);
     turn?.();
   }
 }
@@ -230,11 +230,11 @@ export function goOnWithLab(id: string): void {
 /** From its first step. */
 export function beginLab(id: string): void {
   noteLab(id, { step: 0 });
-  openLabAnew(id);
+  restartLab(id);
 }
 
 /** A lab begins with machines that nobody has used: the page opens anew, where they can be had for nothing. */
-export function openLabAnew(id: string): void {
+export function restartLab(id: string): void {
   if (currentMode() === 'real') return chooseLab(id);
   const address = new URL(location.href);
   address.searchParams.set('lab', id);
@@ -279,7 +279,7 @@ useCluster.subscribe((state, before) => {
 void loadText();
 
 /** As if a terminal had printed something: what scripts may do has changed. */
-export function lookAnew(): void {
+export function refresh(): void {
   printed.set('node1', printed.get('node1') ?? '');
   lookSoon();
 }

@@ -5,7 +5,7 @@ import { usePage } from '../state/page-store';
 
 const Inspector = lazyPart(() => import('./Inspector').then((m) => m.Inspector));
 
-export function InspectorPlace() {
+export function LazyInspector() {
   const selected = usePage((s) => s.selection !== undefined);
   if (!selected) return null;
   return (

@@ -1,7 +1,7 @@
 /** Doors to the web pages that machines publish. */
 import { publishedPorts } from '../../api';
 import { useCluster } from '../state/cluster-store';
-import { PortDoor } from '../web/PortDoor';
+import { PortLink } from '../web/PortDoor';
 
 interface Props {
   readonly nodes: readonly string[];
@@ -21,9 +21,9 @@ export function PortLinks({ nodes, ports }: Props) {
   return (
     <nav className="inspector-actions" aria-label="Published ports">
       {doors.map(({ node, port }) => (
-        <PortDoor key={`${node}:${port}`} node={node} port={port}>
+        <PortLink key={`${node}:${port}`} node={node} port={port}>
           Open {node}:{port}
-        </PortDoor>
+        </PortLink>
       ))}
     </nav>
   );

@@ -21,7 +21,7 @@ export function ServiceFacts({ id }: { readonly id: string }) {
   const { Spec, Endpoint } = service;
   const replicas = Spec.Mode.Replicated?.Replicas;
   const facts: Fact[] = [
-    ['Wish', replicas === undefined ? wishOf(service) : `${replicas} copies, anywhere`],
+    ['Wish', replicas === undefined ? modeOf(service) : `${replicas} copies, anywhere`],
     ['Running', String(busy.length)],
     ['Image', imageOf(Spec.TaskTemplate.ContainerSpec?.Image)],
   ];
@@ -52,7 +52,7 @@ export function ServiceFacts({ id }: { readonly id: string }) {
   );
 }
 
-function wishOf({ Spec: { Mode } }: Service): string {
+function modeOf({ Spec: { Mode } }: Service): string {
   if (Mode.Global) return 'one on every node';
   if (Mode.GlobalJob) return 'one run on every node';
   return `${Mode.ReplicatedJob?.TotalCompletions ?? 1} runs to the end`;

@@ -6,7 +6,7 @@ import type { ComponentType } from 'react';
 import { setPart } from './beyond/beyond-store';
 import { setTab } from './layers/layers-store';
 
-interface Lens {
+interface View {
   readonly title: string;
   /** What it shows, for the command palette. */
   readonly shows: string;
@@ -15,7 +15,7 @@ interface Lens {
   readonly parts?: Readonly<Record<string, () => void>>;
 }
 
-export const LENSES = {
+export const VIEWS = {
   topology: {
     title: 'Topology',
     shows: 'machines, tasks, messages',
@@ -24,12 +24,12 @@ export const LENSES = {
   raft: {
     title: 'Raft',
     shows: 'managers, logs, quorum',
-    load: () => import('./raft/RaftLens').then((m) => m.RaftLens),
+    load: () => import('./raft/RaftLens').then((m) => m.RaftView),
   },
   gossip: {
     title: 'Gossip',
     shows: 'who holds whom for alive',
-    load: () => import('./gossip/GossipLens').then((m) => m.GossipLens),
+    load: () => import('./gossip/GossipLens').then((m) => m.GossipView),
   },
   services: {
     title: 'Services',
@@ -44,7 +44,7 @@ export const LENSES = {
   layers: {
     title: 'Layers',
     shows: 'what images are made of, copy-up, builds',
-    load: () => import('./layers/LayersLens').then((m) => m.LayersLens),
+    load: () => import('./layers/LayersLens').then((m) => m.LayersView),
     parts: {
       Layers: () => setTab('stack'),
       Build: () => setTab('build'),
@@ -54,28 +54,28 @@ export const LENSES = {
   containers: {
     title: 'Containers',
     shows: 'processes, namespaces, limits',
-    load: () => import('./containers/ContainerLens').then((m) => m.ContainerLens),
+    load: () => import('./containers/ContainerLens').then((m) => m.ContainerView),
   },
   compose: {
     title: 'Compose',
     shows: "a project's services, who waits for whom, what up would change",
-    load: () => import('./compose/ComposeLens').then((m) => m.ComposeLens),
+    load: () => import('./compose/ComposeLens').then((m) => m.ComposeView),
   },
   beyond: {
     title: 'Beyond',
     shows: 'from the kubelet to runc, Kubernetes and Mesos beside Swarm, LinuxKit',
-    load: () => import('./beyond/BeyondLens').then((m) => m.BeyondLens),
+    load: () => import('./beyond/BeyondLens').then((m) => m.BeyondView),
     parts: {
       Runtimes: () => setPart('runtimes'),
       'Control loops': () => setPart('loops'),
       LinuxKit: () => setPart('linuxkit'),
     },
   },
-} as const satisfies Readonly<Record<string, Lens>>;
+} as const satisfies Readonly<Record<string, View>>;
 
-export type LensName = keyof typeof LENSES;
+export type ViewName = keyof typeof VIEWS;
 
-export const lensList: readonly (readonly [LensName, Lens])[] = Object.entries(LENSES) as [
-  LensName,
-  Lens,
+export const viewList: readonly (readonly [ViewName, View])[] = Object.entries(VIEWS) as [
+  ViewName,
+  View,
 ][];

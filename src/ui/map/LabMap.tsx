@@ -89,9 +89,9 @@ function GoOn({ records, next }: GoOnProps) {
   const place = `Step ${step + 1}${steps > 0 ? ` of ${steps}` : ''}${title && `: ${title}`}`;
   return (
     <nav className="map-doors" aria-label="Go on">
-      {left && <Door lab={left} why="Go on where you were" about={place} isFirst />}
+      {left && <LabLink lab={left} why="Go on where you were" about={place} isFirst />}
       {next && (
-        <Door
+        <LabLink
           lab={next}
           why={Object.keys(records).length === 0 ? 'Begin here' : 'Next'}
           about={formatMinutes(next.minutes)}
@@ -102,14 +102,14 @@ function GoOn({ records, next }: GoOnProps) {
   );
 }
 
-interface DoorProps {
+interface LabLinkProps {
   readonly lab: LabEntry;
   readonly why: string;
   readonly about: string;
   readonly isFirst?: boolean;
 }
 
-function Door({ lab, why, about, isFirst = false }: DoorProps) {
+function LabLink({ lab, why, about, isFirst = false }: LabLinkProps) {
   return (
     <button
       type="button"

@@ -1,7 +1,7 @@
 /** From the map into a lab: with the machines that it was left with, where the browser keeps them. */
-import { keptLab, openLabAnew, useLab } from '../guide/lab-store';
+import { keptLab, restartLab, useLab } from '../guide/lab-store';
 import { readRecords } from '../guide/lab-records';
-import { openShelf } from '../runs/go-on';
+import { openRunStore } from '../runs/go-on';
 import { openTabRun } from '../runs/tab-run';
 import { setGuide, setMap } from '../state/page-store';
 import type { KeptRun } from '../runs/kept-run';
@@ -13,12 +13,12 @@ export async function openLab(id: string): Promise<void> {
   const { run, isDone } = readRecords()[id] ?? {};
   const kept = run && !isDone ? await keptRun(run.id) : undefined;
   if (kept && labIn(kept) === id) openTabRun({ id: kept.id, nodes: kept.picture.length });
-  else openLabAnew(id);
+  else restartLab(id);
 }
 
 async function keptRun(id: string): Promise<KeptRun | undefined> {
   try {
-    return await (await openShelf()).get(id);
+    return await (await openRunStore()).get(id);
   } catch {
     // The browser keeps nothing.
     return undefined;

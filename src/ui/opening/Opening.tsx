@@ -2,7 +2,7 @@
 import { ArrowRight, Moon, Power, Sun, Zap } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { lazyPart } from '../faults/lazy-part';
-import { LENSES } from '../lenses/table';
+import { VIEWS } from '../lenses/table';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setTheme, usePage } from '../state/page-store';
@@ -12,7 +12,7 @@ import { makeSwarm } from './living-swarm';
 import './opening.css';
 import { tell, type Crash } from './telling';
 
-const Topology = lazyPart(LENSES.topology.load);
+const Topology = lazyPart(VIEWS.topology.load);
 /** An election takes longer than a first look. */
 const QUICK = 3;
 const FIRST_LAB = '01-first-container';

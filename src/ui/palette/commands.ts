@@ -28,8 +28,8 @@ import { DEMO_GROUPS } from '../../host';
 import { LAB_CATALOGUE } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { startDemo } from '../failures/start';
-import { lensList } from '../lenses/table';
-import { nodeActions, possible, roomActions } from '../lenses/topology/actions';
+import { viewList } from '../lenses/table';
+import { nodeActions, possible, clusterActions } from '../lenses/topology/actions';
 
 export interface PaletteItem {
   readonly group: string;
@@ -67,7 +67,7 @@ function stepItems(): PaletteItem[] {
 }
 
 function viewItems(): PaletteItem[] {
-  return lensList.map(([view, { title, shows }]) => ({
+  return viewList.map(([view, { title, shows }]) => ({
     group: 'Views',
     label: `${title}: ${shows}`,
     run: () => {
@@ -146,7 +146,7 @@ function nodeItems(state: ClusterState): PaletteItem[] {
   return [
     ...each,
     ...(names.length <= 7 ? cuts : []),
-    ...possible([...roomActions(state.nodes), HEAL], host().can).map(({ label, line }) => ({
+    ...possible([...clusterActions(state.nodes), HEAL], host().can).map(({ label, line }) => ({
       group: 'Break and mend',
       label,
       hint: `chaos ${line}`,

@@ -10,7 +10,7 @@ interface Props {
   readonly className: string;
 }
 
-export function RoomSeparator({ group, winner, label, className }: Props) {
+export function PaneSeparator({ group, winner, label, className }: Props) {
   const before = useRef<Layout>(undefined);
   const turn = () => {
     const handle = group.current!;

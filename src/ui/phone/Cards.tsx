@@ -5,7 +5,7 @@ import { Canvas } from '../canvas/Canvas';
 import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
 import { Guide } from '../guide/Guide';
-import { InspectorPlace } from '../inspector/InspectorPlace';
+import { LazyInspector } from '../inspector/InspectorPlace';
 import { RemarkNote } from '../remarks/place';
 import { showCard, usePage, type Card } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';
@@ -53,7 +53,7 @@ export function Cards() {
         </div>
         <div className="card card-canvas">
           <Canvas first={<First />} />
-          <InspectorPlace />
+          <LazyInspector />
           <Boundary name="The timeline">
             <Timeline />
           </Boundary>

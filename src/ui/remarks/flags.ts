@@ -1,6 +1,6 @@
 /** Remarks on flags: with the wrong dashes, behind the image, with their ports the wrong way round. */
 import { containerName } from '../state/words';
-import { madeBy, withWord, type Judge, type Line } from './line';
+import { madeBy, withWord, type Rule, type Line } from './line';
 import { WELL_KNOWN } from './names';
 
 /** Long flags that lessons begin with. */
@@ -11,7 +11,7 @@ const OWN = /^(-d|-it|-p|--name|--rm|--detach|--publish)$/;
 const isImage = (word: string) => WELL_KNOWN.includes(word.split(':')[0]!);
 const isRun = ({ group, verb }: Line) => verb === 'run' && /^(container)?$/.test(group);
 
-export const onDashes: Judge = (line) => {
+export const onDashes: Rule = (line) => {
   const { node, rest, verb } = line;
   if (verb === '' || verb === 'exec') return undefined;
   // Behind the image they are another program's: `find -name`.
@@ -33,7 +33,7 @@ export const onDashes: Judge = (line) => {
   return told === undefined ? undefined : { text: told, command: { node, text } };
 };
 
-export const onFlagBehind: Judge = (line) => {
+export const onFlagBehind: Rule = (line) => {
   const { node, text, rest } = line;
   const at = rest.findIndex((word, i) => isImage(word) && OWN.test(rest[i + 1] ?? ''));
   // A name or a network may be called like an image, which then comes later.
@@ -45,7 +45,7 @@ export const onFlagBehind: Judge = (line) => {
   return { text: `${told}:`, command: { node, text: [...words, rest[at]].join(' ') } };
 };
 
-export const onPortsTurned: Judge = (line, known) => {
+export const onPortsTurned: Rule = (line, known) => {
   const { node, rest } = line;
   const ports = rest.find((word, i) => rest[i - 1] === '-p' && /^80:8\d\d\d$/.test(word));
   // With a configuration of one's own, they may listen anywhere.

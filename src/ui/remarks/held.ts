@@ -1,14 +1,14 @@
 /** Remarks on a terminal that belongs to a program which does not end by itself, or to another shell. */
 import { containerName } from '../state/words';
 import { hasOpenQuote } from '../terminal/typed-line';
-import { isAtPrompt, madeBy, type Judge } from './line';
+import { isAtPrompt, madeBy, type Rule } from './line';
 
 const ENDLESS =
   /^(watch|top|ping|tail\b.* -[a-zA-Z]*f|docker (events|stats|attach|(service |container |compose )?logs\b.* (-[a-z]*f|--follow)))\b/;
 /** In the background, or with a shell of its own. */
 const APART = /^(-[a-z]*[dit][a-z]*|--detach|--interactive|--tty)$/;
 
-export const onHeldTerminal: Judge = (line, known) => {
+export const onHeldTerminal: Rule = (line, known) => {
   const { node, text, rest } = line;
   const { unread, printed = '' } = known;
   if (unread === node && ENDLESS.test(text)) {
@@ -33,7 +33,7 @@ export const onHeldTerminal: Judge = (line, known) => {
   };
 };
 
-export const onOpenQuote: Judge = ({ node, text }, { printed = '' }) => {
+export const onOpenQuote: Rule = ({ node, text }, { printed = '' }) => {
   if (!hasOpenQuote(text) || !/[\r\n]> [^\n]*$/.test(printed)) return undefined;
   return {
     text: 'A quote or a bracket is still open, and `>` asks for the rest of the line. Ctrl-C drops it, for a new try.',
@@ -44,7 +44,7 @@ export const onOpenQuote: Judge = ({ node, text }, { printed = '' }) => {
 /** Docker's own command, and what people try in order to get out: words, or Ctrl-C at an empty prompt. */
 const WANTS_OUT = /\b(docker|exit|quit|q|leave|close|end|stop|bye): (command )?not found|[#$] \^C/i;
 
-export const onContainerShell: Judge = ({ node, verb, rest }, { printed = '' }) => {
+export const onContainerShell: Rule = ({ node, verb, rest }, { printed = '' }) => {
   const isInside = /^(run|exec)$/.test(verb) && rest.some((word) => /^-(it|ti)$/.test(word));
   if (!isInside || isAtPrompt(printed) || !WANTS_OUT.test(printed)) return undefined;
   return {

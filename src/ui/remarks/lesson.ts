@@ -8,7 +8,7 @@ import {
   madeBy,
   nameIn,
   plainLine,
-  type Judge,
+  type Rule,
   type Known,
   type Lesson,
   type Line,
@@ -41,7 +41,7 @@ const wordsOf = (text: string) => plainLine(text).split(' ');
 /** Tokens are filled in, and several lines are typed one by one. */
 const isLiteral = (text: string) => !/\n|-token\}/.test(text);
 
-export const onStepLine: Judge = (line, known) => {
+export const onStepLine: Rule = (line, known) => {
   const { lesson, printed = '' } = known;
   const typed = plainLine(line.text);
   if (!lesson || !isAtPrompt(printed)) return undefined;
@@ -107,7 +107,7 @@ function difference(typed: string, meant: string): string {
 }
 
 /** Something is missing that a line further up would have made. */
-export const onLineLeftOut: Judge = (line, known) => {
+export const onLineLeftOut: Rule = (line, known) => {
   const { lesson, printed = '' } = known;
   if (!lesson || /^(rm|stop|kill)$/.test(line.verb)) return undefined;
   const name = /No such (?:container|object): (\S+)/i.exec(printed)?.[1];

@@ -59,7 +59,7 @@ export interface Line {
 /** Has later lines of a shell ask another machine's engine. */
 export const GOES_AWAY = /\bDOCKER_(HOST|CONTEXT)=|\bdocker context use\b/;
 
-export type Judge = (line: Line, known: Known) => Remark | undefined;
+export type Rule = (line: Line, known: Known) => Remark | undefined;
 
 /** Groups of `docker`, whose verb is the word after them. */
 const GROUPS = new Set(

@@ -2,7 +2,7 @@
 import type { NodeScreen } from '../../api';
 import { nearest } from '../../labs';
 import { containerName } from '../state/words';
-import { isShown, recordsOf, withWord, type Judge, type Line } from './line';
+import { isShown, recordsOf, withWord, type Rule, type Line } from './line';
 
 /** Verbs that ask for something which is there. */
 const ASKS = new Set(
@@ -18,7 +18,7 @@ const containersOn = (screen: NodeScreen | undefined) =>
 /** "web" of "web=5" and "web:/etc/hosts". */
 const stem = (word: string) => word.replace(/[=:].*$/, '');
 
-export const onName: Judge = (line, { before }) => {
+export const onName: Rule = (line, { before }) => {
   const { node, text, group, verb, rest } = line;
   // What a shell puts in the place of `$(...)` nobody knows here.
   if (!ASKS.has(verb) || text.includes('$')) return undefined;
@@ -55,7 +55,7 @@ export const onName: Judge = (line, { before }) => {
 };
 
 /** The engine has said what it lacks; this says what there is instead. */
-export const onMissing: Judge = (line, known) => {
+export const onMissing: Rule = (line, known) => {
   const { node, verb, rest } = line;
   const { printed = '', screens } = known;
   if (verb === '') return undefined;
@@ -108,7 +108,7 @@ const NAMING =
 const GETS = /^(run|create|pull)$/;
 const ELSEWHERE = /^[a-z0-9][\w.-]*(:\d+)?\/[\w./-]+(:[\w.-]+)?$/;
 
-export const onImage: Judge = (line, { screens }) => {
+export const onImage: Rule = (line, { screens }) => {
   const { group, verb, rest } = line;
   if (!GETS.test(verb) || !/^(container|image|service)?$/.test(group)) return undefined;
   const here = Object.values(screens)

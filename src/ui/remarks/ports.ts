@@ -1,7 +1,7 @@
 /** Remarks on what only one can have at a time: a port of a machine, the name of a container. */
 import { publishedPorts } from '../../api';
 import { containerName } from '../state/words';
-import { isMember, isShown, nameIn, recordsOf, type Judge, type Known, type Line } from './line';
+import { isMember, isShown, nameIn, recordsOf, type Rule, type Known, type Line } from './line';
 
 /** The machine's port in `-p 8080:80`, `-p 127.0.0.1:8080:80/tcp` and `--publish published=8080,target=80`. */
 function portsOf(words: readonly string[]): readonly number[] {
@@ -13,7 +13,7 @@ function portsOf(words: readonly string[]): readonly number[] {
   });
 }
 
-export const onPort: Judge = (line, known) => {
+export const onPort: Rule = (line, known) => {
   const { node, group, verb, words } = line;
   if (!/^(run|create|update)$/.test(verb) || !/^(container|service)?$/.test(group))
     return undefined;
@@ -65,7 +65,7 @@ function leftBehind(line: Line, { screens }: Known): string {
   return isThere && line.verb === 'run' ? `docker rm ${name} && ` : '';
 }
 
-export const onNameTaken: Judge = (line, known) => {
+export const onNameTaken: Rule = (line, known) => {
   const { before, screens } = known;
   const { node, verb, group, text } = line;
   const name = nameIn(line.words.join(' '));

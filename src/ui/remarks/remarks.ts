@@ -6,7 +6,7 @@ import type { CommandRecord } from '../state/command-store';
 import { onDashes, onFlagBehind, onPortsTurned } from './flags';
 import { onContainerShell, onHeldTerminal, onOpenQuote } from './held';
 import { onLineLeftOut, onStepLine } from './lesson';
-import { GOES_AWAY, readLine, type Judge, type Known, type Remark } from './line';
+import { GOES_AWAY, readLine, type Rule, type Known, type Remark } from './line';
 import { onImage, onMissing, onName } from './names';
 import { onNameTaken, onPort } from './ports';
 import { onService } from './services';
@@ -21,17 +21,17 @@ import {
 import { onCapital, onPlaceholder, onPrompt, onUnknownWord, withoutDocker } from './typed';
 
 /** Where no line gets through, that comes before all else. */
-const TRAPS: readonly Judge[] = [onOpenQuote, onContainerShell];
-const WORDS: readonly Judge[] = [
+const TRAPS: readonly Rule[] = [onOpenQuote, onContainerShell];
+const WORDS: readonly Rule[] = [
   ...[onPrompt, onPlaceholder, onCapital, withoutDocker, onUnknownWord, onDashes],
 ];
-const SWARM: readonly Judge[] = [
+const SWARM: readonly Rule[] = [
   ...[onInit, onJoiningTwice, onAskingWorker, onNoMajority, onManagers, onLeaving],
 ];
 /** What slipped from the fingers. */
-const SLIPS: readonly Judge[] = [...TRAPS, ...WORDS, onName, onHeldTerminal];
+const SLIPS: readonly Rule[] = [...TRAPS, ...WORDS, onName, onHeldTerminal];
 /** The first that has something to say is heard. */
-const JUDGES: readonly Judge[] = [
+const RULES: readonly Rule[] = [
   ...[...TRAPS, ...WORDS, onFlagBehind, ...SWARM, onName, onImage, onNameTaken, onPort],
   ...[onPortsTurned, onService, onHeldTerminal, onLineLeftOut, onMissing, onStepLine],
 ];
@@ -48,8 +48,8 @@ export function remarkOn(
   const { text } = command;
   if (known.isAway || GOES_AWAY.test(text) || ELSEWHERE.test(text)) return undefined;
   for (const line of readLine(command)) {
-    for (const judge of known.isChallenge ? SLIPS : JUDGES) {
-      const remark = known.isPast && !LASTING.has(judge) ? undefined : judge(line, known);
+    for (const rule of known.isChallenge ? SLIPS : RULES) {
+      const remark = known.isPast && !LASTING.has(rule) ? undefined : rule(line, known);
       if (remark) return remark;
     }
   }

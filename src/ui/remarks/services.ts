@@ -1,12 +1,12 @@
 /** Remarks on services: constraints that hold nowhere, ports that exist once a machine, updates that nobody watches. */
 import type { Service } from '../../api';
 import { plural } from '../state/words';
-import { recordsOf, type Judge, type Line, type Remark } from './line';
+import { recordsOf, type Rule, type Line, type Remark } from './line';
 
 const mentions = (words: readonly string[], name: string | undefined): boolean =>
   name !== undefined && words.some((word) => word === name || word.startsWith(`${name}=`));
 
-export const onService: Judge = (line, { screens }) => {
+export const onService: Rule = (line, { screens }) => {
   if (line.group !== 'service') return undefined;
   const records = recordsOf(screens);
   const services = (records?.services ?? []).filter((s) => mentions(line.words, s.Spec.Name));

@@ -2,9 +2,9 @@
 import { majorityOf, managersOf } from '../state/sides';
 import { swarmsOf, type Swarm } from '../state/swarms';
 import { joinNames, plural } from '../state/words';
-import { isMember, type Judge, type Known, type Line, type Remark, type Screens } from './line';
+import { isMember, type Rule, type Known, type Line, type Remark, type Screens } from './line';
 
-export const onInit: Judge = ({ node, group, verb, words }, { screens, before }) => {
+export const onInit: Rule = ({ node, group, verb, words }, { screens, before }) => {
   if (group !== 'swarm' || verb !== 'init' || !isMember(screens[node])) return undefined;
   if (words.includes('--force-new-cluster')) return undefined;
   const own = swarmsOf(screens).find(({ names }) => names.includes(node));
@@ -30,7 +30,7 @@ function joining(node: string, leader: string, screens: Screens) {
   return { node, text: `docker swarm leave --force && ${join}`, of: leader };
 }
 
-export const onJoiningTwice: Judge = ({ node, text, group, verb, words }, { screens, before }) => {
+export const onJoiningTwice: Rule = ({ node, text, group, verb, words }, { screens, before }) => {
   if (group !== 'swarm' || verb !== 'join' || !isMember(before[node]) || !isMember(screens[node]))
     return undefined;
   // "leave && join" does what has to be done.
@@ -61,7 +61,7 @@ function asksManager({ group, verb, words }: Line): boolean {
   return /^(service|node|stack|secret|config)$/.test(group) && verb !== '' && verb !== 'config';
 }
 
-export const onAskingWorker: Judge = (line, { screens }) => {
+export const onAskingWorker: Rule = (line, { screens }) => {
   const { node, text } = line;
   const swarm = screens[node]?.info?.Swarm;
   if (!asksManager(line) || !swarm || swarm.ControlAvailable) return undefined;
@@ -86,7 +86,7 @@ export const onAskingWorker: Judge = (line, { screens }) => {
 const FORCED = 'docker swarm init --force-new-cluster --advertise-addr eth0';
 
 /** A line that waits for managers who are not there. */
-export const onNoMajority: Judge = (line, { screens }) => {
+export const onNoMajority: Rule = (line, { screens }) => {
   const { node } = line;
   if (!asksManager(line)) return undefined;
   const managers = managersOf(screens).filter(({ screen }) => screen.power === 'on');
@@ -111,7 +111,7 @@ export const onNoMajority: Judge = (line, { screens }) => {
   };
 };
 
-export const onManagers: Judge = ({ group, verb }, { screens }) => {
+export const onManagers: Rule = ({ group, verb }, { screens }) => {
   const isOne =
     (group === 'swarm' && verb === 'join') ||
     (group === 'node' && (verb === 'promote' || verb === 'demote'));
@@ -135,7 +135,7 @@ export const onManagers: Judge = ({ group, verb }, { screens }) => {
   };
 };
 
-export const onLeaving: Judge = ({ node, group, verb }, { screens }: Known) => {
+export const onLeaving: Rule = ({ node, group, verb }, { screens }: Known) => {
   if (group !== 'swarm' || verb !== 'leave') return undefined;
   const others = managersOf(screens).filter(({ screen }) => screen.name !== node);
   const counting = others.find(({ raft }) => raft.members.some((m) => m.name === node));

@@ -3,12 +3,12 @@ import { nearest } from '../../labs';
 import { containerName } from '../state/words';
 import { swarmsOf } from '../state/swarms';
 import { DOCKER_WORDS } from './docker-words';
-import { withWord, type Judge, type Known, type Line, type Remark } from './line';
+import { withWord, type Rule, type Known, type Line, type Remark } from './line';
 
 /** `<token>`, `{worker-token}`, `[SERVICE]`: not `{{.Name}}`, and not `<file` of a shell. */
 const PLACE = /^(?:.*=)?(<[a-z][\w -]*>|\{[a-z][\w -]*\}|\[[a-z][\w -]*\])(?::\d+)?$/i;
 
-export const onPlaceholder: Judge = (line, known) => {
+export const onPlaceholder: Rule = (line, known) => {
   if (!line.words.includes('docker')) return undefined;
   const word = line.words.find((each) => PLACE.test(each));
   if (word === undefined) return undefined;
@@ -52,7 +52,7 @@ function exampleOf(place: string, { node, group }: Line, { before }: Known): str
 /** Of those that are no programs of their own, nor words of a shell. */
 const ALONE = new Set(['run', 'pull', 'push', 'images', 'rmi']);
 
-export const withoutDocker: Judge = (line) => {
+export const withoutDocker: Rule = (line) => {
   const [first = '', second = ''] = line.words;
   const verbs = DOCKER_WORDS[first]?.split(' ');
   const isMeant = first === 'images' || (ALONE.has(first) && second !== '');
@@ -63,7 +63,7 @@ export const withoutDocker: Judge = (line) => {
   };
 };
 
-export const onCapital: Judge = (line) => {
+export const onCapital: Rule = (line) => {
   const [first = ''] = line.words;
   if (first === 'docker' || first.toLowerCase() !== 'docker') return undefined;
   return {
@@ -75,7 +75,7 @@ export const onCapital: Judge = (line) => {
 /** `[node1] ~ # `, and the `$ ` or `# ` of manuals; behind a `#` the shell reads nothing, and says nothing. */
 const PROMPT = /^(?:\[\w+\] *~ *[#$] *|[#$] *(?=docker ))(\S.*)$/;
 
-export const onPrompt: Judge = ({ node, text }) => {
+export const onPrompt: Rule = ({ node, text }) => {
   const command = PROMPT.exec(text)?.[1];
   if (command === undefined) return undefined;
   return {
@@ -84,7 +84,7 @@ export const onPrompt: Judge = ({ node, text }) => {
   };
 };
 
-export const onUnknownWord: Judge = (line, { lesson }) => {
+export const onUnknownWord: Rule = (line, { lesson }) => {
   const { group, verb, words } = line;
   const known = DOCKER_WORDS[group]?.split(' ');
   if (!words.includes('docker') || verb === '' || !known || known.includes(verb)) return undefined;

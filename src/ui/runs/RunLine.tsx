@@ -1,7 +1,7 @@
 /** What there is to say of this page's run: that it went on, that time stands still, that nothing is kept. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useTravel } from '../state/travel';
+import { useSeek } from '../state/travel';
 import { keepRunning, useIdle } from './idle';
 import { useRuns } from './runs-store';
 import './runs.css';
@@ -16,7 +16,7 @@ const REFUSALS = {
 
 export function RunLine() {
   const stands = useIdle((s) => s.stands);
-  const underway = useTravel((s) => s.underway);
+  const underway = useSeek((s) => s.underway);
   const { refusal, refusalRead, wentOn } = useRuns();
   if (stands) {
     return (

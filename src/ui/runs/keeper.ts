@@ -22,7 +22,7 @@ import type { KeptRun, RunPiece, TypedLine } from './kept-run';
 import { requestPersistence } from './persistence';
 import { pictureOf } from './picture';
 import { useRuns } from './runs-store';
-import { NotOurs, ThrownAway, type Shelf, type WholeRun } from './shelf';
+import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './shelf';
 import { holdRun, leaveView, setTabRun } from './tab-run';
 import { dropUnwritten, leaveUnwritten } from './unwritten';
 import { currentView, followView } from './view';
@@ -36,7 +36,7 @@ const TIME_MS = 2000;
 /** Names this page as a writer. */
 const OWNER = newId();
 
-export class Keeper {
+export class Autosave {
   private run: KeptRun | undefined;
   /** Which inputs are kept, as far as a travel in time needs to know them. */
   private kept: Pick<Input, 'id' | 'at'>[] = [];
@@ -55,7 +55,7 @@ export class Keeper {
 
   /** `before`: inputs up to there were in a link that was opened, and are no work to be kept by themselves. */
   constructor(
-    private readonly shelf: Shelf,
+    private readonly runStore: RunStore,
     private before = 0,
   ) {}
 
@@ -65,7 +65,7 @@ export class Keeper {
       this.run = { ...run, owner: OWNER };
       this.kept = inputs.map(({ id, at }) => ({ id, at }));
       this.lastLine = lines.at(-1)?.[0] ?? 0;
-      await this.shelf.change(run.id, { owner: OWNER, touched: Date.now() });
+      await this.runStore.change(run.id, { owner: OWNER, touched: Date.now() });
       this.tellTab(run);
     } else {
       // Another tab shows it: here it goes on as a run of its own.
@@ -91,7 +91,7 @@ export class Keeper {
       clearTimeout(looking);
       looking = setTimeout(() => this.noteTime(true), GATHER_MS);
     });
-    host().onTravel({
+    host().onSeek({
       // The machines may be other ones now.
       rewound: () => this.gather(),
       wayLeft: (_run, at) => {
@@ -250,7 +250,7 @@ export class Keeper {
   /** False where nothing could be written. */
   private async put(run: KeptRun, piece?: RunPiece): Promise<boolean> {
     try {
-      await this.shelf.write(run, piece);
+      await this.runStore.write(run, piece);
       this.tellTab(run);
       if (piece) this.isBehind = false;
       if (!this.isBehind && useRuns.getState().refusal)
@@ -260,11 +260,11 @@ export class Keeper {
       // It has been left since.
       if (run.id !== this.run?.id) return false;
       // Another page has taken the run over.
-      if (error instanceof NotOurs) this.keepAnew();
+      if (error instanceof NotOurs) this.saveAgain();
       // Somebody wanted it gone: only what is done from now on brings it back.
       else if (error instanceof ThrownAway) {
         // Else its first inputs are still on their way.
-        if (this.kept.length > 0) this.keepAnew(this.kept.at(-1)!.id);
+        if (this.kept.length > 0) this.saveAgain(this.kept.at(-1)!.id);
       } else {
         this.isBehind ||= piece !== undefined;
         useRuns.setState({ refusal: isQuotaError(error) ? 'full' : 'failed' });
@@ -287,7 +287,7 @@ export class Keeper {
   }
 
   /** Keeps what is on the page under a name of its own, once something came after the input `before`. */
-  keepAnew(before = 0): void {
+  saveAgain(before = 0): void {
     this.forget();
     this.before = before;
     this.gather();

@@ -5,14 +5,14 @@ import { readRunFile } from '../share/read-run';
 import { addressOf } from '../share/run-link';
 import { writeRun } from '../share/write-run';
 import { isQuotaError } from './connection';
-import { nameOf, openShelf } from './go-on';
+import { nameOf, openRunStore } from './go-on';
 import type { KeptRun } from './kept-run';
 import { newId } from './keeper';
 import { requestPersistence } from './persistence';
 import { openTabRun } from './tab-run';
 
 export async function listRuns(): Promise<KeptRun[]> {
-  return (await openShelf()).list();
+  return (await openRunStore()).list();
 }
 
 export function openRun({ id, picture }: KeptRun): void {
@@ -20,16 +20,16 @@ export function openRun({ id, picture }: KeptRun): void {
 }
 
 export async function renameRun(id: string, name: string): Promise<void> {
-  await (await openShelf()).change(id, { name: name.trim() });
+  await (await openRunStore()).change(id, { name: name.trim() });
 }
 
 export async function deleteRun(id: string): Promise<void> {
-  await (await openShelf()).delete(id);
+  await (await openRunStore()).delete(id);
 }
 
 /** Downloads the file that Share would save. Rejects with the reason if Import could not open it. */
 export async function exportRun(id: string): Promise<void> {
-  const whole = await (await openShelf()).read(id);
+  const whole = await (await openRunStore()).read(id);
   if (!whole) throw new Error('This run was deleted in another tab.');
   const { kept, piece } = whole;
   const run = writeRun({ ...kept.head, inputs: piece.inputs });
@@ -49,7 +49,7 @@ export async function importRun(file: File): Promise<void> {
     ...{ size: shared.run.length, title: '', lines: shared.lines.length, view: undefined },
     picture: machines.map((name) => ({ name, state: 'alone', containers: 0 })),
   };
-  await (await openShelf()).write(kept, { from: 0, inputs, lines: shared.lines });
+  await (await openRunStore()).write(kept, { from: 0, inputs, lines: shared.lines });
   requestPersistence();
 }
 

@@ -31,11 +31,11 @@ export class NotOurs extends Error {}
 /** The run was thrown away in another page: what is added now would stand alone. */
 export class ThrownAway extends Error {}
 
-export class Shelf {
+export class RunStore {
   private constructor(private readonly connection: Connection<Shape>) {}
 
   /** Rejects where the browser keeps nothing. */
-  static async open(name = NAME): Promise<Shelf> {
+  static async open(name = NAME): Promise<RunStore> {
     const connection: Connection<Shape> = new Connection(() =>
       openDB<Shape>(name, VERSION, {
         upgrade(made) {
@@ -48,7 +48,7 @@ export class Shelf {
       }),
     );
     await connection.use(() => Promise.resolve());
-    return new Shelf(connection);
+    return new RunStore(connection);
   }
 
   close(): void {

@@ -3,7 +3,7 @@
  * storage, which answers at once, and the next page brings it to the shelf.
  */
 import { fromJson, toJson } from '../../lib/base';
-import type { Shelf, WholeRun } from './shelf';
+import type { RunStore, WholeRun } from './shelf';
 
 const UNWRITTEN = 'drydock.unwritten';
 
@@ -25,13 +25,13 @@ export function dropUnwritten(): void {
 }
 
 /** The shelf refuses it where the run has been thrown away or taken over since. */
-export async function shelveUnwritten(shelf: Shelf): Promise<void> {
+export async function shelveUnwritten(runStore: RunStore): Promise<void> {
   try {
     const text = localStorage.getItem(UNWRITTEN);
     if (text === null) return;
     dropUnwritten();
     const { kept, piece } = fromJson(text) as WholeRun;
-    await shelf.write(kept, piece);
+    await runStore.write(kept, piece);
   } catch {
     // The run stays as the shelf has it.
   }

@@ -1,7 +1,7 @@
 /** What the page showed of a run: lens, terminals, the lab's step. It comes back with the run. */
 import { restoreEditor, useEditor } from '../editor/editor-store';
 import { labToKeep, restoreLab, useLab } from '../guide/lab-store';
-import { LENSES } from '../lenses/table';
+import { VIEWS } from '../lenses/table';
 import { setShells, usePage } from '../state/page-store';
 import { areShells } from '../state/shells';
 
@@ -9,7 +9,7 @@ type Page = ReturnType<typeof usePage.getState>;
 
 /** Fields of the page that belong to the run, with the test that one of another release has to pass. */
 const FIELDS: { readonly [Name in keyof Page]?: (value: unknown) => boolean } = {
-  view: (value) => typeof value === 'string' && Object.hasOwn(LENSES, value),
+  view: (value) => typeof value === 'string' && Object.hasOwn(VIEWS, value),
   shells: areShells,
   guideOpen: (value) => typeof value === 'boolean',
   guide: (value) => value === 'lab' || value === 'failures',

@@ -5,14 +5,14 @@
  */
 import { History, X } from 'lucide-react';
 import { useState } from 'react';
-import { takeTodaysMachines, useTravel } from '../state/travel';
+import { takeTodaysMachines, useSeek } from '../state/travel';
 import { formatClock } from '../state/virtual-time';
 import './run-machines.css';
 
 const EARLIER = 'Machines of an earlier release';
 
 export function RunMachines() {
-  const { isOlder, homeless, strayedAt, underway } = useTravel();
+  const { isOlder, homeless, strayedAt, underway } = useSeek();
   const isNews = homeless !== undefined || strayedAt !== undefined;
   // News open it by themselves; what the reader closed or opened counts until there are others.
   const news = `${isOlder} ${strayedAt} ${homeless?.machines}`;

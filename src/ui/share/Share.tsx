@@ -1,7 +1,7 @@
 /** The run as a link or a file: what a question, a hand-in or a talk needs to begin at the same instant. */
 import { Clapperboard, Copy, Download, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { saveFilm } from '../stage/filming';
+import { saveVideo } from '../stage/filming';
 import { presentMoment } from '../stage/present-moment';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
@@ -9,7 +9,7 @@ import { wholeRun } from '../state/travel';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from './clipboard';
 import { download } from './download';
-import { canFilm } from './film';
+import { canRecordVideo } from './film';
 import { MAX_CAPTION, type SharedMoment } from './moment';
 import { addressOf, type SharedRun } from './run-link';
 import './share.css';
@@ -153,10 +153,10 @@ function Moment({ moment, change }: MomentProps) {
         onChange={(event) => change({ ...moment, caption: event.target.value })}
       />
       <div className="share-actions">
-        <button type="button" disabled={!canFilm()} onClick={() => void saveFilm(moment)}>
+        <button type="button" disabled={!canRecordVideo()} onClick={() => void saveVideo(moment)}>
           <Clapperboard size={14} aria-hidden /> Save as a film
         </button>
-        {!canFilm() && <span>This browser makes no films.</span>}
+        {!canRecordVideo() && <span>This browser makes no films.</span>}
       </div>
     </div>
   );

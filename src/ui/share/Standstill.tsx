@@ -4,7 +4,7 @@ import { repetitionWords, useWaiting, watchCluster } from './waiting';
 import './waiting.css';
 import { canGoBack, goBack, reopen, watchOver } from './way-back';
 
-export function Standstill() {
+export function StallNotice() {
   const waiting = useWaiting();
   useEffect(watchOver, []);
   useEffect(watchCluster, []);

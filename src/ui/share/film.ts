@@ -16,9 +16,9 @@ const kind = () =>
     ? KINDS.find(([type]) => MediaRecorder.isTypeSupported(type))
     : undefined;
 
-export const canFilm = (): boolean => kind() !== undefined;
+export const canRecordVideo = (): boolean => kind() !== undefined;
 
-export interface Film {
+export interface Video {
   readonly data: Blob;
   readonly extension: string;
 }
@@ -27,7 +27,7 @@ export interface Film {
 export async function film(
   camera: () => Promise<HTMLImageElement>,
   action: () => Promise<void>,
-): Promise<Film> {
+): Promise<Video> {
   const [mimeType, extension] = kind()!;
   const first = await camera();
   const canvas = document.createElement('canvas');

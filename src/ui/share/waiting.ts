@@ -6,7 +6,7 @@
 import { create } from 'zustand';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { useTravel } from '../state/travel';
+import { useSeek } from '../state/travel';
 
 export type Waiting =
   | { readonly for: 'nothing' }
@@ -87,7 +87,7 @@ export function watchCluster(): () => void {
   const timer = setInterval(() => {
     if (!host().can.rewind) return;
     const { clock, clockAt, knownUntil, ready } = useCluster.getState();
-    const { underway, target } = useTravel.getState();
+    const { underway, target } = useSeek.getState();
     watch = lookAgain(watch, {
       nowMs: performance.now(),
       heardMs: clockAt,

@@ -11,13 +11,13 @@ import { useStage } from './stage-store';
 /** Letters in a row of the largest type; what needs more rows than there are is set smaller. */
 const ROW = 85;
 /** Of what is typed, answered and waited for there is room for the last few lines. */
-const DEEDS = 3;
+const ACTIONS = 3;
 
 export function Caption() {
   const show = useStage((s) => s.show);
   const lines = useStage((s) => s.show?.moments[s.moment]?.lines) ?? [];
   const count = useCluster((s) => lines.filter(({ at = 0 }) => at <= s.clock.now).length);
-  const complaint = usePage((s) => s.complaint);
+  const problem = usePage((s) => s.complaint);
   const asks = useLab((s) => s.preparation !== undefined && s.preparation !== 'runs');
   const shown = lines.slice(0, count);
   const isWords = ({ kind }: CaptionLine) => kind === 'said' || kind === 'markdown';
@@ -25,20 +25,20 @@ export function Caption() {
   const deeds = shown.filter(
     (line) => !isWords(line) && (line.kind !== 'until' || line === shown.at(-1)),
   );
-  const room = words ? DEEDS - 1 : DEEDS;
+  const room = words ? ACTIONS - 1 : ACTIONS;
   // The command stays above the end of its answer.
   const kept = deeds.length > room ? [deeds[0]!, ...deeds.slice(1 - room)] : deeds;
   const letters = words && 'text' in words ? words.text.length : 0;
   return (
     <div
       className="stage-caption"
-      data-long={letters > ROW * Math.min(2, DEEDS - kept.length)}
+      data-long={letters > ROW * Math.min(2, ACTIONS - kept.length)}
       data-words={letters > 0}
       aria-live="polite"
     >
       {asks && <Preparation />}
-      {(!show || complaint !== '') && <Because first={<Idle />} />}
-      {complaint === '' &&
+      {(!show || problem !== '') && <Because first={<Idle />} />}
+      {problem === '' &&
         !asks &&
         [...(words ? [words] : []), ...kept].map((line, i) => <Line key={i} line={line} />)}
     </div>

@@ -1,7 +1,7 @@
 /** What there is to show: the lab that is open, and the ready-made failures. A remote's keys walk through it. */
 import type { KeyboardEvent } from 'react';
 import { DEMO_GROUPS } from '../../host';
-import { openLabAnew, useLab } from '../guide/lab-store';
+import { restartLab, useLab } from '../guide/lab-store';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setMap } from '../state/page-store';
@@ -63,16 +63,16 @@ function LabChoice() {
   const isUsed = useCluster((s) => s.play !== undefined) || progress.finished;
   // The remote would type on real machines what nobody has read.
   if (isForeign && currentMode() === 'real') return null;
-  const isAnew = isUsed && !isForeign;
+  const isRestart = isUsed && !isForeign;
   return (
     <button
       type="button"
       className="stage-lab"
-      onClick={() => (isAnew ? openLabAnew(lab.id) : void showLab())}
+      onClick={() => (isRestart ? restartLab(lab.id) : void showLab())}
     >
       {lab.title}
       <small>
-        {isAnew ? 'with new machines' : `from step ${progress.step + 1} of ${lab.steps.length}`}
+        {isRestart ? 'with new machines' : `from step ${progress.step + 1} of ${lab.steps.length}`}
       </small>
     </button>
   );

@@ -3,11 +3,11 @@ import { useEffect, useLayoutEffect, useSyncExternalStore, type CSSProperties } 
 import { DEMO_GROUPS } from '../../host';
 import { Canvas } from '../canvas/Canvas';
 import { Boundary } from '../faults/Boundary';
-import { InspectorPlace } from '../inspector/InspectorPlace';
+import { LazyInspector } from '../inspector/InspectorPlace';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { complain } from '../state/page-store';
-import { useTravel } from '../state/travel';
+import { useSeek } from '../state/travel';
 import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { actions, startTyping, stopTyping } from './actions';
@@ -22,13 +22,13 @@ import { useStageKeys } from './use-stage-keys';
 /** The stage is laid out for so many pixels, and zoomed to fill the screen. */
 const LAID_OUT = { width: 1200, height: 675 };
 /** A lens is as large as the room that a terminal leaves it. */
-const LENS = { picture: 1.1, both: 0.85, terminal: 1 };
+const VIEW = { picture: 1.1, both: 0.85, terminal: 1 };
 const TERMINAL_PX = 14;
 
 export function Stage() {
   const { show, moment, curtain, panel, parts, isTyping, isBlank, size } = useStage();
   const zoom = useSyncExternalStore(followWindow, fitting) * size;
-  const lensZoom = zoom === size ? size : Math.max(size, LENS[parts] * zoom);
+  const viewZoom = zoom === size ? size : Math.max(size, VIEW[parts] * zoom);
   const card = curtain ?? (moment === TITLE && show?.title ? show : undefined);
   useStageKeys();
   useAddress();
@@ -43,13 +43,13 @@ export function Stage() {
       className="stage"
       data-parts={parts}
       data-blank={isBlank}
-      style={{ '--zoom': zoom, '--lens-zoom': lensZoom } as CSSProperties}
+      style={{ '--zoom': zoom, '--lens-zoom': viewZoom } as CSSProperties}
     >
       <StageBar />
       {parts !== 'terminal' && (
         <div className="stage-lens" inert={isCovered} onPointerDown={stopTyping}>
           <Canvas isFixed first={null} />
-          <InspectorPlace />
+          <LazyInspector />
         </div>
       )}
       {parts !== 'picture' && (
@@ -87,7 +87,7 @@ function followWindow(changed: () => void): () => void {
 /** `?stage` stands in the address while it is open, for a reload and for the next lab; `?stage=NAME` names a failure. */
 function useAddress(): void {
   const isReady = useCluster((s) => s.ready);
-  const isUnderway = useTravel((s) => s.underway);
+  const isUnderway = useSeek((s) => s.underway);
   useEffect(() => {
     if (!isReady || isUnderway) return;
     const name = new URLSearchParams(location.search).get('stage') ?? '';

@@ -18,7 +18,7 @@ const BUTTONS = [
 ] as const;
 
 export function StageBar() {
-  const { show, moment, isFilming, isTyping, curtain } = useStage();
+  const { show, moment, isRecordingVideo, isTyping, curtain } = useStage();
   const speed = useCluster((s) => s.clock.speed);
   const isPaused = useCluster((s) => s.clock.paused);
   const count = show?.moments.length ?? 0;
@@ -31,7 +31,7 @@ export function StageBar() {
         {heading !== undefined && <span>{heading}</span>}
       </h1>
       <p className="stage-note" role="status">
-        {isFilming && 'A film is being made. Escape drops it.'}
+        {isRecordingVideo && 'A film is being made. Escape drops it.'}
         {isTyping && 'Keys go to the terminal until F6.'}
       </p>
       {!curtain && (
@@ -41,7 +41,7 @@ export function StageBar() {
       )}
       <div
         className="stage-buttons"
-        inert={isFilming}
+        inert={isRecordingVideo}
         onMouseDown={(event) => event.preventDefault()}
       >
         {BUTTONS.filter(([, , , rewinds]) => !rewinds || host().can.rewind).map(

@@ -1,5 +1,5 @@
 /** What can be done on the main page's stage, one key for each. Those that talks have too (keys.ts) are the same. */
-import { lensList } from '../lenses/table';
+import { viewList } from '../lenses/table';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
@@ -49,10 +49,10 @@ const ACTIONS: readonly Action[] = [
   letter('I', 'the leader is cut off', () => toLeader('partition'), 'own'),
   letter('M', 'mend everything', () => void chaos('mend'), 'own'),
   {
-    keys: lensList.slice(0, 9).map((_lens, i) => String(i + 1)),
-    shown: `1 to ${Math.min(9, lensList.length)}`,
+    keys: viewList.slice(0, 9).map((_lens, i) => String(i + 1)),
+    shown: `1 to ${Math.min(9, viewList.length)}`,
     does: 'the views',
-    run: (key) => setView(lensList[Number(key) - 1]![0]),
+    run: (key) => setView(viewList[Number(key) - 1]![0]),
   },
   letter('C', 'picture, terminal or both', () => set((s) => ({ parts: after(PARTS, s.parts) }))),
   { keys: ['Enter'], shown: 'Return', does: 'type in the terminal; F6 ends it', run: startTyping },

@@ -1,13 +1,13 @@
 /** The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`. */
 import { nearest } from '../../labs/markdown';
 import { versionNamed } from '../../api/versions';
-import type { LensName } from '../lenses/table';
+import type { ViewName } from '../lenses/table';
 
 /** Only the names: the table itself would bring the whole page into the talk's. */
 const VIEWS = Object.keys({
   ...{ terminal: true, topology: true, raft: true, gossip: true, services: true },
   ...{ request: true, layers: true, containers: true, compose: true, beyond: true },
-} satisfies Record<LensName | 'terminal', true>);
+} satisfies Record<ViewName | 'terminal', true>);
 
 type Rule = readonly [isValid: (value: string) => boolean, expected: string];
 

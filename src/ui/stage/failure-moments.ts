@@ -24,8 +24,8 @@ export function failureMoments({ script }: Demonstration, play: Play): FailureMo
     const { at } = line;
     const waits = line.kind === 'typed' && line.until !== '';
     const last = groups.at(-1);
-    const isDeed = line.kind === 'typed' && !waits;
-    if (!last || (isDeed && at - last.at > TOGETHER_US)) {
+    const isAction = line.kind === 'typed' && !waits;
+    if (!last || (isAction && at - last.at > TOGETHER_US)) {
       // What is said between two deeds may tell of either: it stays.
       const between = last?.lines.slice(-1).filter(({ kind }) => kind === 'said');
       groups.push({ at, lines: between ?? [] });

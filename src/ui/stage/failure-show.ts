@@ -10,7 +10,7 @@ import { useCluster } from '../state/cluster-store';
 import { knowLines } from '../state/command-store';
 import { complain, select, setView } from '../state/page-store';
 import type { Play } from '../state/play';
-import { repeating, useTravel } from '../state/travel';
+import { repeating, useSeek } from '../state/travel';
 import { failureMoments } from './failure-moments';
 import { playPassage, shortly, standAt } from './passage';
 import type { Show } from './show';
@@ -61,17 +61,17 @@ async function takeNewMachines(): Promise<void> {
   await changeRun(async () => {
     knowLines([]);
     await repeating(host().loadRun(serialiseRun({ ...run, inputs: [], until: SECOND_US })));
-    useTravel.setState({ ways: [], later: { commands: [], xray: [], hops: [], story: [] } });
+    useSeek.setState({ ways: [], later: { commands: [], xray: [], hops: [], story: [] } });
   });
 }
 
 function showOf(demo: Demonstration, play: Play, run: string): Show {
   const moments = failureMoments(demo, play);
-  let { ways } = useTravel.getState();
+  let { ways } = useSeek.getState();
   /** Who has done something of their own in between has left the run that was rehearsed. */
   const returnTo = async (at: number) => {
-    if (useTravel.getState().ways === ways) return standAt(at);
-    ({ ways } = useTravel.getState());
+    if (useSeek.getState().ways === ways) return standAt(at);
+    ({ ways } = useSeek.getState());
     await repeating(host().loadRun(run, at), at);
   };
   return {
@@ -82,7 +82,7 @@ function showOf(demo: Demonstration, play: Play, run: string): Show {
       const span = moments[moment]!;
       await returnTo(span.from);
       if (moment === moments.length - 1) return host().resume();
-      const isLeft = () => useTravel.getState().ways !== ways;
+      const isLeft = () => useSeek.getState().ways !== ways;
       await playPassage(span, { ...cue, isDropped: () => cue.isDropped() || isLeft() });
     },
   };

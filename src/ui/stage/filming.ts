@@ -1,5 +1,5 @@
 /** Saves a moment as a film: the stage plays it once more before a camera, and all is then as it was. */
-import { film, type Film } from '../share/film';
+import { film, type Video } from '../share/film';
 import type { SharedMoment } from '../share/moment';
 import { makeCamera } from '../share/picture';
 import { host, simulated } from '../state/cluster';
@@ -15,17 +15,17 @@ const END_MS = 1500;
 /** For the stage's code to come and its lens to be drawn. */
 const PATIENCE_MS = 20_000;
 
-export async function saveFilm(moment: SharedMoment): Promise<void> {
+export async function saveVideo(moment: SharedMoment): Promise<void> {
   setShare(false);
   const { stageOpen } = usePage.getState();
   const before = useStage.getState();
   const { now, speed, paused } = await simulated().clock();
   const show = showOf(moment, stageOpen ? before.show?.title : '');
-  const isDropped = () => !useStage.getState().isFilming;
+  const isDropped = () => !useStage.getState().isRecordingVideo;
   let trouble = '';
   try {
     await putOn(show, 0);
-    useStage.setState({ isFilming: true });
+    useStage.setState({ isRecordingVideo: true });
     setScene(moment);
     await standAt(moment.from);
     const made = await film(await makeCamera(await stageDrawn(), dress), async () => {
@@ -40,7 +40,7 @@ export async function saveFilm(moment: SharedMoment): Promise<void> {
   host().setSpeed(speed);
   if (!paused) host().resume();
   await putOn(before.show, before.moment);
-  useStage.setState({ parts: before.parts, panel: before.panel, isFilming: false });
+  useStage.setState({ parts: before.parts, panel: before.panel, isRecordingVideo: false });
   setStage(stageOpen);
   complain(trouble);
 }
@@ -68,7 +68,7 @@ function dress(copy: HTMLElement): void {
   screen.replaceChildren(text);
 }
 
-function save({ data, extension }: Film, at: string): void {
+function save({ data, extension }: Video, at: string): void {
   const link = document.createElement('a');
   link.href = URL.createObjectURL(data);
   link.download = `drydock-${at}.${extension}`;

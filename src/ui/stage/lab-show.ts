@@ -6,7 +6,7 @@ import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setView, usePage } from '../state/page-store';
-import { repeating, useTravel } from '../state/travel';
+import { repeating, useSeek } from '../state/travel';
 import { labMoments, type LabMoment } from './lab-moments';
 import { shortly } from './passage';
 import type { Cue, Show } from './show';
@@ -35,7 +35,7 @@ export async function showLab(): Promise<void> {
     async undo(moment) {
       const { run, view, guide, later } = marks[moment]!;
       await repeating(host().loadRun(run));
-      useTravel.setState({ later });
+      useSeek.setState({ later });
       useLab.setState(guide);
       setView(view);
       host().resume();
@@ -56,7 +56,7 @@ async function mark() {
   const { progress, prepared, due } = useLab.getState();
   const [run, { now }] = await Promise.all([host().saveRun(), simulated().clock()]);
   const { view } = usePage.getState();
-  const { later } = useTravel.getState();
+  const { later } = useSeek.getState();
   return { run, at: now, view, later, guide: { progress, prepared, due } };
 }
 

@@ -16,7 +16,7 @@ export function presentMoment(): SharedMoment {
   const { stageOpen, view, terminal } = usePage.getState();
   const { show, moment, parts } = useStage.getState();
   const lines = (stageOpen && show?.moments[moment]?.lines) || [];
-  const { from, to } = (stageOpen && show?.spanOf(moment)) || sinceLastDeed();
+  const { from, to } = (stageOpen && show?.spanOf(moment)) || sinceLastAction();
   return {
     ...{ from, to: Math.min(to, from + MAX_MOMENT_US), view },
     terminal: stageOpen && parts === 'picture' ? '' : terminal,
@@ -24,7 +24,7 @@ export function presentMoment(): SharedMoment {
   };
 }
 
-function sinceLastDeed(): Span {
+function sinceLastAction(): Span {
   const to = Math.floor(virtualNow(useCluster.getState()));
   const deed = lastChange()?.at ?? -Infinity;
   const from = to - deed < RECENT_US ? deed - SECOND_US : to - LAST_US;

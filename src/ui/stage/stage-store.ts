@@ -17,7 +17,7 @@ export interface StageState {
   /** Keys go to the terminal. */
   readonly isTyping: boolean;
   readonly isBlank: boolean;
-  readonly isFilming: boolean;
+  readonly isRecordingVideo: boolean;
   /** Of the type, as a factor. */
   readonly size: number;
 }
@@ -30,7 +30,7 @@ export const useStage = create<StageState>(() => ({
   parts: 'both',
   isTyping: false,
   isBlank: false,
-  isFilming: false,
+  isRecordingVideo: false,
   size: 1,
 }));
 

@@ -7,21 +7,21 @@ import type { LinkState, NodeState } from '../../host';
 import { majorityOf, managersOf, membersOf, sidesOf, stepsDownIn } from './sides';
 import { joinNames, plural } from './words';
 
-export interface Room {
+export interface ClusterView {
   readonly screens: Readonly<Record<string, NodeScreen>>;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
 }
 
 /** Whether some manager leads others than a majority. */
-export function hasNoMajority({ screens, nodes, links }: Room): boolean {
+export function hasNoMajority({ screens, nodes, links }: ClusterView): boolean {
   return sidesOf(managersOf(screens), nodes, links).some((side) =>
     side.managers.some((manager) => stepsDownIn(manager, side) !== undefined),
   );
 }
 
 /** '' where nothing is to come. */
-export function outlookOf({ screens, nodes, links }: Room): string {
+export function outlookOf({ screens, nodes, links }: ClusterView): string {
   const managers = managersOf(screens);
   if (managers.length === 0) return '';
   const members = Math.max(...managers.map(membersOf));

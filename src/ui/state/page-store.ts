@@ -1,10 +1,10 @@
 /** What belongs to the page alone: theme, view, selection, which terminal is in front. */
 import { create } from 'zustand';
 import type { Flight } from '../../host';
-import type { LensName } from '../lenses/table';
+import type { ViewName } from '../lenses/table';
 import { firstShells, frontShell, showShell, type Shells } from './shells';
 
-export type View = LensName;
+export type View = ViewName;
 export type Theme = 'dark' | 'light';
 /** What the inspector shows. */
 export type Selection =
@@ -111,7 +111,7 @@ export const toggleGuide = (): void => usePage.setState((s) => ({ guideOpen: !s.
 export const setPalette = (paletteOpen: boolean): void => usePage.setState({ paletteOpen });
 export const showCard = (card: Card): void => usePage.setState({ card });
 export const setCutting = (cutting: boolean): void => usePage.setState({ cutting });
-export const complain = (complaint: string): void => usePage.setState({ complaint });
+export const complain = (problem: string): void => usePage.setState({ complaint: problem });
 export const setShare = (shareOpen: boolean): void => usePage.setState({ shareOpen });
 export const setClass = (classOpen: boolean): void => usePage.setState({ classOpen });
 export const setWorkshop = (workshopOpen: boolean): void => usePage.setState({ workshopOpen });

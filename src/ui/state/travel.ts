@@ -30,7 +30,7 @@ export interface Way {
 const NOTHING: Later = { commands: [], xray: [], hops: [], story: [] };
 const MAX_WAYS = 8;
 
-interface Travel {
+interface SeekState {
   readonly later: Later;
   readonly ways: readonly Way[];
   /** The run is being repeated up to somewhere; until it is there, nothing is heard of it. */
@@ -51,7 +51,7 @@ interface Homeless {
   readonly at: number | undefined;
 }
 
-export const useTravel = create<Travel>(() => ({
+export const useSeek = create<SeekState>(() => ({
   later: NOTHING,
   ways: [],
   underway: false,
@@ -63,34 +63,34 @@ export const useTravel = create<Travel>(() => ({
 
 /** Marks the time that a repetition takes. */
 export async function repeating<T>(repetition: Promise<T>, target?: number): Promise<T> {
-  useTravel.setState({ underway: true, target });
+  useSeek.setState({ underway: true, target });
   try {
     return await repetition;
   } finally {
-    useTravel.setState({ underway: false });
+    useSeek.setState({ underway: false });
   }
 }
 
 /** Listens to the cluster; to be called once it is made. */
-export function followTravels(): void {
-  host().onTravel({
+export function followSeeks(): void {
+  host().onSeek({
     rewound: (at) => {
       const { now, later } = split(at);
       rewindCluster(at, now);
       rewindCommands(at);
-      useTravel.setState({
+      useSeek.setState({
         later,
         isOlder: host().isOlder,
         homeless: undefined,
         strayedAt: undefined,
       });
     },
-    strayed: (strayedAt) => useTravel.setState({ strayedAt }),
-    noMachines: (machines, run, at) => useTravel.setState({ homeless: { machines, run, at } }),
+    strayed: (strayedAt) => useSeek.setState({ strayedAt }),
+    noMachines: (machines, run, at) => useSeek.setState({ homeless: { machines, run, at } }),
     wayLeft: (run, leftAt) => {
-      const { later } = useTravel.getState();
+      const { later } = useSeek.getState();
       const until = useCluster.getState().knownUntil ?? leftAt;
-      useTravel.setState(({ ways }) => ({
+      useSeek.setState(({ ways }) => ({
         later: NOTHING,
         ways: [...ways, { run, leftAt, until, later }].slice(-MAX_WAYS),
       }));
@@ -100,7 +100,7 @@ export function followTravels(): void {
 
 /** All that the page has seen of this run, whichever time it was seen in, before and after an instant. */
 function split(at: number): { readonly now: Later; readonly later: Later } {
-  const { later } = useTravel.getState();
+  const { later } = useSeek.getState();
   const { xray, hops, story } = useCluster.getState();
   const { commands } = useCommands.getState();
   const join = <T extends { readonly at: number }>(seen: readonly T[], known: readonly T[]) => {
@@ -126,7 +126,7 @@ let wanted: number | undefined;
 let travelling = false;
 
 /** Goes to an instant and stops time there; of several wishes the last one counts. */
-export async function travelTo(at: number): Promise<void> {
+export async function seekTo(at: number): Promise<void> {
   if (!host().can.rewind) return;
   wanted = at;
   if (travelling) return;
@@ -143,17 +143,17 @@ export async function travelTo(at: number): Promise<void> {
 }
 
 /** To the instant before the last command that changed something. */
-export function travelBack(): void {
+export function seekBack(): void {
   const { now } = useCluster.getState().clock;
   const last = useCommands.getState().commands.findLast((c) => c.changes && c.at - 1 < now);
-  void travelTo(Math.max(0, (last?.at ?? 1) - 1));
+  void seekTo(Math.max(0, (last?.at ?? 1) - 1));
 }
 
 /** To where the run had been before the first travel; time goes on there. */
-export async function travelToPresent(): Promise<void> {
+export async function seekToPresent(): Promise<void> {
   const until = useCluster.getState().knownUntil;
   if (until === undefined) return;
-  await travelTo(until);
+  await seekTo(until);
   host().resume();
 }
 
@@ -166,7 +166,7 @@ export async function returnTo(way: Way): Promise<void> {
   const present: Way = { run, leftAt, until: Math.max(clock.now, knownUntil ?? 0), later };
   rewindCluster(leftAt, now);
   rewindCommands(leftAt);
-  useTravel.setState(({ ways }) => ({
+  useSeek.setState(({ ways }) => ({
     later: way.later,
     ways: [...ways.filter((other) => other !== way), present],
   }));
@@ -175,7 +175,7 @@ export async function returnTo(way: Way): Promise<void> {
 
 /** Has today's machines repeat the run that is on the page, or the one that found no machines. */
 export async function takeTodaysMachines(): Promise<void> {
-  const { homeless } = useTravel.getState();
+  const { homeless } = useSeek.getState();
   const run = homeless?.run ?? (await host().saveRun());
   const at = homeless ? homeless.at : useCluster.getState().clock.now;
   await repeating(host().loadRun(onTodaysMachines(run), at), at);

@@ -2,7 +2,7 @@
 import { X } from 'lucide-react';
 import { Fragment, useRef } from 'react';
 import { Group, Panel, type GroupImperativeHandle } from 'react-resizable-panels';
-import { RoomSeparator } from '../panes/RoomSeparator';
+import { PaneSeparator } from '../panes/RoomSeparator';
 import { useIsPhone } from '../phone/use-is-phone';
 import { setShells } from '../state/page-store';
 import { frontShell, isSame, nameOf, showShell, type Shell, type Shells } from '../state/shells';
@@ -20,7 +20,7 @@ export function Panes({ shells }: { readonly shells: Shells }) {
       {panes.map((shell, i) => (
         <Fragment key={idOf(shell)}>
           {i > 0 && (
-            <RoomSeparator
+            <PaneSeparator
               group={group}
               winner={idOf(front)}
               label={`Width of ${nameOf(panes[i - 1]!)}`}

@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands } from '../state/command-store';
 import { usePage } from '../state/page-store';
-import { useTravel } from '../state/travel';
+import { useSeek } from '../state/travel';
 import { drawLanes, drawMarks, stripOn } from './draw-marks';
 import type { TimeRange } from './marks';
 
@@ -16,7 +16,7 @@ export function Lanes({ range }: { readonly range: TimeRange }) {
   const story = useCluster((s) => s.story);
   /** Undefined while nothing is known of what is to come. */
   const now = useCluster((s) => (s.knownUntil === undefined ? undefined : s.clock.now));
-  const later = useTravel((s) => s.later);
+  const later = useSeek((s) => s.later);
   const last = useCommands((s) => lastChange(s.commands)?.id);
   const theme = usePage((s) => s.theme);
 

@@ -2,7 +2,7 @@
 import { useMemo, type KeyboardEvent } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands } from '../state/command-store';
-import { travelBack, travelTo, travelToPresent, useTravel } from '../state/travel';
+import { seekBack, seekTo, seekToPresent, useSeek } from '../state/travel';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { Lanes } from './Lanes';
 import { Ways } from './Ways';
@@ -19,8 +19,8 @@ export function Timeline() {
   const now = useCluster((s) => Math.floor(s.clock.now / 250_000) * 250_000);
   const knownUntil = useCluster((s) => s.knownUntil);
   const done = useCommands((s) => s.commands);
-  const later = useTravel((s) => s.later.commands);
-  const underway = useTravel((s) => s.underway);
+  const later = useSeek((s) => s.later.commands);
+  const underway = useSeek((s) => s.underway);
   const end = Math.max(now, knownUntil ?? 0);
   const range = useMemo(() => rangeOf(end, now), [end, now]);
   const commands = useMemo(
@@ -49,7 +49,7 @@ export function Timeline() {
         aria-valuemax={Math.floor(end / 1_000_000)}
         aria-valuenow={Math.floor(shown / 1_000_000)}
         aria-valuetext={formatClock(shown)}
-        onKeyDown={(event) => travelByKey(event, now, end)}
+        onKeyDown={(event) => seekByKey(event, now, end)}
         {...handlers}
       >
         <Lanes range={range} />
@@ -83,13 +83,13 @@ export function Timeline() {
   );
 }
 
-function travelByKey(event: KeyboardEvent, now: number, end: number): void {
+function seekByKey(event: KeyboardEvent, now: number, end: number): void {
   const steps: Readonly<Record<string, () => void>> = {
-    ArrowLeft: () => void travelTo(Math.max(0, now - KEY_STEP_US)),
-    ArrowRight: () => void travelTo(Math.min(end, now + KEY_STEP_US)),
-    PageUp: travelBack,
-    End: () => void travelToPresent(),
-    Home: () => void travelTo(0),
+    ArrowLeft: () => void seekTo(Math.max(0, now - KEY_STEP_US)),
+    ArrowRight: () => void seekTo(Math.min(end, now + KEY_STEP_US)),
+    PageUp: seekBack,
+    End: () => void seekToPresent(),
+    Home: () => void seekTo(0),
   };
   const step = steps[event.key];
   if (!step) return;

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import { GitBranch, SkipForward } from 'lucide-react';
 import { useCluster } from '../state/cluster-store';
-import { returnTo, travelToPresent, useTravel, type Way } from '../state/travel';
+import { returnTo, seekToPresent, useSeek, type Way } from '../state/travel';
 import { formatClock, formatSpan } from '../state/virtual-time';
 
 export function Ways() {
   const behind = useCluster((s) => (s.knownUntil === undefined ? 0 : s.knownUntil - s.clock.now));
-  const ways = useTravel((s) => s.ways);
+  const ways = useSeek((s) => s.ways);
   const [busy, setBusy] = useState(false);
   if (behind <= 0 && ways.length === 0) return null;
   const go = (way: Way) => {
@@ -20,7 +20,7 @@ export function Ways() {
         <button
           type="button"
           title={`${formatSpan(behind)} back. Let time run and the same happens again; do something new and it takes another way.`}
-          onClick={() => void travelToPresent()}
+          onClick={() => void seekToPresent()}
         >
           <SkipForward size={13} aria-hidden /> Back to the present
         </button>

@@ -2,7 +2,7 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { travelTo } from '../state/travel';
+import { seekTo } from '../state/travel';
 import type { TimeRange } from './marks';
 
 /** So much of the strip's height is a sloppy click still. */
@@ -35,11 +35,11 @@ export function useScrub(range: TimeRange) {
         if (held === undefined) return;
         const at = timeAt(event);
         setHeld(at);
-        if (Math.abs(event.clientX - from.current) > CLICK_PX) void travelTo(at);
+        if (Math.abs(event.clientX - from.current) > CLICK_PX) void seekTo(at);
       },
       onPointerUp: (event: PointerEvent<HTMLElement>) => {
         if (held === undefined) return;
-        void travelTo(timeAt(event)).finally(() => setHeld(undefined));
+        void seekTo(timeAt(event)).finally(() => setHeld(undefined));
       },
       onPointerCancel: () => setHeld(undefined),
     },

@@ -11,7 +11,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function PortDoor({ node, port, children }: Props) {
+export function PortLink({ node, port, children }: Props) {
   const address = useCluster((s) => s.screens[node]?.address);
   const title = `Opens what answers at port ${port} of ${node}`;
   if (currentMode() === 'simulated') {

@@ -10,7 +10,7 @@ import { copyText } from '../share/clipboard';
 import { currentMode } from '../state/cluster';
 import { setGuide, setWorkshop } from '../state/page-store';
 import { LAB_FILE } from '../../labs/texts';
-import { openDraft, proveDraft, setDraft, showStepAt, stopProof, useDraft } from './draft';
+import { openDraft, verifyDraft, setDraft, showStepAt, stopVerification, useDraft } from './draft';
 import { openWithHash } from './drop-lab';
 import { linkOf } from './lab-files';
 import { Findings } from './Findings';
@@ -46,7 +46,7 @@ export function Workshop() {
       clearTimeout(timer);
       setDraft(made.text);
       stopRecording(() => undefined);
-      stopProof();
+      stopVerification();
       made.destroy();
     };
   }, []);
@@ -66,7 +66,7 @@ export function Workshop() {
     <section className="workshop" aria-label="Write a lab">
       <header>
         <RecordButtons write={write} />
-        <ProofButton prove={() => void proveDraft(editor.current!.text)} />
+        <VerifyButton prove={() => void verifyDraft(editor.current!.text)} />
         <button
           type="button"
           title="With new machines"
@@ -120,12 +120,12 @@ function RecordButtons({ write }: { readonly write: (text: string) => void }) {
   );
 }
 
-function ProofButton({ prove }: { readonly prove: () => void }) {
+function VerifyButton({ prove }: { readonly prove: () => void }) {
   const isRunning = useDraft((s) => s.proof?.state === 'runs');
   const canRun = useDraft((s) => s.lab !== undefined && !s.problems.some((p) => p.isError));
   if (isRunning) {
     return (
-      <button type="button" className="workshop-on" onClick={stopProof}>
+      <button type="button" className="workshop-on" onClick={stopVerification}>
         <Square size={14} aria-hidden /> Stop the proof
       </button>
     );

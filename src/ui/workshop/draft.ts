@@ -2,7 +2,7 @@
 import { create } from 'zustand';
 import type { Lab } from '../../labs';
 import { readLab, type LabProblem } from '../../labs/texts';
-import { proveLab, type StepProof } from '../../labs/writing';
+import { verifyLab, type StepResult } from '../../labs/writing';
 import { DRAFT, showDraft, useLab } from '../guide/lab-store';
 import { readRun } from '../share/read-run';
 import { PageMachines } from './page-machines';
@@ -11,10 +11,10 @@ interface Draft {
   readonly text: string;
   readonly lab: Lab | undefined;
   readonly problems: readonly LabProblem[];
-  readonly proof: Proof | undefined;
+  readonly proof: Verification | undefined;
 }
-interface Proof {
-  readonly steps: readonly StepProof[];
+interface Verification {
+  readonly steps: readonly StepResult[];
   readonly state: 'runs' | 'ended' | 'stopped';
   /** Why there were no machines; '' if there were. */
   readonly trouble: string;
@@ -85,13 +85,13 @@ export function showStepAt(line: number): void {
 let machines: PageMachines | undefined;
 
 /** Plays the text's solution on machines of its own, step by step. */
-export async function proveDraft(text: string): Promise<void> {
+export async function verifyDraft(text: string): Promise<void> {
   setDraft(text);
   const { lab } = useDraft.getState();
   if (!lab) return;
-  stopProof();
+  stopVerification();
   const own = (machines = new PageMachines(lab));
-  const tell = (change: Partial<Proof>) => {
+  const tell = (change: Partial<Verification>) => {
     if (machines === own)
       useDraft.setState(({ proof }) => ({ proof: { ...(proof ?? BEGUN), ...change } }));
   };
@@ -100,8 +100,8 @@ export async function proveDraft(text: string): Promise<void> {
     const run = lab.run === undefined ? undefined : readRun(lab.run);
     if (typeof run === 'string') throw new Error(run);
     await own.start(run?.run);
-    const steps: StepProof[] = [];
-    for await (const step of proveLab(lab, own)) {
+    const steps: StepResult[] = [];
+    for await (const step of verifyLab(lab, own)) {
       steps.push(step);
       tell({ steps: [...steps] });
       if (machines !== own) return;
@@ -112,9 +112,9 @@ export async function proveDraft(text: string): Promise<void> {
   }
   if (machines === own) stopMachines();
 }
-const BEGUN: Proof = { steps: [], state: 'runs', trouble: '' };
+const BEGUN: Verification = { steps: [], state: 'runs', trouble: '' };
 
-export function stopProof(): void {
+export function stopVerification(): void {
   stopMachines();
   useDraft.setState(({ proof }) =>
     proof?.state === 'runs' ? { proof: { ...proof, state: 'stopped' } } : {},

@@ -3,10 +3,10 @@ import { encodeUtf8 } from '../../lib/base';
 import type { ClusterUpdate, SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
 import type { Lab } from '../../labs';
-import type { ProofMachines, ProofTerminal } from '../../labs/writing';
+import type { LabCluster, LabTerminal } from '../../labs/writing';
 import { versionNamed } from '../../api/versions';
 
-interface Line extends ProofTerminal {
+interface Line extends LabTerminal {
   text: string;
   closed: boolean;
   type(data: string): void;
@@ -18,7 +18,7 @@ const LOOK_MAX_US = 1_000_000;
 /** Somewhat longer than between two updates. */
 const UPDATE_MS = 150;
 
-export class PageMachines implements ProofMachines {
+export class PageMachines implements LabCluster {
   now = 0;
   private screens: ClusterUpdate['screens'] = {};
   private readonly host: SimulatedHost;
@@ -66,7 +66,7 @@ export class PageMachines implements ProofMachines {
     return condition();
   }
 
-  openTerminal(node: string, cols: number, rows: number): ProofTerminal {
+  openTerminal(node: string, cols: number, rows: number): LabTerminal {
     const line: Line = { text: '', closed: false, type: () => undefined };
     const shell = this.host.openTerminal(node, cols, rows, {
       data: (text) => void (line.text += text),
@@ -76,7 +76,7 @@ export class PageMachines implements ProofMachines {
     return line;
   }
 
-  type(terminal: ProofTerminal, data: string): void {
+  type(terminal: LabTerminal, data: string): void {
     (terminal as Line).type(data);
   }
 

@@ -26,10 +26,10 @@ export function join(one, other) {
  */
 export function asSocket(stream) {
   const name = `\0drydock-${randomUUID()}`;
-  const door = createServer({ allowHalfOpen: true }, (end) => {
-    door.close();
+  const listener = createServer({ allowHalfOpen: true }, (end) => {
+    listener.close();
     join(end, stream);
   });
-  door.listen(name);
+  listener.listen(name);
   return connect({ path: name, allowHalfOpen: true });
 }

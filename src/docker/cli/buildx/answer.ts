@@ -1,5 +1,5 @@
 /** `--call`: what is asked of a Dockerfile in place of a build, and how the answer is shown. */
-import { showPlace, type SourcePlace } from '../../../api';
+import { showLocation, type SourceLocation } from '../../../api';
 import { decodeUtf8, fromBase64 } from '../../../lib/base';
 import { parseBoolean, splitCsv } from '../../../lib/go-compat';
 import type { Sys } from '../../../linux/kernel';
@@ -73,7 +73,7 @@ export function* showAnswer(
 
 function* showLint({ warnings, sources, buildError }: Lint, file: string): Sys<void> {
   const text = decodeUtf8(fromBase64(sources[0]?.data ?? '') ?? new Uint8Array(0));
-  const placeOf = ({ ranges = [] }: Location): SourcePlace | undefined => {
+  const placeOf = ({ ranges = [] }: Location): SourceLocation | undefined => {
     const [range] = ranges;
     return range && { filename: file, text, lines: [range.start.line, range.end.line] };
   };
@@ -86,12 +86,12 @@ function* showLint({ warnings, sources, buildError }: Lint, file: string): Sys<v
   }
   for (const { ruleName, url = '', detail, place } of found) {
     yield* line(`\nWARNING: ${ruleName}${url === '' ? '' : ` - ${url}`}\n${detail}`);
-    if (place) yield* out(showPlace(place));
+    if (place) yield* out(showLocation(place));
   }
   if (buildError) {
     if (found.length > 0) yield* line('');
     const place = placeOf(buildError.location);
-    throw new CliError(`${buildError.message}\n${place ? showPlace(place) : ''}`);
+    throw new CliError(`${buildError.message}\n${place ? showLocation(place) : ''}`);
   }
   if (found.length === 0) yield* line('Check complete, no warnings found.');
 }

@@ -2,7 +2,7 @@
  * What is to be built, however it was said: by flags, a bake file or a compose file; and how BuildKit is
  * asked for it (docker/buildx `build/opt.go`).
  */
-import { isReferenceError, parseReference, type SourcePlace } from '../../../api';
+import { isReferenceError, parseReference, type SourceLocation } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { cleanPath, goQuote, joinPath, splitCsv } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -327,7 +327,7 @@ function* addContexts(
 }
 
 /** A place under the name that people know its file by. */
-export const renamed = (place: SourcePlace, filename: string): SourcePlace => ({
+export const renamed = (place: SourceLocation, filename: string): SourceLocation => ({
   ...place,
   filename,
 });

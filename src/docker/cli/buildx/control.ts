@@ -10,7 +10,7 @@ import {
   type GrpcEvent,
   type GrpcStatus,
   type Header,
-  type SourcePlace,
+  type SourceLocation,
 } from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';
 import { open } from '../client';
@@ -30,7 +30,7 @@ const CODES = [
 export class ControlError extends CliError {
   constructor(
     message: string,
-    readonly places: readonly SourcePlace[],
+    readonly places: readonly SourceLocation[],
   ) {
     super(message);
   }

@@ -1,5 +1,5 @@
 /** `--progress` of buildx (buildkit `util/progress/progressui`, docker/buildx `util/progress/printer.go`). */
-import { showPlace, type BuildStatus, type VertexWarning } from '../../../api';
+import { showLocation, type BuildStatus, type VertexWarning } from '../../../api';
 import { encodeUtf8, toBase64 } from '../../../lib/base';
 import { formatTime } from '../../../lib/go-compat';
 import { sys, type Sys } from '../../../linux/kernel';
@@ -9,7 +9,7 @@ import { err, type Invocation } from '../invocation';
 
 export type DisplayMode = 'auto' | 'plain' | 'tty' | 'quiet' | 'rawjson';
 
-export interface DisplayWishes {
+export interface DisplayOptions {
   readonly mode: DisplayMode;
   /** Nothing but the image's id. */
   readonly quiet: boolean;
@@ -18,7 +18,7 @@ export interface DisplayWishes {
 }
 
 /** `quiet` and `none` say nothing; of a quiet build the id remains. */
-export function displayWishes({ flags, env, client, groups }: Invocation): DisplayWishes {
+export function displayOptions({ flags, env, client, groups }: Invocation): DisplayOptions {
   const given = flags.text('progress');
   const wanted = given === 'auto' || given === '' ? env['BUILDKIT_PROGRESS'] || 'auto' : given;
   const isDebug = [flags, client.flags, ...groups].some((set) => set.bool('debug'));
@@ -43,7 +43,7 @@ export class BuildxDisplay implements BuildDisplay {
   private lines = '';
 
   private constructor(
-    private readonly wishes: DisplayWishes,
+    private readonly wishes: DisplayOptions,
     terminal: boolean,
     builder: string,
   ) {
@@ -53,7 +53,7 @@ export class BuildxDisplay implements BuildDisplay {
   }
 
   /** `builder` is '' where nothing is built. */
-  static *open(wishes: DisplayWishes, builder: string): Sys<BuildxDisplay> {
+  static *open(wishes: DisplayOptions, builder: string): Sys<BuildxDisplay> {
     const terminal = yield* sys.isatty(2);
     if (wishes.mode === 'tty' && !terminal)
       throw new CliError('failed to get console: provided file is not a console');
@@ -100,7 +100,7 @@ export class BuildxDisplay implements BuildDisplay {
 function expanded({ detail, url, source }: VertexWarning): string {
   const lines = detail.map((text) => `${text}\n`).join('');
   const page = url === '' ? '' : `More info: ${url}\n`;
-  return `${lines}${page}${source ? showPlace(source) : ''}\n`;
+  return `${lines}${page}${source ? showLocation(source) : ''}\n`;
 }
 
 /** `client.SolveStatus` as Go writes it. */

@@ -2,7 +2,7 @@
 export * from './answer';
 export { NO_SPEC, isRemoteContext, type BuildSpec } from './build-spec';
 export { CONTROL, askControl } from './control';
-export { BuildxDisplay, displayWishes, isDisplayMode, type DisplayWishes } from './display';
+export { BuildxDisplay, displayOptions, isDisplayMode, type DisplayOptions } from './display';
 export { rememberContext } from './local-state';
 export { metadataOf, metadataRecord } from './metadata';
 export { parseOutput, withShorthands, type Output } from './outputs';

@@ -1,5 +1,5 @@
 /** Builds one thing and tells of it, with the places of its errors (docker/buildx `commands/build.go`). */
-import { showPlace, type VertexStatus } from '../../../api';
+import { showLocation, type VertexStatus } from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';
 import { JsonStream, open } from '../client';
 import { CliError } from '../errors';
@@ -24,7 +24,7 @@ export function* build<D extends BuildDisplay>(
   const built = yield* tryToBuild(spec, env, display, isLast);
   const { failure } = built;
   if (!failure) return built;
-  for (const place of failure.places) yield* err(showPlace(place));
+  for (const place of failure.places) yield* err(showLocation(place));
   throw new CliError(`failed to solve: ${failure.message}`);
 }
 

@@ -78,7 +78,7 @@ export function* diskUsage(filters: Filters): Sys<CacheRecord[]> {
   );
 }
 
-export interface PruneWishes {
+export interface PruneOptions {
   readonly filters: Filters;
   readonly all: boolean;
   readonly reserved: number;
@@ -87,10 +87,10 @@ export interface PruneWishes {
 }
 
 /** Throws what is wrong with the filters; nothing is gone before the second half is run. */
-export function preparePrune(wishes: PruneWishes): () => Sys<CacheRecord[]> {
-  const { text, keepNs } = filterOf(wishes.filters);
-  const writer = new ProtoWriter().text(1, text).flag(2, wishes.all).number(3, keepNs);
-  writer.number(4, wishes.reserved).number(5, wishes.maxUsed).number(6, wishes.minFree);
+export function preparePrune(options: PruneOptions): () => Sys<CacheRecord[]> {
+  const { text, keepNs } = filterOf(options.filters);
+  const writer = new ProtoWriter().text(1, text).flag(2, options.all).number(3, keepNs);
+  writer.number(4, options.reserved).number(5, options.maxUsed).number(6, options.minFree);
   return function* () {
     return (yield* askControl('Prune', writer.finish())).map(readRecord);
   };

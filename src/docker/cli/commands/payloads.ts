@@ -41,8 +41,8 @@ export function* readContent(noun: 'config' | 'secret', file: string): Sys<Uint8
   const data = yield* sys.attempt(readInput(file));
   if (data instanceof SysError)
     throw new CliError(unreadable(file, `open ${file}: ${errnoText(data)}`));
-  const complaint = inRelease(EMPTY_CONTENT);
-  if (data.length === 0 && complaint !== undefined) throw new CliError(unreadable(file, complaint));
+  const problem = inRelease(EMPTY_CONTENT);
+  if (data.length === 0 && problem !== undefined) throw new CliError(unreadable(file, problem));
   return data;
 }
 

@@ -34,7 +34,7 @@ export const CONFIG_LISTS = [
 ] as const;
 export type ConfigList = (typeof CONFIG_LISTS)[number];
 
-export interface ConfigWish {
+export interface ConfigOptions {
   readonly list?: ConfigList | undefined;
   /** Services of `--hash`; "*" are all. */
   readonly hash?: string;
@@ -50,9 +50,9 @@ export interface ConfigWish {
 
 const lines = (words: readonly string[]) => words.map((word) => `${word}\n`).join('');
 
-export function* configText(options: ProjectOptions, wish: ConfigWish): Sys<string> {
-  const { list, steps, format } = wish;
-  if (list === 'variables') return yield* variablesText(options, wish);
+export function* configText(options: ProjectOptions, request: ConfigOptions): Sys<string> {
+  const { list, steps, format } = request;
+  if (list === 'variables') return yield* variablesText(options, request);
   if (list !== undefined) {
     const chosen = ['services', 'volumes', 'networks', 'models', 'hash'].includes(list)
       ? { ...options, services: [] }
@@ -63,13 +63,13 @@ export function* configText(options: ProjectOptions, wish: ConfigWish): Sys<stri
     }
     const readsEnvFiles = list === 'environment' ? 'of all' : 'never';
     const project = yield* loadProject(chosen, { ...steps, readsEnvFiles });
-    return listText(list, project, wish);
+    return listText(list, project, request);
   }
-  if (steps.interpolates === false) return yield* modelText(options, wish);
+  if (steps.interpolates === false) return yield* modelText(options, request);
   let project = yield* loadProject(options, { ...steps, readsEnvFiles: 'of all' });
-  if (wish.pin) project = yield* pinned(project, wish.pin);
+  if (request.pin) project = yield* pinned(project, request.pin);
   if (steps.checks ?? true) checkContainerNames(project);
-  if (wish.locksDigests) project = imagesOnly(project);
+  if (request.locksDigests) project = imagesOnly(project);
   const text = formatted(format, {
     yaml: () => projectYaml(project),
     json: () => projectJson(project),
@@ -107,18 +107,18 @@ function imagesOnly(project: Project): Project {
 }
 
 /** The tree as it is, since variables may stand anywhere in it. */
-function* modelText(options: ProjectOptions, wish: ConfigWish): Sys<string> {
-  const tree = yield* loadModel(options, wish.steps);
+function* modelText(options: ProjectOptions, request: ConfigOptions): Sys<string> {
+  const tree = yield* loadModel(options, request.steps);
   const services = isDict(tree['services']) ? Object.values(tree['services']).filter(isDict) : [];
-  if (wish.pin)
+  if (request.pin)
     for (const service of services)
       if (typeof service['image'] === 'string')
-        service['image'] = yield* wish.pin(service['image']);
-  if (wish.locksDigests) {
+        service['image'] = yield* request.pin(service['image']);
+  if (request.locksDigests) {
     keepOnly(tree, 'services');
     for (const service of services) keepOnly(service, 'image');
   }
-  return formatted(wish.format, {
+  return formatted(request.format, {
     yaml: () => marshalYaml(anyOutput(tree, sortedAsYaml)),
     json: () => marshalJson(anyOutput(tree, sortedByBytes), '  '),
   });
@@ -131,7 +131,7 @@ function keepOnly(dict: TreeDict, kept: string): void {
 function listText(
   list: Exclude<ConfigList, 'variables'>,
   project: Project,
-  { hash = '', separator = '-' }: ConfigWish,
+  { hash = '', separator = '-' }: ConfigOptions,
 ): string {
   const services = sortedServices(project);
   const names = (section: Readonly<Record<string, unknown>>) =>
@@ -178,7 +178,7 @@ function hashes(declared: Project, wanted: string): string {
   );
 }
 
-function* variablesText(options: ProjectOptions, { steps, format }: ConfigWish): Sys<string> {
+function* variablesText(options: ProjectOptions, { steps, format }: ConfigOptions): Sys<string> {
   const found = new Map<string, NamedVariable>();
   const walk = (value: Tree): void => {
     if (typeof value === 'string')

@@ -5,7 +5,7 @@ function load(text: string, env: Record<string, string> = {}) {
   return loadCompose([{ folder: '/root', config: parseCompose(text) }], env);
 }
 
-function complaint(text: string): string {
+function problem(text: string): string {
   try {
     load(text);
     return '';
@@ -34,7 +34,7 @@ describe('a compose file', () => {
     [`${head}    mem_limit: 1g\n`, /mem_limit: Set resource limits using deploy.resources/],
     [`${head}    hostname: "\${"\n`, /^invalid interpolation format for services.web.hostname/],
   ])('is refused: %j', (text, expected) => {
-    expect(complaint(text)).toMatch(expected);
+    expect(problem(text)).toMatch(expected);
   });
 
   it('takes variables, casts them, and keeps dollars that are doubled', () => {

@@ -26,7 +26,7 @@ function counts(service: Dict): readonly (readonly [string, unknown])[] {
   ];
 }
 
-function* complaints(service: Dict): Iterable<string> {
+function* problems(service: Dict): Iterable<string> {
   for (const [name, key] of [
     ['Command', 'command'],
     ['Entrypoint', 'entrypoint'],
@@ -83,7 +83,7 @@ export function ignoredAddresses(service: Dict): string[] {
 }
 
 export function checkService(service: Dict): void {
-  const found = [...complaints(service)].sort();
+  const found = [...problems(service)].sort();
   if (found.length > 0)
     throw new CliError(
       `${found.length} error(s) decoding:\n\n${found.map((text) => `* ${text}`).join('\n')}`,

@@ -9,15 +9,15 @@ import type { Tree, TreeDict } from '../compose/model/tree';
 import { STACK_SECTIONS } from './stack-structs';
 import type { Flaws } from '../compose/typed/codec';
 
-export interface StackConfigWish {
+export interface StackConfigOptions {
   readonly version: string;
   readonly env: Environment;
   /** The variables of all `env_file`, by path. */
   readonly envFiles: ReadonlyMap<string, readonly string[]>;
 }
 
-export function stackConfigText(compose: Compose, wish: StackConfigWish): string {
-  const out = new Map<string, GoOutput>([['version', wish.version]]);
+export function stackConfigText(compose: Compose, request: StackConfigOptions): string {
+  const out = new Map<string, GoOutput>([['version', request.version]]);
   const flaws: Flaws = { found: [], warn: () => undefined };
   for (const [name, codec] of Object.entries(STACK_SECTIONS)) {
     const entries = Object.entries(compose[name as Exclude<keyof Compose, 'folder'>]);
@@ -26,8 +26,8 @@ export function stackConfigText(compose: Compose, wish: StackConfigWish): string
     for (const [key, entry] of entries)
       section[key] = withExtensions(
         name === 'services'
-          ? completeService(entry, compose, wish)
-          : complete(name, key, entry, compose, wish),
+          ? completeService(entry, compose, request)
+          : complete(name, key, entry, compose, request),
       );
     const value = codec.decode(section, name, flaws);
     out.set(name, value === undefined ? new Map() : codec.yaml(value as never));
@@ -50,7 +50,7 @@ function withExtensions(entry: Dict): TreeDict {
 function completeService(
   service: Dict,
   compose: Compose,
-  { env, envFiles }: StackConfigWish,
+  { env, envFiles }: StackConfigOptions,
 ): Dict {
   const home = env['HOME'] ?? '';
   const environment: Record<string, string | null> = {};
@@ -86,7 +86,7 @@ function complete(
   key: string,
   entry: Dict,
   { folder }: Compose,
-  { env }: StackConfigWish,
+  { env }: StackConfigOptions,
 ): Dict {
   const { external, name, driver, file = '' } = entry;
   if (external) {

@@ -10,7 +10,7 @@ import { CliError } from '../errors';
 import { isDict, type Dict } from './document';
 import { COMPOSE, type Rule } from './rules';
 
-interface Complaint {
+interface Problem {
   readonly path: readonly string[];
   readonly isType: boolean;
   readonly text: string;
@@ -47,11 +47,11 @@ function typeText(types: readonly string[]): string {
 
 /** Points of gojsonschema, by which the closest of several forms is found: a complaint costs two. */
 const FITS = 3;
-const COMPLAINT = -2;
+const PROBLEM = -2;
 const NAME = /^[a-zA-Z0-9._-]+$/;
 
 class Check {
-  readonly complaints: Complaint[] = [];
+  readonly complaints: Problem[] = [];
   private score = 0;
 
   constructor(private readonly version: number) {}
@@ -114,7 +114,7 @@ class Check {
       if (!closest || check.score > closest.score) closest = check;
     }
     this.complaints.push(...closest!.complaints);
-    this.score += closest!.score + COMPLAINT;
+    this.score += closest!.score + PROBLEM;
   }
 
   /** The original's other formats accept all. */
@@ -125,7 +125,7 @@ class Check {
 
   private add(path: readonly string[], text: string, isType: boolean): void {
     this.complaints.push({ path, text, isType });
-    this.score += COMPLAINT;
+    this.score += PROBLEM;
   }
 }
 
@@ -136,10 +136,10 @@ export function validate(config: Dict, version: string): void {
     throw new CliError(`unsupported Compose file version: ${version}`);
   const check = new Check(number);
   check.value(COMPOSE, config, []);
-  let worst: Complaint | undefined;
-  for (const complaint of check.complaints) {
-    const deeper = complaint.path.length - (worst?.path.length ?? -1);
-    if (deeper > 0 || (deeper === 0 && complaint.isType && !worst!.isType)) worst = complaint;
+  let worst: Problem | undefined;
+  for (const problem of check.complaints) {
+    const deeper = problem.path.length - (worst?.path.length ?? -1);
+    if (deeper > 0 || (deeper === 0 && problem.isType && !worst!.isType)) worst = problem;
   }
   if (!worst) return;
   const field = worst.path.length === 0 ? '(root)' : worst.path.join('.');

@@ -12,7 +12,7 @@ function load(text: string | Uint8Array): Dict {
   const config = parseCompose(yamlText(bytes));
   return loadCompose([{ folder: '/root', config }], {}).services['w']!;
 }
-function complaint(text: string | Uint8Array): string {
+function problem(text: string | Uint8Array): string {
   try {
     return JSON.stringify(load(text));
   } catch (error) {
@@ -68,7 +68,7 @@ test.each([
   ['yaml: line 5: exceeded max depth of 10000', `${HEAD}x-a: ${'{a: '.repeat(10_001)}\n`],
   [/^yaml: /, `${HEAD}x-a: ${'- '.repeat(10_001)}\n`],
 ] as const)('%s', (expected, text) => {
-  expect(complaint(text)).toMatch(expected);
+  expect(problem(text)).toMatch(expected);
 });
 
 test('files as Windows saves them', () => {
@@ -83,11 +83,11 @@ test('files as Windows saves them', () => {
     encodeUtf8(text.replaceAll('\n', '\r')),
   ])
     expect(load(bytes)).toEqual(wanted);
-  expect(complaint(wide.subarray(2, 2 + text.length * 2))).toBe(
+  expect(problem(wide.subarray(2, 2 + text.length * 2))).toBe(
     'yaml: control characters are not allowed',
   );
   const latin = Buffer.from(`${HEAD}    hostname: Köln\n`, 'latin1');
-  expect(complaint(latin)).toBe('yaml: invalid trailing UTF-8 octet');
+  expect(problem(latin)).toBe('yaml: invalid trailing UTF-8 octet');
 });
 
 test('words that JavaScript knows are names like others', () => {

@@ -9,8 +9,8 @@ import { inRelease } from '../release';
 /** The flag is read where it is parsed: a bad file is a bad argument (`swarm/opts.go` PEMFile). */
 export function* readPemFile(path: string, name: string, file: string): Sys<string> {
   const bad = (why: string) => {
-    const complaint = `invalid argument ${goQuote(file)} for "--${name}" flag: ${why}`;
-    return new CliError(inRelease(WRONG_FLAG)(complaint, path, `${path} [OPTIONS]`, ''), 125);
+    const problem = `invalid argument ${goQuote(file)} for "--${name}" flag: ${why}`;
+    return new CliError(inRelease(WRONG_FLAG)(problem, path, `${path} [OPTIONS]`, ''), 125);
   };
   let text: string;
   try {

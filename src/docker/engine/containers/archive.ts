@@ -14,7 +14,7 @@ import {
   type FileStat,
   type Inode,
   type MountNamespace,
-  type Place,
+  type VfsPath,
   type Walker,
   removeTree,
 } from '../../../linux/kernel';
@@ -51,7 +51,7 @@ const GO_TYPE: Readonly<Record<FileStat['type'], number>> = {
 
 export interface FoundPath {
   readonly namespace: MountNamespace;
-  readonly place: Place;
+  readonly place: VfsPath;
   readonly name: string;
   readonly stat: FileStat;
   /** `X-Docker-Container-Path-Stat` */
@@ -162,7 +162,7 @@ function targetOf(walker: Walker, path: string): string {
 }
 
 /** Follows the mounts of a namespace down a tree. */
-function coverOf(namespace: MountNamespace, top: Place): Cover {
+function coverOf(namespace: MountNamespace, top: VfsPath): Cover {
   const mounts = new Map([[top.inode, top.mount]]);
   return (dir, _name, inode) => {
     const mount = mounts.get(dir);
@@ -297,7 +297,7 @@ class Extraction {
   }
 
   /** Makes what is missing; links lead where they lead in the container. */
-  private folder(parts: readonly string[]): Place {
+  private folder(parts: readonly string[]): VfsPath {
     let at = this.walker.cwd;
     for (const part of parts) {
       const walked = walk({ ...this.walker, cwd: at }, part, true);

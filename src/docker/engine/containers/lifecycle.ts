@@ -20,7 +20,7 @@ import { endBackground } from '../background';
 import { setHealthMonitor, stopHealthMonitor, type HealthMonitor } from './health';
 import type { Container, ExitWaiter } from './container';
 import { isLaunchFailure, launch, networkFailure } from './launch';
-import { logRoom } from './log';
+import { logQuota } from './log';
 import { LogFiles, removeContainerFolder, writeLogFile } from './log-file';
 import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy';
 import { parseSignal } from './signal-names';
@@ -156,7 +156,7 @@ export class Lifecycle implements Wakeable {
   }
 
   output(container: Container, stream: 'stdout' | 'stderr', data: Uint8Array): void {
-    const room = logRoom(this.core.disk.containers.size);
+    const room = logQuota(this.core.disk.containers.size);
     container.log.append(stream, data, this.core.unixUs, room);
     this.logFiles.note(container);
     for (const attachment of [...container.attachments]) attachment.output(stream, data);

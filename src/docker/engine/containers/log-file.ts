@@ -109,7 +109,7 @@ export function writeLogFile(core: EngineCore, container: Container): void {
   if (isApiError(rotation)) return;
   attempt(() => {
     const { inode: folder } = core.kernel.find(containerFolder(container.id));
-    const room = fileRoom(core);
+    const room = fileQuota(core);
     const writer = new LogFileWriter(folder, container, rotation, room);
     // Lines that would be gone at once are not written first.
     const most = rotation.maxBytes === undefined ? Math.ceil(room / LINE_BYTES_MIN) : Infinity;
@@ -142,7 +142,7 @@ export class LogFiles implements Wakeable {
   }
 }
 
-function fileRoom({ disk: { containers } }: EngineCore): number {
+function fileQuota({ disk: { containers } }: EngineCore): number {
   return Math.min(FILE_BYTES_MAX, Math.floor(FILES_BYTES_MAX / Math.max(1, containers.size)));
 }
 
@@ -174,13 +174,13 @@ class LogFileWriter implements LineVisitor {
       rotate(this.folder, this.container, this.name, rotation.maxFiles);
       this.size = 0;
     } else if (this.isCut || size >= this.room) {
-      this.beginAnew(at);
+      this.reset(at);
     }
     json.line(stream, at, data, from, to);
   }
 
   /** Without what was there, which the file then says. */
-  private beginAnew(at: number): void {
+  private reset(at: number): void {
     this.isCut = false;
     const { folder, json } = this;
     const known = folder.fs.lookup(folder, this.name);

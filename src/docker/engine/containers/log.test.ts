@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, deepClone, encodeUtf8 } from '../../../lib/base';
-import { ContainerLog, logRoom, type LogEntry } from './log';
+import { ContainerLog, logQuota, type LogEntry } from './log';
 import { JsonLines } from './log-json';
 
 const AT = 1_700_000_000_000_000;
@@ -10,11 +10,11 @@ describe("a container's log", () => {
   it('keeps to its room, and says that lines are missing', () => {
     const log = new ContainerLog('json-file');
     const block = encodeUtf8('y\n'.repeat(32_768));
-    for (let i = 0; i < 20; i++) log.append('stdout', block, AT + i, logRoom(50));
+    for (let i = 0; i < 20; i++) log.append('stdout', block, AT + i, logQuota(50));
     const [first, ...rest] = log.all;
     expect(decodeUtf8(first!.line)).toContain('not simulated');
     // Each line of two bytes with its time, place and size.
-    expect(rest.length * 16).toBeLessThanOrEqual(logRoom(50));
+    expect(rest.length * 16).toBeLessThanOrEqual(logQuota(50));
     expect(rest.length).toBeGreaterThan(15_000);
     expect(textOf(log.last(2))).toEqual(['y\n', 'y\n']);
   });

@@ -29,7 +29,7 @@ const LOG_BYTES_MAX = 4 * 1024 * 1024;
 const LOGS_BYTES_MAX = 16 * 1024 * 1024;
 
 /** What each of so many containers may keep. */
-export function logRoom(containers: number): number {
+export function logQuota(containers: number): number {
   return Math.min(LOG_BYTES_MAX, Math.floor(LOGS_BYTES_MAX / Math.max(1, containers)));
 }
 

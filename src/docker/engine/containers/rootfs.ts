@@ -12,7 +12,7 @@ import {
   type Inode,
   type Kernel,
   type MountNamespace,
-  type Place,
+  type VfsPath,
   type TerminalRegistry,
 } from '../../../linux/kernel';
 import { LayerBuilder, type LayerNode } from '../../content';
@@ -233,7 +233,7 @@ export function mountOne(
 }
 
 /** A part of a volume; its links lead nowhere outside (moby `internal/safepath`). */
-function partOf(kernel: Kernel, whole: string, subpath: string): Place {
+function partOf(kernel: Kernel, whole: string, subpath: string): VfsPath {
   const root = kernel.find(whole);
   const walker = { ...kernel.walker(kernel.namespaces.mnt), root, cwd: root };
   const place = attempt(() => find(walker, `/${subpath}`));

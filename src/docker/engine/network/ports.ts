@@ -20,7 +20,7 @@ const EPHEMERAL_LAST = 60999;
 const ATTEMPTS_MAX = 10;
 
 /** What a container asks for, one binding of one port. */
-export interface PortWish {
+export interface PortRequest {
   /** "80/tcp" */
   readonly key: string;
   readonly protocol: TransportProtocol;
@@ -53,43 +53,43 @@ export class PortBook {
    * Maps one port. One for all addresses has an IPv6 side too, with a number of its own where any would
    * do: the two are counted apart.
    */
-  map(wish: PortWish, target: PortTarget): PortMapping[] | ApiError {
-    const anywhere = wish.hostIp === '' || wish.hostIp === '0.0.0.0';
-    const mapping = this.mapOne(wish, anywhere ? '0.0.0.0' : wish.hostIp, target);
+  map(request: PortRequest, target: PortTarget): PortMapping[] | ApiError {
+    const anywhere = request.hostIp === '' || request.hostIp === '0.0.0.0';
+    const mapping = this.mapOne(request, anywhere ? '0.0.0.0' : request.hostIp, target);
     if ('status' in mapping || !anywhere) return 'status' in mapping ? mapping : [mapping];
-    const publicPort = this.allocate(wish, '::');
+    const publicPort = this.allocate(request, '::');
     if (typeof publicPort !== 'number') {
       this.unmap(mapping);
       return publicPort;
     }
-    const proxyPid = this.startProcess(wish, '::', publicPort, target);
+    const proxyPid = this.startProcess(request, '::', publicPort, target);
     return [mapping, { ...mapping, hostIp: '::', publicPort, proxy: undefined, proxyPid }];
   }
 
   /** Of a port that the machine itself uses only an ephemeral one is tried again (libnetwork `allocatePort`). */
-  private mapOne(wish: PortWish, hostIp: string, target: PortTarget): PortMapping | ApiError {
+  private mapOne(request: PortRequest, hostIp: string, target: PortTarget): PortMapping | ApiError {
     for (let tries = 1; ; tries++) {
-      const port = this.allocate(wish, hostIp);
+      const port = this.allocate(request, hostIp);
       if (typeof port !== 'number') return port;
-      const mapping = this.open(wish, hostIp, port, target);
-      if (!('status' in mapping) || wish.first !== 0 || tries === ATTEMPTS_MAX) return mapping;
+      const mapping = this.open(request, hostIp, port, target);
+      if (!('status' in mapping) || request.first !== 0 || tries === ATTEMPTS_MAX) return mapping;
     }
   }
 
   private open(
-    wish: PortWish,
+    request: PortRequest,
     hostIp: string,
     port: number,
     target: PortTarget,
   ): PortMapping | ApiError {
-    const proxyPid = this.startProcess(wish, hostIp, port, target);
-    const proxy = this.startProxy(wish, hostIp, port, target, proxyPid ?? 0);
+    const proxyPid = this.startProcess(request, hostIp, port, target);
+    const proxy = this.startProxy(request, hostIp, port, target, proxyPid ?? 0);
     if ('status' in proxy) {
       this.endProcess(proxyPid);
-      this.taken.delete(`${wish.protocol}/${hostIp}/${port}`);
+      this.taken.delete(`${request.protocol}/${hostIp}/${port}`);
       return proxy;
     }
-    const { key, protocol, privatePort } = wish;
+    const { key, protocol, privatePort } = request;
     this.stack.host.natRules.push({
       kind: 'publish',
       protocol,
@@ -103,7 +103,7 @@ export class PortBook {
   }
 
   private startProcess(
-    { protocol, privatePort }: PortWish,
+    { protocol, privatePort }: PortRequest,
     hostIp: string,
     port: number,
     target: PortTarget,
@@ -117,16 +117,16 @@ export class PortBook {
     if (pid !== undefined) this.processes?.endProxy(pid);
   }
 
-  private allocate(wish: PortWish, hostIp: string): number | ApiError {
-    const base = `${wish.protocol}/${hostIp}`;
-    if (wish.first === 0) return this.allocateEphemeral(base);
-    for (let port = wish.first; port <= wish.last; port++) {
+  private allocate(request: PortRequest, hostIp: string): number | ApiError {
+    const base = `${request.protocol}/${hostIp}`;
+    if (request.first === 0) return this.allocateEphemeral(base);
+    for (let port = request.first; port <= request.last; port++) {
       if (this.taken.has(`${base}/${port}`)) continue;
       this.taken.add(`${base}/${port}`);
       return port;
     }
-    const taken = `Bind for ${hostIp}:${wish.first} failed: port is already allocated`;
-    return { status: 500, message: wish.first === wish.last ? taken : 'all ports are allocated' };
+    const taken = `Bind for ${hostIp}:${request.first} failed: port is already allocated`;
+    return { status: 500, message: request.first === request.last ? taken : 'all ports are allocated' };
   }
 
   private allocateEphemeral(base: string): number | ApiError {
@@ -142,24 +142,24 @@ export class PortBook {
   }
 
   private startProxy(
-    wish: PortWish,
+    request: PortRequest,
     hostIp: string,
     port: number,
     target: PortTarget,
     pid: number,
   ) {
     const at = { address: hostIp, port };
-    const proxyTo = { address: target.address, port: wish.privatePort };
+    const proxyTo = { address: target.address, port: request.privatePort };
     const owner = { pid, program: 'docker-proxy' };
     const socket = attempt(() =>
-      this.stack.listenFor(this.stack.host, at, wish.protocol, owner, proxyTo),
+      this.stack.listenFor(this.stack.host, at, request.protocol, owner, proxyTo),
     );
     if (!(socket instanceof SysError)) return socket;
     const reason =
       socket.errno === 'EADDRINUSE' ? 'address already in use' : 'cannot assign requested address';
-    const inside = `${target.address}:${wish.privatePort}`;
+    const inside = `${target.address}:${request.privatePort}`;
     const words = valueIn(this.release, PORT_NOT_BOUND);
-    return { status: 500, message: words(wish.protocol, `${hostIp}:${port}`, inside, reason) };
+    return { status: 500, message: words(request.protocol, `${hostIp}:${port}`, inside, reason) };
   }
 
   unmap(mapping: PortMapping): void {
@@ -180,14 +180,14 @@ export class PortBook {
 }
 
 /** The bindings of a container as single wishes, exposed ports in sorted order. */
-export function portWishes(
+export function portRequests(
   exposed: readonly string[],
   bindings: Readonly<
     Record<string, readonly { readonly HostIp?: string; readonly HostPort?: string }[] | null>
   >,
   publishAll: boolean,
-): PortWish[] {
-  const wishes: PortWish[] = [];
+): PortRequest[] {
+  const options: PortRequest[] = [];
   for (const key of sortPorts(exposed)) {
     const port = parsePort(key);
     if (!port) continue;
@@ -197,10 +197,10 @@ export function portWishes(
       const first = range ? Number(range[1]) : 0;
       const last = range?.[2] === undefined ? first : Number(range[2]);
       const hostIp = validHostIp(binding.HostIp ?? '');
-      wishes.push({ key, protocol: port.protocol, privatePort: port.number, hostIp, first, last });
+      options.push({ key, protocol: port.protocol, privatePort: port.number, hostIp, first, last });
     }
     if (asked.length === 0 && publishAll)
-      wishes.push({
+      options.push({
         key,
         protocol: port.protocol,
         privatePort: port.number,
@@ -210,7 +210,7 @@ export function portWishes(
       });
   }
   // `go-connections: nat.SortPortMap`: given host ports first, the highest of them before the others.
-  return wishes.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
+  return options.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
 }
 
 /** What is no address counts as every address, as Go's ParseIP makes it. */

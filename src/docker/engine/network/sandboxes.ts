@@ -18,7 +18,7 @@ import { newId } from '../ids';
 import { mtuOf } from './bridges';
 import { EmbeddedDns, type NameSource } from './embedded-dns';
 import { networkOfMode } from './endpoint-rules';
-import { type PortBook, portWishes } from './ports';
+import { type PortBook, portRequests } from './ports';
 import type {
   Attachment,
   ContainerState,
@@ -158,7 +158,7 @@ export function plug(
   on: SandboxHost,
   sandbox: Pick<SandboxState, 'namespaceId'> & { nextDevice: number },
   network: NetworkRecord,
-  wish: {
+  request: {
     owner: string;
     name: string;
     address: string;
@@ -171,24 +171,24 @@ export function plug(
   let deviceIndex = 0;
   let mac = '';
   const ns = on.stack.namespaceOf(sandbox.namespaceId);
-  if (ns && wish.address !== '') {
+  if (ns && request.address !== '') {
     device = `eth${sandbox.nextDevice++}`;
-    mac = wish.mac !== undefined && wish.mac !== '' ? wish.mac : newMac(on, network, wish.address);
-    const cidr = `${wish.address}/${network.prefixLength}`;
+    mac = request.mac !== undefined && request.mac !== '' ? request.mac : newMac(on, network, request.address);
+    const cidr = `${request.address}/${network.prefixLength}`;
     const mtu = network.overlay ? 1450 : mtuOf(network);
     const made = plugInto(on, ns, network, { name: device, cidr, mac, mtu }, id);
     deviceIndex = made.index;
-    if (network.six && wish.address6)
-      addIPv6(on, ns, made, `${wish.address6}/${network.six.prefixLength}`);
+    if (network.six && request.address6)
+      addIPv6(on, ns, made, `${request.address6}/${network.six.prefixLength}`);
   }
   const endpoint: EndpointState = {
     id,
     networkId: network.id,
-    owner: wish.owner,
-    name: wish.name,
-    address: wish.address,
-    prefixLength: wish.address === '' ? 0 : network.prefixLength,
-    address6: wish.address6 ?? '',
+    owner: request.owner,
+    name: request.name,
+    address: request.address,
+    prefixLength: request.address === '' ? 0 : network.prefixLength,
+    address6: request.address6 ?? '',
     mac,
     device,
     deviceIndex,
@@ -392,9 +392,9 @@ function mapPorts(
   const { exposedPorts, portBindings, publishAllPorts } = container.config;
   const target = { address: endpoint.address, bridge: network.bridgeName };
   const binding = network.options['com.docker.network.bridge.host_binding_ipv4'] ?? '';
-  for (const wish of portWishes(exposedPorts, portBindings, publishAllPorts)) {
-    const hostIp = wish.hostIp === '' ? binding : wish.hostIp;
-    const mapped = on.ports.map({ ...wish, hostIp }, target);
+  for (const request of portRequests(exposedPorts, portBindings, publishAllPorts)) {
+    const hostIp = request.hostIp === '' ? binding : request.hostIp;
+    const mapped = on.ports.map({ ...request, hostIp }, target);
     if (!isApiError(mapped)) {
       container.mappings.push(...mapped);
       continue;

@@ -31,7 +31,7 @@ const TRIES = 48;
 const HASH_BITS = 16;
 
 /** Where the next three bytes stood before. */
-class Places {
+class MatchPositions {
   private readonly latest = new Int32Array(1 << HASH_BITS).fill(-1);
   private readonly earlier: Int32Array;
   private known = 0;
@@ -82,7 +82,7 @@ class Places {
 type Step = readonly [known: number, distance: number, length: number];
 
 /** What to say at `at`. Last distances cost less than new ones, and those less than letters. */
-function stepAt(places: Places, model: LzmaModel, at: number): Step {
+function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
   let known: Step = [0, 0, 0];
   for (const [i, distance] of model.distances.entries()) {
     const length = distance < at ? places.common(at, at - distance - 1) : 0;
@@ -103,7 +103,7 @@ const FORGET_ALL = 0x60;
 const FORGET_SETTINGS = 0x40;
 
 /** One piece from `at` on: where it ends, and what it became. */
-function pieceFrom(places: Places, model: LzmaModel, begin: number): readonly [number, Uint8Array] {
+function pieceFrom(places: MatchPositions, model: LzmaModel, begin: number): readonly [number, Uint8Array] {
   const { data } = places;
   const coder = new RangeWriter();
   let at = begin;
@@ -122,7 +122,7 @@ function pieceFrom(places: Places, model: LzmaModel, begin: number): readonly [n
 
 function lzma2(data: Uint8Array): Uint8Array {
   const parts: Uint8Array[] = [];
-  const places = new Places(data);
+  const places = new MatchPositions(data);
   let model = new LzmaModel(SETTINGS);
   let forget = FORGET_ALL;
   for (let at = 0; at < data.length;) {

@@ -7,12 +7,12 @@ import { SysError } from '../syscalls';
 import type { FileSystem, Inode } from './filesystem';
 
 /** A node as seen through a mount (`struct path`). */
-export interface Place {
+export interface VfsPath {
   readonly mount: Mount;
   readonly inode: Inode;
 }
 
-export function samePlace(a: Place, b: Place): boolean {
+export function sameVfsPath(a: VfsPath, b: VfsPath): boolean {
   return a.mount === b.mount && a.inode === b.inode;
 }
 
@@ -61,7 +61,7 @@ export class Mount {
     this.isHidden = options.isHidden ?? false;
   }
 
-  get rootPlace(): Place {
+  get rootVfsPath(): VfsPath {
     return { mount: this, inode: this.root };
   }
 }
@@ -100,21 +100,21 @@ export class MountNamespace {
   }
 
   /** The place that shows when one steps onto `place`: the root of what is mounted there. */
-  enter(place: Place): Place {
+  enter(place: VfsPath): VfsPath {
     let at = place;
     for (;;) {
       const mount = this.covering.get(at.inode)?.find((m) => m.parent === at.mount);
       if (!mount) return at;
-      at = mount.rootPlace;
+      at = mount.rootVfsPath;
     }
   }
 
-  isMountPoint(place: Place): boolean {
+  isMountPoint(place: VfsPath): boolean {
     return this.covering.get(place.inode)?.some((m) => m.parent === place.mount) ?? false;
   }
 
   /** Mounts on a place, which must be one that `enter` answered. */
-  mount(at: Place, fs: FileSystem, options: MountOptions): Mount {
+  mount(at: VfsPath, fs: FileSystem, options: MountOptions): Mount {
     const mount = new Mount(this.idFor(options), at.mount, at.inode, fs, options);
     assert(this.list.includes(at.mount), 'the place belongs to this namespace');
     this.add(mount);
@@ -158,7 +158,7 @@ export class MountNamespace {
   }
 
   /** One step up, through mount points; the root of the namespace is its own parent. */
-  parentOf(place: Place): Place | undefined {
+  parentOf(place: VfsPath): VfsPath | undefined {
     let at = place;
     while (at.inode === at.mount.root) {
       const { parent, mountPoint } = at.mount;

@@ -6,14 +6,14 @@ import { SysError } from '../syscalls';
 import type { FileStat } from '../syscalls';
 import { WaitQueue } from '../wait-queue';
 import type { Inode } from './filesystem';
-import type { MountNamespace, Place } from './mounts';
+import type { MountNamespace, VfsPath } from './mounts';
 import { pathOf } from './walk';
 
 /** Where a file was opened, to tell its path when somebody asks. */
 export interface OpenedAt {
   readonly namespace: MountNamespace;
-  readonly root: Place;
-  readonly parent: Place;
+  readonly root: VfsPath;
+  readonly parent: VfsPath;
   readonly name: string;
 }
 
@@ -23,7 +23,7 @@ export class RegularFile implements OpenFile {
   private offset = 0;
 
   constructor(
-    readonly place: Place,
+    readonly place: VfsPath,
     /** What is read and written: a layer's inode, where the filesystem is a union. */
     private readonly data: Inode,
     private readonly appends: boolean,

@@ -7,7 +7,7 @@ import type { Description } from '../descriptors';
 import type { Credentials } from '../process';
 import { SysError } from '../syscalls';
 import type { FileStat } from '../syscalls';
-import { type MountNamespace, type Mount, type Place, samePlace } from './mounts';
+import { type MountNamespace, type Mount, type VfsPath, sameVfsPath } from './mounts';
 
 const LINKS_MAX = 40;
 export const NAME_BYTES_MAX = 255;
@@ -16,17 +16,17 @@ const PATH_BYTES_MAX = 4096;
 /** From where and as whom a path is walked. */
 export interface Walker {
   readonly namespace: MountNamespace;
-  readonly root: Place;
-  readonly cwd: Place;
+  readonly root: VfsPath;
+  readonly cwd: VfsPath;
   readonly credentials: Credentials;
 }
 
 /** Where a path leads. */
 export interface Walked {
   /** Undefined: there is nothing of that name in `parent`. */
-  readonly place: Place | undefined;
+  readonly place: VfsPath | undefined;
   /** Directory of the last component, for making and removing names. */
-  readonly parent: Place;
+  readonly parent: VfsPath;
   /** Last component; '.', '..' and '' (the root) name nothing that could be made or removed. */
   readonly name: string;
   /** The path ended in a slash: only a directory will do. */
@@ -51,7 +51,7 @@ export function permits(stat: FileStat, who: Credentials, want: AccessMask): boo
   return ((stat.mode >> shift) & 7 & want) === want;
 }
 
-export function requireAccess(place: Place, who: Credentials, want: AccessMask): void {
+export function requireAccess(place: VfsPath, who: Credentials, want: AccessMask): void {
   const { inode } = place;
   if (!permits(inode.fs.stat(inode), who, want)) throw new SysError('EACCES');
 }
@@ -70,7 +70,7 @@ export function walk(walker: Walker, path: string, follow: boolean): Walked {
 
 function walkFrom(
   walker: Walker,
-  start: Place,
+  start: VfsPath,
   path: string,
   follow: boolean,
   state: WalkState,
@@ -115,7 +115,7 @@ function walkFrom(
   return { place: at, parent, name: parts[parts.length - 1]!, trailingSlash };
 }
 
-function followLink(walker: Walker, dir: Place, link: Place, state: WalkState): Walked {
+function followLink(walker: Walker, dir: VfsPath, link: VfsPath, state: WalkState): Walked {
   state.links++;
   if (state.links > LINKS_MAX) throw new SysError('ELOOP');
   const { inode } = link;
@@ -133,20 +133,20 @@ function followLink(walker: Walker, dir: Place, link: Place, state: WalkState): 
   return walkFrom(walker, dir, target, true, state);
 }
 
-function requireDirectory(place: Place, who: Credentials): Place {
+function requireDirectory(place: VfsPath, who: Credentials): VfsPath {
   if (place.inode.type !== 'dir') throw new SysError('ENOTDIR');
   if (!capable(who, 'DAC_OVERRIDE')) requireAccess(place, who, EXECUTE);
   return place;
 }
 
-function stepUp(walker: Walker, at: Place): Place {
-  if (samePlace(at, walker.root)) return at;
+function stepUp(walker: Walker, at: VfsPath): VfsPath {
+  if (sameVfsPath(at, walker.root)) return at;
   const up = walker.namespace.parentOf(at);
   return up ? walker.namespace.enter(up) : at;
 }
 
 /** The place of a path that must exist. */
-export function find(walker: Walker, path: string, follow = true): Place {
+export function find(walker: Walker, path: string, follow = true): VfsPath {
   const walked = walk(walker, path, follow);
   if (!walked.place) throw new SysError('ENOENT');
   return walked.place;
@@ -165,14 +165,14 @@ export function behindLinks(walker: Walker, path: string): string {
 }
 
 /** Absolute path of a directory or, with the name known, of anything; undefined if unreachable. */
-export function pathOf(namespace: MountNamespace, root: Place, place: Place): string | undefined {
+export function pathOf(namespace: MountNamespace, root: VfsPath, place: VfsPath): string | undefined {
   const names: string[] = [];
   let at = place;
   for (let depth = 0; depth < PATH_BYTES_MAX; depth++) {
-    if (samePlace(at, root)) return `/${names.reverse().join('/')}`;
+    if (sameVfsPath(at, root)) return `/${names.reverse().join('/')}`;
     const covered = uncover(at);
     const up = namespace.parentOf(at);
-    if (!up || samePlace(up, at)) return up ? `/${names.reverse().join('/')}` : undefined;
+    if (!up || sameVfsPath(up, at)) return up ? `/${names.reverse().join('/')}` : undefined;
     const name = nameIn(up, covered);
     if (name === undefined) return undefined;
     names.push(name);
@@ -184,14 +184,14 @@ export function pathOf(namespace: MountNamespace, root: Place, place: Place): st
 /**
  * The inode that a place has in the directory above: the mount point, where it is a mount's root.
  */
-function uncover(place: Place): Place {
+function uncover(place: VfsPath): VfsPath {
   let at = place;
   while (at.inode === at.mount.root && at.mount.parent && at.mount.mountPoint)
     at = { mount: at.mount.parent, inode: at.mount.mountPoint };
   return at;
 }
 
-function nameIn(dir: Place, child: Place): string | undefined {
+function nameIn(dir: VfsPath, child: VfsPath): string | undefined {
   const { fs } = dir.inode;
   for (const entry of fs.entries(dir.inode))
     if (fs.lookup(dir.inode, entry.name) === child.inode) return entry.name;

@@ -3,7 +3,7 @@ import { deeper, sys, type Sys } from '../../kernel';
 import { printFunction } from '../syntax';
 import { quoteAsh, singleQuote } from '../exec/quoting';
 import { callStack } from '../exec/call-stack';
-import { remember, rememberedPlace } from '../exec/remembered';
+import { remember, rememberedPath } from '../exec/remembered';
 import type { Shell } from '../exec/shell';
 import { locate } from '../exec/spawning';
 import { invalidOption, parseLetters, type Builtin } from './builtin';
@@ -73,7 +73,7 @@ function describe(sh: Shell, name: string, meaning: Meaning): string {
     case 'builtin':
       return `${name} is a ${meaning.special && !sh.isBash ? 'special ' : ''}shell builtin`;
     default: {
-      if (rememberedPlace(sh, name)?.path === meaning.path) {
+      if (rememberedPath(sh, name)?.path === meaning.path) {
         if (sh.isBash) return `${name} is hashed (${meaning.path})`;
         if (sh.dialect === 'dash') return `${name} is a tracked alias for ${meaning.path}`;
       }
@@ -121,7 +121,7 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
 
 /** The ash family remembers what it was asked about. */
 function noteFound(sh: Shell, name: string, meaning: Meaning): void {
-  if (sh.isBash || meaning.kind !== 'file' || rememberedPlace(sh, name)) return;
+  if (sh.isBash || meaning.kind !== 'file' || rememberedPath(sh, name)) return;
   remember(sh, name, meaning.path, 0);
 }
 

@@ -6,14 +6,14 @@ import {
   COMMAND_CHAINS,
   inChainOrder,
   remember,
-  rememberedPlace,
+  rememberedPath,
 } from '../exec/remembered';
 import type { Shell } from '../exec/shell';
 import { locate } from '../exec/spawning';
 import { invalidOption, parseLetters, type Builtin } from './builtin';
 
 function* listRemembered(sh: Shell, reusable: boolean): Sys<number> {
-  rememberedPlace(sh, '');
+  rememberedPath(sh, '');
   const names = inChainOrder(sh, sh.remembered.keys(), COMMAND_CHAINS);
   if (names.length === 0) {
     if (sh.isBash) yield* sys.write(1, 'hash: hash table empty\n');
@@ -37,7 +37,7 @@ function* hash(sh: Shell, argv: readonly string[]): Sys<number> {
   const given = flags.has('p') ? rest[0] : undefined;
   let status = 0;
   for (const name of given === undefined ? rest : rest.slice(1)) {
-    const known = rememberedPlace(sh, name);
+    const known = rememberedPath(sh, name);
     if (flags.has('d') || flags.has('t')) {
       if (!known) {
         yield* sh.complain(`${name}: not found`);

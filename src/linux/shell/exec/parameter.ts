@@ -2,7 +2,7 @@
  * Parameter expansion. Models bash `subst.c: param_expand, parameter_brace_expand` and ash `expand.c:
  * evalvar`: the special parameters, defaults, removal, replacement, slices, case, arrays.
  */
-import { withinRoom } from '../memory';
+import { withinMemoryLimit } from '../memory';
 import { LinearRegExp } from '../../../lib/base';
 import { echoEscapes } from '../builtins/echo';
 import { sys, type Sys } from '../../kernel';
@@ -436,7 +436,7 @@ function replacer(
   return (text) =>
     text.replace(
       expression,
-      withinRoom(text, (found) => (found === '' && text !== '' ? found : replacement.join(found))),
+      withinMemoryLimit(text, (found) => (found === '' && text !== '' ? found : replacement.join(found))),
     );
 }
 

@@ -41,7 +41,7 @@ function refresh(sh: Shell): void {
   sh.rememberedFor = path;
 }
 
-export function rememberedPlace(sh: Shell, name: string): Remembered | undefined {
+export function rememberedPath(sh: Shell, name: string): Remembered | undefined {
   refresh(sh);
   return sh.remembered.get(name);
 }

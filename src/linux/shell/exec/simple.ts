@@ -20,7 +20,7 @@ import {
   type Plan,
   type Saved,
 } from './redirect';
-import { remember, rememberedPlace } from './remembered';
+import { remember, rememberedPath } from './remembered';
 import type { Shell } from './shell';
 import { locate, spawnFile, type Located, type Placement } from './spawning';
 import { trace, traceAssign, traceCommand, tracePrompt } from './tracing';
@@ -307,7 +307,7 @@ function* runExternal(
   const found = yield* findCommand(sh, name, path);
   if (found.kind !== 'file') {
     const saved = plan.changes.length > 0 ? yield* applyPlan(sh, plan) : undefined;
-    const known = sh.isBash && path === sh.vars.get('PATH') && rememberedPlace(sh, name);
+    const known = sh.isBash && path === sh.vars.get('PATH') && rememberedPath(sh, name);
     const status = yield* complainMissing(sh, known ? known.path : name, found);
     if (saved) yield* restoreSaved(sh, saved);
     return name === '' ? 127 : status;
@@ -327,7 +327,7 @@ function* runExternal(
 function* findCommand(sh: Shell, name: string, path: string | undefined): Sys<Located> {
   // A PATH for this command alone is searched afresh.
   if (path !== sh.vars.get('PATH')) return yield* locate(sh, name, path);
-  const known = rememberedPlace(sh, name);
+  const known = rememberedPath(sh, name);
   // bash does not search again when it is gone.
   const found = yield* locate(sh, known && sh.isBash ? known.path : name, path);
   if (found.kind === 'file') remember(sh, name, found.path, (known?.hits ?? 0) + 1);

@@ -6,7 +6,7 @@ import type { Context, Tool } from '../tool';
 const HERE = { name: 255, path: 4095 };
 const ANYWHERE = { name: 14, path: 255 };
 
-function* complaint(path: string, isPortable: boolean, isStrict: boolean): Sys<string | undefined> {
+function* problem(path: string, isPortable: boolean, isStrict: boolean): Sys<string | undefined> {
   const parts = path.split('/').filter((part) => part !== '');
   if (isStrict && parts.some((part) => part.startsWith('-')))
     return `leading '-' in a component of file name '${path}'`;
@@ -35,7 +35,7 @@ function* runPathchk(tool: Context): Sys<number> {
   const isPortable = flags.has('p') || flags.has('all');
   const isStrict = flags.has('P') || flags.has('all');
   for (const path of operands) {
-    const wrong = yield* complaint(path, isPortable, isStrict);
+    const wrong = yield* problem(path, isPortable, isStrict);
     if (wrong !== undefined) yield* tool.warn(wrong);
   }
   return tool.status;

@@ -99,13 +99,13 @@ class Make {
     const known = this.made.get(target);
     if (known) return known;
     this.open.add(target);
-    const made = yield* deeper(this.buildAnew(target, neededBy));
+    const made = yield* deeper(this.rebuild(target, neededBy));
     this.open.delete(target);
     this.made.set(target, made);
     return made;
   }
 
-  private *buildAnew(target: string, neededBy?: string): Sys<Made> {
+  private *rebuild(target: string, neededBy?: string): Sys<Made> {
     const rule = yield* this.ruleFor(target);
     const isPhony = this.phony.has(target);
     const stat = isPhony ? undefined : yield* statOrNone(target);

@@ -6,7 +6,7 @@
 import type { RunStep, Step } from './script';
 
 /** The room as the conductor sees it. */
-export interface RoomNow {
+export interface ClusterNow {
   readonly machines: readonly { readonly name: string; readonly address: string }[];
   /** Chaos lines that make whole what is broken now. */
   readonly mends: readonly string[];
@@ -47,18 +47,18 @@ const SETTLED =
   '[ -n "$s" ] && [ "${s#pending}" = "$s" ] && break; sleep 1; done; echo "$s"';
 
 /** Mends, adds machines, and asks each of them what it is. */
-export function mendSteps(room: RoomNow, needs: Needs): Step[] {
-  const missing = needs.managers + needs.workers - room.machines.length;
-  if (missing > 0 || room.mends.length > 0) {
+export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
+  const missing = needs.managers + needs.workers - cluster.machines.length;
+  if (missing > 0 || cluster.mends.length > 0) {
     return [
-      ...room.mends.map((line): Step => ({ kind: 'chaos', line })),
+      ...cluster.mends.map((line): Step => ({ kind: 'chaos', line })),
       ...Array.from({ length: Math.max(0, missing) }, (): Step => ({ kind: 'add' })),
       { kind: 'wait', us: 1_000_000 },
       { kind: 'mend' },
     ];
   }
   return [
-    ...room.machines.map(({ name }) => look(name, SETTLED, `state_${name}`)),
+    ...cluster.machines.map(({ name }) => look(name, SETTLED, `state_${name}`)),
     { kind: 'form' },
   ];
 }
@@ -74,9 +74,9 @@ function wholeness(active: number): string {
 }
 
 /** Makes a swarm of all machines, or completes the one that is there, if it is whole. */
-export function formSteps(room: RoomNow, { managers: wanted }: Needs, cast: Cast): Step[] {
+export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast: Cast): Step[] {
   const state = (name: string) => cast[`state_${name}`] ?? '';
-  const names = room.machines.map(({ name }) => name);
+  const names = cluster.machines.map(({ name }) => name);
   let members = names.filter((name) => state(name).startsWith('active'));
   let managers = members.filter((name) => state(name) === 'active true');
   if (managers.length > 0 && cast['whole'] === undefined)
@@ -92,7 +92,7 @@ export function formSteps(room: RoomNow, { managers: wanted }: Needs, cast: Cast
     members = managers;
   }
   const first = managers[0]!;
-  const { address } = room.machines.find(({ name }) => name === first)!;
+  const { address } = cluster.machines.find(({ name }) => name === first)!;
   const tokens = new Set<string>();
   for (const name of names.filter((each) => !members.includes(each))) {
     const role = managers.length < wanted ? 'manager' : 'worker';

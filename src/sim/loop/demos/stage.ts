@@ -9,7 +9,7 @@ import { versionNamed } from '../../../api/versions';
 import { ChaosError } from '../chaos-words';
 import { DEMONSTRATIONS } from './catalogue';
 import type { Demonstration } from './demonstration';
-import { castRoles, formSteps, mendSteps, type RoomNow } from './prepare';
+import { castRoles, formSteps, restoreSteps, type ClusterNow } from './prepare';
 import { fill, linesOf, parseScript, type RunStep, type Step } from './script';
 
 /** What the conductor has to do for the step at hand. */
@@ -112,7 +112,7 @@ export class Stage {
   }
 
   /** The next thing to be done; undefined where nothing is, for now or for good. */
-  next(now: number, room: RoomNow): Cue | undefined {
+  next(now: number, cluster: ClusterNow): Cue | undefined {
     this.dueAt = Infinity;
     if (this.waiting) {
       this.end(1, `given up: this took too long`);
@@ -134,16 +134,16 @@ export class Stage {
         case 'run':
           return this.run(step, now);
         default:
-          this.steps.unshift(...this.prepare(step.kind, room));
+          this.steps.unshift(...this.prepare(step.kind, cluster));
       }
     }
     this.end(0, 'The end. "chaos demo" has more; "chaos list" tells what is still broken.');
     return undefined;
   }
 
-  private prepare(kind: 'mend' | 'form' | 'cast', room: RoomNow): Step[] {
-    if (kind === 'mend') return mendSteps(room, this.demo!);
-    if (kind === 'form') return formSteps(room, this.demo!, this.cast);
+  private prepare(kind: 'mend' | 'form' | 'cast', cluster: ClusterNow): Step[] {
+    if (kind === 'mend') return restoreSteps(cluster, this.demo!);
+    if (kind === 'form') return formSteps(cluster, this.demo!, this.cast);
     return castRoles(this.cast);
   }
 

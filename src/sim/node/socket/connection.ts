@@ -162,8 +162,8 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     if (method === undefined || path === undefined) return this.refuse('400 Bad Request');
     if (version === '1.1' && headers['host'] === undefined)
       return this.refuse('400 Bad Request: missing required Host header');
-    const wish = (headers['connection'] ?? '').toLowerCase();
-    this.keepAlive = version === '1.1' ? wish !== 'close' : wish === 'keep-alive';
+    const wanted = (headers['connection'] ?? '').toLowerCase();
+    this.keepAlive = version === '1.1' ? wanted !== 'close' : wanted === 'keep-alive';
     const request = { method, path, headers, body: concatBytes(this.body.splice(0)) };
     this.early = rest;
     this.phase = headers['upgrade'] === undefined ? 'answer' : 'raw';

@@ -174,7 +174,7 @@ function list(value: unknown): readonly string[] {
 }
 
 /** Names that are wrong in the file, or given twice; undefined when all is well. */
-function complaint(
+function problem(
   flags: DaemonFlags,
   file: Readonly<Record<string, unknown>>,
 ): string | undefined {
@@ -241,7 +241,7 @@ export function daemonConfig(
     const into = 'Go value of type map[string]interface {}';
     return { failure: `${blame}json: cannot unmarshal ${jsonKind(value)} into ${into}` };
   }
-  const wrong = complaint(flags, value ?? {});
+  const wrong = problem(flags, value ?? {});
   if (wrong !== undefined) return { failure: blame + wrong };
   const text = (name: string, preset: string) =>
     flags.get(name)?.at(-1) ??

@@ -10,7 +10,7 @@ import { listen } from '../../../bin/serve/listen';
 import { find, pluginOf } from '../found';
 import { Lockstep } from '../lockstep';
 import { callClient, environmentIn, socketIn, writeFiles, type Answer } from '../real-client';
-import { NODE, typedIn, type Place } from '../scene';
+import { NODE, typedIn, type SharedFolder } from '../scene';
 import { typedMachine, type TypedRound, type TypedStep } from '../typed';
 import { composeLine } from './lines';
 import { SERVICE_NAMES, projectOf } from './projects';
@@ -85,7 +85,7 @@ export async function typeSession(
   lines: readonly (readonly string[])[],
 ): Promise<TypedRound> {
   const home = join(tmpdir(), 'drydock-typed', name);
-  const place: Place = {
+  const place: SharedFolder = {
     home,
     folder: join(home, 'shop'),
     files: { ...files, '../state': STATE_SCRIPT },

@@ -7,7 +7,7 @@ import { encodeUtf8, RandomStream, SECOND_US, takeFaults } from '../../../lib/ba
 import { InlineCluster } from '../../../host/inline';
 import { Client } from './clients';
 import { Commands } from './commands';
-import { healAll, killLine, randomFault, randomMend } from './faults';
+import { healAll, killLine, randomFault, randomRepair } from './faults';
 import { leaderOf } from './inside';
 import { checkHistory, type Operation } from '../../../labs/linearizable';
 import { RaftProperties } from './raft-properties';
@@ -188,7 +188,7 @@ export class ClusterRun {
     for (let i = 0; i < steps; i++) {
       const dice = random.below(10);
       if (dice < mischief) this.chaos(randomFault(random, cluster.nodes));
-      else if (dice < mischief + 2) this.chaos(randomMend(random, cluster.nodes));
+      else if (dice < mischief + 2) this.chaos(randomRepair(random, cluster.nodes));
       else if (dice === 9 && random.chance(1, 2)) {
         const line = killLine(random, cluster);
         if (line !== undefined) this.chaos(line);

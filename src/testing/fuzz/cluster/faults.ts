@@ -39,7 +39,7 @@ const WEIGHTS: Readonly<Record<string, number>> = { powerCut: 1, registry: 1, ba
 const USUAL_WEIGHT = 4;
 
 /** Lines that mend one thing each. */
-const MENDS: readonly Line[] = [
+const REPAIRS: readonly Line[] = [
   () => 'heal',
   (random, nodes) => `start ${random.pick(nodes)}`,
   (random, nodes) => `start ${random.pick(nodes)}`,
@@ -56,8 +56,8 @@ export function randomFault(random: RandomStream, nodes: readonly string[]): str
   return FAULTS[random.pick(names)]!(random, nodes);
 }
 
-export function randomMend(random: RandomStream, nodes: readonly string[]): string {
-  return random.pick(MENDS)(random, nodes);
+export function randomRepair(random: RandomStream, nodes: readonly string[]): string {
+  return random.pick(REPAIRS)(random, nodes);
 }
 
 /** Kills some container that runs. */

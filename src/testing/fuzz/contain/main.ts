@@ -30,22 +30,22 @@ const HANG_TRIES = 12;
 export type Order =
   | {
       readonly kind: 'batches';
-      readonly from: Place;
+      readonly from: Position;
       readonly to: number;
       readonly batches: number;
     }
   | { readonly kind: 'texts'; readonly texts: readonly Batch[] };
-export interface Place {
+export interface Position {
   readonly seed: number;
   readonly number: number;
 }
-export type Told =
-  | { readonly kind: 'begins'; readonly at: Place }
+export type Report =
+  | { readonly kind: 'begins'; readonly at: Position }
   | { readonly kind: 'found'; readonly found: Found }
   | { readonly kind: 'done' };
 
 /** Runs in the child. */
-export function carryOut(order: Order, tell: (told: Told) => void): void {
+export function carryOut(order: Order, tell: (told: Report) => void): void {
   const machines = new Machines(formMachines());
   const known = new Set<string>();
   const give = (batch: Batch) => {
@@ -65,7 +65,7 @@ export function carryOut(order: Order, tell: (told: Told) => void): void {
 
 interface End {
   /** Where it was when it ended without being done. */
-  readonly at?: Place;
+  readonly at?: Position;
   readonly why?: string;
 }
 
@@ -91,7 +91,7 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
   const pid = child.pid!;
-  let at: Place | undefined;
+  let at: Position | undefined;
   let why: string | undefined;
   let done = false;
   let heard = secondsOf(pid);
@@ -100,7 +100,7 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
     why = 'it hangs';
     child.kill('SIGKILL');
   }, WATCH_MS);
-  child.on('message', (told: Told) => {
+  child.on('message', (told: Report) => {
     heard = secondsOf(pid);
     if (told.kind === 'begins') {
       ({ at } = told);
@@ -181,7 +181,7 @@ export async function runContainSeeds(from: number, to: number, count: number): 
       console.log(report(found, 1));
     }
   };
-  let place: Place = { seed: from, number: 0 };
+  let place: Position = { seed: from, number: 0 };
   while (place.seed <= to) {
     const order = { kind: 'batches', from: place, to, batches } as const;
     const { at = place, why } = await inChild(order, HANG_S, note);

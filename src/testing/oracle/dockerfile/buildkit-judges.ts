@@ -21,10 +21,10 @@ function lastLine(text: string): string {
   return steady(text.trimEnd().split('\n').at(-1) ?? '');
 }
 
-export function judgePlain(world: DockerfileWorld, kase: DockerfileCase): string[] {
+export function checkPlain(world: DockerfileWorld, kase: DockerfileCase): string[] {
   world.place(kase.files ?? {});
   if (kase.before !== undefined) world.run(kase.before);
-  if (kase.tty) return judgeScreen(world, kase);
+  if (kase.tty) return checkScreen(world, kase);
   const got = world.run(kase.cmd!);
   return [
     ...differ('exit', kase.exit ?? 0, got.exit),
@@ -37,7 +37,7 @@ function numbered(text: string): string {
   return new IdNumbers().replace(text.replace(/<id\d+>/g, '0'.repeat(64)));
 }
 
-function judgeScreen(world: DockerfileWorld, kase: DockerfileCase): string[] {
+function checkScreen(world: DockerfileWorld, kase: DockerfileCase): string[] {
   const { screen, exit } = screenOf(world, kase.cmd!);
   const lines = (text: string) =>
     text
@@ -58,7 +58,7 @@ function judgeScreen(world: DockerfileWorld, kase: DockerfileCase): string[] {
   return [...differ('exit', kase.exit ?? 0, exit), ...differ('screen', real, mine)];
 }
 
-export function judgeBuildKitErrors(world: DockerfileWorld, kase: DockerfileCase): string[] {
+export function checkBuildKitErrors(world: DockerfileWorld, kase: DockerfileCase): string[] {
   world.place(kase.files ?? {});
   const got = world.run(kase.cmd!);
   const real = kase.buildkit as {
@@ -75,7 +75,7 @@ export function judgeBuildKitErrors(world: DockerfileWorld, kase: DockerfileCase
   ];
 }
 
-export function judgeBuildKitExpansion(
+export function checkBuildKitExpansion(
   world: DockerfileWorld,
   kase: DockerfileCase,
   head: Head,
@@ -99,7 +99,7 @@ export function judgeBuildKitExpansion(
     .flatMap((key) => differ(key, sortKeys(real[key]), sortKeys(facts[key] ?? null)));
 }
 
-export function judgeBuildKitResults(
+export function checkBuildKitResults(
   world: DockerfileWorld,
   kase: DockerfileCase,
   head: Head,
@@ -141,7 +141,7 @@ function resultFacts(image: Image): Record<string, unknown> {
   };
 }
 
-export function judgeBuildKitCache(world: DockerfileWorld, kase: DockerfileCase): string[] {
+export function checkBuildKitCache(world: DockerfileWorld, kase: DockerfileCase): string[] {
   world.place(kase.files ?? {});
   if (kase.before !== undefined) world.run(kase.before);
   const flaws: string[] = [];
@@ -149,7 +149,7 @@ export function judgeBuildKitCache(world: DockerfileWorld, kase: DockerfileCase)
   kase.steps!.forEach((step, i) => {
     // How far a step had come beside one that failed is chance, and so is what the next build finds.
     const chance = (kase.steps![i - 1]?.buildkit?.exit ?? 0) !== 0;
-    flaws.push(...judgeStep(world, step, i, { numbers, chance }));
+    flaws.push(...checkStep(world, step, i, { numbers, chance }));
   });
   return flaws;
 }
@@ -161,7 +161,7 @@ const STATES: Readonly<Record<string, string>> = {
   CANCELED: 'canceled',
 };
 
-function judgeStep(
+function checkStep(
   world: DockerfileWorld,
   step: CacheStep,
   i: number,

@@ -41,7 +41,7 @@ export interface Head {
   readonly context?: CaseFiles;
 }
 /** Sentences about what differs; none: it passes. */
-export type Judge = (world: DockerfileWorld, kase: DockerfileCase, head: Head) => string[];
+export type Checker = (world: DockerfileWorld, kase: DockerfileCase, head: Head) => string[];
 
 export function differ(what: string, real: unknown, simulated: unknown): string[] {
   const left = JSON.stringify(real);
@@ -61,7 +61,7 @@ export function topFiles(image: Image | undefined): string[] {
   return files.sort();
 }
 
-export const judgeErrors: Judge = (world, kase) => {
+export const checkErrors: Checker = (world, kase) => {
   world.place(kase.files ?? {});
   const got = world.run(kase.cmd!);
   const real = kase.classic as { stdout: string; stderr: string; exit: number; files?: string[] };
@@ -78,7 +78,7 @@ export const judgeErrors: Judge = (world, kase) => {
 
 const DIGIT_TAR = { 't.tar': { tar: { 'in.txt': 'in\n' } } } as const;
 
-export const judgeExpansion: Judge = (world, kase, head) => {
+export const checkExpansion: Checker = (world, kase, head) => {
   const context = { ...head.context, ...DIGIT_TAR };
   world.place({ ...context, Dockerfile: kase.dockerfile! });
   const args = Object.entries(kase.buildArgs ?? {})
@@ -126,7 +126,7 @@ export function imageFacts(image: Image): Record<string, unknown> {
   };
 }
 
-export const judgeCache: Judge = (world, kase) => {
+export const checkCache: Checker = (world, kase) => {
   world.place(kase.files ?? {});
   if (kase.before !== undefined) world.run(kase.before);
   const flaws: string[] = [];
@@ -179,7 +179,7 @@ function cacheStates(stdout: string, exit: number): [string, string][] {
   return steps;
 }
 
-export const judgeResults: Judge = (world, kase, head) => {
+export const checkResults: Checker = (world, kase, head) => {
   world.place({ ...head.context, ...DIGIT_TAR });
   if (kase.parent !== undefined) {
     world.place({ Dockerfile: kase.parent });

@@ -49,7 +49,7 @@ function spreadOnce(crowd: Crowd, from: number): number[] {
   for (const { list } of crowd.members) list.queue.clear();
   const beat = LAN_CONFIG.gossipIntervalUs;
   crowd.run(beat + beat / 2 - (crowd.now % beat));
-  const number = crowd.startRumour(from);
+  const number = crowd.startRumor(from);
   const shares = [1 / count];
   while (shares.length < ROUNDS_MAX && shares.at(-1)! < 1) {
     crowd.run(beat);

@@ -6,7 +6,7 @@ import {
   type CrowdEvent,
   type GossipConfig,
 } from '../../../cluster/gossip';
-import { judge, median } from '../timing/judge';
+import { checker, median } from '../timing/judge';
 import { mean, percentile, type GossipCase } from './case';
 
 const SECOND = 1_000_000;
@@ -97,7 +97,7 @@ function checkLoopback(record: LoopbackRecord): readonly string[] {
       unit: 's',
       kind: 'timer',
     } as const;
-    const { ok, low, high } = judge(measured, ours);
+    const { ok, low, high } = checker(measured, ours);
     if (!ok)
       failures.push(
         `${name}: ${median(ours).toFixed(3)}, not ${low.toFixed(2)} to ${high.toFixed(2)}`,

@@ -108,7 +108,7 @@ function entryLines(ours: readonly RecordedEntry[], wanted: readonly RecordedEnt
   return [mine, wanted.map(entryLine)] as const;
 }
 
-export function judgeCase(recorded: RecordedCase, check: Check): void {
+export function checkCase(recorded: RecordedCase, check: Check): void {
   const classic = recorded.builds.find(({ builder }) => builder === 'classic');
   if (!classic) return;
   const world = new LayersWorld(classic.save.layers[0]!.entries);
@@ -125,7 +125,7 @@ export function judgeCase(recorded: RecordedCase, check: Check): void {
     check(`${recorded.name} rebuilt layer ${i}`, ours, wanted);
   });
   recorded.containers.forEach((container, i) =>
-    judgeContainer(world, recorded.name, i, container, check),
+    checkContainer(world, recorded.name, i, container, check),
   );
 }
 
@@ -177,7 +177,7 @@ function savedLayers(world: LayersWorld, tag: string): Uint8Array[] {
   });
 }
 
-function judgeContainer(
+function checkContainer(
   world: LayersWorld,
   base: string,
   index: number,
@@ -195,7 +195,7 @@ function judgeContainer(
   // Directories are read in an order of their own, and so emptied.
   const lines = (text: string) => masked(text).split('\n').sort();
   check(`${name} output`, lines(ran.stdout + ran.stderr), lines(wanted.stdout + wanted.stderr));
-  judgeUsage(world, container, `${name} after run`, wanted.afterRun, check);
+  checkUsage(world, container, `${name} after run`, wanted.afterRun, check);
   for (const out of wanted.cpOut ?? []) {
     const copied = world.run(`docker cp ${container}:${out.path} - > /root/out.tar`);
     check(`${name} cp of ${out.path} exit`, copied.exit, out.exit);
@@ -210,17 +210,17 @@ function judgeContainer(
     const copied = world.run(`docker cp ${folder}/${into.from} ${container}:${into.to}`);
     check(`${name} cp to ${into.to}`, [copied.exit, copied.stderr], [into.exit, into.stderr]);
   }
-  if (wanted.afterCp) judgeUsage(world, container, `${name} after cp`, wanted.afterCp, check);
+  if (wanted.afterCp) checkUsage(world, container, `${name} after cp`, wanted.afterCp, check);
   const exported = ourEntries(world.ask('GET', `/containers/${container}/export`), false);
   const [ours, theirs] = entryLines(
     exported.filter((entry) => !entry.name.startsWith('bin/')),
     wanted.export,
   );
   check(`${name} export`, ours, theirs);
-  judgeCommit(world, base, index, wanted, check);
+  checkCommit(world, base, index, wanted, check);
 }
 
-function judgeUsage(
+function checkUsage(
   world: LayersWorld,
   container: string,
   name: string,
@@ -240,7 +240,7 @@ function judgeUsage(
   check(`${name} ps -s`, shown.stdout.trim(), wanted.psSize);
 }
 
-function judgeCommit(
+function checkCommit(
   world: LayersWorld,
   base: string,
   index: number,

@@ -54,7 +54,7 @@ export function median(values: readonly number[]): number {
   return sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
-export function judge(measured: Measurement, simulated: readonly number[]): Verdict {
+export function checker(measured: Measurement, simulated: readonly number[]): Verdict {
   const { kind, min, max, n, name } = measured;
   const value = median(simulated);
   let [low, high] = [min, max];

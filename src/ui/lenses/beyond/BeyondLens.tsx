@@ -11,7 +11,7 @@ const PARTS = [
   ['linuxkit', 'LinuxKit', LinuxKit],
 ] as const;
 
-export function BeyondLens() {
+export function BeyondView() {
   const part = useBeyond((s) => s.part);
   const [, title, Part] = PARTS.find(([name]) => name === part)!;
   return (

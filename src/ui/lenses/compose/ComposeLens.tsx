@@ -1,5 +1,5 @@
 /** The Compose lens: a project's services on their machine, who waits for whom, and what `up` would change. */
-import type { ProjectPlace } from '../../../api';
+import type { ProjectLocation } from '../../../api';
 import { useCluster } from '../../state/cluster-store';
 import { usePage } from '../../state/page-store';
 import './compose.css';
@@ -8,7 +8,7 @@ import { useChosen } from './chosen';
 import { NoProject } from './NoProject';
 import { useProject } from './use-project';
 
-export function ComposeLens() {
+export function ComposeView() {
   const front = usePage((s) => s.terminal);
   const nodes = useCluster((s) => s.nodes);
   const chosen = useChosen();
@@ -53,5 +53,5 @@ export function ComposeLens() {
   );
 }
 
-const titleOf = ({ name, containers }: ProjectPlace): string =>
+const titleOf = ({ name, containers }: ProjectLocation): string =>
   `${name} (${containers === 0 ? 'not started' : containers})`;

@@ -225,9 +225,9 @@ function Changes({ node, folder, changes }: ChangesProps) {
     <ul className="compose-changes">
       {changes.slice(0, CHANGES_MAX).map((change, at) => (
         <li key={at}>
-          {change.place && <Place node={node} folder={folder} place={change.place} />}
+          {change.place && <FileLink node={node} folder={folder} place={change.place} />}
           {(change.variables ?? []).map(({ name, place }) => (
-            <Place key={name} node={node} folder={folder} place={place} name={name} />
+            <FileLink key={name} node={node} folder={folder} place={place} name={name} />
           ))}
           {change.before !== undefined && (
             <del>
@@ -246,13 +246,13 @@ function Changes({ node, folder, changes }: ChangesProps) {
   );
 }
 
-interface PlaceProps extends Omit<ChangesProps, 'changes'> {
+interface FileLinkProps extends Omit<ChangesProps, 'changes'> {
   readonly place: NonNullable<SettingChange['place']>;
   /** Of the variable that has its value there. */
   readonly name?: string;
 }
 
-function Place({ node, folder, place: { file, line }, name }: PlaceProps) {
+function FileLink({ node, folder, place: { file, line }, name }: FileLinkProps) {
   const open = () => {
     showTerminal(node);
     showCard('terminal');

@@ -1,6 +1,6 @@
 /** A service: how it stands, of which image, and why it has not started. */
 import { imageOf } from '../../state/words';
-import { PortDoor } from '../../web/PortDoor';
+import { PortLink } from '../../web/PortDoor';
 import { showContainer } from '../containers/chosen';
 import { hueOf } from '../topology/facts';
 import type { Need, ServiceView } from './project-view';
@@ -25,7 +25,7 @@ export function ServiceCard({ node, service, names }: CardProps) {
   const { name, image, standing, members, needs, preview } = service;
   const [first] = members;
   const ports = [...new Set(members.flatMap((member) => member.ports))];
-  const isAnew = preview?.containers.some(({ step }) => step === 'recreate');
+  const isRestart = preview?.containers.some(({ step }) => step === 'recreate');
   return (
     <div
       className="compose-card"
@@ -47,7 +47,7 @@ export function ServiceCard({ node, service, names }: CardProps) {
           <b>{name}</b>
         )}
         {members.length > 1 && <span>×{members.length}</span>}
-        {isAnew && (
+        {isRestart && (
           <em title="The files have changed: up would make its container anew">
             <span aria-hidden>±</span>
             <span className="visually-hidden">its settings have changed</span>
@@ -62,9 +62,9 @@ export function ServiceCard({ node, service, names }: CardProps) {
       {ports.length > 0 && (
         <nav className="compose-ports" aria-label={`Published ports of ${name}`}>
           {ports.slice(0, PORTS_SHOWN).map((port) => (
-            <PortDoor key={port} node={node} port={port}>
+            <PortLink key={port} node={node} port={port}>
               :{port}
-            </PortDoor>
+            </PortLink>
           ))}
         </nav>
       )}

@@ -2,7 +2,7 @@
 import type {
   ContainerStateRecord,
   ContainerSummary,
-  ProjectPlace,
+  ProjectLocation,
   ProjectXray,
   ServiceNeed,
   ServicePreview,
@@ -45,8 +45,8 @@ export const projectFilter = (name: string): string =>
   encodeURIComponent(JSON.stringify({ label: [`${label('project')}=${name}`] }));
 
 /** The projects that containers tell of. */
-export function placesOf(containers: readonly ContainerSummary[]): ProjectPlace[] {
-  const known = new Map<string, ProjectPlace>();
+export function placesOf(containers: readonly ContainerSummary[]): ProjectLocation[] {
+  const known = new Map<string, ProjectLocation>();
   for (const { Labels } of containers) {
     const name = Labels[label('project')];
     if (name === undefined) continue;
@@ -82,7 +82,7 @@ function memberOf(container: ContainerSummary, record: ContainerStateRecord | un
 }
 
 export function viewOf(
-  place: Pick<ProjectPlace, 'name' | 'folder'>,
+  place: Pick<ProjectLocation, 'name' | 'folder'>,
   containers: readonly ContainerSummary[],
   records: readonly ContainerStateRecord[],
   xray: ProjectXray | undefined,

@@ -4,7 +4,7 @@ import {
   jsonRequest,
   type ContainerStateRecord,
   type ContainerSummary,
-  type ProjectPlace,
+  type ProjectLocation,
   type ProjectsXray,
 } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
@@ -13,7 +13,7 @@ import type { Wanted } from './chosen';
 import { placesOf, projectFilter, viewOf, type ProjectView } from './project-view';
 
 export interface Reading {
-  readonly places: readonly ProjectPlace[];
+  readonly places: readonly ProjectLocation[];
   readonly project: ProjectView | undefined;
   readonly lacksCompose?: true | undefined;
 }

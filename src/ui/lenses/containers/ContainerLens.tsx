@@ -17,7 +17,7 @@ import { containerName, imageOf } from '../../state/words';
 
 const NONE: readonly ContainerSummary[] = [];
 
-export function ContainerLens() {
+export function ContainerView() {
   const front = usePage((s) => s.terminal);
   const nodes = useCluster((s) => s.nodes);
   const chosen = useChosen();

@@ -13,7 +13,7 @@ import { LatestNews } from './LatestNews';
 import { Lifeguard } from './Lifeguard';
 import { Messages } from './Messages';
 import { RealGossip } from './RealGossip';
-import { Rumour } from './Rumour';
+import { Rumor } from './Rumour';
 import { followLoss, lostNodes, type Loss } from './loss';
 import { useBeliefs } from './use-beliefs';
 import './gossip.css';
@@ -24,7 +24,7 @@ const SHOWN_MAX = 24;
 /** Outlives the view, so that one can look elsewhere meanwhile. */
 const useLoss = create<{ readonly loss: Loss | undefined }>(() => ({ loss: undefined }));
 
-export function GossipLens() {
+export function GossipView() {
   return currentMode() === 'real' ? <RealGossip /> : <SimulatedGossip />;
 }
 
@@ -77,7 +77,7 @@ function SimulatedGossip() {
         </>
       )}
       <div className="gossip-crowd">
-        <Rumour />
+        <Rumor />
         <Lifeguard />
       </div>
     </div>

@@ -9,7 +9,7 @@ import type { Beliefs } from './use-beliefs';
 /** Up to so many columns have words in their cells, or at least a few letters. */
 const WORDS_MAX = 4;
 export const LETTERS_MAX = 7;
-type Room = 'words' | 'letters' | 'signs';
+type Density = 'words' | 'letters' | 'signs';
 
 interface Props {
   readonly nodes: readonly NodeState[];
@@ -22,7 +22,7 @@ export function Grid({ nodes, beliefs, now, nameAt }: Props) {
   const [cursor, setCursor] = useState<readonly [number, number]>([0, 0]);
   const table = useRef<HTMLTableElement>(null);
   const { length: count } = nodes;
-  const room: Room = count <= WORDS_MAX ? 'words' : count <= LETTERS_MAX ? 'letters' : 'signs';
+  const room: Density = count <= WORDS_MAX ? 'words' : count <= LETTERS_MAX ? 'letters' : 'signs';
   const [row, column] = cursor;
   const viewer = beliefs[nodes[row]?.name ?? ''];
   const seen = nodes[column];
@@ -77,7 +77,7 @@ export function Grid({ nodes, beliefs, now, nameAt }: Props) {
   );
 }
 
-function Heads({ nodes, room }: { readonly nodes: readonly NodeState[]; readonly room: Room }) {
+function Heads({ nodes, room }: { readonly nodes: readonly NodeState[]; readonly room: Density }) {
   return (
     <thead>
       <tr>
@@ -109,7 +109,7 @@ function clamp(value: number, length: number): number {
   return Math.min(length - 1, Math.max(0, value));
 }
 
-function Cell({ opinion, now, room }: { opinion: Opinion; now: number; room: Room }) {
+function Cell({ opinion, now, room }: { opinion: Opinion; now: number; room: Density }) {
   const { belief } = opinion;
   const words = shortWords(opinion, now, room === 'letters');
   const shown = belief !== undefined && opinion.standing !== 'unknown';

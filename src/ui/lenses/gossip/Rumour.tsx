@@ -1,6 +1,6 @@
 /** A rumour among as many members as one likes: the same gossip code, run in the page without machines. */
 import { useEffect, useState } from 'react';
-import type { Rumour as Run } from '../../../sim/experiments';
+import type { Rumor as Run } from '../../../sim/experiments';
 import { useExperiment } from '../../experiments/use-experiment';
 import { useIsStill } from '../../theme/use-is-still';
 import { SpreadChart } from './SpreadChart';
@@ -12,7 +12,7 @@ const TURN = 2.399963;
 /** With more, lines hide the dots. */
 const LINES_MAX = 80;
 
-export function Rumour() {
+export function Rumor() {
   const [members, setMembers] = useState(50);
   const [seed, setSeed] = useState(1);
   const run = useExperiment('spreadRumour', members, seed);

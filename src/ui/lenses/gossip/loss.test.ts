@@ -4,7 +4,7 @@ import type { GossipXray, NodeScreen, XrayBelief } from '../../../api';
 import type { LinkState } from '../../../host';
 import { opinionOf, shortWords } from './belief';
 import { latestNews } from './latest-news';
-import { followLoss, lostNodes, type Room } from './loss';
+import { followLoss, lostNodes, type ClusterView } from './loss';
 
 const SECOND = 1_000_000;
 const EPOCH_US = Date.parse('2026-01-15T09:00:00Z') * 1000;
@@ -28,7 +28,7 @@ function view(name: string, of3: Partial<XrayBelief>): GossipXray {
   return { name: `${name}-id`, address: addressOf(name), beliefs, ...rest };
 }
 
-function room(now: number, cut: boolean, of3: Partial<XrayBelief>, down = false): Room {
+function room(now: number, cut: boolean, of3: Partial<XrayBelief>, down = false): ClusterView {
   const pairs = [
     ['node1', 'node3'],
     ['node3', 'node1'],

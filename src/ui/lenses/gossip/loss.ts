@@ -24,7 +24,7 @@ export interface Loss {
   readonly backAt?: number;
 }
 
-export interface Room {
+export interface ClusterView {
   readonly now: number;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
@@ -34,7 +34,7 @@ export interface Room {
 }
 
 /** Machines that nobody can reach; none while there is only one. */
-export function lostNodes({ nodes, links }: Pick<Room, 'nodes' | 'links'>): readonly NodeState[] {
+export function lostNodes({ nodes, links }: Pick<ClusterView, 'nodes' | 'links'>): readonly NodeState[] {
   const runs = (node: NodeState) => node.power === 'on' && !node.frozen;
   const cut = new Set(links.flatMap((link) => (link.cut ? [`${link.from} ${link.to}`] : [])));
   const hears = (a: string, b: string) => !cut.has(`${a} ${b}`) && !cut.has(`${b} ${a}`);
@@ -46,7 +46,7 @@ export function lostNodes({ nodes, links }: Pick<Room, 'nodes' | 'links'>): read
 }
 
 /** What is known of the last loss now. */
-export function followLoss(known: Loss | undefined, room: Room): Loss | undefined {
+export function followLoss(known: Loss | undefined, room: ClusterView): Loss | undefined {
   // Time may have been turned back behind it.
   const before = known && known.at <= room.now ? known : undefined;
   const lost = lostNodes(room);
@@ -58,7 +58,7 @@ export function followLoss(known: Loss | undefined, room: Room): Loss | undefine
   return loss && loss.backAt === undefined ? notice(loss, room, lost) : loss;
 }
 
-function beginLoss(node: NodeState, room: Room, lost: readonly NodeState[]): Loss {
+function beginLoss(node: NodeState, room: ClusterView, lost: readonly NodeState[]): Loss {
   const { name, address } = node;
   const at = momentOf(name, room);
   return {
@@ -73,7 +73,7 @@ function beginLoss(node: NodeState, room: Room, lost: readonly NodeState[]): Los
 /** What it was to those who are left: the managers' own list, or else what workers know of managers. */
 function rankOf(
   address: string,
-  { screens }: Room,
+  { screens }: ClusterView,
   lost: readonly NodeState[],
   at: number,
 ): Pick<Loss, 'rank' | 'managers'> {
@@ -98,7 +98,7 @@ function rankOf(
 }
 
 /** When it was lost: by the command that did it, else when it was first seen. */
-function momentOf(name: string, { now, commands }: Room): number {
+function momentOf(name: string, { now, commands }: ClusterView): number {
   const did = commands.findLast(
     ({ text, at, node }) =>
       at <= now &&
@@ -108,7 +108,7 @@ function momentOf(name: string, { now, commands }: Room): number {
   return did?.at ?? now;
 }
 
-function notice(loss: Loss, room: Room, lost: readonly NodeState[]): Loss {
+function notice(loss: Loss, room: ClusterView, lost: readonly NodeState[]): Loss {
   const away = new Set(lost.map(({ name }) => name));
   const { at } = loss;
   const since = (time: number | undefined) => (time !== undefined && time >= at ? time : undefined);

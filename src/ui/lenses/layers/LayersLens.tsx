@@ -19,7 +19,7 @@ const TABS: readonly (readonly [LayersTab, string])[] = [
   ['build', 'Build'],
 ];
 
-export function LayersLens() {
+export function LayersView() {
   const front = usePage((s) => s.terminal);
   const chosen = useLayers((s) => s.node);
   const nodes = useCluster((s) => s.nodes);

@@ -28,7 +28,7 @@ const SMALL_DESK = 1100;
 /** With more managers than these, cards and cells say less, so that all logs are in sight. */
 const MANY = { wide: 3, narrow: 1 } as const;
 
-export function RaftLens() {
+export function RaftView() {
   const nodes = useCluster((s) => s.nodes);
   const links = useCluster((s) => s.links);
   const managers = useManagers();

@@ -5,16 +5,16 @@ import { chaos, removeNode } from '../../state/session';
 import { boxOf, zoomOf } from '../zoom';
 import { useCluster } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
-import { linkActions, nodeActions, possible, roomActions, type Action } from './actions';
+import { linkActions, nodeActions, possible, clusterActions, type Action } from './actions';
 
-export type MenuPlace = { readonly x: number; readonly y: number } & (
+export type MenuAnchor = { readonly x: number; readonly y: number } & (
   | { readonly kind: 'node'; readonly node: string }
   | { readonly kind: 'link'; readonly from: string; readonly to: string }
   | { readonly kind: 'room' }
 );
 
 interface Props {
-  readonly place: MenuPlace;
+  readonly place: MenuAnchor;
   readonly close: () => void;
 }
 
@@ -87,19 +87,19 @@ export function ActionMenu({ place, close }: Props) {
   );
 }
 
-function titleOf(place: MenuPlace): string {
+function titleOf(place: MenuAnchor): string {
   if (place.kind === 'room') return 'The whole room';
   return place.kind === 'node' ? place.node : `${place.from} and ${place.to}`;
 }
 
-function useActions(place: MenuPlace): readonly Action[] {
+function useActions(place: MenuAnchor): readonly Action[] {
   const nodes = useCluster((s) => s.nodes);
   const links = useCluster((s) => s.links);
   if (place.kind === 'node') {
     const node = nodes.find((n) => n.name === place.node);
     return node ? nodeActions(node) : [];
   }
-  if (place.kind === 'room') return roomActions(nodes);
+  if (place.kind === 'room') return clusterActions(nodes);
   const find = (from: string, to: string) => links.find((l) => l.from === from && l.to === to);
   const { from, to } = place;
   return linkActions(from, to, find(from, to), find(to, from));

@@ -6,7 +6,7 @@ import { useCluster } from '../../state/cluster-store';
 import { setCutting } from '../../state/page-store';
 import { pointIn } from '../zoom';
 import type { MachineNode } from './MachineCard';
-import { crossed, cutLines, type LinkPlace } from './cut';
+import { crossed, cutLines, type LinkPosition } from './cut';
 import { seenOf, type Point } from './layout';
 
 interface Stroke {
@@ -17,7 +17,7 @@ interface Stroke {
 export function CutLayer({ nodes }: { readonly nodes: readonly MachineNode[] }) {
   const [tx, ty, zoom] = useStore((s) => s.transform);
   const [stroke, setStroke] = useState<Stroke>();
-  const links = linkPlaces(nodes, ({ x, y }) => ({ x: x * zoom + tx, y: y * zoom + ty }));
+  const links = linkPositions(nodes, ({ x, y }) => ({ x: x * zoom + tx, y: y * zoom + ty }));
   const hit = stroke ? crossed(links, stroke.from, stroke.to) : [];
 
   useEffect(() => {
@@ -85,7 +85,7 @@ function placeOf(event: React.PointerEvent<Element>): Point {
   return pointIn(event.currentTarget, event);
 }
 
-function linkPlaces(nodes: readonly MachineNode[], at: (p: Point) => Point): LinkPlace[] {
+function linkPositions(nodes: readonly MachineNode[], at: (p: Point) => Point): LinkPosition[] {
   return nodes.flatMap((a, i) =>
     nodes.slice(i + 1).map((b) => {
       const [start, end] = seenOf(a, b);
@@ -94,7 +94,7 @@ function linkPlaces(nodes: readonly MachineNode[], at: (p: Point) => Point): Lin
   );
 }
 
-function isCut({ from, to }: LinkPlace): boolean {
+function isCut({ from, to }: LinkPosition): boolean {
   const { links } = useCluster.getState();
   const cut = (a: string, b: string) => links.some((l) => l.from === a && l.to === b && l.cut);
   return cut(from, to) && cut(to, from);

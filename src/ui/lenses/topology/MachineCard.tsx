@@ -10,7 +10,7 @@ import { clusterRecords } from '../../state/session';
 import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { swarmNumber } from '../../state/swarms';
-import { PortDoor } from '../../web/PortDoor';
+import { PortLink } from '../../web/PortDoor';
 import type { Detail } from './layout';
 import { MEANINGS, factsOf, ledByNobody, recordOf } from './machine-facts';
 import { discOf, hueOf, rankOf, taskLabel, tasksOn } from './facts';
@@ -97,9 +97,9 @@ function Ports({ node }: { readonly node: string }) {
   return (
     <nav className="machine-ports" aria-label={`Published ports of ${node}`}>
       {ports.split(' ').map((port) => (
-        <PortDoor key={port} node={node} port={Number(port)}>
+        <PortLink key={port} node={node} port={Number(port)}>
           :{port}
-        </PortDoor>
+        </PortLink>
       ))}
     </nav>
   );

@@ -9,7 +9,7 @@ import { isChanged } from './actions';
 
 const MANY = 5;
 
-export function RoomTools() {
+export function ClusterTools() {
   const cutting = usePage((s) => s.cutting);
   const several = useCluster((s) => s.nodes.length > 1);
   const broken = useCluster((s) => s.links.some(isChanged));

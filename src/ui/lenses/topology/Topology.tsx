@@ -16,14 +16,14 @@ import { clusterRecords } from '../../state/session';
 import { select, showTerminal, usePage, type Selection } from '../../state/page-store';
 import { lazyPart } from '../../faults/lazy-part';
 import { pointIn, zoomOf } from '../zoom';
-import type { MenuPlace } from './ActionMenu';
+import type { MenuAnchor } from './ActionMenu';
 import { CutLayer } from './CutLayer';
 import { FlightLayer, flightAt } from './FlightLayer';
 import { mostTasks } from './facts';
 import { LinkEdge, type LinkLine } from './LinkEdge';
 import { MachineCard, type MachineNode } from './MachineCard';
 import { MachineChip } from './MachineChip';
-import { RoomTools } from './RoomTools';
+import { ClusterTools } from './RoomTools';
 import { arrange, type Arrangement, type Size } from './layout';
 import './topology.css';
 
@@ -36,16 +36,16 @@ const IN_SIGHT = 80;
 export function Topology() {
   return (
     <ReactFlowProvider>
-      <Room />
+      <Diagram />
     </ReactFlowProvider>
   );
 }
 
-function Room() {
+function Diagram() {
   const machines = useCluster((s) => s.nodes);
   const cutting = usePage((s) => s.cutting);
   const [nodes, setNodes] = useState<MachineNode[]>([]);
-  const [menu, setMenu] = useState<MenuPlace>();
+  const [menu, setMenu] = useState<MenuAnchor>();
   const names = useMemo(() => machines.map((m) => m.name).join(' '), [machines]);
   const width = useStore((s) => s.width);
   const height = useStore((s) => s.height);
@@ -103,7 +103,7 @@ function Room() {
         <FlightLayer nodes={shown} />
         {cutting && <CutLayer nodes={shown} />}
       </ReactFlow>
-      <RoomTools />
+      <ClusterTools />
       {menu && <ActionMenu place={menu} close={() => setMenu(undefined)} />}
     </div>
   );

@@ -34,7 +34,7 @@ export function nodeActions({ name, power, frozen, faults }: NodeState): readonl
 }
 
 /** What can be done to all machines and links at once. */
-export function roomActions(nodes: readonly NodeState[]): readonly Action[] {
+export function clusterActions(nodes: readonly NodeState[]): readonly Action[] {
   const down = nodes.some(({ faults }) => faults.some((fault) => fault.of === 'registry'));
   return [
     { label: 'Take the power from the room', line: 'power-cut' },

@@ -1,7 +1,7 @@
 /** Cutting links by a line drawn across them: which it crosses, and the chaos lines that say so. */
 import type { Point } from './layout';
 
-export interface LinkPlace {
+export interface LinkPosition {
   readonly from: string;
   readonly to: string;
   readonly start: Point;
@@ -15,7 +15,7 @@ export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
 }
 
-export function crossed(links: readonly LinkPlace[], from: Point, to: Point): readonly LinkPlace[] {
+export function crossed(links: readonly LinkPosition[], from: Point, to: Point): readonly LinkPosition[] {
   return links.filter((link) => crosses(from, to, link.start, link.end));
 }
 

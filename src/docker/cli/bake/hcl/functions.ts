@@ -24,7 +24,7 @@ type HclFunction = (...args: HclValue[]) => HclValue;
 
 /** Longer than any name or script; a file could double its texts until nothing else has room. */
 export const LENGTH_MAX = 1 << 20;
-const withRoom = (length: number) => {
+const withinLimit = (length: number) => {
   if (length > LENGTH_MAX)
     throw new FunctionFault(`the result has more than ${LENGTH_MAX} letters`);
 };
@@ -97,7 +97,7 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   floor: (value) => Math.floor(number(value)),
   format: (form, ...values) => {
     const shown = values.map((value) => (isList(value) || isMap(value) ? toJson(value) : value));
-    withRoom(shown.reduce<number>((sum, value) => sum + String(value).length, text(form).length));
+    withinLimit(shown.reduce<number>((sum, value) => sum + String(value).length, text(form).length));
     return sprintf(text(form), shown);
   },
   greaterthan: ofNumbers((one, other) => one > other),
@@ -112,7 +112,7 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   int: (value) => Math.trunc(number(value)),
   join: (separator, ...lists) => {
     const items = lists.flatMap(texts);
-    withRoom(items.reduce((sum, item) => sum + item.length + text(separator).length, 0));
+    withinLimit(items.reduce((sum, item) => sum + item.length + text(separator).length, 0));
     return items.join(text(separator));
   },
   jsondecode: ofText((value) => fromJson(needed(decodeGoJson(value), 'valid JSON'))),
@@ -147,7 +147,7 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   },
   replace: (value, old, own) => {
     const parts = text(value).split(text(old));
-    withRoom(text(value).length + parts.length * text(own).length);
+    withinLimit(text(value).length + parts.length * text(own).length);
     return parts.join(text(own));
   },
   reverse: ofText((value) => [...value].toReversed().join('')),

@@ -1,5 +1,5 @@
 /** What a bake file is made of once it has been read, be it HCL or JSON. */
-import type { SourcePlace } from '../../../../api';
+import type { SourceLocation } from '../../../../api';
 import { CliError } from '../../errors';
 
 export type HclValue =
@@ -77,7 +77,7 @@ export interface Body {
 
 /** An error with its place, which is shown before it. */
 export class HclError extends CliError {
-  readonly place: SourcePlace;
+  readonly place: SourceLocation;
 
   constructor(summary: string, detail: string, { source, from, to }: Span) {
     const start = positionOf(source.text, from);

@@ -1,5 +1,5 @@
 /** `docker buildx bake` (docker/buildx `commands/bake.go`). */
-import { showPlace } from '../../../../api';
+import { showLocation } from '../../../../api';
 import { encodeUtf8 } from '../../../../lib/base';
 import { formatTime, goQuote, splitCsv } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';
@@ -23,7 +23,7 @@ import {
   BuildxDisplay,
   build,
   chooseBuilder,
-  displayWishes,
+  displayOptions,
   inWords,
   metadataRecord,
   parseCall,
@@ -78,7 +78,7 @@ export const buildxBake = buildxCommand({
       return yield* bake(c);
     } catch (error) {
       if (!(error instanceof HclError)) throw error;
-      yield* err(showPlace(error.place));
+      yield* err(showLocation(error.place));
       throw new CliError(error.message);
     }
   },
@@ -93,7 +93,7 @@ function* bake(c: Invocation): Sys<number | void> {
   const onlyPrints = flags.bool('print');
   if (onlyPrints && list !== '') throw new CliError('--print and --list are mutually exclusive');
   const builder = onlyPrints || list !== '' ? '' : yield* chooseBuilder(c);
-  const display = yield* BuildxDisplay.open(displayWishes(c), builder);
+  const display = yield* BuildxDisplay.open(displayOptions(c), builder);
   const given = flags.list<string>('file');
   const fromEnv = (env['BUILDX_BAKE_FILE'] ?? '').split(env['BUILDX_BAKE_PATH_SEPARATOR'] || ':');
   const named = fromEnv.map((name) => name.trim()).filter((name) => name !== '');

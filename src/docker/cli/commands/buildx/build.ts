@@ -8,7 +8,7 @@ import {
   NO_SPEC,
   build,
   chooseBuilder,
-  displayWishes,
+  displayOptions,
   inWords,
   isRemoteContext,
   metadataOf,
@@ -139,14 +139,14 @@ export const buildxBuild = buildxCommand({
     if (idFile !== '' && spec.outputs.some(({ type }) => type === 'local' || type === 'tar'))
       throw new CliError('local and tar exporters are incompatible with image ID file');
     if (idFile !== '') yield* removeImageIdFile(idFile, 'removing');
-    const wishes = displayWishes(c);
+    const options = displayOptions(c);
     const builder = yield* chooseBuilder(c);
-    const display = yield* BuildxDisplay.open(wishes, builder);
+    const display = yield* BuildxDisplay.open(options, builder);
     const built = yield* inWords('failed to build: ', build(spec, c.env, display));
     const { response, prepared } = built;
     yield* rememberContext(c.env, builder, built.ref, spec);
     const id = response.get('containerimage.config.digest') ?? '';
-    if (wishes.quiet && !prepared.usesStdout) yield* line(id);
+    if (options.quiet && !prepared.usesStdout) yield* line(id);
     if (idFile !== '') yield* write(idFile, id, 'writing image ID file: ');
     const metadata = flags.text('metadata-file');
     if (metadata !== '') yield* write(metadata, metadataOf(built, c.client.context), '');

@@ -137,8 +137,8 @@ const logs = buildxCommand({
     const build = yield* pastBuild(c.env, yield* chooseBuilder(c), c.name);
     const mode = c.flags.text('progress');
     if (!isDisplayMode(mode)) throw new CliError(`invalid progress mode ${mode}`);
-    const wishes = { mode, quiet: false, isDebug: false };
-    yield* replay(build, yield* BuildxDisplay.open(wishes, ''));
+    const options = { mode, quiet: false, isDebug: false };
+    yield* replay(build, yield* BuildxDisplay.open(options, ''));
   },
 });
 

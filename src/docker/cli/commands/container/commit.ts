@@ -6,7 +6,7 @@ import { post } from '../../client';
 import { CliError } from '../../errors';
 import { line } from '../../invocation';
 import { checkedName } from '../../object-path';
-import { referenceComplaint } from '../image/names';
+import { referenceError } from '../image/names';
 import { inRelease } from '../../release';
 
 export const containerCommit: Command = {
@@ -58,8 +58,8 @@ export const containerCommit: Command = {
 /** Repository and tag apart, as the API takes them. */
 export function nameQuery(text: string): { readonly repo: string; readonly tag: string } {
   if (text === '') return { repo: '', tag: '' };
-  const complaint = referenceComplaint(text);
-  if (complaint !== undefined) throw new CliError(complaint);
+  const problem = referenceError(text);
+  if (problem !== undefined) throw new CliError(problem);
   const reference = parseReference(text, { inRelease });
   if (isReferenceError(reference)) throw new CliError(reference.referenceError);
   if (reference.digest !== undefined)

@@ -265,23 +265,23 @@ function endpoints(flags: FlagSet): Record<string, object> {
       throw new CliError('network-scoped aliases are only supported for user-defined networks');
     const { settings } = network;
     // The flags beside `--network` are those of the first one.
-    const wish = (name: string) => settings[name] ?? (first ? flags.text(name) : '');
+    const request = (name: string) => settings[name] ?? (first ? flags.text(name) : '');
     const { 'link-local-ip': ownLocal } = settings;
     const linkLocal =
       ownLocal === undefined ? (first ? flags.list('link-local-ip') : []) : [ownLocal];
     const address = {
-      ...(wish('ip') ? { IPv4Address: wish('ip') } : {}),
-      ...(wish('ip6') ? { IPv6Address: wish('ip6') } : {}),
+      ...(request('ip') ? { IPv4Address: request('ip') } : {}),
+      ...(request('ip6') ? { IPv6Address: request('ip6') } : {}),
       ...(linkLocal.length > 0 ? { LinkLocalIPs: linkLocal } : {}),
     };
     const tellsMac = inRelease(NETWORK_KEYS).includes('mac-address');
-    const mac = tellsMac ? wish('mac-address') : '';
+    const mac = tellsMac ? request('mac-address') : '';
     if (mac !== '' && !isMac(mac)) throw new CliError(`${mac} is not a valid mac address`);
     const hasSettings =
       Object.keys(settings).length > 0 || Object.keys(address).length > 0 || mac !== '';
     const special = all.length > 0 || hasSettings || (first && links.length > 0);
-    const isWished = own(network.target) ? special : hasSettings;
-    if (!isWished && asked.length === 1) return;
+    const isRequested = own(network.target) ? special : hasSettings;
+    if (!isRequested && asked.length === 1) return;
     result[network.target] = {
       IPAMConfig: Object.keys(address).length > 0 ? address : null,
       Links: first && own(network.target) ? listOrNull(links) : null,

@@ -53,9 +53,9 @@ export const imageLs: Command = {
     });
     if (isTree) return yield* printImageTree(images, all);
     const digests = flags.bool('digests');
-    const wished = yield* listFormat(c, imageFormats(digests));
-    const lacksDigest = digests && wished.startsWith('table') && !wished.includes('{{.Digest}}');
-    const format = lacksDigest ? `${wished}\t{{.Digest}}` : wished;
+    const requested = yield* listFormat(c, imageFormats(digests));
+    const lacksDigest = digests && requested.startsWith('table') && !requested.includes('{{.Digest}}');
+    const format = lacksDigest ? `${requested}\t{{.Digest}}` : requested;
     const trunc = !flags.bool('no-trunc');
     const asked = digests || format.includes('{{.Digest}}');
     const rows = imageRows(images, trunc, asked, yield* nowSeconds());

@@ -4,14 +4,14 @@ import { CliError } from '../../errors';
 import { inRelease } from '../../release';
 
 /** The sentence about a name that is none, or undefined. */
-export function referenceComplaint(name: string): string | undefined {
+export function referenceError(name: string): string | undefined {
   const reference = parseReference(name, { inRelease });
   return isReferenceError(reference) ? reference.referenceError : undefined;
 }
 
 export function checkReference(name: string): void {
-  const complaint = referenceComplaint(name);
-  if (complaint !== undefined) throw new CliError(complaint);
+  const problem = referenceError(name);
+  if (problem !== undefined) throw new CliError(problem);
 }
 
 export const hasTag = (name: string) => /:[^/:]*$/.test(name) || name.includes('@');

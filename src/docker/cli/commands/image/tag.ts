@@ -4,7 +4,7 @@ import type { Command } from '../../command';
 import { exactly } from '../../command';
 import { post } from '../../client';
 import { CliError } from '../../errors';
-import { referenceComplaint } from './names';
+import { referenceError } from './names';
 
 export const imageTag: Command = {
   kind: 'command',
@@ -18,12 +18,12 @@ export const imageTag: Command = {
   *run({ args }) {
     const [source, target] = args as [string, string];
     for (const name of [source, target]) {
-      const complaint =
-        /^[0-9a-f]{64}$/.test(name) && name === source ? undefined : referenceComplaint(name);
-      if (complaint !== undefined)
+      const problem =
+        /^[0-9a-f]{64}$/.test(name) && name === source ? undefined : referenceError(name);
+      if (problem !== undefined)
         throw new CliError(
           `Error parsing reference: ${goQuote(name)} is not a valid ` +
-            `repository/tag: ${complaint}`,
+            `repository/tag: ${problem}`,
         );
     }
     if (target.includes('@'))

@@ -26,8 +26,8 @@ export const secretCreate: Command = {
     const driver = flags.text('driver');
     if (driver !== '' && file !== undefined)
       throw new CliError('When using secret driver secret data must be empty');
-    const complaint = inRelease(SECRET_NEEDS_FILE);
-    if (driver === '' && file === undefined && complaint !== '') throw new CliError(complaint);
+    const problem = inRelease(SECRET_NEEDS_FILE);
+    if (driver === '' && file === undefined && problem !== '') throw new CliError(problem);
     const data = file === undefined ? undefined : yield* readContent('secret', file);
     const template = flags.text('template-driver');
     const answer = yield* post<{ ID: string }>('/secrets/create', {

@@ -1,6 +1,6 @@
 /** Builds the images of services as `buildx bake` does (docker/compose: pkg/compose/build.go, build_bake.go). */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { showPlace } from '../../../../api';
+import { showLocation } from '../../../../api';
 import { encodeUtf8, toHex } from '../../../../lib/base';
 import { sys, type Sys } from '../../../../linux/kernel';
 import {
@@ -124,7 +124,7 @@ function* bake(
       const one = yield* tryToBuild(spec, env, display.of(target.name), false);
       if (one.failure) {
         const words = built.length > 1 ? `target ${target.name}: ` : '';
-        const places = one.failure.places.map(showPlace).join('');
+        const places = one.failure.places.map(showLocation).join('');
         throw new CliError(`${places}${words}failed to solve: ${one.failure.message}`);
       }
       ids[target.image] = one.response.get('containerimage.digest') ?? '';

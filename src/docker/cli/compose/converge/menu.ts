@@ -26,12 +26,12 @@ export class Menu {
     const lines = 2 + (error === '' ? 0 : extraLines(error, cols) + 1);
     const key = '\x1b[1;38;2;0;0;0;48;2;255;255;255mw\x1b[0m';
     const menu = `${key}\x1b[2m ${this.isWatching ? 'Disable' : 'Enable'} Watch\x1b[0m`;
-    const complaint =
+    const problem =
       error === '' ? '' : `\x1b[${rows - 1 - extraLines(error, cols)};0H${CLEAR}${error}`;
     yield* sys.write(
       1,
       `${CLEAR}\n${HOME}`.repeat(lines) +
-        `\x1b[${lines}A${HOME}\x1b7${complaint}\x1b[${rows};0H${CLEAR}${menu}${HOME}\x1b8`,
+        `\x1b[${lines}A${HOME}\x1b7${problem}\x1b[${rows};0H${CLEAR}${menu}${HOME}\x1b8`,
     );
   }
 

@@ -4,7 +4,7 @@ import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
 import { parsePortSpec } from './port-spec';
 import {
-  type Place,
+  type TreePath,
   dictOf,
   goText,
   goType,
@@ -21,9 +21,9 @@ interface Context {
   readonly isLenient: boolean;
   warn(text: string): void;
 }
-type Transform = (value: Tree, path: Place<Transform>, context: Context) => Tree;
+type Transform = (value: Tree, path: TreePath<Transform>, context: Context) => Tree;
 
-const refuse = (path: Place, value: Tree, what: string) =>
+const refuse = (path: TreePath, value: Tree, what: string) =>
   new CliError(`${path.text}: invalid type ${goType(value)} for ${what}`);
 
 /** What a parser of texts refuses is an error, unless variables are still in there. */
@@ -227,13 +227,13 @@ const TOP = placesOf<Transform>({
   'include.*': included,
 });
 
-function fields(dict: TreeDict, path: Place<Transform>, context: Context): TreeDict {
+function fields(dict: TreeDict, path: TreePath<Transform>, context: Context): TreeDict {
   for (const [key, item] of Object.entries(dict))
     dict[key] = transform(item, path.at(key), context);
   return dict;
 }
 
-function transform(value: Tree, path: Place<Transform>, context: Context): Tree {
+function transform(value: Tree, path: TreePath<Transform>, context: Context): Tree {
   const own = path.item;
   if (own) return own(value, path, context);
   if (!path.leadsOn) return value;

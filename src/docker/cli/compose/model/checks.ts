@@ -1,9 +1,9 @@
 /** What a tree lacks is filled in, and what the schema cannot tell is checked (compose-go: transform, validation). */
 import { CliError } from '../../errors';
 import { isIp } from '../../values/ip';
-import { type Place, goText, isDict, placesOf, type Tree, type TreeDict } from './tree';
+import { type TreePath, goText, isDict, placesOf, type Tree, type TreeDict } from './tree';
 
-type Visit = (value: TreeDict, path: Place) => void;
+type Visit = (value: TreeDict, path: TreePath) => void;
 
 const DEFAULTS = placesOf<Visit>({
   'services.*.build': (build) => void (build['context'] ??= '.'),
@@ -21,7 +21,7 @@ function allDevices(request: TreeDict): void {
   if (!('count' in request) && !('device_ids' in request)) request['count'] = 'all';
 }
 
-function checkVolume(volume: TreeDict, path: Place): void {
+function checkVolume(volume: TreeDict, path: TreePath): void {
   if (volume['external'] !== true) return;
   for (const key of Object.keys(volume))
     if (key !== 'name' && key !== 'external' && !key.startsWith('x-'))
@@ -38,7 +38,7 @@ const oneOf =
       throw new CliError(`${path.text}: one of ${names} must be set`);
   };
 
-function checkDevices(request: TreeDict, path: Place): void {
+function checkDevices(request: TreeDict, path: TreePath): void {
   if ('count' in request && 'device_ids' in request)
     throw new CliError(`${path.text}: "count" and "device_ids" attributes are exclusive`);
 }
@@ -59,7 +59,7 @@ const CHECKS = placesOf<Visit>({
 });
 
 /** What is found is not looked into any further. */
-function visit(value: Tree, path: Place<Visit>): void {
+function visit(value: Tree, path: TreePath<Visit>): void {
   const own = path.item;
   if (own) {
     if (isDict(value)) own(value, path);

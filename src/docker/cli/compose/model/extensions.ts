@@ -1,6 +1,6 @@
 /** `x-` keys are put aside, so that what remains fits the project's structs (compose-go: loader). */
 import { newDict } from '../../../../lib/go-compat';
-import { isDict, placesOf, type Place, type Tree, type TreeDict } from './tree';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
 
 /** The key under which they wait. */
 export const EXTENSIONS = '#extensions';
@@ -15,7 +15,7 @@ const NAMES = placesOf<true>({
   configs: true,
 });
 
-function walk(value: Tree, path: Place<true>): void {
+function walk(value: Tree, path: TreePath<true>): void {
   if (Array.isArray(value))
     for (const [at, item] of value.entries()) {
       if (isDict(item)) walk(item, path.at(String(at)));

@@ -10,7 +10,7 @@ import {
 import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
 import { InvalidTemplate, substitute, type Variables } from './template';
-import { isDict, placesOf, type Place, type Tree, type TreeDict } from './tree';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
 
 type Warn = (text: string) => void;
 type Cast = (text: string, warn: Warn) => Tree;
@@ -115,7 +115,7 @@ const CASTS = placesOf<Cast>(
   ]) as Record<string, Cast>,
 );
 
-function text(value: string, path: Place<Cast>, variables: Variables): Tree {
+function text(value: string, path: TreePath<Cast>, variables: Variables): Tree {
   let filled: string;
   try {
     filled = substitute(value, variables);
@@ -141,7 +141,7 @@ function text(value: string, path: Place<Cast>, variables: Variables): Tree {
   }
 }
 
-function walk(value: Tree, path: Place<Cast>, variables: Variables): Tree {
+function walk(value: Tree, path: TreePath<Cast>, variables: Variables): Tree {
   if (typeof value === 'string') return text(value, path, variables);
   if (Array.isArray(value)) return value.map((item) => walk(item, path.at('[]'), variables));
   return isDict(value) ? interpolate(value, variables, path) : value;
@@ -150,7 +150,7 @@ function walk(value: Tree, path: Place<Cast>, variables: Variables): Tree {
 export function interpolate(
   dict: TreeDict,
   variables: Variables,
-  path: Place<Cast> = CASTS,
+  path: TreePath<Cast> = CASTS,
 ): TreeDict {
   const out = newDict();
   for (const [key, item] of Object.entries(dict)) out[key] = walk(item, path.at(key), variables);

@@ -95,8 +95,8 @@ class FileLoader {
   }
 
   private check(dict: TreeDict): void {
-    const complaint = validateTree(dict);
-    if (complaint !== undefined) throw new CliError(`validating ${this.path}: ${complaint}`);
+    const problem = validateTree(dict);
+    if (problem !== undefined) throw new CliError(`validating ${this.path}: ${problem}`);
     if (!('version' in dict)) return;
     this.options.warn(
       `${this.path}: the attribute \`version\` is obsolete, it will be ignored, please remove it ` +

@@ -2,7 +2,7 @@
 import { compareText, newDict } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import {
-  type Place,
+  type TreePath,
   dictOf,
   goText,
   goType,
@@ -12,7 +12,7 @@ import {
   type TreeDict,
 } from './tree';
 
-type Merge = (base: Tree, over: Tree, path: Place<Merge>) => Tree;
+type Merge = (base: Tree, over: Tree, path: TreePath<Merge>) => Tree;
 
 const replace: Merge = (_base, over) => over;
 
@@ -120,7 +120,7 @@ const SPECIAL = placesOf<Merge>({
   'services.*.ulimits.*': replace,
 });
 
-function mergeTrees(base: Tree, over: Tree, path: Place<Merge>): Tree {
+function mergeTrees(base: Tree, over: Tree, path: TreePath<Merge>): Tree {
   const special = path.item;
   if (special) return special(base, over, path);
   if (over === null) return base;
@@ -134,7 +134,7 @@ function mergeTrees(base: Tree, over: Tree, path: Place<Merge>): Tree {
 }
 
 /** Into `base` itself. */
-export function mergeDicts(base: TreeDict, over: TreeDict, path: Place<Merge> = SPECIAL): TreeDict {
+export function mergeDicts(base: TreeDict, over: TreeDict, path: TreePath<Merge> = SPECIAL): TreeDict {
   for (const [key, value] of Object.entries(over))
     base[key] = key in base ? mergeTrees(base[key]!, value, path.at(key)) : value;
   return base;

@@ -2,7 +2,7 @@
 import { joinPath } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import { isRemote } from './files';
-import { isDict, placesOf, type Place, type Tree, type TreeDict } from './tree';
+import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
 
 interface Context {
   readonly folder: string;
@@ -74,7 +74,7 @@ const PATHS = placesOf<Resolve>({
   'volumes.*': volume,
 });
 
-function resolve(value: Tree, path: Place<Resolve>, context: Context): Tree {
+function resolve(value: Tree, path: TreePath<Resolve>, context: Context): Tree {
   if (path.item) return path.item(value, context);
   if (!path.leadsOn) return value;
   if (isDict(value))

@@ -15,10 +15,10 @@ interface Step<T> {
 }
 
 /** A place in a tree, and what a table has for it. */
-export class Place<T = unknown> {
+export class TreePath<T = unknown> {
   constructor(
     private readonly step: Step<T> | undefined,
-    private readonly above?: Place<T>,
+    private readonly above?: TreePath<T>,
     private readonly key = '',
   ) {}
 
@@ -35,9 +35,9 @@ export class Place<T = unknown> {
     return this.above ? this.above.depth + 1 : 0;
   }
 
-  at(key: string): Place<T> {
+  at(key: string): TreePath<T> {
     const keys = this.step?.keys;
-    return new Place(keys?.get(key) ?? keys?.get('*'), this, key);
+    return new TreePath(keys?.get(key) ?? keys?.get('*'), this, key);
   }
 
   /** `services.web.ports` */
@@ -49,7 +49,7 @@ export class Place<T = unknown> {
 }
 
 /** What is to be done at places such as `services.*.ports`; the top of a tree. */
-export function placesOf<T>(items: Readonly<Record<string, T>>): Place<T> {
+export function placesOf<T>(items: Readonly<Record<string, T>>): TreePath<T> {
   const top: Step<T> = { keys: new Map() };
   for (const [pattern, item] of Object.entries(items)) {
     let step = top;
@@ -60,7 +60,7 @@ export function placesOf<T>(items: Readonly<Record<string, T>>): Place<T> {
     }
     step.item = item;
   }
-  return new Place(top);
+  return new TreePath(top);
 }
 
 /** Depth of files is limited where they are read, so these may call themselves. */

@@ -1,11 +1,11 @@
 /** Lists in which a later entry takes the place of an earlier one with the same key (compose-go: override). */
 import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
-import { type Place, goText, goType, goWord, isDict, placesOf, type Tree } from './tree';
+import { type TreePath, goText, goType, goWord, isDict, placesOf, type Tree } from './tree';
 import { parseVolumeSpec } from './volume-spec';
 
 /** The key of an entry; its path ends with its place in the list. */
-type KeyOf = (entry: Tree, path: Place) => string;
+type KeyOf = (entry: Tree, path: TreePath) => string;
 
 const variable: KeyOf = (entry, path) => {
   if (typeof entry === 'string') return entry.split('=', 1)[0]!;
@@ -89,7 +89,7 @@ const KEYS = placesOf<KeyOf>({
   'services.*.volumes': volume,
 });
 
-function unique(entries: readonly Tree[], keyOf: KeyOf, path: Place): Tree[] {
+function unique(entries: readonly Tree[], keyOf: KeyOf, path: TreePath): Tree[] {
   const found = new Map<string, Tree>();
   for (const [at, entry] of entries.entries()) {
     try {
@@ -101,7 +101,7 @@ function unique(entries: readonly Tree[], keyOf: KeyOf, path: Place): Tree[] {
   return [...found.values()];
 }
 
-export function enforceUnicity(value: Tree, path: Place<KeyOf> = KEYS): Tree {
+export function enforceUnicity(value: Tree, path: TreePath<KeyOf> = KEYS): Tree {
   if (Array.isArray(value)) {
     const keyOf = path.item;
     return keyOf ? unique(value, keyOf, path) : value;

@@ -1,11 +1,11 @@
 /** A tree held against the schema, and what is most to the point of all that is wrong (compose-go: schema). */
 import { GoFloat, goQuote } from '../../../../lib/go-compat';
 import { COMPOSE_SPEC, type JsonType, type Rule } from './schema';
-import { Place, goType, isDict, type Tree, type TreeDict } from './tree';
+import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree';
 
 /** One thing that is wrong; the deepest one is told. */
-interface Complaint {
-  readonly path: Place;
+interface Problem {
+  readonly path: TreePath;
   readonly text: string;
   /** Unknown keys count as one step deeper. */
   readonly depth: number;
@@ -66,9 +66,9 @@ function twice(items: readonly Tree[]): readonly [number, number] | undefined {
 
 class Validation {
   /** All complaints of a rule, in the order in which they are found; none: it fits. */
-  value(rule: Rule, value: Tree, path: Place): Complaint[] {
+  value(rule: Rule, value: Tree, path: TreePath): Problem[] {
     const type = typeOf(value);
-    const complain = (text: string, more = 0): Complaint[] => [
+    const complain = (text: string, more = 0): Problem[] => [
       { path, text, depth: path.depth + more },
     ];
     if (type === 'invalid') return complain(`invalid jsonType ${goType(value)}`);
@@ -80,7 +80,7 @@ class Validation {
           ? `value must be ${quoted(rule.values[0]!)}`
           : `value must be one of ${rule.values.map(quoted).join(', ')}`,
       );
-    const found: Complaint[] = [];
+    const found: Problem[] = [];
     if (isDict(value)) found.push(...this.mapping(rule, value, path));
     else if (Array.isArray(value)) found.push(...this.list(rule, value, path));
     else if (typeof value === 'string' && rule.pattern && !rule.pattern.test(value))
@@ -96,8 +96,8 @@ class Validation {
     return found;
   }
 
-  private mapping(rule: Rule, dict: TreeDict, path: Place): Complaint[] {
-    const found: Complaint[] = [];
+  private mapping(rule: Rule, dict: TreeDict, path: TreePath): Problem[] {
+    const found: Problem[] = [];
     const missing = (rule.required ?? []).filter((key) => !(key in dict));
     if (missing.length > 0) {
       const names = missing.map(quoted).join(', ');
@@ -121,8 +121,8 @@ class Validation {
     return found;
   }
 
-  private list(rule: Rule, items: readonly Tree[], path: Place): Complaint[] {
-    const found: Complaint[] = [];
+  private list(rule: Rule, items: readonly Tree[], path: TreePath): Problem[] {
+    const found: Problem[] = [];
     const pair = rule.isUnique ? twice(items) : undefined;
     if (pair)
       found.push({
@@ -136,13 +136,13 @@ class Validation {
     return found;
   }
 
-  private oneOf(rules: readonly Rule[], value: Tree, path: Place): Complaint[] {
-    const found: Complaint[] = [];
+  private oneOf(rules: readonly Rule[], value: Tree, path: TreePath): Problem[] {
+    const found: Problem[] = [];
     const fitting: number[] = [];
     for (const [at, rule] of rules.entries()) {
-      const complaints = this.value(rule, value, path);
-      if (complaints.length === 0) fitting.push(at);
-      else found.push(...complaints);
+      const problems = this.value(rule, value, path);
+      if (problems.length === 0) fitting.push(at);
+      else found.push(...problems);
     }
     if (fitting.length === 0) return found;
     if (fitting.length === 1) return [];
@@ -153,8 +153,8 @@ class Validation {
 
 /** What is wrong, or nothing. */
 export function validateTree(dict: TreeDict): string | undefined {
-  let worst: Complaint | undefined;
-  for (const complaint of new Validation().value(COMPOSE_SPEC, dict, new Place(undefined)))
-    if (!worst || complaint.depth > worst.depth) worst = complaint;
+  let worst: Problem | undefined;
+  for (const problem of new Validation().value(COMPOSE_SPEC, dict, new TreePath(undefined)))
+    if (!worst || problem.depth > worst.depth) worst = problem;
   return worst && `${worst.path.text} ${worst.text}`;
 }

@@ -1,5 +1,5 @@
 /** What the page shows of a machine's Compose projects: programs that only read, for who runs them from outside. */
-import type { ContainerStateRecord, ProjectPlace, ProjectsXray } from '../../../../api';
+import type { ContainerStateRecord, ProjectLocation, ProjectsXray } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
 import { projectContainers } from '../converge/containers';
@@ -17,7 +17,7 @@ export interface Wanted {
 export function* lookAtProjects(
   { name, folder }: Wanted,
   origins: Origins,
-  isWorkedOn: (project: ProjectPlace) => boolean,
+  isWorkedOn: (project: ProjectLocation) => boolean,
 ): Sys<ProjectsXray> {
   const projects = yield* allProjects();
   const place =

@@ -1,5 +1,5 @@
 /** The Compose projects of a machine: those that have containers, and folders that hold a project's file. */
-import type { ProjectPlace } from '../../../../api';
+import type { ProjectLocation } from '../../../../api';
 import { baseOf, compareText, joinPath } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { PROJECT_FILES, projectName } from '..';
@@ -15,10 +15,10 @@ const isSkipped = (name: string) => name.startsWith('.') || name === 'node_modul
 
 const listOf = (text = '') => text.split(',').filter((part) => part !== '');
 
-export function* allProjects(): Sys<ProjectPlace[]> {
+export function* allProjects(): Sys<ProjectLocation[]> {
   // Without a daemon there are folders only.
   const containers = (yield* ifPossible(listContainers([['label', LABEL.project]], true))) ?? [];
-  const known = new Map<string, ProjectPlace>();
+  const known = new Map<string, ProjectLocation>();
   // The newest comes first in the list, and its labels say where the files are now.
   for (const { Labels } of containers) {
     const name = Labels[LABEL.project]!;

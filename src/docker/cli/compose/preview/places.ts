@@ -2,7 +2,7 @@
  * In which line of a project's files a setting of a service stands. Looked for where Compose takes it from: in the
  * last file first, in what a service extends, behind anchors, in the files of variables.
  */
-import type { FilePlace } from '../../../../api';
+import type { FileLocation } from '../../../../api';
 import {
   YamlDocuments,
   YamlError,
@@ -22,7 +22,7 @@ interface ProjectFile {
   readonly documents: readonly YamlNode[];
 }
 
-interface Found extends FilePlace {
+interface Found extends FileLocation {
   readonly node: YamlNode;
   /** How many of the keys led there. */
   readonly depth: number;
@@ -88,7 +88,7 @@ function linesOf(bytes: Uint8Array): readonly string[] {
 }
 
 /** For files that Compose has loaded: no anchor in them contains itself. */
-export class Places {
+export class SettingLines {
   private readonly files: ProjectFile[] = [];
   private readonly texts = new Map<string, readonly string[]>();
 
@@ -176,7 +176,7 @@ export class Places {
   }
 
   /** Where a file gives a variable its value. */
-  private *variable(name: string, files = this.envFiles): Sys<FilePlace | undefined> {
+  private *variable(name: string, files = this.envFiles): Sys<FileLocation | undefined> {
     const nameIn = (line: string) => /^\s*(?:export\s+)?([^\s=:]+)\s*[=:]/.exec(line)?.[1];
     for (const file of files.toReversed()) {
       const at = (yield* this.lines(file)).findLastIndex((line) => nameIn(line) === name);
@@ -186,8 +186,8 @@ export class Places {
   }
 
   /** Variables that fill a line, as far as a file gives them their values. */
-  *variablesIn(found: Found): Sys<{ readonly name: string; readonly place: FilePlace }[]> {
-    const variables: { name: string; place: FilePlace }[] = [];
+  *variablesIn(found: Found): Sys<{ readonly name: string; readonly place: FileLocation }[]> {
+    const variables: { name: string; place: FileLocation }[] = [];
     for (const text of textsIn(found.node))
       for (const [, name = ''] of text.matchAll(/(?<!\$)\$\{?([A-Za-z_]\w*)/g)) {
         const place = yield* this.variable(name);

@@ -4,7 +4,7 @@
  */
 import type {
   ContainerPreview,
-  ProjectPlace,
+  ProjectLocation,
   ProjectXray,
   ServicePreview,
   SettingChange,
@@ -37,7 +37,7 @@ import { withReferences } from '../converge/references';
 import { inspectVolume } from '../converge/volumes';
 import { CliError } from '../../errors';
 import { newerFiles } from './newer-files';
-import { Places } from './places';
+import { SettingLines } from './places';
 import { differences } from './settings';
 
 /** What the engine remembers of a container beyond its API. */
@@ -58,7 +58,7 @@ const HYPHEN = { separator: '-' } as const;
 const SHARED = ['network_mode', 'ipc', 'pid'] as const;
 
 export function* previewProject(
-  place: ProjectPlace,
+  place: ProjectLocation,
   origins: Origins,
 ): Sys<Omit<ProjectXray, 'isWorking' | 'containers' | 'records'>> {
   const unset = new Set<string>();
@@ -82,7 +82,7 @@ export function* previewProject(
 }
 
 function* load(
-  { name, folder, files, envFiles, containers }: ProjectPlace,
+  { name, folder, files, envFiles, containers }: ProjectLocation,
   present: readonly Container[],
   warn: (text: string) => void,
 ): Sys<Project> {
@@ -109,7 +109,7 @@ class Preview {
   /** Networks that are made anew: who is in them is stopped before, and started again. */
   private readonly changedNetworks = new Set<string>();
   private readonly recreated = new Set<string>();
-  private readonly places: Places;
+  private readonly places: SettingLines;
 
   constructor(
     private readonly project: Project,
@@ -122,7 +122,7 @@ class Preview {
       this.byService.set(service, [...(this.byService.get(service) ?? []), container]);
     }
     const usual = [joinPath(project.workingDir, '.env')];
-    this.places = new Places(envFiles.length > 0 ? envFiles : usual);
+    this.places = new SettingLines(envFiles.length > 0 ? envFiles : usual);
   }
 
   *run(): Sys<Found> {

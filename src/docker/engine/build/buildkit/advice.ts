@@ -2,7 +2,7 @@
  * What the Dockerfile frontend says besides doing its work: warnings, names that were perhaps meant, and errors in
  * the words of its release.
  */
-import type { SourcePlace } from '../../../../api';
+import type { SourceLocation } from '../../../../api';
 import { DOCKERFILE_ERRORS, DOCKERFILE_FRONTEND } from '../../../../api/versions';
 import type { ParsedDockerfile } from '../dockerfile/dockerfile';
 import type { LineRange } from '../dockerfile/failure';
@@ -55,7 +55,7 @@ export class Advice {
     return this.linter ? withSuggestion(text, this.stageNames) : text;
   }
 
-  placeOf(lines: LineRange): SourcePlace {
+  placeOf(lines: LineRange): SourceLocation {
     return { filename: this.filename, text: this.text, lines };
   }
 

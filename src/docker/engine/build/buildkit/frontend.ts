@@ -8,7 +8,7 @@ import {
   isPatternFailure,
   readIgnoreFile,
   type IgnoreRules,
-  type SourcePlace,
+  type SourceLocation,
 } from '../../../../api';
 import { DOCKERFILE_FRONTEND } from '../../../../api/versions';
 import { archiveIn } from '../dockerfile/context-tar';
@@ -149,7 +149,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   }
 
   /** The place that an error is about. */
-  placeOf(lines: LineRange): SourcePlace | undefined {
+  placeOf(lines: LineRange): SourceLocation | undefined {
     return this.advice?.placeOf(lines);
   }
 

@@ -2,7 +2,7 @@
  * One build by BuildKit, from the request to its last word (moby `builder/builder-next/builder.go`,
  * buildkit `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, the exporter.
  */
-import type { SourcePlace, VertexWarning } from '../../../../api';
+import type { SourceLocation, VertexWarning } from '../../../../api';
 import { TELLS_CACHED_LATE } from '../../../../api/versions';
 import {
   toBase64Trace,
@@ -45,7 +45,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
   private definition: Definition | undefined;
   readonly xray: BuildXray;
   /** What its error is about. */
-  failedAt: SourcePlace | undefined;
+  failedAt: SourceLocation | undefined;
   answered: Answer | undefined;
 
   constructor(

@@ -12,7 +12,7 @@ import {
   type ApiHead,
   type ApiSink,
   type GrpcStatus,
-  type SourcePlace,
+  type SourceLocation,
 } from '../../../../api';
 import { NO_BYTES, decodeUtf8, fromBase64 } from '../../../../lib/base';
 import { readBuildOptions, type BuildOptions } from '../dockerfile/options';
@@ -37,7 +37,7 @@ export interface Builder {
 
 export interface BuildOutcome {
   /** The place that its error is about. */
-  readonly failedAt: SourcePlace | undefined;
+  readonly failedAt: SourceLocation | undefined;
   /** What was asked of the Dockerfile. */
   readonly answered: Answer | undefined;
 }

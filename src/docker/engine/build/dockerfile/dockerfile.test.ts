@@ -5,7 +5,7 @@ import { BuildFailure } from './failure';
 import { parseStages } from './instructions';
 import { expandWord, expandWords } from './expansion';
 
-function complaint(work: () => unknown): string {
+function problem(work: () => unknown): string {
   try {
     work();
   } catch (error) {
@@ -48,7 +48,7 @@ describe('what a Dockerfile is refused with', () => {
       'dockerfile parse error line 2: SHELL requires the arguments to be in JSON form',
     ],
   ])('%j', (text, message) => {
-    expect(complaint(() => parse(text))).toBe(message);
+    expect(problem(() => parse(text))).toBe(message);
   });
 });
 
@@ -88,7 +88,7 @@ describe('expansion', () => {
     ['"b', 'unexpected end of statement while looking for matching double-quote'],
   ])('%s fails', (word, reason) => {
     const quoted = JSON.stringify(word);
-    expect(complaint(() => expandWord(word, env, '\\'))).toBe(
+    expect(problem(() => expandWord(word, env, '\\'))).toBe(
       `failed to process ${quoted}: ${reason}`,
     );
   });

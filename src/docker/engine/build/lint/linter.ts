@@ -12,7 +12,7 @@ export interface Warning {
   readonly lines: LineRange | undefined;
 }
 
-interface Wishes {
+interface CheckDirective {
   /** Rules that do not count, or all. */
   readonly skipped: readonly string[] | 'all';
   /** A warning fails the build. */
@@ -21,11 +21,11 @@ interface Wishes {
 
 export class Linter {
   readonly warnings: Warning[] = [];
-  private readonly wishes: Wishes;
+  private readonly wishes: CheckDirective;
 
   /** Wishes as a `# check=` line or `BUILDKIT_DOCKERFILE_CHECK` has them. */
-  constructor(wishes: string) {
-    this.wishes = readWishes(wishes);
+  constructor(options: string) {
+    this.wishes = readCheckDirective(options);
   }
 
   warn(rule: RuleName, lines: LineRange | undefined, ...names: string[]): void {
@@ -48,8 +48,8 @@ export function shortWarning({ rule, text, lines }: Warning): string {
   return `${rule}: ${text}${lines ? ` (line ${lines[0]})` : ''}`;
 }
 
-function readWishes(text: string): Wishes {
-  let skipped: Wishes['skipped'] = [];
+function readCheckDirective(text: string): CheckDirective {
+  let skipped: CheckDirective['skipped'] = [];
   let fails = false;
   const parts = text.trim() === '' ? [] : text.trim().split(';');
   for (const part of parts) {

@@ -94,7 +94,7 @@ export function* verify(tool: Context): Sys<number> {
   for (const file of args.operands) {
     const [certificate] = readCertificates(yield* loadText(tool, file, 'certificate file'));
     if (!certificate) return yield* fail(tool, `Could not read certificate file from ${file}`, 2);
-    const why = complaint(certificate, [certificate, ...between], roots, now);
+    const why = problem(certificate, [certificate, ...between], roots, now);
     if (why === undefined) {
       yield* tool.print(`${file}: OK\n`);
       continue;
@@ -108,7 +108,7 @@ export function* verify(tool: Context): Sys<number> {
   return status;
 }
 
-function complaint(
+function problem(
   certificate: Certificate,
   chain: readonly Certificate[],
   roots: readonly Certificate[],

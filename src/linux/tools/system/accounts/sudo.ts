@@ -76,7 +76,7 @@ export function* knowsPassword(
   return false;
 }
 
-interface Wish {
+interface SudoRequest {
   readonly user: string;
   readonly isLogin: boolean;
   readonly isShell: boolean;
@@ -86,7 +86,7 @@ interface Wish {
   readonly words: readonly string[];
 }
 
-function* wishOf(tool: Context): Sys<Wish> {
+function* requestOf(tool: Context): Sys<SudoRequest> {
   const { flags, values, operands } = yield* tool.options({
     short: 'ABbEHkNnPSiseC:D:g:h:p:u:U:vlVK',
     long: {
@@ -134,7 +134,7 @@ function* authorize(tool: Context, accounts: Accounts, own: User, isQuiet: boole
 }
 
 function* runSudo(tool: Context): Sys<number> {
-  const wish = yield* wishOf(tool);
+  const request = yield* requestOf(tool);
   const identity = yield* sys.getuid();
   if (identity.uid !== 0)
     return yield* tool.fail('/usr/bin/sudo must be owned by uid 0 and have the setuid bit set');
@@ -143,23 +143,23 @@ function* runSudo(tool: Context): Sys<number> {
   const own = accounts.users.find(({ uid }) => uid === realUid);
   if (!own) return yield* tool.fail('you do not exist in the passwd database');
   const target =
-    accounts.user(wish.user) ?? accounts.users.find(({ uid }) => `#${uid}` === wish.user);
-  if (!target) return yield* tool.fail(`unknown user ${wish.user}`);
-  yield* authorize(tool, accounts, own, wish.isQuiet);
-  if (wish.isList) {
+    accounts.user(request.user) ?? accounts.users.find(({ uid }) => `#${uid}` === request.user);
+  if (!target) return yield* tool.fail(`unknown user ${request.user}`);
+  yield* authorize(tool, accounts, own, request.isQuiet);
+  if (request.isList) {
     const { nodename } = yield* sys.uname();
     yield* tool.print(
       `User ${own.name} may run the following commands on ${nodename}:\n    (ALL : ALL) ALL\n`,
     );
     return 0;
   }
-  const words = [...wish.words];
+  const words = [...request.words];
   const given: Record<string, string> = {};
   while (/^\w+=/.test(words[0] ?? '')) {
     const [name = '', ...value] = words.shift()!.split('=');
     given[name] = value.join('=');
   }
-  if (words.length === 0 && !wish.isLogin && !wish.isShell) {
+  if (words.length === 0 && !request.isLogin && !request.isShell) {
     yield* tool.say(USAGE);
     return 1;
   }
@@ -174,14 +174,14 @@ function* runSudo(tool: Context): Sys<number> {
   const kept = ['TERM', 'LANG', 'LC_ALL', 'DISPLAY', 'COLORTERM'].filter(
     (name) => tool.env[name] !== undefined,
   );
-  const before = wish.keeps
+  const before = request.keeps
     ? tool.env
     : Object.fromEntries(kept.map((name) => [name, tool.env[name]!]));
-  const shell = wish.isLogin ? target.shell : (tool.env['SHELL'] ?? target.shell);
-  const isStarted = wish.isLogin || wish.isShell;
+  const shell = request.isLogin ? target.shell : (tool.env['SHELL'] ?? target.shell);
+  const isStarted = request.isLogin || request.isShell;
   const quoted = words.map((word) => word.replace(/[^\w@%+=:,./-]/g, '\\$&')).join(' ');
   const argv = isStarted ? [shell, ...(words.length > 0 ? ['-c', quoted] : [])] : words;
-  if (wish.isLogin) yield* sys.attempt(sys.chdir(target.home));
+  if (request.isLogin) yield* sys.attempt(sys.chdir(target.home));
   const env = {
     ...before,
     HOME: target.home,
@@ -196,7 +196,7 @@ function* runSudo(tool: Context): Sys<number> {
     USER: target.name,
     ...given,
   };
-  const called = wish.isLogin ? `-${shell.replace(/^.*\//, '')}` : argv[0]!;
+  const called = request.isLogin ? `-${shell.replace(/^.*\//, '')}` : argv[0]!;
   // sudo's words for what is not there are its own.
   const isThere = argv[0]!.includes('/') || (yield* isInPath(argv[0]!));
   if (!isThere) return yield* tool.fail(`${argv[0]!}: command not found`);

@@ -9,7 +9,7 @@ import { AwkFault, AwkStop, type AwkProgram } from './syntax';
 import { MAWK_USAGE, MAWK_VERSION } from './usage';
 import { fromInput } from './values';
 
-function complaint(tool: Context, fault: AwkFault, text: string): string {
+function problem(tool: Context, fault: AwkFault, text: string): string {
   if (fault.missing === 'few' || fault.missing === 'many') {
     if (tool.busybox) return `cmd. line:${fault.line}: Too ${fault.missing} arguments`;
     return `line ${fault.line}: wrong number of arguments in call to ${fault.token}`;
@@ -83,7 +83,7 @@ function* runAwk(tool: Context): Sys<number> {
     program = parseAwk(typedBytes(text), tool.busybox);
   } catch (error) {
     if (!(error instanceof AwkFault)) throw error;
-    return yield* tool.fail(complaint(tool, error, text), tool.busybox ? 1 : 2);
+    return yield* tool.fail(problem(tool, error, text), tool.busybox ? 1 : 2);
   }
   if (!tool.busybox && program.undefinedCall !== undefined) {
     const line = text.split('\n').length + 1;

@@ -1,6 +1,6 @@
 /** Awk's own functions. */
 import { sys, type Sys } from '../../../kernel';
-import { formatTime, roomForElements, withinRoom } from '../../../shell';
+import { formatTime, roomForElements, withinMemoryLimit } from '../../../shell';
 import {
   arcTangent,
   checkItems,
@@ -219,7 +219,7 @@ function* substitute(m: AwkEvaluator, args: readonly Expr[], all: boolean): Sys<
   let lastEnd = -1;
   const replaced = text.replace(
     regex,
-    withinRoom(text, (found: string, ...rest: unknown[]) => {
+    withinMemoryLimit(text, (found: string, ...rest: unknown[]) => {
       if (!all && count > 0) return found;
       // After a match, an empty one in the same place does not count.
       const at = rest.find((r) => typeof r === 'number') as number;

@@ -32,7 +32,7 @@ import {
   Unfinished,
   type Definition,
   type Expression,
-  type Place,
+  type Assignable,
   type Statement,
 } from './parser';
 
@@ -194,7 +194,7 @@ class Calculator {
     }
   }
 
-  private *load(place: Place): Sys<Decimal> {
+  private *load(place: Assignable): Sys<Decimal> {
     if (place.k === 'element') {
       const index = format(withScale(yield* this.evaluate(place.index), 0), 10);
       return this.arrays.get(place.name)?.get(index) ?? ZERO;
@@ -205,7 +205,7 @@ class Calculator {
     return this.variables.get(place.name) ?? ZERO;
   }
 
-  private *store(place: Place, value: Decimal): Sys<void> {
+  private *store(place: Assignable, value: Decimal): Sys<void> {
     if (place.k === 'element') {
       const index = format(withScale(yield* this.evaluate(place.index), 0), 10);
       const array = this.arrays.get(place.name) ?? new Map<string, Decimal>();

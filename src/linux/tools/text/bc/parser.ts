@@ -2,12 +2,12 @@
 import { Nesting } from '../../../../lib/base';
 import { MemoryExhausted } from '../../../shell';
 
-export type Place =
+export type Assignable =
   | { readonly k: 'variable'; readonly name: string }
   | { readonly k: 'element'; readonly name: string; readonly index: Expression };
 export type Expression =
   | { readonly k: 'number'; readonly text: string }
-  | Place
+  | Assignable
   | { readonly k: 'call'; readonly name: string; readonly args: readonly Expression[] }
   | { readonly k: 'unary'; readonly op: '-' | '!'; readonly of: Expression }
   | {
@@ -16,8 +16,8 @@ export type Expression =
       readonly left: Expression;
       readonly right: Expression;
     }
-  | { readonly k: 'assign'; readonly op: string; readonly to: Place; readonly value: Expression }
-  | { readonly k: 'step'; readonly to: Place; readonly by: 1 | -1; readonly isBefore: boolean };
+  | { readonly k: 'assign'; readonly op: string; readonly to: Assignable; readonly value: Expression }
+  | { readonly k: 'step'; readonly to: Assignable; readonly by: 1 | -1; readonly isBefore: boolean };
 export type Statement =
   | { readonly k: 'expression'; readonly value: Expression; readonly isShown: boolean }
   | { readonly k: 'text'; readonly text: string }
@@ -292,7 +292,7 @@ export class Parser {
     if (this.accept('(')) return this.call(token);
     const index = this.accept('[') ? this.expression() : undefined;
     if (index) this.expect(']');
-    const place: Place = index
+    const place: Assignable = index
       ? { k: 'element', name: token, index }
       : { k: 'variable', name: token };
     if (this.next !== undefined && ASSIGNMENTS.has(this.next)) {
@@ -313,7 +313,7 @@ export class Parser {
   }
 }
 
-function placeOf(expression: Expression): Place {
+function placeOf(expression: Expression): Assignable {
   if (expression.k === 'variable' || expression.k === 'element') return expression;
   throw new SyntaxFault(`bad assignment`);
 }

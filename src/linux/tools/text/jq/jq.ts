@@ -34,14 +34,14 @@ const LONG: Readonly<Record<string, string>> = wordTable({
 });
 
 /** A value on the command line. */
-function* given(text: string, complaint: string): Sys<Json> {
+function* given(text: string, problem: string): Sys<Json> {
   try {
     return new JsonReader(text).next() ?? null;
   } catch (error) {
     if (!(error instanceof JqError)) throw error;
     yield* sys.write(
       2,
-      `jq: ${complaint}\nUse jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq\n`,
+      `jq: ${problem}\nUse jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq\n`,
     );
     throw new ToolExit(2);
   }
