@@ -13,7 +13,7 @@ import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 
 /** Loaded by itself on every visit, though not from the first script, which has to start the cluster. */
-const SOON = ['src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
+const SOON = ['src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
 /** Unit tests that put other modules in the place of ours. */

@@ -1,7 +1,7 @@
 /** A class on real engines: its teacher sees all clusters, speaks to all, looks into one and ends it. */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
-import { joinLink } from './place';
+import { joinLink } from './address';
 
 test('a teacher and a member', async ({ browser, page }) => {
   await openPage(page, `${joinLink()}&nodes=1`);

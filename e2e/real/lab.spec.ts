@@ -1,7 +1,7 @@
 /** All labs on real engines: every check of every step has to hold. And what else a member does. */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
-import { joinLink } from './place';
+import { joinLink } from './address';
 import { goOn, play } from './play';
 
 test('the Swarm lab on real engines', async ({ page }) => {

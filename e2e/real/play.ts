@@ -13,7 +13,7 @@ import {
 } from '../../src/labs/lab';
 import type { LabView } from '../../src/labs/view';
 import { edit, prompt, type } from '../terminal';
-import { ADDRESS } from './place';
+import { ADDRESS } from './address';
 
 const TOKEN = /SWMTKN-1-[a-z0-9]{50}-[a-z0-9]{25}/;
 const COMMAND_MS = 240_000;

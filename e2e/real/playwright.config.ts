@@ -2,7 +2,7 @@
 import { defineConfig } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import base from '../../playwright.config';
-import { ADDRESS, FLAGS, PORT, STATE } from './place';
+import { ADDRESS, FLAGS, PORT, STATE } from './address';
 
 export default defineConfig({
   ...base,

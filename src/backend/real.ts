@@ -103,7 +103,9 @@ async function offerClusters(asked: Options, audit: Audit, roster: Roster): Prom
   const options = { ...asked, sessions: disk?.clusters ?? asked.sessions };
   const driver = far?.driver ?? new HostDriver(ground, seed);
   const sessions = new Sessions(options, driver, seed, audit, roster, disk);
-  const own = ground.left.filter(({ room: cluster }) => (cluster.site.driver ?? 'local') === asked.driver);
+  const own = ground.left.filter(
+    ({ room: cluster }) => (cluster.site.driver ?? 'local') === asked.driver,
+  );
   if (own.length < ground.left.length)
     console.log(`Clusters that wait for another --driver: ${ground.left.length - own.length}.`);
   sessions.resume(own);

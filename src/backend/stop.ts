@@ -6,7 +6,7 @@ import type { EventEmitter } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createInterface, type Interface } from 'node:readline';
 import type { Options } from './options';
-import { durationOf } from './server/place';
+import { durationOf } from './server/session';
 
 export type Ending = 'keep' | 'delete';
 

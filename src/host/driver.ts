@@ -24,12 +24,12 @@ import type {
   ToCluster,
 } from './messages';
 import { Pacer } from './pacer';
-import { History } from './past';
+import { History } from './history';
 import { Questions, type Ask } from './questions';
 import { RunMarks } from './run-marks';
 import { TaskTurn } from './task-turn';
 import { TerminalLog } from './terminal-log';
-import { FlowControl } from './undrawn';
+import { FlowControl } from './flow-control';
 import { UpdateMaker } from './update-maker';
 
 /** Wall time after which the thread looks at its messages. */
@@ -105,7 +105,7 @@ export class ClusterDriver implements ClusterControl {
     this.flush();
     this.pacer.anchor(performance.now(), this.loop.now);
     await this.sendUpdate();
-    void this.loop();
+    void this.runLoop();
   }
 
   stop(): Promise<void> {
@@ -272,7 +272,7 @@ export class ClusterDriver implements ClusterControl {
       await travel();
       // What the page opened meanwhile it has from the run, or opens again once it is told.
       this.outdated = this.received;
-      void this.loop();
+      void this.runLoop();
     }
     return true;
   }
@@ -300,10 +300,7 @@ export class ClusterDriver implements ClusterControl {
         // Another size of a terminal is no new deed, and yet another picture.
         else if ('terminal' in message) this.marks.leave(this.loop.now, this.terminals);
         if (input.kind === 'terminal-data') this.marks.typed(input.data, this.loop.edge());
-        this.loop.give(
-          node,
-          this.isOpen(input) ? { ...input, kind: 'terminal-resize' } : input,
-        );
+        this.loop.give(node, this.isOpen(input) ? { ...input, kind: 'terminal-resize' } : input);
       });
     }
   }
@@ -386,7 +383,7 @@ export class ClusterDriver implements ClusterControl {
     });
   }
 
-  private async loop(): Promise<void> {
+  private async runLoop(): Promise<void> {
     try {
       while (!this.stopped) {
         const caughtUp = await this.catchUp();

@@ -1,7 +1,7 @@
 /** What machines ask the world outside: the page answers, or whoever else runs the cluster. */
 import type { FetchAnswer, FetchJob, PacksAnswer, PacksJob } from '../api';
 import type { AsyncComputer } from './fleet';
-import { isWithinPage } from './pack-place';
+import { isWithinPage } from './pack-location';
 
 export type Question = FetchJob | PacksJob;
 /** Undefined where nobody is asked. */

@@ -2,7 +2,12 @@
  * Makes the page's updates: what has changed since the last one, about every 100 ms of wall time while
  * something happens. Looking changes nothing: a screen is an observer read of the machine.
  */
-import { describeAction, type SimulationLoop, type NodeEntry, type OutsideAction } from '../sim/loop';
+import {
+  describeAction,
+  type SimulationLoop,
+  type NodeEntry,
+  type OutsideAction,
+} from '../sim/loop';
 import type { ClockState, LinkState, LoggedInput, XrayEvent } from './cluster-host';
 import type { Fleet } from './fleet';
 import type { RawUpdate } from './messages';

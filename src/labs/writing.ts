@@ -1,3 +1,3 @@
 /** The door to what authors of labs need beside the reader. */
-export * from './proof';
+export * from './verify';
 export * from './proposals';

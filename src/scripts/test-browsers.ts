@@ -20,12 +20,12 @@ import type { Report } from '../testing/browsers/page';
 import { serveLink } from '../testing/browsers/site';
 import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
-import { readTranscript } from '../testing/type/conversation';
+import { readTranscript } from '../testing/type/transcript';
 import { playTranscript } from '../testing/type/play';
 
 const USAGE = `usage: npm run test:browsers -- [${[...BROWSERS.keys()].join('] [')}] [--link FILE]`;
 const ROOT = join(import.meta.dirname, '../..');
-const TRANSCRIPT = join(ROOT, 'e2e/conversations/javascript-engines.txt');
+const TRANSCRIPT = join(ROOT, 'e2e/transcripts/javascript-engines.txt');
 const TIMEOUT_MINUTES = 10;
 
 /** Plays the transcript, and saves the run as Share does. */

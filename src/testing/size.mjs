@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
 /** What is loaded by itself: the entry, what draws the page, and the first view. */
-const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/lenses/topology/Topology.tsx'];
+const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
 
 /** Files of a build and their gzipped bytes. */
 export function firstLoad(dist) {

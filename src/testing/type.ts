@@ -13,7 +13,7 @@ import {
   settingOf,
   SETTING_NAMES,
   type Settings,
-} from './type/conversation';
+} from './type/transcript';
 import { playTranscript } from './type/play';
 
 const USAGE = `usage: npm run test:transcript -- [FILE...] [--update] [--check]

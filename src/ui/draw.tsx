@@ -9,7 +9,7 @@ import { showView } from './runs/view';
 import { host } from './state/cluster';
 import { useCluster } from './state/cluster-store';
 import { MAP_HASH, setMap } from './state/page-store';
-import { followSeeks } from './state/travel';
+import { followSeeks } from './state/seek';
 
 const LINK = '#run=';
 

@@ -46,7 +46,11 @@ export function readRange(bytes: Uint8Array): SourceLocation['lines'] {
 const SOURCE_DETAIL = 'github.com/moby/buildkit/errdefs.Source+json';
 
 /** `google.rpc.Status` with the place as a detail, as trailers of an answer carry it. */
-export function writeErrorDetails(code: number, message: string, place: SourceLocation): Uint8Array {
+export function writeErrorDetails(
+  code: number,
+  message: string,
+  place: SourceLocation,
+): Uint8Array {
   const [first, last] = place.lines;
   const json = {
     info: {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it, test } from 'vitest';
 import type { SystemInfo } from '../../api';
-import { openGuardedProxy } from '../engine/doors';
+import { openGuardedProxy } from '../engine/engine-proxy';
 import { factsOf, type Inspected } from '../engine/facts-by-api';
 import { greet, readAddress } from './address';
 import { errorAbout } from './one-swarm';

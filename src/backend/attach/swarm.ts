@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import type { Node, NodeScreen, SystemInfo } from '../../api';
 import type { LinkState, NodeState } from '../../host';
 import type { RealCluster, RealMachine } from '../engine/cluster';
-import { giveSocket, openProxy, openGuardedProxy } from '../engine/doors';
+import { giveSocket, openProxy, openGuardedProxy } from '../engine/engine-proxy';
 import { NO_ANSWERS, screenOf, type Cluster } from '../engine/screen';
 import { EngineWatch } from '../engine/watch';
 import { ControlGroups } from '../cluster/control-groups';

@@ -23,7 +23,7 @@ export class Visits implements Clusters {
   of(member: string, listener: Listener, role: Role) {
     const cluster = this.swarm.seenBy(this.mayChange(role));
     return {
-      room: () => {
+      cluster: () => {
         this.open.add(listener);
         this.started++;
         return Promise.resolve(cluster);

@@ -14,7 +14,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import type { SiteRecord } from './driver';
-import type { ClusterRecord } from './room';
+import type { ClusterRecord } from './cluster';
 
 export interface ProcessMark {
   readonly pid: number;

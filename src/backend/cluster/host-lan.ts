@@ -44,12 +44,12 @@ export async function createLan(groups: ControlGroups, group: string): Promise<L
   return lan;
 }
 
-function openPort<Proxy>(
+function openPort<Listener>(
   command: Reach['command'],
   program: string,
   pid: number,
   port: number,
-): Promise<Proxy> {
+): Promise<Listener> {
   const enter = ['nsenter', '-t', String(pid), '-n', process.execPath, '-e', program];
   const words = command([...enter, String(port)]);
   const opener = spawn(words[0]!, words.slice(1), {
@@ -59,7 +59,7 @@ function openPort<Proxy>(
   return new Promise((resolve, reject) => {
     opener.once('message', (_, listener) => {
       opener.disconnect();
-      resolve(listener as Proxy);
+      resolve(listener as Listener);
     });
     opener.once('error', reject);
     opener.once('exit', () => reject(new Error(`port ${port} of the LAN could not be opened`)));

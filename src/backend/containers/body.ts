@@ -7,7 +7,7 @@ import type { Server } from 'node:net';
 import { attempt } from '../cluster/command';
 import type { Limits } from '../cluster/control-groups';
 import type { Body, BodyRecord } from '../cluster/driver';
-import { openProxy } from '../engine/doors';
+import { openProxy } from '../engine/engine-proxy';
 import type { Cable, Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';
 import type { DockerHost } from './docker-host';

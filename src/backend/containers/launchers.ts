@@ -7,7 +7,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { openProxy } from '../engine/doors';
+import { openProxy } from '../engine/engine-proxy';
 import { attempt } from '../cluster/command';
 import { DockerHost, labelFilters } from './docker-host';
 import { labelFlags, type ContainerTarget } from './driver';

@@ -7,7 +7,7 @@ import type { IPty } from '@lydell/node-pty';
 import type { NodeScreen } from '../../api';
 import type { LinkState, NodeState, Refusals } from '../../host';
 import type { CommandAnswer, CommandOptions } from '../cluster/command';
-import type { PageProxy } from '../cluster/page-door';
+import type { PageProxy } from '../cluster/page-proxy';
 
 export interface RealMachine {
   readonly power: 'on' | 'off';

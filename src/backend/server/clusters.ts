@@ -2,7 +2,7 @@
 import type { ClassList, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
 import type { Role } from './access';
-import type { Session } from './page-link';
+import type { PageSession } from './page-link';
 
 /** A page that looks at a cluster. */
 export interface Listener {
@@ -17,7 +17,7 @@ export interface Clusters {
   /** What the page is told, before it asks for a cluster. */
   kindFor(role: Role | undefined): RealBackend;
   /** The member's own session, for one page. */
-  of(member: string, listener: Listener, role: Role): Session & { leave(): void };
+  of(member: string, listener: Listener, role: Role): PageSession & { leave(): void };
   /** The member's cluster if there is one. */
   visit(member: string): Promise<RealCluster | undefined>;
   readonly open: { readonly size: number };
@@ -27,7 +27,7 @@ export interface Clusters {
   // Where members have clusters of their own:
   /** What each may fill of this host's disk. */
   readonly diskBytes?: number | undefined;
-  lookInto?(member: string, listener: Listener): Session & { leave(): void };
+  lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
   /** As this teacher sees it. */
   list?(teacher: string): ClassList;
   announce?(text: string): void;

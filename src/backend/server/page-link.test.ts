@@ -54,7 +54,7 @@ const cluster = {
   machine: (name: string) => machines.get(name),
 } as unknown as RealCluster;
 const session = {
-  room: () => Promise.resolve(cluster),
+  cluster: () => Promise.resolve(cluster),
   touch: () => undefined,
   ageMs: () => 0,
   leave: () => undefined,

@@ -25,9 +25,9 @@ import { readArguments, readMessage, type Subject, type Unreadable } from './mes
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
 
 /** What a page needs to know of its session. */
-export interface Session {
+export interface PageSession {
   /** The room, once it stands. */
-  room(nodes: number): Promise<RealCluster>;
+  cluster(nodes: number): Promise<RealCluster>;
   /** The user did something. */
   touch(what: string): void;
   /** Milliseconds since it began. */
@@ -51,7 +51,7 @@ const PACKETS_MS = 1000;
 const REQUESTS_US = 15_000_000;
 
 export class PageLink {
-  private room: RealCluster | undefined;
+  private cluster: RealCluster | undefined;
   /** What came before the room stood. */
   private early: ToCluster[] = [];
   private readonly source = new ScreenSource();
@@ -77,7 +77,7 @@ export class PageLink {
 
   constructor(
     private readonly socket: PageSocket,
-    private readonly session: Session,
+    private readonly session: PageSession,
   ) {}
 
   receive(text: string): void {
@@ -150,16 +150,16 @@ export class PageLink {
       const [{ scenario }] = readArguments('start', args);
       if (this.isStarted) throw new Error('the cluster has been started');
       this.isStarted = true;
-      const cluster = await this.session.room(scenario.nodes);
+      const cluster = await this.session.cluster(scenario.nodes);
       if (this.isClosed) throw new Error('the page is gone');
-      this.room = cluster;
+      this.cluster = cluster;
       this.timer = setInterval(() => this.update(), UPDATE_MS);
       this.lookAtPackets(cluster).catch(logged('packets'));
       this.lookAtRequests(cluster).catch(logged('requests'));
       for (const message of this.early.splice(0)) this.attempt(message);
-      return this.room.refuses;
+      return this.cluster.refuses;
     }
-    const { room: cluster } = this;
+    const { cluster } = this;
     if (!cluster) throw new Error('the cluster has not been started');
     switch (name) {
       case 'stop':
@@ -197,11 +197,11 @@ export class PageLink {
 
   private async breakBy(line: string): Promise<{ text: string; exitCode: number }> {
     this.note('', 'chaos', `chaos ${line}`);
-    return this.room!.break(line);
+    return this.cluster!.break(line);
   }
 
   private take(message: ToCluster): void {
-    if (!this.room) {
+    if (!this.cluster) {
       if (this.early.length >= EXCHANGES_MAX) throw new Error('the cluster does not stand yet');
       this.early.push(message);
       return;
@@ -236,10 +236,10 @@ export class PageLink {
     rows,
   }: ToCluster & { kind: 'terminal-open' }): void {
     if (this.terminals.has(terminal)) throw new Error('this terminal is open');
-    const machine = this.room?.machine(node);
+    const machine = this.cluster?.machine(node);
     const closed = () => this.tell({ kind: 'terminal-closed', terminal });
     if (machine?.power !== 'on' || this.terminals.size >= TERMINALS_MAX) return closed();
-    const way = this.room?.pageProxy?.admit({
+    const way = this.cluster?.pageProxy?.admit({
       chaos: (line) => this.breakBy(line),
       edit: (path) => this.tell({ kind: 'edit', terminal, path }),
     });
@@ -278,7 +278,7 @@ export class PageLink {
 
   private openExchange({ node, call, request }: ToCluster & { kind: 'api-request' }): void {
     if (this.exchanges.has(call)) throw new Error('this exchange is under way');
-    const machine = this.room?.machine(node);
+    const machine = this.cluster?.machine(node);
     const end = () => {
       this.exchanges.delete(call);
       this.tell({ kind: 'api-end', call });
@@ -307,7 +307,7 @@ export class PageLink {
 
   private update(): void {
     try {
-      if (this.room) this.tellNews(this.room);
+      if (this.cluster) this.tellNews(this.cluster);
     } catch (error) {
       logFault('update', error);
     }

@@ -9,14 +9,14 @@ import type { ClassList } from '../../host';
 import { writeRecord, type SessionRecord } from '../cluster/handover';
 import { inGigabytes, diskSpaceAt, type DiskShare } from '../cluster/disk-share';
 import type { Driver } from '../cluster/driver';
-import { ManagedCluster, type ClusterPlan } from '../cluster/room';
+import { ManagedCluster, type ClusterPlan } from '../cluster/cluster';
 import { logFault, logged, sentenceOf } from '../faults';
 import type { Options } from '../options';
 import type { Audit } from './audit';
 import type { Role } from './access';
 import type { Clusters, Listener } from './clusters';
-import type { Session } from './page-link';
-import { durationOf, Place, type Terms } from './place';
+import type { PageSession } from './page-link';
+import { durationOf, Session, type Terms } from './session';
 import type { Roster } from './roster';
 
 interface Waiter {
@@ -31,7 +31,7 @@ const STOPPED = 'The backend was stopped';
 const SHORT_PART = 0.9;
 
 export class Sessions implements Clusters {
-  private readonly sessions = new Map<string, Place>();
+  private readonly sessions = new Map<string, Session>();
   private readonly line: Waiter[] = [];
   /** As it stands beside each cluster's disks. */
   private readonly saved = new Map<string, string>();
@@ -61,7 +61,7 @@ export class Sessions implements Clusters {
     private readonly disk?: DiskShare,
   ) {}
 
-  get open(): ReadonlyMap<string, Place> {
+  get open(): ReadonlyMap<string, Session> {
     return this.sessions;
   }
 
@@ -90,7 +90,7 @@ export class Sessions implements Clusters {
   }
 
   /** The member's own session, for one page. */
-  of(member: string, listener: Listener, role: Role): Session & { leave(): void } {
+  of(member: string, listener: Listener, role: Role): PageSession & { leave(): void } {
     let left = false;
     const enter = async (nodes: number) => {
       await this.closing.get(member)?.catch(() => undefined);
@@ -115,7 +115,7 @@ export class Sessions implements Clusters {
   }
 
   /** For a teacher's page that looks into the cluster of another member. */
-  lookInto(member: string, listener: Listener): Session & { leave(): void } {
+  lookInto(member: string, listener: Listener): PageSession & { leave(): void } {
     return this.session(member, listener, true, () => {
       const held = this.sessions.get(member);
       return held ? Promise.resolve(held) : Promise.reject(new Error('This cluster has ended'));
@@ -126,16 +126,16 @@ export class Sessions implements Clusters {
     member: string,
     listener: Listener,
     isGuest: boolean,
-    enter: (nodes: number) => Promise<Place>,
+    enter: (nodes: number) => Promise<Session>,
     isTeacher = false,
-  ): Session & { leave(): void } {
+  ): PageSession & { leave(): void } {
     return {
-      room: async (nodes) => {
+      cluster: async (nodes) => {
         const held = await enter(nodes);
         held.isTeachers ||= isTeacher;
         listener.notice('');
         held.enter(listener, isGuest);
-        return held.room;
+        return held.cluster;
       },
       touch: (what) => {
         const held = this.sessions.get(member);
@@ -152,7 +152,7 @@ export class Sessions implements Clusters {
   async visit(member: string): Promise<ManagedCluster | undefined> {
     const held = this.sessions.get(member);
     if (held) held.usedAt = Date.now();
-    return held?.room.catch(() => undefined);
+    return held?.cluster.catch(() => undefined);
   }
 
   list(teacher: string): ClassList {
@@ -218,7 +218,7 @@ export class Sessions implements Clusters {
     this.ending++;
     this.audit.note(member, 'end', why);
     for (const listener of held.listeners) listener.ended(why);
-    const closed = held.room.catch(() => undefined).then(end);
+    const closed = held.cluster.catch(() => undefined).then(end);
     this.closing.set(member, closed);
     try {
       await closed;
@@ -264,7 +264,10 @@ export class Sessions implements Clusters {
     this.roster.save();
     let runs = false;
     for (const held of [...this.sessions.values()]) {
-      const cluster = await Promise.race([held.room.catch(() => undefined), setImmediate(undefined)]);
+      const cluster = await Promise.race([
+        held.cluster.catch(() => undefined),
+        setImmediate(undefined),
+      ]);
       const { record } = held;
       if (!cluster || !record) continue;
       this.save(record);
@@ -289,12 +292,12 @@ export class Sessions implements Clusters {
         continue;
       }
       this.audit.note(member, 'resume');
-      this.enter(new Place(member, number, ManagedCluster.resume(cluster, this.driver), beganAt));
+      this.enter(new Session(member, number, ManagedCluster.resume(cluster, this.driver), beganAt));
     }
   }
 
-  private enter(held: Place): Place {
-    const { member, room: cluster } = held;
+  private enter(held: Session): Session {
+    const { member, cluster } = held;
     held.caution = this.driver.caution ?? '';
     held.announce(this.announcement);
     this.sessions.set(member, held);
@@ -333,7 +336,7 @@ export class Sessions implements Clusters {
     return join(this.options.state, 'sessions', member);
   }
 
-  private begin(member: string, nodes: number): Place {
+  private begin(member: string, nodes: number): Session {
     const kept = this.resting.get(member);
     if (kept) return this.wake(kept);
     const { options } = this;
@@ -341,11 +344,17 @@ export class Sessions implements Clusters {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const { memory: memoryBytes, pids, cpus } = options;
     const limits = { memoryBytes, pids, cpus, diskBytesPerSecond: options['disk-rate'] };
-    const plan: ClusterPlan = { id: member, folder, seed: this.seed, limits, ...this.quotaOf(member) };
+    const plan: ClusterPlan = {
+      id: member,
+      folder,
+      seed: this.seed,
+      limits,
+      ...this.quotaOf(member),
+    };
     const cluster = this.makeRoom().then(() => {
       return ManagedCluster.create(plan, this.driver, Math.min(nodes, plan.nodesMax));
     });
-    const held = new Place(member, ++this.lastNumber, cluster);
+    const held = new Session(member, ++this.lastNumber, cluster);
     this.started++;
     this.audit.note(member, 'begin', `${nodes} nodes`);
     return this.enter(held);
@@ -369,11 +378,13 @@ export class Sessions implements Clusters {
   }
 
   /** Switches a cluster on again that was kept. */
-  private wake({ member, number, room: cluster }: SessionRecord): Place {
+  private wake({ member, number, room: cluster }: SessionRecord): Session {
     this.resting.delete(member);
     this.audit.note(member, 'wake');
     const plan = { ...cluster.plan, ...this.quotaOf(member) };
-    return this.enter(new Place(member, number, ManagedCluster.resume({ ...cluster, plan }, this.driver)));
+    return this.enter(
+      new Session(member, number, ManagedCluster.resume({ ...cluster, plan }, this.driver)),
+    );
   }
 
   private get free(): number {

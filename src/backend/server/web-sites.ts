@@ -136,13 +136,13 @@ export class WebSites {
     if (!publishedPorts(cluster.screens(), node).includes(port)) {
       return `Nothing publishes port ${port} of ${node}.`;
     }
-    return { room: cluster, target };
+    return { cluster, target };
   }
 
   private async answer(place: number, asked: IncomingMessage, response: ServerResponse) {
     const found = await this.find(place, asked);
     if (typeof found === 'string') return refuse(response, 404, found);
-    const { room: cluster, target } = found;
+    const { cluster, target } = found;
     forward(cluster, target, asked, response);
   }
 
@@ -150,7 +150,7 @@ export class WebSites {
   private async upgrade(place: number, asked: IncomingMessage, socket: Duplex, first: Buffer) {
     const found = await this.find(place, asked);
     if (typeof found === 'string') return refuseLine(socket, '404 Not Found', found);
-    const line = found.room.dial(found.target.node, found.target.port);
+    const line = found.cluster.dial(found.target.node, found.target.port);
     line.once('error', () => socket.destroy());
     const headers = Object.entries(headersFor(asked)).flatMap(([name, value]) =>
       [value ?? []].flat().map((each) => `${name}: ${each}\r\n`),

@@ -1,7 +1,7 @@
 /** A cluster on this thread, as proofs of labs drive it. */
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
 import type { Lab } from '../../labs/lab';
-import { verifyLab, type LabCluster, type StepResult } from '../../labs/proof';
+import { verifyLab, type LabCluster, type StepResult } from '../../labs/verify';
 
 export function inlineMachines(cluster: InlineCluster): LabCluster {
   return {

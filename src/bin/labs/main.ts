@@ -13,7 +13,7 @@ import { readLab } from '../../labs/format/read-lab';
 import { CATALOGUE_FILE, writeCollection } from '../../labs/collection';
 import { shellName, type Lab } from '../../labs/lab';
 import { NEEDS_US, needsScript } from '../../labs/needs';
-import { verifyLab, type VerifyFailure } from '../../labs/proof';
+import { verifyLab, type VerifyFailure } from '../../labs/verify';
 import { scriptCommand } from '../../labs/script';
 import { RELEASES, versionNamed } from '../../api/versions';
 import { typeBlocks } from './blocks';

@@ -26,7 +26,7 @@ export async function serve(args: readonly string[], calledAs: string): Promise<
     process.on(signal, () => void host.stop().then(() => process.exit(0)));
   }
   try {
-    await openDoors(host, options);
+    await serveNodes(host, options);
   } catch (error) {
     const { code, message, port } = error as NodeJS.ErrnoException & { readonly port?: number };
     console.error(code === 'EADDRINUSE' ? `Port ${port} is taken by another program.` : message);
@@ -34,7 +34,7 @@ export async function serve(args: readonly string[], calledAs: string): Promise<
   }
 }
 
-async function openDoors(host: SimulatedHost, options: ServeOptions): Promise<void> {
+async function serveNodes(host: SimulatedHost, options: ServeOptions): Promise<void> {
   const { port, address, writable } = options;
   const names = await namesOf(host);
   const lent = { writable, address };

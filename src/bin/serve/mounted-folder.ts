@@ -8,7 +8,14 @@ import { setTimeout } from 'node:timers/promises';
 import type { SharingRequest, TreeEntry } from '../../api';
 import { NO_BYTES, concatBytes } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
-import { LIMIT, readTree, resolvePath, removeLocal, writeLocal, type LocalFile } from './local-files';
+import {
+  LIMIT,
+  readTree,
+  resolvePath,
+  removeLocal,
+  writeLocal,
+  type LocalFile,
+} from './local-files';
 
 /** Contents that one request gives to a machine. */
 const GIVEN_BYTES = 8 * 1024 * 1024;

@@ -42,21 +42,21 @@ const TIMED_OUT = 124;
 const KILL_PATIENCE_US = 1_000_000;
 
 export class InlineCluster {
-  private room: LocalCluster;
+  private local: LocalCluster;
   private sessions = new Sessions();
   private lastId = 0;
 
   constructor(private readonly options: InlineOptions) {
     const { createMachine = createRealMachine, compute = computeHere, ...change } = options;
     const scenario = { ...DEFAULT_SCENARIO, ...change };
-    this.room = new LocalCluster(scenario, createMachine, compute);
+    this.local = new LocalCluster(scenario, createMachine, compute);
     this.runTo(0);
   }
 
   /** A saved run, carried out again to its end. */
   static replay(run: SavedRun, options: InlineOptions): InlineCluster {
     const cluster = new InlineCluster({ ...options, ...run.scenario });
-    cluster.room.loop.load(run);
+    cluster.local.loop.load(run);
     cluster.runTo(run.until);
     return cluster;
   }
@@ -64,16 +64,16 @@ export class InlineCluster {
   // --- time
 
   get now(): number {
-    return this.room.now;
+    return this.local.now;
   }
 
   get nodes(): readonly string[] {
-    return this.room.loop.nodes.map((node) => node.config.name);
+    return this.local.loop.nodes.map((node) => node.config.name);
   }
 
   /** Everything before that instant, and inputs given for it. */
   runTo(at: number): void {
-    while (this.room.advance(at)) this.pump();
+    while (this.local.advance(at)) this.pump();
     this.pump();
   }
 
@@ -86,7 +86,7 @@ export class InlineCluster {
     const limit = this.now + limitUs;
     for (;;) {
       if (condition()) return true;
-      if (!this.room.advance(limit)) {
+      if (!this.local.advance(limit)) {
         this.pump();
         return condition();
       }
@@ -96,7 +96,7 @@ export class InlineCluster {
 
   /** One event; false if nothing will happen by itself any more. */
   stepEvent(): boolean {
-    const stepped = this.room.stepEvent();
+    const stepped = this.local.stepEvent();
     this.pump();
     return stepped;
   }
@@ -110,7 +110,7 @@ export class InlineCluster {
     const run: ExecRun = {
       exec,
       node,
-      startedAt: this.room.loop.edge(),
+      startedAt: this.local.loop.edge(),
       stdout: '',
       stderr: '',
       pieces: [],
@@ -119,7 +119,7 @@ export class InlineCluster {
     };
     this.sessions.execs.set(exec, run);
     const input = { kind: 'exec', exec, command, stdin, ...(tty ? { tty } : {}) } as const;
-    this.room.loop.give(node, input);
+    this.local.loop.give(node, input);
     this.settle();
     return run;
   }
@@ -143,7 +143,7 @@ export class InlineCluster {
 
   /** SIGKILL to a command line that runs. */
   killExec({ node, exec }: ExecRun): void {
-    this.room.loop.give(node, { kind: 'exec-kill', exec });
+    this.local.loop.give(node, { kind: 'exec-kill', exec });
     this.settle();
   }
 
@@ -163,7 +163,7 @@ export class InlineCluster {
     };
     this.sessions.terminals.set(terminal.terminal, terminal);
     const { terminal: id } = terminal;
-    this.room.loop.give(node, { kind: 'terminal-open', terminal: id, cols, rows });
+    this.local.loop.give(node, { kind: 'terminal-open', terminal: id, cols, rows });
     this.settle();
     return terminal;
   }
@@ -171,19 +171,19 @@ export class InlineCluster {
   /** Types at the present instant. */
   type(to: TypedTerminal, data: string): void {
     const { terminal, node } = to;
-    this.room.loop.give(node, { kind: 'terminal-data', terminal, data });
+    this.local.loop.give(node, { kind: 'terminal-data', terminal, data });
     this.settle();
   }
 
   resize(of: TypedTerminal, cols: number, rows: number): void {
     const { terminal, node } = of;
-    this.room.loop.give(node, { kind: 'terminal-resize', terminal, cols, rows });
+    this.local.loop.give(node, { kind: 'terminal-resize', terminal, cols, rows });
     this.settle();
   }
 
   closeTerminal(which: TypedTerminal): void {
     const { terminal, node } = which;
-    this.room.loop.give(node, { kind: 'terminal-close', terminal });
+    this.local.loop.give(node, { kind: 'terminal-close', terminal });
     this.settle();
   }
 
@@ -196,12 +196,12 @@ export class InlineCluster {
 
   openApi(node: string, request: ApiRequest, handlers: ApiHandlers): ApiExchange {
     const call = this.newId('a');
-    const { loop } = this.room;
+    const { loop } = this.local;
     this.sessions.calls.set(call, handlers);
     loop.give(node, { kind: 'api-request', call, request });
     this.settle();
     const tell = (input: Parameters<typeof loop.give>[1]) => {
-      this.room.loop.give(node, input);
+      this.local.loop.give(node, input);
       this.settle();
     };
     return {
@@ -238,7 +238,7 @@ export class InlineCluster {
 
   /** One chaos line at the present instant. */
   chaos(line: string): { readonly text: string; readonly exitCode: number } {
-    const { loop } = this.room;
+    const { loop } = this.local;
     const id = loop.giveChaos(line);
     this.settle();
     const answer = loop.takeAnswers().find((entry) => entry.id === id);
@@ -249,45 +249,45 @@ export class InlineCluster {
   /** Pulls or gives back power, or stops and starts the daemon in good order. */
   power(node: string, what: 'off' | 'on' | 'stop' | 'start'): void {
     const kinds = { off: 'power-off', on: 'boot', stop: 'shutdown', start: 'boot' } as const;
-    this.room.loop.give(node, { kind: kinds[what] });
+    this.local.loop.give(node, { kind: kinds[what] });
     this.settle();
   }
 
   addInterface(node: string, name: string, address: string): void {
-    this.room.loop.give(node, { kind: 'add-interface', name, address });
+    this.local.loop.give(node, { kind: 'add-interface', name, address });
     this.settle();
   }
 
   fault(node: string, fault: MachineFault): void {
-    this.room.loop.give(node, { kind: 'fault', fault });
+    this.local.loop.give(node, { kind: 'fault', fault });
     this.settle();
   }
 
   writeFile(node: string, path: string, data: string | Uint8Array, mode = 0o644): void {
     const bytes = typeof data === 'string' ? encodeUtf8(data) : data;
-    this.room.loop.give(node, { kind: 'write-file', path, data: bytes, mode });
+    this.local.loop.give(node, { kind: 'write-file', path, data: bytes, mode });
     this.settle();
   }
 
   addNode(): string {
-    const name = this.room.loop.addNode();
+    const name = this.local.loop.addNode();
     this.settle();
     return name;
   }
 
   removeNode(node: string): void {
-    this.room.loop.removeNode(node);
+    this.local.loop.removeNode(node);
     this.settle();
   }
 
   // --- looking
 
   screen(node: string): NodeScreen {
-    return this.room.observe(node);
+    return this.local.observe(node);
   }
 
   machine(node: string): Machine {
-    return this.room.machine(node);
+    return this.local.machine(node);
   }
 
   /** X-ray events since the last call. */
@@ -297,21 +297,21 @@ export class InlineCluster {
 
   /** Messages on the LAN since the last call; only the newest of many. */
   takeFlights(): readonly Flight[] {
-    return this.room.loop.lan.traffic.take().flights;
+    return this.local.loop.lan.traffic.take().flights;
   }
 
   /** Messages sent on the LAN since the run began. */
   messagesSent(): number {
-    const total = this.room.loop.lan.traffic.total();
+    const total = this.local.loop.lan.traffic.total();
     return Object.values(total).reduce((sum, count) => sum + count, 0);
   }
 
   traceHash(): string {
-    return this.room.traceHash();
+    return this.local.traceHash();
   }
 
   save(): SavedRun {
-    return this.room.loop.save();
+    return this.local.loop.save();
   }
 
   /**
@@ -322,7 +322,7 @@ export class InlineCluster {
     const copy = Object.create(InlineCluster.prototype) as InlineCluster;
     Object.assign(copy, {
       options: this.options,
-      room: this.room.clone(),
+      local: this.local.clone(),
       sessions: this.sessions.clone(),
       lastId: this.lastId,
     });
@@ -337,11 +337,11 @@ export class InlineCluster {
 
   /** Has the inputs of the present instant stepped. */
   private settle(): void {
-    this.runTo(this.room.loop.edge());
+    this.runTo(this.local.loop.edge());
   }
 
   private pump(): void {
-    for (const exported of this.room.loop.takeExported()) this.sessions.deliver(exported);
+    for (const exported of this.local.loop.takeExported()) this.sessions.deliver(exported);
   }
 }
 

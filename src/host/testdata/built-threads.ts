@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { keepPlaces, nameOf } from '../../scripts/build/keep-places';
+import { keepPaths, nameOf } from '../../scripts/build/keep-paths';
 import { installWorkers } from '../node/worker-threads';
 
 const ROOT = join(import.meta.dirname, '../../..');
@@ -21,7 +21,7 @@ export async function installBuiltWorkers(...started: readonly string[]): Promis
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
-    plugins: [keepPlaces(all, folder)],
+    plugins: [keepPaths(all, folder)],
     ssr: { noExternal: true },
     build: {
       ssr: true,

@@ -84,7 +84,11 @@ export class TlsServer {
     if (!this.greeted) {
       this.greeted = true;
       const request = clientRoots ? 'certificate wanted' : '';
-      return { send: record(HANDSHAKE, `${request}\n${certificate}`), state: 'more', rest: NO_BYTES };
+      return {
+        send: record(HANDSHAKE, `${request}\n${certificate}`),
+        state: 'more',
+        rest: NO_BYTES,
+      };
     }
     const shown = readCertificates(next.text);
     if (clientRoots && checkChain(shown, clientRoots, nowMs, 'clientAuth'))

@@ -17,7 +17,13 @@ export { DevPts } from './files/devpts';
 export { Disk } from './files/disk';
 export type { Attributes, FileSystem, Inode, MagicTarget, NewInode } from './files/filesystem';
 export { MemoryFileSystem, MemoryInode, type MemoryFileSystemOptions } from './files/memory';
-export { Mount, MountNamespace, type MountOptions, type VfsPath, sameVfsPath } from './files/mounts';
+export {
+  Mount,
+  MountNamespace,
+  type MountOptions,
+  type VfsPath,
+  sameVfsPath,
+} from './files/mounts';
 export { InputPipe, type OutputListener, OutputPipe } from './files/outside-pipe';
 export { askRemote } from './files/remote-calls';
 export { removeTree } from './files/trees';

@@ -12,7 +12,7 @@ import { SHAPE_TOOLS } from './text/text-shapes';
 import { unzip } from './files/zip';
 import { CHECKSUM_TOOLS } from './text/checksums';
 import { FILE_TEXT_TOOLS } from './text/file-texts';
-import { PLACE_TOOLS } from './files/places';
+import { PLACE_TOOLS } from './files/system-info';
 import { patch } from './text/patch';
 import { pathchk } from './files/pathchk';
 import { runParts } from './system/run-parts';

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vite';
 import about from '../../../package.json' with { type: 'json' };
 import { nameOfFiles } from '../machines/name.ts';
-import { keepPaths, nameOf } from './keep-places.ts';
+import { keepPaths, nameOf } from './keep-paths.ts';
 import { labCatalogue } from './lab-catalogue.ts';
 import { notices } from './notices.ts';
 

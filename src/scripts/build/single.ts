@@ -12,7 +12,7 @@ import about from '../../../package.json' with { type: 'json' };
 import { nameOfFiles } from '../machines/name.ts';
 import { labCatalogue } from './lab-catalogue.ts';
 import { NOTICES, notices } from './notices.ts';
-import { PACKS, heldPacks } from '../packs/places.ts';
+import { PACKS, heldPacks } from '../packs/paths.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const define = {
@@ -68,7 +68,7 @@ const holdPacks: Plugin = {
   name: 'drydock-hold-packs',
   enforce: 'pre',
   load: {
-    filter: { id: /\/host\/pack-place\.ts$/ },
+    filter: { id: /\/host\/pack-location\.ts$/ },
     handler: () => 'export const isWithinPage = true;',
   },
 };

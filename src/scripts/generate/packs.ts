@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { RELEASES, packsOfRelease, repack } from '../machines/archive.ts';
-import { PACKS, currentPacks } from '../packs/places.ts';
+import { PACKS, currentPacks } from '../packs/paths.ts';
 import { writeAtomically } from './write.ts';
 
 const fileOf = (pack: string) => join(PACKS, `${pack}.pack`);

@@ -10,7 +10,7 @@ import { basename, join } from 'node:path';
 import { strFromU8, unzipSync, zipSync } from 'fflate';
 import kept from '../../host/older/kept.json' with { type: 'json' };
 import { writeAtomically } from '../generate/write.ts';
-import { packsIn } from '../packs/places.ts';
+import { packsIn } from '../packs/paths.ts';
 
 export const RELEASES = Object.entries(kept);
 /** File names within `packing/`, which keeps the folders of the release's own source tree. */

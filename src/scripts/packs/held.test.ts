@@ -1,7 +1,7 @@
 /** The page in one file holds whatever its packages need, in the versions that simulated npm chooses. */
 import { expect, test } from 'vitest';
 import { choose } from '../../guests/javascript/npm/registry';
-import { heldPacks } from './places';
+import { heldPacks } from './paths';
 
 test('a page in one file can install what it holds', () => {
   const held = new Set(heldPacks());

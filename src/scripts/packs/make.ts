@@ -21,7 +21,7 @@ import { gzipSync } from 'fflate';
 import { writeTar, type TarEntry } from '../../lib/go-compat';
 import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
 import { writeAtomically } from '../generate/write';
-import { LIST, PACKS, PINNED, heldFirst, titleOf } from './places';
+import { LIST, PACKS, PINNED, heldFirst, titleOf } from './paths';
 
 /** What npm's lock file says of a package. */
 interface Locked {

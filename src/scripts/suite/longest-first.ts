@@ -1,8 +1,7 @@
 /** Starts the longest test files first, so that no worker is left alone with one of them at the end. */
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
-const LONG =
-  /\/(recorded-[\w-]+|typed|play|examples|conversations-\d|projects|\w+\.fuzz)\.test\.ts$/;
+const LONG = /\/(recorded-[\w-]+|typed|play|examples|transcripts-\d|projects|\w+\.fuzz)\.test\.ts$/;
 const LONGEST = /\/(recorded-times|typed|examples)\.test\.ts$/;
 
 const weightOf = ({ moduleId }: TestSpecification) =>

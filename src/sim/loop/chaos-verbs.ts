@@ -102,7 +102,11 @@ function powerVerb(
 const mustBeOn = (cluster: ClusterView, node: string) =>
   cluster.power(node) === 'off' ? 'is down already' : undefined;
 const mustRun = (cluster: ClusterView, node: string) =>
-  cluster.power(node) === 'off' ? 'is down' : cluster.frozen(node) ? 'is frozen already' : undefined;
+  cluster.power(node) === 'off'
+    ? 'is down'
+    : cluster.frozen(node)
+      ? 'is frozen already'
+      : undefined;
 
 function arrow(pairs: readonly [string, string][]): string {
   // A machine that is alone has no links.
@@ -219,7 +223,8 @@ const drop: Verb = {
     if (words.skip('message')) {
       const flight = words.value('number', '1234', wholeNumber);
       words.end();
-      if (!cluster.isUnderWay(flight)) throw new ChaosError(`message ${flight} is not on its way`, 1);
+      if (!cluster.isUnderWay(flight))
+        throw new ChaosError(`message ${flight} is not on its way`, 1);
       return { changes: [{ kind: 'message', flight, lost: true }], text: `drop message ${flight}` };
     }
     const [from, to] = words.direction()[0]!;

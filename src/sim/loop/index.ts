@@ -1,6 +1,6 @@
 export { Deliveries, describeAction, type Delivery } from './agenda';
 export { Chaos, type ChaosEffect, type ChaosMemory, type ChaosNode, type Fault } from './chaos';
-export { SimulationLoop, type ChaosAnswer, type NodeEntry, type Plan } from './conductor';
+export { SimulationLoop, type ChaosAnswer, type NodeEntry, type Plan } from './simulation-loop';
 export { DEMONSTRATIONS, DEMO_GROUPS } from './demos/catalogue';
 export type { Demonstration } from './demos/demonstration';
 export type { Entry, Exported, NodeOutput, NodeResult, NodeWork } from './entry';

@@ -5,7 +5,7 @@
 import { MILLISECOND_US } from '../../lib/base';
 import type { Channel, Input, MessageKind } from '../../api';
 import { Deliveries } from './agenda';
-import type { NodeEntry } from './conductor';
+import type { NodeEntry } from './simulation-loop';
 import { Network } from './network';
 import { Traffic } from './traffic';
 

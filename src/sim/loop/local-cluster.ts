@@ -4,7 +4,7 @@
  */
 import { assert, deepClone } from '../../lib/base';
 import type { Machine, MachineConfig, NodeScreen } from '../../api';
-import { SimulationLoop, type Plan } from './conductor';
+import { SimulationLoop, type Plan } from './simulation-loop';
 import type { NodeResult, NodeWork } from './entry';
 import { NodeRunner } from './node-runner';
 import type { Scenario } from './scenario';

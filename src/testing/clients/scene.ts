@@ -54,7 +54,11 @@ export interface SharedFolder {
 export const typedIn = (place: SharedFolder | undefined, line: string) =>
   place ? `export HOME=${place.home}; cd ${place.folder}; ${line}` : line;
 
-export async function setUp(host: SimulatedHost, scene: SceneName, place?: SharedFolder): Promise<void> {
+export async function setUp(
+  host: SimulatedHost,
+  scene: SceneName,
+  place?: SharedFolder,
+): Promise<void> {
   const { folder, files } = place ?? { folder: '/root', files: FILES };
   for (const [path, text] of Object.entries(files))
     await host.writeFile(NODE, joinPath(folder, path), encodeUtf8(text), modeOf(text));

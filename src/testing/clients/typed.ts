@@ -6,7 +6,7 @@ import { createHost } from '../../host/create';
 import type { SimulatedHost } from '../../host/sim-host';
 import { compare } from '../oracle/compare/transcripts.mjs';
 import type { OracleRunner } from '../oracle/runner';
-import { withoutChance } from './compose/chance';
+import { withoutChance } from './compose/random';
 import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
 
 /** For what stands on the machine to come to rest. */

@@ -8,7 +8,7 @@ import {
   checkBuildKitExpansion,
   checkBuildKitResults,
   checkPlain,
-} from './dockerfile/buildkit-judges';
+} from './dockerfile/buildkit-checkers';
 import {
   checkCache,
   checkErrors,
@@ -17,7 +17,7 @@ import {
   type DockerfileCase,
   type Head,
   type Checker,
-} from './dockerfile/judges';
+} from './dockerfile/checkers';
 import { DockerfileWorld } from './dockerfile/world';
 import type { OracleRunner } from './runner';
 

@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { layersLab, type TarEntry } from '../../docker/engine';
-import { checkCase, type RecordedCase } from './layers/judge';
+import { checkCase, type RecordedCase } from './layers/checker';
 import type { OracleOptions, OracleRunner } from './runner';
 
 interface Entry {

@@ -5,7 +5,7 @@
 import type { OracleRunner } from './runner';
 import { FAULT_SCENARIOS } from './timing/fault-scenarios';
 import { GOSSIP_SCENARIOS } from './timing/gossip-scenarios';
-import { checker, median, TIMER_SEEDS, type Measurement } from './timing/judge';
+import { checker, median, TIMER_SEEDS, type Measurement } from './timing/checker';
 import { QUORUM_SCENARIOS } from './timing/quorum-scenarios';
 import type { Base, Scenario } from './timing/scenario';
 import { SERVICE_SCENARIOS } from './timing/service-scenarios';

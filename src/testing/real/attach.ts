@@ -12,10 +12,10 @@ import { jsonRequest } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
 import type { ClusterHost, ClusterUpdate } from '../../host';
 import { run } from '../../backend/cluster/command';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, until } from './checks';
 import { joinBackend } from './member';
-import { TEST_STATE, makeCluster, shell, withGround } from './proof-room';
+import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster';
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const TLS_PORT = 2376;
@@ -104,7 +104,11 @@ async function formSwarm(cluster: ManagedCluster): Promise<void> {
     const token = (await shell(cluster, 'node1', `docker swarm join-token -q ${role}`)).trim();
     await shell(cluster, node, `docker swarm join --token ${token} node1:2377`);
   }
-  await shell(cluster, 'node1', 'docker service create --name web --mode global busybox sleep 100000');
+  await shell(
+    cluster,
+    'node1',
+    'docker service create --name web --mode global busybox sleep 100000',
+  );
 }
 
 /** Starts node3's engine anew, with a port; the host's own port leads there. */

@@ -6,10 +6,10 @@ import { cpus, loadavg, totalmem } from 'node:os';
 import { parseArgs } from 'node:util';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeCluster, withGround } from './proof-room';
+import { makeCluster, withGround } from './test-cluster';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { ownLab } from '../own-labs';
 
 const LOOK_MS = 2000;
@@ -36,7 +36,9 @@ async function teach(ground: Prepared): Promise<void> {
     `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
   );
   const names = Array.from({ length: students }, (_, i) => `pupil${i + 1}`);
-  const clusters = await timed('clusters stood', names, (name) => makeCluster(ground, name, lab.nodes));
+  const clusters = await timed('clusters stood', names, (name) =>
+    makeCluster(ground, name, lab.nodes),
+  );
   console.log(`  memory with files: ${inGib(ground.groups.memoryBytes('.'))}`);
   await timed('labs were over', clusters, (cluster, i) => play(cluster, names[i]!));
   clearInterval(timer);

@@ -6,7 +6,7 @@ import { Access } from '../../backend/server/access';
 import { Checks, happens } from './checks';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 const LISTS = join(TEST_STATE, 'pupils.json');
 const FILL = 'fallocate -l 900m /var/big && echo "it has" room; rm /var/big';

@@ -1,8 +1,8 @@
 /** What holds for a cluster of three machines wherever these stand: a swarm, its faults, a terminal. */
 import { BRIDGE_ADDRESS } from '../../backend/cluster/lan';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { happens, type Checks } from './checks';
-import { shell } from './proof-room';
+import { shell } from './test-cluster';
 
 export async function formSwarm(cluster: ManagedCluster, others: readonly string[], role: string) {
   await shell(cluster, 'node1', 'docker swarm init --advertise-addr eth0');
@@ -70,7 +70,10 @@ async function fillDisk({ check }: Pick<Checks, 'check'>, cluster: ManagedCluste
   );
 }
 
-async function breakLinks({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster): Promise<void> {
+async function breakLinks(
+  { check }: Pick<Checks, 'check'>,
+  cluster: ManagedCluster,
+): Promise<void> {
   const ping = (node: string) => shell(cluster, 'node1', `ping -c3 -i0.2 -W1 ${node}`);
   for (const [line, dead] of [
     ['cut node1 node3', ['node3']],
@@ -102,7 +105,11 @@ async function breakLinks({ check }: Pick<Checks, 'check'>, cluster: ManagedClus
 }
 
 /** A docker client that goes away does not end what it has started in a container; we do. */
-export async function leaveTerminal({ check }: Checks, cluster: ManagedCluster, node: string): Promise<void> {
+export async function leaveTerminal(
+  { check }: Checks,
+  cluster: ManagedCluster,
+  node: string,
+): Promise<void> {
   const machine = cluster.machine(node)!;
   let text = '';
   const shells = () => shell(cluster, node, 'pgrep -fc "^bash --login"');

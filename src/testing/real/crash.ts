@@ -16,7 +16,7 @@ import { NODE_ROOT } from '../../backend/cluster/user-namespace';
 import { until } from './checks';
 import { enter, joinBackend } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;

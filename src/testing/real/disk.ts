@@ -8,9 +8,9 @@ import { run } from '../../backend/cluster/command';
 import { diskSpaceAt, shareDisk } from '../../backend/cluster/disk-share';
 import { HostDriver } from '../../backend/cluster/host-driver';
 import { prepareGround } from '../../backend/cluster/prepare';
-import { ManagedCluster } from '../../backend/cluster/room';
+import { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks } from './checks';
-import { LIMITS, shell } from './proof-room';
+import { LIMITS, shell } from './test-cluster';
 
 const SIZE = '4600M';
 const IMAGE = '/var/lib/drydock-proof-disk.img';

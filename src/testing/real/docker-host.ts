@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { DockerHost } from '../../backend/containers/docker-host';
 import { HOST_ENVIRONMENT } from '../../backend/cluster/command';
 import { happens, type Checks } from './checks';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };

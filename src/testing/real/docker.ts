@@ -4,12 +4,12 @@
  */
 import { join } from 'node:path';
 import { prepareDockerHost } from '../../backend/containers/prepare';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
 import { outliveBackend } from './outlive';
-import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './proof-room';
+import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './test-cluster';
 
 const checks = new Checks();
 const { check } = checks;

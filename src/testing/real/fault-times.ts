@@ -4,9 +4,9 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { Driver, type ExecResult } from '../oracle/driver';
-import { makeCluster } from './proof-room';
+import { makeCluster } from './test-cluster';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { runIn } from './real-replay';
 
 interface Side {

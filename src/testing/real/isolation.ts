@@ -11,12 +11,12 @@ import { jsonRequest } from '../../api';
 import { lookAt } from '../../backend/engine/look';
 import { attempt, run } from '../../backend/cluster/command';
 import { isAlive } from '../../backend/cluster/handover';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
 import type { Attempt, Targets } from './escapes';
-import { makeCluster, shell, withGround } from './proof-room';
+import { makeCluster, shell, withGround } from './test-cluster';
 
 insistOnEmulatedHost('isolation');
 
@@ -64,7 +64,11 @@ function checkRefusal(): void {
   );
 }
 
-async function tryBoth(tried: Attempt, cluster: ManagedCluster, other: ManagedCluster): Promise<void> {
+async function tryBoth(
+  tried: Attempt,
+  cluster: ManagedCluster,
+  other: ManagedCluster,
+): Promise<void> {
   const { name, line, refusal, unguarded, milder = line } = tried;
   const bystander = spawn('sleep', ['86399'], { stdio: 'ignore', env: { DRYDOCK_PROOF: SECRET } });
   const places: Targets = { pid: bystander.pid!, host: HOST, port: PORT };
@@ -79,7 +83,8 @@ async function tryBoth(tried: Attempt, cluster: ManagedCluster, other: ManagedCl
     await cluster.break('start node1');
   }
   if (refusal) {
-    if (unguarded === 'secret inside') await shell(cluster, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
+    if (unguarded === 'secret inside')
+      await shell(cluster, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
     const place = unguarded === 'other cluster' ? other : cluster;
     const free = await (unguarded ? inMachine(place, textOf(milder)) : onHost(textOf(milder)));
     checks.broken('without its guard', verdictOn(free, refusal) !== 'reached', free.slice(-400));

@@ -13,7 +13,7 @@ import { groupOf } from '../../backend/cluster/prepare';
 import { Checks, happens } from './checks';
 import { comeTo, enter } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 const FLAGS = ['--resume', '20s'];
 /** Other images than before, as after an upgrade. */

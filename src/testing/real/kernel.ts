@@ -7,9 +7,9 @@ import { release } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { RequestFinder } from '../../backend/engine/requests';
 import { ControlGroups } from '../../backend/cluster/control-groups';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
-import { makeCluster, shell, withGround } from './proof-room';
+import { makeCluster, shell, withGround } from './test-cluster';
 
 /** What is tried, where, and what has to be seen. */
 type Trial = readonly [what: string, node: string, line: string, seen: RegExp];

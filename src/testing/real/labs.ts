@@ -7,7 +7,7 @@ import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../../labs/real-limits';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
-import { makeCluster, withGround } from './proof-room';
+import { makeCluster, withGround } from './test-cluster';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import { ownLab, ownLabIds } from '../own-labs';

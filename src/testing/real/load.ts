@@ -2,8 +2,8 @@
  * `npm run real:load [-- SESSIONS]`: so many rooms of three nodes at once, each with a swarm and a service of
  * three tasks. Tells how long they took to start, and what memory they hold.
  */
-import { withGround, makeCluster, shell } from './proof-room';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import { withGround, makeCluster, shell } from './test-cluster';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 
 const NODES = 3;
 const WAIT =

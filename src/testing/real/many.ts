@@ -4,10 +4,10 @@
  */
 import { hostLimits } from '../../backend/host-limits';
 import { HostDriver } from '../../backend/cluster/host-driver';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import type { HostSite } from '../../backend/cluster/driver';
 import { Checks } from './checks';
-import { LIMITS, openCluster, shell, withGround } from './proof-room';
+import { LIMITS, openCluster, shell, withGround } from './test-cluster';
 
 const { keys } = hostLimits();
 const EACH = Math.ceil(keys * 0.55);

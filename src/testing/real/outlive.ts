@@ -6,7 +6,7 @@ import { happens, type Checks } from './checks';
 import { checkEmpty, namesOn, type OwnDockerHost } from './docker-host';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
 /** The start of its engine's process, by the kernel's ticks. */

@@ -9,7 +9,7 @@ import { compare } from '../oracle/compare/transcripts.mjs';
 import { Driver } from '../oracle/driver';
 import { Replay, isTranscript } from '../oracle/run-transcript';
 import { compareFaults } from './fault-times';
-import { makeCluster, withGround } from './proof-room';
+import { makeCluster, withGround } from './test-cluster';
 import { replayOn } from './real-replay';
 
 const files = process.argv.slice(2);

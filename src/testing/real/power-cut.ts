@@ -11,7 +11,7 @@ import { Checks } from './checks';
 import { insistOnEmulatedHost } from './emulated-host';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
-import { TEST_STATE } from './proof-room';
+import { TEST_STATE } from './test-cluster';
 
 insistOnEmulatedHost('power-cut');
 

@@ -3,7 +3,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { IPty } from '@lydell/node-pty';
 import type { LabCluster, LabTerminal } from '../../labs/writing';
 import { writeFile } from '../../backend/engine/look';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 
 const TRY_MS = 50;
 
@@ -21,7 +21,10 @@ class RealTerminal implements LabTerminal {
 export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster {
   const now = () => (performance.now() * 1000) / slowness;
   // The guide runs its scripts in terminals too: they may say `chaos`.
-  const { variable } = cluster.pageProxy.admit({ chaos: (line) => cluster.break(line), edit: () => {} });
+  const { variable } = cluster.pageProxy.admit({
+    chaos: (line) => cluster.break(line),
+    edit: () => {},
+  });
   const run = async (node: string, command: string, timeoutUs = 60_000_000) => {
     const timeoutMs = (timeoutUs / 1000) * slowness;
     const line = ['env', variable, 'sh', '-c', command];
@@ -51,7 +54,8 @@ export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster 
     type: (terminal, data) => (terminal as RealTerminal).shell.write(data),
     exec: run,
     attempt: run,
-    writeFile: (node, path, text) => writeFile(cluster.machine(node), path, Buffer.from(text), 0o644),
+    writeFile: (node, path, text) =>
+      writeFile(cluster.machine(node), path, Buffer.from(text), 0o644),
     chaos: (line) => cluster.break(line),
     screen: (node) => cluster.screens().find(({ name }) => name === node)!,
   };

@@ -3,7 +3,7 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import type { ExecResult } from '../oracle/driver';
 import type { Transcript } from '../oracle/run-transcript';
 import type { Machine } from '../../backend/cluster/machine';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import type { Ask } from './real-driver';
 import type { ReplayWork } from './replay-thread';
 

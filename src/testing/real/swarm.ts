@@ -11,7 +11,7 @@ import { ControlGroups } from '../../backend/cluster/control-groups';
 import type { Driver } from '../../backend/cluster/driver';
 import { createLan } from '../../backend/cluster/host-lan';
 import type { Prepared } from '../../backend/cluster/prepare';
-import type { ManagedCluster } from '../../backend/cluster/room';
+import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
 import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import {
@@ -24,7 +24,7 @@ import {
 } from './docker-host';
 import { outliveBackend } from './outlive';
 import { startBackendAt } from './own-backend';
-import { TEST_STATE, openCluster, shell, withGround } from './proof-room';
+import { TEST_STATE, openCluster, shell, withGround } from './test-cluster';
 
 const checks = new Checks();
 const { check } = checks;

@@ -1,6 +1,6 @@
 /** What an expected line stands for, and how a conversation is brought up to date. */
 import { expect, test } from 'vitest';
-import { readTranscript, writeStep } from './conversation';
+import { readTranscript, writeStep } from './transcript';
 import { allFit, difference, fits, renewed } from './expected';
 
 test('a line stands for itself, for a pattern, or for any lines', () => {

@@ -4,7 +4,7 @@
  */
 import { takeFaults } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';
-import { writeStep, type TranscriptTest, type Settings, type Step } from './conversation';
+import { writeStep, type TranscriptTest, type Settings, type Step } from './transcript';
 import { allFit, difference, renewed } from './expected';
 import { DEFAULTS, Player } from './player';
 

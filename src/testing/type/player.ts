@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster, type TypedTerminal } from '../../host/inline';
 import { waitFor } from '../../bin/serve/conditions';
-import type { Action, Patience, TerminalId, Settings } from './conversation';
+import type { Action, Patience, TerminalId, Settings } from './transcript';
 import { Screen, TELLING_PROFILE } from './screen';
 
 export const DEFAULTS: Settings = {

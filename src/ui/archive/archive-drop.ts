@@ -87,7 +87,7 @@ export async function loadArchive(file: File, hint: string): Promise<void> {
   }
   const text = lines.map((line) => (line.stream ?? '').trim()).join(' ');
   setDrop({ kind: 'loaded', text: `${node}: ${text || 'the archive held no image'}` });
-  const { lookAtLoaded } = await import('../lenses/layers/look-at-loaded');
+  const { lookAtLoaded } = await import('../views/layers/look-at-loaded');
   lookAtLoaded(node, text);
   setView('layers');
 }

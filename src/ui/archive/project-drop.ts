@@ -54,7 +54,7 @@ export async function dropProject(entries: readonly FileSystemEntry[]): Promise<
   if (files.some(({ path }) => path === `${name}/Dockerfile`))
     await tellLimits(node, `${folder}/Dockerfile`, text);
   if (!files.some(({ path }) => COMPOSE.test(path.slice(name.length + 1)))) return;
-  const { showProject } = await import('../lenses/compose/chosen');
+  const { showProject } = await import('../views/compose/chosen');
   showProject(node, folder);
   setView('compose');
 }

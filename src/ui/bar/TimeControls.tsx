@@ -3,7 +3,7 @@ import { Pause, Play, StepBack, StepForward } from 'lucide-react';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { seekBack } from '../state/travel';
+import { seekBack } from '../state/seek';
 import { Clock } from './Clock';
 
 const SPEEDS = [

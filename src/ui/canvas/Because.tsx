@@ -7,7 +7,7 @@ import { effectsOf } from '../state/effects';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands, type CommandRecord } from '../state/command-store';
 import { select, usePage } from '../state/page-store';
-import { useSeek } from '../state/travel';
+import { useSeek } from '../state/seek';
 import { formatAgo } from '../state/virtual-time';
 import { shortLine } from '../state/words';
 

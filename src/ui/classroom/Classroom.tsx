@@ -6,7 +6,7 @@ import { setClass } from '../state/page-store';
 import { Sure } from './Buttons';
 import './classroom.css';
 import { minutes } from './lists';
-import { Students } from './Pupils';
+import { Students } from './Students';
 
 const LOOK_MS = 3000;
 

@@ -2,7 +2,7 @@
 import { simulated } from '../state/cluster';
 import { usePage, type Theme } from '../state/page-store';
 import { linkTo } from '../share/run-link';
-import { wholeRun } from '../state/travel';
+import { wholeRun } from '../state/seek';
 import { clusterState } from './cluster-state';
 import type { ClusterCalls } from './protocol';
 import { screenOf, sessionOf } from './hands';

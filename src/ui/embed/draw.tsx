@@ -4,7 +4,7 @@ import { Boundary } from '../faults/Boundary';
 import { watchPage } from '../faults/watch-page';
 import { startSession } from '../state/cluster';
 import { setView, showTerminal } from '../state/page-store';
-import { followSeeks } from '../state/travel';
+import { followSeeks } from '../state/seek';
 import { showTheme } from './calls';
 import { Embedded } from './Embedded';
 import { embedOptions } from './options';

@@ -1,6 +1,6 @@
 /** What the address of an embedded page asks for: `?embed=1&view=raft terminal&nodes=3&commands=...`. */
 import { parseRun } from '../../host';
-import { VIEWS, type ViewName } from '../lenses/table';
+import { VIEWS, type ViewName } from '../views/table';
 import { readRun } from '../share/read-run';
 import type { SharedRun } from '../share/run-link';
 import { optionsFromAddress, type SessionOptions } from '../state/cluster';

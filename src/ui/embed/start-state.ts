@@ -4,7 +4,7 @@ import { host, hostStarted } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { complain } from '../state/page-store';
 import { fillTokens } from '../state/session';
-import { repeating } from '../state/travel';
+import { repeating } from '../state/seek';
 import { typeLine } from './hands';
 import type { EmbedOptions } from './options';
 import { stopTime, whileItRuns } from './pace';

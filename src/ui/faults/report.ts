@@ -1,6 +1,6 @@
 /** What somebody who mends Drydock needs to see a fault again: version, browser, message, and the run as a link. */
 import { currentMode, host } from '../state/cluster';
-import { wholeRun } from '../state/travel';
+import { wholeRun } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
 import { addressOf } from '../share/run-link';
 import { faultText, type SeenFault } from './fault-store';

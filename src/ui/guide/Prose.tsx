@@ -4,7 +4,7 @@
  */
 import { useMemo, type KeyboardEvent, type MouseEvent } from 'react';
 import { markdownHtml } from '../../labs/markdown';
-import { viewList } from '../lenses/table';
+import { viewList } from '../views/table';
 import { setView, showCard } from '../state/page-store';
 import { useLab } from './lab-store';
 import { plainHtml } from './plain-html';

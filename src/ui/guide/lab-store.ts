@@ -23,7 +23,7 @@ import {
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { useCommands } from '../state/command-store';
-import { viewList } from '../lenses/table';
+import { viewList } from '../views/table';
 import { setView } from '../state/page-store';
 import { onPrinted } from '../terminal/terminal-session';
 import { openTabRun, tabRun } from '../runs/tab-run';

@@ -8,8 +8,8 @@ import { select, setView } from '../state/page-store';
 import { clusterRecords } from '../state/session';
 import { formatAgo, formatClock } from '../state/virtual-time';
 import { plural } from '../state/words';
-import { cellText } from '../lenses/raft/entry-words';
-import { targetOf, flowsOf } from '../lenses/request/flows';
+import { cellText } from '../views/raft/entry-words';
+import { targetOf, flowsOf } from '../views/request/flows';
 
 export function CauseFacts({ id }: { readonly id: number }) {
   const command = useCommands((s) => commandById(s.commands, id));

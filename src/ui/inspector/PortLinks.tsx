@@ -1,7 +1,7 @@
 /** Doors to the web pages that machines publish. */
 import { publishedPorts } from '../../api';
 import { useCluster } from '../state/cluster-store';
-import { PortLink } from '../web/PortDoor';
+import { PortLink } from '../web/PortLink';
 
 interface Props {
   readonly nodes: readonly string[];

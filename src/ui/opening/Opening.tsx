@@ -2,7 +2,7 @@
 import { ArrowRight, Moon, Power, Sun, Zap } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { lazyPart } from '../faults/lazy-part';
-import { VIEWS } from '../lenses/table';
+import { VIEWS } from '../views/table';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setTheme, usePage } from '../state/page-store';

@@ -28,8 +28,8 @@ import { DEMO_GROUPS } from '../../host';
 import { LAB_CATALOGUE } from '../../labs';
 import { openTabRun } from '../runs/tab-run';
 import { startDemo } from '../failures/start';
-import { viewList } from '../lenses/table';
-import { nodeActions, possible, clusterActions } from '../lenses/topology/actions';
+import { viewList } from '../views/table';
+import { nodeActions, possible, clusterActions } from '../views/topology/actions';
 
 export interface PaletteItem {
   readonly group: string;

@@ -5,7 +5,7 @@ import { Canvas } from '../canvas/Canvas';
 import { First } from '../canvas/First';
 import { Boundary } from '../faults/Boundary';
 import { Guide } from '../guide/Guide';
-import { LazyInspector } from '../inspector/InspectorPlace';
+import { LazyInspector } from '../inspector/LazyInspector';
 import { RemarkNote } from '../remarks/place';
 import { showCard, usePage, type Card } from '../state/page-store';
 import { TerminalPanel } from '../terminal/TerminalPanel';

@@ -1,7 +1,7 @@
 /** What there is to say of this page's run: that it went on, that time stands still, that nothing is kept. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useSeek } from '../state/travel';
+import { useSeek } from '../state/seek';
 import { keepRunning, useIdle } from './idle';
 import { useRuns } from './runs-store';
 import './runs.css';

@@ -2,13 +2,13 @@
 import { serialiseRun } from '../../host';
 import { host, hostStarted } from '../state/cluster';
 import { knowLines } from '../state/command-store';
-import { repeating, takeTodaysMachines, useSeek } from '../state/travel';
+import { repeating, takeTodaysMachines, useSeek } from '../state/seek';
 import type { KeptRun } from './kept-run';
-import { Autosave } from './keeper';
+import { Autosave } from './autosave';
 import { watchForPeople } from './idle';
 import { beforeLastLine } from './last-line';
 import { useRuns } from './runs-store';
-import { RunStore, type WholeRun } from './shelf';
+import { RunStore, type WholeRun } from './run-store';
 import type { TabRun } from './tab-run';
 import { shelveUnwritten } from './unwritten';
 import { showEditor, showView } from './view';

@@ -7,7 +7,7 @@ import { writeRun } from '../share/write-run';
 import { isQuotaError } from './connection';
 import { nameOf, openRunStore } from './go-on';
 import type { KeptRun } from './kept-run';
-import { newId } from './keeper';
+import { newId } from './autosave';
 import { requestPersistence } from './persistence';
 import { openTabRun } from './tab-run';
 

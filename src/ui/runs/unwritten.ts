@@ -3,7 +3,7 @@
  * storage, which answers at once, and the next page brings it to the shelf.
  */
 import { fromJson, toJson } from '../../lib/base';
-import type { RunStore, WholeRun } from './shelf';
+import type { RunStore, WholeRun } from './run-store';
 
 const UNWRITTEN = 'drydock.unwritten';
 

@@ -1,7 +1,7 @@
 /** What the page showed of a run: lens, terminals, the lab's step. It comes back with the run. */
 import { restoreEditor, useEditor } from '../editor/editor-store';
 import { labToKeep, restoreLab, useLab } from '../guide/lab-store';
-import { VIEWS } from '../lenses/table';
+import { VIEWS } from '../views/table';
 import { setShells, usePage } from '../state/page-store';
 import { areShells } from '../state/shells';
 

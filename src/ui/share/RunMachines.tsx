@@ -5,7 +5,7 @@
  */
 import { History, X } from 'lucide-react';
 import { useState } from 'react';
-import { takeTodaysMachines, useSeek } from '../state/travel';
+import { takeTodaysMachines, useSeek } from '../state/seek';
 import { formatClock } from '../state/virtual-time';
 import './run-machines.css';
 

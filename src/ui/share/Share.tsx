@@ -1,15 +1,15 @@
 /** The run as a link or a file: what a question, a hand-in or a talk needs to begin at the same instant. */
 import { Clapperboard, Copy, Download, X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { saveVideo } from '../stage/filming';
+import { saveVideo } from '../stage/record-video';
 import { presentMoment } from '../stage/present-moment';
 import { useCluster } from '../state/cluster-store';
 import { setShare } from '../state/page-store';
-import { wholeRun } from '../state/travel';
+import { wholeRun } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { copyText } from './clipboard';
 import { download } from './download';
-import { canRecordVideo } from './film';
+import { canRecordVideo } from './video';
 import { MAX_CAPTION, type SharedMoment } from './moment';
 import { addressOf, type SharedRun } from './run-link';
 import './share.css';

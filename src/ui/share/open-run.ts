@@ -3,7 +3,7 @@ import { changeRun } from '../runs/go-on';
 import { host } from '../state/cluster';
 import { knowLines } from '../state/command-store';
 import { complain } from '../state/page-store';
-import { repeating } from '../state/travel';
+import { repeating } from '../state/seek';
 import { readRun } from './read-run';
 import type { SharedRun } from './run-link';
 

@@ -6,7 +6,7 @@
 import { create } from 'zustand';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { useSeek } from '../state/travel';
+import { useSeek } from '../state/seek';
 
 export type Waiting =
   | { readonly for: 'nothing' }

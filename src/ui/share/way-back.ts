@@ -9,7 +9,7 @@ import { useRuns } from '../runs/runs-store';
 import { host } from '../state/cluster';
 import { linesTyped, newestInput } from '../state/command-store';
 import { complain } from '../state/page-store';
-import { wholeRun } from '../state/travel';
+import { wholeRun } from '../state/seek';
 import { parseRun, serialiseRun } from '../../host';
 import { linkTo, type SharedRun } from './run-link';
 import { LINK_MAX_LENGTH } from './size-limits';

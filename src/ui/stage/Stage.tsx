@@ -3,11 +3,11 @@ import { useEffect, useLayoutEffect, useSyncExternalStore, type CSSProperties } 
 import { DEMO_GROUPS } from '../../host';
 import { Canvas } from '../canvas/Canvas';
 import { Boundary } from '../faults/Boundary';
-import { LazyInspector } from '../inspector/InspectorPlace';
+import { LazyInspector } from '../inspector/LazyInspector';
 import { currentMode } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { complain } from '../state/page-store';
-import { useSeek } from '../state/travel';
+import { useSeek } from '../state/seek';
 import { frontTerminal, sizeTerminals } from '../terminal/terminal-session';
 import { TerminalPanel } from '../terminal/TerminalPanel';
 import { actions, startTyping, stopTyping } from './actions';

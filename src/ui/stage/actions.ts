@@ -1,5 +1,5 @@
 /** What can be done on the main page's stage, one key for each. Those that talks have too (keys.ts) are the same. */
-import { viewList } from '../lenses/table';
+import { viewList } from '../views/table';
 import { currentMode, host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import {
@@ -49,7 +49,7 @@ const ACTIONS: readonly Action[] = [
   letter('I', 'the leader is cut off', () => toLeader('partition'), 'own'),
   letter('M', 'mend everything', () => void chaos('mend'), 'own'),
   {
-    keys: viewList.slice(0, 9).map((_lens, i) => String(i + 1)),
+    keys: viewList.slice(0, 9).map((_view, i) => String(i + 1)),
     shown: `1 to ${Math.min(9, viewList.length)}`,
     does: 'the views',
     run: (key) => setView(viewList[Number(key) - 1]![0]),

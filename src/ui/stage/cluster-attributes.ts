@@ -1,7 +1,7 @@
 /** The first line of a talk's `cluster` block, such as `raft terminal nodes=5 caption="Five nodes"`. */
 import { nearest } from '../../labs/markdown';
 import { versionNamed } from '../../api/versions';
-import type { ViewName } from '../lenses/table';
+import type { ViewName } from '../views/table';
 
 /** Only the names: the table itself would bring the whole page into the talk's. */
 const VIEWS = Object.keys({

@@ -10,7 +10,7 @@ import { useCluster } from '../state/cluster-store';
 import { knowLines } from '../state/command-store';
 import { complain, select, setView } from '../state/page-store';
 import type { Play } from '../state/play';
-import { repeating, useSeek } from '../state/travel';
+import { repeating, useSeek } from '../state/seek';
 import { failureMoments } from './failure-moments';
 import { playPassage, shortly, standAt } from './passage';
 import type { Show } from './show';

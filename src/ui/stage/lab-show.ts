@@ -6,7 +6,7 @@ import { openNamedView } from '../guide/Prose';
 import { host, simulated } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
 import { setView, usePage } from '../state/page-store';
-import { repeating, useSeek } from '../state/travel';
+import { repeating, useSeek } from '../state/seek';
 import { labMoments, type LabMoment } from './lab-moments';
 import { shortly } from './passage';
 import type { Cue, Show } from './show';

@@ -1,6 +1,6 @@
 /** Plays a stretch of a run that is known already, and stops time at its very end. */
 import { host, simulated } from '../state/cluster';
-import { repeating } from '../state/travel';
+import { repeating } from '../state/seek';
 import type { Cue, Span } from './show';
 
 const LOOK_MS = 50;

@@ -1,5 +1,5 @@
 /** A moment that came in a link, or is filmed: the stage plays it in its view, below it the caption. */
-import { VIEWS, type ViewName } from '../lenses/table';
+import { VIEWS, type ViewName } from '../views/table';
 import { speedOf, type SharedMoment } from '../share/moment';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';

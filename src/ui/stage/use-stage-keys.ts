@@ -20,7 +20,8 @@ function listen(event: KeyboardEvent): void {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
   const { isRecordingVideo, isTyping, panel } = useStage.getState();
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  if (isRecordingVideo) return void (key === 'Escape' && useStage.setState({ isRecordingVideo: false }));
+  if (isRecordingVideo)
+    return void (key === 'Escape' && useStage.setState({ isRecordingVideo: false }));
   const { shareOpen, paletteOpen, mapOpen, helpOpen, runsOpen } = usePage.getState();
   if (shareOpen || paletteOpen || mapOpen || helpOpen || runsOpen) return;
   if (isTyping && (key === 'F6' || REMOTE.includes(key))) stopTyping();

@@ -6,11 +6,11 @@ import type { CommandRecord } from './command-store';
 import { consequencesOf } from './causes';
 import { hopText } from './hop-words';
 import { clusterRecords } from './session';
-import { hasNoMajority, outlookOf, type Room } from './outlook';
+import { hasNoMajority, outlookOf, type ClusterView } from './outlook';
 import { joinNames, plural, rangesOf } from './words';
 
 type Known = Pick<ClusterState, 'screens' | 'xray' | 'hops' | 'story' | 'copyUps' | 'builds'> &
-  Room;
+  ClusterView;
 
 /** Lines that must leave a trace in the swarm's log if they do anything. */
 const SWARM_LINE = /\bdocker (service|node|stack|secret|config) /;

@@ -1,7 +1,7 @@
 /** What belongs to the page alone: theme, view, selection, which terminal is in front. */
 import { create } from 'zustand';
 import type { Flight } from '../../host';
-import type { ViewName } from '../lenses/table';
+import type { ViewName } from '../views/table';
 import { firstShells, frontShell, showShell, type Shells } from './shells';
 
 export type View = ViewName;

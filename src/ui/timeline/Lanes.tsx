@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands } from '../state/command-store';
 import { usePage } from '../state/page-store';
-import { useSeek } from '../state/travel';
+import { useSeek } from '../state/seek';
 import { drawLanes, drawMarks, stripOn } from './draw-marks';
 import type { TimeRange } from './marks';
 

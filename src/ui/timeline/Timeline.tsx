@@ -2,7 +2,7 @@
 import { useMemo, type KeyboardEvent } from 'react';
 import { useCluster } from '../state/cluster-store';
 import { lastChange, useCommands } from '../state/command-store';
-import { seekBack, seekTo, seekToPresent, useSeek } from '../state/travel';
+import { seekBack, seekTo, seekToPresent, useSeek } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 import { Lanes } from './Lanes';
 import { Ways } from './Ways';

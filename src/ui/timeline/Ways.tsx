@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { GitBranch, SkipForward } from 'lucide-react';
 import { useCluster } from '../state/cluster-store';
-import { returnTo, seekToPresent, useSeek, type Way } from '../state/travel';
+import { returnTo, seekToPresent, useSeek, type Way } from '../state/seek';
 import { formatClock, formatSpan } from '../state/virtual-time';
 
 export function Ways() {

@@ -2,7 +2,7 @@
 import { useRef, useState, type PointerEvent } from 'react';
 import { host } from '../state/cluster';
 import { useCluster } from '../state/cluster-store';
-import { seekTo } from '../state/travel';
+import { seekTo } from '../state/seek';
 import type { TimeRange } from './marks';
 
 /** So much of the strip's height is a sloppy click still. */

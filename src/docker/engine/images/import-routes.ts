@@ -33,7 +33,12 @@ export function importFromRequest(core: EngineCore, call: ApiCall): void {
     return call.fail({ status: 400, message: 'operating system is not supported' });
   const config = changedConfig(emptyConfig(), queryList(call, 'changes'), call);
   if (isApiError(config)) return call.fail(config);
-  const wish: ImportRequest = { source, message: call.query.get('message') ?? '', reference, config };
+  const wish: ImportRequest = {
+    source,
+    message: call.query.get('message') ?? '',
+    reference,
+    config,
+  };
   if (source !== '-') return new WebImport(core, call, wish).begin();
   const id = importArchive(core, call.body, wish);
   if (isApiError(id)) return call.fail(id);
@@ -43,7 +48,11 @@ export function importFromRequest(core: EngineCore, call: ApiCall): void {
 }
 
 /** The new image's id. */
-function importArchive(core: EngineCore, archive: Uint8Array, wish: ImportRequest): string | ApiError {
+function importArchive(
+  core: EngineCore,
+  archive: Uint8Array,
+  wish: ImportRequest,
+): string | ApiError {
   const { source, message, reference, config } = wish;
   const created = formatTime(core.unixUs);
   const { engineVersion } = core;

@@ -126,7 +126,10 @@ export class PortBook {
       return port;
     }
     const taken = `Bind for ${hostIp}:${request.first} failed: port is already allocated`;
-    return { status: 500, message: request.first === request.last ? taken : 'all ports are allocated' };
+    return {
+      status: 500,
+      message: request.first === request.last ? taken : 'all ports are allocated',
+    };
   }
 
   private allocateEphemeral(base: string): number | ApiError {

@@ -173,7 +173,10 @@ export function plug(
   const ns = on.stack.namespaceOf(sandbox.namespaceId);
   if (ns && request.address !== '') {
     device = `eth${sandbox.nextDevice++}`;
-    mac = request.mac !== undefined && request.mac !== '' ? request.mac : newMac(on, network, request.address);
+    mac =
+      request.mac !== undefined && request.mac !== ''
+        ? request.mac
+        : newMac(on, network, request.address);
     const cidr = `${request.address}/${network.prefixLength}`;
     const mtu = network.overlay ? 1450 : mtuOf(network);
     const made = plugInto(on, ns, network, { name: device, cidr, mac, mtu }, id);

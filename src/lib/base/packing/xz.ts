@@ -103,7 +103,11 @@ const FORGET_ALL = 0x60;
 const FORGET_SETTINGS = 0x40;
 
 /** One piece from `at` on: where it ends, and what it became. */
-function pieceFrom(places: MatchPositions, model: LzmaModel, begin: number): readonly [number, Uint8Array] {
+function pieceFrom(
+  places: MatchPositions,
+  model: LzmaModel,
+  begin: number,
+): readonly [number, Uint8Array] {
   const { data } = places;
   const coder = new RangeWriter();
   let at = begin;

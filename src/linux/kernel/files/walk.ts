@@ -165,7 +165,11 @@ export function behindLinks(walker: Walker, path: string): string {
 }
 
 /** Absolute path of a directory or, with the name known, of anything; undefined if unreachable. */
-export function pathOf(namespace: MountNamespace, root: VfsPath, place: VfsPath): string | undefined {
+export function pathOf(
+  namespace: MountNamespace,
+  root: VfsPath,
+  place: VfsPath,
+): string | undefined {
   const names: string[] = [];
   let at = place;
   for (let depth = 0; depth < PATH_BYTES_MAX; depth++) {

@@ -436,7 +436,9 @@ function replacer(
   return (text) =>
     text.replace(
       expression,
-      withinMemoryLimit(text, (found) => (found === '' && text !== '' ? found : replacement.join(found))),
+      withinMemoryLimit(text, (found) =>
+        found === '' && text !== '' ? found : replacement.join(found),
+      ),
     );
 }
 

@@ -84,7 +84,11 @@ function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
     if (/^https?:\/\//.test(path)) yield* tool.notSimulated('build of a file at a URL');
     const bytes =
       path === '-' ? yield* sys.readAll(0) : yield* readOrFail(path, 'cannot open config file: ');
-    const { config, complaints: problems, left } = readConfig(decodeUtf8(bytes).replace(/^\ufeff/, ''));
+    const {
+      config,
+      complaints: problems,
+      left,
+    } = readConfig(decodeUtf8(bytes).replace(/^\ufeff/, ''));
     if (problems.length > 0) {
       yield* tool.print(
         `The configuration file is invalid:\n${problems.map((text) => `- ${text}\n`).join('')}`,

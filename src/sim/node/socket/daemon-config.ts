@@ -174,10 +174,7 @@ function list(value: unknown): readonly string[] {
 }
 
 /** Names that are wrong in the file, or given twice; undefined when all is well. */
-function problem(
-  flags: DaemonFlags,
-  file: Readonly<Record<string, unknown>>,
-): string | undefined {
+function problem(flags: DaemonFlags, file: Readonly<Record<string, unknown>>): string | undefined {
   const flagOf = new Map(Object.keys(FLAGS).map((name) => [FILE_NAMES[name] ?? name, name]));
   const strange = Object.keys(file).filter((key) => !flagOf.has(key) && !FILE_ONLY.has(key));
   if (strange.length > 0) {

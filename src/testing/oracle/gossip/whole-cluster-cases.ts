@@ -6,7 +6,7 @@ import {
   type CrowdEvent,
   type GossipConfig,
 } from '../../../cluster/gossip';
-import { checker, median } from '../timing/judge';
+import { checker, median } from '../timing/checker';
 import { mean, percentile, type GossipCase } from './case';
 
 const SECOND = 1_000_000;

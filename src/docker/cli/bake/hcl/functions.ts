@@ -97,7 +97,9 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   floor: (value) => Math.floor(number(value)),
   format: (form, ...values) => {
     const shown = values.map((value) => (isList(value) || isMap(value) ? toJson(value) : value));
-    withinLimit(shown.reduce<number>((sum, value) => sum + String(value).length, text(form).length));
+    withinLimit(
+      shown.reduce<number>((sum, value) => sum + String(value).length, text(form).length),
+    );
     return sprintf(text(form), shown);
   },
   greaterthan: ofNumbers((one, other) => one > other),

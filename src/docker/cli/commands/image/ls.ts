@@ -54,7 +54,8 @@ export const imageLs: Command = {
     if (isTree) return yield* printImageTree(images, all);
     const digests = flags.bool('digests');
     const requested = yield* listFormat(c, imageFormats(digests));
-    const lacksDigest = digests && requested.startsWith('table') && !requested.includes('{{.Digest}}');
+    const lacksDigest =
+      digests && requested.startsWith('table') && !requested.includes('{{.Digest}}');
     const format = lacksDigest ? `${requested}\t{{.Digest}}` : requested;
     const trunc = !flags.bool('no-trunc');
     const asked = digests || format.includes('{{.Digest}}');

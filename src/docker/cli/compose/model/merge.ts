@@ -134,7 +134,11 @@ function mergeTrees(base: Tree, over: Tree, path: TreePath<Merge>): Tree {
 }
 
 /** Into `base` itself. */
-export function mergeDicts(base: TreeDict, over: TreeDict, path: TreePath<Merge> = SPECIAL): TreeDict {
+export function mergeDicts(
+  base: TreeDict,
+  over: TreeDict,
+  path: TreePath<Merge> = SPECIAL,
+): TreeDict {
   for (const [key, value] of Object.entries(over))
     base[key] = key in base ? mergeTrees(base[key]!, value, path.at(key)) : value;
   return base;

@@ -4,7 +4,7 @@ import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
 import { projectContainers } from '../converge/containers';
 import { ifPossible } from '../../errors';
-import { allProjects } from './place';
+import { allProjects } from './find-projects';
 import { previewProject, type Origins } from './project';
 
 export type { Origins };

@@ -37,7 +37,7 @@ import { withReferences } from '../converge/references';
 import { inspectVolume } from '../converge/volumes';
 import { CliError } from '../../errors';
 import { newerFiles } from './newer-files';
-import { SettingLines } from './places';
+import { SettingLines } from './setting-lines';
 import { differences } from './settings';
 
 /** What the engine remembers of a container beyond its API. */

@@ -16,8 +16,18 @@ export type Expression =
       readonly left: Expression;
       readonly right: Expression;
     }
-  | { readonly k: 'assign'; readonly op: string; readonly to: Assignable; readonly value: Expression }
-  | { readonly k: 'step'; readonly to: Assignable; readonly by: 1 | -1; readonly isBefore: boolean };
+  | {
+      readonly k: 'assign';
+      readonly op: string;
+      readonly to: Assignable;
+      readonly value: Expression;
+    }
+  | {
+      readonly k: 'step';
+      readonly to: Assignable;
+      readonly by: 1 | -1;
+      readonly isBefore: boolean;
+    };
 export type Statement =
   | { readonly k: 'expression'; readonly value: Expression; readonly isShown: boolean }
   | { readonly k: 'text'; readonly text: string }

@@ -22,7 +22,7 @@ import type { KeptRun, RunPiece, TypedLine } from './kept-run';
 import { requestPersistence } from './persistence';
 import { pictureOf } from './picture';
 import { useRuns } from './runs-store';
-import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './shelf';
+import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
 import { holdRun, leaveView, setTabRun } from './tab-run';
 import { dropUnwritten, leaveUnwritten } from './unwritten';
 import { currentView, followView } from './view';

@@ -1,25 +1,25 @@
-/** Plays a part of the conversations in `e2e/conversations`, each as a test. */
+/** Plays a part of the conversations in `e2e/transcripts`, each as a test. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { sample } from '../../sample';
-import { readConversation } from '../conversation';
-import { playConversation } from '../play';
+import { readTranscript } from '../transcript';
+import { playTranscript } from '../play';
 
-const FOLDER = join(import.meta.dirname, '../../../../e2e/conversations');
+const FOLDER = join(import.meta.dirname, '../../../../e2e/transcripts');
 
 /** For busy machines; each takes some seconds. */
 const PATIENCE = { timeout: 900_000 };
 
 /** Part 1 to `parts`: each lies in a test file of its own, so that they run side by side. */
-export function playConversations(part: number, parts: number): void {
+export function playTranscripts(part: number, parts: number): void {
   const names = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
-  const pathOf = (name: string) => `e2e/conversations/${name}`;
+  const pathOf = (name: string) => `e2e/transcripts/${name}`;
   const played = sample('transcript tests', names.sort(), { oneIn: 3, pathOf });
   test.each(played.filter((_, i) => i % parts === part - 1))('%s', PATIENCE, async (name) => {
-    const conversation = readConversation(readFileSync(join(FOLDER, name), 'utf8'));
+    const conversation = readTranscript(readFileSync(join(FOLDER, name), 'utf8'));
     const options = { settings: {}, folder: FOLDER, show: () => undefined };
-    const { passed, failures } = await playConversation(conversation, options);
+    const { passed, failures } = await playTranscript(conversation, options);
     expect(failures.join('\n')).toBe('');
     expect(passed).toBeGreaterThan(0);
   });

@@ -2,7 +2,7 @@ import 'fake-indexeddb/auto';
 import { forceCloseDatabase } from 'fake-indexeddb';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { KeptRun, RunPiece } from './kept-run';
-import { NotOurs, RunStore, ThrownAway } from './shelf';
+import { NotOurs, RunStore, ThrownAway } from './run-store';
 
 const opened: RunStore[] = [];
 let bases = 0;

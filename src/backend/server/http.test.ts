@@ -11,12 +11,12 @@ import { WebSocket } from 'ws';
 import { RandomStream } from '../../lib/base';
 import { certificatePem, makeCertificate, nameBytes, newKey, privatePem } from '../../lib/pki';
 import { readOptions } from '../options';
-import type { ManagedCluster } from '../cluster/room';
+import type { ManagedCluster } from '../cluster/cluster';
 import { Access } from './access';
 import type { Audit } from './audit';
 import type { Clusters } from './clusters';
 import { startHttpServer } from './http';
-import { Session } from './place';
+import { Session } from './session';
 
 const folder = mkdtempSync(join(tmpdir(), 'doors-'));
 const access = new Access(new Uint8Array(32));

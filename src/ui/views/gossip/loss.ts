@@ -34,7 +34,10 @@ export interface ClusterView {
 }
 
 /** Machines that nobody can reach; none while there is only one. */
-export function lostNodes({ nodes, links }: Pick<ClusterView, 'nodes' | 'links'>): readonly NodeState[] {
+export function lostNodes({
+  nodes,
+  links,
+}: Pick<ClusterView, 'nodes' | 'links'>): readonly NodeState[] {
   const runs = (node: NodeState) => node.power === 'on' && !node.frozen;
   const cut = new Set(links.flatMap((link) => (link.cut ? [`${link.from} ${link.to}`] : [])));
   const hears = (a: string, b: string) => !cut.has(`${a} ${b}`) && !cut.has(`${b} ${a}`);

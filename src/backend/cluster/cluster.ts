@@ -29,7 +29,7 @@ import { NETEM_VERBS, filterRules, shapingLines } from './links';
 import { Machine, type MachineLimits, type MachineRecord } from './machine';
 import { Mesh, leavingOf, type MeshKnowledge } from './mesh';
 import { PacketCounter } from './packets';
-import { PAGE_PORT, PageProxy } from './page-door';
+import { PAGE_PORT, PageProxy } from './page-proxy';
 
 export interface ClusterPlan {
   /** Names its folder and its control group. */

@@ -1,6 +1,6 @@
 /** A service: how it stands, of which image, and why it has not started. */
 import { imageOf } from '../../state/words';
-import { PortLink } from '../../web/PortDoor';
+import { PortLink } from '../../web/PortLink';
 import { showContainer } from '../containers/chosen';
 import { hueOf } from '../topology/facts';
 import type { Need, ServiceView } from './project-view';

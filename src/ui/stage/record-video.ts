@@ -1,5 +1,5 @@
 /** Saves a moment as a film: the stage plays it once more before a camera, and all is then as it was. */
-import { film, type Video } from '../share/film';
+import { film, type Video } from '../share/video';
 import type { SharedMoment } from '../share/moment';
 import { makeCamera } from '../share/picture';
 import { host, simulated } from '../state/cluster';

@@ -15,7 +15,7 @@ const LINES_MAX = 80;
 export function Rumor() {
   const [members, setMembers] = useState(50);
   const [seed, setSeed] = useState(1);
-  const run = useExperiment('spreadRumour', members, seed);
+  const run = useExperiment('spreadRumor', members, seed);
   const beats = run ? run.predicted.length - 1 : 0;
   const beat = useBeat(run, beats);
   return (

@@ -23,7 +23,7 @@ import { mostTasks } from './facts';
 import { LinkEdge, type LinkLine } from './LinkEdge';
 import { MachineCard, type MachineNode } from './MachineCard';
 import { MachineChip } from './MachineChip';
-import { ClusterTools } from './RoomTools';
+import { ClusterTools } from './ClusterTools';
 import { arrange, type Arrangement, type Size } from './layout';
 import './topology.css';
 

@@ -6,7 +6,7 @@ import type { Driver } from '../../backend/cluster/driver';
 import { HostDriver } from '../../backend/cluster/host-driver';
 import type { MachineLimits } from '../../backend/cluster/machine';
 import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
-import { ManagedCluster } from '../../backend/cluster/room';
+import { ManagedCluster } from '../../backend/cluster/cluster';
 
 /** Only the seed stays here between two proofs. */
 export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
@@ -61,7 +61,12 @@ export function openCluster(
 }
 
 /** What a shell line printed in a node, both streams. */
-export async function shell(cluster: ManagedCluster, node: string, line: string, seconds = 60): Promise<string> {
+export async function shell(
+  cluster: ManagedCluster,
+  node: string,
+  line: string,
+  seconds = 60,
+): Promise<string> {
   const options = { timeoutMs: seconds * 1000 };
   const { stdout, stderr } = await cluster.machine(node)!.execute(['bash', '-c', line], options);
   return stdout.toString() + stderr;

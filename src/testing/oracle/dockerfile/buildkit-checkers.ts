@@ -10,7 +10,7 @@ import {
   type CacheStep,
   type DockerfileCase,
   type Head,
-} from './judges';
+} from './checkers';
 import { screenOf } from './screen';
 import { IdNumbers } from './texts';
 import { DockerfileWorld } from './world';

@@ -79,11 +79,7 @@ describe('a run', () => {
     again.loop.load(saved);
     again.runUntil(saved.until);
     expect(again.traceHash()).toBe(view.traceHash());
-    expect(again.loop.nodes.map((node) => node.config.name)).toEqual([
-      'node1',
-      'node3',
-      'node4',
-    ]);
+    expect(again.loop.nodes.map((node) => node.config.name)).toEqual(['node1', 'node3', 'node4']);
   });
 });
 

@@ -10,7 +10,7 @@ import { clusterRecords } from '../../state/session';
 import { useCluster, type ClusterState } from '../../state/cluster-store';
 import { select } from '../../state/page-store';
 import { swarmNumber } from '../../state/swarms';
-import { PortLink } from '../../web/PortDoor';
+import { PortLink } from '../../web/PortLink';
 import type { Detail } from './layout';
 import { MEANINGS, factsOf, ledByNobody, recordOf } from './machine-facts';
 import { discOf, hueOf, rankOf, taskLabel, tasksOn } from './facts';

@@ -1,7 +1,7 @@
 /** One member's cluster among those of the class: who looks at it, when it ends, and what its pages are told. */
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
-import type { ManagedCluster } from '../cluster/room';
+import type { ManagedCluster } from '../cluster/cluster';
 import type { Listener } from './clusters';
 import type { Deadline } from './roster';
 
@@ -34,10 +34,10 @@ export class Session {
   constructor(
     readonly member: string,
     readonly number: number,
-    readonly room: Promise<ManagedCluster>,
+    readonly cluster: Promise<ManagedCluster>,
     readonly beganAt = Date.now(),
   ) {
-    room.then((made) => (this.ready = made)).catch(() => undefined);
+    cluster.then((made) => (this.ready = made)).catch(() => undefined);
   }
 
   /** How a later backend finds it; undefined while it changes. */

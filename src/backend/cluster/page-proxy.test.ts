@@ -4,7 +4,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { attempt } from './command';
-import { PageProxy } from './page-door';
+import { PageProxy } from './page-proxy';
 
 const PROGRAMS = fileURLToPath(new URL('../disk/usr-local/bin', import.meta.url));
 

@@ -58,7 +58,7 @@ export class History {
    * Puts the machines back to the latest mark of that run which is not after `at`. Undefined if there is
    * none: then there are no machines, and the run begins anew.
    */
-  restore(run: SavedRun, at: number): Pick<Mark, 'conductor' | 'terminals'> | undefined {
+  restore(run: SavedRun, at: number): Pick<Mark, 'loop' | 'terminals'> | undefined {
     const mark = this.marks.findLast((each) => each.at <= at && belongs(each, run));
     this.fleet.restore(mark?.id);
     this.spentMs = 0;

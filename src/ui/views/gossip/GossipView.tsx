@@ -13,7 +13,7 @@ import { LatestNews } from './LatestNews';
 import { Lifeguard } from './Lifeguard';
 import { Messages } from './Messages';
 import { RealGossip } from './RealGossip';
-import { Rumor } from './Rumour';
+import { Rumor } from './Rumor';
 import { followLoss, lostNodes, type Loss } from './loss';
 import { useBeliefs } from './use-beliefs';
 import './gossip.css';

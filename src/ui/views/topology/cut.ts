@@ -15,7 +15,11 @@ export function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   return side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
 }
 
-export function crossed(links: readonly LinkPosition[], from: Point, to: Point): readonly LinkPosition[] {
+export function crossed(
+  links: readonly LinkPosition[],
+  from: Point,
+  to: Point,
+): readonly LinkPosition[] {
   return links.filter((link) => crosses(from, to, link.start, link.end));
 }
 

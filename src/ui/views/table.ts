@@ -24,12 +24,12 @@ export const VIEWS = {
   raft: {
     title: 'Raft',
     shows: 'managers, logs, quorum',
-    load: () => import('./raft/RaftLens').then((m) => m.RaftView),
+    load: () => import('./raft/RaftView').then((m) => m.RaftView),
   },
   gossip: {
     title: 'Gossip',
     shows: 'who holds whom for alive',
-    load: () => import('./gossip/GossipLens').then((m) => m.GossipView),
+    load: () => import('./gossip/GossipView').then((m) => m.GossipView),
   },
   services: {
     title: 'Services',
@@ -44,7 +44,7 @@ export const VIEWS = {
   layers: {
     title: 'Layers',
     shows: 'what images are made of, copy-up, builds',
-    load: () => import('./layers/LayersLens').then((m) => m.LayersView),
+    load: () => import('./layers/LayersView').then((m) => m.LayersView),
     parts: {
       Layers: () => setTab('stack'),
       Build: () => setTab('build'),
@@ -54,17 +54,17 @@ export const VIEWS = {
   containers: {
     title: 'Containers',
     shows: 'processes, namespaces, limits',
-    load: () => import('./containers/ContainerLens').then((m) => m.ContainerView),
+    load: () => import('./containers/ContainerView').then((m) => m.ContainerView),
   },
   compose: {
     title: 'Compose',
     shows: "a project's services, who waits for whom, what up would change",
-    load: () => import('./compose/ComposeLens').then((m) => m.ComposeView),
+    load: () => import('./compose/ComposeView').then((m) => m.ComposeView),
   },
   beyond: {
     title: 'Beyond',
     shows: 'from the kubelet to runc, Kubernetes and Mesos beside Swarm, LinuxKit',
-    load: () => import('./beyond/BeyondLens').then((m) => m.BeyondView),
+    load: () => import('./beyond/BeyondView').then((m) => m.BeyondView),
     parts: {
       Runtimes: () => setPart('runtimes'),
       'Control loops': () => setPart('loops'),

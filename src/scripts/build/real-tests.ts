@@ -1,7 +1,7 @@
 /** Bundles the proofs that run in the emulated host (`testing/real/kernel.sh`), and the backend for them. */
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
-import { keepPaths, nameOf } from './keep-places.ts';
+import { keepPaths, nameOf } from './keep-paths.ts';
 import programs from './programs.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
