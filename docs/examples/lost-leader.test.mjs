@@ -1,4 +1,4 @@
-/** A deploy script has to reach its end though the swarm loses its leader meanwhile. */
+/** Tests that a deploy script succeeds even if the swarm loses its leader. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
@@ -6,7 +6,7 @@ import { startSwarm } from 'drydock-swarm';
 
 const TRIES = 30;
 
-/** Gives a service another image, through whichever manager can do it. */
+/** Updates a service's image, trying each manager in turn until one succeeds. */
 async function deploy(managers, service, image) {
   for (let tries = 0; tries < TRIES; tries++) {
     const manager = managers[tries % managers.length];

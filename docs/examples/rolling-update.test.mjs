@@ -1,4 +1,4 @@
-/** An update has to lose no request. Nobody waits for a clock here, and every run is the same. */
+/** Tests that a rolling update drops no requests. It runs in virtual time and is deterministic. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startSwarm } from 'drydock-swarm';
@@ -17,7 +17,7 @@ async function run(command, node) {
   return stdout.trim();
 }
 
-test('the update loses no request', async () => {
+test('the update drops no requests', async () => {
   await run(`docker service create -d --name web --replicas 3 -p 8080:80 ${UPDATE} nginx:1.25`);
   await swarm.wait('service web 3/3');
 

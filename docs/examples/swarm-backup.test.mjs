@@ -1,4 +1,4 @@
-/** A swarm has to come back from its backup after all of its managers are lost. */
+/** Tests that a swarm can be restored from a backup after losing all of its managers. */
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { startSwarm } from 'drydock-swarm';
@@ -18,7 +18,7 @@ const RESTORE = `
   systemctl start docker
   docker swarm init --force-new-cluster --advertise-addr eth0`;
 
-/** Nobody waits for a clock here, and every run is the same. */
+/** Time advances only during calls and starts at a fixed date, so the test is deterministic. */
 const CLOCK = { speed: 0, date: '2026-01-15' };
 
 let lost;
@@ -29,16 +29,16 @@ before(async () => {
 });
 after(() => Promise.all([lost.stop(), fresh.stop()]));
 
-test('the swarm comes back on another machine', async () => {
+test('the swarm is restored on a new host', async () => {
   await lost.exec('docker secret create key -', { stdin: 'precious' });
   await lost.exec('docker service create -d --name reader --secret key alpine sleep 1000');
   await lost.wait('service reader 1/1');
-  // Not the leader: the swarm goes on meanwhile.
+  // Back up a follower, so the swarm keeps its leader while Docker is stopped.
   const { stdout: backup } = await lost.exec(BACKUP, { node: 'node2' });
   await lost.stop();
 
   const restored = await fresh.exec(RESTORE, { stdin: backup });
   assert.equal(restored.exitCode, 0, restored.stderr);
-  // Its tasks move once the lost machines are known to be down.
+  // The task is rescheduled once the lost nodes are marked Down.
   await fresh.wait('ok docker exec $(docker ps -q) grep precious /run/secrets/key');
 });
