@@ -5,15 +5,17 @@ import { expect, test } from 'vitest';
 import { ENGINE_ROUTES } from '../../docker/engine';
 import { SWARM_ROUTES } from '../../cluster/swarm';
 
-const HEAD = `# Endpoints of the Engine API
+const HEAD = `# Engine API endpoints
 
-Each simulated machine answers these, with and without a version in front (\`/v1.41\`): every endpoint of the API's versions
-1.24 to 1.51 works, or says with status 501 why it does not. Any other path is "page not found". An engine of 28 answers each
-version with the fields that it has.
+Each simulated node serves these endpoints, with or without a version prefix such as \`/v1.41\`. Every endpoint of API
+versions 1.24 to 1.51 is either supported or returns status 501 with the reason. Any other path returns "page not found".
+A Docker 28 engine responds with the fields of the API version that the client requests.
 
-\`npx vitest run api-table -u\` makes the table of the routers.
+To connect a client, see [Real Docker clients](clients.md).
 
-| endpoint | |
+This page is generated from the API routers. To update it, run \`npx vitest run api-table -u\`.
+
+| Endpoint | Status |
 |---|---|
 `;
 
@@ -24,12 +26,14 @@ test('the table in the docs is that of the routers', async () => {
     ...SWARM_ROUTES,
   ]) {
     const [method = '', path = ''] = line.replaceAll(':.*}', '}').split(' ');
-    const known = [since && ` since ${since}`, until && ` before ${until}`].filter(Boolean).join();
-    const engines = known === '' ? '' : `; engines with an API${known}`;
+    const known = [since && ` ${since} or later`, until && ` earlier than ${until}`]
+      .filter(Boolean)
+      .join();
+    const engines = known === '' ? '' : `. Only on engines with API version${known}`;
     const usual = isExperimental
-      ? '501, experimental mode is off, as on a default engine'
-      : 'works';
-    const answer = missing === undefined ? usual : `501, not simulated: ${missing}`;
+      ? 'Returns 501 because experimental mode is off, as on a default engine'
+      : 'Supported';
+    const answer = missing === undefined ? usual : `Returns 501, not simulated: ${missing}`;
     if (!path.startsWith('/simulated/')) rows.set(`${path} ${method}`, answer + engines);
   }
   const lines = [...rows.keys()].toSorted().map((key) => {

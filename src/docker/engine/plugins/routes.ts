@@ -211,7 +211,7 @@ export const PLUGIN_ROUTES: Router<EngineCore> = [
   route('GET /plugins/privileges', privileges),
   route('GET /plugins/{name:.*}/json', inspect),
   route('POST /plugins/pull', pull),
-  notSimulated('POST /plugins/create', 'making plugins'),
+  notSimulated('POST /plugins/create', 'creating plugins'),
   notSimulated('POST /plugins/{name:.*}/upgrade', 'upgrading plugins'),
   route('POST /plugins/{name:.*}/enable', enable),
   route('POST /plugins/{name:.*}/disable', disable),

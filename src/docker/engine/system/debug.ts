@@ -100,5 +100,5 @@ const SINCE = '1.42';
 
 export const DEBUG_ROUTES: Router<EngineCore> = [
   { ...route('GET /debug/vars', vars), since: SINCE },
-  notSimulated('GET /debug/pprof/{name:.*}', 'profiles of the engine itself', SINCE),
+  notSimulated('GET /debug/pprof/{name:.*}', 'profiling the engine', SINCE),
 ];

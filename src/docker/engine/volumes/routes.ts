@@ -116,7 +116,7 @@ function prune(core: EngineCore, call: ApiCall): void {
   call.json(200, { VolumesDeleted: names, SpaceReclaimed: bytes });
 }
 
-const CLUSTER_VOLUMES = 'volumes of the cluster (CSI)';
+const CLUSTER_VOLUMES = 'cluster volumes (CSI)';
 const NO_CLUSTER_VOLUMES: ApiError = { status: 501, message: `not simulated: ${CLUSTER_VOLUMES}` };
 
 function update(core: EngineCore, call: ApiCall): void {
