@@ -18,7 +18,7 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^docker\/cli\//, 'docker'],
   [/^docker\/engine\/build\//, 'builds'],
   [/^cluster\/swarm\//, 'swarm'],
-  [/^(docker\/(engine|content)|lib\/go-compat)\//, 'the engine'],
+  [/^(docker\/(engine|content)|lib\/go-compat)\//, 'engine'],
   [/^guests\/javascript\/(npm|yarn)/, 'npm'],
   [/^guests\/javascript\//, 'node'],
   [/^guests\/python\/(pip|requirements|uv|index-settings)/, 'pip'],
@@ -28,8 +28,10 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^guests\/servers\/sql\//, 'postgres and mysql'],
   [/^guests\/servers\/postgres\/psql/, 'psql'],
   [/^guests\/servers\/(redis|lua)\//, 'redis'],
+  [/^guests\/servers\/flow-proxy/, 'flow-proxy'],
+  [/^guests\/servers\/package-/, 'system packages'],
   [/^guests\/servers\/([a-z]+)/, '$1'],
-  [/^(linux\/shell|lib\/base)\//, 'the shell'],
+  [/^(linux\/shell|lib\/base)\//, 'shell'],
   [/^linux\/tools\/(?:net\/)?(git|openssl|ssh)\//, '$1'],
   [/^linux\/tools\//, 'tools'],
 ];
@@ -42,7 +44,6 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   'load-test': 'ab',
   'name-tools': 'nslookup',
   namespaces: 'lsns',
-  places: 'readlink',
   services: 'systemctl',
   sessions: 'chroot',
   'net-tools': 'ifconfig',
@@ -69,7 +70,7 @@ function grouped(names: readonly string[]): string[] {
   return names.map((name) => {
     const owner = ownerOf(name);
     const count = counts.get(owner)!;
-    return owner === '' || count <= MANY ? name : `${owner}/... (${count})`;
+    return owner === '' || count <= MANY ? name : `${owner}/* (${count} images)`;
   });
 }
 const MANY = 4;
@@ -82,7 +83,7 @@ export function limits(root: string): Subject[] {
     for (const item of items) known.add(item);
   };
   const { standIns, programs } = images();
-  add('images that start nothing real', grouped(standIns));
+  add('placeholder images', grouped(standIns));
   add('programs', programs);
   for (const refusal of refusalsOf(root)) {
     const subject = subjectOf(refusal.file);
@@ -92,10 +93,5 @@ export function limits(root: string): Subject[] {
   add('python', pythonModules());
   add('postgres', sqlNames('postgres'));
   add('mysql', sqlNames('mysql'));
-  return [...subjects].map(([name, items]) => ({ name, items: [...items].toSorted(byWords) }));
+  return [...subjects].map(([name, items]) => ({ name, items: [...items] }));
 }
-
-const byWords = (a: string, b: string) => {
-  const [one, other] = [a.toLowerCase(), b.toLowerCase()];
-  return one < other ? -1 : Number(one > other);
-};

@@ -69,8 +69,8 @@ function wordsOf(node: AstNode): string[] {
   if (regex) {
     const [, sign = '', words = '', dot = ''] =
       /^\^(\\\$)?\((?:\?:)?([^()]*)\)(\\\.)?/.exec(regex.pattern) ?? [];
-    const end = dot === '' ? '' : `.${GAP}`;
-    return split(words).map((word) => `${sign.slice(1)}${word.replace(/\\w\+$/, GAP)}${end}`);
+    const end = dot === '' ? '' : '.*';
+    return split(words).map((word) => `${sign.slice(1)}${word.replace(/\\w\+$/, '*')}${end}`);
   }
   if (node.type === 'Literal') return typeof node['value'] === 'string' ? split(node['value']) : [];
   if (node.type === 'TemplateLiteral') return split(textOf(node, new Map()) ?? '');

@@ -27,7 +27,7 @@ export function nginxDirectives(): string[] {
   const missing = known.filter((name) => !SIMULATED.has(name));
   const isMany = (family: string) =>
     !partly.has(family) && missing.filter((name) => familyOf(name) === family).length > 2;
-  return missing.map((name) => (isMany(familyOf(name)) ? `${familyOf(name)}...` : name));
+  return missing.map((name) => (isMany(familyOf(name)) ? `${familyOf(name)}*` : name));
 }
 
 export const pythonModules = (): string[] =>

@@ -1,28 +1,66 @@
-/** What is not simulated. Made of the code: `npx vitest run scripts/limits -u`. */
+/** What is not simulated. Generated from the source by `npx vitest run scripts/limits -u`. */
 export const LIMITS = `
-images that start nothing real: adminer; ajeetraina/... (5); alexellis2/href-counter;
-amazon/aws-cli; amazon/dynamodb-local; amazoncorretto; amouat/dnmonster; anchore/anchore-engine;
-apache/airflow; apache/kafka; aquasec/trivy; axllent/mailpit; basi/... (5); bitnami/... (14);
+docker: Build contexts and archives larger than 512 MiB; Cluster volumes (CSI); Creating engine
+plugins; docker plugin push; docker plugin upgrade; docker system dial-stdio to another node;
+External certificate authorities for a swarm; Generating shell completion scripts with docker
+completion; Importing a context from a zip file; Kubernetes endpoints in contexts
+
+engine: A request body when starting a container (API versions before 1.24); apt-mark commands
+other than hold, unhold, auto, manual and showmanual; Archives compressed with zstd; Archives
+larger than 512 MiB; Container logs of unlimited length (older lines are dropped); Copying files
+to or from a plugin volume; Creating plugins; Image archives without a manifest.json; IPv6 subnets
+on overlay networks; Networks without IPv4; Per-interface sysctls
+(com.docker.network.endpoint.sysctls); Profiling the engine (GET /debug/pprof/NAME); Pushing
+plugins; Registry authentication other than HTTP Basic; Sparse files larger than 256 MiB in tar
+archives; Upgrading plugins
+
+swarm: More than 10,000 tasks in a swarm; Services that run plugins
+
+builds: Additional build contexts other than directories and images; Build graphs (LLB
+definitions) sent by the client; Variable expansions nested more than 500 levels deep
+
+docker buildx: Annotations on an image index; Bake: expanding a list into function arguments;
+Bake: expressions nested more than 300 levels deep; Bake: files that take more than a million
+steps to evaluate; Bake: grouping in HCL for expressions; Bake: groups or targets that depend on
+more than 100 others; Bake: HCL nested more than 100 levels deep; Bake: HCL splat expressions;
+Bake: HCL template directives; Bake: image annotations; Bake: JSON output of --call; Bake: remote
+definitions (Git or HTTP URLs); Bake: the device entitlement; Bake: using another target as a
+build context; Bake: very long strings; bcrypt; Building with a builder from docker buildx create;
+byteslen; bytesslice; Cache backends such as local, gha and s3; can; chunklist; cidrhost;
+cidrnetmask; cidrsubnet; cidrsubnets; coalescelist; convert; csvdecode; Descriptor files for
+imagetools create --file; docker buildx create --bootstrap; docker buildx history filters other
+than status and ref; formatdate; formatlist; Forwarding SSH agents and keys (--ssh); indent;
+index; log; parseint; regex; regex_replace; regexall; rsadecrypt; sethaselement; setintersection;
+setproduct; setsubtract; setsymmetricdifference; setunion; Showing a docker buildx history record
+in a format other than pretty; signum; The .Image, .SBOM and .Provenance fields in imagetools
+inspect --format; timeadd; try; uuidv4; uuidv5
+
+docker compose: docker compose bridge; docker compose build with --builder, --check, --sbom or
+--provenance; docker compose publish; Remote Compose files
+
+placeholder images: adminer; ajeetraina/* (5 images); alexellis2/href-counter; amazon/aws-cli;
+amazon/dynamodb-local; amazoncorretto; amouat/dnmonster; anchore/anchore-engine; apache/airflow;
+apache/kafka; aquasec/trivy; axllent/mailpit; basi/* (5 images); bitnami/* (14 images);
 bretfisher/jekyll-serve; browserless/chrome; caddy; cassandra; certbot/certbot;
 cloudflare/cloudflared; cloudflare/unsee; codercom/code-server; confluentinc/cp-kafka;
 confluentinc/cp-schema-registry; confluentinc/cp-zookeeper; consul; containrrr/watchtower;
-couchdb; cypress/included; devopsdockeruh/... (5); diamol/... (38);
+couchdb; cypress/included; devopsdockeruh/* (5 images); diamol/* (38 images);
 docker.elastic.co/apm/apm-server; docker.elastic.co/beats/filebeat;
 docker.elastic.co/beats/metricbeat; docker.redpanda.com/redpandadata/redpanda;
 docker.redpanda.com/vectorized/redpanda; docker/dockerfile; dockerdemos/lab-db;
-dockerdemos/lab-web; dockerdemos/lab-words; dockersamples/... (10); dpage/pgadmin4; drupal;
+dockerdemos/lab-web; dockerdemos/lab-words; dockersamples/* (10 images); dpage/pgadmin4; drupal;
 ealen/echo-server; eclipse-mosquitto; eclipse-temurin; elixir; fluentd; frrouting/frr;
 fundamentalsofdocker/ch11-db; fundamentalsofdocker/ch11-web; gcr.io/google-samples/gb-frontend;
 gcr.io/google-samples/hello-app; gcr.io/google-samples/node-hello; gcr.io/kaniko-project/executor;
 ghcr.io/home-assistant/home-assistant; ghcr.io/open-webui/open-webui; ghcr.io/puppeteer/puppeteer;
 ghost; giantswarm/helloworld; gitea/gitea; gitlab/gitlab-ce; gogs/gogs; gogs/gogs-rpi;
 google/cadvisor; grafana/grafana; grafana/loki; grafana/promtail; hadolint/hadolint; haproxy;
-hashicorp/consul; hashicorp/packer; hashicorp/terraform; hashicorp/vault; in28min/... (9);
+hashicorp/consul; hashicorp/packer; hashicorp/terraform; hashicorp/vault; in28min/* (9 images);
 influxdb; itzg/minecraft-server; jaegertracing/all-in-one; java; jboss/keycloak; jboss/wildfly;
 jc21/nginx-proxy-manager; jekyll/jekyll; jenkins; jenkins/jenkins; jetty; joomla;
 jrcs/letsencrypt-nginx-proxy-companion; jupyter/base-notebook; jupyter/datascience-notebook;
 jupyter/minimal-notebook; jupyter/scipy-notebook; jwilder/nginx-proxy; keycloak/keycloak; kibana;
-kodekloud/simple-webapp; kodekloud/webapp-color; linuxserver/... (5); localstack/localstack;
+kodekloud/simple-webapp; kodekloud/webapp-color; linuxserver/* (5 images); localstack/localstack;
 logstash; maildev/maildev; mailhog/mailhog; mcano/compose-to-swarm;
 mcr.microsoft.com/azure-sql-edge; mcr.microsoft.com/mssql/server; mcr.microsoft.com/powershell;
 mendhak/http-https-echo; minio/minio; mmumshad/simple-webapp-color; mongo-express; nats; neo4j;
@@ -30,7 +68,7 @@ netdata/netdata; nextcloud; nginxproxy/acme-companion; nginxproxy/nginx-proxy; n
 nigelpoulton/ddd-book; nigelpoulton/gsd; odoo; ollama/ollama; openjdk; openzipkin/zipkin;
 packtworkshops/the-docker-workshop; pammacdotnet/g4lpwd; percona/percona-xtradb-cluster;
 phpdockerio/php74-fpm; phpmyadmin; phpmyadmin/phpmyadmin; phusion/baseimage; pihole/pihole;
-portainer/agent; portainer/portainer; portainer/portainer-ce; prom/... (6);
+portainer/agent; portainer/portainer; portainer/portainer-ce; prom/* (6 images);
 provectuslabs/kafka-ui; public.ecr.aws/lambda/provided; pypiserver/pypiserver;
 quay.io/argoproj/argocd; quay.io/coreos/etcd; quay.io/keycloak/keycloak; r-base;
 redis/redis-stack; redis/redis-stack-server; rediscommander/redis-commander; redmine;
@@ -40,12 +78,13 @@ selaworkshops/python-app; selenium/hub; selenium/standalone-chrome; sheepkiller/
 sidpalas/devops-directive-docker-course-api-golang;
 sidpalas/devops-directive-docker-course-api-node;
 sidpalas/devops-directive-docker-course-client-react-nginx; solr; sonarqube; splunk/splunk;
-stefanprodan/... (5); stephengrider/multi-client; stephengrider/multi-server;
+stefanprodan/* (5 images); stephengrider/multi-client; stephengrider/multi-server;
 stephengrider/multi-worker; swarm; swarmpit/swarmpit; swift; teamcloudyuga/rsvpapp; telegraf;
-tiangolo/... (5); tomcat; tomee; training/whoami; tutum/nginx; vault; visibilityspots/cloudflared;
-wagoodman/dive; weaveworksdemos/... (12); webdevops/php-nginx; wurstmeister/kafka;
-wurstmeister/zookeeper; xcellenthub/identicon; xcellenthub/jenkins; xcellenthub/reverse-proxy;
-zabbix/zabbix-agent2; zabbix/zabbix-server-mysql; zabbix/zabbix-web-apache-mysql; zookeeper
+tiangolo/* (5 images); tomcat; tomee; training/whoami; tutum/nginx; vault;
+visibilityspots/cloudflared; wagoodman/dive; weaveworksdemos/* (12 images); webdevops/php-nginx;
+wurstmeister/kafka; wurstmeister/zookeeper; xcellenthub/identicon; xcellenthub/jenkins;
+xcellenthub/reverse-proxy; zabbix/zabbix-agent2; zabbix/zabbix-server-mysql;
+zabbix/zabbix-web-apache-mysql; zookeeper
 
 programs: 7z; ansible; apt-config; aria2c; at; autoconf; automake; aws; az; bats; chage; chromium;
 chsh; clusterdb; cmatrix; conntrack; consul; containerd; convert; csplit; ctop; ctr; dialog;
@@ -64,126 +103,81 @@ sshfs; start-stop-daemon; stow; stress-ng; strip; supervisorctl; svn; swig; tabs
 terraform; tmux; tor; tshark; ufw; unrar; upnpc; vacuumdb; valgrind; varnishd; vault; vsftpd; w3m;
 watchman; whois; wkhtmltopdf; xauth; xmlstarlet; xsltproc; yamllint; zstd
 
-swarm: a swarm with more than 10000 tasks; services that run plugins
+system packages: Package versions in apk list and apk search; Running a database server installed
+from a system package
 
-docker buildx: .... of an image in a registry; annotations of an image index; annotations of
-images; answers of several targets as JSON; bake files of other machines; bake files that reckon
-for so long; bcrypt; builds by the driver ...; byteslen; bytesslice; caches of the type ...; can;
-chunklist; cidrhost; cidrnetmask; cidrsubnet; cidrsubnets; coalescelist; contexts that are other
-targets; convert; csvdecode; devices of builds; directives in templates of HCL; expressions that
-are more than 300 deep; formatdate; formatlist; forwarding SSH agents and keys; grouping by for in
-HCL; groups or targets that build on more than 100 others; HCL that is nested more than 100 deep;
-indent; index; lists that become arguments in HCL; log; parseint; regex; regex_replace; regexall;
-rsadecrypt; sethaselement; setintersection; setproduct; setsubtract; setsymmetricdifference;
-setunion; signum; splat expressions of HCL; starting a builder of its own; texts of more than ...
-letters in bake files; the descriptor in ...; the filter ... of past builds; the format ... of a
-past build; the function ... of bake files; timeadd; try; uuidv4; uuidv5
+node: Calling mutating array methods on objects that aren't arrays; cluster; dgram; domain; http2;
+inspector; node --help; node --inspect (no debugger can attach); node --watch; punycode; repl;
+sqlite; tls; trace_events; Type checking in tsc; v8; wasi; Writing declaration files in tsc
 
-docker: certificate authorities outside the swarm; completion scripts of other shells; contexts in
-zip files; dial-stdio to another machine; engine plugins of your own; Kubernetes endpoints of
-contexts; more than 512 MiB in a build context or an archive (... MiB); other releases of plugins;
-pushing plugins; volumes of a cluster
+npm: access; adduser; bugs; deprecate; diff; dist-tag; docs; doctor; edit; explain; explore;
+find-dupes; get; help; hook; init in package managers other than npm, except for yarn init -y;
+Install scripts that run a placeholder package (they are skipped with a warning); link; login;
+logout; org; outdated; owner; pack; Package versions that Drydock doesn't include (the nearest
+version is installed); Packages that Drydock doesn't include (a placeholder is installed); ping;
+pkg; publish; query; repo; search; shrinkwrap; star; stars; team; The interactive prompts of npm
+init; token; unpublish; unstar; up; update; upgrade; version; view; whoami
 
-docker compose: --... of docker compose build; Compose files from elsewhere: ...; docker compose
-bridge; publishing Compose applications
-
-the engine: a log of any length; a registry that asks for ...; a sparse file of ... bytes; an
-archive of more than 512 MiB; archives compressed with zstd; archives of images without a
-manifest.json; BuildKit sessions; copying from and to a volume of a plugin; GET
-/debug/pprof/{name:.*}; IPv6 subnets of overlay networks; kernel settings of one interface;
-networks without IPv4; other verbs of apt-mark; POST /plugins/create; POST
-/plugins/{name:.*}/upgrade; pushing plugins; settings given to start
-
-builds: additional build context ...; solving a definition of the client; words nested more than
-500 deep
-
-memory: ... on more than 32 MiB of data; a buffer larger than 512 MiB; a collection of more than
-4,194,304 keys or objects; a string longer than 256 MiB; an array of more than 33,554,432 items
-
-npm and pip: logging in to a registry
-
-node: --inspect: no debugger can attach; --watch; array methods on others; cluster; dgram; domain;
-http2; inspector; its help; punycode; repl; sqlite; tls; trace_events; type checking; v8; wasi;
-writing declaration files
-
-npm: ... init, but for yarn init -y; access; adduser; bugs; deprecate; diff; dist-tag; docs;
-doctor; edit; explain; explore; find-dupes; get; help; hook; installed by name only; link; login;
-logout; org; outdated; owner; pack; ping; pkg; publish; query; repo; search; shrinkwrap; star;
-stars; team; the nearest version is installed; the questions of npm init; the script ... was not
-run; token; unpublish; unstar; up; update; upgrade; version; view; whoami
-
-php: the interactive shell (-r runs a line)
-
-python: .../__init__.py; a __hash__ or __eq__ of a key that waits or takes long; a method of a key
-before the program runs; a product so large; a range so large; aifc; antigravity; asynchat;
-asynchronous generators; asyncore; audioop; binhex; building ...: no module lies in it; cgi;
-cgitb; chunk; codeop; companion.py; compileall; cProfile; crypt; ctypes; curses; dis; distutils;
-encodings; ensurepip; fcntl; ftplib; genericpath; idlelib; imaplib; imghdr; imp; its help;
-lib2to3; mailbox; mailcap; mmap; modulefinder; msilib; msvcrt; native code: ... has ...; netrc;
-nis; nntplib; nt; ntpath; nturl2path; opcode; os.fork() within a call from built-in code;
-ossaudiodev; pickletools; pipes; plistlib; poplib; profile; pstats; pty; py_compile; pyclbr;
-pydoc; pydoc_data; pyexpat; quopri; rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants;
+python: aifc; antigravity; asynchat; Asynchronous generators; asyncore; audioop; binhex; Calling a
+dictionary key's __hash__ or __eq__ before the program starts; cgi; cgitb; chunk; codeop;
+compileall; cProfile; crypt; ctypes; curses; Dictionary keys whose __hash__ or __eq__ blocks or
+runs for a long time; dis; distutils; encodings; ensurepip; fcntl; ftplib; genericpath; idlelib;
+imaplib; imghdr; imp; Installing a local project that contains no Python module; lib2to3; mailbox;
+mailcap; math.factorial and similar functions with more than 100,000 factors; mmap; modulefinder;
+msilib; msvcrt; netrc; nis; nntplib; nt; ntpath; nturl2path; opcode; os.fork() in a callback from
+built-in code; ossaudiodev; pickletools; pipes; plistlib; poplib; profile; pstats; pty;
+py_compile; pyclbr; pydoc; pydoc_data; pyexpat; python --help; quopri; Random integers from a
+range of 2^53 values or more; rlcompleter; smtpd; sndhdr; spwd; sre_compile; sre_constants;
 sre_parse; stringprep; sunau; symtable; syslog; tabnanny; telnetlib; this; tkinter; token; trace;
-tracemalloc; turtledemo; UDP in Python; uu; venv; wave; webbrowser; winreg; winsound; xdrlib;
-xmlrpc; zipapp
+tracemalloc; turtledemo; UDP sockets; uu; venv; wave; webbrowser; Wheels that contain native code;
+winreg; winsound; xdrlib; xmlrpc; zipapp
 
-pip: an index that is not an HTTP URL: ...; checking the hashes of ...; installed by name only;
-the question of pip uninstall
+pip: Checking the hashes of the packages that Drydock includes; Package indexes that aren't HTTP
+URLs; Packages that Drydock doesn't include (a placeholder is installed); The confirmation prompt
+of pip uninstall (use -y)
 
-apache: htpasswd: that kind of hash; httpd: CustomLog expr=; httpd: logs through a program; httpd:
-ProxyPass to ...; httpd: RewriteCond expr; httpd: sections in so many sections; httpd: the
-directive "..."; httpd: the flag ... of RewriteRule; httpd: the handler "..."
+npm and pip: Logging in to a registry
 
-flow: ... of Docker Flow Proxy
+php: The interactive shell (use php -r to run a line of code)
 
-redis: bf....; bitfield; bitfield_ro; cf....; CLIENT KILL; CLIENT PAUSE; CLIENT TRACKING; cms....;
-DUMP; fcall; fcall_ro; ft....; functions; graph....; json....; MEMORY STATS; migrate; modules;
-notifications of the key space; pfdebug; pfselftest; psync; replconf; replication; restore;
-restore-asking; scripts that allocate more than 512 MiB; scripts that run for so long; ssubscribe;
-strings of more than 16 MB; strings of more than 16 million bytes; sunsubscribe; sync; topk....;
-ts....; users beside the default one
+memory: Arrays of more than 33,554,432 items; Buffers larger than 512 MiB; Collections of more
+than 4,194,304 keys or objects; Most built-in functions on more than 32 MiB of data; Strings
+longer than 256 MiB
 
-mongo: $bucketAuto; $changeStream; $collStats; $densify; $documents; $fill; $geoNear;
-$graphLookup; $indexStats; $merge; $redact; $search; $setWindowFields; addShard; array filters of
-updates; BSON values of the type ...; bulkWrite; collStats; connectionStatus; createRole;
-currentOp; documents that are so deep; enableSharding; explain; fsync; getLog; getMore;
-getParameter; grantRolesToUser; mapReduce; profile; replSet...; serverStatus; setParameter;
-shardCollection; shutdown; top; validate
-
-nginx: ... to a socket file; absolute_redirect; add_after_body; add_before_body;
-add_header_inherit; add_trailer; add_trailer_inherit; addition_types; ancient_browser;
-ancient_browser_value; auth_request; auth_request_set; autoindex_format; blocks in so many blocks;
-charset_map; client_body_early_read; create_full_put_path; dav_access; dav_methods;
-debug_connection; debug_points; directio_alignment; disable_symlinks; early_hints; empty_gif;
-expires at a time of day; fastcgi_bind; fastcgi_cache_lock_age; fastcgi_cache_lock_timeout;
+nginx: absolute_redirect; add_after_body; add_before_body; add_header_inherit; add_trailer;
+add_trailer_inherit; addition_types; ancient_browser; ancient_browser_value; auth_request;
+auth_request_set; autoindex_format; charset_map; client_body_early_read; create_full_put_path;
+dav_access; dav_methods; debug_connection; debug_points; directio_alignment; disable_symlinks;
+early_hints; empty_gif; Entrypoint scripts that set environment variables (*.envsh); expires with
+a time of day; fastcgi_bind; fastcgi_cache_lock_age; fastcgi_cache_lock_timeout;
 fastcgi_cache_max_range_offset; fastcgi_cache_methods; fastcgi_cache_min_uses;
 fastcgi_cache_revalidate; fastcgi_catch_stderr; fastcgi_force_ranges; fastcgi_limit_rate;
 fastcgi_next_upstream_timeout; fastcgi_next_upstream_tries; fastcgi_pass_header;
 fastcgi_pass_request_body; fastcgi_pass_request_headers; fastcgi_send_lowat;
 fastcgi_socket_keepalive; fastcgi_socket_rcvbuf; fastcgi_socket_sndbuf; fastcgi_store;
-fastcgi_store_access; flv; grpc_...; gunzip_buffers; gzip_hash; gzip_no_buffer; gzip_window; hash;
+fastcgi_store_access; flv; grpc_*; gunzip_buffers; gzip_hash; gzip_no_buffer; gzip_window; hash;
 http2_body_preread_size; http2_chunk_size; http2_idle_timeout; http2_max_concurrent_pushes;
 http2_max_field_size; http2_max_header_size; http2_max_requests; http2_pool_size; http2_push;
 http2_recv_buffer_size; http2_recv_timeout; http2_streams_index_size; http3;
 http3_max_concurrent_streams; http3_stream_buffer_size; if_modified_since; keepalive_min_timeout;
 least_time; limit_conn_dry_run; limit_except; limit_req_dry_run; load_module; mail; max_headers;
-max_ranges; memcached_...; min_delete_depth; mirror; mirror_request_body; modern_browser;
-modern_browser_value; mp4; mp4_...; msie_padding; msie_refresh; nginx: the directive "...";
-open_file_cache_events; post_action; postpone_gzipping; proxy_bind; proxy_cache_convert_head;
-proxy_cache_max_range_offset; proxy_cookie_domain; proxy_cookie_flags; proxy_cookie_path;
-proxy_force_ranges; proxy_limit_rate; proxy_method; proxy_pass_header; proxy_pass_request_body;
-proxy_pass_request_headers; proxy_pass_trailers; proxy_redirect with a pattern; proxy_send_lowat;
-proxy_set_body; proxy_socket_rcvbuf; proxy_socket_sndbuf; proxy_ssl_certificate;
-proxy_ssl_certificate_cache; proxy_ssl_certificate_key; proxy_ssl_conf_command; proxy_ssl_crl;
-proxy_ssl_password_file; proxy_store; proxy_store_access; quic_...; random_index; real_ip_header;
-real_ip_recursive; recursive_error_pages; referer_hash_bucket_size; referer_hash_max_size;
-scgi_...; scripts that set variables (...); secure_...; send_lowat; set_real_ip_from; slice;
-split_clients; ssi; ssi_...; ssl_certificate_cache; ssl_certificate_compression;
+max_ranges; memcached_*; min_delete_depth; mirror; mirror_request_body; modern_browser;
+modern_browser_value; mp4; mp4_*; msie_padding; msie_refresh; open_file_cache_events; post_action;
+postpone_gzipping; proxy_bind; proxy_cache_convert_head; proxy_cache_max_range_offset;
+proxy_cookie_domain; proxy_cookie_flags; proxy_cookie_path; proxy_force_ranges; proxy_limit_rate;
+proxy_method; proxy_pass and similar directives with a Unix socket; proxy_pass_header;
+proxy_pass_request_body; proxy_pass_request_headers; proxy_pass_trailers; proxy_redirect with a
+regular expression; proxy_send_lowat; proxy_set_body; proxy_socket_rcvbuf; proxy_socket_sndbuf;
+proxy_ssl_certificate; proxy_ssl_certificate_cache; proxy_ssl_certificate_key;
+proxy_ssl_conf_command; proxy_ssl_crl; proxy_ssl_password_file; proxy_store; proxy_store_access;
+quic_*; random_index; real_ip_header; real_ip_recursive; recursive_error_pages;
+referer_hash_bucket_size; referer_hash_max_size; scgi_*; secure_*; send_lowat; set_real_ip_from;
+slice; split_clients; ssi; ssi_*; ssl_certificate_cache; ssl_certificate_compression;
 ssl_client_certificate; ssl_conf_command; ssl_crl; ssl_ech_file; ssl_engine;
 ssl_object_cache_inheritable; ssl_ocsp; ssl_ocsp_cache; ssl_ocsp_responder; ssl_password_file;
 ssl_reject_handshake; ssl_session_ticket_key; ssl_stapling_file; ssl_stapling_responder;
-ssl_verify_client; ssl_verify_depth; sticky; stream; sub_...; subrequest_output_buffer_size;
-thread_pool; tunnel_...; userid; userid_...; uwsgi_bind; uwsgi_cache_lock_age;
+ssl_verify_client; ssl_verify_depth; sticky; stream; sub_*; subrequest_output_buffer_size;
+thread_pool; tunnel_*; userid; userid_*; uwsgi_bind; uwsgi_cache_lock_age;
 uwsgi_cache_lock_timeout; uwsgi_cache_max_range_offset; uwsgi_cache_methods; uwsgi_cache_min_uses;
 uwsgi_cache_revalidate; uwsgi_force_ranges; uwsgi_limit_rate; uwsgi_modifier1; uwsgi_modifier2;
 uwsgi_next_upstream_timeout; uwsgi_next_upstream_tries; uwsgi_pass_header;
@@ -192,71 +186,51 @@ uwsgi_socket_sndbuf; uwsgi_ssl_certificate; uwsgi_ssl_certificate_cache;
 uwsgi_ssl_certificate_key; uwsgi_ssl_ciphers; uwsgi_ssl_conf_command; uwsgi_ssl_crl;
 uwsgi_ssl_name; uwsgi_ssl_password_file; uwsgi_ssl_protocols; uwsgi_ssl_server_name;
 uwsgi_ssl_session_reuse; uwsgi_ssl_trusted_certificate; uwsgi_ssl_verify; uwsgi_ssl_verify_depth;
-uwsgi_store; uwsgi_store_access; uwsgi_string; valid_referers; worker_rlimit_core
+uwsgi_store; uwsgi_store_access; uwsgi_string; valid_referers; Very deeply nested blocks;
+worker_rlimit_core
 
-package: servers of databases as packages; versions of packages
-
-postgres: acosd(); acosh(); ALTER DATABASE ... SET SCHEMA; any_value(); asinh(); atanh();
-bit_count(); box(); center(); circle(); CLOSE; convert(); convert_from(); convert_to(); cosh();
-cot(); covar_pop(); covar_samp(); crc32(); current_query(); DECLARE; FETCH; gen_random_bytes();
-get_bit(); get_byte(); IMPORT; inet_client_addr(); inet_server_addr(); LOAD; localtime(); lseg();
-make_timestamptz(); MERGE; min_scale(); MOVE; normalize(); parse_ident(); path(); pg_dump into a
-folder; plainto_tsquery(); point(); polygon(); query_to_xml(); radius(); regr_intercept();
-regr_r2(); regr_slope(); results in binary form; scale(); SECURITY; set_bit(); set_byte();
-setweight(); sind(); sinh(); strip(); table_to_xml(); tand(); tanh(); to_ascii(); to_tsquery();
-to_tsvector(); trim_scale(); unistr(); upper_inc(); xmlagg(); xmlcomment(); xpath()
-
-psql: bind; copyright; crosstabview; dA; dAc; dAf; dAo; dAp; dC; de; des; det; deu; dew; dF; dFd;
-dFp; dFt; dl; dP; dPi; dPt; drds; dRp; dRs; dX; e; edit; ef; errverbose; ev; gdesc; h; H; help;
-html; lo_export; lo_import; lo_list; lo_unlink; password; prompt; psql with results for another
-program; s; T
-
-rabbitmq: AMQP; plugins of RabbitMQ
-
-registry: garbage-collect
-
-postgres and mysql: %TYPE of a variable; ... behind CREATE ROLE; ... in a format; ... when a date
-is read; ALIAS FOR; array_fill of arrays in arrays; arrays of arrays; BEGIN ATOMIC; BINARY; bits
-that are not written as 0 and 1; changes of such a table; COLLATE of a column; constraints that
-are checked later; COPY of a program; CREATE CONSTRAINT TRIGGER; CUBE of more than 12 columns;
-cursors in functions; defaults of domains; DELETE from several tables; EXCLUDE; EXCLUDE in a
-window; EXPLAIN in the format ...; functions in the language ...; functions written in C;
-generated columns; indexes of expressions; INTERVAL before a date; IS JSON; JSON paths; more than
-4096 grouping sets; numbers of so many digits; ON COMMIT of temporary tables; ON CONFLICT of a
-constraint; PARTITION BY; pg_sleep of less than nothing; privileges on columns; REFERENCING of a
-trigger; rowid of a table without INTEGER PRIMARY KEY; rules for SELECT; SET CONSTRAINTS; SET
-PASSWORD; sha2 of ... bits; slices of slices; substring with SQL's own patterns; TABLESAMPLE;
-texts of more than 16 million letters; the catalogue's ...; to rename columns of tables with
-checks; to_char of what is no number; triggers of views; triggers that fire later; types made by
-...; WITHOUT ROWID
+apache: CustomLog with expr=; Piping logs to a program; ProxyPass schemes other than http, https,
+fcgi and balancer; RewriteCond expr; Some directives (the error names the directive); Some
+handlers (the error log names the handler); Some hash types in htpasswd -v; Some RewriteRule
+flags; Very deeply nested sections
 
 traefik: The dashboard
 
-the shell: bash --help; fc without -l
+flow-proxy: Some endpoints of the Docker Flow Proxy API
 
-tools: ab: https; apt: for ...: of the machine's packages only ...; apt: for an engine that goes
-back to an older version; brctl: use 'ip link' or 'docker network'; cal: -j; chroot: --userspec
-with names; chroot: of a process that runs; cowsay: other animals; cowsay: without a terminal;
-cpio: -p; curl: --help; dpkg: the packages of the base; httping: https; iptables: rules of one's
-own: ...; linuxkit: build of a file at a URL; linuxkit: build with the key ...; linuxkit: linuxkit
-pulling ... while Docker has another image of that name; linuxkit: linuxkit without a running
-Docker engine; linuxkit: only "linuxkit build" is, and nothing boots what it makes; lsns: of one
-namespace; machine-tools: -i; netcat: -u; nslookup: other questions than that for the addresses of
-a name; nslookup: without a name; packers: --list; perl: whole programs of Perl; programs: the
-syntax of zsh; readlink: -x; readlink: b: block devices; sed: e; sysctl: -p; systemctl: --help;
-systemctl: -f; systemctl: lists of units; systemctl: matches
+postgres and mysql: %TYPE of a variable; ALIAS FOR; array_fill with more than one dimension;
+Arrays of arrays; BEGIN ATOMIC; BINARY; Bit strings with digits other than 0 and 1; COLLATE on a
+column; Column privileges; COPY to or from a program; CREATE CONSTRAINT TRIGGER; CUBE with more
+than 12 columns; Cursors in functions; Default values for domains; Deferred constraints; Deferred
+triggers; DELETE from several tables; EXCLUDE; EXCLUDE in a window frame; EXPLAIN formats other
+than text and JSON; Functions in languages other than SQL and PL/pgSQL; Functions written in C;
+Generated columns; Indexes on expressions; INTERVAL as the left operand in MySQL date arithmetic;
+IS JSON; JSON paths; More than 4,096 grouping sets; Multi-table statements that modify something
+other than a plain table; Numbers with a very large number of digits; ON COMMIT for temporary
+tables; ON CONFLICT on a constraint in SQLite; PARTITION BY; pg_sleep with a negative duration;
+REFERENCING in a trigger; Renaming columns in tables with CHECK constraints; rowid in a table
+without an INTEGER PRIMARY KEY; Rules on SELECT; SET CONSTRAINTS; SET PASSWORD; sha2 with a length
+other than 256 bits; Slices of array slices; Some CREATE ROLE options; Some forms of CREATE TYPE;
+Some parts of the PostgreSQL system catalog; Some patterns for formatting dates; Some patterns for
+parsing dates; Strings longer than 16 million characters; substring with SQL regular expressions;
+TABLESAMPLE; to_char with a numeric format and a value that isn't a number; Triggers on views;
+WITHOUT ROWID
 
-git: am; apply; archive; bisect; blame; bundle; cat-file; clean; format-patch; fsck; gc; grep;
-gui; hash-object; lfs; ls-remote; ls-tree; notes; of the Internet's repositories there are only
-small copies of ...; rebase; rev-list; shortlog; show-ref; submodule; symbolic-ref; update-index;
-worktree; write-tree
+postgres: acosd(); acosh(); ALTER DATABASE NAME SET SCHEMA; any_value(); asinh(); atanh();
+bit_count(); box(); center(); circle(); CLOSE; convert(); convert_from(); convert_to(); cosh();
+cot(); covar_pop(); covar_samp(); crc32(); current_query(); DECLARE; FETCH; gen_random_bytes();
+get_bit(); get_byte(); IMPORT; inet_client_addr(); inet_server_addr(); LOAD; localtime(); lseg();
+make_timestamptz(); MERGE; min_scale(); MOVE; normalize(); parse_ident(); path();
+plainto_tsquery(); point(); polygon(); Query results in binary format; query_to_xml(); radius();
+regr_intercept(); regr_r2(); regr_slope(); scale(); SECURITY; set_bit(); set_byte(); setweight();
+sind(); sinh(); strip(); table_to_xml(); tand(); tanh(); The directory format of pg_dump;
+to_ascii(); to_tsquery(); to_tsvector(); trim_scale(); unistr(); upper_inc(); xmlagg();
+xmlcomment(); xpath()
 
-openssl: asn1parse; ca; ciphers; cms; crl; ec; enc: ciphers; extensions in requests; genpkey;
-openssl: the extension ...; pkcs12; pkcs8; pkey; req -text; req with a configuration of your own;
-rsa; RSA keys of ... bits; s_client; s_server; speed
-
-ssh: anything but -p, -f or -e, and a command; from one other machine to another; other subsystems
-than sftp
+psql: \\bind; \\copyright; \\crosstabview; \\dA; \\dAc; \\dAf; \\dAo; \\dAp; \\dC; \\de; \\des; \\det; \\deu;
+\\dew; \\dF; \\dFd; \\dFp; \\dFt; \\dl; \\dP; \\dPi; \\dPt; \\drds; \\dRp; \\dRs; \\dX; \\e; \\edit; \\ef;
+\\errverbose; \\ev; \\gdesc; \\h; \\H; \\help; \\html; \\lo_export; \\lo_import; \\lo_list; \\lo_unlink;
+\\password; \\prompt; \\s; \\T; Piping query results to a program
 
 mysql: aes_decrypt(); aes_encrypt(); ANALYZE; asin(); atan(); atan2(); benchmark(); bin_to_uuid();
 BINLOG; bit_length(); CACHE; CALL; CHANGE; charset(); CHECK; CHECKSUM; CLONE; coercibility();
@@ -269,4 +243,50 @@ regexp_replace(); regexp_substr(); release_all_locks(); release_lock(); REPAIR; 
 RESTART; SHUTDOWN; SIGNAL; sin(); soundex(); STOP; subtime(); tan(); time_format(); timediff();
 timestampadd(); to_base64(); to_seconds(); uncompress(); unhex(); UNINSTALL; updatexml();
 uuid_short(); uuid_to_bin(); validate_password_strength(); weight_string(); XA; yearweek()
+
+mongo: $bucketAuto; $changeStream; $collStats; $densify; $documents; $fill; $geoNear;
+$graphLookup; $indexStats; $merge; $redact; $search; $setWindowFields; addShard; Array filters in
+updates; bulkWrite; collStats; connectionStatus; createRole; currentOp; enableSharding; explain;
+fsync; getLog; getMore; getParameter; grantRolesToUser; mapReduce; profile; replSet*;
+serverStatus; setParameter; shardCollection; shutdown; Some BSON types; top; validate; Very deeply
+nested documents
+
+redis: ACL users other than default; bf.*; bitfield; bitfield_ro; cf.*; CLIENT KILL; CLIENT PAUSE;
+CLIENT TRACKING; cms.*; DUMP; fcall; fcall_ro; ft.*; graph.*; json.*; Keyspace notifications; Lua
+scripts that allocate more than 512 MiB; Lua strings longer than 16 million bytes; MEMORY STATS;
+migrate; pfdebug; pfselftest; psync; Redis functions; Redis modules; replconf; Replication;
+restore; restore-asking; ssubscribe; String values larger than 16 MB; sunsubscribe; sync; topk.*;
+ts.*; Very long-running Lua scripts
+
+rabbitmq: Plugins; The AMQP protocol
+
+registry: garbage-collect
+
+shell: bash --help; fc without -l
+
+git: am; apply; archive; bisect; blame; bundle; cat-file; clean; Cloning from the internet, except
+for reduced copies of the repositories that lessons use; format-patch; fsck; gc; grep; gui;
+hash-object; lfs; ls-remote; ls-tree; notes; rebase; rev-list; shortlog; show-ref; submodule;
+symbolic-ref; update-index; worktree; write-tree
+
+openssl: asn1parse; ca; ciphers; cms; crl; ec; Encryption with openssl enc (Base64 encoding
+works); Extensions in certificate requests; genpkey; openssl req -text; openssl req with a custom
+configuration file; pkcs12; pkcs8; pkey; rsa; RSA key sizes that aren't a multiple of 1,024 bits,
+or are above 8,192; s_client; s_server; Some X.509 extensions; speed
+
+ssh: scp between two remote hosts; sshpass without a command, or without one of -p, -f and -e;
+Subsystems other than sftp
+
+tools: ab with HTTPS; apt on a node, for most packages other than Docker's; apt on a node, to
+downgrade Docker Engine; brctl commands other than show (use ip link or docker network); cal -j;
+chroot --userspec with names instead of numeric IDs; chrt, ionice and taskset on a running process
+(-p); cowsay with other animals; cpio -p; curl --help; dig and host without a name; dockerd
+--help; dpkg queries about the packages of the base system; drill queries other than address
+lookups; file -i; httping with HTTPS; iptables commands that change rules; journalctl -f;
+journalctl with match arguments; linuxkit build with a URL; linuxkit build with some configuration
+keys; linuxkit commands other than build, and booting the result; linuxkit pulling an image when
+Docker has a different image with the same name; linuxkit without a running Docker engine; lsns
+for a single namespace; mknod for block devices; mountpoint -x; nc -u (netcat over UDP); perl with
+full programs; sed scripts that use the e command; sl without a terminal; sysctl -p; systemctl
+listing units; xz --list; zsh syntax
 `;
