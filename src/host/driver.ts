@@ -186,7 +186,10 @@ export class ClusterDriver implements ClusterControl {
   }
 
   resend(): Promise<void> {
-    return this.perform(() => this.updates.resend());
+    return this.perform(() => {
+      this.updates.resend();
+      return this.sendUpdate();
+    });
   }
 
   runTo(at: number): Promise<void> {

@@ -221,6 +221,10 @@ export class MessageHost implements SimulatedHost {
     return this.control.attempt(request);
   }
 
+  refresh(): Promise<void> {
+    return this.control.resend();
+  }
+
   runTo(at: number): Promise<void> {
     return this.control.runTo(at);
   }

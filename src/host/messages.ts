@@ -150,7 +150,7 @@ export interface ClusterControl {
   chaos(line: string): Promise<{ text: string; exitCode: number }>;
   addNode(): Promise<string>;
   removeNode(node: string): Promise<void>;
-  /** The next update carries everything. */
+  /** Sends a complete update now. */
   resend(): Promise<void>;
   /** At full speed, whatever the pace, to that instant. */
   runTo(at: number): Promise<void>;

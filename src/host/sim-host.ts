@@ -15,6 +15,8 @@ export interface SimulatedHost extends ClusterHost {
   attempt(request: ExecRequest): Promise<ExecAnswer>;
   /** At full speed, whatever the pace, to that virtual instant. */
   runTo(at: number): Promise<void>;
+  /** Sends subscribers a complete update now, instead of at the next regular time. */
+  refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
   /** Asks registries of packages for machines, which stand still meanwhile. Nobody is asked if it is not set. */

@@ -1,14 +1,21 @@
 /** Reads checks: short English sentences about the cluster, as people write them. */
+import { commandCondition, CONDITIONS, OK_CONDITION } from './conditions';
 import type { Check } from './lab';
 import { SENTENCES } from './sentences';
 
 /** Some patterns take quadratic time. */
 const SENTENCE_MAX = 4000;
 
-/** Reads a sentence; undefined where it is none that labs know. */
-export function parseCheck(sentence: string): Check | undefined {
+/** Parses a check sentence or a wait condition; undefined if the text is neither. */
+export function parseCheck(text: string): Check | undefined {
+  return parseSentence(text) ?? parseWith(CONDITIONS, text) ?? commandCondition(text);
+}
+
+export const parseSentence = (text: string): Check | undefined => parseWith(SENTENCES, text);
+
+function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined {
   if (sentence.length > SENTENCE_MAX) return undefined;
-  for (const [, pattern, evaluate] of SENTENCES) {
+  for (const [, pattern, evaluate] of table) {
     const match = pattern.exec(sentence);
     if (!match) continue;
     const words = match.slice(1);
@@ -22,7 +29,9 @@ const WORDS = new Set(SENTENCES.flatMap(([, { source }]) => source.match(/[a-z]{
 
 /** As the patterns want it: without a list's mark or a full stop, in their letter case, with straight quotes. */
 export function plainSentence(written: string): string {
-  const text = written.trim().replace(/^[-*+] +|\.$/g, '');
+  const item = written.trim().replace(/^[-*+] +/, '');
+  if (OK_CONDITION.test(item)) return item;
+  const text = item.replace(/\.$/, '');
   const straight = text.replace(/[\u201c-\u201f]/g, '"');
   const at = straight.indexOf('"');
   const end = at < 0 ? straight.length : at;

@@ -5,10 +5,10 @@
 import type { ImageSummary, Node, Service, Task } from '../api';
 import { clusterOf, type CheckResult, type LabView } from './view';
 
-type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
+export type Evaluate = (words: readonly string[], view: LabView) => CheckResult;
 
-const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
-const count = (have: number, want: number): CheckResult => ({
+export const yes = (done: boolean): CheckResult => ({ done, progress: '', begun: done });
+export const count = (have: number, want: number): CheckResult => ({
   done: have === want,
   progress: have === want ? '' : have > want ? `${have} now` : `${have} of ${want} so far`,
   begun: have > 0 && want > 0,
@@ -23,17 +23,17 @@ function leaders(view: LabView): readonly string[] {
   return on.flatMap(([name, screen]) => (screen.raft?.role === 'leader' ? [name] : []));
 }
 
-function nodeNamed(view: LabView, name: string): Node | undefined {
+export function nodeNamed(view: LabView, name: string): Node | undefined {
   const nodes = (clusterOf(view)?.nodes ?? []).filter((n) => n.Description.Hostname === name);
   // A machine that left and joined again has two records: the live one speaks.
   return nodes.find((n) => n.Status.State === 'ready') ?? nodes[nodes.length - 1];
 }
 
-function serviceNamed(view: LabView, name: string): Service | undefined {
+export function serviceNamed(view: LabView, name: string): Service | undefined {
   return clusterOf(view)?.services.find((s) => s.Spec.Name === name);
 }
 
-function tasksOf(view: LabView, name: string): readonly Task[] {
+export function tasksOf(view: LabView, name: string): readonly Task[] {
   const id = serviceNamed(view, name)?.ID;
   return (clusterOf(view)?.tasks ?? []).filter((t) => id !== undefined && t.ServiceID === id);
 }

@@ -6,4 +6,4 @@ export * from './format/read-lab';
 export * from './library';
 export * from './import';
 export * from './needs';
-export * from './sentences';
+export { SENTENCES } from './sentences';

@@ -24,6 +24,9 @@ import { waitOn } from './wait';
 /** Seconds of the cluster's time, if none are named. */
 const PATIENCE = 90;
 
+/** Output of each node's last command, which `printed` checks search. */
+const lastOutput = new WeakMap<SimulatedHost, Readonly<Record<string, string>>>();
+
 interface Answer {
   readonly status: number;
   readonly text: string;
@@ -81,6 +84,7 @@ async function runCommand(host: SimulatedHost, own: string, text: string): Promi
   const { command = '', stdin = '', node = own } = wordsOf(text, 'command');
   if (!(await namesOf(host)).includes(node)) return bad(`there is no machine ${node}`);
   const { exitCode = null, stdout, stderr } = await host.exec({ node, command, stdin });
+  lastOutput.set(host, { ...lastOutput.get(host), [node]: stdout + stderr });
   return good({ exitCode, stdout, stderr });
 }
 
@@ -96,7 +100,9 @@ async function wait(host: SimulatedHost, own: string, text: string): Promise<Ans
     return good(await clockOf(host));
   }
   try {
-    if (await waitOn(host, node, what, time)) return good(await clockOf(host));
+    const printed = lastOutput.get(host) ?? {};
+    if (await waitOn(host, { condition: what, node, seconds: time, printed }))
+      return good(await clockOf(host));
     return bad(`"${what}" did not come true within ${time} s`, 409);
   } catch (error) {
     if (error instanceof UnknownWait) return bad(error.message);

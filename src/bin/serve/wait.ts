@@ -1,18 +1,62 @@
-/** Waits of a served cluster: its time passes at full speed until something is so. */
+/** Waits on a served cluster: virtual time runs at full speed until a wait condition or a lab check holds. */
 import { SECOND_US } from '../../lib/base';
-import type { SimulatedHost } from '../../host';
+import type { ClusterUpdate, SimulatedHost } from '../../host';
+import type { Check } from '../../labs';
+import { parseSentence, plainSentence } from '../../labs/texts';
 import { waiting } from './conditions';
 
-/** What `timeout` exits with. */
+/** The exit code of `timeout`. */
 const TIMED_OUT = 124;
+const CHECK_EVERY_US = 250_000;
 
-/** False if it is not so within that time; the commands that ask are typed on `node`. */
-export async function waitOn(
-  host: SimulatedHost,
-  node: string,
-  condition: string,
-  seconds: number,
-): Promise<boolean> {
+export interface Wait {
+  readonly condition: string;
+  /** The node that runs the commands of a wait condition. */
+  readonly node: string;
+  readonly seconds: number;
+  /** Output of each node's last command, for `printed` checks. */
+  readonly printed: Readonly<Record<string, string>>;
+}
+
+/** False if the condition doesn't hold in time. */
+export function waitOn(host: SimulatedHost, wait: Wait): Promise<boolean> {
+  const check = parseSentence(plainSentence(wait.condition));
+  return check ? waitForCheck(host, check, wait) : waitForCondition(host, wait);
+}
+
+async function waitForCheck(host: SimulatedHost, check: Check, wait: Wait): Promise<boolean> {
+  let { now } = await host.clock();
+  const end = now + Math.round(wait.seconds * SECOND_US);
+  let heldBefore = false;
+  for (;;) {
+    const screens = await screensAt(host, now);
+    const { done, isUnsure } = check.evaluate({ screens, printed: wait.printed });
+    if (done && (!isUnsure || heldBefore || now >= end)) return true;
+    if (now >= end) return false;
+    heldBefore = done;
+    await host.runTo(Math.min(end, now + CHECK_EVERY_US));
+    ({ now } = await host.clock());
+  }
+}
+
+/** Updates are paced by the wall clock, so this asks for one. That keeps a wait deterministic. */
+async function screensAt(host: SimulatedHost, now: number): Promise<ClusterUpdate['screens']> {
+  let screens: ClusterUpdate['screens'] = {};
+  let stop = (): unknown => undefined;
+  const arrived = new Promise<void>((resolve) => {
+    stop = host.subscribe((update) => {
+      screens = { ...screens, ...update.screens };
+      if (update.clock.now >= now) resolve();
+    });
+  });
+  await host.refresh();
+  await arrived;
+  stop();
+  return screens;
+}
+
+async function waitForCondition(host: SimulatedHost, wait: Wait): Promise<boolean> {
+  const { condition, node, seconds } = wait;
   let { now } = await host.clock();
   const steps = waiting(() => now / SECOND_US, condition, seconds);
   let step = steps.next();

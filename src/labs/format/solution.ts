@@ -64,9 +64,11 @@ function readLine(text: string, step: string): SolutionLine | string | undefined
   if (word === 'write' && rest !== '') return { kind: 'write', path: absolute(rest), step };
   if (word === 'chaos' && rest !== '') return { kind: 'chaos', line: rest };
   if (word === 'wait' && rest !== '') {
-    const seconds = /^(\d+)\s*(s|seconds?)?$/.exec(rest)?.[1];
+    const seconds = /^(?:sleep )?(\d+)\s*(s|seconds?)?$/.exec(rest)?.[1];
     if (seconds !== undefined) return { kind: 'pause', seconds: Number(seconds) };
     const check = parseCheck(plainSentence(rest));
+    if (check?.script)
+      return `a solution cannot wait for a command; put it in a check block: ${text}`;
     return check ? { kind: 'wait', check } : `cannot wait for: ${text}`;
   }
   return `not understood: ${text}`;

@@ -1,6 +1,6 @@
 /** Waits of scripts: for a sentence that labs know, or for a text in a terminal. */
 import { stripControls } from '../../labs';
-import { parseCheck, plainSentence } from '../../labs/texts';
+import { parseSentence, plainSentence } from '../../labs/texts';
 import { useCluster } from '../state/cluster-store';
 import { onPrinted } from '../terminal/terminal-session';
 
@@ -38,7 +38,7 @@ export async function pass(seconds: number): Promise<void> {
 
 /** Rejects once so many seconds of the cluster's time have passed. */
 export function waitFor(what: string, seconds = Infinity): Promise<void> {
-  const check = parseCheck(plainSentence(what));
+  const check = parseSentence(plainSentence(what));
   const { now } = useCluster.getState().clock;
   const holds = () => {
     if (!check) return Object.values(printed).some((text) => text.includes(what));
