@@ -3,7 +3,7 @@
  * Rust's targets, Node's corepack.
  */
 import { sys, type Program, type ProcessStart, type Sys } from '../../linux/kernel';
-import { err, makeFolder, out, readIfThere, refuse, writeText } from './stand-in';
+import { err, out, readIfThere, refuse, writeText } from './stand-in';
 
 const wordsOf = ({ argv }: ProcessStart) => argv.slice(1).filter((arg) => !arg.startsWith('-'));
 
@@ -73,7 +73,7 @@ function* apacheSwitch({ argv }: ProcessStart): Sys<number> {
     const file = `${name}.${kind === 'mod' ? 'load' : 'conf'}`;
     if (way === 'dis') yield* sys.attempt(sys.unlink(`${folder}-enabled/${file}`));
     else {
-      yield* makeFolder(`${folder}-enabled`);
+      yield* sys.makeDirectories(`${folder}-enabled`);
       yield* sys.attempt(
         sys.symlink(`../${folder.slice(13)}-available/${file}`, `${folder}-enabled/${file}`),
       );

@@ -12,7 +12,6 @@ import {
   copyFolder,
   err,
   filesBelow,
-  makeFolder,
   note,
   optionsOf,
   out,
@@ -127,7 +126,7 @@ function* buildPom(
   const packaging = field(own, 'packaging') ?? 'jar';
   if (packaging === 'pom') return true;
   const target = `${folder}/target`;
-  yield* makeFolder(`${target}/classes`);
+  yield* sys.makeDirectories(`${target}/classes`);
   yield* copyFolder(`${folder}/src/main/resources`, `${target}/classes`);
   if (!isPacked) return true;
   const parent = /<parent>[\s\S]*?<\/parent>/.exec(pom)?.[0] ?? '';
@@ -291,7 +290,7 @@ export function* jar(start: ProcessStart): Sys<number> {
   const folders = ['BOOT-INF/classes', 'BOOT-INF/lib', 'META-INF', 'org'];
   if (/t/.test(mode)) yield* out(folders.map((folder) => `${folder}/`).join('\n'));
   else {
-    for (const folder of folders) yield* makeFolder(folder);
+    for (const folder of folders) yield* sys.makeDirectories(folder);
     for (const folder of ['.', 'BOOT-INF/classes', 'BOOT-INF/lib', 'META-INF'])
       yield* writeText(`${folder}/${ARCHIVE}`, text);
   }

@@ -44,7 +44,7 @@ export function* writeProgram(path: string, { name, ports }: Built, bytes: numbe
   const data = new Uint8Array(bytes);
   data.set(elfHeader());
   data.set(text, ELF_HEADER_BYTES);
-  yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
+  yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')));
   yield* sys.writeFile(path, data, 0o755);
 }
 
@@ -59,17 +59,8 @@ export function* runBuilt(start: ProcessStart, built: Built): Sys<number> {
   return yield* unsimulatedServer(start, built);
 }
 
-/** With those above it. */
-export function* makeFolder(path: string): Sys<void> {
-  if (path === '' || path === '.') return;
-  for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
-    yield* sys.attempt(sys.mkdir(end < 0 ? path : path.slice(0, end), 0o777), 'EEXIST');
-    if (end < 0) return;
-  }
-}
-
 export function* writeText(path: string, text: string): Sys<void> {
-  yield* makeFolder(path.slice(0, Math.max(0, path.lastIndexOf('/'))));
+  yield* sys.makeDirectories(path.slice(0, Math.max(0, path.lastIndexOf('/'))));
   yield* sys.writeFile(path, text, 0o644);
 }
 
@@ -96,7 +87,7 @@ export function* filesBelow(folder: string, pattern: RegExp, levels = 8): Sys<st
 export function* copyFolder(from: string, to: string): Sys<void> {
   for (const file of yield* filesBelow(from, /./)) {
     const target = `${to}/${from === '.' ? file : file.slice(from.length + 1)}`;
-    yield* makeFolder(target.slice(0, target.lastIndexOf('/')));
+    yield* sys.makeDirectories(target.slice(0, target.lastIndexOf('/')));
     yield* sys.writeFile(target, yield* sys.readFile(file), 0o644);
   }
 }

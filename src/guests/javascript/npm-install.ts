@@ -54,15 +54,8 @@ function* isOffline(): Sys<boolean> {
   return !interfaces.some((each) => each.kind !== 'loopback' && each.addresses.length > 0);
 }
 
-function* removeAll(path: string): Sys<void> {
-  if ((yield* sys.lstat(path)).type !== 'dir') {
-    yield* sys.unlink(path);
-    return;
-  }
-  for (const { name } of yield* sys.readdir(path)) yield* removeAll(`${path}/${name}`);
-  // A mounted folder stays, empty.
-  yield* sys.attempt(sys.rmdir(path), 'EBUSY');
-}
+/** A mounted directory is emptied, but stays. */
+const uninstall = (path: string) => sys.attempt(sys.removeAll(path), 'EBUSY');
 
 const placeOf = ({ from }: Package) =>
   from?.kind === 'archive' ? from.integrity : from?.kind === 'link' ? from.spec : '';
@@ -92,7 +85,7 @@ export function* apply(folder: string, before: Tree, after: Tree, programs?: str
   for (const [path, found] of before) {
     const next = after.get(path);
     if (next && isSame(found, next)) continue;
-    if (yield* sys.exists(`${folder}/${path}`, false)) yield* removeAll(`${folder}/${path}`);
+    if (yield* sys.exists(`${folder}/${path}`, false)) yield* uninstall(`${folder}/${path}`);
     if (!next) removed++;
   }
   for (const [path, found] of coming) {
@@ -224,7 +217,7 @@ export function* install(
   const before: Tree = isClean ? new Map() : yield* readTree(folder);
   yield* warn(noticesOf(before, tree, env['NODE_VERSION'] ?? '20.0.0'));
   if (isClean && (yield* sys.exists(`${folder}/node_modules`)))
-    yield* removeAll(`${folder}/node_modules`);
+    yield* uninstall(`${folder}/node_modules`);
   const counts = yield* apply(folder, before, tree);
   if (typed.length > 0 && !flags.includes('--no-save')) yield* writeManifest(project);
   const isKept = isClean || flags.some((flag) => /^--no-(?:package-lock|save)$/.test(flag));
@@ -328,7 +321,7 @@ function* installGlobally(
     const [typed] = readWish(text);
     if (command === 'uninstall') {
       const path = `${GLOBAL}/node_modules/${typed}`;
-      if (yield* sys.exists(path)) yield* removeAll(path);
+      if (yield* sys.exists(path)) yield* uninstall(path);
       continue;
     }
     const found = yield* findTyped(text, yield* sys.getcwd(), remote);
@@ -353,7 +346,7 @@ function* installGlobally(
 
 /** A package with all that it needs below it; answers both. */
 function* putGlobally(path: string, found: Package, remote?: Remote): Sys<Tree> {
-  if (yield* sys.exists(path, false)) yield* removeAll(path);
+  if (yield* sys.exists(path, false)) yield* uninstall(path);
   yield* apply(
     GLOBAL,
     new Map(),

@@ -15,7 +15,7 @@ import {
   type ProcessStart,
   type Sys,
 } from '../../linux/kernel';
-import { err, makeFolder, optionsOf, out, readIfThere, refuse } from '../builders/stand-in';
+import { err, optionsOf, out, readIfThere, refuse } from '../builders/stand-in';
 import { node } from './node';
 
 const NODE_BYTES = 35_000_000;
@@ -124,7 +124,7 @@ export function* pkg({ argv, env }: ProcessStart): Sys<number> {
 }
 
 function* writeExecutable(path: string, packed: Packed): Sys<void> {
-  if (path.includes('/')) yield* makeFolder(folderOf(path));
+  if (path.includes('/')) yield* sys.makeDirectories(folderOf(path));
   const text = encodeUtf8(`#!drydock packed-node\n${JSON.stringify(packed)}\n`);
   const fd = yield* sys.open(path, { write: true, create: true, truncate: true }, 0o755);
   yield* sys.write(fd, elfHeader());

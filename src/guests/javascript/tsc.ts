@@ -3,7 +3,7 @@
  * checked, and no declarations are written.
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { err, filesBelow, makeFolder, out, readIfThere } from '../builders/stand-in';
+import { err, filesBelow, out, readIfThere } from '../builders/stand-in';
 import { NotSimulated } from './fault';
 import { TypeScriptError, withoutTypes, type TypeScriptOptions } from './typescript';
 
@@ -211,7 +211,7 @@ function* data(sources: readonly string[], root: string, output: string): Sys<vo
 }
 
 function* write(path: string, text: string): Sys<void> {
-  if (path.includes('/')) yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
+  if (path.includes('/')) yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')));
   const done = yield* sys.attempt(sys.writeFile(path, text));
   if (done instanceof SysError)
     yield* err(`error TS5033: Could not write file '${path}': ${done.errno}.`);

@@ -2,7 +2,6 @@
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { registryUrl, withVariables } from '../interpreter/registries';
 import type { IndexOption } from './requirements';
-import { makeFolder } from './sites';
 
 type Env = Readonly<Record<string, string>>;
 const userFile = (env: Env) => `${env['HOME'] ?? '/root'}/.config/pip/pip.conf`;
@@ -65,7 +64,7 @@ export function* configure(args: readonly string[], env: Env): Sys<void> {
   const line = verb === 'set' ? [`${key} = ${value}`] : [];
   if (at >= 0) kept.splice(at + 1, 0, ...line);
   else kept.unshift(`[${section}]`, ...line);
-  yield* makeFolder(file.replace(/\/[^/]*$/, ''));
+  yield* sys.makeDirectories(file.replace(/\/[^/]*$/, ''), 0o755);
   yield* sys.writeFile(file, kept.join('\n'), 0o644);
   yield* sys.write(1, `Writing to ${file}\n`);
 }

@@ -11,7 +11,7 @@ import { isByName, isIn, newestOf, packageAt, versionFor } from './packages/inde
 import { parseWish, readOrder, type Wish } from './requirements';
 import { NotInstallable } from './wheels';
 import { SimpleIndex, noDistribution } from './simple-index';
-import { makeFolder, siteOf } from './sites';
+import { siteOf } from './sites';
 
 const NEWEST = '22.1.2';
 const BAR = '━'.repeat(40);
@@ -190,7 +190,7 @@ function* placeFor(
   let closed = yield* sys.attempt(sys.access(place.folder, { write: true }));
   // A distribution's Python has no such folder before the first package.
   if (closed instanceof SysError && closed.errno === 'ENOENT')
-    closed = yield* sys.attempt(makeFolder(place.folder));
+    closed = yield* sys.attempt(sys.makeDirectories(place.folder, 0o755));
   const isClosed = closed instanceof SysError;
   if (!isUser && !isClosed) return place;
   if (!isUser && !quiet)
@@ -211,7 +211,10 @@ function* keepWheels(args: readonly string[], short: string): Sys<number> {
   );
   if (typeof order === 'number') return order;
   const folder = order.wheels ?? '.';
-  yield* makeFolder(folder.startsWith('/') ? folder : `${yield* sys.getcwd()}/${folder}`);
+  yield* sys.makeDirectories(
+    folder.startsWith('/') ? folder : `${yield* sys.getcwd()}/${folder}`,
+    0o755,
+  );
   for (const wish of order.wishes) {
     const { name, wheel } = packageAt(wish.name, versionFor(wish.name, wish.range));
     yield* out(`Collecting ${wish.text}\n  Saved ${folder}/${wheel}\n`);
@@ -387,13 +390,6 @@ function* download(each: Package, say: (text: string) => Sys<unknown>): Sys<void
   yield* say(`     ${BAR} ${amount}/${amount} ${big ? 'MB' : 'KB'} 3.0 MB/s eta 0:00:00\n`);
 }
 
-function* folders(path: string): Sys<void> {
-  const parts = path.split('/').slice(1, -1);
-  for (let i = 1; i <= parts.length; i++) {
-    yield* sys.attempt(sys.mkdir(`/${parts.slice(0, i).join('/')}`, 0o755), 'EEXIST');
-  }
-}
-
 function* put(place: Place, each: Package, say: (text: string) => Sys<unknown>): Sys<void> {
   const before = yield* find(place, each.name);
   if (before) {
@@ -422,12 +418,12 @@ function* put(place: Place, each: Package, say: (text: string) => Sys<unknown>):
     .join('');
   for (const [name, text] of Object.entries(files)) {
     const path = `${place.folder}/${name}`;
-    yield* folders(path);
+    yield* sys.makeParents(path, 0o755);
     yield* sys.writeFile(path, text, name.startsWith('../../../bin/') ? 0o755 : 0o644);
   }
   const interpreter = yield* interpreterFor(place);
   for (const [name, target] of scripts) {
-    yield* folders(`${place.programs}/${name}`);
+    yield* sys.makeParents(`${place.programs}/${name}`, 0o755);
     const [module, fn] = target.split(':');
     const text =
       `#!${interpreter}\n` +

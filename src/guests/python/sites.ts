@@ -82,7 +82,7 @@ export function* makeEnvironments(args: readonly string[], version: string): Sys
     const cwd = yield* sys.getcwd();
     const prefix = given.startsWith('/') ? given : `${cwd === '/' ? '' : cwd}/${given}`;
     for (const folder of ['/bin', '/include', `/lib/python${short}/site-packages`])
-      yield* makeFolder(`${prefix}${folder}`);
+      yield* sys.makeDirectories(`${prefix}${folder}`, 0o755);
     yield* sys.writeFile(
       `${prefix}/pyvenv.cfg`,
       `home = /usr/local/bin\ninclude-system-site-packages = false\nversion = ${version}\n`,
@@ -104,11 +104,4 @@ export function* virtualenv({ argv, env }: ProcessStart): Sys<number> {
 function* program(path: string, name: string): Sys<void> {
   yield* sys.writeFile(path, `#!drydock ${name}\n`, 0o755);
   yield* sys.chmod(path, 0o755);
-}
-
-/** With those above it. */
-export function* makeFolder(path: string): Sys<void> {
-  const parts = path.split('/').slice(1);
-  for (let i = 1; i <= parts.length; i++)
-    yield* sys.attempt(sys.mkdir(`/${parts.slice(0, i).join('/')}`, 0o755), 'EEXIST');
 }

@@ -62,8 +62,7 @@ function* begin(start: ProcessStart): Sys<State | number> {
   const filters = { type: ['container'], event: ['start', 'die'] };
   const path = `/events?filters=${encodeURIComponent(JSON.stringify(filters))}`;
   yield* sys.write(events, `GET ${path} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
-  for (const folder of ['/etc/nginx', '/etc/nginx/conf.d', '/var/log/nginx'])
-    yield* sys.attempt(sys.mkdir(folder), 'EEXIST');
+  for (const folder of ['/etc/nginx/conf.d', '/var/log/nginx']) yield* sys.makeDirectories(folder);
   yield* sys.writeFile('/etc/nginx/nginx.conf', MAIN);
   yield* sys.attempt(sys.symlink('/dev/stderr', '/var/log/nginx/error.log'), 'EEXIST');
   yield* writeSites();

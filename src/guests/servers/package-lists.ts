@@ -28,8 +28,7 @@ function* apkInstalled(): Sys<string[]> {
 }
 
 function* writeApk(names: readonly string[]): Sys<void> {
-  for (const folder of ['/lib/apk', '/lib/apk/db'])
-    yield* sys.attempt(sys.mkdir(folder, 0o755), 'EEXIST');
+  yield* sys.makeParents(INSTALLED, 0o755);
   yield* sys.writeFile(INSTALLED, names.map((name) => `P:${name}\n\n`).join(''), 0o644);
 }
 

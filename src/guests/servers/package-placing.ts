@@ -3,7 +3,6 @@
  * stay when it goes.
  */
 import { SysError, sys, type Sys } from '../../linux/kernel';
-import { makeFolder } from '../builders/stand-in';
 import { placeApache } from './apache/package-files';
 import { filesOfPackage, pathOfProgram, type Files, type Manager } from './package-files';
 import { bareName, needsOf, ownProgramsOf } from './package-names';
@@ -28,7 +27,7 @@ function* writeFiles(files: Files): Sys<void> {
   const made = new Set<string>();
   for (const [path, text] of Object.entries(files)) {
     const folder = path.slice(0, path.lastIndexOf('/'));
-    if (!made.has(folder)) yield* makeFolder(folder);
+    if (!made.has(folder)) yield* sys.makeDirectories(folder);
     made.add(folder);
     if (path.endsWith('/') || (yield* sys.exists(path, false))) continue;
     if (text.startsWith('-> ')) yield* sys.symlink(text.slice(3), path);
@@ -54,7 +53,7 @@ function* placeOne(name: string, manager: Manager): Sys<string[]> {
     const isThere = yield* sys.exists(path);
     if (!isThere || listed.includes(path)) own.push(path);
     if (isThere) continue;
-    yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
+    yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')));
     yield* sys.writeFile(path, `#!drydock ${program}\n`, program === 'sudo' ? 0o4755 : 0o755);
   }
   return own;
@@ -62,7 +61,7 @@ function* placeOne(name: string, manager: Manager): Sys<string[]> {
 
 function* note(name: string, paths: readonly string[], manager: Manager): Sys<void> {
   const file = listOf(name, manager);
-  yield* makeFolder(LISTS[manager]);
+  yield* sys.makeDirectories(LISTS[manager]);
   const before = (yield* sys.exists(file)) ? yield* sys.readText(file) : '';
   yield* sys.writeFile(file, before + paths.map((path) => `${path}\n`).join(''), 0o644);
 }

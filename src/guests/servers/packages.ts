@@ -6,7 +6,6 @@
  * Knowingly different: versions and sizes are not told, few dependencies come along, and libraries bring no files.
  */
 import { SysError, sys, type ProcessStart, type Sys } from '../../linux/kernel';
-import { makeFolder } from '../builders/stand-in';
 import { onDemand } from '../on-demand';
 import { apkAdded, apkRemoved, aptAdded, aptRemoved, askApk, askApt } from './package-lists';
 import { bareName, modulesIn, programsOf } from './package-names';
@@ -148,7 +147,7 @@ function* aptInstall(start: ProcessStart, wanted: readonly string[]): Sys<number
     yield* say(counts(0, 0));
     return 0;
   }
-  yield* makeFolder(LISTS);
+  yield* sys.makeDirectories(LISTS);
   const lists = yield* sys.readdir(LISTS);
   if (!lists.some(({ name }) => name.endsWith('InRelease'))) {
     for (const name of names) yield* sys.write(2, `E: Unable to locate package ${name}\n`);
@@ -198,7 +197,7 @@ function* updateLists(isQuiet: boolean): Sys<number> {
       `Get:1 ${url} ${code} InRelease\nGet:2 ${url} ${code}/main amd64 Packages\nReading package lists...`,
     );
   // A cache that is mounted above begins empty.
-  yield* makeFolder(LISTS);
+  yield* sys.makeDirectories(LISTS);
   yield* sys.writeFile(`${LISTS}/${host}_dists_${code}_InRelease`, '', 0o644);
   return 0;
 }

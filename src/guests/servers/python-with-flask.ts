@@ -40,10 +40,5 @@ function* layOut({ env, resume }: ProcessStart): Sys<void> {
 }
 
 function* makeFolders(path: string): Sys<boolean> {
-  const parts = path.split('/').slice(1, -1);
-  for (let i = 1; i <= parts.length; i++) {
-    const made = yield* sys.attempt(sys.mkdir(`/${parts.slice(0, i).join('/')}`, 0o755));
-    if (made instanceof SysError && made.errno !== 'EEXIST') return false;
-  }
-  return true;
+  return !((yield* sys.attempt(sys.makeParents(path, 0o755))) instanceof SysError);
 }

@@ -13,7 +13,6 @@ import {
   namesIn,
   readLink,
   readOrNone,
-  removeTree,
   repositories,
   storeBlob,
   writeAt,
@@ -252,10 +251,10 @@ function* deleteManifest(
   const link = paths.revisionLink(name, reference);
   if ((yield* readLink(link)) === undefined)
     return refusal('MANIFEST_UNKNOWN', { Name: name, Revision: reference });
-  yield* removeTree(link.slice(0, link.lastIndexOf('/')));
+  yield* sys.removeAll(link.slice(0, link.lastIndexOf('/')));
   for (const tag of yield* namesIn(paths.tags(name)))
     if ((yield* readLink(paths.tagLink(name, tag))) === reference)
-      yield* removeTree(`${paths.tags(name)}/${tag}`);
+      yield* sys.removeAll(`${paths.tags(name)}/${tag}`);
   return answer(202);
 }
 
@@ -271,7 +270,7 @@ function* blobs(
     if (!config.deletes) return refusal('UNSUPPORTED');
     if (!bytes) return refusal('BLOB_UNKNOWN', digest);
     const link = paths.layerLink(name, digest);
-    yield* removeTree(link.slice(0, link.lastIndexOf('/')));
+    yield* sys.removeAll(link.slice(0, link.lastIndexOf('/')));
     return answer(202, { 'Docker-Content-Digest': digest });
   }
   if (!bytes) return refusal('BLOB_UNKNOWN', digest);
@@ -319,7 +318,7 @@ function* continueUpload(
   if (method === 'GET' || method === 'HEAD')
     return { ...uploading(request, name, id, sofar.length), status: 204 };
   if (method === 'DELETE') {
-    yield* removeTree(folder);
+    yield* sys.removeAll(folder);
     return answer(204);
   }
   if (method !== 'PATCH' && method !== 'PUT') return refusal('UNSUPPORTED');
@@ -333,7 +332,7 @@ function* continueUpload(
   const digest = query.get('digest') ?? '';
   if (digestOf(bytes) !== digest) return refusal('DIGEST_INVALID', 'invalid digest');
   yield* storeBlob(paths, name, bytes);
-  yield* removeTree(folder);
+  yield* sys.removeAll(folder);
   return blobCreated(request, name, digest);
 }
 

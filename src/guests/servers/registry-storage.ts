@@ -54,20 +54,12 @@ export function* readLink(path: string): Sys<string | undefined> {
 }
 
 export function* writeAt(path: string, data: Uint8Array): Sys<void> {
-  yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
+  yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')), 0o755);
   yield* sys.writeFile(path, data);
 }
 
 export function* writeLink(path: string, digest: string): Sys<void> {
   yield* writeAt(path, encodeUtf8(digest));
-}
-
-function* makeFolder(path: string): Sys<void> {
-  let sofar = '';
-  for (const part of path.split('/').slice(1)) {
-    sofar += `/${part}`;
-    yield* sys.attempt(sys.mkdir(sofar, 0o755), 'EEXIST');
-  }
 }
 
 /** Names in a folder, sorted; none where there is no folder. */
@@ -111,14 +103,4 @@ function* collect(folder: string, prefix: string, found: string[]): Sys<void> {
     if (name === '_layers') found.push(prefix.slice(0, -1));
     if (!name.startsWith('_')) yield* collect(`${folder}/${name}`, `${prefix}${name}/`, found);
   }
-}
-
-/** Removes a folder with all that is in it. */
-export function* removeTree(path: string): Sys<void> {
-  for (const name of yield* namesIn(path)) {
-    const child = `${path}/${name}`;
-    if ((yield* sys.lstat(child)).type === 'dir') yield* removeTree(child);
-    else yield* sys.unlink(child);
-  }
-  yield* sys.rmdir(path);
 }

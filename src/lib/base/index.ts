@@ -11,6 +11,7 @@ export * from './hash';
 export * from './heap';
 export * from './json';
 export * from './descent';
+export * from './diff';
 export * from './nesting';
 export * from './parse-date';
 export * from './radix';

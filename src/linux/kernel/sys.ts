@@ -168,6 +168,30 @@ export function* exists(path: string, follow = true): T.Sys<boolean> {
   return !((yield* attempt(follow ? stat(path) : lstat(path))) instanceof SysError);
 }
 /** Replaces or makes a file. */
+/** `mkdir -p`: creates a directory and its missing parents. */
+export function* makeDirectories(path: string, mode = 0o777): T.Sys<void> {
+  if (path === '') return;
+  // Usually the parent exists, and one call is enough.
+  const first = yield* attempt(mkdir(path, mode), 'EEXIST', 'ENOENT');
+  if (!(first instanceof SysError) || first.errno === 'EEXIST') return;
+  for (const { index } of `${path}/`.matchAll(/(?<=[^/])\//g))
+    yield* attempt(mkdir(path.slice(0, index), mode), 'EEXIST');
+}
+/** Creates the missing directories above `path`. */
+export const makeParents = (path: string, mode = 0o777): T.Sys<void> =>
+  makeDirectories(path.slice(0, Math.max(0, path.lastIndexOf('/'))), mode);
+/** `rm -rf`, stopping at the first error. Symbolic links are not followed, and a missing path is no error. */
+export function* removeAll(path: string): T.Sys<void> {
+  const top = yield* attempt(lstat(path), 'ENOENT');
+  if (top instanceof SysError) return;
+  if (top.type !== 'dir') return yield* unlink(path);
+  const directories = [path];
+  for (const directory of directories)
+    for (const { name, type } of yield* readdir(directory))
+      if (type === 'dir') directories.push(`${directory}/${name}`);
+      else yield* unlink(`${directory}/${name}`);
+  for (const directory of directories.reverse()) yield* rmdir(directory);
+}
 export function* writeFile(path: string, data: string | Uint8Array, mode = 0o666): T.Sys<void> {
   const fd = yield* open(path, { write: true, create: true, truncate: true }, mode);
   yield* write(fd, data);

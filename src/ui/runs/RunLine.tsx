@@ -3,7 +3,7 @@ import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useSeek } from '../state/seek';
 import { keepRunning, useIdle } from './idle';
-import { useRuns } from './runs-store';
+import { useRuns } from './runs-state';
 import './runs.css';
 import { openTabRun } from './tab-run';
 

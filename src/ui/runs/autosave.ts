@@ -21,7 +21,7 @@ import { useIdle } from './idle';
 import type { KeptRun, RunPiece, TypedLine } from './kept-run';
 import { requestPersistence } from './persistence';
 import { pictureOf } from './picture';
-import { useRuns } from './runs-store';
+import { useRuns } from './runs-state';
 import { NotOurs, ThrownAway, type RunStore, type WholeRun } from './run-store';
 import { holdRun, leaveView, setTabRun } from './tab-run';
 import { dropUnwritten, leaveUnwritten } from './unwritten';

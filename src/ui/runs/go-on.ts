@@ -7,7 +7,7 @@ import type { KeptRun } from './kept-run';
 import { Autosave } from './autosave';
 import { watchForPeople } from './idle';
 import { beforeLastLine } from './last-line';
-import { useRuns } from './runs-store';
+import { useRuns } from './runs-state';
 import { RunStore, type WholeRun } from './run-store';
 import type { TabRun } from './tab-run';
 import { shelveUnwritten } from './unwritten';

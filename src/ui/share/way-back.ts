@@ -5,7 +5,7 @@
  */
 import { dropLastLine, currentRun } from '../runs/go-on';
 import { beforeLastLine } from '../runs/last-line';
-import { useRuns } from '../runs/runs-store';
+import { useRuns } from '../runs/runs-state';
 import { host } from '../state/cluster';
 import { linesTyped, newestInput } from '../state/command-store';
 import { complain } from '../state/page-store';

@@ -88,7 +88,7 @@ export function* runBuildKit(
     if (idFile !== '') yield* writeIdFile(idFile, imageId);
     return imageId;
   } finally {
-    for (const path of plan.temporary) yield* removeTemporary(path);
+    for (const path of plan.temporary) yield* sys.attempt(sys.removeAll(path));
     yield* sys.close(server.fd);
   }
 }
@@ -155,13 +155,6 @@ function* temporaryFolder(): Sys<string> {
   const path = `/tmp/docker-build-tempdockerfile-${toHex(yield* sys.random(5))}`;
   yield* sys.mkdir(path, 0o700);
   return path;
-}
-
-function* removeTemporary(path: string): Sys<void> {
-  yield* sys.attempt(function* () {
-    if ((yield* sys.stat(path)).type === 'dir') yield* sys.rmdir(path);
-    else yield* sys.unlink(path);
-  });
 }
 
 // --- connections

@@ -296,11 +296,7 @@ function* makeFolder(name: string, temporary: string[]): Sys<string> {
 }
 
 export function* removeTemporary({ temporary }: PreparedBuild): Sys<void> {
-  for (const path of temporary)
-    yield* sys.attempt(function* () {
-      if ((yield* sys.stat(path)).type === 'dir') yield* sys.rmdir(path);
-      else yield* sys.unlink(path);
-    });
+  for (const path of temporary) yield* sys.attempt(sys.removeAll(path));
 }
 
 function* addContexts(

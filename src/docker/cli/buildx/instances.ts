@@ -84,8 +84,7 @@ export class Instances {
   }
 
   private *write(path: string, value: object): Sys<void> {
-    const folders = [this.root.replace(/\/buildx$/, ''), this.root, `${this.root}/instances`];
-    for (const folder of folders) yield* sys.attempt(sys.mkdir(folder, 0o700), 'EEXIST');
+    yield* sys.makeDirectories(`${this.root}/instances`, 0o700);
     yield* sys.writeFile(path, encodeUtf8(JSON.stringify(value)), 0o600);
   }
 }

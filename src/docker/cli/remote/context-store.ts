@@ -44,23 +44,6 @@ function* namesIn(path: string): Sys<string[]> {
   return entries instanceof SysError ? [] : entries.map(({ name }) => name).sort();
 }
 
-function* makeFolders(path: string, mode: number): Sys<void> {
-  let at = '';
-  for (const part of path.split('/').filter((name) => name !== '')) {
-    at += `/${part}`;
-    yield* sys.attempt(sys.mkdir(at, mode), 'EEXIST');
-  }
-}
-
-function* removeTree(path: string): Sys<void> {
-  const entries = yield* sys.attempt(sys.readdir(path));
-  if (entries instanceof SysError) return;
-  for (const { name, type } of entries)
-    if (type === 'dir') yield* removeTree(`${path}/${name}`);
-    else yield* sys.unlink(`${path}/${name}`);
-  yield* sys.rmdir(path);
-}
-
 export class ContextStore {
   private readonly folder: string;
 
@@ -100,7 +83,7 @@ export class ContextStore {
 
   *put(meta: ContextMeta): Sys<void> {
     const folder = this.place(meta.Name, 'meta');
-    yield* makeFolders(folder, 0o755);
+    yield* sys.makeDirectories(folder, 0o755);
     yield* sys.writeFile(`${folder}/meta.json`, encodeUtf8(JSON.stringify(meta)), 0o644);
   }
 
@@ -116,16 +99,16 @@ export class ContextStore {
   /** Replaces what was there for the endpoint. */
   *putTls(name: string, endpoint: string, material: TlsMaterial | undefined): Sys<void> {
     const folder = `${this.place(name, 'tls')}/${endpoint}`;
-    yield* removeTree(folder);
+    yield* sys.removeAll(folder);
     if (!material) return;
-    yield* makeFolders(folder, 0o700);
+    yield* sys.makeDirectories(folder, 0o700);
     for (const [file, text] of Object.entries(material))
       yield* sys.writeFile(`${folder}/${file}`, encodeUtf8(text), 0o600);
   }
 
   *remove(name: string): Sys<void> {
-    yield* removeTree(this.place(name, 'meta'));
-    yield* removeTree(this.place(name, 'tls'));
+    yield* sys.removeAll(this.place(name, 'meta'));
+    yield* sys.removeAll(this.place(name, 'tls'));
   }
 }
 

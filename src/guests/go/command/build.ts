@@ -1,7 +1,7 @@
 /** `go build`, `go run`, `go install`, `go vet` (`cmd/go/internal/work`). */
 import { compareText } from '../../../lib/go-compat';
 import { SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, makeFolder, optionsOf, refuse } from '../../builders/stand-in';
+import { err, optionsOf, refuse } from '../../builders/stand-in';
 import { binaryOf, isProcessor } from '../binary';
 import { checkPackage, makeProgram, type Build } from '../compile';
 import type { PackageText } from '../program';
@@ -266,7 +266,7 @@ export function* build(command: string, args: readonly string[], start: ProcessS
       command === 'install'
         ? `${folder}/${name}`
         : yield* outputPath(values.get('-o'), name, targets.length);
-    yield* makeFolder(path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '');
+    yield* sys.makeDirectories(path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '');
     const written = yield* sys.attemptExcept(
       sys.writeFile(path, binaryFor(made, start, flags), 0o755),
       'EINTR',
@@ -329,15 +329,13 @@ export function* runBinary(
   const digits = [...(yield* sys.random(4))].reduce((sum, byte) => sum * 256 + byte, 0);
   const root = `${env['TMPDIR'] ?? '/tmp'}/go-build${digits}`;
   const path = `${root}/b001/exe/${name}`;
-  yield* makeFolder(`${root}/b001/exe`);
+  yield* sys.makeDirectories(`${root}/b001/exe`);
   yield* sys.writeFile(path, data, 0o755);
   for (const signal of ['INT', 'QUIT'] as const) yield* sys.sigaction(signal, 'ignore');
   const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
   const pid = yield* sys.spawn({ path, argv: [path, ...args], env, fds });
   const status = yield* sys.waitpid(pid);
-  yield* sys.attempt(sys.unlink(path));
-  for (const each of [`${root}/b001/exe`, `${root}/b001`, root])
-    yield* sys.attempt(sys.rmdir(each));
+  yield* sys.attempt(sys.removeAll(root));
   const { exitCode, termSignal } = status;
   if (exitCode === 0) return 0;
   yield* err(

@@ -1,6 +1,6 @@
 /** `go get` outside of a module, as it was until 1.15: it clones into GOPATH and installs (`cmd/go/internal/get`). */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, makeFolder, optionsOf } from '../../builders/stand-in';
+import { err, optionsOf } from '../../builders/stand-in';
 import { which } from '../../servers/which';
 import { build, VALUED } from './build';
 import { sourcesOf } from './release';
@@ -24,7 +24,7 @@ function* clone(url: string, folder: string, { env }: ProcessStart): Sys<number>
     yield* err('go: missing Git command. See https://golang.org/s/gogetcmd');
     return 1;
   }
-  yield* makeFolder(folder.slice(0, folder.lastIndexOf('/')));
+  yield* sys.makeDirectories(folder.slice(0, folder.lastIndexOf('/')));
   const fds = [0, 1, 2].map((fd) => [fd, fd] as const);
   const pid = yield* sys.spawn({ path, argv: ['git', 'clone', '-q', url, folder], env, fds });
   return (yield* sys.waitpid(pid)).exitCode ?? 1;

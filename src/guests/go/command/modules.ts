@@ -1,6 +1,6 @@
 /** `go mod`, `go env` and `go get`. */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, makeFolder, out, refuse, writeText } from '../../builders/stand-in';
+import { err, out, refuse, writeText } from '../../builders/stand-in';
 import { moduleOf, readIfThere } from './project';
 import { isTooNew, noModule, releaseOf } from './release';
 import { tidy } from './requirements';
@@ -53,7 +53,7 @@ export function* modules(
   if (module === undefined) return yield* noModule();
   if (yield* isTooNew(module, env)) return 1;
   if (what === 'tidy') return yield* tidy(module);
-  if (what === 'vendor') yield* makeFolder(`${module.root}/vendor`);
+  if (what === 'vendor') yield* sys.makeDirectories(`${module.root}/vendor`);
   return /^(download|vendor|verify|edit|graph|why)$/.test(what)
     ? 0
     : yield* refuse('go', `go mod ${what}`);

@@ -7,7 +7,6 @@ import {
   builtPorts,
   err,
   filesBelow,
-  makeFolder,
   note,
   optionsOf,
   readIfThere,
@@ -63,7 +62,7 @@ export function* standIn(
     for (const word of remote) {
       const name = nameOf(word.replace(/@.*/, ''));
       if (name === 'air') {
-        yield* makeFolder(folder);
+        yield* sys.makeDirectories(folder);
         yield* sys.writeFile(`${folder}/air`, '#!drydock air\n', 0o755);
         continue;
       }

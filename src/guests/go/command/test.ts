@@ -1,6 +1,6 @@
 /** `go test`: a program of its own for each package that has tests (`cmd/go/internal/test`). */
 import { sys, type ProcessStart, type Sys } from '../../../linux/kernel';
-import { err, makeFolder, optionsOf, out } from '../../builders/stand-in';
+import { err, optionsOf, out } from '../../builders/stand-in';
 import type { PackageText } from '../program';
 import { attempt, binaryFor, compiled, targetsOf, VALUED, type Target } from './build';
 import { packageName, readFolder } from './project';
@@ -90,7 +90,7 @@ function* runTests(
 ): Sys<number> {
   const root = `${env['TMPDIR'] ?? '/tmp'}/go-build${(yield* sys.random(4)).join('')}`;
   const path = `${root}/${name}`;
-  yield* makeFolder(root);
+  yield* sys.makeDirectories(root);
   yield* sys.writeFile(path, data, 0o755);
   const fds = [
     [0, 0],

@@ -88,8 +88,7 @@ class Folders {
   *above(path: string): Sys<void> {
     const folder = path.slice(0, path.lastIndexOf('/'));
     if (folder === '' || this.made.has(folder)) return;
-    yield* this.above(folder);
-    yield* sys.attempt(sys.mkdir(folder, 0o755), 'EEXIST');
+    yield* sys.makeDirectories(folder, 0o755);
     this.made.add(folder);
   }
 }

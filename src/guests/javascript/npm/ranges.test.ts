@@ -1,6 +1,6 @@
 /** Ranges mean what npm's `semver` 7 makes of them: which of these versions each admits was asked of it. */
 import { expect, test } from 'vitest';
-import { compareVersions, satisfies } from './ranges';
+import { compareVersions, leastOf, satisfies } from './ranges';
 
 const VERSIONS =
   '0.0.3 0.1.2 0.2.0 1.0.0-alpha 1.0.0-beta.2 1.0.0 1.2.2 1.2.3-rc.1 1.2.3 1.3.0 2.0.0-0 2.0.0 2.1.0'.split(
@@ -27,4 +27,15 @@ test.each([
 
 test('versions before a release are older than it', () => {
   expect([...VERSIONS].reverse().sort(compareVersions)).toEqual(VERSIONS);
+});
+
+test.each([
+  ['^4.18.2', '4.18.2'],
+  ['^3 || ^4.18.2', '4.18.2'],
+  ['>1.2.3', '1.2.4'],
+  ['~0.5', '0.5.0'],
+  ['<2', undefined],
+  ['*', undefined],
+])('the lower bound of %s is %s', (range, least) => {
+  expect(leastOf(range)).toBe(least);
 });

@@ -267,9 +267,7 @@ export const FILES = define({
   'mkdir/1': function* (php, [x, mode = 0o777, all = false]) {
     const path = fromBytes(textOf(x!));
     if (!truthOf(all)) return yield* tried(php, 'mkdir', 'mkdir', sys.mkdir(path, wholeOf(mode)));
-    for (let end = path.indexOf('/', 1); end >= 0; end = path.indexOf('/', end + 1))
-      yield* sys.attempt(sys.mkdir(path.slice(0, end)));
-    yield* sys.attempt(sys.mkdir(path, wholeOf(mode)));
+    yield* sys.attempt(sys.makeDirectories(path, wholeOf(mode)));
     return true;
   },
   'touch/1': function* (_p, [x]) {

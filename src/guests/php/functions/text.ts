@@ -2,6 +2,7 @@
 import {
   bytesOfText,
   checkText,
+  crc32,
   fromBase64,
   fromRadix,
   joinChecked,
@@ -379,12 +380,14 @@ export const TEXTS = define({
   },
   md5: (_p, [s]) => hex(md5(bytesOfText(textOf(s!)))),
   sha1: (_p, [s]) => hex(sha1(bytesOfText(textOf(s!)))),
-  crc32: (_p, [s]) => crc(textOf(s!)),
+  crc32: (_p, [s]) => crc32(bytesOfText(textOf(s!))),
   'hash/2': (php, [name, s]) => {
     const hash = hashNamed(name!);
     if (!hash)
       return textOf(name!) === 'crc32b'
-        ? crc(textOf(s!)).toString(16).padStart(8, '0')
+        ? crc32(bytesOfText(textOf(s!)))
+            .toString(16)
+            .padStart(8, '0')
         : php.fail('ValueError', 'hash(): Argument #1 ($algo) must be a valid hashing algorithm');
     return hex(hash(bytesOfText(textOf(s!))));
   },
@@ -468,14 +471,6 @@ export const decoded = (text: string): string =>
     String.fromCharCode(parseInt(code, 16)),
   );
 
-function crc(text: string): number {
-  let sum = 0xffffffff;
-  for (let i = 0; i < text.length; i++) {
-    sum ^= text.charCodeAt(i);
-    for (let bit = 0; bit < 8; bit++) sum = sum & 1 ? (sum >>> 1) ^ 0xedb88320 : sum >>> 1;
-  }
-  return (sum ^ 0xffffffff) >>> 0;
-}
 function similar(a: string, b: string): number {
   let best = 0;
   let [x, y] = [0, 0];

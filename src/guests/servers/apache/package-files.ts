@@ -75,13 +75,6 @@ IncludeOptional conf.d/*.conf
 const PAGE = (title: string) =>
   `<!DOCTYPE html>\n<html>\n<head><title>${title}</title></head>\n<body>\n<h1>It works!</h1>\n</body>\n</html>\n`;
 
-function* makeFolder(path: string): Sys<void> {
-  for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
-    yield* sys.attempt(sys.mkdir(end < 0 ? path : path.slice(0, end), 0o755), 'EEXIST');
-    if (end < 0) return;
-  }
-}
-
 /** The files of the package `apache2`, or `httpd`. */
 export function* placeApache(manager: 'apk' | 'apt' | 'yum'): Sys<void> {
   const files: Record<string, string> = {};
@@ -115,9 +108,9 @@ export function* placeApache(manager: 'apk' | 'apt' | 'yum'): Sys<void> {
   };
   for (const name of `${MODULES} ${MORE_MODULES}`.split(' '))
     files[`${modules[manager]}/mod_${name}.so`] = '';
-  for (const folder of folders) yield* makeFolder(folder);
+  for (const folder of folders) yield* sys.makeDirectories(folder, 0o755);
   for (const [path, text] of Object.entries(files)) {
-    yield* makeFolder(path.slice(0, path.lastIndexOf('/')));
+    yield* sys.makeDirectories(path.slice(0, path.lastIndexOf('/')), 0o755);
     yield* sys.writeFile(path, text, 0o644);
   }
   if (manager === 'apt')

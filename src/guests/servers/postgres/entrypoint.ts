@@ -42,7 +42,7 @@ function* prepare(start: ProcessStart, args: readonly string[]): Sys<number> {
     return 1;
   }
   const folder = env['PGDATA'] ?? '/var/lib/postgresql/data';
-  yield* makeFolder(folder);
+  yield* sys.makeDirectories(folder, 0o700);
   const account = yield* findUser('postgres');
   if ((yield* sys.getuid()).uid === 0 && typeof account === 'object') {
     const { uid, gid } = account.identity;
@@ -92,14 +92,6 @@ function asksForPassword(version: string): boolean {
 const exclusive = (text: string) =>
   text.startsWith('both') ? `${text} (but are exclusive)` : text;
 
-function* makeFolder(path: string): Sys<void> {
-  let made = '';
-  for (const part of path.split('/').filter((text) => text !== '')) {
-    made += `/${part}`;
-    yield* sys.attempt(sys.mkdir(made, 0o700), 'EEXIST');
-  }
-}
-
 function* initialize(
   start: ProcessStart,
   args: readonly string[],
@@ -111,7 +103,8 @@ function* initialize(
   yield* sys.write(1, says.begin);
   yield* sys.sleep(INITDB_US);
   const { user, password, database, isTrusting } = settings;
-  for (const name of ['base', 'global', 'pg_wal']) yield* makeFolder(`${folder}/${name}`);
+  for (const name of ['base', 'global', 'pg_wal'])
+    yield* sys.makeDirectories(`${folder}/${name}`, 0o700);
   yield* sys.writeFile(`${folder}/PG_VERSION`, `${start.env['PG_MAJOR'] ?? '16'}\n`, 0o600);
   yield* sys.writeFile(`${folder}/postgresql.conf`, "listen_addresses = '*'\n", 0o600);
   const method = isTrusting ? 'trust' : 'scram-sha-256';

@@ -1,5 +1,5 @@
 /** Functions that MySQL alone has: JSON, numbers in other bases, times, addresses. */
-import { encodeUtf8, fromRadix, toRadix, wordTable } from '../../../lib/base';
+import { crc32, encodeUtf8, fromRadix, toRadix, wordTable } from '../../../lib/base';
 import { entry } from './database';
 import { fieldOf, instantOf, instantText } from './dates';
 import { numberOf } from './comparison';
@@ -8,15 +8,6 @@ import { readJson } from './json';
 import { jsonAt, jsonText } from './mysql-json';
 import type { SqlValue } from './statements';
 import { textOf } from './text-of';
-
-function crc32(text: string): number {
-  let sum = 0xffffffff;
-  for (const byte of encodeUtf8(text)) {
-    sum ^= byte;
-    for (let i = 0; i < 8; i++) sum = (sum >>> 1) ^ (sum & 1 ? 0xedb88320 : 0);
-  }
-  return ~sum >>> 0;
-}
 
 const two = (value: number) => String(value).padStart(2, '0');
 
@@ -174,7 +165,7 @@ export const MORE_MYSQL_FUNCTIONS: Functions = {
     const begin = Number(from) < 0 ? letters.length + Number(from) : Number(from) - 1;
     return begin < 0 ? '' : letters.slice(begin, begin + Math.max(0, Number(count))).join('');
   }),
-  crc32: ofTexts(1, 1, ([text = '']) => crc32(text), 'bigint'),
+  crc32: ofTexts(1, 1, ([text = '']) => crc32(encodeUtf8(text)), 'bigint'),
   str_to_date: ofTexts(2, 2, ([text = '', format = '']) => parsedDate(text, format)),
   bit_count: ofTexts(
     1,

@@ -14,7 +14,7 @@ import {
 } from '../../../lib/base';
 import { errnoText, SysError, sys, type ProcessStart, type Sys } from '../../../linux/kernel';
 import { bytesOf, newKey } from '../../../lib/pki';
-import { err, makeFolder, optionsOf, out, refuse } from '../../builders/stand-in';
+import { err, optionsOf, out, refuse } from '../../builders/stand-in';
 import { findUser } from '../gosu';
 
 const number = (value: number) => bytesOf(BigInt(value), 4);
@@ -85,7 +85,7 @@ const USUAL_BITS = 3072;
 /** `-A` */
 function* hostKeys(comment: string): Sys<number> {
   const made: string[] = [];
-  yield* makeFolder('/etc/ssh');
+  yield* sys.makeDirectories('/etc/ssh');
   for (const type of TYPES) {
     const path = `/etc/ssh/ssh_host_${type}_key`;
     if (yield* sys.exists(path)) continue;

@@ -109,11 +109,7 @@ function closed(parts: readonly Uint8Array[]): Uint8Array {
 
 function* unpackOne(tool: Context, member: Member, makes: boolean, replaces: boolean): Sys<void> {
   const { name, mode, mtime, data } = member;
-  const folder = name.slice(0, Math.max(0, name.lastIndexOf('/')));
-  for (let end = 0; makes && folder !== '' && end >= 0;) {
-    end = folder.indexOf('/', end + 1);
-    yield* sys.attempt(sys.mkdir(end < 0 ? folder : folder.slice(0, end), 0o755), 'EEXIST');
-  }
+  if (makes) yield* sys.makeParents(name, 0o755);
   const there = yield* sys.attempt(sys.lstat(name));
   if ((mode & 0o170000) === KINDS['dir']) {
     if (there instanceof SysError) yield* sys.mkdir(name, mode & 0o7777);

@@ -4,14 +4,6 @@ import { attempt, baseName, joinPath, statOrNone } from './paths';
 import { applyMode } from './mode';
 import type { Context, Tool } from '../tool';
 
-function* makeFolders(path: string): Sys<void> {
-  const parts = path.split('/');
-  for (let i = 1; i <= parts.length; i++) {
-    const folder = parts.slice(0, i).join('/');
-    if (folder !== '' && !(yield* statOrNone(folder))) yield* sys.mkdir(folder);
-  }
-}
-
 function* runInstall(tool: Context): Sys<number> {
   const options = yield* tool.options({
     short: 'bcCdDm:o:g:psS:t:Tv',
@@ -24,7 +16,7 @@ function* runInstall(tool: Context): Sys<number> {
   const mode = applyMode(values.get('m') ?? '755', { mode: 0, isDirectory: false, umask: 0 });
   if (mode === undefined) return yield* tool.fail(`invalid mode '${values.get('m')!}'`);
   if (flags.has('d')) {
-    for (const path of operands) yield* makeFolders(path);
+    for (const path of operands) yield* sys.makeDirectories(path);
     return 0;
   }
   const last = values.get('t') ?? operands.pop()!;
@@ -33,7 +25,7 @@ function* runInstall(tool: Context): Sys<number> {
   const into = values.has('t') || (yield* statOrNone(last))?.type === 'dir';
   if (operands.length > 1 && !into) return yield* tool.fail(`target '${last}' is not a directory`);
   if (flags.has('D') && last.includes('/'))
-    yield* makeFolders(values.has('t') ? last : last.replace(/\/[^/]*$/, ''));
+    yield* sys.makeDirectories(values.has('t') ? last : last.replace(/\/[^/]*$/, ''));
   for (const source of operands) {
     const target = into ? joinPath(last, baseName(source)) : last;
     if (!(yield* statOrNone(source))) {

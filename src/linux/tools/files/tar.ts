@@ -163,22 +163,13 @@ function* chosen(job: Job, wanted: readonly string[]): Sys<Member[]> {
   return out;
 }
 
-function* makeParents(path: string): Sys<void> {
-  const parts = path.split('/').slice(0, -1);
-  for (let i = 1; i <= parts.length; i++) {
-    const dir = parts.slice(0, i).join('/');
-    if (dir === '' || (yield* statOrNone(dir))) continue;
-    yield* sys.mkdir(dir);
-  }
-}
-
 function* place(job: Job, m: Member): Sys<void> {
   const strip = Number(job.options.values.get('strip') ?? 0);
   let name = job.options.flags.has('P') ? m.name : m.name.replace(/^\/+/, '');
   for (let i = 0; i < strip; i++) name = name.includes('/') ? name.replace(/^[^/]*\//, '') : '';
   if (name === '') return;
   const path = name.replace(/\/$/, '');
-  yield* makeParents(path);
+  yield* sys.makeParents(path);
   const old = yield* statOrNone(path, false);
   if (m.type === 'dir') {
     if (!old) yield* sys.mkdir(path, m.mode);

@@ -143,7 +143,7 @@ function* runUnzip(tool: Context): Sys<number> {
   const isQuiet = flags.has('q');
   if (!isQuiet) yield* tool.print(`Archive:  ${path}\n`);
   const folder = values.get('d');
-  if (folder !== undefined) yield* makeFolders(`${folder}/`);
+  if (folder !== undefined) yield* sys.makeParents(`${folder}/`, 0o755);
   for (const entry of chosen) {
     // Who leads out of the folder is kept in it.
     const inner = entry.name.replace(/^\/+|(^|\/)\.\.(?=\/)/g, '');
@@ -153,22 +153,17 @@ function* runUnzip(tool: Context): Sys<number> {
         : joinPath(folder, flags.has('j') ? inner.replace(/^.*\//, '') : inner);
     if (entry.name.endsWith('/')) {
       if (flags.has('j') || (yield* statOrNone(target))) continue;
-      yield* makeFolders(target);
+      yield* sys.makeParents(target, 0o755);
       if (!isQuiet) yield* tool.print(`   creating: ${target}\n`);
       continue;
     }
-    yield* makeFolders(target);
+    yield* sys.makeParents(target, 0o755);
     if (!(yield* mayWrite(tool, target, flags))) continue;
     const verb = entry.isStored && !tool.busybox ? ' extracting' : '  inflating';
     if (!isQuiet) yield* tool.print(`${verb}: ${tool.busybox ? target : target.padEnd(23)}\n`);
     yield* sys.writeFile(target, data[entry.name] ?? new Uint8Array(0), entry.mode || 0o644);
   }
   return 0;
-}
-
-function* makeFolders(path: string): Sys<void> {
-  for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
-    yield* sys.attempt(sys.mkdir(path.slice(0, end), 0o755), 'EEXIST');
 }
 
 function* runZip(tool: Context): Sys<number> {

@@ -1,7 +1,7 @@
 /** Shows what differs between two sets of files. Models git 2.39 `diff.c`; renames are seen where the content is the same. */
+import { differences } from '../../../lib/base';
 import { type Sys } from '../../kernel';
 import { sideOf, unified } from '../text/diff';
-import { differences } from '../text/line-difference';
 import { fromByteText } from '../text/byte-text';
 import { readBlob, type Entry } from './objects';
 import type { Paint } from './paint';

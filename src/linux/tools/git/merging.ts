@@ -1,7 +1,7 @@
 /** Puts two lines of work together, file by file. Models git 2.39 `merge-ort.c` and `xdiff/xmerge.c`. */
+import { differences } from '../../../lib/base';
 import type { Sys } from '../../kernel';
 import { fromByteText, toByteText } from '../text/byte-text';
-import { differences } from '../text/line-difference';
 import { readBlob, writeObject, type Entry, type Files } from './objects';
 import type { Repository } from './repository';
 

@@ -46,11 +46,6 @@ export function* readLine(path: string): Sys<string | undefined> {
   return text instanceof SysError ? undefined : text.trim();
 }
 
-export function* makeFolders(path: string): Sys<void> {
-  for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
-    yield* sys.attempt(sys.mkdir(path.slice(0, end), 0o755), 'EEXIST');
-}
-
 // --- settings
 
 /** `section.key` or `section.name.key`, and its value. */
@@ -130,7 +125,7 @@ export function* readRef(repo: Repository, name: string): Sys<string | undefined
 
 export function* writeRef(repo: Repository, name: string, text: string): Sys<void> {
   const path = `${repo.gitDir}/${name}`;
-  yield* makeFolders(path);
+  yield* sys.makeParents(path, 0o755);
   yield* sys.writeFile(path, `${text}\n`);
 }
 
@@ -152,7 +147,7 @@ export function* noteMove(
   why: string,
 ): Sys<void> {
   const path = `${repo.gitDir}/logs/HEAD`;
-  yield* makeFolders(path);
+  yield* sys.makeParents(path, 0o755);
   const fd = yield* sys.open(path, { write: true, create: true, append: true });
   yield* sys.write(fd, `${before ?? '0'.repeat(40)} ${after} ${why}\n`);
   yield* sys.close(fd);

@@ -6,7 +6,7 @@ import { statOrNone } from '../files/paths';
 import { Ignored } from './ignore';
 import { stagedAs, type Index, type Staged } from './index-file';
 import { idOf, readBlob, writeObject, type Entry, type Files } from './objects';
-import { fatal, makeFolders, type Repository } from './repository';
+import { fatal, type Repository } from './repository';
 
 const inTop = (repo: Repository, path: string) =>
   repo.top === '/' ? `/${path}` : `${repo.top}/${path}`;
@@ -106,7 +106,7 @@ function* holdsFiles(repo: Repository, path: string): Sys<boolean> {
 export function* place(repo: Repository, path: string, entry: Entry): Sys<Staged> {
   const at = inTop(repo, path);
   const bytes = yield* readBlob(repo, entry.id);
-  yield* makeFolders(at);
+  yield* sys.makeParents(at, 0o755);
   yield* sys.attempt(sys.unlink(at), 'ENOENT', 'EISDIR');
   if (entry.mode === '120000') yield* sys.symlink(decodeUtf8(bytes), at);
   else yield* sys.writeFile(at, bytes, entry.mode === '100755' ? 0o777 : 0o666);

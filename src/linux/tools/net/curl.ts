@@ -119,9 +119,7 @@ function outputPath({ options, url }: Transfer): string | undefined {
 function* prepareOutput(t: Transfer): Sys<void> {
   const path = outputPath(t);
   if (path === undefined) return;
-  if (t.options.flags.has('create-dirs'))
-    for (let end = path.indexOf('/', 1); end > 0; end = path.indexOf('/', end + 1))
-      yield* sys.attempt(sys.mkdir(path.slice(0, end), 0o750), 'EEXIST');
+  if (t.options.flags.has('create-dirs')) yield* sys.makeParents(path, 0o750);
   const resume = t.options.values.get('C');
   const size = resume === '-' ? ((yield* statOrNone(path))?.size ?? 0) : Number(resume ?? 0);
   t.resumesAt = size;

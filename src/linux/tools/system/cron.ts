@@ -231,8 +231,7 @@ function* runCrontab(tool: Context): Sys<number> {
       return 1;
     }
   }
-  for (const part of ['/var/spool', '/var/spool/cron', folder])
-    yield* sys.attempt(sys.mkdir(part, 0o755), 'EEXIST');
+  yield* sys.makeDirectories(folder, 0o755);
   yield* sys.writeFile(path, text, 0o600);
   return 0;
 }

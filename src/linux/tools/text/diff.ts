@@ -1,10 +1,10 @@
 /** diff. Models GNU diffutils 3.8 (normal, context, unified) and BusyBox `editors/diff.c` (unified). */
+import { differences, type Hunk } from '../../../lib/base';
 import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { toByteText, fromByteText } from './byte-text';
 import { sideBySide } from './diff-columns';
 import { joinPath, statOrNone } from '../files/paths';
-import { differences, type Hunk } from './line-difference';
 import type { Context, Options, Tool } from '../tool';
 
 export interface Side {

@@ -118,15 +118,9 @@ class Patcher {
     const result = yield* this.apply(change.hunks, linesOf(text), isReverse);
     if (result === undefined) return false;
     if (isDry) return true;
-    if (isNew && path.includes('/')) yield* this.makeFolders(path.replace(/\/[^/]*$/, ''));
+    if (isNew && path.includes('/')) yield* sys.makeDirectories(path.replace(/\/[^/]*$/, ''));
     yield* sys.writeFile(path, result.map((line) => `${line}\n`).join(''));
     return true;
-  }
-
-  private *makeFolders(path: string): Sys<void> {
-    if (path === '' || (yield* sys.exists(path))) return;
-    yield* this.makeFolders(path.includes('/') ? path.replace(/\/[^/]*$/, '') : '');
-    yield* sys.mkdir(path);
   }
 
   private *apply(

@@ -85,16 +85,12 @@ export class ManifestStore {
   }
 
   *save(list: string, image: string, manifest: ImageManifest): Sys<void> {
-    const folder = configFolder(this.env);
-    for (const path of [folder, `${folder}/manifests`, this.path(list)])
-      yield* sys.attempt(sys.mkdir(path, 0o755), 'EEXIST');
+    yield* sys.makeDirectories(this.path(list), 0o755);
     const text = encodeUtf8(JSON.stringify(manifest));
     yield* sys.writeFile(`${this.path(list)}/${fileOf(image)}`, text, 0o644);
   }
 
   *remove(list: string): Sys<void> {
-    const path = this.path(list);
-    for (const { name } of yield* sys.readdir(path)) yield* sys.unlink(`${path}/${name}`);
-    yield* sys.rmdir(path);
+    yield* sys.removeAll(this.path(list));
   }
 }

@@ -1,5 +1,5 @@
 /** adduser, addgroup, deluser, delgroup, passwd and chpasswd as BusyBox has them. Models its `loginutils`. */
-import { errnoText, sys, SysError, type Sys } from '../../../kernel';
+import { errnoText, sys, type Sys } from '../../../kernel';
 import { linesOf, ToolExit, type Context, type Tool } from '../../tool';
 import { cryptPassword } from './crypt';
 import { makeHome } from './home';
@@ -156,7 +156,7 @@ function* runRemove(tool: Context): Sys<number> {
     const own = accounts.groups.find((g) => g.name === name);
     if (own && !accounts.users.some((u) => u.gid === own.gid)) accounts.removeGroup(name!);
     yield* saveAccounts(tool, accounts);
-    if (flags.has('home')) yield* removeAll(user.home);
+    if (flags.has('home')) yield* sys.removeAll(user.home);
     if (!wasMember) yield* tool.say(`deluser: can't find ${name!} in /etc/group\n`);
     return 0;
   }
@@ -179,15 +179,6 @@ function* leave(tool: Context, accounts: Accounts, name: string, from: string): 
   );
   yield* saveAccounts(tool, accounts);
   return 0;
-}
-
-export function* removeAll(path: string): Sys<void> {
-  const stat = yield* sys.attempt(sys.lstat(path));
-  if (stat instanceof SysError) return;
-  if (stat.type !== 'dir') return yield* sys.unlink(path);
-  for (const { name } of yield* sys.readdir(path))
-    if (name !== '.' && name !== '..') yield* removeAll(`${path}/${name}`);
-  yield* sys.rmdir(path);
 }
 
 /** A line that is not shown while it is typed. */

@@ -5,7 +5,7 @@
 import { wordTable } from '../../../../lib/base';
 import { errnoText, sys, type Sys } from '../../../kernel';
 import { type Context, type Options, type Tool } from '../../tool';
-import { readSecret, removeAll } from './busybox';
+import { readSecret } from './busybox';
 import { cryptPassword } from './crypt';
 import { makeHome } from './home';
 import { readAccounts, saveAccounts, type Accounts, type Group, type User } from './tables';
@@ -410,7 +410,7 @@ function* runDeluser(tool: Context): Sys<number> {
     yield* talk.tell('Done.');
     return 0;
   }
-  if (flags.has('remove-home')) yield* removeAll(user.home);
+  if (flags.has('remove-home')) yield* sys.removeAll(user.home);
   yield* tool.flush();
   yield* tool.say(
     `${tool.name}: \`/usr/bin/crontab' not executed. Skipping crontab removal. Package \`cron' required.\n`,

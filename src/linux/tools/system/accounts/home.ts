@@ -28,17 +28,12 @@ export function* makeHome(
   { skeleton = '/etc/skel', isDeep = true }: HomeOptions = {},
 ): Sys<SysError | 'existed' | undefined> {
   if (yield* statOrNone(user.home)) return 'existed';
-  const made = yield* sys.attempt(isDeep ? makeFolders(user.home) : sys.mkdir(user.home, 0o755));
+  const made = yield* sys.attempt(
+    isDeep ? sys.makeDirectories(user.home, 0o755) : sys.mkdir(user.home, 0o755),
+  );
   if (made instanceof SysError) return made;
   if ((yield* statOrNone(skeleton))?.type === 'dir') yield* copyTree(skeleton, user.home, user);
   yield* sys.chown(user.home, user.uid, user.gid);
   yield* sys.chmod(user.home, mode);
   return undefined;
-}
-
-/** A folder with those that lead to it. */
-function* makeFolders(path: string): Sys<void> {
-  const parent = path.replace(/\/+[^/]*$/, '');
-  if (parent !== '' && !(yield* statOrNone(parent))) yield* makeFolders(parent);
-  yield* sys.mkdir(path, 0o755);
 }

@@ -8,7 +8,7 @@ import {
   type OptionSpec,
   type Tool,
 } from '../../tool';
-import { readSecret, removeAll } from './busybox';
+import { readSecret } from './busybox';
 import { cryptPassword } from './crypt';
 import { makeHome } from './home';
 import { SHADOW_USAGE } from './shadow-usage';
@@ -255,9 +255,9 @@ function* runUserdel(tool: Context): Sys<number> {
   yield* saveAccounts(tool, accounts);
   if (!options.flags.has('r')) return 0;
   const mail = `/var/mail/${name}`;
-  if (yield* sys.exists(mail)) yield* removeAll(mail);
+  if (yield* sys.exists(mail)) yield* sys.removeAll(mail);
   else yield* tool.say(`userdel: ${name} mail spool (${mail}) not found\n`);
-  if (yield* sys.exists(user.home)) yield* removeAll(user.home);
+  if (yield* sys.exists(user.home)) yield* sys.removeAll(user.home);
   else yield* tool.say(`userdel: ${name} home directory (${user.home}) not found\n`);
   return 0;
 }
