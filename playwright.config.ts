@@ -6,7 +6,7 @@ const executablePath = process.env['DRYDOCK_BROWSER'];
 const port = process.env['DRYDOCK_PORT'] ?? '4179';
 const address = `http://127.0.0.1:${port}`;
 
-/** Long ones, in three shares that take about as long as each other. */
+/** Long tests, in three shards of about equal duration. */
 const LONG = [
   ['big-image', 'gossip', 'hash', 'image-lab', 'written-site'],
   ['examples', 'memory', 'offline', 'packs', 'saved-by-tests'],
@@ -20,12 +20,15 @@ const laterTags = [
   ...(isSampling ? [FULL_ONLY.tag] : []),
 ];
 
-/** Chromium draws its own toolbar as web pages, anew for each test: a second of processor time that nobody sees. */
+/** Chromium renders its own toolbar as web pages, again for each test. That wastes a second of CPU time. */
 const UNSEEN = [
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'InitialWebUI'],
   ...['WebUIReloadButton', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'],
 ];
-/** Only the last such list counts, so it repeats what Playwright switches off. */
+/**
+ * Only the last list of disabled features takes effect, so this one repeats the features that Playwright
+ * disables.
+ */
 const BY_PLAYWRIGHT = [
   ...['AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades'],
   ...['HttpsFirstBalancedModeAutoEnable', 'LensOverlay', 'MediaRouter', 'PaintHolding'],
@@ -37,13 +40,13 @@ const BY_PLAYWRIGHT = [
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '*.spec.ts',
-  // Those of `real` need root and a Linux host: npm run real:test.
+  // The tests in `real` need root and a Linux host: npm run real:test.
   testIgnore: ['**/e2e/real/**', ...later.map((name) => `**/e2e/${name}.spec.ts`)],
   grepInvert: laterTags.map((tag) => new RegExp(tag)),
   timeout: 240_000,
-  // Three machines start in workers of their own; two busy cores take their time over it.
+  // Three nodes start in their own workers, which is slow on two busy cores.
   expect: { timeout: 30_000 },
-  // They wait for virtual time as much as for the processor.
+  // Tests spend as much time waiting for virtual time as using the CPU.
   workers: 2,
   // A busy machine can stall a page. The test driver names every test that needed its retry.
   retries: 1,
@@ -51,12 +54,12 @@ export default defineConfig({
   reporter: 'list',
   use: {
     baseURL: address,
-    // A button that never comes would else hold a worker for the whole time of its test.
+    // Without this, a button that never appears would block a worker for the test's whole timeout.
     actionTimeout: 60_000,
     viewport: { width: 1440, height: 900 },
-    // What moves all the time costs as much as a cluster; the first visit (page.spec.ts) sees it move.
+    // Continuous animations cost as much CPU as a cluster. The first-visit test (page.spec.ts) covers them.
     contextOptions: { reducedMotion: 'reduce' },
-    // Tests plant faults in what the page fetches; offline.spec.ts is about the worker.
+    // Tests inject faults into the page's requests. offline.spec.ts covers the service worker.
     serviceWorkers: 'block',
     launchOptions: {
       args: [

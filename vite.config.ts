@@ -12,15 +12,15 @@ import { generateSources } from './src/scripts/generate/sources.ts';
 import { nameOfFiles } from './src/scripts/machines/name.ts';
 import { LongestFirst } from './src/scripts/suite/longest-first.ts';
 
-/** Loaded by itself on every visit, though not from the first script, which has to start the cluster. */
+/** Loaded on every visit, but not as part of the first script, which has to start the cluster. */
 const SOON = ['src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
 
 const UNIT_TESTS = ['src/**/*.test.ts', 'src/**/*.test.tsx'];
-/** Unit tests that put other modules in the place of ours. */
+/** Unit tests that mock our modules. */
 const MOCKING = ['src/docker/engine/requests.test.ts'];
 const TEST_SETUP = 'src/testing/no-faults.ts';
 
-/** Has the browser fetch and read these scripts while the first one runs. */
+/** Makes the browser download and parse these scripts while the first one runs. */
 const fetchEarly: Plugin = {
   name: 'drydock-fetch-early',
   apply: 'build',
@@ -50,11 +50,16 @@ const fetchEarly: Plugin = {
   },
 };
 
-/** Parts of the first load, which no later part has to name among what it needs: their names are long. */
+/**
+ * Chunks of the initial load. Later chunks need not list them as dependencies, which saves their long names.
+ */
 const FIRST =
   /(?:^|\/)(?:_md|comlink|createLucideIcon|draw|fetch-first|go-on|hash|http|json|jsx-runtime|page-store|quote|rolldown-runtime|saved-run|sha2|terminal-session|tokens|travel|watch-page)-[\w-]{8}\.(?:js|css)$/;
 
-/** A part that did not come can be tried again (src/ui/faults/fetch-first.ts says why Vite's own helper cannot). */
+/**
+ * Lets a chunk that failed to load be retried (src/ui/faults/fetch-first.ts explains why Vite's own helper
+ * cannot).
+ */
 const fetchFirst: Plugin = {
   name: 'drydock-fetch-first',
   apply: 'build',
@@ -66,8 +71,8 @@ const fetchFirst: Plugin = {
 };
 
 /**
- * The names of built files change with their content, so a browser need not ask for them again. Only then
- * does Chromium also keep what it has compiled of them.
+ * Built file names change with their content, so browsers can cache them without revalidating. Only then does
+ * Chromium also cache their compiled code.
  */
 const keepAssets: Plugin = {
   name: 'drydock-keep-assets',
@@ -89,7 +94,7 @@ const generate: Plugin = {
   },
 };
 
-/** Built machines have a name, which stands in saved runs; while somebody works on them they have none. */
+/** A simulator build has a name, which saved runs record; during development it has none. */
 const nameMachines: Plugin = {
   name: 'drydock-name-machines',
   apply: 'build',
@@ -128,7 +133,8 @@ export default defineConfig({
       resolveDependencies: (_file, needed, { hostType }) =>
         hostType === 'js' ? needed.filter((file) => !FIRST.test(file)) : needed,
     },
-    // A busy computer is no news to who starts the page.
+    // Plugin timing warnings only mean that the computer is busy, which is no news to the person starting the
+    // page.
     rolldownOptions: { checks: { pluginTimings: false }, input: ['index.html', 'stage.html'] },
   },
   test: {
@@ -144,7 +150,7 @@ export default defineConfig({
         plugins: process.env['DRYDOCK_BUILT']
           ? [builtTests({ setup: TEST_SETUP, unbuilt: MOCKING, define })]
           : [],
-        // Modules hold no state, so the files of a worker can share them: half the time.
+        // Modules hold no state, so the test files in a worker can share them, which halves the run time.
         test: { name: 'unit', include: UNIT_TESTS, exclude: MOCKING, isolate: false },
       },
       { extends: true, test: { name: 'mocking', include: MOCKING } },

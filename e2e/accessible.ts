@@ -1,11 +1,14 @@
-/** What a browser test asks of every view that it comes to. */
+/** Accessibility checks that browser tests run on every view they visit. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
 
-/** No violation that axe calls serious or critical. The terminal's own screen is xterm's business. */
+/**
+ * Asserts that axe finds no serious or critical violations. The terminal screen is excluded because xterm
+ * renders it.
+ */
 export async function accessible(page: Page): Promise<void> {
   await settled(page);
-  // Without a page of its own for frames of other sites, of which there are none, it takes half of the time.
+  // Skipping the extra page for cross-origin frames (there are none) halves the run time.
   const { violations } = await new AxeBuilder({ page })
     .exclude('.xterm')
     .setLegacyMode()
@@ -18,7 +21,7 @@ export async function accessible(page: Page): Promise<void> {
   expect(told).toEqual([]);
 }
 
-/** What is fading in has no contrast yet: waits for all that moves once. */
+/** Waits for all one-time animations to finish: an element that is fading in has no contrast yet. */
 async function settled(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const once = document

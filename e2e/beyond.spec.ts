@@ -1,9 +1,12 @@
-/** The Beyond view's three parts, and a challenge with its picture and its record. */
+/**
+ * Browser tests for the three parts of the Beyond view, and for a challenge with its goal diagram and best
+ * score.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, speed, type } from './terminal';
 
-test('beyond: to runc step by step, one failure in three loops, a system in layers', async ({
+test('the Beyond view steps down to runc, shows one failure in three loops, and shows a system in layers', async ({
   page,
 }) => {
   await openPage(page, '/?lab=15-runtimes');
@@ -34,7 +37,7 @@ test('beyond: to runc step by step, one failure in three loops, a system in laye
   ]);
 });
 
-test('a challenge shows its goal, and keeps the fewest commands', async ({ page }) => {
+test('a challenge shows its goal and remembers the lowest command count', async ({ page }) => {
   await openPage(page, '/?lab=14-after-the-restart');
   await expect(page.getByRole('figure', { name: 'Picture' })).toContainText('morning');
   await expect(page.getByText('The lab prepares its machines')).toBeHidden();

@@ -1,4 +1,7 @@
-/** Makes, inside the page, the archive of an image with many layers and files, and drops it. */
+/**
+ * Test helper that builds an image archive with many layers and files inside the page, then drops it onto the
+ * page.
+ */
 import type { Page } from '@playwright/test';
 
 export async function dropBigImage(page: Page, layers: number, files: number): Promise<void> {

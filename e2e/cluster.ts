@@ -1,4 +1,7 @@
-/** A cluster for tests of one view, driven as a course page drives it: by the calls of `<drydock-cluster>`. */
+/**
+ * A cluster for single-view tests, driven through the `<drydock-cluster>` API as a course page would drive
+ * it.
+ */
 import type { FrameLocator, Page } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
 
@@ -7,7 +10,7 @@ export type Cluster = Pick<DrydockCluster, Call>;
 
 interface Embedded {
   readonly cluster: Cluster;
-  /** What the reader sees of it. */
+  /** The frame that the reader sees. */
   readonly view: FrameLocator;
 }
 
@@ -15,7 +18,7 @@ const ADDRESS = '/lesson.html';
 const PAGE = `<!doctype html><html lang="en"><title>A lesson</title><script src="embed.js"></script>
   <main><h1>A lesson</h1></main>`;
 
-/** Opens a page with one element of these attributes, and answers when its start state is there. */
+/** Opens a page with one element that has these attributes. Resolves once its initial state is ready. */
 export async function embed(page: Page, attributes: Record<string, string>): Promise<Embedded> {
   await page.route(ADDRESS, (route) => route.fulfill({ contentType: 'text/html', body: PAGE }));
   await page.goto(ADDRESS);

@@ -1,4 +1,7 @@
-/** A person's own project: its folder is dropped onto the page, comes up, is changed and rebuilt, and the lens tells it. */
+/**
+ * Browser test for a user's own Compose project: its folder is dropped onto the page, started, changed and
+ * rebuilt, and the view reflects each step.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { dropFolder } from './folder-drop';
@@ -28,7 +31,7 @@ const FILES = {
 
 const PROMPT_THERE = /~\/shop # ?$/;
 
-test('a dropped project comes up, is changed and rebuilt', async ({ page }) => {
+test('a dropped project starts, and can be changed and rebuilt', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await dropFolder(page, 'shop', FILES);

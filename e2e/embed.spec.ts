@@ -1,4 +1,4 @@
-/** Clusters in other people's pages: the worked course page, and a page of another site. */
+/** Browser tests for clusters embedded in other pages: the example course page and a cross-origin page. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
@@ -19,11 +19,11 @@ test.afterEach(() => site.close());
 const cluster = (page: Page, at: number) => page.locator('drydock-cluster').nth(at);
 const frame = (page: Page, at: number) => cluster(page, at).locator('iframe').contentFrame();
 
-test('a course page with three clusters', inThird(1), async ({ page }) => {
+test('a course page embeds three clusters', inThird(1), async ({ page }) => {
   await page.goto(site.put('course.html', COURSE));
   const [first, managers, service] = [0, 1, 2].map((at) => cluster(page, at));
 
-  // Until somebody comes to it, a page takes no focus away and starts nothing below.
+  // The page doesn't steal focus, and starts no cluster further down until the reader reaches it.
   await expect(frame(page, 0).locator('.xterm-rows')).toContainText('[node1] ~ #');
   expect(await page.evaluate(() => document.activeElement === document.body)).toBe(true);
   await expect(service!.locator('iframe')).toHaveCount(0);
@@ -31,7 +31,7 @@ test('a course page with three clusters', inThird(1), async ({ page }) => {
   await frame(page, 0).locator('.terminal-screen').click();
   await page.keyboard.type('docker swarm init\n');
   await expect(page.getByText('That is a swarm.')).toBeVisible();
-  // Tab is a key of the shell, so another one leads out of it.
+  // The shell uses Tab, so a different key moves focus out of the terminal.
   await page.keyboard.press('F6');
   await page.keyboard.press('Tab');
   await expect(page.getByRole('button', { name: 'take the leader’s power' })).toBeFocused();
@@ -51,7 +51,7 @@ test('a course page with three clusters', inThird(1), async ({ page }) => {
   await expect.poll(async () => (await state()).isPaused).toBe(true);
   await page.emulateMedia({ colorScheme: 'dark' });
   await expect(frame(page, 2).locator('html')).toHaveAttribute('data-theme', 'dark');
-  // This page is of the same site, so it would see what is kept.
+  // This page has the same origin, so it would see anything that was stored.
   const kept = await page.evaluate(async () => [
     localStorage.length,
     (await indexedDB.databases()).length,
@@ -59,7 +59,7 @@ test('a course page with three clusters', inThird(1), async ({ page }) => {
   expect(kept).toEqual([0, 0]);
 });
 
-test('a page of another site', async ({ page }) => {
+test('a cross-origin page embeds a cluster', async ({ page }) => {
   const other = new Site();
   await other.open();
   const text = `<!doctype html><script src="${site.address}embed.js"></script>
@@ -84,9 +84,7 @@ test('a page of another site', async ({ page }) => {
   await other.close();
 });
 
-test('a script hears what happens, goes back in time, and takes the run along', async ({
-  page,
-}) => {
+test('a script receives events, seeks back in time and exports the run', async ({ page }) => {
   const commands = 'docker swarm init\ndocker service create -d --name web nginx:alpine';
   const { cluster } = await embed(page, { nodes: '1', commands, speed: '10' });
   const heard = await page.locator('drydock-cluster').evaluateHandle((element: DrydockCluster) => {

@@ -1,4 +1,6 @@
-/** The built-in labs, played in the page from the first step to the last. They rotate, a few per run. */
+/**
+ * Browser tests that play the built-in labs from the first step to the last. The labs rotate, a few per run.
+ */
 import { expect, test } from '@playwright/test';
 import { ownLab, ownLabIds } from '../src/testing/own-labs';
 import { sample } from '../src/testing/sample';
@@ -8,7 +10,7 @@ import { Learner, type Hands } from './learner';
 import { openPage, type } from './terminal';
 import { inThird } from './thirds';
 
-/** These are both clicked and typed. Challenges have no commands to click. */
+/** These labs are played both by clicking and by typing. Challenges have no commands to click. */
 const TYPED = ['01-first-container', '01-process', '01-swarm', '02-images', '05-compose'];
 
 function handsFor({ id, path }: Lab): Hands[] {
@@ -21,7 +23,7 @@ const ALL = ownLabIds()
   .flatMap((lab) => handsFor(lab).map((hands) => [lab, hands] as const));
 const plays = sample('labs in the browser', ALL, { oneIn: ALL.length, oneInFull: 20 });
 
-// A school's laptop.
+// The screen size of a school laptop.
 test.use({ viewport: { width: 1024, height: 768 } });
 
 for (const [lab, hands] of plays) {
@@ -33,7 +35,7 @@ for (const [lab, hands] of plays) {
     await learner.open(lab);
     for (const step of lab.steps) await test.step(step.title, () => learner.doStep(step));
     await expect(page.getByRole('heading', { name: 'That was the lab' })).toBeVisible();
-    // A sequel is played by itself too, on machines that its setup has prepared.
+    // A sequel is also played on its own, on nodes that its setup has prepared.
     const sequel = hands === 'typing' ? SEQUELS.get(lab.id) : undefined;
     if (sequel) {
       await page.locator('.guide-on').click();
@@ -46,12 +48,12 @@ for (const [lab, hands] of plays) {
 }
 
 test(
-  'a run that was kept in the second half of a long lab goes on in its sequel',
+  "a run saved in the second half of a long lab resumes in the lab's sequel",
   inThird(1),
   async ({ page }) => {
     await openPage(page, './?lab=02-images');
     await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
-    // As a release left it in which the lab had ten steps.
+    // Storage as written by a release in which the lab had ten steps.
     await page.addInitScript(() => {
       const left = sessionStorage.getItem('drydock.left') ?? '';
       const old = '"progress":{"step":6,"results":[{"done":false}]';
@@ -63,22 +65,18 @@ test(
     await page.reload();
     await expect(page.getByRole('heading', { name: 'What an image remembers' })).toBeVisible();
     await expect(page.locator('.guide-lab')).toHaveText('Each layer only once');
-    // Its machines are the kept ones, and are not prepared again.
+    // The sequel uses the saved nodes and doesn't run its setup again.
     await type(page, 'node1', 'ls', /# ls\nkept\n/);
   },
 );
 
-test(
-  'who goes on to a sequel finds the machines as they were left',
-  inThird(2),
-  async ({ page }) => {
-    await openPage(page, './?lab=02-images');
-    await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
-    for (let step = 0; step < 4; step++) await page.locator('.guide-next').click();
-    await page.locator('.guide-on').click();
-    await expect(page.getByRole('heading', { name: 'Put it on the Hub' })).toBeVisible();
-    await expect(page.locator('.guide-earlier')).toHaveCount(0);
-    await type(page, 'node1', 'ls', /# ls\nkept\n/);
-    await expect(page).toHaveURL(/lab=02-images-in-layers$/);
-  },
-);
+test('continuing to a sequel keeps the nodes as they were left', inThird(2), async ({ page }) => {
+  await openPage(page, './?lab=02-images');
+  await type(page, 'node1', 'touch kept; ls', /\nkept\n/);
+  for (let step = 0; step < 4; step++) await page.locator('.guide-next').click();
+  await page.locator('.guide-on').click();
+  await expect(page.getByRole('heading', { name: 'Put it on the Hub' })).toBeVisible();
+  await expect(page.locator('.guide-earlier')).toHaveCount(0);
+  await type(page, 'node1', 'ls', /# ls\nkept\n/);
+  await expect(page).toHaveURL(/lab=02-images-in-layers$/);
+});

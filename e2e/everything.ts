@@ -1,4 +1,4 @@
-/** All parts of the page that are loaded late. */
+/** Test helpers that exercise every lazy-loaded part of the page. */
 import { expect, type Page } from '@playwright/test';
 import { type } from './terminal';
 
@@ -14,7 +14,7 @@ const VIEWS = [
   'Topology',
 ];
 
-/** Opens each part of the page that comes late. */
+/** Opens every lazy-loaded part of the page. */
 export async function pressEverything(page: Page): Promise<void> {
   await type(page, 'node1', 'docker swarm init', 'join-token manager');
   for (const view of VIEWS) {
@@ -56,7 +56,7 @@ export async function pressEverything(page: Page): Promise<void> {
   await expect(page.locator('.boundary')).toHaveCount(0);
 }
 
-/** It lives in a worker of its own, whose script is fetched once more. */
+/** Adds a node. It runs in its own worker, so the worker script is requested again. */
 export async function addMachine(page: Page): Promise<void> {
   const count = await page.locator('.machine').count();
   await page.getByRole('button', { name: 'Machine', exact: true }).click();

@@ -1,11 +1,17 @@
-/** The worked examples of docs/examples: each passes, and fails once the fault that it guards against is planted. */
+/**
+ * Tests for the worked examples in docs/examples: each one passes, and fails once the bug it guards against
+ * is injected.
+ */
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 
-/** Each with a text of it, what somebody could have written there, and what the test then says. */
+/**
+ * Each entry has a snippet of the example, a mistake someone could have written there, and the resulting test
+ * output.
+ */
 const EXAMPLES = [
   ['lost-leader', 'managers[tries % managers.length]', 'managers[0]', 'no manager could deploy'],
   [
@@ -28,13 +34,13 @@ async function play(file: string): Promise<string> {
 
 for (const [name, right, wrong, said] of EXAMPLES) {
   const file = resolve(`docs/examples/${name}.test.mjs`);
-  test(`${name} holds`, async () => {
+  test(`${name} passes`, async () => {
     expect(await play(file)).toContain('# fail 0');
   });
-  test(`${name} finds the fault that it guards against`, async () => {
+  test(`${name} catches the bug that it guards against`, async () => {
     const text = readFileSync(file, 'utf8');
     expect(text).toContain(right);
-    // Within the package, so that its name leads to it.
+    // The file must be inside the package, so that importing the package by name resolves.
     const planted = resolve(`.cache/planted-${name}.test.mjs`);
     mkdirSync(dirname(planted), { recursive: true });
     writeFileSync(planted, text.replace(right, wrong));

@@ -1,4 +1,4 @@
-/** Contained faults of Drydock's own: what the page says of them, and what goes on. */
+/** Browser tests for contained internal errors: how the page reports them, and what keeps working. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { listenToCluster, plantFaults, plantScreen } from './faults';
@@ -20,7 +20,9 @@ async function pasted(page: Page): Promise<string> {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-test('a program that ended by a fault is one quiet line', async ({ page }) => {
+test('a program that ends with an internal error is reported in one unobtrusive line', async ({
+  page,
+}) => {
   await listenToCluster(page);
   await openPage(page);
   await prompt(page);
@@ -28,7 +30,7 @@ test('a program that ended by a fault is one quiet line', async ({ page }) => {
   const canvas = await page.locator('.canvas-views').boundingBox();
   await plantFaults(page, 'node2', [MYSQL]);
   await expect(line).toContainText("mysql on node2 ended by a fault of Drydock's own.");
-  // Nothing moves under the pointer, and the terminal keeps the keys.
+  // The layout doesn't shift under the pointer, and the terminal keeps keyboard focus.
   expect(await page.locator('.canvas-views').boundingBox()).toEqual(canvas);
   await enter(page, 'hostname');
   await shows(page, /\nnode1\n/);
@@ -43,7 +45,7 @@ test('a program that ended by a fault is one quiet line', async ({ page }) => {
   await expect(line).toBeEmpty();
 });
 
-test('a machine that crashed says so and is switched on with one click', async ({ page }) => {
+test('a crashed node reports the crash and powers on with one click', async ({ page }) => {
   await listenToCluster(page);
   await openPage(page);
   await prompt(page);
@@ -63,7 +65,7 @@ test('a machine that crashed says so and is switched on with one click', async (
   await shows(page, /\nnode1\n/);
 });
 
-test('faults in pictures', inThird(0), async ({ page }) => {
+test('takes screenshots of internal errors', inThird(0), async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await listenToCluster(page);
   await openPage(page);
@@ -77,7 +79,7 @@ test('faults in pictures', inThird(0), async ({ page }) => {
     for (const theme of ['light', 'dark']) {
       await page.getByRole('button', { name: new RegExp(theme, 'i') }).click();
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
-      // Another test asks axe; here it would take most of the time.
+      // Another test runs axe; here it would take most of the time.
       await page.screenshot({ path: `test-results/fault-${size}-${theme}.png` });
     }
     if (size === 'phone') await page.getByRole('button', { name: 'Terminal', exact: true }).click();
@@ -96,12 +98,12 @@ async function crash(page: Page): Promise<void> {
   await expect(page.locator('.machine[data-crashed="true"]')).toBeVisible();
 }
 
-test('a view that cannot be drawn leaves the others alone', async ({ page }) => {
+test("a view that fails to render doesn't affect the others", async ({ page }) => {
   await listenToCluster(page);
   await openPage(page);
   await prompt(page);
   await page.getByRole('tab', { name: 'Raft' }).click();
-  // A record that makes no sense: whatever draws it fails.
+  // A malformed record: any component that renders it throws.
   await plantScreen(page, 'node3', { raft: { role: 'leader' } });
   await expect(page.locator('.boundary')).toContainText("by a fault of Drydock's own");
   await page.screenshot({ path: 'test-results/fault-view.png' });
@@ -112,7 +114,7 @@ test('a view that cannot be drawn leaves the others alone', async ({ page }) => 
   await shows(page, /\nnode1\n/);
 });
 
-test('a part whose code does not come says so in its place, and comes when it can', async ({
+test('a lazy chunk that fails to load shows an error in its place, and loads once it can', async ({
   page,
 }) => {
   const code = /\/(RaftLens|Help)-.*\.js$/;

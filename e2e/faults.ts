@@ -1,4 +1,7 @@
-/** Plants faults of Drydock's own where the page hears of the cluster, to see what it makes of them. */
+/**
+ * Test helpers that inject internal errors into the cluster's messages to the page, to see how the page
+ * handles them.
+ */
 import type { Page } from '@playwright/test';
 import type { FaultRecord } from '../src/lib/base';
 import type { FromCluster, RawUpdate } from '../src/host/messages';
@@ -8,7 +11,7 @@ interface Planted {
   readonly update: RawUpdate;
 }
 
-/** Before the page is opened: remembers the way by which its cluster speaks. */
+/** Captures the channel on which the cluster sends messages to the page. Call before opening the page. */
 export async function listenToCluster(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const Channel = MessageChannel;
@@ -26,7 +29,7 @@ export async function listenToCluster(page: Page): Promise<void> {
   });
 }
 
-/** The cluster tells of faults on that machine; one of the whole machine leaves it crashed. */
+/** Makes the cluster report faults on that node. A node-wide fault leaves the node crashed. */
 export async function plantFaults(
   page: Page,
   node: string,
@@ -49,7 +52,7 @@ export async function plantFaults(
   );
 }
 
-/** The machine shows nothing but this, until it shows something by itself. */
+/** Overrides the node's screen state until the node sends its next update. */
 export async function plantScreen(page: Page, node: string, shown: object): Promise<void> {
   await page.evaluate(
     ([name, fields]) => {

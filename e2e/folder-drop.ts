@@ -1,10 +1,13 @@
-/** A folder that a hand drops onto the page. */
+/** Test helpers that drag and drop a folder onto the page. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 
-/** Makes the folder on this computer's disk, and lets the browser have it; files by their paths in it. */
+/**
+ * Creates the folder on the local disk and drops it into the browser. Files are keyed by their path in the
+ * folder.
+ */
 export async function dropFolder(
   page: Page,
   name: string,
@@ -16,7 +19,7 @@ export async function dropFolder(
   await expect(page.getByText(told)).toBeVisible();
 }
 
-/** `file`: only that one of the folder is dropped. */
+/** If `file` is given, only that file of the folder is dropped. */
 export async function drop(
   page: Page,
   name: string,
@@ -33,6 +36,6 @@ export async function drop(
   const data = { items: [], files: [join(folder, file)], dragOperationsMask: 1 };
   for (const step of ['dragEnter', 'dragOver', 'drop'] as const)
     await client.send('Input.dispatchDragEvent', { type: step, x: 600, y: 300, data });
-  // The browser reads it when the page asks, which may take a while.
+  // Clean up at exit: the browser reads the folder only when the page asks for it, which may be much later.
   process.once('exit', () => rmSync(outer, { recursive: true }));
 }

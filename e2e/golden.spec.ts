@@ -1,4 +1,7 @@
-/** What users stored with 332bc3f9 opens in today's page. `golden/332bc3f9/README.md` describes the files. */
+/**
+ * Compatibility tests: data that users stored with 332bc3f9 opens in the current page.
+ * `golden/332bc3f9/README.md` describes the files.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@playwright/test';

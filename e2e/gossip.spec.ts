@@ -1,13 +1,18 @@
-/** The Gossip lens: a machine is cut off, and the three detectors notice one after the other. */
+/**
+ * Browser tests for the Gossip view: a node is cut off, and the three failure detectors notice one after
+ * another.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, speed, type } from './terminal';
 
-test('gossip: a node is cut off, suspected, given up, and denies it', async ({ page }) => {
+test('gossip: a node is cut off, suspected and declared dead, then refutes it', async ({
+  page,
+}) => {
   await openPage(page);
   await page.getByRole('tab', { name: 'Gossip' }).click();
   await expect(page.getByText('Engines gossip once they are in a swarm')).toBeVisible();
-  // The crowd needs no swarm.
+  // The 50-node gossip demo works without a swarm.
   await expect(page.getByText(/All 50 knew after \d beats/)).toBeVisible();
   const counts = page.locator('.strip-count');
   await expect(counts).toHaveCount(2);
@@ -28,12 +33,12 @@ test('gossip: a node is cut off, suspected, given up, and denies it', async ({ p
   await expect(cell(1, 3)).toHaveAttribute('data-standing', 'suspect');
   await expect(cell(1, 3)).toContainText('dead in');
   await expect(cell(1, 3)).toHaveAttribute('data-standing', 'dead');
-  // The one that is cut off thinks the same of the others.
+  // The isolated node suspects the others in turn.
   await expect(cell(3, 1)).toHaveAttribute('data-standing', /suspect|dead/);
   await speed(page, '10×');
   const lanes = page.locator('.detectors li');
   await expect(lanes.nth(0)).toContainText(/dead after \d\.\d s/);
-  // Three heartbeats of 5 s, give or take half a second each, since the last one that came through.
+  // Three heartbeats of 5 s, plus or minus half a second each, after the last one that arrived.
   await expect(lanes.nth(1)).toContainText(/Down after (?:9|1\d)\.\d s/);
   await expect(lanes.nth(2)).toContainText('a worker has no vote');
 

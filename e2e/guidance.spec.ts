@@ -1,15 +1,15 @@
-/** What leads newcomers: a first picture, the map of the labs, remarks on what goes wrong. */
+/** Browser tests for onboarding: the first-visit intro, the lab map, and hints about mistakes. */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows } from './terminal';
 import { inThird } from './thirds';
 
 test(
-  'a first visit shows a swarm that survives its leader, and becomes the page',
+  'a first visit shows a swarm that survives losing its leader, then turns into the regular page',
   inThird(1),
   async ({ page }) => {
     await page.goto('/');
-    // Dots are drawn only for who wants motion.
+    // Dots are drawn only when the user doesn't prefer reduced motion.
     await expect(page.getByRole('status')).toContainText('Each small box');
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await expect(page.getByRole('status')).toContainText('Green dots');
@@ -27,7 +27,7 @@ test(
   },
 );
 
-test('the map knows where one was', inThird(2), async ({ page }) => {
+test('the lab map remembers where the learner left off', inThird(2), async ({ page }) => {
   await page.goto('/?lab=01-first-container');
   await page.getByRole('button', { name: 'Skip this step' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();
@@ -47,7 +47,7 @@ test('the map knows where one was', inThird(2), async ({ page }) => {
 });
 
 test(
-  'an answer waits for the guess, and a lab that was skipped stays open',
+  'an answer is hidden until the learner guesses, and a skipped lab stays open',
   inThird(0),
   async ({ page }) => {
     await page.goto('/?lab=01-first-container');
@@ -67,7 +67,7 @@ test(
   },
 );
 
-test('tokens are true, and a mistake comes with a line that helps', async ({ page }) => {
+test('the guide shows the actual tokens, and a mistake gets a helpful hint', async ({ page }) => {
   await openPage(page, '/?nodes=2');
   await prompt(page);
   await enter(page, 'swarm init');
@@ -82,13 +82,13 @@ test('tokens are true, and a mistake comes with a line that helps', async ({ pag
   await accessible(page);
 });
 
-test('somebody who is unsure in a terminal gets through', inThird(0), async ({ page }) => {
+test('a learner who is new to terminals can get through', inThird(0), async ({ page }) => {
   await openPage(page, '/?lab=01-first-container');
   await prompt(page);
   await page.getByRole('button', { name: 'Read on' }).click();
   const remark = page.getByRole('note', { name: 'Remark' });
   const run = page.locator('.guide-body').getByRole('button', { name: 'Run on node1' });
-  // No click into the terminal.
+  // Types without clicking the terminal first.
   await page.keyboard.type('echo "open\n');
   await expect(remark).toContainText('A quote or a bracket is still open');
   await run.first().click();

@@ -1,4 +1,7 @@
-/** What hands expect of any terminal: whole rows, ^C that copies or interrupts, keys that belong to the shell. */
+/**
+ * Browser tests for standard terminal behavior: unclipped rows, ^C that copies or interrupts, and keys that
+ * belong to the shell.
+ */
 import { expect, test, type Page } from '@playwright/test';
 import type { FromCluster } from '../src/host/messages';
 import { accessible } from './accessible';
@@ -12,7 +15,7 @@ declare global {
   }
 }
 
-/** Width and height of the window; at 200 % the page has half of them. */
+/** Window width and height. At 200% zoom the page gets half of each. */
 const WINDOWS = [
   [1440, 900],
   [1366, 768],
@@ -20,14 +23,17 @@ const WINDOWS = [
   [390, 844],
 ] as const;
 
-/** How far the last row and a full line reach over the terminal's place, and the place over the window. */
+/**
+ * How far the last row and a full line overflow the terminal's container, and how far the container overflows
+ * the window.
+ */
 const overhang = (page: Page) =>
   page.evaluate(() => {
     const screen = document.querySelector('.terminal-screen')!;
     const place = screen.getBoundingClientRect();
     const lines = [...screen.querySelectorAll('.xterm-rows > div')];
     const line = lines.find(({ textContent }) => /^0+$/.test(textContent));
-    // The terminal is drawn again when its place changes.
+    // The terminal is redrawn when its container is resized.
     if (!line) return Infinity;
     const text = document.createRange();
     text.selectNodeContents(line);
@@ -41,32 +47,36 @@ const overhang = (page: Page) =>
     );
   });
 
-test('the last row and column are whole at every size and zoom', inThird(2), async ({ page }) => {
-  await openPage(page);
-  await prompt(page);
-  const device = await page.context().newCDPSession(page);
-  for (const [fullWidth, fullHeight] of WINDOWS)
-    for (const zoom of [1, 2]) {
-      const [width, height] = [fullWidth / zoom, fullHeight / zoom];
-      const metrics = { width, height, deviceScaleFactor: zoom, mobile: false };
-      await device.send('Emulation.setDeviceMetricsOverride', metrics);
-      const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
-      if (width <= 720) {
-        for (const button of ['Share', 'Help', 'Guide', 'Terminal'])
-          await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
-            ratio: 0.9,
-          });
-        await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+test(
+  'the last row and column are fully visible at every size and zoom level',
+  inThird(2),
+  async ({ page }) => {
+    await openPage(page);
+    await prompt(page);
+    const device = await page.context().newCDPSession(page);
+    for (const [fullWidth, fullHeight] of WINDOWS)
+      for (const zoom of [1, 2]) {
+        const [width, height] = [fullWidth / zoom, fullHeight / zoom];
+        const metrics = { width, height, deviceScaleFactor: zoom, mobile: false };
+        await device.send('Emulation.setDeviceMetricsOverride', metrics);
+        const name = `${fullWidth}x${fullHeight} at ${zoom}00 %`;
+        if (width <= 720) {
+          for (const button of ['Share', 'Help', 'Guide', 'Terminal'])
+            await expect(page.getByRole('button', { name: button, exact: true })).toBeInViewport({
+              ratio: 0.9,
+            });
+          await page.getByRole('button', { name: 'Terminal', exact: true }).click();
+        }
+        await page.locator('.terminal-screen').click();
+        await enter(page, 'clear; seq 50; printf %0400d\\\\n 0');
+        await expect.poll(() => rows(page), name).toMatch(/\n0+\n\[node1\] ~ # ?$/);
+        await expect.poll(() => overhang(page), name).toBeLessThanOrEqual(0);
+        await page.screenshot({ path: `test-results/terminal-${width}x${height}.png` });
       }
-      await page.locator('.terminal-screen').click();
-      await enter(page, 'clear; seq 50; printf %0400d\\\\n 0');
-      await expect.poll(() => rows(page), name).toMatch(/\n0+\n\[node1\] ~ # ?$/);
-      await expect.poll(() => overhang(page), name).toBeLessThanOrEqual(0);
-      await page.screenshot({ path: `test-results/terminal-${width}x${height}.png` });
-    }
-});
+  },
+);
 
-test('^C copies what is selected, else interrupts within two frames of output; ^K erases', async ({
+test('^C copies the selection, or else interrupts within two frames of output; ^K erases', async ({
   page,
   context,
 }) => {
@@ -106,13 +116,13 @@ test('^C copies what is selected, else interrupts within two frames of output; ^
   await page.waitForFunction(() => window.lines > 200_000);
   await page.keyboard.press('Control+c');
   await prompt(page);
-  // A terminal of these machines prints 2 MB/s, and a line has three bytes: 11,000 lines a frame.
+  // A simulated terminal prints 2 MB/s and a line is three bytes: 11,000 lines per frame.
   const late = await page.evaluate(() => window.lines);
   expect(late).toBeGreaterThan(0);
   expect(late).toBeLessThan(22_000);
 });
 
-test('the palette has the first letter, wherever the focus is', async ({ page }) => {
+test('the command palette gets the first keystroke, wherever the focus is', async ({ page }) => {
   let bring = () => {};
   const wanted = new Promise<void>((resolve) => (bring = resolve));
   await page.route(/\/PaletteList-.*\.js$/, async (route) => {
@@ -121,7 +131,7 @@ test('the palette has the first letter, wherever the focus is', async ({ page })
   });
   await openPage(page);
   await prompt(page);
-  // Its code has not come, and the letters are there.
+  // The palette's code hasn't loaded yet, but the typed characters aren't lost.
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.type('chan');
   await expect(page.getByRole('textbox', { name: 'Commands' })).toHaveValue('chan');
@@ -144,7 +154,7 @@ test('the palette has the first letter, wherever the focus is', async ({ page })
   await expect(file).toHaveText('kept');
 });
 
-test('shells come side by side, get the room and go', async ({ page }) => {
+test('shells can be split side by side, maximized and closed', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   const screens = page.locator('.terminal-screen');
@@ -153,7 +163,7 @@ test('shells come side by side, get the room and go', async ({ page }) => {
   await expect.poll(shown).toEqual(['node1, terminal 2']);
   await enter(page, 'tty');
   await shows(page, /\n\/dev\/pts\/1\n/);
-  // What was only made to fill the new place gives way.
+  // A shell that was opened only to fill the new pane is closed when another one replaces it.
   await page.getByRole('button', { name: 'Split the terminal' }).click();
   await expect.poll(shown).toEqual(['node1, terminal 2', 'node1, terminal 3']);
   await page.getByRole('tab', { name: /^node2/ }).click();

@@ -1,5 +1,6 @@
 /**
- * The same seed gives the same run in Chromium, inline and on 1, 2 and N workers, as it does in Node.
+ * Determinism test: the same seed gives the same run in Chromium (inline and on 1, 2 and N workers) as in
+ * Node.
  */
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +29,7 @@ test.beforeAll(async () => {
       outDir,
       emptyOutDir: true,
       target: 'es2022',
-      // Node has no document that could preload.
+      // Node has no document to preload modules with.
       modulePreload: false,
       rolldownOptions: { output: { entryFileNames: SCRIPT } },
     },
@@ -46,7 +47,7 @@ test.afterAll(async () => {
   rmSync(outDir, { recursive: true, force: true });
 });
 
-/** By the same script. */
+/** Computes the hash in Node, using the same script. */
 async function hashInNode(): Promise<string> {
   const request: TraceRequest = { ...RUN, kind: 'inline' };
   const module = `await import('${pathToFileURL(join(outDir, SCRIPT)).href}');
@@ -56,7 +57,7 @@ async function hashInNode(): Promise<string> {
   return stdout.trim();
 }
 
-test('the trace hash is equal in Node and in the browser, however many workers', async ({
+test('the trace hash is the same in Node and in the browser, with any number of workers', async ({
   page,
 }) => {
   const [expected] = await Promise.all([hashInNode(), page.goto('http://127.0.0.1:4180/')]);

@@ -1,7 +1,7 @@
 /**
- * The JavaScript heaps of a page and of all workers under it, by the DevTools protocol, after collection.
- * Playwright's sessions do not reach into workers, so messages are handed through the page's session: those for
- * a worker's worker travel inside a message to its parent.
+ * JavaScript heap measurement for a page and all its workers, through the DevTools protocol, after garbage
+ * collection. Playwright's sessions don't reach into workers, so messages are relayed through the page's
+ * session. A message for a nested worker is wrapped in a message to its parent.
  */
 import type { CDPSession, Page } from '@playwright/test';
 
@@ -20,7 +20,7 @@ export interface Heap {
   readonly bytes: number;
 }
 
-/** One target and those attached below it. */
+/** A DevTools target and its attached child targets. */
 class Target {
   readonly children = new Map<string, Target>();
   private readonly waiting = new Map<number, (answer: Answer) => void>();
@@ -54,7 +54,7 @@ class Target {
       this.children.get(sessionId)?.receive(String(params['message']));
     } else if (method === 'Target.attachedToTarget') {
       const { url } = params['targetInfo'] as { url: string };
-      // Vite's hash behind the first hyphen may hold hyphens itself.
+      // Vite's hash follows the first hyphen and may itself contain hyphens.
       const name = url.replace(/.*\//, '').replace(/-.*$/, '');
       const post = (message: string) =>
         void this.send('Target.sendMessageToTarget', { sessionId, message });
@@ -77,7 +77,7 @@ function attachBelow(send: Send): Promise<unknown> {
   return send('Target.setAutoAttach', options);
 }
 
-/** Call `measure` when all workers are there. */
+/** Call `measure` once all workers have started. */
 export async function watchHeaps(page: Page): Promise<{ measure(): Promise<Heap[]> }> {
   const session: CDPSession = await page.context().newCDPSession(page);
   const top = new Target('page', () => undefined);

@@ -1,4 +1,4 @@
-/** The image lab, typed into the editor and xterm by hand, in a real browser. */
+/** Browser test that types the image lab into the editor and xterm. */
 import { expect, test } from '@playwright/test';
 import { edit, enter, openPage, prompt, rows, shows, speed, type } from './terminal';
 
@@ -14,7 +14,7 @@ if __name__ == "__main__":
     app.run(host="0.0.0.0")
 `;
 
-test('the image lab', async ({ page }) => {
+test('the image lab can be completed', async ({ page }) => {
   test.setTimeout(300_000);
   await openPage(page, '/?nodes=1&lab=02-images');
   await expect(page.getByRole('heading', { name: 'Write two files' })).toBeVisible();
@@ -40,7 +40,7 @@ test('the image lab', async ({ page }) => {
   await expect(page.locator('.check[data-state="done"]')).toHaveCount(2);
   await page.getByRole('button', { name: 'Next step' }).click();
   await type(page, 'node1', 'docker run -p 5001:5000 -d python-hello-world', /\n[0-9a-f]{64}\n/);
-  // A person needs longer for the next line than Flask to start.
+  // A real user would take longer to type the next line than Flask takes to start.
   await type(page, 'node1', 'sleep 2');
   await type(page, 'node1', 'curl localhost:5001', /\nhello World!/);
   const list = await type(page, 'node1', 'docker container ls', '0.0.0.0:5001->5000/tcp');

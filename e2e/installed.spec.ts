@@ -1,4 +1,7 @@
-/** Drydock installed from a tarball and from a git URL, and started in a fresh clone: each forms a swarm in the page. */
+/**
+ * Installation tests: Drydock is installed from a tarball and from a git URL, and started in a fresh clone.
+ * Each one forms a swarm in the page.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -16,7 +19,7 @@ const TEST = `import { startSwarm } from 'drydock-swarm';
   console.log((await swarm.exec("docker node ls --format '{{.Hostname}}'")).stdout);
   await swarm.stop();`;
 
-// npm clones, installs and builds meanwhile.
+// The timeout covers npm cloning, installing and building.
 test.describe.configure({ timeout: 1_200_000 });
 
 let installed: Installed;
@@ -79,7 +82,7 @@ test(
 );
 
 test(
-  'the last commit can be kept as a release',
+  'the last commit can be archived as a release',
   { tag: [FULL_ONLY.tag, inThird(2).tag] },
   async () => {
     const clone = installed.clone();

@@ -1,4 +1,7 @@
-/** Drydock as others get it: npm installs it into an empty folder, and its command is started there. */
+/**
+ * Test helper that installs Drydock as users do: npm installs it into an empty folder, and its command runs
+ * there.
+ */
 import { execFileSync, execSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,12 +11,12 @@ import { Program, USER_ENV } from './program';
 export const ROOT = resolve(import.meta.dirname, '..');
 
 export class Installed {
-  /** With a space, as in "My Code". */
+  /** The folder name contains a space, as in "My Code". */
   private readonly folder = mkdtempSync(join(tmpdir(), 'drydock installed-'));
   private readonly place = join(this.folder, 'place');
   private readonly programs: Program[] = [];
 
-  /** A fresh clone of the last commit, with nothing installed or built, as the Finder of macOS leaves it. */
+  /** A fresh clone of the last commit, with nothing installed or built, as the macOS Finder leaves it. */
   clone(): string {
     const clone = join(this.folder, 'clone');
     execFileSync('git', ['clone', '--quiet', ROOT, clone]);
@@ -48,12 +51,12 @@ export class Installed {
     this.npm(this.place, `install --loglevel=error --no-audit ${args}`);
   }
 
-  /** Copies a file or folder beside the installed package. */
+  /** Copies a file or folder next to the installed package. */
   copy(from: string, name: string): void {
     cpSync(from, join(this.place, name), { recursive: true });
   }
 
-  /** Runs Node beside the installed package and returns its output. Throws if it fails. */
+  /** Runs Node next to the installed package and returns its output. Throws if it fails. */
   node(...args: readonly string[]): string {
     return execFileSync(process.execPath, args, {
       cwd: this.place,
@@ -62,7 +65,7 @@ export class Installed {
     });
   }
 
-  /** Starts a command line, by default beside the installed package. */
+  /** Starts a command line, by default next to the installed package. */
   start(line: string, cwd = this.place): Program {
     const program = new Program(line, cwd);
     this.programs.push(program);

@@ -1,4 +1,4 @@
-/** Nothing is lost: the page goes on with its run after whatever ends a tab. */
+/** Autosave tests: the page resumes its run no matter how the tab was closed. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { front, openPage, prompt, shows, type } from './terminal';
@@ -8,7 +8,7 @@ interface TabState {
   readonly drydock?: { readonly id: string };
 }
 
-/** The run of this tab, once the browser keeps it. */
+/** This tab's run, once the browser has saved it. */
 async function keptRun(page: Page): Promise<string> {
   const id = () => page.evaluate(() => (history.state as TabState | null)?.drydock?.id ?? '');
   await expect.poll(id).not.toBe('');
@@ -16,7 +16,7 @@ async function keptRun(page: Page): Promise<string> {
 }
 
 test(
-  'a reload, a second tab and a new one each go on with the right run',
+  'a reload, a second tab and a new tab each resume the right run',
   inThird(1),
   async ({ page, context }) => {
     await openPage(page);
@@ -30,7 +30,7 @@ test(
     await type(page, 'node1', 'docker node ls', /Leader/);
     expect(await keptRun(page)).toBe(first);
 
-    // A tab beside it has machines of its own, and so has one that asks for its own kind.
+    // A second open tab gets its own nodes, and so does a tab that asks for a specific configuration.
     const beside = await context.newPage();
     await openPage(beside, '/');
     await type(beside, 'node1', 'docker node ls; echo mine > work', 'not a swarm manager');
@@ -38,7 +38,7 @@ test(
     expect(second).not.toBe(first);
     await type(page, 'node1', 'cat work', 'No such file');
 
-    // What was closed last comes back in a new tab.
+    // A new tab restores the most recently closed run.
     await page.close();
     await beside.close();
     const later = await context.newPage();
@@ -70,7 +70,7 @@ test(
 );
 
 test(
-  'a pasted link opens, and a dead cluster leaves its run',
+  'a pasted link opens, and a cluster that died leaves its run saved',
   inThird(2),
   async ({ page, context }) => {
     await openPage(page);
@@ -89,7 +89,7 @@ test(
     await loaded;
     await shows(other, '\nprecious\n');
 
-    // A run that is dropped onto the page takes no other's place on the shelf.
+    // A run that is dropped onto the page doesn't overwrite another one in the run store.
     await type(other, 'node1', 'echo theirs', '\ntheirs\n');
     const theirs = await keptRun(other);
     const data = await other.evaluateHandle((text) => {
@@ -105,7 +105,7 @@ test(
     );
     await other.close();
 
-    // As a tab that was discarded: the process is gone, the entry in its history is not.
+    // Simulates a discarded tab: the process is gone, but its history entry remains.
     const session = await context.newCDPSession(page);
     const gone = page.waitForEvent('crash');
     void session.send('Page.crash').catch(() => undefined);
@@ -116,7 +116,7 @@ test(
   },
 );
 
-test('where nothing can be kept the page says so once, and all else works', async ({ page }) => {
+test('without storage, the page warns once and everything else works', async ({ page }) => {
   await page.addInitScript(() => {
     indexedDB.open = () => {
       throw new DOMException('no', 'SecurityError');
@@ -130,7 +130,7 @@ test('where nothing can be kept the page says so once, and all else works', asyn
   await expect(page.getByText('lets this page keep nothing')).toBeHidden();
 });
 
-test('a full browser is told of until there is room, and a killed worker costs nothing', async ({
+test('full browser storage is reported until space is freed, and a killed worker loses nothing', async ({
   page,
   context,
 }) => {
@@ -157,7 +157,7 @@ test('a full browser is told of until there is room, and a killed worker costs n
   await type(page, 'node1', 'cat work', '\nprecious\n');
 });
 
-test('closed and failing storage loses nothing, and is not called full', async ({ page }) => {
+test("closed or failing storage loses nothing and isn't reported as full", async ({ page }) => {
   interface Faults {
     connection?: IDBDatabase;
     isBroken?: boolean;
@@ -180,7 +180,7 @@ test('closed and failing storage loses nothing, and is not called full', async (
       faults.persistCalls = (faults.persistCalls ?? 0) + 1;
       return Promise.resolve(false);
     };
-    // Only the database may bring the run back, as in a tab that the system ends.
+    // Leave only the database to restore the run from, as when the operating system kills a tab.
     localStorage.removeItem('drydock.unwritten');
   });
   await openPage(page, '/?nodes=1');
@@ -204,7 +204,7 @@ test('closed and failing storage loses nothing, and is not called full', async (
   await type(page, 'node1', 'xargs < work', '\none two three\n');
 });
 
-test('time stands still once nobody has been there for an hour', async ({ page }) => {
+test('the simulation pauses after an hour of inactivity', async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await prompt(page);
@@ -219,14 +219,16 @@ test('time stands still once nobody has been there for an hour', async ({ page }
   await expect(page.getByRole('button', { name: 'Pause time' })).toBeVisible();
 });
 
-test('a reload in the instant of an answer keeps its line, the first one too', async ({ page }) => {
+test("a reload right after a command's output keeps that command, even the first one", async ({
+  page,
+}) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   for (const [line, answer] of [
     ['echo one >> work; wc -w work', '1 work'],
     ['echo two >> work; wc -w work', '2 work'],
   ] as const) {
-    // A database that is too slow for this page, however long the test's own steps take.
+    // Simulates a database that is too slow for this page, however long the test's own steps take.
     await page.evaluate(async () => {
       const opening = indexedDB.open('drydock');
       await new Promise((resolve) => opening.addEventListener('success', resolve));

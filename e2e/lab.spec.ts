@@ -1,10 +1,10 @@
-/** The Swarm lab, typed into xterm by hand, in a real browser with one worker a node. */
+/** Browser test that types the Swarm lab into xterm, with one worker per node. */
 import { expect, test } from '@playwright/test';
 import { front, openPage, prompt, rows, shows, speed, type } from './terminal';
 
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 
-test('the Swarm lab', async ({ page }) => {
+test('the Swarm lab can be completed', async ({ page }) => {
   test.setTimeout(480_000);
   await openPage(page, '/?host=worker');
   await prompt(page);

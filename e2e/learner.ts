@@ -1,4 +1,4 @@
-/** Somebody who does a lab in the page, by what its own text and solution say. */
+/** A simulated learner who works through a lab in the page, following the lab's text and solution. */
 import { isDeepStrictEqual } from 'node:util';
 import { expect, type Locator, type Page } from '@playwright/test';
 import {
@@ -14,9 +14,9 @@ import { enter, fillEditor, openPage, prompt, rows } from './terminal';
 
 export type Hands = 'clicking' | 'typing';
 
-/** Virtual seconds, as long as `drydock labs` waits. */
+/** Timeout in virtual seconds, the same as in `drydock labs`. */
 const PATIENCE = 90;
-/** Of the shell, also of one in a container. */
+/** Matches any shell prompt, including one inside a container. */
 const ANY_PROMPT = /[#$] ?$/;
 const TOKEN = /SWMTKN-1-\w{50}-\w{25}/;
 
@@ -27,7 +27,8 @@ export class Learner {
     private readonly page: Page,
     private readonly hands: Hands,
   ) {
-    // Not by its role: working that out for the whole page, at each look, is most of what a lab would cost.
+    // Not located by role: computing roles for the whole page on every poll would take most of a lab's run
+    // time.
     this.guide = page.locator('.guide-body');
   }
 
@@ -36,7 +37,7 @@ export class Learner {
     await prompt(this.page);
   }
 
-  /** Up to the click on "Next step", which is there only when all is done. */
+  /** Does a step, through to clicking "Next step", which appears only when everything is done. */
   async doStep(step: LabStep): Promise<void> {
     const { guide, page } = this;
     await expect(guide.getByRole('heading', { level: 1 })).toHaveText(step.title.trim());
@@ -83,7 +84,7 @@ export class Learner {
     await screen.locator('.xterm-helper-textarea').focus();
   }
 
-  /** In the step's text or, where that does not tell it, in its solution. */
+  /** Finds the command's code block in the step's text or, if it isn't there, in the solution. */
   private async blockOf({ node, text }: LabCommand): Promise<Locator> {
     const words = text.replace(/[.*+?^$()|[\]\\]|\{(?!\w+-token)/g, '\\$&');
     const shown = new RegExp(`^${words.replace(/\{\w+-token\}/g, '(its token ?|SWMTKN\\S+)')}$`);
@@ -102,7 +103,7 @@ export class Learner {
     while ((await more.count()) > 0) await more.click();
   }
 
-  /** Tokens are read off the guide. */
+  /** Returns the command as the guide shows it, with the actual tokens filled in. */
   private async asShown({ text }: LabCommand, block: Locator): Promise<string> {
     if (!text.includes('-token}')) return text;
     await expect(block).toContainText(TOKEN);
@@ -129,7 +130,7 @@ export class Learner {
     await expect(block).toContainText('Written');
   }
 
-  /** What the guide does not look at, one gives its time. */
+  /** Waits for a check to pass. If the guide doesn't have that check, lets a fixed time pass instead. */
   private async waitFor({ checks }: LabStep, sentence: string): Promise<void> {
     const at = checks.findIndex((check) => check.sentence === sentence);
     if (at < 0) return this.letPass(PATIENCE / 2);
@@ -153,7 +154,7 @@ export class Learner {
     }
   }
 
-  /** A second terminal asks: the first may be within a container. */
+  /** Looks up the answer in a second terminal, because the first may be inside a container. */
   private async findOut({ answers, asks }: LabQuestion): Promise<string> {
     if (!asks) return answers[0]!;
     await this.goTo(asks.node);
@@ -168,7 +169,7 @@ export class Learner {
     return told;
   }
 
-  /** Until there is a prompt on a screen that has changed; one that is full of equal lines never does. */
+  /** Waits for a prompt on a screen that has changed. A screen full of identical lines never changes. */
   private async settled(before: string): Promise<string> {
     let end: number | undefined;
     let now = '';
@@ -187,11 +188,11 @@ export class Learner {
 
   private async letPass(seconds: number): Promise<void> {
     const end = (await this.seconds()) + seconds;
-    // At full speed time leaps from event to event, and stands where there is none.
+    // At max speed the clock jumps from event to event, and stops when there are none.
     await this.hurryUntil(async () => (await this.seconds()) > end, true, '10×');
   }
 
-  /** Time runs as fast as it can while one waits. While one reads and clicks, that would only heat the room. */
+  /** Runs at max speed only while waiting. Doing so while reading and clicking would just waste CPU. */
   private async hurryUntil<T>(look: () => Promise<T>, wanted: T, speed = 'max'): Promise<void> {
     if (isDeepStrictEqual(await look(), wanted)) return;
     const pace = (label: string) =>

@@ -1,4 +1,7 @@
-/** What of a Dockerfile is not simulated is said before its build: where it is dropped, and in the editor. */
+/**
+ * Browser test: the parts of a Dockerfile that aren't simulated are reported before the build, both on drop
+ * and in the editor.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { dropFolder } from './folder-drop';
@@ -10,7 +13,7 @@ RUN rake shop
 CMD ["ls"]
 `;
 
-test('a Dockerfile is looked at before anybody builds it', async ({ page }) => {
+test('a Dockerfile is checked before it is built', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await dropFolder(page, 'site', { Dockerfile: DOCKERFILE });

@@ -1,4 +1,7 @@
-/** The memory of the page and all its workers in the lab: ten tasks, two services, requests, a raft lens. */
+/**
+ * Memory test for the page and all its workers during the lab: ten tasks, two services, requests and the Raft
+ * view.
+ */
 import { expect, test } from '@playwright/test';
 import { watchHeaps } from './heaps';
 import { openPage, prompt, rows, speed, type } from './terminal';
@@ -6,7 +9,7 @@ import { openPage, prompt, rows, speed, type } from './terminal';
 const LIMIT_BYTES = 300 * 1024 * 1024;
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 
-test('the lab stays small', async ({ page }) => {
+test("the lab's memory usage stays low", async ({ page }) => {
   test.setTimeout(360_000);
   await openPage(page, '/?host=worker');
   const heaps = await watchHeaps(page);
@@ -25,7 +28,7 @@ test('the lab stays small', async ({ page }) => {
   await prompt(page);
 
   const measured = await heaps.measure();
-  // The conductor and the three machines run the same script.
+  // The simulation loop and the three nodes run the same script.
   const names = measured.map(({ name }) => name);
   expect(names.sort()).toEqual(['cluster', 'cluster', 'cluster', 'cluster', 'page']);
   const total = measured.reduce((sum, { bytes }) => sum + bytes, 0);

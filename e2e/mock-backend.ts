@@ -1,4 +1,7 @@
-/** The page in real mode, with a backend that runs nothing: its shells only note what they are told, and say 0. */
+/**
+ * A mock backend for the page in real mode. It runs nothing: its shells only record their input and report
+ * exit code 0.
+ */
 import type { Page, WebSocketRoute } from '@playwright/test';
 import { fromJson, toJson } from '../src/lib/base';
 import type { FromCluster, RawUpdate, ToCluster } from '../src/host/messages';
@@ -16,7 +19,7 @@ function updateOf(count: number): RawUpdate {
   };
 }
 
-/** Answers the list of all that reaches the machines: `node1$ LINE`, and calls by their names. */
+/** Returns a log of everything that reaches the nodes: `node1$ LINE` for commands, and calls by name. */
 export async function mockBackend(
   page: Page,
   machines: number,
@@ -54,7 +57,7 @@ function shell(message: ToCluster, heard: string[]): FromCluster[] {
   if (message.kind === 'terminal-open') return [{ kind: 'terminal', terminal, data: prompt }];
   const line = message.data.trim();
   if (line !== 'stty -echo') heard.push(`${node}$ ${line}`);
-  // The guide's own shell marks where a script begins and ends.
+  // The guide's own shell marks where a script starts and ends.
   const mark = /^echo (drydock-\d+)/.exec(line)?.[1];
   const shown = mark === undefined ? line : `${mark}-begins\r\n${mark}-ended 0`;
   return [{ kind: 'terminal', terminal, data: `${shown}\r\n${prompt}` }];

@@ -1,4 +1,6 @@
-/** The page without its server: after a first visit, and after the server has got a newer page. */
+/**
+ * Browser tests for offline use: after a first visit, and after the server gets a newer version of the page.
+ */
 import { expect, test, type Page } from '@playwright/test';
 import { addMachine, pressEverything } from './everything';
 import { Site } from './site';
@@ -13,12 +15,12 @@ test.beforeEach(async () => {
 });
 test.afterEach(() => site.close());
 
-/** Waits until the browser has all files of the page. */
+/** Waits until the browser has cached all of the page's files. */
 async function isKept(page: Page): Promise<void> {
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');
 }
 
-/** What the page's worker has to keep, as it says itself. */
+/** The files to cache, as listed by the service worker itself. */
 async function filesToKeep(page: Page): Promise<readonly string[]> {
   const script = await page.evaluate(async () => (await fetch('./sw.js')).text());
   return JSON.parse(/"files":(\[[^\]]*\])/.exec(script)![1]!) as string[];
@@ -36,7 +38,7 @@ test('once opened, the page works without its server', async ({ page }) => {
   await site.close();
   const failed: string[] = [];
   page.on('requestfailed', (request) => failed.push(request.url()));
-  // Workers of their own, as where there are many processors.
+  // Dedicated workers, as on a computer with many CPUs.
   await page.goto(`${site.address}?nodes=3&host=worker`);
   await prompt(page);
   await pressEverything(page);
@@ -44,7 +46,7 @@ test('once opened, the page works without its server', async ({ page }) => {
   expect(failed).toEqual([]);
 });
 
-test('a newer page waits until it is wanted', async ({ page, context }) => {
+test('a newer version of the page waits until the user asks for it', async ({ page, context }) => {
   await openPage(page, `${site.address}?host=worker`);
   await isKept(page);
   const files = await filesToKeep(page);
@@ -52,13 +54,13 @@ test('a newer page waits until it is wanted', async ({ page, context }) => {
   site.update();
   const other = await context.newPage();
   await openPage(other, `${site.address}?host=worker`);
-  // A page looks for a newer one when it stands, and one in the background takes its time over that.
+  // A page checks for updates once it is ready, which takes longer in a background tab.
   await prompt(other);
   await page.bringToFront();
   const note = page.getByText('A new version is here.');
   await expect(note).toBeVisible();
   await page.screenshot({ path: 'test-results/update.png' });
-  // All that comes late still is what this page was made with.
+  // All lazy chunks still come from the build that this page was loaded from.
   expect(files.length).toBeGreaterThan(50);
   expect(await missing(page, files)).toEqual([]);
   await page.getByRole('tab', { name: 'Raft' }).click();
@@ -70,7 +72,7 @@ test('a newer page waits until it is wanted', async ({ page, context }) => {
   await expect.poll(() => script(page).catch(() => '')).toContain('N.js');
   await type(page, 'node1', 'cat work', '\nprecious\n');
   await expect(note).toHaveCount(0);
-  // The other tab is as old as before, and goes on.
+  // The other tab stays on the old version and keeps working.
   await other.bringToFront();
   expect(await script(other)).not.toContain('N.js');
   await addMachine(other);

@@ -1,4 +1,4 @@
-/** Files that go into and out of the page: packages, large runs and lab progress. */
+/** Browser tests for importing and exporting files: packages, large runs and lab progress. */
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ const WHEEL = zipSync({
   'mine-1.0.dist-info/WHEEL': strToU8('Wheel-Version: 1.0\nTag: py3-none-any\n'),
 });
 
-/** Its changelog has headings, like a lab. */
+/** A git bundle whose changelog has headings, like a lab. */
 function gitBundle(): Uint8Array {
   const cwd = mkdtempSync(join(tmpdir(), 'drydock-bundle-'));
   const git = (line: string) =>
@@ -106,7 +106,7 @@ test('lab progress is imported, continued and exported', async ({ page }) => {
   const exported = await downloadBy(map.getByRole('button', { name: 'Export progress' }));
   expect(JSON.parse(String(exported))).toEqual(JSON.parse(readFileSync(file, 'utf8')));
 
-  // That lab is open behind the map, at its first step.
+  // That lab is open behind the map, on its first step.
   await map.getByRole('button', { name: 'Go on where you were' }).click();
   await page.getByRole('button', { name: 'Go there without' }).click();
   await expect(page.getByRole('heading', { name: 'What runs now' })).toBeVisible();

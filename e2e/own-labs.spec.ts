@@ -1,6 +1,6 @@
 /**
- * Labs that somebody brings: by their place, dropped, in a link. They are shown as text, and work like
- * ours.
+ * Browser tests for custom labs, loaded from a URL, dropped onto the page or contained in a link. They are
+ * rendered as text and work like the built-in labs.
  */
 import { expect, test, type Page } from '@playwright/test';
 import { drop } from './folder-drop';
@@ -83,7 +83,7 @@ async function solve(page: Page): Promise<void> {
   await expect(step).not.toContainText('Two');
   await page.getByRole('button', { name: 'Another hint 2 of 2' }).click();
   await expect(step).toContainText('Two');
-  // The script ran in a copy.
+  // The script ran in a copy of the cluster.
   await type(page, 'node1', 'docker volume ls -q | wc -l', /\n1\n/);
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.getByRole('button', { name: 'Solution' }).click();
@@ -91,7 +91,7 @@ async function solve(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Next step' })).toBeVisible();
 }
 
-test('a lab and a catalogue at another place', async ({ page }) => {
+test('a lab and a catalog load from another URL', async ({ page }) => {
   const asked: string[] = [];
   await page.route('http://labs.test/**', (route) => {
     const { pathname } = new URL(route.request().url());
@@ -118,7 +118,7 @@ test('a lab and a catalogue at another place', async ({ page }) => {
   await expect(page.getByText('3 machines, simulated')).toBeVisible();
 });
 
-test('a lab that is dropped stands in the address', async ({ page }) => {
+test('a dropped lab is stored in the URL', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await drop(page, 'labs', { 'data.md': 'no lab' }, 'data.md');
@@ -130,7 +130,9 @@ test('a lab that is dropped stands in the address', async ({ page }) => {
   await expect(page.getByRole('heading', { name: 'Now you' })).toBeVisible();
 });
 
-test('a lab without checks goes on after a reload, and is not prepared again', async ({ page }) => {
+test("a lab without checks resumes after a reload and doesn't rerun its setup", async ({
+  page,
+}) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   const setup = (word: string) => `\`\`\`setup\necho ${word} >> done\n\`\`\`\n`;
@@ -150,7 +152,7 @@ test('a lab without checks goes on after a reload, and is not prepared again', a
   }
 });
 
-test("a scenario's second terminal is a second shell, and its solution is folded", async ({
+test("a scenario's second terminal is a second shell, and its solution is collapsed", async ({
   page,
 }) => {
   await openPage(page, '/?nodes=1');
@@ -180,17 +182,18 @@ test("a scenario's second terminal is a second shell, and its solution is folded
   await guide(page).getByRole('button', { name: 'Solution' }).click();
   await page.getByRole('button', { name: 'Run on node1 2' }).click();
   await expect(rows('node1, terminal 2')).toContainText('Ahoy');
-  // What holds a shell is ended, though the machine's last line was typed in another.
+  // The command that blocks this shell is stopped, even though the node's last command was typed in another
+  // shell.
   await third.nth(1).click();
   await expect(rows('node1, terminal 3')).toContainText('42');
 });
 
-test('a lab is written, recorded and proved in the page', async ({ page }) => {
+test('a lab can be written, recorded and verified in the page', async ({ page }) => {
   await openPage(page, '/?nodes=1');
   await prompt(page);
   await page.keyboard.press('Control+Shift+K');
   await page.keyboard.type('Write a lab');
-  // The list of commands may still be on its way.
+  // The command list may still be loading.
   await page.keyboard.press('Enter');
   const workshop = page.getByRole('region', { name: 'Write a lab' });
   const text = workshop.locator('.cm-content');
@@ -211,7 +214,7 @@ test('a lab is written, recorded and proved in the page', async ({ page }) => {
   await enter(page, 'docker rm -f web');
   await shows(page, /\nweb\n/);
   await expect(text).toContainText('run node1:2');
-  // Checks are proposed by what the page shows.
+  // Checks are suggested based on what the page shows.
   await expect(page.locator('.machine')).toContainText('0 containers');
   await workshop.getByRole('button', { name: 'Stop recording' }).click();
   await expect(text).toContainText('container web is gone from node1');

@@ -1,13 +1,11 @@
-/** Packages of npm are fetched when a machine installs them, and stay with the browser. */
+/** Browser test: npm packages are downloaded when a node installs them, and cached in the browser. */
 import { expect, test } from '@playwright/test';
 import { Site } from './site';
 import { openPage, type } from './terminal';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('a package is fetched once, and one that does not come fails its command', async ({
-  page,
-}) => {
+test('a package is downloaded once, and a failed download fails its command', async ({ page }) => {
   const site = new Site();
   await site.open();
   const asked: string[] = [];

@@ -1,4 +1,7 @@
-/** The page itself: first visit, both themes, keyboard, phone; with pictures to look at. */
+/**
+ * Browser tests for the page itself: first visit, both themes, keyboard and phone, with screenshots for
+ * review.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { enter, openPage, prompt, shows, type } from './terminal';
@@ -29,7 +32,7 @@ test('first visit at every size, both themes', inThird(2), async ({ page }) => {
   }
 });
 
-test('on a phone a lab begins with its text, whatever view it opens', async ({ page }) => {
+test('on a phone a lab starts with its text, whichever view it opens', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/?lab=15-front-door');
   await expect(page.getByRole('tab', { name: 'Request' })).toHaveAttribute('aria-selected', 'true');
@@ -38,7 +41,7 @@ test('on a phone a lab begins with its text, whatever view it opens', async ({ p
   await expect(page.getByRole('tab', { name: 'Request' })).toBeInViewport();
 });
 
-test('the first step by mouse, and what it caused', async ({ page }) => {
+test('the first step works with the mouse and shows what it caused', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   await page.getByRole('button', { name: 'Run on node1' }).click();
@@ -50,7 +53,7 @@ test('the first step by mouse, and what it caused', async ({ page }) => {
   await accessible(page);
 });
 
-test('without a mouse', async ({ page }) => {
+test('the page works without a mouse', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   // The terminal has the focus from the start.
@@ -70,7 +73,9 @@ test('without a mouse', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', /dark|light/);
 });
 
-test('links are cut by a line and healed; a machine comes and goes', async ({ page }) => {
+test('links can be cut by drawing a line, then healed; a node can be added and removed', async ({
+  page,
+}) => {
   await openPage(page);
   await expect(page.locator('.machine')).toHaveCount(3);
   await page.getByRole('button', { name: 'Cut links' }).click();
@@ -93,7 +98,7 @@ test('links are cut by a line and healed; a machine comes and goes', async ({ pa
   await expect(page.locator('.machine')).toHaveCount(3);
 });
 
-test('many machines become one swarm by a click', async ({ page }) => {
+test('one click joins many nodes into a swarm', async ({ page }) => {
   await openPage(page, '/?nodes=7');
   await prompt(page);
   await page.getByRole('button', { name: 'Join all' }).click();

@@ -1,8 +1,8 @@
-/** What is printed in a terminal stays text: it reaches neither the clipboard nor the page nor the world. */
+/** Security tests: terminal output stays text, and can't reach the clipboard, the page or the network. */
 import { expect, test } from '@playwright/test';
 import { openPage, prompt, rows, type } from './terminal';
 
-test('sequences in printed text ask for nothing', async ({ page, context }) => {
+test('escape sequences in the output trigger no requests', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPage(page);
   await prompt(page);
@@ -20,14 +20,14 @@ test('sequences in printed text ask for nothing', async ({ page, context }) => {
       `printf '\\033]${sequence}\\007'; echo said $((${i} + 1))`,
       `said ${i + 1}`,
     );
-  // An answer would stand behind the prompt.
+  // A reply from the terminal would show up after the prompt.
   expect(await rows(page)).toMatch(/said 4\n\[node1\] ~ [#$]$/);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe('mine');
   await expect(page.locator('.machine[data-power="off"]')).toHaveCount(0);
   await expect(page.locator('.editor-file')).toHaveCount(0);
 });
 
-test('an address in a terminal opens in the room', async ({ page, context }) => {
+test('a URL in a terminal opens inside the cluster', async ({ page, context }) => {
   await openPage(page);
   await type(page, 'node2', 'docker run -d -p 8080:80 nginx', /[0-9a-f]{64}/);
   await type(page, 'node2', 'echo http://localhost:8080/', /\nhttp:\/\/localhost:8080\//);
@@ -43,7 +43,7 @@ test('an address in a terminal opens in the room', async ({ page, context }) => 
   await expect(
     page.frameLocator('.web iframe').getByText('Welcome to nginx!').first(),
   ).toBeVisible();
-  // The page's keys work in there, too.
+  // The page's keyboard shortcuts also work inside the frame.
   await page.frameLocator('.web iframe').locator('h1').click();
   await page.keyboard.press('Control+Shift+K');
   const commands = page.getByRole('combobox', { name: 'Commands' });
@@ -51,7 +51,7 @@ test('an address in a terminal opens in the room', async ({ page, context }) => 
   await page.keyboard.type('raft');
   await expect(commands).toHaveValue('raft');
   await page.keyboard.press('Escape');
-  // The same for a link whose address is not in the text, and for the true internet.
+  // The same applies to a link whose URL isn't in its text, and to the real internet.
   const link = "printf '\\033]8;;https://shop.example/\\033\\\\sale-today\\033]8;;\\033\\\\\\n'";
   await type(page, 'node2', link, /\nsale-today\n/);
   await follow(/^sale-today/);
@@ -60,9 +60,9 @@ test('an address in a terminal opens in the room', async ({ page, context }) => 
   expect(context.pages()).toHaveLength(1);
 });
 
-test('without a secure context, a selection is copied all the same', async ({ page, context }) => {
+test('a selection is copied even without a secure context', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read']);
-  // As a page over plain HTTP has it; the test itself keeps a way to look.
+  // Mimics a page served over plain HTTP. The test keeps its own way to read the clipboard.
   await page.addInitScript(() => {
     const { clipboard } = navigator;
     Object.assign(window, { look: () => clipboard.readText() });
@@ -81,7 +81,7 @@ test('without a secure context, a selection is copied all the same', async ({ pa
   await expect(page.getByText('Copied.')).toBeVisible();
   expect(await look()).toMatch(/^http.*#run=/);
   await page.getByRole('button', { name: 'Close', exact: true }).click();
-  // The word is still selected: a right click copies it, the next one would paste.
+  // The word is still selected, so a right click copies it. The next one would paste.
   await page.locator('.terminal-screen').click({ button: 'right' });
   await expect.poll(look).toBe('one-word');
   await page.locator('.terminal-screen').click({ button: 'right' });

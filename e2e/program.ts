@@ -3,7 +3,7 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { stripVTControlCharacters } from 'node:util';
 
 const IS_WINDOWS = process.platform === 'win32';
-/** Set by the npm, the test runner and the test driver around us. A user's shell has none of them. */
+/** Variables set by the surrounding npm, test runner and test driver. A user's shell has none of them. */
 const OURS =
   /^(npm_(?!config_(registry|cache|userconfig)$)|VITEST|NODE_ENV$|DRYDOCK_(?!BROWSER$))/i;
 
@@ -22,7 +22,7 @@ export class Program {
     private readonly line: string,
     cwd: string,
   ) {
-    // In a process group of its own, so that `interrupt` reaches all of it as Ctrl-C does.
+    // Runs in its own process group, so that `interrupt` reaches every process, as Ctrl-C does.
     const options = { cwd, env: USER_ENV, shell: true, detached: !IS_WINDOWS };
     this.child = spawn(line, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [this.child.stdout!, this.child.stderr!])
@@ -49,7 +49,7 @@ export class Program {
     }
   }
 
-  /** Presses Ctrl-C and waits for the end. */
+  /** Presses Ctrl-C and waits for the program to exit. */
   async interrupt(): Promise<void> {
     if (this.hasEnded) return;
     const { pid } = this.child;

@@ -1,4 +1,7 @@
-/** What the guide and the stage do to real machines, and what they do not before somebody has said so. */
+/**
+ * Browser tests for what the guide and the stage run on real nodes, and what they don't run without the
+ * user's consent.
+ */
 import { expect, test, type WebSocketRoute } from '@playwright/test';
 import { mockBackend } from './mock-backend';
 import { enter, openPage, prompt } from './terminal';
@@ -16,7 +19,7 @@ ${F}check node1 It is so\necho from-a-check\n${F}
 ${F}check node1 It is so again\necho from-another-check\n${F}
 `;
 
-test("a stranger's lab runs nothing on real machines before it was shown and allowed", async ({
+test('a third-party lab runs nothing on real nodes until it has been shown and approved', async ({
   page,
 }) => {
   const heard = await mockBackend(page, 1);
@@ -30,13 +33,13 @@ test("a stranger's lab runs nothing on real machines before it was shown and all
     /which are real.*from-a-file.*from-the-setup/s,
   );
   await expect(guide.getByRole('note')).toContainText(/your real machines.*from-a-check/s);
-  // Its remote would type what nobody has read.
+  // On the stage, the remote would type commands that nobody has reviewed.
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await expect(page.getByRole('button', { name: 'The cluster as it is' })).toBeVisible();
   await expect(page.locator('.stage-lab')).toHaveCount(0);
   await page.getByRole('button', { name: 'The cluster as it is' }).click();
   await page.keyboard.press('Escape');
-  // What is printed makes the guide look at its checks.
+  // Terminal output makes the guide evaluate its checks.
   await prompt(page);
   await page.locator('.xterm-helper-textarea').focus();
   await enter(page, 'date');
@@ -50,14 +53,12 @@ test("a stranger's lab runs nothing on real machines before it was shown and all
   await page.getByRole('button', { name: 'Let them run' }).click();
   await page.getByRole('button', { name: 'Next step' }).click();
   expect(heard.join()).toContain('from-a-check');
-  // Leave is given for a script, not for a lab.
+  // Permission is granted per script, not per lab.
   await expect(guide.getByRole('note')).toContainText('from-another-check');
   expect(heard.join()).not.toContain('from-another-check');
 });
 
-test('the stage prepares real machines and types into them, and cannot go back', async ({
-  page,
-}) => {
+test("the stage prepares real nodes and types into them, and can't go back", async ({ page }) => {
   const heard = await mockBackend(page, 1);
   await openPage(page, '/?nodes=1&lab=02-images-in-layers');
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
@@ -71,7 +72,7 @@ test('the stage prepares real machines and types into them, and cannot go back',
   await expect
     .poll(() => heard.join())
     .toMatch(/writeFile.*docker image build.*node1\$ docker login/s);
-  // Presses whose moments have not begun can be taken back.
+  // Key presses can be undone as long as their moments haven't started.
   for (let i = 0; i < 3; i++) await page.keyboard.press('PageUp');
   await expect(page.getByRole('alert')).toHaveText('Real machines cannot be taken back in time.');
   await page.keyboard.press('?');

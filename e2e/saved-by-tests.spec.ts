@@ -1,4 +1,4 @@
-/** A cluster that a test has driven: its run is the same every time, goes on elsewhere, and opens in the page. */
+/** Tests for a cluster driven by a test: its run is deterministic, resumes elsewhere, and opens in the page. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { openPage, prompt, type } from './terminal';
 const folder = mkdtempSync(join(tmpdir(), 'drydock-tests-'));
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** The file of its run. */
+/** Drives a cluster and returns its run file. */
 async function drive(name: string, options: SwarmOptions): Promise<string> {
   const swarm = await startSwarm(options);
   const file = join(folder, name);
@@ -25,12 +25,12 @@ async function drive(name: string, options: SwarmOptions): Promise<string> {
   return file;
 }
 
-test('a run that a test has saved', async ({ page }) => {
+test('a run saved by a test resumes and opens in the page', async ({ page }) => {
   const options = { managers: 3, speed: 0, date: '2026-01-15T09:00:00Z' };
   const file = await drive('first.json', options);
   expect(readFileSync(await drive('second.json', options))).toEqual(readFileSync(file));
 
-  // As PowerShell's `>` would write it.
+  // UTF-16, as PowerShell's `>` would write it.
   const wide = join(folder, 'utf-16.json');
   writeFileSync(wide, `\ufeff${readFileSync(file, 'utf8')}\r\n`, 'utf16le');
   const next = await startSwarm({ speed: 0, run: wide });
@@ -49,7 +49,7 @@ test('a run that a test has saved', async ({ page }) => {
   await type(page, 'node2', nodes, stdout.trim().split('\n')[1]);
 });
 
-test('what cannot be is said', async () => {
+test('invalid options and commands are rejected with a message', async () => {
   await expect(startSwarm({ managers: 9 })).rejects.toThrow('--managers 9 are more than 3');
   await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('there is no file /nosuch');
   const swarm = await startSwarm({ nodes: 1, speed: 0 });

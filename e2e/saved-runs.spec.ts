@@ -1,4 +1,4 @@
-/** Runs that were saved with an earlier release, in the page. */
+/** Browser tests for runs that were saved with an earlier release. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
@@ -14,10 +14,10 @@ const PAST = `${FOLDER}/07-back-in-time`;
 const linkIn = (folder: string) => readFileSync(`${folder}/link.txt`, 'utf8').trim();
 const hashOf = (link: string) => link.slice(link.indexOf('#'));
 
-/** Rows break where the terminal ends, and the shell fills them up. */
+/** Ignore whitespace: rows wrap at the terminal's edge, and the shell pads them. */
 const letters = (text: string) => text.replace(/\s/g, '');
 
-/** The last lines that a terminal showed, without their colours. */
+/** The last lines that a terminal showed, without colors. */
 function lastLines(folder: string, node: string): string {
   const text = readFileSync(`${folder}/${node}.1.screen`, 'utf8');
   const lines = text.replace(/\x1b\[[?\d;]*[a-zA-Z]/g, '').split('\n');
@@ -31,7 +31,7 @@ function lastLines(folder: string, node: string): string {
 
 const ONE = { oneIn: RUNS.length, oneInFull: RUNS.length };
 for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
-  test(`an old link shows what it showed: ${name}`, async ({ page }) => {
+  test(`an old link shows the same output as before: ${name}`, async ({ page }) => {
     const folder = `${FOLDER}/${name}`;
     await openPage(page, `/${hashOf(linkIn(folder))}`);
     const older = page.getByRole('button', { name: 'Machines of an earlier release' });
@@ -39,7 +39,7 @@ for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
     const { state } = JSON.parse(readFileSync(`${folder}/expected.json`, 'utf8')) as {
       readonly state: Readonly<Record<string, unknown>>;
     };
-    // Machines that were taken away have no terminal any more.
+    // Removed nodes no longer have a terminal.
     for (const node of Object.keys(state)) {
       if (!existsSync(`${folder}/${node}.1.screen`)) continue;
       await front(page, node);
@@ -47,7 +47,7 @@ for (const name of sample('golden runs of 752ef0b in the browser', RUNS, ONE))
     }
   });
 
-test('today’s machines are a choice for an old run', async ({ page }) => {
+test('an old run can be opened with the current simulator build', async ({ page }) => {
   await openPage(page, `/${hashOf(linkIn(PAST))}`);
   const older = page.getByRole('button', { name: 'Machines of an earlier release' });
   await older.click({ timeout: 90_000 });
@@ -60,7 +60,7 @@ test('today’s machines are a choice for an old run', async ({ page }) => {
   await expect(older).toBeHidden();
 });
 
-test('a run whose machines are not here says what can be done', async ({ page }) => {
+test('a run whose simulator build is missing explains what to do', async ({ page }) => {
   const { run, lines } = readRun(linkIn(PAST)) as SharedRun;
   const other = { run: run.replace('{', '{"machines":"ab12",'), lines };
   await openPage(page, addressOf('/', other));

@@ -1,55 +1,54 @@
-/** Travels in time: back by a click, another way, the first one again, and the whole run as a link. */
+/**
+ * Browser tests for time travel: seeking back with a click, branching, returning to the first branch, and
+ * sharing the whole run as a link.
+ */
 import { expect, test } from '@playwright/test';
 import { accessible } from './accessible';
 import { openPage, prompt, shows, type } from './terminal';
 import { inThird } from './thirds';
 
-test(
-  'goes back, takes another way, returns, and shares the run',
-  inThird(2),
-  async ({ page, context }) => {
-    await openPage(page);
-    await type(page, 'node1', 'docker swarm init', /join-token manager/);
-    await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
-    await expect(page.locator('.machine')).toContainText(['web.1', '', '']);
+test('seeks back, branches, returns and shares the run', inThird(2), async ({ page, context }) => {
+  await openPage(page);
+  await type(page, 'node1', 'docker swarm init', /join-token manager/);
+  await type(page, 'node1', 'docker service create -d --name web nginx', /\n\w{25}\n/);
+  await expect(page.locator('.machine')).toContainText(['web.1', '', '']);
 
-    await page.getByRole('button', { name: 'Back to before your last command' }).click();
-    await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
-    await expect(page.locator('.machine').first()).not.toContainText('web.1');
-    await accessible(page);
-    await shows(page, /# docker service create -d --name web nginx$/);
-    await page.keyboard.press('Control+c');
-    await prompt(page);
-    await type(page, 'node1', 'docker service create -d --name other redis', /\n\w{25}\n/);
-    await expect(page.locator('.machine').first()).toContainText('other.1');
+  await page.getByRole('button', { name: 'Back to before your last command' }).click();
+  await expect(page.getByRole('button', { name: 'Let time run' })).toBeVisible();
+  await expect(page.locator('.machine').first()).not.toContainText('web.1');
+  await accessible(page);
+  await shows(page, /# docker service create -d --name web nginx$/);
+  await page.keyboard.press('Control+c');
+  await prompt(page);
+  await type(page, 'node1', 'docker service create -d --name other redis', /\n\w{25}\n/);
+  await expect(page.locator('.machine').first()).toContainText('other.1');
 
-    await page.getByRole('button', { name: 'Way 1' }).click();
-    await expect(page.locator('.machine').first()).toContainText('web.1');
-    await expect(page.locator('.machine').first()).not.toContainText('other.1');
+  await page.getByRole('button', { name: 'Way 1' }).click();
+  await expect(page.locator('.machine').first()).toContainText('web.1');
+  await expect(page.locator('.machine').first()).not.toContainText('other.1');
 
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const link = page.getByLabel('Link to this run');
-    await expect(link).toHaveValue(/#run=/);
-    const other = await context.newPage();
-    await openPage(other, await link.inputValue());
-    await expect(other.locator('.machine').first()).toContainText('web.1');
-    await shows(other, 'docker service create -d --name web nginx');
-  },
-);
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const link = page.getByLabel('Link to this run');
+  await expect(link).toHaveValue(/#run=/);
+  const other = await context.newPage();
+  await openPage(other, await link.inputValue());
+  await expect(other.locator('.machine').first()).toContainText('web.1');
+  await shows(other, 'docker service create -d --name web nginx');
+});
 
-test('a computation without an end leaves a way back', inThird(0), async ({ page }) => {
+test('an endless computation offers a way back', inThird(0), async ({ page }) => {
   await page.clock.install();
   await openPage(page);
   await type(page, 'node1', 'echo precious > work; cat work', '\nprecious\n');
-  // The run is kept a moment after something was done in it.
+  // The run is saved shortly after each action.
   await expect(async () => {
     await page.clock.runFor(500);
     expect(await page.evaluate(() => history.state as unknown)).toHaveProperty('drydock.id');
   }).toPass();
-  // Browsers find a quick way for patterns that do not refer back to a group.
+  // Browsers have a fast path for patterns without a backreference.
   await page.keyboard.type(`echo ${'a'.repeat(60)}b | grep -E "^(a+)+(.)\\2$"\n`);
   const back = page.getByRole('button', { name: 'Go back to before the last line' });
-  // The slower the machines started, the longer a silence has to last.
+  // The slower the nodes started, the longer they must be unresponsive to count as stuck.
   await expect(async () => {
     await page.clock.runFor(15_000);
     await expect(back).toBeVisible({ timeout: 100 });

@@ -1,6 +1,6 @@
 /**
- * A site of the tests' own on this computer, in a sub-folder as on many hosts. It has the built page, can go away,
- * get a newer page, or be taken over by a backend.
+ * A local test site that serves the built page from a subfolder, as many hosts do. It can go offline, get a
+ * newer page, or be replaced by a backend.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
@@ -38,7 +38,7 @@ export class Site {
     return `http://127.0.0.1:${this.port}${FOLDER}`;
   }
 
-  /** A page of somebody else beside the folder; answers its address. */
+  /** Serves a third-party page next to the folder and returns its URL. */
   put(name: string, text: string): string {
     this.files.set(`../${name}`, Buffer.from(text));
     return new URL(`../${name}`, this.address).href;
@@ -51,7 +51,7 @@ export class Site {
     this.server = server;
   }
 
-  /** From now on nobody answers. */
+  /** Takes the site offline. */
   async close(): Promise<void> {
     const { server } = this;
     this.server = undefined;
@@ -59,7 +59,7 @@ export class Site {
     await new Promise((resolve) => (server ? server.close(resolve) : resolve(undefined)));
   }
 
-  /** A newer build: all files that are named by their content have other names, and the old ones are gone. */
+  /** Simulates a newer build: all content-hashed files get new names, and the old ones are removed. */
   update(): void {
     const names = new Map<string, string>();
     for (const file of this.files.keys()) {
@@ -80,7 +80,7 @@ export class Site {
     );
   }
 
-  /** The same address, where `npm run real` serves now. */
+  /** Switches the same address to being served by `npm run real`. */
   becomeBackend(): void {
     this.isBackend = true;
   }

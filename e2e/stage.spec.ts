@@ -1,4 +1,7 @@
-/** A talk with a live cluster, and the main page's stage: a presenter's remote steps through moments, and back. */
+/**
+ * Browser tests for a talk with a live cluster, and for the main page's stage: a presenter's remote steps
+ * forward and back through moments.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
 import type { DrydockCluster } from '../src/ui/embed/embed-api';
@@ -33,7 +36,7 @@ test('a talk steps through its moments and back', inThird(0), async ({ page }) =
     return (await cluster.evaluate(run, command)).stdout.trim().split('\n');
   };
   await expect.poll(names).toEqual(['web']);
-  // The remote works from within the terminal, too.
+  // The remote also works while the terminal has focus.
   await cluster.locator('iframe').contentFrame().locator('.terminal-screen').click();
   await page.keyboard.press('PageDown');
   await expect(page.getByText('Another one')).toBeVisible();
@@ -43,7 +46,7 @@ test('a talk steps through its moments and back', inThird(0), async ({ page }) =
   await page.keyboard.press('PageUp');
   await expect(page.getByText('Another one')).toBeHidden();
   await expect.poll(names).toEqual(['web']);
-  // A link leads to the moment, which is done on the way.
+  // A link opens that moment, which is played on the way there.
   await page.goto('about:blank');
   await page.goto('/stage.html?talk=talk.md#2.1');
   await expect(page.getByText('Another one')).toBeVisible();
@@ -75,17 +78,17 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
   expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   await press(page, 'PageDown');
   await expect(page.getByText('Press → to begin')).toBeVisible();
-  // However fast the presses come, each command has its turn.
+  // However fast the keys are pressed, every command runs in turn.
   await press(page, ...Array<string>(6).fill('PageDown'));
   await expect(caption(page)).toContainText('docker ps');
   await shows(page, /nginx .* Up .* web/);
-  // A view that the text names is opened.
+  // A view that the text mentions is opened.
   await press(page, 'PageDown');
   await expect(page.getByRole('tabpanel', { name: 'Containers' })).toBeVisible();
   await press(page, ...Array<string>(5).fill('PageUp'));
   await expect(caption(page)).toContainText('Not found');
   await shows(page, /nginx: command not found\n\[node1\] ~ #$/);
-  // Letters are the terminal's while one types there, and the stage's again after it.
+  // Keys go to the terminal while the user types there, and back to the stage afterward.
   await press(page, 'Enter');
   await expect(page.locator('.xterm-helper-textarea')).toBeFocused();
   await page.keyboard.type('docker ps -aq | wc -l\n');
@@ -98,7 +101,7 @@ test('a remote steps through a lab on the stage, and back', async ({ page }) => 
 });
 
 test(
-  'a moment of a failure is passed on as a link, and as a film',
+  'a moment of a failure can be shared as a link and as a video',
   inThird(1),
   async ({ page, context }) => {
     test.setTimeout(480_000);
@@ -134,7 +137,10 @@ test(
   },
 );
 
-/** Plays a film in the page: its width, and how many colour values differ between its first and last picture. */
+/**
+ * Plays a video in the page. Returns its width and the number of color values that differ between its first
+ * and last frame.
+ */
 async function watch(film: string): Promise<{ width: number; change: number }> {
   const video = document.createElement('video');
   video.src = URL.createObjectURL(await (await fetch(`data:;base64,${film}`)).blob());

@@ -1,15 +1,18 @@
-/** How browser tests type into a node's terminal and read what stands there. */
+/** Browser test helpers that type into a node's terminal and read its screen. */
 import { expect, type Page } from '@playwright/test';
 
 export const PROMPT = /\[node\d+\] ~ [#$] ?$/;
 const EMPTY = /^\[node\d+\] ~ [#$] ?$/;
-/** The page itself looks so often: asked from outside, it would have more to do with questions than with its work. */
+/**
+ * Polling interval inside the page. Polled from outside, the page would spend more time answering than
+ * working.
+ */
 const LOOK_MS = 50;
 
-/** What a class begins with; the bare address shows newcomers something else. */
+/** The URL that a class starts with. The bare URL shows newcomers something else. */
 const CLASSROOM = '/?nodes=3';
 
-/** Opens the page with terminals whose text can be read: the DOM draws them, not WebGL. */
+/** Opens the page with the DOM terminal renderer instead of WebGL, so that the text can be read. */
 export async function openPage(page: Page, address = CLASSROOM): Promise<void> {
   await page.addInitScript(() => localStorage.setItem('drydock.renderer', 'dom'));
   await page.goto(address);
@@ -21,7 +24,10 @@ export async function front(page: Page, node: string): Promise<void> {
   await expect(page.getByRole('tabpanel', { name: `${node}, terminal` })).toBeVisible();
 }
 
-/** The rows on the screen of the front terminal; as an answer to `wanted`, whether they match it. Runs in the page. */
+/**
+ * Returns the visible rows of the front terminal or, if `wanted` is given, whether they match it. Runs in the
+ * page.
+ */
 function readRows(wanted?: { readonly source: string; readonly flags: string }): string | boolean {
   const all = [...document.querySelectorAll('.terminal-screen .xterm-rows > div')];
   const lines = all.map((row) => row.textContent.replace(/\u00a0/g, ' ').trimEnd());
@@ -36,7 +42,7 @@ export async function rows(page: Page): Promise<string> {
 async function until(page: Page, { source, flags }: RegExp, timeout: number): Promise<void> {
   const options = { timeout, polling: LOOK_MS };
   await page.waitForFunction(readRows, { source, flags }, options).catch(async (error: unknown) => {
-    // Says what stands there instead.
+    // Fails with the actual screen contents.
     expect(await rows(page), String(error)).toMatch(new RegExp(source, flags));
   });
 }
@@ -51,7 +57,8 @@ export async function type(
   await front(page, node);
   await prompt(page);
   await page.keyboard.insertText('clear');
-  // A screen that was empty before would pass for cleared, and the line come between two prompts.
+  // Otherwise a screen that was already empty would look cleared, and the line would land between two
+  // prompts.
   await until(page, /clear$/, 30_000);
   await page.keyboard.press('Enter');
   await until(page, EMPTY, 30_000);
@@ -60,7 +67,7 @@ export async function type(
   return rows(page);
 }
 
-/** A line all at once: a key takes some hundredths of a second, and the tests type thousands. */
+/** Enters a whole line at once: each key press takes tens of milliseconds, and the tests type thousands. */
 export async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.insertText(line);
   await page.keyboard.press('Enter');
@@ -81,12 +88,12 @@ export async function edit(page: Page, node: string, file: string, text: string)
   await fillEditor(page, text);
 }
 
-/** Of the file that has just been opened. */
+/** Replaces the text of the file that was just opened. */
 export async function fillEditor(page: Page, text: string): Promise<void> {
   const content = page.locator('.editor-file:not([hidden]) .cm-content');
   await expect(content).toBeFocused();
   await page.keyboard.press('Control+a');
-  // Pasted: the editor's own indentation would come on top of the text's.
+  // Paste the text: typing it would add the editor's auto-indentation to the text's own.
   await page.keyboard.insertText(text);
   await page.keyboard.press('Control+s');
   await expect(page.locator('.editor-file:not([hidden]) [role="status"]')).toContainText('Written');
@@ -94,7 +101,7 @@ export async function fillEditor(page: Page, text: string): Promise<void> {
   await page.locator('.xterm-helper-textarea').first().focus();
 }
 
-/** Lets virtual time run this fast. */
+/** Sets the simulation speed. */
 export async function speed(page: Page, label: '1×' | '10×' | 'max'): Promise<void> {
   await page.getByRole('button', { name: label, exact: true }).click();
 }

@@ -32,7 +32,7 @@ test('a swipe scrolls the terminal', async ({ page }) => {
   const touch = (kind: 'touchStart' | 'touchMove', rowsDown: number) =>
     device.send('Input.dispatchTouchEvent', {
       type: kind,
-      // On the digits, whose elements are replaced as the terminal scrolls.
+      // Touch the digits, whose elements are replaced as the terminal scrolls.
       touchPoints: [{ x: row.x + 5, y: row.y + 5 + rowsDown * row.height }],
     });
   await touch('touchStart', 0);

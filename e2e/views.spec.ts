@@ -1,4 +1,4 @@
-/** Every lens, ready-made failures, the editor, and archives dropped onto the page. */
+/** Browser tests for every view, preset failures, the editor, and archives dropped onto the page. */
 import { expect, test, type Page } from '@playwright/test';
 import { accessible } from './accessible';
 import { embed } from './cluster';
@@ -15,10 +15,10 @@ const ARCHIVE =
   'Wlbp6S8bV0rLTOqonfCMq5oZ56dS0rK207Tw49uL/1pv2sYP8Tl5/FKX8p+V5dP6T84p8n8MKffm58Qmf+VjkPPri9' +
   '+GG728yy/Xh+3Wu1lJcl5+vEvC3NGd/3uQUmeBTzEAAAAAAAAAAAAAAAAAAMCL/QKIoxWIAFAAAA==';
 
-/** For what happens on one machine: two more take their time to start. */
+/** For single-node tests: two more nodes would take time to start. */
 const ONE = '/?nodes=1';
 
-/** Drops a file of these bytes onto the page, as a person would. */
+/** Drops a file with these bytes onto the page, as a user would. */
 async function drop(page: Page, name: string, base64: string): Promise<void> {
   await page.evaluate(
     ([file, text]) => {
@@ -43,7 +43,8 @@ test('layers: copy-up, whiteouts, sharing, a build', async ({ page }) => {
   await expect(view.locator('.because')).toContainText('/etc/issue copied up');
   await expect(view.locator('.file-row[data-mark="changed"]')).toContainText('issue');
   await expect(view.locator('.file-row[data-mark="deleted"]')).toContainText('host.conf');
-  // In its own layer and, hidden, where it was before; so it stands beside the stack, too.
+  // The file is in its own layer and, shadowed, in the original one. The view also shows this next to the
+  // stack.
   await expect(view.locator('.file-row[data-mark="changed"] .lanes')).toHaveText('up');
   await view.locator('.file-row[data-mark="changed"]').click();
   await expect(view.locator('.trace[data-place="hidden"]')).toHaveCount(1);
@@ -80,7 +81,7 @@ test('containers: processes, namespaces, limits, network', async ({ page }) => {
   await expect(view.locator('.container-stopped')).toContainText('It ended with exit code');
 });
 
-test('a file is edited beside the terminal', async ({ page }) => {
+test('a file can be edited next to the terminal', async ({ page }) => {
   await openPage(page, ONE);
   await type(page, 'node1', 'edit app.py');
   await expect(page.locator('.cm-content')).toBeFocused();
@@ -93,7 +94,7 @@ test('a file is edited beside the terminal', async ({ page }) => {
   await shows(page, 'print("hello World!")');
 });
 
-test('an archive is dropped, a bad one refused', async ({ page }) => {
+test('a dropped archive is loaded, and a bad one is rejected', async ({ page }) => {
   await openPage(page, ONE);
   await prompt(page);
   await drop(page, 'noise.tar', btoa('x'.repeat(2000)));
@@ -105,7 +106,7 @@ test('an archive is dropped, a bad one refused', async ({ page }) => {
   await expect(page.locator('.file-pane pre')).toContainText('hello from outside');
 });
 
-test('raft: a ready-made failure, its promises, its elections', async ({ page }) => {
+test('raft: a preset failure, its safety properties and its elections', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   await page.getByRole('tab', { name: 'Failures' }).click();
@@ -122,12 +123,14 @@ test('raft: a ready-made failure, its promises, its elections', async ({ page })
   await page.getByLabel('Which messages').selectOption({ index: 1 });
   await expect(page.locator('.ladder-message').last()).toContainText('vote yes');
   await accessible(page);
-  // From a view's tab to a machine's: what is typed next is for the machine.
+  // After switching from a view's tab to a node's tab, keystrokes go to the node.
   await page.getByRole('tab', { name: 'Services' }).click();
   await type(page, 'node2', 'hostname', /\nnode2/);
 });
 
-test('services: why a task waits, and what helps; a remark', async ({ page }) => {
+test('services: explains why a task is pending and how to fix it, and shows a hint', async ({
+  page,
+}) => {
   await openPage(page, ONE);
   await speed(page, 'max');
   await type(page, 'node1', 'docker swarm init', 'is now a manager');
@@ -141,7 +144,7 @@ test('services: why a task waits, and what helps; a remark', async ({ page }) =>
   await expect(page.locator('.loop[data-closed="true"]')).toContainText('1 wanted, 1 running');
 });
 
-test('request: hop by hop, and where one stopped', async ({ page }) => {
+test('request: traces each hop and shows where a request stopped', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'request', speed: '20' });
   await cluster.type('node1', 'chaos demo mesh-cut\n');
   await cluster.waitFor('The end.', 600);
@@ -153,7 +156,7 @@ test('request: hop by hop, and where one stopped', async ({ page }) => {
   await accessible(page);
 });
 
-test('topology: everything is broken by mouse, and undone', async ({ page }) => {
+test('topology: every failure can be caused and undone with the mouse', async ({ page }) => {
   await openPage(page);
   await prompt(page);
   await page.locator('.react-flow__node').nth(1).click({ button: 'right' });
@@ -166,10 +169,10 @@ test('topology: everything is broken by mouse, and undone', async ({ page }) => 
   await expect(page.locator('.machine').nth(1)).not.toContainText('the disk is full');
 });
 
-test('a published port is opened as a browser would', async ({ page }) => {
+test('a published port opens as it would in a browser', async ({ page }) => {
   const { cluster, view } = await embed(page, { view: 'topology', speed: '20' });
   await cluster.play('docker run -d --name web -p 8080:80 nginx');
-  // The server takes a moment until it listens.
+  // The server takes a moment to start listening.
   const { stdout } = await cluster.run('node1', 'until curl -s localhost:8080; do sleep 1; done');
   expect(stdout).toContain('Welcome to nginx!');
   await view.getByRole('button', { name: ':8080', exact: true }).click();

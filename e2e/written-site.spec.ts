@@ -1,4 +1,7 @@
-/** What `drydock site` writes: files behind somebody's web server, and one file that needs none. */
+/**
+ * Browser tests for the output of `drydock site`: a folder for any web server, and a single file that needs
+ * no server.
+ */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +12,7 @@ import { pressEverything } from './everything';
 import { Site } from './site';
 import { openPage, shows, type } from './terminal';
 
-/** Workers of their own, as where there are many processors. */
+/** Dedicated workers, as on a computer with many CPUs. */
 const QUERY = '?host=worker';
 
 let folder: string;
@@ -23,7 +26,7 @@ const write = (...args: readonly string[]) =>
     encoding: 'utf8',
   });
 
-/** Addresses that the page asks for over a network or of a disk. */
+/** Records the URLs that the page requests from the network or from disk. */
 function listen(page: Page): { readonly asked: string[]; readonly failed: string[] } {
   const [asked, failed]: [string[], string[]] = [[], []];
   const isOutside = (address: string) => !/^(blob|data|about):/.test(address);
@@ -33,7 +36,7 @@ function listen(page: Page): { readonly asked: string[]; readonly failed: string
   return { asked, failed };
 }
 
-/** All files below a folder, with their contents. */
+/** All files under a folder, with their contents. */
 function filesOf(place: string): ReadonlyMap<string, string> {
   const entries = readdirSync(place, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());
@@ -41,9 +44,9 @@ function filesOf(place: string): ReadonlyMap<string, string> {
   return new Map(paths.map((path) => [path, readFileSync(join(place, path), 'base64')]));
 }
 
-test('a folder works below any path of a web server', async ({ page }) => {
+test('the folder works under any path of a web server', async ({ page }) => {
   expect(write(folder)).toMatch(/\d+ files, [\d.]+ MB/);
-  // It is the built page, all of whose parts another test opens from such a path (offline.spec.ts).
+  // The folder equals the built page. Another test (offline.spec.ts) opens all of its parts from such a path.
   const built = filesOf('dist');
   const written = filesOf(folder);
   const other = [...built].filter(([path, text]) => written.get(path) !== text);
@@ -63,7 +66,7 @@ test('a folder works below any path of a web server', async ({ page }) => {
   }
 });
 
-test('the page in one file needs no server', async ({ page }) => {
+test('the single-file page needs no server', async ({ page }) => {
   const file = join(folder, 'drydock.html');
   write('--single', file);
   const { asked, failed } = listen(page);

@@ -1,6 +1,6 @@
 /**
- * Lines that must not compile in the pure part. If one of them does, a ban has stopped working or a library
- * has dragged in DOM or Node types, and this file breaks the build.
+ * Lines that must not compile in the pure layers. If one does, a ban has stopped working or a library has
+ * pulled in DOM or Node types, and this file breaks the build.
  */
 
 declare global {

@@ -1,6 +1,6 @@
 /**
- * Style that the linter cannot see: sizes of files, bans of the pure part, names of folders and files. A warning
- * is printed at 400 lines a file; an exception is a named line below, with its reason.
+ * Style checks that the linter cannot do: file sizes, bans in the pure layers, folder and file names. A file
+ * gets a warning at 400 lines; each exception is listed below with its reason.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -22,7 +22,7 @@ import { PURE_GROUPS, moduleOf } from './scripts/layers';
 const ROOT = fileURLToPath(new URL('.', import.meta.url));
 const MAX_FILE = 600;
 const MAX_LINE = 100;
-/** Prose that the formatter does not break may run a little over. */
+/** Comments, which the formatter does not wrap, may run a little over. */
 const MAX_COMMENT = 115;
 
 /** Files that may be longer, and why. */
@@ -37,7 +37,7 @@ const BANS: readonly (readonly [RegExp, string])[] = [
   [/\basync\b(?! )|\basync (function|\()/, 'the pure part is synchronous'],
   [/\bsetTimeout\b|\bsetInterval\b|\bqueueMicrotask\b/, 'timers are Runtime.setTimer'],
 ];
-/** Uses of a ban that are right: 'file:text of the ban'. */
+/** Allowed exceptions to a ban: 'file:text of the ban'. */
 const ALLOWED: readonly string[] = [];
 
 function* sources(dir: string): Generator<string> {
@@ -55,7 +55,7 @@ const files = [...sources(ROOT)].map((path) => ({
 }));
 const isTest = (name: string) => /\.test\.tsx?$/.test(name);
 
-/** The code without comments and the contents of strings, line for line; raw strings hold programs of guests. */
+/** The code without comments and string contents, keeping line numbers; raw strings hold guest programs. */
 function codeOnly(text: string): string {
   return text
     .replace(/String\.raw`[^`]*`/g, (c) => c.replace(/[^\n]/g, ' '))
@@ -64,7 +64,7 @@ function codeOnly(text: string): string {
     .replace(/'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"/g, "''");
 }
 
-test('files have one subject', () => {
+test('files stay within the size limit', () => {
   const long = files
     .filter(({ name }) => !(name in LONG_FILES))
     .map(({ name, text }) => ({ name, lines: text.split('\n').length }))
@@ -73,7 +73,7 @@ test('files have one subject', () => {
   expect(long.filter(({ lines }) => lines > MAX_FILE)).toEqual([]);
 });
 
-test('lines fit', () => {
+test('lines stay within the length limit', () => {
   const long = files.flatMap(({ name, text }) =>
     text
       .split('\n')
@@ -86,12 +86,12 @@ test('lines fit', () => {
   expect(long.map(({ at }) => at)).toEqual([]);
 });
 
-test('every source file says what it is', () => {
+test('every source file has a header comment', () => {
   const silent = files.filter(({ name, text }) => !isTest(name) && !/^(\/\*\*|\/\/)/.test(text));
   expect(silent.map(({ name }) => name).filter((name) => !name.endsWith('index.ts'))).toEqual([]);
 });
 
-test('the pure part uses nothing that is banned', () => {
+test('the pure layers use nothing that is banned', () => {
   const found: string[] = [];
   for (const { name, text } of files) {
     if (isTest(name) || !PURE_GROUPS.includes(name.split('/')[0]!)) continue;
@@ -110,7 +110,7 @@ const isLiteral = (node: ESTree.Node | undefined, ...values: number[]) =>
 const isExactBase = (node: ESTree.Node) =>
   node.type === 'Literal' && ('bigint' in node || Number.isInteger(Math.log2(Number(node.value))));
 
-/** A radix that ECMA-262 defines exactly, or a choice between such. */
+/** A radix that ECMA-262 defines exactly, or a choice between such radixes. */
 const isExactRadix = (node: ESTree.Node | undefined): boolean =>
   node?.type === 'ConditionalExpression'
     ? isExactRadix(node.consequent) && isExactRadix(node.alternate)
@@ -157,7 +157,7 @@ function engineDependent(name: string, text: string): string[] {
 /** The files that implement the replacements. */
 const REPLACEMENTS = ['lib/base/radix.ts', 'lib/base/big-integers.ts'];
 
-test('the pure part gives the same results in every JavaScript engine', () => {
+test('the pure layers give the same results in every JavaScript engine', () => {
   const found = files
     .filter(({ name }) => !isTest(name) && PURE_GROUPS.includes(name.split('/')[0]!))
     .filter(({ name }) => !REPLACEMENTS.includes(name))
@@ -209,7 +209,7 @@ const CATCHES_SYS_ERROR: Readonly<Record<string, string>> = {
   'linux/tools/tool.ts': SEVERAL,
 };
 
-test('failed system calls are values: sys.attempt, or attempt for calls of the machine itself', () => {
+test("failed system calls are handled as values: sys.attempt, or attempt for the machine's own calls", () => {
   const blocks = /^( *)\} catch \(\w+\) \{\n[\s\S]*?^\1\}/gm;
   const found = files
     .filter(({ name }) => !isTest(name) && !name.startsWith('linux/kernel/'))
@@ -218,7 +218,7 @@ test('failed system calls are values: sys.attempt, or attempt for calls of the m
   expect(found.toSorted()).toEqual(Object.keys(CATCHES_SYS_ERROR).toSorted());
 });
 
-test('no names that say nothing', () => {
+test('no meaningless names', () => {
   const vague = /(^|\/)(utils?|helpers?|common|misc|shared|types)(\/|\.tsx?$)/;
   expect(files.map(({ name }) => name).filter((name) => vague.test(name))).toEqual([]);
 });

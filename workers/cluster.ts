@@ -1,6 +1,6 @@
 /**
- * Entry of every worker: the conductor, which owns virtual time and the network, and the workers of machines
- * that it makes. They share one script, so that a browser loads it once.
+ * Entry point of every worker: the simulation loop, which owns virtual time and the network, and the node
+ * workers that it creates. They share one script, so a browser loads it once.
  */
 import type { HashJob } from '../src/api';
 import { serveEither } from '../src/host/cluster-worker';
@@ -13,7 +13,7 @@ const web = new WebHasher(
   () => new Worker(new URL('hash.ts', import.meta.url), { type: 'module' }),
 );
 
-/** Not within `new URL`, where a bundler would look for the file. */
+/** Kept out of `new URL`, where a bundler would try to resolve the file. */
 const here = import.meta.url;
 
 serveEither(
@@ -22,7 +22,8 @@ serveEither(
   async () => {
     const machines = await import('../src/sim/node');
     const { createMachine, hashHere, hashLargeWith } = machines;
-    // Until it is there, and where it may not run, large contents are hashed in JavaScript.
+    // Until the fast hasher has loaded, or where it is not allowed to run, large contents are hashed in
+    // JavaScript.
     void quickHasher().then(hashLargeWith, () => undefined);
     const hash = (job: HashJob) => web.hash(job).catch(() => hashHere(job));
     return { makeMachine: createMachine, compute: jobsOf(machines, here, hash) };

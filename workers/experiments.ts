@@ -1,4 +1,4 @@
-/** Entry of the worker in which experiments run, so that the page stays quick while they do. */
+/** Entry point of the worker that runs experiments, so the page stays responsive. */
 import { expose } from 'comlink';
 import { laboratory } from '../src/sim/experiments';
 

@@ -1,4 +1,4 @@
-/** Entry of the worker that hashes a share of an image's layers. */
+/** Entry point of the worker that hashes a subset of an image's layers. */
 import type { WorkerScope } from '../src/host/node-worker';
 import { serveHashes } from '../src/host/web-hash';
 

@@ -1,18 +1,18 @@
 /**
- * Keeps the page's files in the browser, so that it opens without a network and a page that is open goes on
- * after the site has got a newer one. A newer page waits until somebody takes it, or until the last tab is closed.
+ * The service worker. It caches the page's files, so the page opens offline and an open page keeps working
+ * after the site is updated. A newer version waits until the user accepts it or the last tab is closed.
  *
- * Whatever is none of the page's own files goes its way untouched: the doors of a backend, its WebSockets, the
- * links that log somebody in.
+ * Requests for anything but the page's own files pass through untouched: a backend's endpoints, its
+ * WebSockets, and login links.
  */
 export {};
 
 interface Plan {
   /** Changes with the content of any file. */
   readonly version: string;
-  /** A script that only this version's first page names. */
+  /** A script that only this version's index page references. */
   readonly entry: string;
-  /** All but the first page, from the folder of this script. */
+  /** All files except the index page, relative to this script's folder. */
   readonly files: readonly string[];
 }
 
@@ -27,14 +27,17 @@ const name = family + plan.version;
 let opened: Promise<Cache> | undefined;
 /** Opened once each time that the browser wakes this script. */
 const ownCache = () => (opened ??= caches.open(name));
-/** What is kept once it was asked for: machines of older releases, packages that were installed, what few pages need. */
+/**
+ * The cache for files stored on first request: older simulator builds, installed packages, and rarely needed
+ * files.
+ */
 const asked = `${family}asked`;
-/** Names the cache of the version that somebody asked for, until its worker is in charge. */
+/** Stores the cache name of the version that the user accepted, until its worker takes control. */
 const wanted = `${place}wanted-version`;
 const ON_DEMAND = /^(machines|assets|packs)\//;
-/** Without `ignoreSearch`, for which Chromium reads every entry. */
+/** Omits `ignoreSearch`, which makes Chromium read every entry. */
 const ANY = { ignoreVary: true };
-/** A network that gives no answer for so long is as good as none. */
+/** A network that does not respond within this time counts as offline. */
 const PATIENCE_MS = 3000;
 
 scope.addEventListener('install', (event) => event.waitUntil(keepAll()));
@@ -49,14 +52,14 @@ scope.addEventListener('fetch', (event) => {
   const [path = '', query = ''] = request.url.slice(place.length).split('#')[0]!.split('?');
   if (request.method !== 'GET' || !request.url.startsWith(place)) return;
   if (path === '' || path === 'index.html') {
-    // Somebody comes by the link of a class.
+    // Someone is arriving through a class link.
     if (request.mode !== 'navigate' || new URLSearchParams(query).has('join')) return;
     event.respondWith(firstPage(request));
   } else if (plan.files.includes(path)) event.respondWith(kept(request, path));
   else if (ON_DEMAND.test(path)) event.respondWith(keptOnceAsked(request));
 });
 
-/** All or nothing: a site in the middle of its own update is tried again later. */
+/** Caches all files or none; if the site is in the middle of an update, it is retried later. */
 async function keepAll(): Promise<void> {
   const cache = await caches.open(name);
   try {
@@ -72,7 +75,7 @@ async function keepFirstPage(cache: Cache): Promise<void> {
   const answer = await fetch(place, { cache: 'no-cache' });
   const text = await answer.text();
   if (!text.includes(plan.entry) || !isOurs(text)) throw new Error('another page stands here');
-  // Made anew: browsers refuse an answer that was redirected.
+  // Create a new response, because browsers reject one that was redirected.
   await cache.put(place, new Response(text, { headers: { 'Content-Type': 'text/html' } }));
 }
 
@@ -86,14 +89,14 @@ async function keep(cache: Cache, file: string): Promise<void> {
   await cache.put(address, answer);
 }
 
-/** Some servers answer with their first page instead of "not found". */
+/** Some servers respond with their index page instead of "not found". */
 function isWhatWasAsked(answer: Response): boolean {
   return answer.ok && !answer.headers.get('Content-Type')?.includes('text/html');
 }
 
 /**
- * Pages that are opened from now on are this version's, though the worker before it hands them out until the
- * last page closes: a page that is opened while workers change can wait for ever in Chromium.
+ * Pages opened from now on get this version, although the previous worker serves them until the last page
+ * closes. In Chromium, a page opened while workers are switching can hang forever.
  */
 async function openNext(): Promise<void> {
   await (await caches.open(asked)).put(wanted, new Response(name));
@@ -105,7 +108,7 @@ async function firstPageKept(): Promise<Response | undefined> {
   return newer ?? (await ownCache()).match(place);
 }
 
-/** Pages of the version before may still be open, and fetch a worker for each new machine. */
+/** Pages of the previous version may still be open, and they download a worker script for each new node. */
 async function begin(): Promise<void> {
   const names = (await caches.keys()).filter((each) => each.startsWith(family));
   const older = names.filter((each) => each !== name && each !== asked);
@@ -115,8 +118,8 @@ async function begin(): Promise<void> {
 }
 
 /**
- * The page as it was kept, unless something else stands at this address by now: a backend, whose page knows who
- * asks and is not to be kept, or another site.
+ * The cached index page, unless this URL now serves something else: a backend, whose page is user-specific
+ * and must not be cached, or another site.
  */
 async function firstPage(request: Request): Promise<Response> {
   const own = await firstPageKept();

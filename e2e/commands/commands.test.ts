@@ -13,7 +13,7 @@ const GOLDEN = 'e2e/golden/332bc3f9';
 const PASSED = /^[1-9]\d* passed, 0 failed$/m;
 const HASH = /^[0-9a-f]{16}\n$/m;
 
-/** The longest come first, so that two lanes end together. */
+/** The slowest commands come first, so that the two parallel lanes finish together. */
 const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: number])[] = [
   ['npm run bench -- --quick', /page load to the first prompt, cold +\d+ ms/],
   ['npm run check', PASSED],
@@ -35,10 +35,10 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run test:types', /tsconfig\.node\.json/],
   ['npm run format -- --check', /correct format/],
   ['npm run gen:sources', /preload/],
-  // These compare with real clients, which are seldom installed.
+  // These commands compare against real clients, which are rarely installed.
   ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
   ['npm run test:compose -- --program no-such-compose', /To get it: /, 2],
-  // A whole run takes minutes; installed.spec.ts has it.
+  // A full run takes minutes; installed.spec.ts covers it.
   ['npm run gen:release -- --help', /^usage: /m, 2],
   ['npm run real -- --help', /--sessions/],
   [`${DRYDOCK} --help`, /drydock labs/],
@@ -49,7 +49,7 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html: [\d.]+ MB/],
 ];
 
-/** They run until Ctrl-C. The pattern finds their address, and `path` has to answer there. */
+/** Commands that run until Ctrl-C. The pattern extracts the server's address, where `path` must respond. */
 const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, answers: string])[] =
   [
     ['npm start -- --port 0', /ready at http:\/\/(\S+)\//, '/', '<title>Drydock'],
@@ -58,7 +58,7 @@ const SERVERS: readonly (readonly [line: string, prints: RegExp, path: string, a
     [`${DRYDOCK} serve --nodes 1 --port 0`, /tcp:\/\/(\S+)\s/, '/_ping', 'OK'],
   ];
 
-/** The test driver runs these itself, or they need real engines. */
+/** Scripts that the test driver runs itself, or that need real engines. */
 const ELSEWHERE = /^(test|package|prepare|real:.*)$/;
 
 const programs: Program[] = [];
@@ -79,7 +79,7 @@ const scriptsIn = (text: string) =>
 
 test('every npm script is documented, and every documented one exists and is run', () => {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
-  // An old name comes after the new one, and has the same command.
+  // A legacy alias comes after the new name and has the same command.
   const commands = Object.values(about.scripts);
   const scripts = Object.entries(about.scripts)
     .filter(([name, command], at) => name !== 'prepare' && commands.indexOf(command) === at)

@@ -1,4 +1,7 @@
-/** The documented commands run on their own, after the build and before the browser tests that need it unchanged. */
+/**
+ * Vitest config for the documented commands. They run alone, after the build and before the browser tests,
+ * which need the build unchanged.
+ */
 import { defineConfig } from 'vitest/config';
 
 export default defineConfig({

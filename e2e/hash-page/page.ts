@@ -1,6 +1,4 @@
-/**
- * A page that carries out the run of `npm run trace` in a browser and answers its hash.
- */
+/** A page that executes the `npm run trace` run in a browser and returns its hash. */
 import { createHost, runTrace, type HostKind } from '../../src/host/create';
 
 export interface TraceRequest {

@@ -1,10 +1,10 @@
-/** Where the browser tests' backend is, and the link that a class would get. */
+/** The address of the browser tests' backend, and the link that a class would get. */
 import { readFileSync } from 'node:fs';
 import { Access } from '../../src/backend/server/access';
 
 export const PORT = Number(process.env['DRYDOCK_PROOF_PORT'] ?? 4189);
 export const STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
-/** More flags for the backend (`--driver docker`). */
+/** Extra flags for the backend (`--driver docker`). */
 export const FLAGS = process.env['DRYDOCK_REAL_FLAGS'] ?? '';
 export const ADDRESS = `http://127.0.0.1:${PORT}`;
 

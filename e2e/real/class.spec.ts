@@ -1,4 +1,7 @@
-/** A class on real engines: its teacher sees all clusters, speaks to all, looks into one and ends it. */
+/**
+ * Classroom tests on real engines: the teacher sees all clusters, messages everyone, inspects one cluster and
+ * ends it.
+ */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
@@ -32,7 +35,7 @@ test('a teacher and a member', async ({ browser, page }) => {
   await other.close();
 });
 
-test('pupils with names, and links that end', async ({ browser, page }) => {
+test('students have names, and their links can be revoked', async ({ browser, page }) => {
   await openPage(page, `${joinLink('teacher')}&nodes=1`);
   await page.getByRole('button', { name: 'Class' }).click();
   const panel = page.getByRole('dialog', { name: 'Your class' });

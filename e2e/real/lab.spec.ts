@@ -1,4 +1,7 @@
-/** All labs on real engines: every check of every step has to hold. And what else a member does. */
+/**
+ * Integration tests that play all labs on real engines: every check of every step must pass. Also covers
+ * other member actions.
+ */
 import { expect, test } from '@playwright/test';
 import { openPage, type } from '../terminal';
 import { joinLink } from './address';
@@ -34,7 +37,7 @@ test('the stack lab on real engines', async ({ page }) => {
   expect(await play(page, '04-stack-rolled-back')).toBe(2);
 });
 
-test('a member comes back to the same cluster', async ({ page }) => {
+test('a returning member gets the same cluster', async ({ page }) => {
   await openPage(page, joinLink());
   await type(
     page,
@@ -53,7 +56,7 @@ test('a member comes back to the same cluster', async ({ page }) => {
   await type(page, 'node1', 'chaos undo; ping -c5 -W1 node2', /undone[^]* [1-5] packets received/);
 });
 
-test('a published port opens in a tab of its own', async ({ page, context }) => {
+test('a published port opens in its own tab', async ({ page, context }) => {
   await openPage(page, joinLink());
   await type(page, 'node2', 'docker run -d -p 8081:80 nginx:1.12', /[0-9a-f]{64}/);
   await page.locator('.react-flow__node').nth(1).click();
@@ -62,7 +65,9 @@ test('a published port opens in a tab of its own', async ({ page, context }) => 
   await expect((await opened).getByRole('heading', { name: 'Welcome to nginx!' })).toBeVisible();
 });
 
-test('engines tell whom they take for alive, kernels the way of a request', async ({ page }) => {
+test("engines report which peers they consider alive, and kernels report a request's path", async ({
+  page,
+}) => {
   await openPage(page, `${joinLink()}&nodes=2`);
   await type(page, 'node1', 'docker run -d --name web -p 8082:80 nginx:1.12', /[0-9a-f]{64}/);
   await page.getByRole('tab', { name: 'Request', exact: true }).click();

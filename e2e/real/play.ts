@@ -1,4 +1,7 @@
-/** Plays a lab's solution as a person would: typed into xterm and the editor, each step's checks awaited. */
+/**
+ * Test helper that plays a lab's solution as a user would: it types into xterm and the editor, and waits for
+ * each step's checks.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import { joinBackend } from '../../src/testing/real/member';
@@ -22,7 +25,7 @@ const textOf = (lab: string, file: string) =>
   readFileSync(new URL(`../../src/labs/content/${lab}/${file}`, import.meta.url), 'utf8');
 
 const STEP_MS = 300_000;
-/** Real engines may need a moment until a list shows what has happened: a person asks again. */
+/** On real engines a list can lag behind a change, so the command is retried, as a user would do. */
 const ASK_AGAIN_MS = 15_000;
 
 async function stepDone(page: Page, last: LabCommand | undefined): Promise<void> {
@@ -42,7 +45,7 @@ async function stepDone(page: Page, last: LabCommand | undefined): Promise<void>
   await expect(open).toHaveCount(0, { timeout: STEP_MS });
 }
 
-/** Waits until the cluster is so, seen by a second pair of the same member's eyes. */
+/** Waits until the check passes, observed through a second connection as the same member. */
 async function wait(page: Page, check: Check): Promise<void> {
   const [cookie] = await page.context().cookies();
   const member = `${cookie!.name}=${cookie!.value}`;
@@ -55,13 +58,13 @@ async function wait(page: Page, check: Check): Promise<void> {
   await cluster.stop();
 }
 
-/** From a lab's last step into its sequel. */
+/** Continues from a lab's last step into its sequel. */
 export async function goOn(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Next step' }).click();
   await page.locator('.guide-on').click();
 }
 
-/** Answers how many steps there were. */
+/** Returns the number of steps. */
 export async function play(page: Page, id: string): Promise<number> {
   const beside = new Map([['solution.txt', textOf(id, 'solution.txt')]]);
   const lab = parseLab(id, textOf(id, 'lab.md'), beside);

@@ -1,4 +1,7 @@
-/** `npm run real:test`: the page on real engines. Its server is the backend, on a state folder of its own. */
+/**
+ * Playwright config for `npm run real:test`: the page on real engines. The backend serves the page and uses
+ * its own state folder.
+ */
 import { defineConfig } from '@playwright/test';
 import { fileURLToPath } from 'node:url';
 import base from '../../playwright.config';
@@ -8,7 +11,7 @@ export default defineConfig({
   ...base,
   testDir: '.',
   testIgnore: [],
-  // All share one backend, whose teacher sees every cluster and ends the first.
+  // All tests share one backend, whose teacher sees every cluster and ends the first one.
   workers: 1,
   timeout: 1_800_000,
   expect: { timeout: 60_000 },

@@ -1,4 +1,7 @@
-/** A pupil's work on real engines: out of the cluster and into it, and the page that is left and found again. */
+/**
+ * Tests for a student's work on real engines: exporting and importing it, and leaving the page and coming
+ * back.
+ */
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
@@ -18,7 +21,7 @@ test('an image of 70 MB is saved with the files, and dropped onto the page', asy
 
   const archive = test.info().outputPath('big.tar');
   writeFileSync(archive, fileOf('node1/big.tar'));
-  // Files of the disk come into a page only by such a field.
+  // A page can get files from disk only through a file input.
   await page.evaluate(() => {
     const field = Object.assign(document.createElement('input'), { type: 'file', id: 'given' });
     field.onchange = () => {
@@ -33,7 +36,7 @@ test('an image of 70 MB is saved with the files, and dropped onto the page', asy
   await type(page, 'node1', 'docker run --rm big wc -c /big', '73400320 /big');
 });
 
-test('Back leads to the same cluster', async ({ page }) => {
+test('the Back button returns to the same cluster', async ({ page }) => {
   await openPage(page, `${joinLink()}&nodes=1`);
   await type(page, 'node1', 'echo here >mark; echo $((6 * 7))th', '42th');
   await page.goto('/healthz');

@@ -1,4 +1,4 @@
-/** Versions of the Engine API: "1.41" and its like. */
+/** Engine API version strings, such as "1.41". */
 
 /** moby `api/types/versions.compare`. */
 export function compareVersions(a: string, b: string): number {

@@ -1,13 +1,13 @@
 /**
- * `POST /simulated/build-limits`: what of a Dockerfile will not do here what it does with a real Docker. Asked before
- * a build; the real API has nothing like it.
+ * Types for `POST /simulated/build-limits`, which lists the parts of a Dockerfile that behave differently
+ * here than in real Docker. Called before a build; the real API has no equivalent.
  */
 
 export const BUILD_LIMITS = '/simulated/build-limits';
 
 export interface BuildLimitsQuestion {
   readonly dockerfile: string;
-  /** Texts of the build context that decide something, by their paths in it: lists of packages, scripts. */
+  /** Contents of the build context files that affect the result (package lists, scripts), keyed by path. */
   readonly files: Readonly<Record<string, string>>;
   readonly args: Readonly<Record<string, string>>;
   /** '' for the last stage. */
@@ -15,9 +15,9 @@ export interface BuildLimitsQuestion {
 }
 
 export interface BuildLimit {
-  /** First and last line in the Dockerfile, from 1. */
+  /** First and last line in the Dockerfile, 1-based. */
   readonly lines: readonly [first: number, last: number];
   readonly text: string;
-  /** The build fails there; without it, it goes on with something that only stands in. */
+  /** True if the build fails here. Otherwise it continues with a placeholder. */
   readonly stops: boolean;
 }

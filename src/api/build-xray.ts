@@ -1,61 +1,65 @@
 /**
- * What a build reports for the Layers lens: its stages as a graph, each step's state and time, and why a
- * step came from the cache or did not. Real builders know all of this and say little of it.
+ * Build records for the Layers view: the stage graph, each step's state and timing, and the reason for each
+ * cache hit or miss. Real builders know all of this but report little of it.
  *
- * One `build` record opens a build (the whole graph, every step waiting), a `build-step` record follows
- * each time a step changes, a `build-end` record closes it. A viewer merges by `build` and step `id`.
+ * A `build` record opens a build (the whole graph, with every step waiting), a `build-step` record follows
+ * each time a step changes, and a `build-end` record closes the build. A viewer merges records by `build` and
+ * step `id`.
  */
 
-/** A stage: its base, its steps, and the stages that it takes files from. */
+/** A build stage: its base, its steps, and the stages that it copies files from. */
 export interface BuildStage {
-  /** Index in the Dockerfile, as text; the key of edges. */
+  /** The stage's index in the Dockerfile, as a string. Edges use it as their key. */
   readonly id: string;
-  /** Its name, "stage-N" without one. */
+  /** The stage's name, or "stage-N" if it has none. */
   readonly name: string;
-  /** An image's name as written and expanded, "scratch", or '' where the base is a stage. */
+  /** The base image's name as written, with variables expanded; "scratch"; or '' if the base is a stage. */
   readonly baseImage: string;
-  /** Id of the stage that it begins with; '' for an image. */
+  /** ID of the base stage; '' if the base is an image. */
   readonly baseStage: string;
-  /** False: nothing that is wanted needs it (BuildKit skips it). */
+  /** False if the build target doesn't depend on this stage (BuildKit skips it). */
   readonly used: boolean;
   readonly steps: readonly BuildStepPlan[];
 }
 
-/** A step before anything is known of it. */
+/** A planned step, before it has run. */
 export interface BuildStepPlan {
-  /** Unique in the build. */
+  /** Unique within the build. */
   readonly id: string;
   /** The instruction as written, on one line. */
   readonly text: string;
-  /** "RUN", "COPY", ... and "FROM" for the first one of a stage. */
+  /** "RUN", "COPY", ..., and "FROM" for the first step of a stage. */
   readonly instruction: string;
-  /** It changes files: a layer comes of it (or may). The others change settings only. */
+  /**
+   * True if the step changes files and so creates (or may create) a layer. Other steps only change the
+   * config.
+   */
   readonly makesLayer: boolean;
-  /** Where files come from, for COPY, ADD and RUN --mount. */
+  /** File sources for COPY, ADD and RUN --mount. */
   readonly from: readonly BuildEdge[];
 }
 
-/** A stage that files come from, an image, the build context, or an address. */
+/** A source of files: a stage, an image, the build context or a URL. */
 export interface BuildEdge {
   readonly kind: 'stage' | 'image' | 'context' | 'url';
-  /** Stage id, image name, '' for the context, or the address. */
+  /** Stage ID, image name, '' for the context, or the URL. */
   readonly name: string;
   readonly paths: readonly string[];
 }
 
 export interface BuildRecord {
   readonly kind: 'build';
-  /** Unique on its machine. */
+  /** Build ID, unique per node. */
   readonly build: string;
   readonly builder: 'classic' | 'buildkit';
   readonly tags: readonly string[];
   readonly dockerfile: string;
-  /** In the Dockerfile's order. */
+  /** In Dockerfile order. */
   readonly stages: readonly BuildStage[];
 }
 
 export type BuildStepState =
-  /** A step is waiting before its first record. */
+  /** A step counts as waiting until its first record arrives. */
   'running' | 'cached' | 'done' | 'failed' | 'canceled';
 
 export interface BuildStepRecord {
@@ -64,66 +68,66 @@ export interface BuildStepRecord {
   /** `BuildStepPlan.id` */
   readonly step: string;
   readonly state: BuildStepState;
-  /** Virtual time of the machine. */
+  /** In the node's virtual time. */
   readonly startedAt: number;
-  /** Of a step that is over. */
+  /** Set once the step has finished. */
   readonly endedAt?: number;
-  /** The cache's answer; absent where there is no question (FROM) or no answer yet. */
+  /** The cache lookup result. Absent if there is no lookup (FROM) or no result yet. */
   readonly cache?: CacheExplanation;
-  /** Bytes of the layer that it left behind. */
+  /** Size in bytes of the layer that the step created. */
   readonly bytes?: number;
   readonly error?: string;
 }
 
-/** Why a step was found in the cache, or was not. */
+/** The reason for a step's cache hit or miss. */
 export interface CacheExplanation {
   readonly hit: boolean;
-  /** One sentence for people. */
+  /** A human-readable sentence. */
   readonly text: string;
-  /** Of a miss. */
+  /** Set on a cache miss. */
   readonly cause?: CacheMissCause;
 }
 
 export type CacheMissCause =
-  /** No earlier build has come here. */
+  /** No earlier build has reached this step. */
   | { readonly kind: 'first' }
   /** `--no-cache`. */
   | { readonly kind: 'disabled' }
-  /** The step before missed, and that alone is enough. */
+  /** The previous step was a cache miss, which alone invalidates this one. */
   | { readonly kind: 'parent'; readonly step: string }
-  /** The base image is another one than last time. */
+  /** The base image changed since the last build. */
   | { readonly kind: 'base'; readonly before: string; readonly now: string }
-  /** The instruction reads differently. */
+  /** The instruction's text changed. */
   | { readonly kind: 'instruction'; readonly before: string; readonly now: string }
-  /** A build argument or a variable of the environment has another value. */
+  /** A build argument or environment variable changed its value. */
   | {
       readonly kind: 'argument';
       readonly name: string;
-      /** '' where it had none. */
+      /** '' if it had no value. */
       readonly before: string;
       readonly now: string;
     }
-  /** Files that are copied have changed; the first few of them. */
+  /** Copied files have changed. Lists the first few. */
   | { readonly kind: 'files'; readonly files: readonly ChangedFile[]; readonly total: number };
 
-/** Digests are of content and what else the cache looks at (mode, owner, name). */
+/** A changed file. Its digests cover the content and the other cache inputs (mode, owner, name). */
 export interface ChangedFile {
   readonly path: string;
   readonly change: 'added' | 'removed' | 'changed';
-  /** '' where there was none. */
+  /** '' if the file didn't exist. */
   readonly before: string;
   readonly now: string;
 }
 
-/** What another order of the Dockerfile would have saved. */
+/** The savings that reordering the Dockerfile would have brought. */
 export interface ReorderHint {
-  /** The step that missed because of a file or argument... */
+  /** The step that missed the cache because of a file or argument... */
   readonly step: string;
-  /** ...and could stand behind this one, which does not look at what it brings. */
+  /** ...and could be moved after this step, which doesn't depend on it. */
   readonly behind: string;
-  /** Steps that would then have been found in the cache. */
+  /** Steps that would then have been cache hits. */
   readonly saved: readonly string[];
-  /** Virtual time that these took. */
+  /** Virtual time that those steps took. */
   readonly savedUs: number;
   readonly text: string;
 }
@@ -132,7 +136,7 @@ export interface BuildEndRecord {
   readonly kind: 'build-end';
   readonly build: string;
   readonly ok: boolean;
-  /** Image id, '' for none. */
+  /** Image ID, or '' if there is none. */
   readonly image: string;
   readonly hits: number;
   readonly misses: number;

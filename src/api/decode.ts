@@ -1,9 +1,10 @@
 /**
- * Request bodies: JSON against a declared Go type, with the errors of dockerd's `httputils.ReadJSON`.
+ * Request body decoding: checks JSON against a declared Go type, with the errors of dockerd's
+ * `httputils.ReadJSON`.
  *
- * 20.10 has two families: the old calls (container create and update, auth) answer 500 with Go's bare error,
- * the newer ones 400 and `got EOF while reading request body`. Later releases read all bodies alike; only the
- * settings of a container may not be left out.
+ * 20.10 has two families of endpoints. The old ones (container create and update, auth) respond with 500 and
+ * Go's bare error, the newer ones with 400 and `got EOF while reading request body`. Later releases read all
+ * bodies the same way, except that a container's config can't be omitted.
  */
 import {
   decodeFirstJson,
@@ -16,12 +17,12 @@ import { MISFIT, NOT_JSON, READS_BODIES_ALIKE } from './versions';
 import type { ApiCall, ApiError } from './http';
 
 /**
- * Settings of a container, other old calls, the ones that always used `httputils.ReadJSON`, or the one that
- * reads for itself to this day.
+ * How an endpoint reads its body: container config, other old endpoints, endpoints that always used
+ * `httputils.ReadJSON`, or the one that still does its own decoding.
  */
 export type BodyFamily = 'container' | 'bare' | 'read-json' | 'auth';
 
-/** `Content-Type` as `httputils.CheckForJSON` wants it; undefined when it is fine. */
+/** Validates `Content-Type` as `httputils.CheckForJSON` does. Returns undefined if it is valid. */
 export function checkJsonType(call: ApiCall): ApiError | undefined {
   const type = call.headers['content-type'] ?? '';
   if (type === '' && call.body.length === 0) return undefined;
@@ -31,7 +32,7 @@ export function checkJsonType(call: ApiCall): ApiError | undefined {
   return { status: 400, message: call.inRelease(NOT_JSON)(type, flaw) };
 }
 
-/** The body as a value of that shape (null where the client sent `null`), or the error to answer. */
+/** Returns the body as a value of that shape (null if the client sent `null`), or the error to respond with. */
 export function decodeBody(
   call: ApiCall,
   shape: Shape,
@@ -64,7 +65,7 @@ function decodeStrictly(
     return refuse(parsed.failure === 'eof' ? 'got EOF while reading request body' : parsed.message);
   const decoded = shapeValue(parsed.value, shape);
   if ('mismatch' in decoded) return refuse(call.inRelease(MISFIT)(decoded.mismatch));
-  // `Decoder.More` takes a bracket for the end of what it is in.
+  // `Decoder.More` treats a closing bracket as the end of the enclosing value.
   const hasMore = /^[ \t\r\n]*[^ \t\r\n\]}]/.test(text.slice(parsed.end));
   return hasMore ? { status: 400, message: 'unexpected content after JSON' } : decoded;
 }

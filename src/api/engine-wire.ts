@@ -1,4 +1,4 @@
-/** Engine objects in the shapes of the Engine API v1.41: what the lists answer. */
+/** Engine API v1.41 wire types for engine objects, as returned by the list endpoints. */
 import type { Labels, SwarmStatus } from './swarm-wire';
 
 export interface PortSummary {
@@ -58,7 +58,7 @@ export interface ContainerSummary {
   HostConfig: { NetworkMode: string };
   NetworkSettings: { Networks: Record<string, EndpointSettings> };
   Mounts: MountPoint[];
-  /** Of an image in the store of containerd. */
+  /** Set for an image in the containerd image store. */
   ImageManifestDescriptor?: { readonly platform?: object };
 }
 /** An item of `GET /images/json`. */
@@ -70,7 +70,7 @@ export interface ImageSummary {
   Created: number;
   Size: number;
   SharedSize: number;
-  /** The same; gone with version 1.44. */
+  /** Same as the size; removed in API version 1.44. */
   VirtualSize?: number;
   Labels: Labels | null;
   Containers: number;

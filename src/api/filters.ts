@@ -1,6 +1,6 @@
 /**
- * The `filters` parameter (moby `api/types/filters/parse.go`): a JSON object of names to values, each
- * as a map of value to true, or in the old form as a list.
+ * The `filters` parameter (moby `api/types/filters/parse.go`): a JSON object that maps each filter name to
+ * its values, given as a map from value to true or, in the legacy form, as a list.
  */
 import { LinearRegExp } from '../lib/base';
 import { decodeWholeJson, isJsonFailure, shapeValue } from '../lib/go-compat';
@@ -11,7 +11,10 @@ import type { ReferenceReader } from './reference';
 /** Values by filter name, in the order sent. */
 export type Filters = ReadonlyMap<string, readonly string[]>;
 
-/** The filters of a call, or the bare sentence of the error: callers differ in prefix, the older ones in status. */
+/**
+ * Parses a call's filters, or returns the bare error message: callers differ in their prefix, and the older
+ * ones in their status code.
+ */
 export function queryFilters(call: ApiCall): Filters | { readonly message: string } {
   const filters = parseFilters(call.query.get('filters'));
   const message = call.inRelease(UNREAD_FILTERS);
@@ -40,14 +43,14 @@ export function isFilters(result: Filters | { readonly message: string }): resul
   return result instanceof Map;
 }
 
-/** `Args.Validate`: the error for a name that the call does not know. */
+/** `Args.Validate`: returns the error for a filter name that the endpoint doesn't support. */
 export function unknownFilter(filters: Filters, known: readonly string[]): ApiError | undefined {
   for (const name of filters.keys())
     if (!known.includes(name)) return { status: 400, message: `Invalid filter '${name}'` };
   return undefined;
 }
 
-/** `GetBoolOrDefault`: an error where the values say something else, or both. */
+/** `GetBoolOrDefault`: returns an error if the values aren't boolean, or are both true and false. */
 export function filterFlag(
   filters: Filters,
   name: string,
@@ -70,19 +73,19 @@ export function hasFilter(filters: Filters, name: string): boolean {
   return filterValues(filters, name).length > 0;
 }
 
-/** `ExactMatch`: true without such a filter, else when one of its values is `source`. */
+/** `ExactMatch`: true if the filter isn't set or one of its values equals `source`. */
 export function filterExact(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.includes(source);
 }
 
-/** `FuzzyMatch`: a value is equal to `source` or its prefix. */
+/** `FuzzyMatch`: true if a value equals `source` or is a prefix of it. */
 export function filterPrefix(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => source.startsWith(value));
 }
 
-/** `Match`: a value is equal to `source` or a regular expression found in it. */
+/** `Match`: true if a value equals `source` or is a regular expression that matches within it. */
 export function filterPattern(filters: Filters, name: string, source: string): boolean {
   const values = filterValues(filters, name);
   return values.length === 0 || values.some((value) => value === source || found(value, source));

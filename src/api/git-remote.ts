@@ -1,9 +1,9 @@
 /**
- * Git repositories as build contexts. This world has none that could be fetched; what git says of that is
- * the same for the client, which clones for the classic builder, and for BuildKit.
+ * Git repositories as build contexts. The simulation has none that can be fetched. Git's error is the same
+ * for the client, which clones for the classic builder, and for BuildKit.
  */
 export interface GitRefusal {
-  /** As git was given it: a URL without the branch. */
+  /** The URL as passed to git, without the branch. */
   readonly remote: string;
   readonly words: string;
 }

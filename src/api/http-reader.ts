@@ -1,13 +1,13 @@
 /**
- * Reads one HTTP/1.1 message from bytes as they come: its head, then a body by length, in chunks, or to
- * the end of the connection. Models Go's `net/http` transfer.go and curl's reader alike.
+ * Incremental parser for one HTTP/1.1 message: the head, then a body that has a length, is chunked, or runs
+ * until the connection closes. Models both Go's `net/http` transfer.go and curl's parser.
  */
 import { concatBytes, decodeUtf8, NO_BYTES } from '../lib/base';
 
 export interface HttpHead {
-  /** Of an answer; 0 where the first line is none. */
+  /** The response's status code; 0 if the first line isn't a status line. */
   readonly status: number;
-  /** As received, with its empty line. */
+  /** The head as received, including its terminating empty line. */
   readonly text: string;
   readonly length: number | undefined;
   readonly location: string | undefined;
@@ -22,7 +22,7 @@ function findEnd(bytes: Uint8Array): number {
   return -1;
 }
 
-/** First line and header fields of a head; names in lower case, of a repeated one the last. */
+/** Parses the first line and the header fields. Names are lowercased, and the last of repeated headers wins. */
 export function parseHead(text: string): {
   readonly first: string;
   readonly headers: Readonly<Record<string, string>>;
@@ -42,13 +42,13 @@ export class HttpReader {
   private pending: Uint8Array = NO_BYTES;
   private left = 0;
   private mode: 'length' | 'chunks' | 'close' = 'close';
-  /** Of the present chunk; -1: its size line comes next. */
+  /** Bytes left in the current chunk; -1 if a chunk size line comes next. */
   private chunkLeft = -1;
 
-  /** `request`: without a length there is no body. `no body`: the answer to a HEAD. */
+  /** `request`: there is no body unless a length is given. `no body`: the response to a HEAD request. */
   constructor(private readonly kind: 'answer' | 'no body' | 'request') {}
 
-  /** Body bytes that this piece brought. */
+  /** Returns the body bytes contained in this input. */
   feed(bytes: Uint8Array): Uint8Array {
     this.pending = this.pending.length === 0 ? bytes : concatBytes([this.pending, bytes]);
     if (!this.head && !this.readHead()) return NO_BYTES;
@@ -61,13 +61,13 @@ export class HttpReader {
     return taken;
   }
 
-  /** The connection was closed. */
+  /** Signals that the connection was closed. */
   end(): Uint8Array {
     if (this.head && this.mode === 'close') this.done = true;
     return NO_BYTES;
   }
 
-  /** What came behind the message, or a head that is not complete. */
+  /** Bytes received after the message, or an incomplete head. */
   get rest(): Uint8Array {
     return this.pending;
   }

@@ -1,4 +1,4 @@
-/** The head of an answer as dockerd's HTTP server writes it (Go `net/http` server.go). */
+/** Response heads as dockerd's HTTP server writes them (Go `net/http` server.go). */
 import type { ApiHead } from './http';
 
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
@@ -27,7 +27,10 @@ const STATUS_TEXTS: Readonly<Record<number, string>> = {
 
 export const reasonPhrase = (status: number): string => STATUS_TEXTS[status] ?? '';
 
-/** A head with its empty line. `extra` are the lines that the server adds behind the handler's. */
+/**
+ * Formats a response head, including its empty line. `extra` holds the lines that the server adds after the
+ * handler's.
+ */
 export function answerHead({ status, headers }: ApiHead, extra: readonly string[] = []): string {
   const reason =
     status === 101 && headers['Upgrade'] ? 'Switching Protocols' : STATUS_TEXTS[status];
@@ -38,8 +41,8 @@ export function answerHead({ status, headers }: ApiHead, extra: readonly string[
 }
 
 /**
- * The head of a connection that becomes a raw stream: dockerd writes it by hand, and an HTTP/1.1 client
- * that asked for it is told of the upgrade.
+ * The response head for a hijacked connection. dockerd writes it by hand, and confirms the upgrade to an
+ * HTTP/1.1 client that requested it.
  */
 export function hijackedHead(head: ApiHead): string {
   const named = head.status === 101 && !head.headers['Upgrade'];

@@ -1,34 +1,36 @@
 /**
- * The waist: one Engine API exchange (v1.41) as data. Clients (command line, views, checks, a real
- * docker client through `serve`) make an `ApiRequest`; the machine answers through an `ApiCall`.
- * Models the unix socket of dockerd: head, then any number of body pieces, then the end; a hijacked
- * call also receives bytes after its head.
+ * The API boundary: one Engine API exchange (v1.41) as data. Clients (the CLI, views, checks, a real docker
+ * client through `serve`) make an `ApiRequest`, and the node responds through an `ApiCall`. Models dockerd's
+ * Unix socket: a head, then any number of body chunks, then the end. A hijacked call also receives bytes
+ * after its head.
  */
 import { NO_BYTES, decodeUtf8, encodeUtf8 } from '../lib/base';
 import { API, OLDEST, releaseOf, retold, valueIn, type ByRelease } from './versions';
 import { compareVersions } from './api-version';
 
-/** API version that the page and the labs speak: every engine understands it. */
+/** The API version that the page and the labs use. Every engine supports it. */
 export const API_VERSION = API[OLDEST].version;
-/** Up to this one errors are plain text (`firstAPIVersionWithJSONErrors`). */
+/** Errors are plain text up to and including this version (`firstAPIVersionWithJSONErrors`). */
 const TEXT_ERRORS_UNTIL = '1.23';
 
 export interface ApiRequest {
   readonly method: string;
   /** Path and query exactly as sent, with or without `/v1.41`. */
   readonly path: string;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
-  /** Told by clients of the same machine only: no wire carries it, and nothing but the page's X-ray shows it. */
+  /**
+   * Set only by clients on the same node. It is never sent over the wire, and only the page's X-ray shows it.
+   */
   readonly origin?: ContainerOrigin;
 }
 
-/** What a client knows of the container that it has made. */
+/** Client-side information about a container that the client created. */
 export interface ContainerOrigin {
-  /** The settings that it comes from, in the client's own form. */
+  /** The settings that the container was created from, in the client's own format. */
   readonly settings: string;
-  /** Id of the container whose place it takes. */
+  /** ID of the container that it replaces. */
   readonly replaces?: string;
 }
 
@@ -40,29 +42,29 @@ export interface ApiHead {
   readonly hijacked: boolean;
 }
 
-/** Where an answer goes: a local client process or the world outside the machine. */
+/** The destination of a response: a local client process, or a client outside the node. */
 export interface ApiSink {
   head(head: ApiHead): void;
   data(bytes: Uint8Array): void;
   end(): void;
 }
 
-/** What a handler that reads from a hijacked or a streaming call provides. */
+/** Callbacks of a handler that reads from a hijacked or streaming call. */
 export interface ApiReceiver {
   /** Bytes from the client. */
   receive(bytes: Uint8Array): void;
   /** The client closed its sending side. */
   closeInput(): void;
-  /** The client is gone: stop working for it. */
+  /** The client disconnected: stop working on its request. */
   hangUp(): void;
 }
 
-/** Does what a call brings about, and answers for faults in it. */
+/** Runs the work that a call triggers, and handles internal errors in it. */
 export interface CallGuard {
   run(work: () => void): void;
 }
 
-/** Headers that every answer of a handler carries, apart from Content-Type. */
+/** Headers that every handler's response carries, apart from Content-Type. */
 function engineHeaders(engineVersion: string): Readonly<Record<string, string>> {
   return {
     'Api-Version': valueIn(releaseOf(engineVersion), API).version,
@@ -72,12 +74,12 @@ function engineHeaders(engineVersion: string): Readonly<Record<string, string>> 
   };
 }
 
-/** Of a stream, or of several in frames. */
+/** The content type of a raw stream, or of a multiplexed one. */
 export function streamType(framed: boolean): string {
   return `application/vnd.docker.${framed ? 'multiplexed' : 'raw'}-stream`;
 }
 
-/** An error that the API answers: status and the real system's sentence. */
+/** An API error response: the status code and real Docker's message. */
 export interface ApiError {
   readonly status: number;
   readonly message: string;
@@ -88,12 +90,12 @@ export function isApiError(value: unknown): value is ApiError {
 }
 
 /**
- * One exchange under way, as the handlers see it. Handlers may keep it and answer later; they are
- * told of bytes and of a hang-up through `receiver`.
+ * An exchange in progress, as handlers see it. A handler may keep it and respond later. Incoming bytes and
+ * disconnects are delivered through `receiver`.
  */
 export class ApiCall {
   readonly method: string;
-  /** Version prefix of the request (the engine's own where none was given). */
+  /** The request's version prefix (the engine's own version if none was given). */
   readonly version: string;
   /** Path and query as sent. */
   readonly target: string;
@@ -102,14 +104,14 @@ export class ApiCall {
   /** Path without version prefix and query, percent-decoded by segment only where handlers do so. */
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;
-  /** Why Go could not read all of the query. */
+  /** Go's parse error, if part of the query is malformed. */
   readonly queryFlaw: string | undefined;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
   readonly origin: ContainerOrigin | undefined;
-  /** Set by a handler that wants bytes, end of input and hang-up. */
+  /** Set by a handler that wants to be notified of bytes, end of input and disconnects. */
   receiver: ApiReceiver | undefined;
-  /** Set by the daemon that takes the call. */
+  /** Set by the daemon that accepts the call. */
   guard: CallGuard | undefined;
   readonly engineHeaders: Readonly<Record<string, string>>;
   private state: 'open' | 'begun' | 'ended' = 'open';
@@ -117,7 +119,7 @@ export class ApiCall {
   constructor(
     request: ApiRequest,
     private readonly sink: ApiSink,
-    /** Of who answers it. */
+    /** Version of the engine that handles the call. */
     readonly engineVersion = '20.10.24',
   ) {
     this.engineHeaders = engineHeaders(engineVersion);
@@ -137,12 +139,12 @@ export class ApiCall {
     this.queryFlaw = flawOfQuery(query);
   }
 
-  /** What the engine that answers does. */
+  /** Picks the value for the release of the engine that handles the call. */
   inRelease<T>(difference: ByRelease<T>): T {
     return valueIn(releaseOf(this.engineVersion), difference);
   }
 
-  /** Whether the request was made in that version of the API, or a later one. */
+  /** Whether the request uses that API version or a later one. */
   speaks(version: string): boolean {
     return compareVersions(this.version, version) >= 0;
   }
@@ -151,19 +153,19 @@ export class ApiCall {
     return this.state === 'ended';
   }
 
-  /** The body as JSON, or undefined where it is none. */
+  /** The request body as text. */
   bodyText(): string {
     return decodeUtf8(this.body);
   }
 
-  /** A whole JSON answer, closed by a line feed as Go's encoder does. */
+  /** Sends a complete JSON response, ending in a newline as Go's encoder does. */
   json(status: number, value: unknown): void {
     this.begin(status, { 'Content-Type': 'application/json' });
     this.write(`${JSON.stringify(value)}\n`);
     this.end();
   }
 
-  /** An error answer of a handler. */
+  /** Sends a handler's error response. */
   fail(failure: ApiError): void {
     const error = retold(releaseOf(this.engineVersion), failure);
     if (compareVersions(this.version, TEXT_ERRORS_UNTIL) > 0)
@@ -174,18 +176,18 @@ export class ApiCall {
     this.end();
   }
 
-  /** An error as the engine tells it in a stream. */
+  /** An error message as this engine release words it in a stream. */
   sentence(message: string): string {
     return retold(releaseOf(this.engineVersion), { status: 500, message }).message;
   }
 
-  /** Status without a body (204, 304, or 200 and empty). */
+  /** Sends a status without a body (204, 304, or an empty 200). */
   empty(status: number): void {
     this.begin(status, {});
     this.end();
   }
 
-  /** Starts an answer whose body follows in pieces. */
+  /** Starts a response with a streamed body. */
   begin(status: number, headers: Readonly<Record<string, string>>): void {
     if (this.state !== 'open') return;
     this.state = 'begun';
@@ -194,7 +196,7 @@ export class ApiCall {
     this.sink.head({ status, headers: whole, hijacked: false });
   }
 
-  /** Starts an answer with exactly these headers (page not found, ping). */
+  /** Starts a response with exactly these headers (page not found, ping). */
   beginRaw(status: number, headers: Readonly<Record<string, string>>): void {
     if (this.state !== 'open') return;
     this.state = 'begun';
@@ -202,8 +204,8 @@ export class ApiCall {
   }
 
   /**
-   * Turns the connection into a raw stream; `receiver` is told what comes in. `framed`: several streams go over it,
-   * which later versions of the API say.
+   * Turns the connection into a raw stream; `receiver` gets the incoming data. `framed` means that several
+   * streams are multiplexed over it, which later API versions announce.
    */
   hijack(receiver: ApiReceiver, engineHeaders: boolean, framed: boolean): void {
     if (this.state !== 'open') return;
@@ -258,7 +260,7 @@ export class ApiCall {
     else news(receiver);
   }
 
-  /** The client went away. */
+  /** The client disconnected. */
   hangUp(): void {
     if (this.state === 'ended') return;
     this.state = 'ended';
@@ -266,7 +268,7 @@ export class ApiCall {
   }
 }
 
-/** Query parameters; of a repeated one the first counts, as in Go's `FormValue`. */
+/** Parses query parameters. The first of repeated parameters wins, as in Go's `FormValue`. */
 export function parseQuery(text: string): Map<string, string> {
   const query = new Map<string, string>();
   for (const part of text.split('&')) {
@@ -278,7 +280,7 @@ export function parseQuery(text: string): Map<string, string> {
   return query;
 }
 
-/** Go's `url.parseQuery` and `unescape`: the error of the first part that cannot be read. */
+/** Go's `url.parseQuery` and `unescape`: returns the error for the first part that can't be parsed. */
 function flawOfQuery(text: string): string | undefined {
   const parts = text.split('&');
   if (parts.some((part) => part.includes(';'))) return 'invalid semicolon separator in query';
@@ -286,7 +288,7 @@ function flawOfQuery(text: string): string | undefined {
   return bad ? `invalid URL escape ${JSON.stringify(bad[0])}` : undefined;
 }
 
-/** Of a query; what is no text stays as it was sent. */
+/** Percent-decodes a query component. Input that isn't valid text is returned as it was sent. */
 export function decodeComponent(text: string): string {
   try {
     return decodeURIComponent(text.replace(/\+/g, ' '));
@@ -295,7 +297,7 @@ export function decodeComponent(text: string): string {
   }
 }
 
-/** Go's reading of a boolean parameter in dockerd: anything but these is true. */
+/** Parses a boolean parameter as dockerd does: any value other than the listed ones is true. */
 export function queryBool(call: ApiCall, name: string): boolean {
   const value = (call.query.get(name) ?? '').trim().toLowerCase();
   return !['', '0', 'no', 'false', 'none'].includes(value);

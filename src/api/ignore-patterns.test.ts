@@ -1,4 +1,4 @@
-/** `.dockerignore` and COPY's patterns, as recorded from Docker 20.10. */
+/** Tests for `.dockerignore` and COPY patterns, against results recorded from Docker 20.10. */
 import { expect, it } from 'vitest';
 import { ignoreRules, IgnoreRules, readIgnoreFile, shellPattern } from './ignore-patterns';
 

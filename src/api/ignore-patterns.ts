@@ -1,10 +1,10 @@
 /**
- * Patterns over paths as the client and the builder both use them: Go's `filepath.Match`, and
- * `.dockerignore` (docker `pkg/fileutils`, `builder/dockerignore`). Paths are relative, with slashes.
+ * Path patterns shared by the client and the builder: Go's `filepath.Match` and `.dockerignore` (docker
+ * `pkg/fileutils`, `builder/dockerignore`). Paths are relative and slash-separated.
  */
 import { LinearRegExp } from '../lib/base';
 
-/** An error of the patterns themselves. */
+/** An error in the patterns themselves. */
 export interface PatternFailure {
   readonly patternError: string;
 }
@@ -13,11 +13,11 @@ export function isPatternFailure(value: object): value is PatternFailure {
   return 'patternError' in value;
 }
 
-/** No path is as long, so what is longer matches none. */
+/** No path is this long, so a longer pattern matches nothing. */
 const PATTERN_MAX = 4096;
 const NEVER = /(?!)/;
 
-/** One pattern of `filepath.Match`; undefined where it is malformed. */
+/** Compiles one `filepath.Match` pattern. Returns undefined if it is malformed. */
 export function shellPattern(pattern: string): RegExp | undefined {
   if (pattern.length > PATTERN_MAX) return NEVER;
   const source = shellSource([...pattern]);
@@ -48,7 +48,7 @@ function literal(ch: string): string {
   return `\\u{${ch.codePointAt(0)!.toString(16)}}`;
 }
 
-/** A class such as `[^a-c]`; `end` is the index of its last bracket. */
+/** Parses a character class such as `[^a-c]`. `end` is the index of its closing bracket. */
 function bracket(
   chars: readonly string[],
   from: number,
@@ -68,7 +68,7 @@ function bracket(
       at = upper.end;
       high = upper.ch;
     }
-    // A range that runs backwards matches nothing.
+    // A reversed range matches nothing.
     if (low.ch.codePointAt(0)! <= high.codePointAt(0)!)
       ranges += `${literal(low.ch)}-${literal(high)}`;
     else ranges += '\\u{10ffff}';
@@ -90,13 +90,13 @@ function classChar(
 
 interface IgnoreRule {
   readonly text: string;
-  /** Brings back what earlier ones took out. */
+  /** True if the rule re-includes paths that earlier rules excluded. */
   readonly exception: boolean;
   readonly expression: RegExp | undefined;
   readonly depth: number;
 }
 
-/** `fileutils.PatternMatcher`: the last rule that matches decides. */
+/** `fileutils.PatternMatcher`: the last matching rule wins. */
 export class IgnoreRules {
   constructor(private readonly rules: readonly IgnoreRule[]) {}
 
@@ -104,7 +104,7 @@ export class IgnoreRules {
     return this.rules.some((rule) => rule.exception);
   }
 
-  /** True if the path is left out; a failure where a pattern is no expression. */
+  /** Returns true if the path is excluded, or a failure if a pattern isn't a valid regular expression. */
   matches(path: string): boolean | PatternFailure {
     const parents = path.split('/').slice(0, -1);
     let matched = false;
@@ -118,7 +118,10 @@ export class IgnoreRules {
     return matched;
   }
 
-  /** An exception may lie below this directory, so it is looked through although it is left out. */
+  /**
+   * Whether an exception may match below this directory, in which case it is walked even though it is
+   * excluded.
+   */
   mayHaveExceptionBelow(dir: string): boolean {
     return this.rules.some((rule) => rule.exception && `${rule.text}/`.startsWith(`${dir}/`));
   }
@@ -157,7 +160,7 @@ function expressionOf(pattern: string): RegExp | undefined {
     else if (ch === '?') source += '[^/]';
     else if (ch === '\\') {
       const next = chars[++i];
-      // To Go's expressions an escaped a is a bell.
+      // In Go's regular expressions, an escaped a is the bell character.
       if (next === 'a') source += '\\x07';
       else source += next === undefined ? '\\\\' : `\\${next}`;
     } else if (ch === '.' || ch === '$') source += `\\${ch}`;
@@ -170,7 +173,7 @@ function expressionOf(pattern: string): RegExp | undefined {
   }
 }
 
-/** Lines of a `.dockerignore` (`dockerignore.ReadAll`). */
+/** Parses the lines of a `.dockerignore` file (`dockerignore.ReadAll`). */
 export function readIgnoreFile(text: string): string[] {
   const out: string[] = [];
   for (const line of text.replace(/^\ufeff/, '').split('\n')) {

@@ -1,15 +1,21 @@
 /**
- * Reads that the page makes of a machine beside its screen. Most are GETs of the Engine API; the paths
- * under `/xray/` answer what the kernel knows and the engine does not tell. A simulated machine answers
- * them from its state, a real backend from /proc, /sys/fs/cgroup and the node's root.
+ * Read-only queries that the page sends to a node, in addition to its screen state. Most are Engine API GETs.
+ * The paths under `/xray/` return kernel state that the engine doesn't expose. A simulated node answers them
+ * from its state, a real backend from /proc, /sys/fs/cgroup and the node's root filesystem.
  */
 
-/** A whole answer. Status 0: nobody is there to answer, or it cannot be answered at once. */
+/**
+ * A complete response. Status 0 means that nothing is there to respond, or that the request can't be answered
+ * synchronously.
+ */
 export interface LookAnswer {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
-  /** The body was made for this answer and nobody keeps it: it may be given away, not copied. */
+  /**
+   * True if the body was allocated for this response and nothing else references it, so it can be transferred
+   * instead of copied.
+   */
   readonly fresh?: boolean;
 }
 
@@ -18,10 +24,10 @@ export type NamespaceName = 'mnt' | 'pid' | 'net' | 'uts' | 'ipc' | 'user' | 'cg
 export type NamespaceIds = Readonly<Record<NamespaceName, number>>;
 
 export interface XrayProcess {
-  /** Number on the machine, and that of its parent there. */
+  /** The PID on the node, and the parent's PID there. */
   readonly pid: number;
   readonly ppid: number;
-  /** Number in its own pid namespace. */
+  /** The PID in the process's own PID namespace. */
   readonly innerPid: number;
   readonly uid: number;
   /** R, S, D, T, Z. */
@@ -46,9 +52,9 @@ export interface XrayInterface {
   readonly mac: string;
   readonly up: boolean;
   readonly addresses: readonly string[];
-  /** The other end of a veth pair, where it is in the machine's own namespace. */
+  /** The other end of a veth pair, if it is in the node's own network namespace. */
   readonly hostEnd: string;
-  /** Bridge that the other end is a port of. */
+  /** The bridge that the other end is attached to. */
   readonly bridge: string;
   readonly bridgeAddress: string;
 }
@@ -56,16 +62,16 @@ export interface XrayInterface {
 /** `GET /xray/containers/ID`. */
 export interface ContainerXray {
   readonly host: NamespaceIds;
-  /** Empty of a container that does not run. */
+  /** Empty if the container isn't running. */
   readonly processes: readonly XrayProcess[];
   readonly cgroup:
     | {
         readonly path: string;
         readonly memoryBytes: number;
-        /** 0: no limit, here and below. */
+        /** 0 means no limit, here and below. */
         readonly memoryLimit: number;
         readonly cpuUs: number;
-        /** Processor microseconds in each period. */
+        /** CPU microseconds per period. */
         readonly cpuQuotaUs: number;
         readonly cpuPeriodUs: number;
         readonly pids: number;
@@ -78,13 +84,13 @@ export interface ContainerXray {
   readonly hostCpus: number;
   readonly mounts: readonly XrayMount[];
   readonly interfaces: readonly XrayInterface[];
-  /** Virtual time of the reading. */
+  /** Virtual time at which this was read. */
   readonly at: number;
-  /** Outside input that led to its making; a real machine does not tell. */
+  /** The external input that caused the container to be created. Not available on a real node. */
   readonly cause?: number;
 }
 
-/** The scheduler's filters, in its order. */
+/** The scheduler's filters, in the order it applies them. */
 export type FilterName =
   | 'ready'
   | 'resources'
@@ -94,12 +100,12 @@ export type FilterName =
   | 'host ports'
   | 'max replicas';
 
-/** Why a filter turns a node down. */
+/** The reason a filter rejects a node. */
 export interface Objection {
   readonly text: string;
-  /** Of filter 'ready': the node is up, and only takes no tasks. */
+  /** For the 'ready' filter: the node is up, but doesn't accept tasks. */
   readonly isUp?: boolean;
-  /** Of filter 'constraints': the one that does not hold. */
+  /** For the 'constraints' filter: the constraint that isn't met. */
   readonly constraint?: {
     readonly key: string;
     readonly operator: '==' | '!=';
@@ -107,48 +113,48 @@ export interface Objection {
   };
 }
 
-/** `GET /xray/tasks/ID` of the leader: every node against the filters that have a say about the task. */
+/** `GET /xray/tasks/ID` on the leader: every node checked against the filters that apply to the task. */
 export interface PlacementXray {
   readonly filters: readonly FilterName[];
   readonly nodes: readonly {
     readonly name: string;
-    /** In the order of `filters`: what turns the node down, null where it passes. */
+    /** The rejection for each entry of `filters`, or null where the node passes. */
     readonly objections: readonly (Objection | null)[];
   }[];
 }
 
-/** What one engine believes of another; times are virtual, in microseconds. */
+/** One engine's view of a gossip peer. Times are virtual, in microseconds. */
 export interface XrayBelief {
-  /** Gossip name, new at every start of the engine. */
+  /** Gossip name, regenerated each time the engine starts. */
   readonly name: string;
   /** LAN address. */
   readonly address: string;
   readonly state: 'alive' | 'suspect' | 'dead' | 'left';
   readonly incarnation: number;
-  /** When the state changed last. */
+  /** Time of the last state change. */
   readonly changedAt: number;
-  /** When this was heard, and from which address; '' for what the engine found out itself. */
+  /** When the state was received, and from which address ('' if the engine detected it itself). */
   readonly heardAt: number;
   readonly heardFrom: string;
-  /** When it was suspected last, also if that is over. */
+  /** When the peer was last suspected, even if it no longer is. */
   readonly suspectedAt: number | undefined;
   readonly suspicion:
     | {
-        /** When it is held for dead, if nobody objects and nobody else agrees. */
+        /** When the peer will be declared dead, unless the suspicion is refuted or confirmed by others. */
         readonly endsAt: number;
-        /** Gossip names of those who accuse it. */
+        /** Gossip names of the nodes that suspect the peer. */
         readonly accusers: readonly string[];
-        /** Accusers that make the wait as short as it gets. */
+        /** The number of accusers that reduces the suspicion timeout to its minimum. */
         readonly needed: number;
       }
     | undefined;
 }
 
-/** `GET /xray/gossip`: 404 while the node is in no swarm. */
+/** `GET /xray/gossip`: 404 while the node isn't in a swarm. */
 export interface GossipXray {
   readonly name: string;
   readonly address: string;
-  /** Lifeguard's score: 0 when the engine trusts itself, 7 when it doubts itself most. */
+  /** Lifeguard's local health score, from 0 (the engine considers itself healthy) to 7 (least healthy). */
   readonly awareness: number;
   readonly beliefs: readonly XrayBelief[];
   /** The latest probe. */
@@ -157,27 +163,30 @@ export interface GossipXray {
         readonly address: string;
         readonly startedAt: number;
         readonly endsAt: number;
-        /** Addresses of those who were asked to try. */
+        /** Addresses of the nodes that were asked to probe indirectly. */
         readonly helpers: readonly string[];
         readonly outcome: 'open' | 'answered' | 'failed';
       }
     | undefined;
-  /** Overlay networks of this engine with who else is in them and how many entries it knows. */
+  /**
+   * This engine's overlay networks, each with its other members and the number of entries that the engine
+   * knows.
+   */
   readonly networks: readonly {
     readonly id: string;
     readonly peers: readonly string[];
     readonly entries: number;
-    /** Deleted, and kept for half an hour so that nobody brings them back. */
+    /** Deleted entries, kept for half an hour so that gossip doesn't resurrect them. */
     readonly tombstones: number;
   }[];
-  /** Virtual time of the reading, and the date that virtual time 0 was. */
+  /** Virtual time at which this was read, and the date that corresponds to virtual time 0. */
   readonly at: number;
   readonly epochUs: number;
 }
 
 /**
- * An entry of `GET /xray/files?path=FOLDER`. Of a file, its bytes are the answer, and the header
- * `X-File-Mode` tells its permissions in octal.
+ * An entry of `GET /xray/files?path=FOLDER`. For a file, the response body is its contents, and the
+ * `X-File-Mode` header has its permissions in octal.
  */
 export interface FolderEntry {
   readonly name: string;

@@ -1,32 +1,32 @@
 /**
- * What goes into a simulated machine and what comes out of it. The conductor (sim/) owns time and the
- * network and knows nothing of what a machine does; the machine (node/) knows nothing but this.
+ * The inputs and outputs of a simulated node. The simulation loop (sim/) owns time and the network and knows
+ * nothing about what a node does. The node (node/) knows only this interface.
  */
 import type { ApiHead, ApiRequest } from './http';
 import type { LookAnswer } from './look';
 import type { NodeScreen } from './screen';
 import type { XrayRecord } from './xray';
 
-/** Traffic classes of the LAN; the page colours them, the network model treats them alike. */
+/** Traffic classes on the LAN. The page colors them; the network model treats them all the same. */
 export type Channel = 'raft' | 'gossip' | 'dispatcher' | 'control' | 'request';
 
-/** What a message is for, where the page treats it apart from others of its channel. */
+/** The purpose of a message, where the page shows it differently from others on its channel. */
 export type MessageKind =
   | 'vote'
   | 'vote-granted'
   | 'vote-refused'
-  /** Of anything else that Raft asks. */
+  /** A rejection of any other Raft request. */
   | 'refusal'
   | 'heartbeat'
   | 'heartbeat-answer'
   | 'health-check';
 
-/** One datagram or one message of a connection between two machines. */
+/** One datagram, or one message on a connection, between two nodes. */
 export interface Envelope {
-  /** IPv4 address on the LAN; nobody answers at an unknown one. */
+  /** IPv4 address on the LAN. Messages to an unknown address get no reply. */
   readonly to: string;
   readonly channel: Channel;
-  /** One or two words for the screen ("append 58", "heartbeat"). */
+  /** A one- or two-word label for display ("append 58", "heartbeat"). */
   readonly label: string;
   readonly kind?: MessageKind | undefined;
   /** Size on the wire, for bandwidth and counters. */
@@ -35,31 +35,33 @@ export interface Envelope {
   readonly payload: unknown;
 }
 
-/** What a machine is told at its making. Plain data. */
+/** The configuration that a node is created with. Plain data. */
 export interface MachineConfig {
   readonly seed: number;
-  /** Host name: node1, node2, ... */
+  /** Hostname: node1, node2, ... */
   readonly name: string;
   /** 192.168.0.11, ... */
   readonly address: string;
   readonly cpus: number;
   readonly memoryBytes: number;
-  /** Which set of images its Hub has: the page and `serve`, or the stand-ins of the recordings. */
+  /**
+   * The set of images on its Hub: those of the page and `serve`, or the placeholders used in the recordings.
+   */
   readonly hub: 'real' | 'stand-in';
-  /** Unix time in microseconds that virtual time 0 stands for. */
+  /** The Unix time in microseconds that corresponds to virtual time 0. */
   readonly epochUs: number;
-  /** Version that the engine calls itself. */
+  /** The version that the engine reports. */
   readonly engineVersion: string;
-  /** Names and addresses of the LAN's machines at the start, for /etc/hosts. */
+  /** Names and addresses of the nodes on the LAN at startup, for /etc/hosts. */
   readonly hosts?: readonly { readonly name: string; readonly address: string }[];
 }
 
-/** Inputs. Everything that happens to a machine is one of these, or one of its own timers. */
+/** A node's inputs. Everything that happens to a node is one of these or one of its own timers. */
 export type Input =
   | { readonly kind: 'boot' }
-  /** Power loss or SIGKILL of all it runs: only what was persisted remains. */
+  /** Power loss, or SIGKILL for everything it runs: only persisted data survives. */
   | { readonly kind: 'power-off' }
-  /** Orderly stop of the daemon (SIGTERM). */
+  /** Graceful shutdown of the daemon (SIGTERM). */
   | { readonly kind: 'shutdown' }
   | {
       readonly kind: 'message';
@@ -67,7 +69,7 @@ export type Input =
       readonly channel: Channel;
       readonly payload: unknown;
     }
-  /** The host at that address is up but the daemon there is gone: connections to it are reset. */
+  /** The host at that address is up but its daemon is down, so connections to it are reset. */
   | { readonly kind: 'reset'; readonly from: string }
   | {
       readonly kind: 'terminal-open';
@@ -87,16 +89,16 @@ export type Input =
   | { readonly kind: 'api-data'; readonly call: string; readonly data: Uint8Array }
   | { readonly kind: 'api-close-input'; readonly call: string }
   | { readonly kind: 'api-hang-up'; readonly call: string }
-  /** Runs a command line by `sh -c` without a terminal, as the oracle's recorder did. */
+  /** Runs a command line with `sh -c` and no terminal, as the conformance suite's recorder did. */
   | {
       readonly kind: 'exec';
       readonly exec: string;
       readonly command: string;
       readonly stdin: string;
-      /** Size of a terminal to run it on. */
+      /** If set, runs the command on a terminal of this size. */
       readonly tty?: { readonly cols: number; readonly rows: number };
     }
-  /** SIGKILL to all that an `exec` started; its exit follows. */
+  /** Sends SIGKILL to everything that an `exec` started. Its exit is reported afterward. */
   | { readonly kind: 'exec-kill'; readonly exec: string }
   | {
       readonly kind: 'write-file';
@@ -111,63 +113,63 @@ export type Input =
       readonly chaos: number;
       readonly text: string;
       readonly exitCode: number;
-      /** More will follow: `chaos` asks again. */
+      /** True if more output follows, so `chaos` polls again. */
       readonly more?: boolean;
     }
-  /** Something that the world outside the room has come to know: every machine is told, on or off. */
+  /** A record published to the world outside the cluster. Every node receives it, whether powered on or off. */
   | { readonly kind: 'published'; readonly record: unknown }
   | { readonly kind: 'add-interface'; readonly name: string; readonly address: string }
-  /** A fault inside the machine: slow or full disk, skewed clock, killed container. */
+  /** A fault inside the node: a slow or full disk, clock skew, or a killed container. */
   | { readonly kind: 'fault'; readonly fault: MachineFault };
 
 export type MachineFault =
   | { readonly kind: 'disk-full'; readonly on: boolean }
   | { readonly kind: 'clock-skew'; readonly skewUs: number }
   | { readonly kind: 'kill-container'; readonly container: string; readonly oom: boolean }
-  /** The election timer of a manager runs out now. */
+  /** Fires a manager's election timer now. */
   | { readonly kind: 'election-timeout' }
   | { readonly kind: 'registry-down'; readonly on: boolean }
-  /** The Hub refuses pulls of those who have not logged in. */
+  /** The Hub rejects pulls from clients that aren't logged in. */
   | { readonly kind: 'registry-limit'; readonly on: boolean };
 
 /**
- * What a machine asks its host to compute: the SHA-256 of contents, each of which comes in parts. Processors
- * have instructions for it that only the host can reach. The answer is `readonly Uint8Array[]`.
+ * Asks the host to compute the SHA-256 of some contents, each given in chunks. CPUs have SHA instructions
+ * that only the host can use. The result is `readonly Uint8Array[]`.
  */
 export interface HashJob {
   readonly contents: readonly (readonly Uint8Array[])[];
 }
 
 /**
- * Asks for files that lie beside the machines' own: packages that people install. A name ends with a digest of the
- * bytes, so whoever asks always gets the same. The answer is a `PacksAnswer`.
+ * Requests files that ship alongside the simulator build: packages that users install. Each name ends with a
+ * digest of the contents, so the result is deterministic. The result is a `PacksAnswer`.
  */
 export interface PacksJob {
   readonly packs: readonly string[];
 }
 
-/** Asks for a part of the simulator that is not loaded at the start: a `LoadAnswer`. */
+/** Requests a lazy chunk of the simulator. The result is a `LoadAnswer`. */
 export interface LoadJob {
   readonly load: string;
 }
 export type LoadAnswer = true | Missing;
 
-/** An answer that does not follow from what was asked. The run keeps it, and repeats with it. */
+/** A nondeterministic result. The run records it and uses it on replay. */
 export interface KeptAnswer {
   readonly isKept: true;
 }
 
-/** What the host does not have, and why. */
+/** A result saying what the host doesn't have, and why. */
 export interface Missing extends KeptAnswer {
   readonly missing: string;
   readonly why: string;
 }
 
-/** Asks registries of packages outside, which somebody named. Whoever runs the cluster may refuse. */
+/** Sends requests to external package registries that the user named. Whoever runs the cluster may refuse. */
 export interface FetchJob {
   /** Addresses. */
   readonly fetch: readonly string[];
-  /** Kinds of content, as in HTTP's header. */
+  /** Accepted media types, as in the HTTP header. */
   readonly accept: string;
   /** Older simulator builds leave this to the content type. */
   readonly as?: 'text' | 'bytes';
@@ -175,12 +177,12 @@ export interface FetchJob {
 export type FetchAnswer = Fetched | Missing;
 
 export interface Fetched extends KeptAnswer {
-  /** In the order of the addresses. */
+  /** In the same order as the requested URLs. */
   readonly fetched: readonly FetchedFile[];
 }
 
 export interface FetchedFile {
-  /** Of HTTP; 0 where nobody answered. */
+  /** HTTP status; 0 if there was no response. */
   readonly status: number;
   readonly data: string | Uint8Array;
   readonly contentType?: string;
@@ -188,7 +190,7 @@ export interface FetchedFile {
   readonly url?: string;
 }
 
-/** In the order of the names. */
+/** The files in the same order as the requested names. */
 export type PacksAnswer = readonly Uint8Array[] | Missing;
 
 /** Outputs. */
@@ -227,7 +229,7 @@ export type Output =
       readonly exitCode: number;
       readonly cause: number;
     }
-  /** Asks for `bytes` to be made durable; `persisted` follows when they are. */
+  /** Requests a durable write of `bytes`. A `persisted` input follows when it completes. */
   | {
       readonly kind: 'persist';
       readonly write: number;
@@ -247,7 +249,7 @@ export type Output =
       readonly line: string;
       readonly cause: number;
     }
-  /** `edit FILE` ran in that terminal: the page around it opens the file in its editor. */
+  /** `edit FILE` ran in that terminal, so the surrounding page opens the file in its editor. */
   | {
       readonly kind: 'edit';
       readonly terminal: string;
@@ -255,35 +257,47 @@ export type Output =
       readonly path: string;
       readonly cause: number;
     }
-  /** One more address of the LAN leads to this machine (a container's own), or no longer. */
+  /** Adds or removes an extra LAN address for this node (a container's own address). */
   | {
       readonly kind: 'address';
       readonly address: string;
       readonly held: boolean;
       readonly cause: number;
     }
-  /** A record for the world outside, which keeps it and tells all machines (the Hub's contents). */
+  /**
+   * Publishes a record to the outside world, which stores it and sends it to all nodes (the Hub's contents).
+   */
   | { readonly kind: 'publish'; readonly record: unknown; readonly cause: number }
-  /** The daemon is gone after an orderly stop, or is up (again): peers are reset while it is gone. */
+  /**
+   * The daemon is down after a graceful shutdown, or is up (again). Peers get connection resets while it is
+   * down.
+   */
   | { readonly kind: 'power'; readonly on: boolean; readonly cause: number }
   | { readonly kind: 'xray'; readonly record: XrayRecord; readonly cause: number };
 
-/** One simulated node as the conductor runs it: a pure step. */
+/** One simulated node as the simulation loop runs it: a pure step function. */
 export interface Machine {
   readonly config: MachineConfig;
-  /** Earliest instant at which it has something to do by itself; Infinity if never. */
+  /** The earliest time at which the node has work of its own to do; Infinity if it has none. */
   nextAt(): number;
   /**
-   * Takes one input at `now`, or, without one, does the one thing that is due at `now`. `cause` is
-   * the id of the outside input that led to this (0: none). Never earlier than the step before.
+   * Processes one input at `now` or, without an input, does the one thing that is due at `now`. `cause` is
+   * the ID of the external input that led to this step (0: none). `now` is never earlier than in the previous
+   * step.
    */
   step(now: number, input: Input | undefined, cause: number): Output[];
-  /** Our own code failed within a step: the machine is without power, and says so until it boots. */
+  /**
+   * Called when the simulator's own code fails during a step. The node powers off and reports the crash until
+   * it boots again.
+   */
   crash?(now: number, message: string): Output[];
-  /** What the page shows of it. Reads only: sends nothing, draws nothing, changes nothing. */
+  /**
+   * The node's state as the page shows it. Read-only: it sends nothing, consumes no randomness and changes
+   * nothing.
+   */
   observe(): NodeScreen;
-  /** One read of it, answered at once; changes nothing either. */
+  /** Answers one query synchronously. Also read-only. */
   look?(request: ApiRequest, now: number): LookAnswer;
-  /** A machine that goes on alike and apart. */
+  /** Returns an independent copy that behaves identically. */
   clone(): Machine;
 }

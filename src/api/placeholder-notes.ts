@@ -1,13 +1,13 @@
 /**
- * The notes of compilers that succeed without doing their work. A build repeats them at its end when it hides the
- * output of its steps, so that success is not taken for a real compilation.
+ * Notes from placeholder compilers, which succeed without doing their work. A build that hides its step
+ * output repeats them at the end, so that success isn't mistaken for a real compilation.
  */
 const NOTE = /\b[\w+-]+: not simulated: (?:compiling|type checking)\b[^\n\u001b]*/g;
 
 /** Carries the notes of a quiet classic build, URL-encoded. Real clients would print a message in the body as the ID. */
 export const NOTES_HEADER = 'Drydock-Notes';
 
-/** `known`, and the notes in `output` that it lacks. */
+/** Returns `known` plus any new notes in `output`. */
 export const withNotes = (known: readonly string[], output: string): readonly string[] =>
   output.includes('not simulated')
     ? [...new Set([...known, ...(output.match(NOTE) ?? [])])]

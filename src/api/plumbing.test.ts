@@ -1,4 +1,4 @@
-/** The rules of the API's plumbing, with sentences recorded from a real engine. */
+/** Tests for the API plumbing, with messages recorded from a real engine. */
 import { describe, expect, it } from 'vitest';
 import { encodeUtf8 } from '../lib/base';
 import {
@@ -53,7 +53,7 @@ function bodyError(text: string, family: 'bare' | 'read-json' = 'bare') {
 }
 
 describe('bodies', () => {
-  it('answers with the words of Go', () => {
+  it("responds with Go's error messages", () => {
     expect(bodyError('')).toBe('500 EOF');
     expect(bodyError('', 'read-json')).toBe('400 got EOF while reading request body');
     expect(bodyError('{"Image": ')).toBe('500 unexpected EOF');
@@ -71,7 +71,7 @@ describe('bodies', () => {
     expect(bodyError('null')).toBe(null);
   });
 
-  it('wants the JSON content type', () => {
+  it('requires the JSON content type', () => {
     const { call } = exchange('POST', '/x', '{}', 'text/plain');
     expect(decodeBody(call, CONFIG, 'bare')).toEqual({
       status: 400,
@@ -85,7 +85,7 @@ describe('filters', () => {
     const result = parseFilters(text);
     return isFilters(result) ? [...result] : result.message;
   };
-  it('takes both forms and refuses the rest', () => {
+  it('accepts both forms and rejects anything else', () => {
     expect(read('{"status":{"running":true}}')).toEqual([['status', ['running']]]);
     expect(read('{"status":["running"]}')).toEqual([['status', ['running']]]);
     expect(read('notjson')).toBe("invalid character 'o' in literal null (expecting 'u')");
@@ -100,7 +100,7 @@ describe('references', () => {
     const result = parseReference(text);
     return isReferenceError(result) ? result.referenceError : familiarString(result);
   };
-  it('normalises and shortens', () => {
+  it('normalizes and shortens', () => {
     expect(familiar('nginx:1.12')).toBe('nginx:1.12');
     expect(familiar('docker.io/library/nginx')).toBe('nginx');
     expect(familiar('localhost:5000/a/b:1')).toBe('localhost:5000/a/b:1');
@@ -134,7 +134,7 @@ describe('routes', () => {
     expect(answer('GET', '/v1.42/nosuch')).toBe('404 {"message":"page not found"}');
     expect(answer('GET', '/v./images/a/json')).toMatch(/^400 client version \. is too old/);
   });
-  it('reads queries as Go does', () => {
+  it('parses queries as Go does', () => {
     const list = [route<string>('GET /containers/json', (_owner, call) => call.json(200, []))];
     const ask = (query: string) => {
       const { seen, call } = exchange('GET', `/v1.41/containers/json?${query}`);
@@ -145,7 +145,7 @@ describe('routes', () => {
     expect(ask('%zz')).toBe('400 {"message":"invalid URL escape \\"%zz\\""}');
     expect(ask('all=1;limit=2')).toBe('400 {"message":"invalid semicolon separator in query"}');
   });
-  it('tells errors as text up to version 1.23', () => {
+  it('returns plain-text errors up to version 1.23', () => {
     const told = (version: string) => {
       const { seen, call } = exchange('GET', `/v${version}/swarm`);
       call.fail({ status: 503, message: 'no manager' });

@@ -1,61 +1,62 @@
 /**
- * `GET /xray/projects?project=NAME&folder=PATH` of a machine: its Compose projects, and of one of them what its files
- * say beside what runs. Without a query, or with one that fits nothing, it is the first one of the list.
+ * Types for a node's `GET /xray/projects?project=NAME&folder=PATH`: its Compose projects and, for one of
+ * them, what its files declare compared with what is running. Without a query, or if the query matches
+ * nothing, the first project in the list is used.
  */
 import type { ContainerSummary } from './engine-wire';
 
 export interface ProjectsXray {
   readonly projects: readonly ProjectLocation[];
   readonly shown?: ProjectXray;
-  /** The machine's Docker came without it. */
+  /** The node's Docker installation doesn't include Compose. */
   readonly lacksCompose?: true;
 }
 
-/** Where a project is: told by the labels of its containers, or a folder in which nobody has typed `up` yet. */
+/** A project's location: taken from its containers' labels, or a folder where `up` hasn't been run yet. */
 export interface ProjectLocation {
   readonly name: string;
   readonly folder: string;
-  /** Absolute; none of a folder, where Compose looks for them. */
+  /** Absolute paths. Empty for a plain folder, where Compose finds the files itself. */
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
   readonly containers: number;
 }
 
-/** A line, from 1 on, in a file of the project. */
+/** A line (1-based) in one of the project's files. */
 export interface FileLocation {
   readonly file: string;
   readonly line: number;
 }
 
-/** A setting of a service that is not what it was. */
+/** A service setting that has changed. */
 export interface SettingChange {
   /** "image", "environment.TAG", "ports" */
   readonly key: string;
-  /** Undefined where there was none. */
+  /** Undefined if it wasn't set before. */
   readonly before?: string;
   readonly after?: string;
   readonly place?: FileLocation;
-  /** Variables in that line, with the places in files that give them their values. */
+  /** The variables used in that line, each with the file location that defines its value. */
   readonly variables?: readonly { readonly name: string; readonly place: FileLocation }[];
 }
 
-/** Why a container is not what its service asks for. */
+/** The reason a container differs from its service's definition. */
 export type Divergence = 'settings' | 'image' | 'network' | 'volume' | 'shared';
 
 export interface ContainerPreview {
   readonly id: string;
-  /** What `up` would do with it now. */
+  /** The action that `up` would take on it now. */
   readonly step: 'keep' | 'start' | 'restart' | 'recreate' | 'remove';
-  /** Of 'recreate'. */
+  /** Set when the step is 'recreate'. */
   readonly why?: Divergence;
-  /** Of 'settings'; empty where nobody knows from what it was made. */
+  /** The changes when the reason is 'settings'. Empty if the container's original settings are unknown. */
   readonly changes: readonly SettingChange[];
-  /** How it differed from the container whose place it took. */
+  /** The differences from the container that it replaced. */
   readonly made?: {
     readonly changes: readonly SettingChange[];
-    /** The settings are the same, the image is another one. */
+    /** The settings are the same, but the image changed. */
     readonly newImage: boolean;
-    /** Outside input that led to it. */
+    /** The external input that caused it. */
     readonly cause: number;
   };
 }
@@ -70,19 +71,19 @@ export interface ServicePreview {
   readonly name: string;
   readonly image: string;
   readonly place?: FileLocation;
-  /** The files do not have it any more. */
+  /** The Compose files no longer define it. */
   readonly isGone?: true;
   readonly needs: readonly ServiceNeed[];
-  /** Its image is not there: `up` gets it first. */
+  /** Its image is missing, so `up` pulls or builds it first. */
   readonly fetches?: 'pull' | 'build';
-  /** Files that have changed since its image was built. `up` leaves that be, `up --build` does not. */
+  /** Files that have changed since its image was built. `up` ignores these changes; `up --build` doesn't. */
   readonly newer: readonly string[];
   /** Containers that `up` would create. */
   readonly missing: number;
   readonly containers: readonly ContainerPreview[];
 }
 
-/** What is taken of `GET /containers/X/json`. */
+/** The fields used from `GET /containers/X/json`. */
 export interface ContainerStateRecord {
   readonly Id: string;
   readonly State: {
@@ -97,20 +98,20 @@ export interface ProjectXray {
   readonly name: string;
   readonly folder: string;
   readonly files: readonly string[];
-  /** In Compose's words, why the files cannot be used. */
+  /** Compose's error message if the files are invalid. */
   readonly error?: string;
   /** Variables without a value. */
   readonly unset: readonly string[];
   readonly services: readonly ServicePreview[];
-  /** Networks and volumes that `up` would make, or make anew. */
+  /** Networks and volumes that `up` would create or recreate. */
   readonly resources: readonly {
     readonly kind: 'network' | 'volume';
     readonly name: string;
     readonly step: 'create' | 'recreate';
   }[];
-  /** A command of Compose that is at work on it. */
+  /** True while a Compose command is working on the project. */
   readonly isWorking: boolean;
-  /** Of the same instant, as the Engine API has them. */
+  /** The containers at the same instant, in Engine API format. */
   readonly containers: readonly ContainerSummary[];
   readonly records: readonly ContainerStateRecord[];
 }

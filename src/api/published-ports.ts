@@ -1,7 +1,10 @@
-/** Where a machine answers from outside: ports of its own containers, and those of the swarm's routing mesh. */
+/**
+ * The ports on which a node is reachable from outside: those of its own containers and those of the swarm's
+ * routing mesh.
+ */
 import type { NodeScreen } from './screen';
 
-/** TCP ports that are published on a machine, as all machines' screens together tell. */
+/** The TCP ports published on a node, derived from the screen state of all nodes. */
 export function publishedPorts(screens: readonly NodeScreen[], node: string): readonly number[] {
   const own = screens.find(({ name }) => name === node);
   const bound = (own?.containers ?? [])

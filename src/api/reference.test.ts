@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseReference } from './reference';
 
-test('a long name that ends wrongly is refused at once', () => {
+test('a long name with an invalid ending is rejected quickly', () => {
   const refused = { referenceError: 'invalid reference format' };
   expect(parseReference(`${'x'.repeat(250)}!`)).toEqual(refused);
   expect(parseReference(`a${'--b'.repeat(60)}_`)).toEqual(refused);

@@ -21,7 +21,7 @@ export const DEFAULT_DOMAIN = 'docker.io';
 const LEGACY_DOMAIN = 'index.docker.io';
 const NAME_LENGTH_MAX = 255;
 
-// Docker's has `[-]*` here, which is the same, but lets a regular expression that goes back try for ages.
+// Docker's pattern has `[-]*` here, which is equivalent but causes catastrophic backtracking.
 const COMPONENT = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*';
 const DOMAIN_COMPONENT = '(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])';
 const DOMAIN = `${DOMAIN_COMPONENT}(?:\\.${DOMAIN_COMPONENT})*(?::[0-9]+)?`;
@@ -33,7 +33,7 @@ const TAG_PATTERN = new RegExp(`^${TAG}$`);
 const IDENTIFIER_PATTERN = /^[a-f0-9]{64}$/;
 const DIGEST_PATTERN = /^sha256:[a-f0-9]{64}$/;
 
-/** Who reads a reference: the words and some rules are those of its release. */
+/** The program that parses a reference. Its release determines the error messages and some rules. */
 export interface ReferenceReader {
   inRelease<T>(difference: ByRelease<T>): T;
 }
@@ -117,7 +117,7 @@ export function familiarString(reference: ImageReference): string {
   return text;
 }
 
-/** `TagNameOnly`: with `latest` where neither tag nor digest was given. */
+/** `TagNameOnly`: adds `latest` if there is neither a tag nor a digest. */
 export function withDefaultTag(reference: ImageReference): ImageReference {
   if (reference.tag !== undefined || reference.digest !== undefined) return reference;
   return { ...reference, tag: 'latest' };
@@ -131,7 +131,7 @@ export function isDigest(text: string): boolean {
   return DIGEST_PATTERN.test(text);
 }
 
-/** A bare image id, with or without its algorithm. */
+/** Whether the text is a bare image ID, with or without its algorithm prefix. */
 export function isFullId(text: string): boolean {
   return IDENTIFIER_PATTERN.test(text) || DIGEST_PATTERN.test(text);
 }

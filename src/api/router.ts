@@ -1,7 +1,7 @@
 /**
- * Paths to handlers, as dockerd's `api/server/server.go` sets up gorilla/mux: each route stands with
- * and without a version prefix; there is no 405; errors of the version come only where a route exists.
- * Routers are values of module level, so clones of a machine share them.
+ * Request routing, as dockerd's `api/server/server.go` sets up gorilla/mux: each route exists with and
+ * without a version prefix, there is no 405, and version errors occur only on existing routes. Routers are
+ * module-level values, so clones of a node share them.
  */
 import { cleanPath } from '../lib/go-compat';
 import { API } from './versions';
@@ -12,26 +12,27 @@ export type RouteParams = Readonly<Record<string, string>>;
 export type Handler<Owner> = (owner: Owner, call: ApiCall, params: RouteParams) => void;
 
 export interface Route<Owner> {
-  /** As it was written: `GET /images/{name:.*}/json`. */
+  /** The route as written: `GET /images/{name:.*}/json`. */
   readonly line: string;
-  /** What is not simulated of it, where that is all. */
+  /** The name of the missing feature, if the route only reports that it isn't simulated. */
   readonly missing?: string;
-  /** Real engines refuse it unless they run in experimental mode, and ours always does. */
+  /** Real engines reject this route unless they run in experimental mode. Ours always rejects it. */
   readonly isExperimental?: boolean;
-  /** Version of the API that brought it; engines before it do not know the path. */
+  /** The API version that introduced the route. Older engines don't know the path. */
   readonly since?: string;
-  /** The first version of the API whose engines do not know the path any more. */
+  /** The first API version whose engines no longer have the route. */
   readonly until?: string;
   readonly method: string;
   readonly pattern: RegExp;
   readonly names: readonly string[];
   readonly handler: Handler<Owner>;
 }
-/** Tried from the first to the last. */
+/** A list of routes, tried in order. */
 export type Router<Owner> = readonly Route<Owner>[];
 
 /**
- * One route from `GET /images/{name:.*}/json`. `{x}` is one segment, `{x:.*}` may contain slashes.
+ * Creates a route from a line such as `GET /images/{name:.*}/json`. `{x}` matches one segment; `{x:.*}` may
+ * contain slashes.
  */
 export function route<Owner>(line: string, handler: Handler<Owner>): Route<Owner> {
   const [method, path] = line.split(' ') as [string, string];
@@ -44,14 +45,14 @@ export function route<Owner>(line: string, handler: Handler<Owner>): Route<Owner
   return Object.freeze({ line, method, pattern: new RegExp(`^${source}$`), names, handler });
 }
 
-/** A route that exists, and answers that it is not simulated. */
+/** A route that exists but responds that it isn't simulated. */
 export function notSimulated<Owner>(line: string, missing: string, since?: string): Route<Owner> {
   const message = `not simulated: ${missing}`;
   const made = route<Owner>(line, (_owner, call) => call.fail({ status: 501, message }));
   return Object.freeze({ ...made, missing, ...(since === undefined ? {} : { since }) });
 }
 
-/** Whether engines with that API have the route. */
+/** Whether engines with that API version have the route. */
 export function isKnown(
   { since, until }: Pick<Route<unknown>, 'since' | 'until'>,
   version: string,
@@ -62,7 +63,7 @@ export function isKnown(
   );
 }
 
-/** Hands the call to the handler of its path; false when this router has none. */
+/** Passes the call to the handler for its path. Returns false if this router has none. */
 export function dispatch<Owner>(router: Router<Owner>, owner: Owner, call: ApiCall): boolean {
   const path = decodePath(call.path);
   const { version } = call.inRelease(API);
@@ -79,7 +80,7 @@ export function dispatch<Owner>(router: Router<Owner>, owner: Owner, call: ApiCa
   return false;
 }
 
-/** Calls that never ask for their parameters, and so do not mind what cannot be read. */
+/** Endpoints that never read their query parameters, and so tolerate a malformed query. */
 const WITHOUT_QUERY =
   /^\/(_ping|version|info|auth|system\/df|swarm.*|volumes\/.+|\w+\/.+\/(json|changes|export|history))$/;
 
@@ -91,7 +92,7 @@ function refuseQuery(call: ApiCall, path: string): boolean {
   return true;
 }
 
-/** Of a path; what is no text stays as it was sent. */
+/** Percent-decodes a path. Input that isn't valid text is returned as it was sent. */
 export function decodePath(path: string): string {
   try {
     return decodeURIComponent(path);
@@ -101,8 +102,8 @@ export function decodePath(path: string): string {
 }
 
 /**
- * What comes before all routers: paths that mux cleans and redirects, OPTIONS, and the version prefix
- * of OPTIONS. True when the call was answered.
+ * Handles the cases that come before routing: paths that mux cleans and redirects, OPTIONS, and the version
+ * prefix of OPTIONS. Returns true if it responded to the call.
  */
 export function answerBeforeRoutes(call: ApiCall): boolean {
   const path = decodePath(call.path);
@@ -122,20 +123,20 @@ export function answerBeforeRoutes(call: ApiCall): boolean {
   return true;
 }
 
-/** mux's `cleanPath`: from the root, and a final slash stays. */
+/** mux's `cleanPath`: makes the path absolute and keeps a trailing slash. */
 function canonicalPath(path: string): string {
   const clean = cleanPath(`/${path}`);
   return path.endsWith('/') && clean !== '/' ? `${clean}/` : clean;
 }
 
-/** No route: 404, and none of the engine's headers. */
+/** Responds with 404, without the engine's headers, when no route matches. */
 export function answerNotFound(call: ApiCall): void {
   call.beginRaw(404, { 'Content-Type': 'application/json' });
   if (call.method !== 'HEAD') call.write('{"message":"page not found"}\n');
   call.end();
 }
 
-/** The version middleware. True when it refused the call. */
+/** The version middleware. Returns true if it rejected the call. */
 function refuseVersion(call: ApiCall): boolean {
   const { 'Docker-Experimental': _experimental, ...headers } = call.engineHeaders;
   const { version, minimum } = call.inRelease(API);

@@ -1,6 +1,6 @@
 /**
- * What the page knows of each machine, as that machine itself sees it: managers may disagree, and
- * that disagreement is what we teach. Records that Docker knows too have the API's own shapes.
+ * The state that the page shows for each node, from that node's own point of view. Managers may disagree, and
+ * that disagreement is what we teach. Records that also exist in Docker use the API's own types.
  */
 import type { ContainerSummary, ImageSummary, NetworkResource, SystemInfo } from './engine-wire';
 import type { Config, Network, Node, Secret, Service, Task } from './swarm-wire';
@@ -13,11 +13,11 @@ export interface RaftLogEntry {
   readonly kind: 'empty' | 'command' | 'membership';
   /** "service nginx1 created", ... */
   readonly summary: string;
-  /** Input that led to it, 0 if none did. */
+  /** The input that caused it, or 0 if none did. */
   readonly cause: number;
-  /** What it changes in few words: "2 running, 1 shutdown", "node2 ready". */
+  /** A short description of the change: "2 running, 1 shutdown", "node2 ready". */
   readonly about?: string;
-  /** Where all the tasks that it changes are of one service: its name, and the slot of a lone task. */
+  /** If all changed tasks belong to one service: its name, plus the slot if there is only one task. */
   readonly of?: string;
 }
 export interface RaftMember {
@@ -25,29 +25,29 @@ export interface RaftMember {
   readonly nodeId: string;
   readonly name: string;
   readonly address: string;
-  /** As the transport of this machine sees it. */
+  /** As seen by this node's transport. */
   readonly reachable: boolean;
 }
 export interface RaftScreen {
   readonly raftId: string;
   readonly role: RaftRole;
   readonly term: number;
-  /** Raft id it voted for in this term; '' if nobody. */
+  /** The Raft ID that it voted for in this term; '' if it hasn't voted. */
   readonly votedFor: string;
-  /** Raft id of the leader it knows; '' if none. */
+  /** The Raft ID of its known leader; '' if none. */
   readonly leader: string;
-  /** Since when it knows that: virtual time. */
+  /** The virtual time at which it learned of that leader. */
   readonly leaderSince: number;
   readonly commit: number;
   readonly applied: number;
   readonly lastIndex: number;
-  /** The last entries, oldest first (at most 50). */
+  /** The most recent entries, oldest first (at most 50). */
   readonly log: readonly RaftLogEntry[];
   readonly members: readonly RaftMember[];
-  /** Ticks since the election timer was reset, and ticks at which it fires. */
+  /** Ticks since the election timer was reset, and the tick count at which it fires. */
   readonly electionElapsed: number;
   readonly electionTimeout: number;
-  /** Leader only: what it knows of each follower. */
+  /** Leader only: each follower's replication progress. */
   readonly progress: readonly {
     readonly raftId: string;
     readonly match: number;
@@ -64,17 +64,17 @@ export interface GossipScreen {
     readonly name: string;
     readonly address: string;
     readonly state: 'alive' | 'suspect' | 'dead' | 'left';
-    /** A real engine does not tell it. */
+    /** Not exposed by a real engine. */
     readonly incarnation?: number;
   }[];
 }
 
-/** Everything that the page shows of one machine. */
+/** Everything that the page shows about one node. */
 export interface NodeScreen {
   readonly name: string;
   readonly address: string;
   readonly power: 'on' | 'off';
-  /** Why it went off by itself: a fault of the simulator's own code. Until it is switched on again. */
+  /** The internal simulator error that crashed the node. Set until the node is powered on again. */
   readonly crashed?: string;
   readonly info: SystemInfo | undefined;
   readonly containers: readonly ContainerSummary[];

@@ -1,11 +1,11 @@
 /**
- * What sshfs asks of the sftp server at the other end of its ssh. The operations are SFTP's; they travel as lines of
- * JSON, with paths in place of handles, and are answered in the order in which they came.
+ * The protocol between sshfs and the sftp server at the other end of its ssh connection. The operations are
+ * SFTP's, but they are sent as JSON lines, use paths instead of handles, and are answered in order.
  */
 
 export type SftpRequest =
   | { readonly op: 'lstat' | 'list' | 'remove' | 'rmdir'; readonly path: string }
-  /** Answers all of the file, unless it is emptied. */
+  /** Returns the whole file, unless it is being truncated. */
   | {
       readonly op: 'open';
       readonly path: string;
@@ -20,17 +20,17 @@ export type SftpRequest =
       Partial<Record<'mode' | 'uid' | 'gid' | 'atimeUs' | 'mtimeUs', number>>
     >);
 
-/** The kernel's own records stand for `Stat`, `Entry` and `Errno`. */
+/** `Stat`, `Entry` and `Errno` are the kernel's own types. */
 export interface SftpAnswer<Stat, Entry, Errno> {
   readonly errno?: Errno;
-  /** Of the path, afterwards. */
+  /** The path's attributes after the operation. */
   readonly stat?: Stat;
-  /** Of a link. */
+  /** The target of a symbolic link. */
   readonly target?: string;
   readonly entries?: readonly Entry[];
   /** Base 64. */
   readonly data?: string;
 }
 
-/** A file is fetched whole when it is opened; a larger one gets EFBIG. */
+/** A file is transferred whole when it is opened. Larger files fail with EFBIG. */
 export const SFTP_FILE_MAX = 16 << 20;

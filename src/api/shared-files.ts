@@ -1,9 +1,11 @@
 /**
- * Files of a machine that are also files of the computer which runs the cluster (`serve --writable`), as `serve`
- * and the machine tell each other of them. Paths begin at the root of the machine.
+ * The protocol by which `serve` and a node sync files that are shared with the computer running the cluster
+ * (`serve --writable`). Paths start at the node's root.
  *
- *   GET /xray/tree?path=P   what is at P and below; with `If-None-Match` of the last answer 304 where nothing changed
- *   PUT /_drydock/files     a `SharingRequest` in the header `X-Files`, the contents one after the other as the body
+ *   GET /xray/tree?path=P   the tree at P; 304 if `If-None-Match` has the last response's tag and nothing
+ *   changed
+ *   PUT /_drydock/files     a `SharingRequest` in the `X-Files` header, with the concatenated contents as the
+ *   body
  */
 interface SharedFile {
   readonly path: string;
@@ -12,20 +14,20 @@ interface SharedFile {
   readonly mode: number;
   /** Unix time in microseconds. */
   readonly mtimeUs: number;
-  /** Of a file; 0 of others. */
+  /** File size; 0 for anything but a regular file. */
   readonly size: number;
-  /** Of a symbolic link; '' of others. */
+  /** The target of a symbolic link; '' for anything else. */
   readonly target: string;
 }
 
 export interface TreeEntry extends SharedFile {
-  /** Another one after each change. */
+  /** Changes each time the file changes. */
   readonly stamp: string;
 }
 
 export interface SharingRequest {
-  /** In this order; a folder goes with all that is in it. */
+  /** Paths to delete, in this order. Folders are deleted recursively. */
   readonly gone: readonly string[];
-  /** New ones belong to this user; what is there keeps its owner. */
+  /** New files belong to this user; existing files keep their owner. */
   readonly files: readonly (SharedFile & { readonly uid: number; readonly gid: number })[];
 }

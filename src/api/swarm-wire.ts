@@ -1,7 +1,6 @@
 /**
- * Swarm objects in the shapes of the Engine API v1.41. The store of a manager keeps these very
- * records, so what a view shows is what the API answers. Keys that the API leaves out when empty are
- * optional here.
+ * Engine API v1.41 wire types for swarm objects. A manager's store holds these exact records, so views show
+ * what the API returns. Keys that the API omits when empty are optional here.
  */
 
 export interface Version {
@@ -87,7 +86,7 @@ export interface Mount {
 }
 export interface HealthConfig {
   Test?: string[];
-  /** Nanoseconds, as all durations of the API. */
+  /** In nanoseconds, like all durations in the API. */
   Interval?: number;
   Timeout?: number;
   StartPeriod?: number;
@@ -267,7 +266,7 @@ export interface Task extends Meta {
   JobIteration?: Version;
 }
 
-// --- networks as the swarm keeps them (the store's Network; engine networks are in engine-wire.ts)
+// --- networks as the swarm stores them (the store's Network; engine networks are in engine-wire.ts)
 export interface IpamConfig {
   Subnet?: string;
   IPRange?: string;
@@ -294,7 +293,7 @@ export interface Network extends Meta {
 export interface SecretSpec {
   Name: string;
   Labels: Labels;
-  /** Base64; never answered by the API. */
+  /** Base64; never returned by the API. */
   Data?: string;
   Driver?: { Name: string; Options?: Labels };
   Templating?: { Name: string; Options?: Labels };

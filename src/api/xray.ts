@@ -1,13 +1,13 @@
 /**
- * X-ray records: what a machine reports besides its present state, for views that explain. They are
- * events, in virtual time, and the page keeps only the last of them.
+ * X-ray records: events that a node reports in addition to its current state, for the explanatory views. They
+ * are stamped with virtual time, and the page keeps only the most recent ones.
  */
 import type { FaultRecord } from '../lib/base';
 import type { BuildXrayRecord } from './build-xray';
 
 /**
- * What happened to a connection on one machine. `in` is the network namespace that saw it, as its stack calls
- * it ("node1", "web.2"); '' where a real kernel does not tell.
+ * One event in a connection's path through a node. `in` is the network namespace that saw it, as named by its
+ * network stack ("node1", "web.2"); '' if a real kernel doesn't expose it.
  */
 export type HopStep =
   | {
@@ -15,23 +15,23 @@ export type HopStep =
       readonly in: string;
       readonly server: string;
       readonly name: string;
-      /** Empty for a name without a record of that type, undefined for no such name. */
+      /** Empty if the name has no record of that type; undefined if the name doesn't exist. */
       readonly addresses: readonly string[] | undefined;
     }
   | {
       readonly step: 'connect';
       readonly in: string;
-      /** '' where it is not known. */
+      /** '' if unknown. */
       readonly program: string;
       readonly to: string;
       readonly port: number;
     }
-  /** A port of the node leads elsewhere: by a rule in one of Docker's chains, or by its proxy. */
+  /** A port on the node is forwarded, by a rule in one of Docker's chains or by its proxy. */
   | {
       readonly step: 'published-port';
       readonly by: 'DOCKER-INGRESS' | 'DOCKER' | 'docker-proxy' | 'iptables';
       readonly port: number;
-      /** '' where a real proxy does not tell. */
+      /** '' if a real proxy doesn't expose it. */
       readonly to: string;
       readonly toPort: number;
     }
@@ -39,14 +39,16 @@ export type HopStep =
       readonly step: 'ingress-sandbox';
       readonly in: string;
       readonly port: number;
-      /** Mark of the firewall by which IPVS knows the service; undefined where a real kernel does not tell. */
+      /**
+       * The firewall mark that identifies the service to IPVS; undefined if a real kernel doesn't expose it.
+       */
       readonly mark: number | undefined;
     }
   | {
       readonly step: 'ipvs';
       readonly service: string;
       readonly to: string;
-      /** How many there were to choose from. */
+      /** The number of candidates to choose from. */
       readonly of: number;
     }
   | {
@@ -68,7 +70,7 @@ export type HopStep =
       readonly in: string;
       readonly to: string;
       readonly port: number;
-      /** Address that the server sees; '' where a real kernel does not tell. */
+      /** The source address that the server sees; '' if a real kernel doesn't expose it. */
       readonly from: string;
       readonly container: string | undefined;
     }
@@ -86,10 +88,10 @@ export type HopStep =
       readonly port: number;
     };
 
-/** One hop of a connection on its way; a request is followed by `flow`. */
+/** One hop of a connection. Use `flow` to follow a request across hops. */
 export type HopRecord = HopStep & {
   readonly kind: 'hop';
-  /** Id of the connection, the same on every machine it passes. */
+  /** The connection's ID, the same on every node that it passes through. */
   readonly flow: string;
 };
 export interface ElectionRecord {
@@ -98,7 +100,7 @@ export interface ElectionRecord {
   readonly term: number;
   readonly text: string;
 }
-/** A task changed its state on its node or by a decision of the leader. */
+/** A task state change, made on the task's node or decided by the leader. */
 export interface TaskRecord {
   readonly kind: 'task';
   readonly task: string;
@@ -106,19 +108,22 @@ export interface TaskRecord {
   readonly state: string;
   readonly text: string;
 }
-/** A file of a container went from a read-only layer to the container's own before it was changed. */
+/**
+ * A copy-up: a file was copied from a read-only layer to the container's writable layer before being
+ * modified.
+ */
 export interface CopyUpRecord {
   readonly kind: 'copy-up';
-  /** Container, '' for none. */
+  /** The container, or '' if there is none. */
   readonly container: string;
-  /** Within the container. */
+  /** Path inside the container. */
   readonly path: string;
   readonly type: 'file' | 'dir' | 'other';
   readonly bytes: number;
   /** Virtual time that it took. */
   readonly us: number;
 }
-/** Anything else worth a line in the story of the cluster. */
+/** Any other event worth a line in the cluster's timeline. */
 export interface NoteRecord {
   readonly kind: 'note';
   readonly topic: 'raft' | 'swarm' | 'engine' | 'network' | 'power';
@@ -128,13 +133,13 @@ export type DemoLine =
   | { readonly kind: 'said' | 'answer'; readonly text: string }
   | {
       readonly kind: 'typed';
-      /** '' for what is done to the room. */
+      /** '' for an action on the whole cluster. */
       readonly node: string;
       readonly text: string;
-      /** What is waited for, of a command that is asked again and again; '' for others. */
+      /** The condition to wait for, if the command is polled; '' otherwise. */
       readonly until: string;
     };
-/** A demonstration went on: what was typed and answered since the last record. */
+/** Progress of a demo: the commands and output since the last record. */
 export interface DemoRecord {
   readonly kind: 'demo';
   readonly name: string;

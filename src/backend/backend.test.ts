@@ -23,7 +23,7 @@ describe("an engine's log", () => {
       undefined,
     );
 
-  it('tells of an election', () => {
+  it('reports an election', () => {
     const first = [
       'newRaft 655c [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]',
       '655c became follower at term 1',
@@ -42,7 +42,7 @@ describe("an engine's log", () => {
     });
   });
 
-  it('tells of a vote for another, and of a leader that is lost', () => {
+  it('reports a vote for another node, and a lost leader', () => {
     const voted = [
       '655c became follower at term 3',
       '655c [logterm: 2, index: 9, vote: 0] cast MsgVote for 77aa [logterm: 2, index: 9] at term 3',
@@ -52,14 +52,14 @@ describe("an engine's log", () => {
     expect(read(...voted, 'raft.node: 655c lost leader 77aa at term 3')?.leader).toBe('');
   });
 
-  it('has other lines, which change nothing', () => {
+  it('has other lines that change nothing', () => {
     const state = read('655c became follower at term 3');
     expect(readRaftLine(state, line('655c received MsgVoteResp from 77aa'))).toBe(state);
     expect(readRaftLine(state, 'no line of a log')).toBe(state);
   });
 });
 
-test("an engine's log tells whom it suspects, gives up and finds again", () => {
+test("an engine's log shows which peers it suspects, declares dead and finds again", () => {
   const at = (second: number, message: string) =>
     `time="2026-12-17T06:01:${second}Z" level=info msg="${message}"`;
   const lines = [
@@ -83,7 +83,7 @@ test("an engine's log tells whom it suspects, gives up and finds again", () => {
   expect(after(7, 51)).toEqual(['alive', 'alive']);
 });
 
-test('a screen has what a simulated one has', () => {
+test("a real node's screen state has the same fields as a simulated one", () => {
   const info = { Swarm: { NodeID: 'n1', ControlAvailable: true } } as unknown as SystemInfo;
   const nodes = [
     {
@@ -109,7 +109,7 @@ test('a screen has what a simulated one has', () => {
   expect(screenOf({ ...known, power: 'off' })).toMatchObject({ info: undefined, raft: undefined });
 });
 
-test("a container's facts are what the kernel says of it", () => {
+test("a container's facts come from the kernel", () => {
   const spaces = 'mnt:[41]\nnet:[42]\npid:[43]\npid:[43]\nuser:[40]';
   const status =
     'Name:\tnc\nState:\tS (sleeping)\nPid:\t575\nPPid:\t535\nUid:\t0\t0\nNSpid:\t575\t7';
@@ -167,8 +167,8 @@ test("a container's facts are what the kernel says of it", () => {
   expect(containerFacts('', 'ab12', 0, 9).cgroup).toBeUndefined();
 });
 
-describe('control groups', () => {
-  it('are found in both versions', () => {
+describe('cgroups', () => {
+  it('are found in both v1 and v2', () => {
     const both = [
       'cgroup /sys/fs/cgroup/cpu,cpuacct cgroup rw,nosuid,cpu,cpuacct 0 0',
       'cgroup /sys/fs/cgroup/systemd cgroup rw,xattr,release_agent=/x,name=systemd 0 0',
@@ -183,7 +183,7 @@ describe('control groups', () => {
     expect(hierarchiesOf(vpn)).toMatchObject([{ version: 2 }]);
   });
 
-  it('have limits in the words of their version', () => {
+  it('get their limits through the settings of their version', () => {
     const limits = { memoryBytes: 1024, pids: 7, cpus: 1.5 };
     const two = limitSettings({ path: '', version: 2, controllers: [] }, limits);
     expect(Object.fromEntries(two)).toMatchObject({
@@ -197,7 +197,7 @@ describe('control groups', () => {
   });
 });
 
-test("a disk's pace is the whole machine's in version 2, its engine's in version 1", () => {
+test('disk throttling applies to the whole node in cgroup v2, and to its engine in v1', () => {
   const pace = { bytesPerSecond: 4096, writesPerSecond: 0 };
   expect(paceSettings({ path: '', version: 2, controllers: [] }, '7:3', pace)).toEqual([
     ['io.max', '7:3 rbps=4096 wbps=4096 wiops=max'],
@@ -211,7 +211,7 @@ describe('broken links', () => {
     return { from, to, settings: { ...DEFAULT_LINK, ...change } };
   };
 
-  it('are rules of the packet filter: a cut for each direction, a loss with chance', () => {
+  it('become packet filter rules: a cut for each direction, and random loss', () => {
     const rules = filterRules([
       link(1, 3, { cut: true }),
       link(3, 1, { lossPermille: 200 }),
@@ -222,7 +222,7 @@ describe('broken links', () => {
     expect(rules).not.toContain('port2');
   });
 
-  it('are slow at the port of the receiver, for that sender alone', () => {
+  it("are delayed at the receiver's port, for that sender only", () => {
     const slow = link(1, 3, { delayUs: 100_000, jitterUs: 0 });
     const lines = shapingLines([slow], [2, 3], (number) => `10.0.0.${number}`).split('\n');
     expect(lines.filter((line) => line.includes('port2'))).toEqual([
@@ -233,7 +233,7 @@ describe('broken links', () => {
   });
 });
 
-test('only messages of the page are read', () => {
+test('only valid page messages are accepted', () => {
   const typed = { kind: 'terminal-data', node: 'node1', terminal: 't1', data: 'ls\r' };
   expect(readMessage(toJson({ batch: [typed] }))).toEqual({ batch: [typed] });
   const request = { method: 'GET', path: '/_ping', headers: {}, body: new Uint8Array([1]) };
@@ -245,7 +245,7 @@ test('only messages of the page are read', () => {
 });
 
 describe('options', () => {
-  it('have units', () => {
+  it('accept units', () => {
     const options = readOptions(['--memory', '512m', '--idle', '90s', '--port', '0']);
     expect(options).toMatchObject({ memory: 2 ** 29, idle: 90_000, port: 0, listen: '127.0.0.1' });
   });
@@ -257,14 +257,14 @@ describe('options', () => {
     [['--nosuch'], "Unknown option '--nosuch'"],
     [['--cert', '/etc/hosts'], '--cert and --key belong together'],
     [['--cert', '/etc/hosts', '--key', '/no/key'], '--key: there is no /no/key'],
-  ])('%j is refused in words', (args, words) => {
+  ])('%j is rejected with a message', (args, words) => {
     expect(() => readOptions(args)).toThrow(words);
   });
 });
 
 describe('access', () => {
   const access = new Access(new Uint8Array(32));
-  it('is by a link, then by a cookie that nobody else can make', () => {
+  it("is granted by a link, then by a cookie that can't be forged", () => {
     const member = access.join(access.tokens.student)!;
     expect(member.role).toBe('student');
     const cookie = access.cookie(member, false).split(';')[0]!;
@@ -273,7 +273,7 @@ describe('access', () => {
     expect(access.join('')).toBeUndefined();
     expect(new Access(new Uint8Array(32).fill(1)).member({ cookie })).toBeUndefined();
   });
-  it('is for pages of this server alone', () => {
+  it('is limited to pages from this server', () => {
     const host = 'localhost:4180';
     expect(isOwnOrigin({ host, origin: 'http://localhost:4180' })).toBe(true);
     for (const origin of [undefined, 'null', 'http://evil.example', 'http://localhost:4181']) {
@@ -283,7 +283,7 @@ describe('access', () => {
 });
 
 describe('a published port', () => {
-  it('is one of the machine, or of the mesh', () => {
+  it('belongs to the node or to the routing mesh', () => {
     const info = { Swarm: { LocalNodeState: 'active' } };
     const Ports = [
       { Type: 'tcp', PrivatePort: 80, PublicPort: 8080 },
@@ -302,7 +302,7 @@ describe('a published port', () => {
   });
 });
 
-test('a process is known again, but not another with its number', () => {
+test('a process is recognized again, but not another one that reuses its PID', () => {
   const own = markOf(process.pid);
   expect(isAlive(own)).toBe(true);
   expect(isAlive({ ...own, since: `${own.since}1` })).toBe(false);

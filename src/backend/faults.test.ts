@@ -1,4 +1,4 @@
-/** A process of its own: what nobody catches ends it, unless it is told otherwise. */
+/** These tests run in a separate process, which an uncaught error would kill unless it is handled. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
@@ -19,7 +19,7 @@ const SCRIPT = `
   go();
 `;
 
-it('says what is left over, once, and goes on', () => {
+it('logs uncaught errors once and keeps running', () => {
   const program = ['--import', 'tsx', '--input-type=module', '-e', SCRIPT];
   const { stdout, stderr, status } = spawnSync(process.execPath, program, { encoding: 'utf8' });
   expect([stdout, status]).toEqual(['alive\n', 0]);
@@ -29,7 +29,7 @@ it('says what is left over, once, and goes on', () => {
   ]);
 });
 
-it('does without its audit log where that cannot be written', () => {
+it("keeps working when its audit log can't be written", () => {
   const log = vi.spyOn(console, 'error').mockImplementation(() => undefined);
   const audit = new Audit(`${faults}.no-folder/audit.log`);
   audit.note('a1', 'begin');

@@ -1,13 +1,13 @@
 /**
- * Faults of the backend's own code that nobody else answers for. All clusters end with its process, so it says
- * them in its log and goes on.
+ * Handling of the backend's otherwise unhandled internal errors. All clusters would end with its process, so
+ * it logs the error and keeps running.
  */
 import { noteFault } from '../lib/base';
 
 const SAID_MAX = 100;
 const said = new Set<string>();
 
-/** Each is said once: what a timer meets again and again would fill the log. */
+/** Logs each error once, because a timer that keeps hitting the same error would flood the log. */
 export function logFault(where: string, thrown: unknown): void {
   const { message } = noteFault(undefined, 'request', where, thrown);
   const line = `${where}: ${message}`;
@@ -17,12 +17,12 @@ export function logFault(where: string, thrown: unknown): void {
   console.error(thrown instanceof Error && thrown.stack ? `${line}\n${thrown.stack}` : line);
 }
 
-/** For work that nobody waits for. */
+/** An error handler for work that nobody awaits. */
 export function logged(where: string): (thrown: unknown) => void {
   return (thrown) => logFault(where, thrown);
 }
 
-/** Whatever is left over, rejected promises too. */
+/** Logs uncaught exceptions and unhandled rejections instead of exiting. */
 export function outliveFaults(): void {
   process.on('uncaughtException', logged('unexpected'));
 }

@@ -8,13 +8,13 @@ const NEEDS = [
 ] as const;
 const host = { has: () => false, hasDockerCe: false, debian: 12 };
 
-it('names the packages of the distribution', () => {
+it("lists the distribution's package names", () => {
   expect(packagesFor(NEEDS, host)).toEqual(['docker.io', 'runc']);
   expect(packagesFor(NEEDS, { ...host, debian: 13 })).toEqual(['docker.io', 'docker-cli', 'runc']);
   expect(packagesFor(NEEDS, { ...host, has: () => true })).toEqual([]);
 });
 
-it("never advises to replace Docker's own packages", () => {
+it("never advises replacing Docker's own packages", () => {
   const has = (program: string) => program === 'runc';
   expect(packagesFor(NEEDS, { ...host, has, hasDockerCe: true })).toEqual([
     'docker-ce',
@@ -22,7 +22,7 @@ it("never advises to replace Docker's own packages", () => {
   ]);
 });
 
-it("names the labs' packages in the same line, but starts without them", () => {
+it("lists the labs' packages on the same line, but starts without them", () => {
   const without = (missing: RegExp) =>
     checkPackages({ ...host, has: (name) => !missing.test(name) });
   const line = (names: string) =>

@@ -1,4 +1,4 @@
-/** What real mode needs of its host, and what it can do without: in plain words, with the remedy. */
+/** Host checks for real mode: required and optional dependencies, each reported in plain words with a fix. */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -8,19 +8,22 @@ import { foldersIn } from './cluster/handover';
 import { hasNetem } from './cluster/links';
 
 export interface HostCheck {
-  /** What it cannot run without. */
+  /** Missing requirements that prevent it from running. */
   readonly missing: readonly string[];
-  /** What will not work, or works otherwise. */
+  /** Features that won't work, or will work differently. */
   readonly notes: readonly string[];
 }
 
-/** Machines see the host's programs in these; /usr/local is their own. */
+/** Nodes see the host's programs in these folders. Each node has its own /usr/local. */
 const FOLDERS = ['/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
-/** Engines load these, and in a machine they may not. Without IPVS, room/mesh.ts does its work. */
+/**
+ * Kernel modules that engines load, which they aren't allowed to do inside a node. Without IPVS,
+ * cluster/mesh.ts does its job.
+ */
 const MODULES = ['br_netfilter', 'nf_conntrack', 'ip_vs', 'ip_vs_rr', 'xt_ipvs'];
 
-/** Programs, or the start of an absolute path, and the packages that contain them. */
+/** Programs (or absolute path prefixes) and the packages that provide them. */
 type Needs = readonly (readonly [program: string, pack: string])[];
 
 const PROGRAMS: Needs = [
@@ -38,7 +41,7 @@ const PROGRAMS: Needs = [
   ['openssl', 'openssl'],
 ];
 
-/** The labs' images and commands are made of these. Real mode starts without them. */
+/** The labs' images and commands are built from these. Real mode starts without them. */
 const FOR_LABS: Needs = [
   ['/usr/lib/python3/dist-packages/flask', 'python3-flask'],
   ['/usr/share/python-wheels/pip-', 'python3-pip-whl'],
@@ -47,19 +50,19 @@ const FOR_LABS: Needs = [
   ['killall', 'psmisc'],
 ];
 
-/** For a swarm that runs elsewhere: terminals, each in a sandbox. */
+/** The programs needed to attach to a swarm that runs elsewhere, where each terminal runs in a sandbox. */
 const VISITOR_PROGRAMS: Needs = [
   ['docker', 'docker.io'],
   ['bwrap', 'bubblewrap'],
   ['setpriv', 'util-linux'],
 ];
 
-/** What the host has, as far as it decides which package holds a program. */
+/** The facts about the host that determine which package provides a program. */
 export interface Distribution {
   readonly has: (program: string) => boolean;
-  /** Docker's own packages, which Debian's would replace. */
+  /** Whether Docker's own packages are installed. Debian's would replace them. */
   readonly hasDockerCe: boolean;
-  /** Debian's version; 0 where it is another system. */
+  /** The Debian version; 0 on other systems. */
   readonly debian: number;
 }
 
@@ -70,7 +73,7 @@ const DOCKER_CE: Readonly<Record<string, string>> = {
   runc: 'containerd.io',
 };
 
-/** The packages that hold what is missing. */
+/** The packages that provide the missing programs. */
 export function packagesFor(needs: Needs, { has, hasDockerCe, debian }: Distribution): string[] {
   const missing = needs.filter(([program]) => !has(program));
   const packages = missing.map(([program, pack]) => {
@@ -93,12 +96,12 @@ function thisHost(): Distribution {
   };
 }
 
-/** Includes what the labs need. */
+/** Includes the packages that the labs need. */
 export function missingPackages(): string[] {
   return packagesFor([...PROGRAMS, ...FOR_LABS], thisHost());
 }
 
-/** What it takes to show a swarm that runs already. */
+/** Checks the requirements for attaching to an existing swarm. */
 export function checkVisitor(): HostCheck {
   return lacking(VISITOR_PROGRAMS, []);
 }
@@ -119,7 +122,7 @@ function lacking(needs: Needs, forLabs: Needs): HostCheck {
   return { missing: [...root, ...missing], notes };
 }
 
-/** Images are made of busybox, which finds no libraries in there. */
+/** Images are built from BusyBox, which must be static because they contain no libraries. */
 async function isBusyboxStatic(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-'));
   const trial = 'cp "$(command -v busybox)" "$1/busybox" && chroot "$1" /busybox true';

@@ -13,11 +13,11 @@ const roomy = {
 };
 const students = { clusters: 30, machines: 3 };
 
-it('says nothing of a host that has enough', () => {
+it("gives no advice if the host's limits are high enough", () => {
   expect(adviceOn(roomy, students)).toEqual([]);
 });
 
-it('names each limit that a class would meet, with the line that raises it', () => {
+it('lists each limit that a class would hit, with the command that raises it', () => {
   const small = { keys: 100, watchers: 128, processes: 4096, threads: 9000, memoryBytes: 4 * GIB };
   const told = adviceOn({ ...small, connections: 16_384, loopDevices: 64 }, students);
   expect(told.map((line) => /sysctl.*|loop\.max.*|--sessions.*/.exec(line)?.[0])).toEqual([

@@ -1,15 +1,21 @@
-/** Limits of the host that only a class meets: what its clusters need, and the line that raises each. */
+/**
+ * Host limits that only a whole class would hit: what its clusters need, and the command that raises each
+ * limit.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 
 export interface HostLimits {
-  /** Keys of one user; each container takes one. Every cluster has a user of its own. */
+  /** Kernel keys per user; each container uses one. Every cluster has its own user. */
   readonly keys: number;
-  /** What root and all that is started by it may watch with inotify. */
+  /** The inotify limit for root and everything that it starts. */
   readonly watchers: number;
-  /** That the kernel tracks: each machine may have so many, and all share one table of that size. */
+  /**
+   * The conntrack limit. Each node may have this many connections, and all nodes share one table of that
+   * size.
+   */
   readonly connections: number;
-  /** Each machine's disk takes one. */
+  /** Each node's disk uses one. */
   readonly loopDevices: number;
   readonly processes: number;
   readonly threads: number;
@@ -18,21 +24,21 @@ export interface HostLimits {
 
 export interface ClassPlan {
   readonly clusters: number;
-  /** What a cluster has if its pupil adds none. */
+  /** Nodes per cluster, if the student adds none. */
   readonly machines: number;
 }
 
-/** A lab has three. */
+/** A lab has three nodes. */
 export const LAB_MACHINES = 3;
 const KEYS = 200;
 const LOOP_DEFAULT = 8;
-/** A machine's engine, its shells and a dozen containers. */
+/** Enough for a node's engine, its shells and a dozen containers. */
 const WATCHERS_EACH = 8;
 const THREADS_EACH = 150;
-/** Gossip, Raft, and two minutes of a loop that calls a service. */
+/** Enough for gossip, Raft, and two minutes of a loop that calls a service. */
 const CONNECTIONS_EACH = 500;
 const MEMORY_EACH = 100 * 2 ** 20;
-/** The host's own. */
+/** The allowance for the host itself. */
 const WATCHERS_OWN = 64;
 const THREADS_OWN = 2000;
 
@@ -54,17 +60,17 @@ export function hostLimits(): HostLimits {
   };
 }
 
-/** The module's setting is a limit only where somebody has named it; its default, 8, is none. */
+/** The module parameter is a limit only if it was set explicitly. Its default of 8 is not a limit. */
 function loopDevices(): number {
   const setting = '/sys/module/loop/parameters/max_loop';
   const most = existsSync(setting) ? Number(readFileSync(setting, 'utf8')) : 0;
   return most === 0 || most === LOOP_DEFAULT ? Infinity : most;
 }
 
-/** Settings of the kernel that are too low for such a class. */
+/** The kernel settings that are too low for such a class. */
 export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPlan) {
   const all = clusters * machines;
-  // Threads have numbers too.
+  // Threads use PIDs too.
   const threads = THREADS_OWN + all * THREADS_EACH;
   const wanted = [
     ['Keys of a cluster', 'kernel.keys.maxkeys', limits.keys, KEYS],
@@ -88,7 +94,7 @@ export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPla
   );
 }
 
-/** One sentence for each limit that such a class would meet. */
+/** One sentence for each limit that such a class would hit. */
 export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
   const { clusters, machines } = plan;
   const short = (what: string, is: number, least: number, remedy: string) =>

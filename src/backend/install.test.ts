@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { packageCommands } from './install';
 
-it('keeps the services of what it installs from starting, and no others', () => {
+it('keeps only the services of newly installed packages from starting', () => {
   expect(packageCommands(['curl', 'docker-registry']).map((words) => words.join(' '))).toEqual([
     'apt-get update',
     'systemctl mask --quiet docker-registry.service',

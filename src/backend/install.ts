@@ -1,10 +1,13 @@
-/** `--install`: makes a Debian or Ubuntu host ready for a class, and the backend its service. */
+/** `--install`: prepares a Debian or Ubuntu host for a class and installs the backend as a service. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import { checkHost, missingPackages } from './host-check';
 import { LAB_MACHINES, hostLimits, settingsFor } from './host-limits';
 
-/** Debian starts these with their packages, the registry for the whole network. Only their programs are needed. */
+/**
+ * Debian starts these services when their packages are installed, and exposes the registry to the whole
+ * network. Only their programs are needed.
+ */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker.io': ['docker.service', 'docker.socket'],
   containerd: ['containerd.service'],
@@ -12,7 +15,7 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
   'docker-registry': ['docker-registry.service'],
 };
 
-/** What the host had before stays as it is. */
+/** Packages that the host already has are left unchanged. */
 export function packageCommands(packages: readonly string[]): string[][] {
   if (packages.length === 0) return [];
   const services = packages.flatMap((name) => SERVICES[name] ?? []);
@@ -23,14 +26,14 @@ export function packageCommands(packages: readonly string[]): string[][] {
   ];
 }
 
-/** Throws an Error whose message is for the person who typed it. */
+/** Throws an Error with a message for the user. */
 export async function install(unit: string, clusters: number): Promise<void> {
   if (!['/usr/bin/apt-get', '/run/systemd/system'].every((path) => existsSync(path)))
     throw new Error(
       '--install needs apt and a running systemd. Elsewhere, --check names what is missing.',
     );
   if (process.getuid?.() !== 0) throw new Error('--install needs root: start this with sudo.');
-  // The host may have a busybox that isn't static.
+  // The host may have a BusyBox that isn't static.
   const more = existsSync('/var/lib/dpkg/info/busybox-static.list') ? [] : ['busybox-static'];
   packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
   const { missing } = await checkHost(clusters);
@@ -47,9 +50,9 @@ export async function install(unit: string, clusters: number): Promise<void> {
 function raiseLimits(clusters: number): void {
   const settings = settingsFor(hostLimits(), { clusters, machines: LAB_MACHINES });
   for (const { setting, least } of settings) {
-    // One file each: a later call, for more pupils, finds only some of them too low.
+    // One file per setting, because a later call for more students finds only some of them too low.
     write(`/etc/sysctl.d/60-drydock-${setting}.conf`, `${setting} = ${least}\n`);
-    // Its setting is there only once the module is.
+    // The setting exists only once its module is loaded.
     if (setting.includes('conntrack')) write('/etc/modules-load.d/drydock.conf', 'nf_conntrack\n');
     must(['sysctl', '-w', `${setting}=${least}`]);
   }

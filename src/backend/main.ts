@@ -1,4 +1,4 @@
-/** The backend alone, for a page that is already built. */
+/** Entry point for the backend alone, with a page that is already built. */
 import { real } from './real';
 
 await real(process.argv.slice(2), 'npm run real --');

@@ -20,18 +20,21 @@ it('reads a config file in UTF-8 or UTF-16, with numbers or text', () => {
     expect(withConfig(content)).toMatchObject({ sessions: 31, port: 80, cpus: 0.5 });
 });
 
-it('lets a flag win over the file under either of its names', () => {
+it('lets a flag override the file under either of its names', () => {
   expect(withConfig('{"host": "0.0.0.0"}').listen).toBe('0.0.0.0');
   expect(withConfig('{"host": "0.0.0.0"}', '--listen', '::1').listen).toBe('::1');
   expect(withConfig('{"listen": "0.0.0.0"}', '--host', '::1').listen).toBe('::1');
 });
 
-it.each(['port', 'sessions', 'nodes-max', 'cpus', 'pids'])('takes only a number for %s', (name) => {
-  for (const value of ['', ' ', true, false, null, [], [5], {}, '0x5', '1e2', '2,5', -1])
-    expect(() => withConfig(JSON.stringify({ [name]: value }))).toThrow(
-      new RegExp(`drydock.json: "${name}": expected a (whole )?number from \\d+ to \\d+, not `),
-    );
-});
+it.each(['port', 'sessions', 'nodes-max', 'cpus', 'pids'])(
+  'accepts only a number for %s',
+  (name) => {
+    for (const value of ['', ' ', true, false, null, [], [5], {}, '0x5', '1e2', '2,5', -1])
+      expect(() => withConfig(JSON.stringify({ [name]: value }))).toThrow(
+        new RegExp(`drydock.json: "${name}": expected a (whole )?number from \\d+ to \\d+, not `),
+      );
+  },
+);
 
 it.each([
   ['{"sessions": 2.5}', '"sessions": expected a whole number from 1 to 1000, not 2.5'],
@@ -41,7 +44,7 @@ it.each([
   ['{"config": "other.json"}', '"config" is only a flag'],
   ['{"delete-clusters": true}', '"delete-clusters" is only a flag'],
   ...['null', '[]', '31', 'true'].map((text) => [text, 'expected a JSON object']),
-])('refuses the config %s', (text, message) => {
+])('rejects the config %s', (text, message) => {
   expect(() => withConfig(text)).toThrow(message);
 });
 
@@ -49,6 +52,6 @@ it.each([
   [['--port', ''], '--port: expected a whole number from 0 to 65535, not ""'],
   [['--on-interrupt', 'yes'], '--on-interrupt: Invalid option'],
   [['--delete-clusters', '--install'], "--delete-clusters can't be used with"],
-])('refuses the flags %j', (flags, message) => {
+])('rejects the flags %j', (flags, message) => {
   expect(() => readOptions(flags)).toThrow(message);
 });

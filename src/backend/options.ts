@@ -1,9 +1,9 @@
-/** What real mode can be told: by flags, or by a JSON file with the same names (flags win). */
+/** Real mode options, from flags or from a JSON file with the same names. Flags take precedence. */
 import { existsSync, readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
 
-/** Name, what it stands for, its default, and one line of help. */
+/** Each flag's name, value placeholder, default and one line of help. */
 const FLAGS = [
   ['port', 'PORT', '4180', 'port of the page'],
   ['listen', 'ADDRESS', '127.0.0.1', 'where to listen; 0.0.0.0 opens it to a class'],
@@ -118,14 +118,17 @@ const OPTIONS = z.strictObject({
 
 export type Options = z.infer<typeof OPTIONS>;
 
-/** Several hosts may follow it. */
+/** The flag can be followed by several hosts. */
 const MANY = { type: 'string', multiple: true } as const;
 const SWITCH = { type: 'boolean' } as const;
 
-/** Was asked for, and is no mistake. */
+/** Thrown when help was requested, which is not an error. */
 export class Help extends Error {}
 
-/** A start that must fail fails before it takes over the clusters that wait for it. */
+/**
+ * Checks the files early, so that a start that is bound to fail does so before it takes over the waiting
+ * clusters.
+ */
 function checkFiles(options: Options): Options {
   const { cert, key } = options;
   if ((cert === '') !== (key === '')) throw new Error('--cert and --key belong together');
@@ -162,12 +165,12 @@ function readSettings(file: string): Settings {
   }
 }
 
-/** `host` is another name for `listen`. */
+/** `host` is an alias for `listen`. */
 function withoutAlias({ host = '', ...rest }: Settings): Settings {
   return host === '' ? rest : { ...rest, listen: host };
 }
 
-/** Throws an Error whose message is for the person who typed it. */
+/** Throws an Error with a message for the user. */
 export function readOptions(args: readonly string[]): Options {
   if (args.includes('--help')) throw new Help();
   const known = Object.fromEntries(FLAGS.map(([name]) => [name, { type: 'string' as const }]));
@@ -198,7 +201,7 @@ export function readOptions(args: readonly string[]): Options {
   const { success, data, error } = OPTIONS.safeParse(Object.assign({}, ...layers));
   if (success) return checkFiles(data);
   const { path, message } = error.issues[0]!;
-  // Flags with unknown names were refused above, so an issue without a path is the file's.
+  // Unknown flags were rejected above, so an issue without a path comes from the file.
   if (path.length === 0) throw new Error(`--config ${file}: ${message}`);
   const name = String(path[0]);
   const isFlag = name in withoutAlias(flags);

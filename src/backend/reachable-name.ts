@@ -1,4 +1,7 @@
-/** What others can reach an address by: where it is every address of the host, the first of a network. */
+/**
+ * The name by which others can reach a listen address. For a wildcard address, this is the host's first
+ * network address.
+ */
 import { networkInterfaces } from 'node:os';
 
 export function reachableName(listen: string): string {

@@ -1,6 +1,6 @@
 /**
- * The page with real clusters. Checks the host, returns what an earlier run left behind,
- * makes the nodes' disk if need be, and opens the doors.
+ * Real mode: the page with real clusters. Checks the host, cleans up what an earlier run left behind, builds
+ * the nodes' disk if necessary, and starts the server.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
@@ -37,7 +37,10 @@ function secretIn(folder: string): Uint8Array {
   return readFileSync(path);
 }
 
-/** Others may use the same Docker host. It stays when the secret is replaced: clusters are found by it. */
+/**
+ * The owner ID, needed because others may use the same Docker host. It survives replacing the secret, because
+ * clusters are found by it.
+ */
 function ownerOf(state: string): string {
   const path = join(state, 'owner');
   const hash = createHash('sha256').update(secretIn(state)).update('owner');
@@ -59,10 +62,10 @@ function optionsOrUsage(args: readonly string[], calledAs: string): Options {
   }
 }
 
-/** Clusters for members, and what ends them. */
+/** The clusters offered to members, and the functions that end them. */
 interface Offer {
   readonly clusters: Clusters;
-  /** As they hold on this host. */
+  /** The effective options on this host. */
   readonly options: Options;
   /** Running and powered-off clusters that "delete" would remove. */
   count(): number;
@@ -80,7 +83,7 @@ function prepareFar(options: Options, seed: string, left: readonly SessionRecord
   return prepareDockerHost(process.env, plan, console.log);
 }
 
-/** Its part of the disk for each cluster; what others have written since an earlier start counts as free. */
+/** Computes each cluster's disk quota. Space used by clusters from an earlier start counts as free. */
 async function findDisk({ state, sessions }: Options): Promise<DiskShare> {
   const { freeBytes, sizeBytes } = diskSpaceAt(state);
   const folder = join(state, 'sessions');
@@ -174,12 +177,12 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   console.log(visits ? 'Press Ctrl-C to stop. The swarm keeps running.' : adviceFor(offer.options));
   const ending = await stopped;
   try {
-    // Pages are told of a deletion before they are disconnected. Otherwise they try to reconnect.
+    // Pages are notified of a deletion before they are disconnected. Otherwise they try to reconnect.
     if (ending === 'keep') await server.close();
     await Promise.all([offer.end(ending), ending === 'delete' && server.close()]);
     process.exit(0);
   } catch (error) {
-    // The watcher does what is left.
+    // The watcher finishes the cleanup.
     logFault('end', error);
     process.exit(1);
   }

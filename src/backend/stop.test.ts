@@ -44,7 +44,7 @@ it.each(['\r', 'keep\r', '\x03', 'delete\x03', '\x04', 'EOF', 'EIO', 'SIGTERM', 
   },
 );
 
-it('deletes only for the whole word', async () => {
+it('deletes only if the whole word is typed', async () => {
   const play = backend();
   expect((await play('SIGINT', 'y\r', 'd\r', 'yes\r')).ending).toBeUndefined();
   expect((await play(' Delete\r', 'SIGTERM')).ending).toBe('delete');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { unitOf } from './systemd';
 
-it('starts the backend as it was called, and leaves its clusters alone at the end', () => {
+it('starts the backend with the same command line, and leaves its clusters running when it stops', () => {
   const command = [
     '/usr/bin/node',
     '/opt/a b/start.mjs',

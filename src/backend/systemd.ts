@@ -1,4 +1,4 @@
-/** `--systemd`, `--install`: a unit that starts the backend as it was called. */
+/** `--systemd`, `--install`: a systemd unit that starts the backend with the current command line. */
 
 export interface Call {
   /** The program and its arguments. */
@@ -28,7 +28,7 @@ WantedBy=multi-user.target
 `;
 }
 
-/** As systemd.service(5) reads a command line. */
+/** Quotes a word by the command line rules of systemd.service(5). */
 function quoted(word: string): string {
   const text = word.replaceAll('%', '%%').replaceAll('$', '$$$$');
   return /^[\w@%+=:,./$-]+$/.test(text) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`;

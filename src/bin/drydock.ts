@@ -1,4 +1,4 @@
-/** The command of the installed package: `drydock`, `drydock serve` and so on. */
+/** The installed package's command: `drydock`, `drydock serve` and so on. */
 import { servePage } from './page';
 
 declare const DRYDOCK_VERSION: string;
@@ -15,7 +15,7 @@ usage: drydock [--host ADDRESS] [--port PORT] [--no-open]
        drydock COMMAND --help    tells the rest
        drydock --version`;
 
-/** Each is loaded only when it is asked for. */
+/** Each subcommand is loaded on demand. */
 async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   if (word === 'serve') {
     const { serve } = await import('./serve/main');
@@ -40,7 +40,10 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   process.exitCode = 2;
 }
 
-/** The only part that is compiled for each system; npm leaves it out where it cannot be had. */
+/**
+ * Reports that node-pty is missing. It is the only native dependency, and npm skips it where it isn't
+ * available.
+ */
 function tellMissing(error: NodeJS.ErrnoException): never {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
   console.error('Real engines need the package @lydell/node-pty, which is not installed here.');

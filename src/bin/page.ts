@@ -1,4 +1,4 @@
-/** `drydock`: serves the built page, and opens it where somebody sits at the screen. */
+/** `drydock`: serves the built page, and opens it in a browser if run interactively. */
 import { spawn } from 'node:child_process';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +11,7 @@ import { reachableName } from '../backend/reachable-name';
 export const PAGE = fileURLToPath(new URL('../../dist', import.meta.url));
 const PORT = 4173;
 const PORTS_TRIED = 20;
-/** Their names change with their content. */
+/** Matches files with content-hashed names. */
 const NAMED_BY_CONTENT = /[\\/](assets|machines)[\\/]/;
 
 export async function servePage(args: readonly string[], usage: string): Promise<void> {
@@ -43,7 +43,7 @@ function optionsOf(args: readonly string[], usage: string) {
   }
 }
 
-/** The first free port from that one on. */
+/** Listens on the first free port, starting at the given one. */
 async function listenFrom(host: string, port: number, tries: number): Promise<number> {
   const server = fastify();
   await server.register(files, {
@@ -66,7 +66,7 @@ async function listenFrom(host: string, port: number, tries: number): Promise<nu
   }
 }
 
-/** Where that fails, the address stands in the terminal. */
+/** If this fails, the URL is still printed in the terminal. */
 function openBrowser(address: string): void {
   const { platform, env } = process;
   if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return;

@@ -1,4 +1,7 @@
-/** `drydock site`: the page as files for a web server that somebody has already, or as one file without any. */
+/**
+ * `drydock site`: writes the page as static files for an existing web server, or as a single file that needs
+ * none.
+ */
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -48,7 +51,7 @@ function writeFolder(path: string): void {
   console.log(`${folder}: ${files.length} files, ${size}. Any web server can serve them.`);
 }
 
-/** An earlier page goes, with files that the new one has no more; what is somebody else's stays. */
+/** Removes an earlier page, including files that the new one no longer has. Unrelated files are kept. */
 function clear(folder: string): void {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return;
   const page = join(folder, 'index.html');

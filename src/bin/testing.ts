@@ -1,6 +1,6 @@
 /**
- * `import { startSwarm } from 'drydock-swarm'`: a Docker Swarm for tests. It runs in a process of its own, which
- * ends with the one that started it.
+ * `import { startSwarm } from 'drydock-swarm'`: a Docker Swarm for tests. It runs in its own process, which
+ * exits when the process that started it does.
  */
 import { fork, type ChildProcess } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -9,45 +9,45 @@ import { fileURLToPath } from 'node:url';
 const COMMAND = fileURLToPath(new URL('command.js', import.meta.url));
 
 export interface SwarmOptions {
-  /** Machines; 3 if not said. */
+  /** Number of nodes. Default: 3. */
   readonly nodes?: number;
-  /** How many of them are managers of a swarm that all machines have formed; 0 leaves that to you. */
+  /** The number of managers in a swarm that all nodes have already formed; 0 leaves forming it to you. */
   readonly managers?: number;
-  /** Equal seeds give equal clusters; 1 if not said. */
+  /** The same seed gives the same cluster. Default: 1. */
   readonly seed?: number;
   /**
-   * Pace of its clock; 1 if not said. At 0 time passes only while a command runs and in `wait`: then equal steps
-   * always find the same cluster, but docker clients get no answer.
+   * Clock speed. Default: 1. At 0, time advances only while a command runs and during `wait`. The same steps
+   * then always produce the same cluster, but docker clients get no response.
    */
   readonly speed?: number | 'max';
-  /** Where its clock begins, such as 2026-01-15T09:00:00Z; the present time if not said. */
+  /** The clock's start time, such as 2026-01-15T09:00:00Z. Default: the current time. */
   readonly date?: string;
-  /** File of a saved run, where the cluster begins. */
+  /** A saved run file for the cluster to start from. */
   readonly run?: string;
-  /** Version of Docker. */
+  /** The Docker version. */
   readonly engineVersion?: string;
-  /** Folders that containers may write. */
+  /** Folders that containers may write to. */
   readonly writable?: readonly string[];
-  /** Addresses of registries from which npm and pip in containers may fetch packages. */
+  /** URLs of the registries from which npm and pip in containers may download packages. */
   readonly registries?: readonly string[];
 }
 
 export interface SwarmNode {
   readonly name: string;
-  /** For docker clients: `DOCKER_HOST`. */
+  /** The `DOCKER_HOST` value for docker clients. */
   readonly dockerHost: string;
-  /** For programs that speak HTTP to the Engine API. */
+  /** The URL for programs that call the Engine API over HTTP. */
   readonly url: string;
 }
 
 export interface CommandAnswer {
-  /** Null if the command had no end. */
+  /** Null if the command didn't finish. */
   readonly exitCode: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-/** Starts a cluster, and answers once all of it is ready. */
+/** Starts a cluster. Resolves once it is fully ready. */
 export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   const { nodes, managers, seed, speed, date, run, engineVersion } = options;
   const { writable = [], registries = [] } = options;
@@ -58,7 +58,7 @@ export async function startSwarm(options: SwarmOptions = {}): Promise<Swarm> {
   if (engineVersion !== undefined) args.push('--engine-version', engineVersion);
   for (const folder of writable) args.push('--writable', folder);
   for (const address of registries) args.push('--registry', address);
-  // Flags of the Node that runs the tests are not for this one.
+  // Don't pass the test runner's Node flags to this process.
   const plain = { silent: true, execArgv: [] };
   const server = fork(COMMAND, ['serve', '--port', '0', ...args], plain);
   let said = '';
@@ -84,26 +84,30 @@ export class Swarm {
       dockerHost: `tcp://127.0.0.1:${port}`,
       url: `http://127.0.0.1:${port}`,
     }));
-    // A test that has ended does not wait for its cluster.
+    // A finished test doesn't wait for its cluster.
     server.unref();
     server.channel?.unref();
     for (const stream of [server.stdout, server.stderr])
       (stream as { unref?: () => void } | null)?.unref?.();
   }
 
-  /** Runs a command line on a machine, the first if none is named. */
+  /** Runs a command line on a node, by default the first one. */
   exec(command: string, { node = '', stdin = '' } = {}): Promise<CommandAnswer> {
     return this.ask('exec', { command, stdin, ...(node && { node }) });
   }
 
-  /** Breaks or mends something: "crash node1", "cut node1 node2", "undo". Answers what was done. */
+  /**
+   * Injects or undoes a fault: "crash node1", "cut node1 node2", "undo". Returns a description of what was
+   * done.
+   */
   async chaos(line: string): Promise<string> {
     return (await this.ask<{ readonly text: string }>('chaos', { line })).text;
   }
 
   /**
-   * Has time pass at full speed: seconds, or until something is so, such as "service web 3/3", "node node2 Down"
-   * or "ok COMMAND". Rejects if it is not so within `seconds` of the cluster's time (90), as `node` sees it.
+   * Advances time at full speed, by a number of seconds or until a condition is met, such as "service web
+   * 3/3", "node node2 Down" or "ok COMMAND". Rejects if the condition isn't met, as seen from `node`, within
+   * `seconds` of cluster time (default: 90).
    */
   async wait(what: string | number, { node = '', seconds = 90 } = {}): Promise<void> {
     const body = typeof what === 'number' ? { seconds: what } : { for: what, seconds };
@@ -114,7 +118,7 @@ export class Swarm {
     await this.ask('clock', { speed });
   }
 
-  /** Writes all that has happened to a file, which the page opens under My runs, Import. */
+  /** Saves the run so far to a file, which the page opens under My runs, Import. */
   async saveRun(file: string): Promise<void> {
     writeFileSync(file, await this.fetch('run'));
   }

@@ -1,4 +1,4 @@
-/** What runs in containers: interpreters, servers, the programs of lessons. */
+/** Guest programs, which run in containers: interpreters, servers and tutorial applications. */
 export { guestPrograms } from './servers';
 export { loadPart, type PartName } from './parts';
 export * from './limits';

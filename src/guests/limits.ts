@@ -1,4 +1,4 @@
-/** What of the guests only stands in for the real thing, for those who tell of it beforehand. */
+/** The guest features that are only placeholders, exported for code that warns about them in advance. */
 export { STAND_INS, limitOfNpmProgram } from './builders';
 export { isNodePackageByName } from './javascript/npm/registry';
 export { pythonPackageAhead } from './python/packages/ahead';

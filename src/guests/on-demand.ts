@@ -1,7 +1,7 @@
 /**
- * Programs whose code is loaded when a machine first runs them (parts.ts lists them). The program that asks
- * waits for it at one virtual instant. It asks each time, also when the code is there: so a machine goes on
- * alike either way.
+ * Programs whose code is lazy-loaded when a node first runs them (listed in parts.ts). The requesting program
+ * waits without virtual time advancing. The request is made even if the code is already loaded, to keep runs
+ * deterministic.
  */
 import type { LoadAnswer, LoadJob } from '../api';
 import { sized, sys, type Program, type ProgramSize, type ProgramTable } from '../linux/kernel';

@@ -1,6 +1,7 @@
 /**
- * What is no part of the first load: languages and servers. To add one, give it a line in `PARTS` and a file in
- * parts/ that has its programs. A name is followed by what its start takes: microseconds, and kilobytes of memory.
+ * Lazy chunks that are not in the initial bundle: languages and servers. To add one, add a line to `PARTS`
+ * and a file with its programs to parts/. Each name is followed by its startup cost: microseconds, then
+ * kilobytes of memory.
  */
 import type { Program, ProgramTable } from '../linux/kernel';
 import { onDemand, provide } from './on-demand';

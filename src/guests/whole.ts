@@ -1,4 +1,7 @@
-/** All parts at once (parts.ts), for hosts that have the code beside them and answer machines without waiting. */
+/**
+ * All lazy chunks (parts.ts) loaded eagerly, for hosts that have the code locally and respond to nodes
+ * synchronously.
+ */
 import { provide } from './on-demand';
 import { programs as databases } from './parts/databases';
 import { programs as go } from './parts/go';

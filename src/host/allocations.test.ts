@@ -1,4 +1,4 @@
-/** Programs that ask for too much memory end as real ones do, or name the simulator's limit. */
+/** Programs that allocate too much memory either fail as real ones do or report the simulator's limit. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { InlineCluster } from './inline';
 
@@ -9,7 +9,7 @@ const ARRAY = 'not simulated: an array of more than 33,554,432 items';
 const NODE = 'not simulated: more than 512 MiB of program data on one node';
 const PHP = 'Fatal error: Allowed memory size of 134217728 bytes exhausted';
 
-/** Flags of `docker run`, the program, its exit code, and a part of its output. */
+/** `docker run` flags, the program, its exit code, and part of its output. */
 type Case = readonly [flags: string, code: string, exitCode: number, output: string | RegExp];
 
 interface Language {

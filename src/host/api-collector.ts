@@ -1,6 +1,4 @@
-/**
- * Gathers one Engine API exchange into a whole response.
- */
+/** Collector that buffers one Engine API exchange into a complete response. */
 import { concatBytes, decodeUtf8 } from '../lib/base';
 import type { ApiHead } from '../api';
 import type { ApiHandlers, ApiResponse } from './cluster-host';
@@ -39,7 +37,7 @@ export class ApiCollector implements ApiHandlers {
     this.done?.(this.response());
   }
 
-  /** What came so far; status 0 where no head did. */
+  /** The response received so far; the status is 0 if no headers have arrived. */
   response(): CollectedResponse {
     const { status, headers } = this.headOfAnswer ?? { status: 0, headers: {} };
     return new CollectedResponse(status, headers, concatBytes(this.parts));

@@ -1,17 +1,17 @@
 /**
- * Runs a command line in a copy of the whole cluster, at full speed, and puts everything back: nothing of
- * it is logged, printed or seen. Only between two windows.
+ * Dry runs: runs a command line at full speed in a copy of the whole cluster, then restores everything.
+ * Nothing is logged, printed or shown. Only valid between two simulation windows.
  */
 import { deepClone } from '../lib/base';
 import type { SimulationLoop } from '../sim/loop';
 import type { Fleet } from './fleet';
 import type { ExecAnswer, ExecRequest } from './messages';
 
-/** No mark of the past has this number. */
+/** A snapshot number that the history never uses. */
 const ASIDE = -1;
-/** Those that are logged count from 1. */
+/** Logged execs are numbered from 1. */
 const EXEC = 'x0';
-/** The page waits meanwhile. */
+/** Wall-clock limit; the page waits during the dry run. */
 const WALL_MS = 4_000;
 const LIMIT_US = 20_000_000;
 

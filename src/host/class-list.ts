@@ -1,15 +1,15 @@
-/** What a backend tells a teacher of the clusters of the class. */
+/** The list of a class's clusters that a backend sends to the teacher. */
 import type { NodeState } from './cluster-host';
 
 export interface ClassCluster {
-  /** Counted since the class began; what one calls a cluster that has no name. */
+  /** Sequence number since the class began, used to refer to an unnamed cluster. */
   readonly number: number;
   readonly id: string;
-  /** Its pupil's; '' for who came by the link for anybody. */
+  /** The student's name; '' for someone who joined through the open link. */
   readonly name: string;
-  /** Whether it is the teacher's own. */
+  /** Whether this is the teacher's own cluster. */
   readonly own: boolean;
-  /** Where its pages are; '' while nobody looks. */
+  /** Where the cluster's pages are connected from; '' while nobody is viewing it. */
   readonly from: string;
   readonly ageMs: number;
   readonly idleMs: number;
@@ -21,18 +21,18 @@ export interface ClassCluster {
 export interface ClassList {
   readonly limit: number;
   readonly waiting: number;
-  /** What stands on all pages; '' if nothing. */
+  /** The message shown on all pages; '' if there is none. */
   readonly announcement: string;
   readonly clusters: readonly ClassCluster[];
 }
 
-/** What a pupil may use; the backend's own limits hold beside it. */
+/** A student's quota. The backend's own limits also apply. */
 export interface StudentTerms {
-  /** When the link ends. */
+  /** When the link expires. */
   readonly until: number;
   readonly machines?: number | undefined;
   readonly diskBytes?: number | undefined;
-  /** For which the cluster may run, all lessons together. */
+  /** Total time that the cluster may run, across all lessons. */
   readonly timeMs?: number | undefined;
 }
 
@@ -43,14 +43,14 @@ export interface ListedStudent {
   readonly list: string;
   readonly terms: StudentTerms;
   readonly usedMs: number;
-  /** What follows `?join=` in the link. */
+  /** The value after `?join=` in the link. */
   readonly token: string;
 }
 
 export interface ClassRoster {
   readonly pupils: readonly ListedStudent[];
-  /** Of the link for anybody; '' while that is closed. */
+  /** Token of the open link, which anyone can use; '' while that link is disabled. */
   readonly openToken: string;
-  /** What any cluster may have; no disk where that is not counted. */
+  /** Limits for any cluster; the disk limit is absent if disk usage is not tracked. */
   readonly most: { readonly machines: number; readonly diskBytes?: number };
 }

@@ -1,6 +1,6 @@
 /**
- * The one interface through which the page, the labs and the headless programs drive a cluster, be it
- * simulated on one thread, in workers, or made of real engines.
+ * The single interface through which the page, the labs and the headless programs drive a cluster, whether it
+ * is simulated on one thread, simulated in workers, or made of real engines.
  */
 import type {
   ApiHead,
@@ -13,26 +13,26 @@ import type {
 } from '../api';
 import type { Fault, SavedRun } from '../sim/loop';
 
-/** What this kind of cluster can do; the page shows why it cannot do the rest. */
+/** The features that this kind of cluster supports. The page explains why the others are unavailable. */
 export interface Capabilities {
-  /** Pause, single events, any speed. */
+  /** Pausing, single-stepping and speed control. */
   readonly pacing: boolean;
   readonly rewind: boolean;
-  /** Raft, packets and the like. */
+  /** Inspection of Raft, packets and similar internals. */
   readonly xray: boolean;
-  /** The machines are there for this page: they can be broken, added, and their files written. */
+  /** The nodes belong to this page: it can break them, add more, and write their files. */
   readonly own: boolean;
-  /** The engines take commands that change something. */
+  /** The engines accept commands that change state. */
   readonly change: boolean;
-  /** Verbs of `chaos` that do not work on it, and why. */
+  /** `chaos` verbs that don't work on this cluster, with the reasons. */
   readonly refuses: Refusals;
 }
 
 export type Refusals = Readonly<Record<string, string>>;
 
 /**
- * What a backend offers: machines made for a member, or a swarm that was there before, to be looked at or (by
- * this member) changed too.
+ * The kind of backend: nodes created for a member, or an existing swarm that this member can either only view
+ * or also change.
  */
 export type RealBackend = 'rooms' | 'visited' | 'shared';
 
@@ -42,7 +42,7 @@ export interface ClusterOptions {
   readonly hub: 'real' | 'stand-in';
 }
 
-/** Virtual time against wall time. 0 is paused, Infinity as fast as it goes. */
+/** Ratio of virtual time to wall time. 0 is paused; Infinity is as fast as possible. */
 export type Speed = number;
 
 export interface ClockState {
@@ -52,7 +52,7 @@ export interface ClockState {
   readonly paused: boolean;
 }
 
-/** A message on the LAN, for the picture. */
+/** A message in flight on the LAN, for visualization. */
 export interface Flight {
   readonly id: number;
   readonly from: string;
@@ -61,12 +61,12 @@ export interface Flight {
   readonly label: string;
   readonly kind?: MessageKind | undefined;
   readonly sentAt: number;
-  /** When it arrives; undefined if it is lost. */
+  /** Arrival time; undefined if the message is lost. */
   readonly arrivesAt: number | undefined;
   readonly cause: number;
 }
 
-/** State of a link between two machines, one way. */
+/** State of one direction of a link between two nodes. */
 export interface LinkState {
   readonly from: string;
   readonly to: string;
@@ -81,7 +81,7 @@ export interface NodeState {
   readonly address: string;
   readonly power: 'on' | 'off';
   readonly frozen: boolean;
-  /** What else is wrong with it, and the chaos line that mends each. */
+  /** The link's other faults, each with the chaos command that fixes it. */
   readonly faults: readonly Fault[];
 }
 
@@ -92,24 +92,24 @@ export interface XrayEvent {
   readonly record: XrayRecord;
 }
 
-/** An outside input, as the log keeps it: with it and the seed the run repeats. */
+/** An external input as recorded in the log. The inputs and the seed together reproduce the run. */
 export interface LoggedInput {
   readonly id: number;
   readonly at: number;
-  /** `return`: keys that end a line; `room`: a machine more or less. */
+  /** `return`: keystrokes that end a line; `room`: a node added or removed. */
   readonly kind: 'keys' | 'return' | 'chaos' | 'room' | 'other';
-  /** Node it went to, or '' for the network. */
+  /** The target node, or '' for the network. */
   readonly node: string;
   /** "docker service create ...", "chaos cut node1 node3" */
   readonly label: string;
-  /** Input that asked for the demonstration of which this is a step. */
+  /** If this input is a step of a demo, the input that requested the demo. */
   readonly by?: number;
 }
 
 /**
- * One update of the page, about every 100 ms of wall time while something happens. `screens` holds the
- * machines that changed; records that did not change keep their identity. Flights, X-ray events, inputs
- * and traffic are those since the update before; the first update after `subscribe` holds every screen.
+ * One page update, sent about every 100 ms of wall time while there is activity. `screens` holds the nodes
+ * that changed; unchanged records keep their identity. Flights, X-ray events, inputs and traffic cover the
+ * time since the previous update. The first update after `subscribe` holds every screen.
  */
 export interface ClusterUpdate {
   readonly clock: ClockState;
@@ -121,40 +121,43 @@ export interface ClusterUpdate {
   readonly inputs: readonly LoggedInput[];
   /** Messages by channel since the last update. */
   readonly traffic: Readonly<Record<Channel, number>>;
-  /** After a return to the past: how far the run is known, in virtual microseconds. */
+  /** After seeking back: how far the recorded run extends, in virtual microseconds. */
   readonly knownUntil: number | undefined;
 }
 
-/** A run that somebody keeps, from the first input on that they do not have. */
+/** An incremental update for a saved run, starting at the first input that the receiver doesn't have. */
 export interface RunPart {
-  /** How many inputs before these stay as they are. */
+  /** The number of earlier inputs that stay unchanged. */
   readonly from: number;
   readonly run: SavedRun;
 }
 
-/** Told of travels in time. */
+/** Listeners for time travel. */
 export interface SeekHandlers {
-  /** The cluster is back at `at`: what is known of later instants has not happened yet. */
+  /** The cluster was rewound to `at`; anything known about later times has not happened yet. */
   readonly rewound: (at: number) => void;
-  /** Somebody did something new at `at`; `run` is the run as it had gone on, for `loadRun`. */
+  /** New input at `at` branched the run. `run` is the abandoned branch, for `loadRun`. */
   readonly wayLeft: (run: string, at: number) => void;
-  /** A run that is repeated has shown something else than when it was saved, before `at`. */
+  /** A replay diverged from the saved run at some point before `at`. */
   readonly strayed?: (at: number) => void;
-  /** `loadRun` was given a run whose machines are not to be had here; the cluster is as before. */
+  /** `loadRun` was given a run whose simulator build is unavailable here; the cluster is unchanged. */
   readonly noMachines?: (machines: string, run: string, at: number | undefined) => void;
 }
 
 export interface TerminalHandlers {
-  /** A screen that takes its time over drawing says when it has; the cluster waits for it. */
+  /** For flow control, a slow terminal can signal when it has finished drawing; the cluster waits for it. */
   data(text: string): void | Promise<void>;
   closed(): void;
-  /** `edit` ran here; `isPrinted` where any printed text could have said so. */
+  /**
+   * Called when `edit` runs in this terminal. `isPrinted` means the request came from terminal output, so any
+   * printed text could have triggered it.
+   */
   edit?(path: string, isPrinted: boolean): void;
-  /** Time has changed: `text` is all that the terminal shows now, printed for that size. */
+  /** Called after a seek: `text` is the terminal's entire contents, rendered for the given size. */
   rewound?(text: string, state: TerminalState, size?: TerminalSize): void;
 }
 
-/** Of a terminal after a travel in time: `to come` will be opened, `never` belongs to another run. */
+/** A terminal's state after a seek: `to come` will be opened later, and `never` belongs to another run. */
 export type TerminalState = 'open' | 'ended' | 'to come' | 'never';
 
 export interface TerminalSize {
@@ -188,33 +191,36 @@ export interface ApiResponse {
 
 export interface ClusterHost {
   readonly can: Capabilities;
-  /** Its machines are those of an earlier release, because the run that was opened needs them. */
+  /** Whether the cluster uses an earlier release's simulator build, because the loaded run requires it. */
   readonly isOlder: boolean;
-  /** Rejects when the world broke (a worker is gone). */
+  /** Rejects if the simulation has failed (a worker died). */
   start(): Promise<void>;
   stop(): Promise<void>;
 
   subscribe(listener: (update: ClusterUpdate) => void): () => void;
-  /** Told when the cluster stopped for good, with a text for the report. */
+  /** The listener is called when the cluster fails permanently, with a message for the report. */
   onFailure(listener: (message: string) => void): () => void;
-  /** Told what the page should say of the cluster as a whole ("2 ahead of you"); '' takes it back. */
+  /**
+   * The listener receives cluster-wide notices for the page to show ("2 ahead of you"); '' clears the notice.
+   */
   onNotice(listener: (text: string, offline: boolean) => void): () => void;
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal;
   /** The Engine API of a node, as a local client would use it. */
   openApi(node: string, request: ApiRequest, handlers: ApiHandlers): ApiExchange;
-  /** One exchange to its end. */
+  /** Sends one request and waits for the complete response. */
   requestApi(node: string, request: ApiRequest): Promise<ApiResponse>;
 
   /**
-   * One read of a machine's state: a GET of the Engine API, or a path under `/xray/` (api/look.ts). It is
-   * no input: nothing is logged, time may stand still. Status 0 where it cannot be answered at once.
+   * Reads a node's state: a GET on the Engine API, or a path under `/xray/` (api/look.ts). This is not an
+   * input, so nothing is logged and it works while paused. The status is 0 if the request can't be answered
+   * immediately.
    */
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
-  /** A file on the machine's own disk, made or replaced as root would. */
+  /** Creates or replaces a file on the node's own disk, as root. */
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
 
-  /** One chaos command line ("cut node1 node3", "crash node2"); answers what it did or the error. */
+  /** Runs one chaos command line ("cut node1 node3", "crash node2") and returns its output or error. */
   chaos(line: string): Promise<{ readonly text: string; readonly exitCode: number }>;
   addNode(): Promise<string>;
   removeNode(node: string): Promise<void>;
@@ -222,20 +228,20 @@ export interface ClusterHost {
   setSpeed(speed: Speed): void;
   pause(): void;
   resume(): void;
-  /** One event, while paused. */
+  /** Runs one event while paused. */
   stepEvent(): void;
 
-  // With `can.rewind`:
-  /** Goes to an instant, past or to come, and stops time there. A new input then takes another way. */
+  // These methods require `can.rewind`:
+  /** Seeks to a past or future time and pauses there. New input then branches the run. */
   seek(at: number): Promise<void>;
   onSeek(handlers: SeekHandlers): () => void;
-  /** Seed, scenario and inputs as text: with it the run repeats, here or in another page. */
+  /** Serializes the seed, scenario and inputs, which reproduce the run here or in another page. */
   saveRun(): Promise<string>;
-  /** The same for who keeps it as it grows: `known` inputs are there, the last of them is `lastId`. */
+  /** Incremental save: the caller already has `known` inputs, the last of which is `lastId`. */
   saveRest(known: number, lastId: number): Promise<RunPart>;
   /**
-   * Goes to an instant of a saved run, its end if none is given, with the machines that it was made of. False if
-   * the text is no run, or if its machines are not to be had (`TravelHandlers.noMachines`).
+   * Seeks to a time in a saved run (by default its end), using the simulator build that it was recorded with.
+   * Returns false if the text is not a run or if that build is unavailable (`TravelHandlers.noMachines`).
    */
   loadRun(run: string, at?: number): Promise<boolean>;
 }

@@ -1,7 +1,7 @@
 /**
- * What runs in the conductor's worker: the driver, reached over two ports that the page sends first,
- * one for control (comlink) and one for streams (raw batches). comlink listens to all that comes over
- * its port, so the two are never one.
+ * The simulation loop's worker. It runs the driver, reached over two ports that the page sends first: one for
+ * control (comlink) and one for streams (raw batches). The ports must be separate because comlink listens to
+ * every message on its port.
  */
 import { expose, transfer } from 'comlink';
 import type { ApiRequest, LookAnswer } from '../api';
@@ -13,15 +13,18 @@ import { serveNodes, type WorkerScope } from './node-worker';
 import { asking, type Ask } from './questions';
 import { WorkerFleet, type WorkerLike } from './worker-fleet';
 
-/** The first and only message to the worker itself. */
+/** The first and only message sent directly to the worker. */
 export interface Ports {
   readonly control: MessagePort;
   readonly streams: MessagePort;
-  /** Held by the page as long as it is there; a worker of several pages does not end with one of them. */
+  /**
+   * A lock that the page holds for its lifetime, because a worker shared by several pages outlives each of
+   * them.
+   */
   readonly lock?: string;
 }
 
-/** A driver whose answers to looks go on without a copy: no machine holds their bytes. */
+/** A driver that transfers the results of reads instead of copying them, since no node holds their bytes. */
 class ServedDriver extends ClusterDriver {
   override async look(node: string, request: ApiRequest): Promise<LookAnswer> {
     const answer = await super.look(node, request);
@@ -29,7 +32,7 @@ class ServedDriver extends ClusterDriver {
   }
 }
 
-/** Machines on the conductor's own thread: what is read of them is copied, as on the way between workers. */
+/** Nodes on the simulation loop's own thread. Data read from them is copied, as it would be between workers. */
 class OwnFleet extends LocalFleet {
   override look(index: number, request: ApiRequest, now: number): LookAnswer {
     const answer = super.look(index, request, now);
@@ -37,7 +40,7 @@ class OwnFleet extends LocalFleet {
   }
 }
 
-/** Says where the machines of a cluster live. */
+/** Creates the fleet, which determines where a cluster's nodes run. */
 type MakeFleet = (plan: ClusterPlan, ask: Ask) => Eventually<Fleet>;
 
 /** Serves a cluster. */
@@ -54,16 +57,16 @@ function serve({ control, streams, lock }: Ports, makeFleet: MakeFleet): void {
   if (lock !== undefined) void navigator.locks.request(lock, () => driver.stop());
 }
 
-/** What comes with the machines' code. */
+/** Exports that are loaded with the simulator code. */
 export interface LoadedMachines {
   readonly makeMachine: MachineFactory;
   readonly compute: AsyncComputer;
 }
 
 /**
- * What every worker of the page runs. The first message says which part it plays: with ports it is a
- * conductor, else it has machines. If all machines share one worker, that is the conductor's own: another
- * would only start later. A worker that several pages share has a port from each of them.
+ * The entry point of every worker of the page. The first message determines its role: with ports it runs the
+ * simulation loop, otherwise it hosts nodes. If all nodes share one worker, they use the simulation loop's,
+ * since another worker would only start later. A worker shared by several pages has a port from each.
  */
 export function serveEither(
   scope: WorkerScope & { onconnect?: ((event: MessageEvent) => void) | null },
@@ -84,7 +87,7 @@ export function serveEither(
   };
 }
 
-/** Messages that come before the machines' code has been loaded wait for it. */
+/** Messages that arrive before the simulator code has loaded are queued. */
 async function serveNodesSoon(
   scope: WorkerScope,
   first: unknown,

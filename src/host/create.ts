@@ -1,7 +1,4 @@
-/**
- * Makes a cluster of the kind that was asked for. Nothing of the simulator is loaded on the page's own
- * thread unless the cluster is to live there.
- */
+/** Cluster factory. No simulator code is loaded on the page's main thread unless the cluster runs there. */
 import { DEFAULT_SCENARIO, nodeAddress, nodeName, type Scenario } from '../sim/loop';
 import type {
   Capabilities,
@@ -17,23 +14,23 @@ import type { SimulatedHost } from './sim-host';
 import type { OpenSocket } from './socket-connection';
 import { connectWorker } from './worker-connection';
 
-/** `shared`: in one worker with the clusters of all frames of a page that are so made. */
+/** `shared`: one worker runs the clusters of all frames on a page that use this kind. */
 export type HostKind = 'inline' | 'worker' | 'pool' | 'shared';
 
 export interface HostOptions
   extends ClusterOptions, Partial<Omit<Scenario, 'seed' | 'nodes' | 'hub'>> {
-  /** 1 if not said. */
+  /** Defaults to 1. */
   readonly speed?: Speed;
   readonly paused?: boolean;
-  /** No machine starts before `loadRun`. */
+  /** If set, no node starts before `loadRun`. */
   readonly awaitsRun?: boolean;
-  /** Workers of the pool; one less than there are processors if not said. */
+  /** Size of the worker pool; defaults to the number of CPUs minus one. */
   readonly workers?: number;
-  /** Name of the machines; today's if not said. `loadRun` changes to those of its run. */
+  /** Name of the simulator build; defaults to the current one. `loadRun` switches to the run's build. */
   readonly machines?: string;
 }
 
-/** The cluster starts with `start()`; listeners may subscribe before. */
+/** The cluster starts on `start()`; listeners can subscribe before that. */
 export function createHost(kind: HostKind, options: HostOptions): SimulatedHost {
   const {
     speed = 1,
@@ -44,14 +41,14 @@ export function createHost(kind: HostKind, options: HostOptions): SimulatedHost 
     ...change
   } = options;
   const scenario: Scenario = { ...DEFAULT_SCENARIO, ...change };
-  // Older machines that are asked for inline share one worker.
+  // If an older build is requested inline, its nodes share one worker.
   const workers = kind === 'pool' ? (asked ?? poolSize()) : kind === 'worker' ? 0 : 1;
   const connectTo = (name: string) => connectionTo(name, kind);
   const plan = { scenario, speed, paused, workers, machines, awaitsRun };
   return new MessageHost(plan, connectTo(machines), undefined, connectTo);
 }
 
-/** To today's machines at once, for the page's first seconds count. */
+/** Connects to the current build immediately, because page startup time matters. */
 function connectionTo(machines: string, kind: HostKind): Connect {
   if (machines === TODAYS) return connectionOf(kind);
   return async (receive, broke) => {
@@ -60,7 +57,7 @@ function connectionTo(machines: string, kind: HostKind): Connect {
   };
 }
 
-/** Real engines run in real time, and show what their API tells. */
+/** Real engines run in real time and show only what their API reports. */
 const REAL = { pacing: false, rewind: false, xray: false, refuses: {} };
 const BACKENDS: Readonly<Record<RealBackend, Capabilities>> = {
   rooms: { ...REAL, own: true, change: true },
@@ -68,7 +65,7 @@ const BACKENDS: Readonly<Record<RealBackend, Capabilities>> = {
   visited: { ...REAL, own: false, change: false },
 };
 
-/** A cluster of real engines, at the backend with that WebSocket address. */
+/** Creates a cluster of real engines on the backend at this WebSocket URL. */
 export function createRealHost(
   address: string,
   nodes: number,
@@ -88,7 +85,7 @@ export function createRealHost(
   );
 }
 
-/** The machines that a new cluster has, before it has told of them. */
+/** The nodes of a new cluster, before it has reported them. */
 export function firstNodes(count: number): readonly NodeState[] {
   return Array.from({ length: count }, (_, i) => ({
     name: nodeName(i + 1),
@@ -117,7 +114,7 @@ function connectionOf(kind: HostKind): Connect {
   };
 }
 
-/** One processor is left to the page and to the conductor, which rarely work at once. */
+/** Leaves one CPU for the page and the simulation loop, which are rarely busy at the same time. */
 function poolSize(): number {
   return Math.max(1, (globalThis.navigator?.hardwareConcurrency ?? 2) - 1);
 }

@@ -1,10 +1,10 @@
 /**
- * Runs a cluster against the wall clock: the conductor, its fleet of machines, pacing, and the streams
- * to the page. It lives on the conductor's own thread (a worker, or the page's for the inline host) and
- * sleeps until the next thing is due.
+ * The driver, which runs a cluster against the wall clock: the simulation loop, its fleet of nodes, pacing,
+ * and the streams to the page. It runs on the simulation loop's thread (a worker, or the page's thread for
+ * the inline host) and sleeps until the next event is due.
  *
- * What comes from outside is kept until the window under way has ended; then it gets the instant that
- * the cluster has reached, is written into the log, and is stepped at once, paused or not.
+ * External input is queued until the current window ends. It is then stamped with the cluster's current time,
+ * logged, and processed immediately, even while paused.
  */
 import { SimulationLoop, parseRun, serialiseRun } from '../sim/loop';
 import type { ChaosAnswer, Exported, Plan, SavedRun } from '../sim/loop';
@@ -32,17 +32,17 @@ import { TerminalLog } from './terminal-log';
 import { FlowControl } from './flow-control';
 import { UpdateMaker } from './update-maker';
 
-/** Wall time after which the thread looks at its messages. */
+/** Wall time after which the thread yields to handle messages. */
 const SLICE_MS = 10;
-/** Longest time that a timer of the host runs; Infinity is no time for setTimeout. */
+/** Maximum duration of a host timer; setTimeout can't handle Infinity. */
 const MAX_REST_MS = 60_000;
-/** On a travel only the clock is of interest: the page hears of it this much later. */
+/** During a seek only the clock matters, so updates to the page are delayed by this much. */
 const SEEK_PAUSE_MS = 300;
 const DEFAULT_EXEC_US = 120_000_000;
 
 type TerminalOpening = Omit<Extract<ToCluster, { kind: 'terminal-open' }>, 'node'>;
 
-/** Something to be done between two windows. */
+/** An operation to run between two windows. */
 type Operation = () => Eventually<void>;
 
 export class ClusterDriver implements ClusterControl {
@@ -55,13 +55,16 @@ export class ClusterDriver implements ClusterControl {
   private terminals = new TerminalLog();
   private marks = new RunMarks();
   private readonly flowControl = new FlowControl();
-  /** After a return to the past, until the run is back where it had been or takes another way. */
+  /** Set after seeking back, until the run catches up or branches. */
   private known: KnownRun | undefined;
-  /** Terminals are shown once the cluster has got to where it was sent. */
+  /** Set during a seek. Terminals are shown once the cluster reaches the target time. */
   private travelling = false;
-  /** Time stands only since a travel: it goes on when somebody does something new. */
+  /** Paused by a seek; resumes on new input. */
   private goesOn = false;
-  /** Newest input of a run that was loaded or gone back to: what it asks of a page, it has asked before. */
+  /**
+   * The newest input of a loaded or rewound run. Requests to the page up to this input were already made
+   * once.
+   */
   private lastLoaded = 0;
   private operations: Operation[] = [];
   private readonly execs = new Execs();
@@ -70,7 +73,7 @@ export class ClusterDriver implements ClusterControl {
   private wake: (() => void) | undefined;
   private stopped = false;
   private begun = false;
-  /** Messages of the page so far, and the last of those that a loaded run has made void. */
+  /** The count of messages received from the page, and the last one that a loaded run has invalidated. */
   private received = 0;
   private outdated = 0;
   private readonly turn = new TaskTurn();
@@ -95,12 +98,12 @@ export class ClusterDriver implements ClusterControl {
     if (!plan.awaitsRun) await this.begin();
   }
 
-  /** Starts the machines, and time. */
+  /** Starts the nodes and the clock. */
   private async begin(): Promise<void> {
     this.begun = true;
-    // What the boot took needs no mark: the beginning is one.
+    // Boot time doesn't count toward a snapshot, since the start of the run already serves as one.
     await this.runWindows(0, Infinity);
-    // A terminal that the page opened meanwhile shows its prompt before the first screens are drawn.
+    // A terminal that the page opened in the meantime shows its prompt before the first screens are drawn.
     await this.performAll();
     this.flush();
     this.pacer.anchor(performance.now(), this.loop.now);
@@ -167,7 +170,8 @@ export class ClusterDriver implements ClusterControl {
       this.leaveKnownRun();
       this.loop.give(node, { kind: 'write-file', path, data, mode });
     });
-    // An input has no answer, so one looks at what has become of it. A frozen machine takes it later.
+    // Inputs have no response, so read the file back to check the result. A frozen node processes the input
+    // later.
     if (this.loop.nodes.some(({ config, frozen }) => config.name === node && frozen)) return;
     const query = `path=${encodeURIComponent(path)}&offset=${data.length}`;
     const { status, headers } = await this.look(node, jsonRequest('GET', `/xray/files?${query}`));
@@ -273,7 +277,8 @@ export class ClusterDriver implements ClusterControl {
     else {
       this.begun = true;
       await travel();
-      // What the page opened meanwhile it has from the run, or opens again once it is told.
+      // Terminals that the page opened in the meantime either come from the run or are reopened once the page
+      // is notified.
       this.outdated = this.received;
       void this.runLoop();
     }
@@ -282,7 +287,7 @@ export class ClusterDriver implements ClusterControl {
 
   // --- streams
 
-  /** What the page sent, in order. */
+  /** Receives the page's messages, in order. */
   receive(batch: readonly ToCluster[]): void {
     for (const message of batch) {
       if (message.kind === 'terminal-drawn') {
@@ -300,7 +305,7 @@ export class ClusterDriver implements ClusterControl {
       void this.perform(() => {
         if (number <= this.outdated) return;
         if (!changesNothing(message)) this.leaveKnownRun();
-        // Another size of a terminal is no new deed, and yet another picture.
+        // Resizing a terminal doesn't branch the run, but it does change the output.
         else if ('terminal' in message) this.marks.leave(this.loop.now, this.terminals);
         if (input.kind === 'terminal-data') this.marks.typed(input.data, this.loop.edge());
         this.loop.give(node, this.isOpen(input) ? { ...input, kind: 'terminal-resize' } : input);
@@ -310,13 +315,13 @@ export class ClusterDriver implements ClusterControl {
 
   // --- within
 
-  /** The page opens a terminal that a loaded run has: the two have crossed. */
+  /** True if the page opens a terminal that the loaded run already has, because the two messages crossed. */
   private isOpen(input: Omit<ToCluster, 'node'>): input is TerminalOpening {
     const { kind, terminal } = input as TerminalOpening;
     return kind === 'terminal-open' && this.terminals.get(terminal).state === 'open';
   }
 
-  /** A traveller looks around before time goes on. */
+  /** Pauses after a seek, so that the user can look around. */
   private stand(): void {
     this.goesOn ||= this.pacer.running;
     this.pacer.setPaused(true, performance.now(), this.loop.now);
@@ -334,14 +339,14 @@ export class ClusterDriver implements ClusterControl {
     return { ...run, until: Math.max(run.until, this.known?.until ?? 0) };
   }
 
-  /** From the latest mark before it, or from the beginning. */
+  /** Replays from the latest snapshot before the target time, or from the start. */
   private async goTo(run: SavedRun, at: number): Promise<void> {
     const newest = this.loop.log.newestId();
     const mark = this.history.restore(run, at);
     this.loop = mark?.loop ?? new SimulationLoop(run.scenario);
     const { loop } = this;
     loop.load({ ...run, inputs: run.inputs.slice(loop.given().length) });
-    // The page tells inputs by their numbers, those on ways that were left too.
+    // The page identifies inputs by number, including those on abandoned branches.
     loop.log.numberBeyond(newest);
     this.terminals = mark?.terminals ?? new TerminalLog();
     this.marks = new RunMarks(run.marks, loop.now, (strayed) =>
@@ -365,7 +370,7 @@ export class ClusterDriver implements ClusterControl {
     this.send([{ kind: 'arrived', terminals, lastCall: lastCallOf(run) }]);
   }
 
-  /** What is new was not done the first time: the run as it had gone on is left. */
+  /** New input wasn't part of the original run, so the recorded future is abandoned. */
   private leaveKnownRun(): void {
     const run = this.known?.leave(this.savedRun());
     this.known = undefined;
@@ -375,7 +380,7 @@ export class ClusterDriver implements ClusterControl {
     this.goesOn = false;
   }
 
-  /** Has something done between two windows, and the inputs that it gave stepped. */
+  /** Runs an operation between two windows, then processes the inputs that it produced. */
   private perform(operation: Operation): Promise<void> {
     return new Promise((resolve) => {
       this.operations.push(async () => {
@@ -403,7 +408,7 @@ export class ClusterDriver implements ClusterControl {
     }
   }
 
-  /** Towards the instant that belongs to the wall time; false if that takes longer than a slice. */
+  /** Advances to the virtual time that matches wall time; returns false if that takes longer than one slice. */
   private async catchUp(): Promise<boolean> {
     const { pacer, loop } = this;
     if (!pacer.running) return true;
@@ -412,7 +417,7 @@ export class ClusterDriver implements ClusterControl {
     const isHeld = () => this.flowControl.isFull;
     const reached = isHeld() || (await this.advance(target, nowMs + SLICE_MS, isHeld));
     if (!isHeld()) return reached && target !== Infinity;
-    // What is missed meanwhile is not made up for.
+    // Don't catch up on the wall time that passed in the meantime.
     pacer.anchor(performance.now(), loop.now);
     return true;
   }
@@ -426,7 +431,7 @@ export class ClusterDriver implements ClusterControl {
     }
   }
 
-  /** At full speed until an instant or a condition. */
+  /** Runs at full speed until a time is reached or a condition holds. */
   private async rush(until: number, done: () => boolean): Promise<void> {
     await this.advance(this.loop.edge(), Infinity);
     while (!this.stopped && !done()) {
@@ -441,7 +446,7 @@ export class ClusterDriver implements ClusterControl {
     this.pacer.anchor(performance.now(), this.loop.now);
   }
 
-  /** Window after window; true when all before `limit` is done or `done` says so. */
+  /** Runs window after window; returns true once everything before `limit` has run or `done` returns true. */
   private async advance(limit: number, deadlineMs: number, done?: () => boolean): Promise<boolean> {
     const startedMs = performance.now();
     const reached = await this.runWindows(limit, deadlineMs, done);
@@ -536,7 +541,7 @@ export class ClusterDriver implements ClusterControl {
     this.send([{ kind: 'update', update: { ...update, knownUntil: this.known?.until } }]);
   }
 
-  /** Until a message comes. */
+  /** Resolves when a message arrives. */
   private woken(): Promise<void> {
     return new Promise((resolve) => {
       this.wake = () => {

@@ -1,6 +1,6 @@
 /**
- * Command lines that a headless program runs on nodes of a paced cluster: gathers what they print and
- * tells when they have ended, or when their time is up.
+ * Command lines that a headless program runs on the nodes of a paced cluster. Collects their output and
+ * reports when they exit or time out.
  */
 import type { Exported } from '../sim/loop';
 import type { ExecAnswer } from './messages';
@@ -37,7 +37,7 @@ export class ExecRecord {
 
 type ExecOutput = Extract<Exported['output'], { kind: 'exec-output' | 'exec-exit' }>;
 
-/** All that are under way. */
+/** All running execs. */
 export class Execs {
   private readonly records = new Map<string, ExecRecord>();
   private lastId = 0;
@@ -57,7 +57,7 @@ export class Execs {
     }
   }
 
-  /** Gives up those whose time is up, or all. */
+  /** Aborts the execs that have timed out, or all of them. */
   expire(now: number, all = false): void {
     for (const [exec, record] of this.records) {
       if (!all && now < record.deadline) continue;

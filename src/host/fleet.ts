@@ -1,6 +1,6 @@
 /**
- * Where the machines of a cluster live: on this thread, or in workers. The driver has them run their
- * share of each window and looks at their screens between windows; it does not know where they are.
+ * The fleet, which hosts a cluster's nodes on this thread or in workers. The driver has the nodes run their
+ * part of each window and reads their screens between windows, without knowing where they run.
  */
 import { NO_BYTES, assert, encodeUtf8, noteFault } from '../lib/base';
 import type { ApiRequest, LookAnswer, Machine, MachineConfig } from '../api';
@@ -12,27 +12,27 @@ export type Eventually<T> = T | Promise<T>;
 export interface Fleet {
   add(index: number, config: MachineConfig): void;
   run(work: readonly NodeWork[]): Eventually<readonly NodeResult[]>;
-  /** Throws a machine away and answers its digest. */
+  /** Discards a node and returns its digest. */
   remove(index: number): Eventually<string>;
-  /** What has changed on the screens of these nodes; `whole` sends all of it. */
+  /** Returns the changes to these nodes' screens; with `whole`, the complete screens. */
   observe(indices: readonly number[], whole: boolean): Eventually<readonly ScreenPatch[]>;
-  /** One read of a machine that leaves no trace. */
+  /** Reads from a node without side effects. */
   look(index: number, request: ApiRequest, now: number): Eventually<LookAnswer>;
-  /** Digests of all that went in and out, by position. */
+  /** Digests of each node's inputs and outputs, by index. */
   digests(): Eventually<ReadonlyMap<number, string>>;
-  /** Keeps copies of all machines as they are, under a number. */
+  /** Takes a snapshot of all nodes under this number. */
   keep(mark: number): void;
-  /** Puts the machines back to copies of those; without a number there are none. */
+  /** Restores the nodes from copies of a snapshot. Without a number, removes all nodes. */
   restore(mark: number | undefined): void;
-  /** Throws kept copies away. */
+  /** Discards a snapshot. */
   forget(mark: number): void;
   stop(): void;
 }
 
-/** Carries out computations for machines; may take its wall time, no virtual time passes. */
+/** Runs computations for nodes. It may take wall time, but no virtual time passes. */
 export type AsyncComputer = (job: unknown) => unknown;
 
-/** Machines on this thread. */
+/** Nodes on this thread. */
 export class LocalFleet implements Fleet {
   private runners = new Map<number, NodeRunner>();
   private readonly kept = new Map<number, ReadonlyMap<number, NodeRunner>>();
@@ -78,7 +78,7 @@ export class LocalFleet implements Fleet {
     return patches;
   }
 
-  /** A machine that cannot be shown goes on, with the screen that it had. */
+  /** If a node's screen can't be computed, the node keeps running with its previous screen. */
   private patchOf(machine: Machine): ScreenPatch | undefined {
     const { name } = machine.config;
     try {
@@ -124,7 +124,7 @@ export class LocalFleet implements Fleet {
     this.kept.clear();
   }
 
-  /** Goes on with a node that waits for a computation, as often as it does. */
+  /** Resumes a node each time it waits for a computation, until it finishes. */
   private async finish(runner: NodeRunner): Promise<NodeResult> {
     for (;;) {
       assert(this.compute, 'this host can compute for its machines');

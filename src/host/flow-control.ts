@@ -1,16 +1,16 @@
 /**
- * What terminals have been given and not drawn yet. A cluster whose page is behind waits with its time, so ^C is
- * answered as soon as one frame's output has been drawn. When it waits is no input of the run: the same happens at the
- * same virtual instants. Real terminals wait alone.
+ * Terminal flow control: tracks output that was sent but not yet drawn. A cluster pauses while its page is
+ * behind, so ^C takes effect as soon as one frame's output has been drawn. These pauses are not inputs of the
+ * run: the same events happen at the same virtual times. On real engines, only the terminal waits.
  */
 
-/** What a terminal of a machine prints in a frame (linux/kernel/costs.ts has 2 MB/s). */
+/** The amount that a node's terminal prints in one frame (2 MB/s in linux/kernel/costs.ts). */
 const FRAME_CHARACTERS = 32_768;
 
 export class FlowControl {
   private readonly characters = new Map<string, number>();
 
-  /** Some terminal has more to draw than it can in a frame. */
+  /** Whether any terminal has more pending output than it can draw in one frame. */
   get isFull(): boolean {
     for (const terminal of this.characters.keys()) if (this.isBehind(terminal)) return true;
     return false;
@@ -26,12 +26,12 @@ export class FlowControl {
 
   drawn(terminal: string, length: number): void {
     const rest = (this.characters.get(terminal) ?? 0) - length;
-    // What was given before a travel in time may be drawn after it.
+    // Output sent before a seek may be drawn after it.
     if (rest > 0) this.characters.set(terminal, rest);
     else this.characters.delete(terminal);
   }
 
-  /** Nobody will say what becomes of it: of one terminal, or of all. */
+  /** Drops the pending count of one terminal, or of all, when no acknowledgment will come. */
   forget(terminal?: string): void {
     if (terminal === undefined) this.characters.clear();
     else this.characters.delete(terminal);

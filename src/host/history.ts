@@ -1,16 +1,19 @@
 /**
- * The way back. A run is its seed and its inputs, so every instant of it can be reached again from the
- * beginning; marks, which are copies of the whole cluster, make that short. A mark belongs to every run
- * that begins like the one it was made in, so it also serves the ways that were left.
+ * Run history for seeking back. A run consists of its seed and its inputs, so any point can be reached by
+ * replaying from the start. Snapshots, which are copies of the whole cluster, shorten the replay. A snapshot
+ * is valid for every run with the same prefix, so it also serves abandoned branches.
  */
 import { deepClone } from '../lib/base';
 import type { SimulationLoop, SavedRun } from '../sim/loop';
 import type { Fleet } from './fleet';
 import { TerminalLog } from './terminal-log';
 
-/** Wall time that may be spent on a run before the next mark: about what a return to the past takes. */
+/** Wall time spent running between snapshots, which is roughly how long seeking back takes. */
 const MARK_AFTER_MS = 600;
-/** Of a large cluster, whose copy takes long, there are fewer: a run spends so many times more on itself. */
+/**
+ * Large clusters are slow to copy, so they get fewer snapshots: running time must be this multiple of
+ * snapshot time.
+ */
 const RUN_PER_MARK = 10;
 const MAX_MARKS = 16;
 
@@ -24,18 +27,18 @@ interface Mark {
 export class History {
   private marks: Mark[] = [];
   private spentMs = 0;
-  /** Wall time that the last mark took. */
+  /** Wall time that the last snapshot took. */
   private markMs = 0;
   private lastId = 0;
 
   constructor(private readonly fleet: Fleet) {}
 
-  /** Wall time that went into the run. */
+  /** Records wall time spent running. */
   spend(ms: number): void {
     this.spentMs += ms;
   }
 
-  /** Makes a mark if it is worth it; only between windows. */
+  /** Takes a snapshot if it is worthwhile. Call only between windows. */
   consider(loop: SimulationLoop, terminals: TerminalLog): void {
     if (this.spentMs < Math.max(MARK_AFTER_MS, RUN_PER_MARK * this.markMs)) return;
     this.spentMs = 0;
@@ -55,8 +58,8 @@ export class History {
   }
 
   /**
-   * Puts the machines back to the latest mark of that run which is not after `at`. Undefined if there is
-   * none: then there are no machines, and the run begins anew.
+   * Restores the nodes from the run's latest snapshot at or before `at`. Returns undefined if there is none;
+   * all nodes are then removed and the run starts over.
    */
   restore(run: SavedRun, at: number): Pick<Mark, 'loop' | 'terminals'> | undefined {
     const mark = this.marks.findLast((each) => each.at <= at && belongs(each, run));
@@ -68,7 +71,7 @@ export class History {
     return { loop, terminals: mark.terminals.copy() };
   }
 
-  /** The mark with the nearest neighbours goes; the first and the last stay. */
+  /** Drops the snapshot that is closest to its neighbors, always keeping the first and last. */
   private thin(): void {
     let least = 1;
     const gap = (i: number) => this.marks[i + 1]!.at - this.marks[i - 1]!.at;
@@ -78,7 +81,10 @@ export class History {
   }
 }
 
-/** Whether a run came by there: it had taken just the first of its inputs. */
+/**
+ * Whether the run passes through this snapshot, meaning the snapshot's inputs are exactly the run's inputs up
+ * to that time.
+ */
 function belongs({ at, loop }: Mark, { scenario, inputs }: SavedRun): boolean {
   const taken = loop.given();
   const next = inputs[taken.length];

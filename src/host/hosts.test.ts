@@ -33,7 +33,7 @@ afterEach(async () => {
   for (const host of started.splice(0)) await host.stop();
 });
 
-/** The same story on every host; answers the hash and the saved run. */
+/** Runs the same scenario on any host; returns the hash and the saved run. */
 async function story(
   host: MessageHost,
   tries?: readonly string[],
@@ -75,7 +75,7 @@ describe.each([
   ['inline', local],
   ['worker', worker],
 ])('the %s host', (_name, connect) => {
-  it('is not changed by what is tried in a copy', async () => {
+  it('is not affected by a dry run in a copy', async () => {
     const plain = await story(await open(local, 0));
     for (const [connect, workers] of [[local, 0] as const, [worker, 2] as const]) {
       const host = await open(connect, workers);
@@ -110,7 +110,7 @@ describe.each([
     expect([status, new TextDecoder().decode(body)]).toEqual([200, 'GET /_ping on node2']);
   });
 
-  it('tells the page what changed', async () => {
+  it('sends changes to the page', async () => {
     const host = await open(connect, 2);
     const updates: ClusterUpdate[] = [];
     await new Promise<void>((resolve) => {
@@ -129,8 +129,9 @@ describe.each([
     expect(last.screens['node1']?.images).not.toEqual([]);
   });
 
-  it('keeps to the pace and steps single events', async () => {
-    // Before the host starts: at 1x virtual time is never ahead of the wall's, however slow that is.
+  it('follows the set speed and steps through single events', async () => {
+    // Measured before the host starts: at 1x, virtual time never gets ahead of wall time, however slow the
+    // computer is.
     const before = performance.now();
     const host = await open(connect, 1, 1);
     await host.exec({ node: 'node1', command: 'wait' });

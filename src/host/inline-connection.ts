@@ -1,11 +1,9 @@
-/**
- * The real machines on this thread; loaded only when a cluster is to live here.
- */
+/** Connection to full simulated nodes on this thread; loaded only if a cluster runs here. */
 import { createMachine, hashHere, loadPart } from '../sim/node';
 import { jobsOf } from './jobs';
 import { connectLocal } from './local-connection';
 
-/** Scripts of the page lie in a folder beside the packs. */
+/** The page's scripts are in a directory next to the packs. */
 const script = new URL('assets/', globalThis.document?.baseURI ?? import.meta.url).href;
 
 export const connectInline = connectLocal(

@@ -1,16 +1,16 @@
-/** What machines ask of their host (api/machine.ts), where it may take its time. */
+/** Asynchronous handlers for the jobs that nodes request from their host (api/machine.ts). */
 import type { HashJob, LoadAnswer, LoadJob, PacksJob } from '../api';
 import type { PartName, loadPart } from '../sim/node';
 import type { AsyncComputer } from './fleet';
 import { fetchPacks } from './packs';
 
-/** Comes with the machines' code, which this file does not bring along. */
+/** Provided with the simulator code, which this file doesn't import. */
 interface Machines {
   readonly loadPart: typeof loadPart;
   readonly hashHere: (job: HashJob) => readonly Uint8Array[];
 }
 
-/** `script`: address of the machines' script. */
+/** `script`: URL of the simulator script. */
 export function jobsOf(
   { loadPart: load, hashHere }: Machines,
   script: string,

@@ -1,6 +1,6 @@
 /**
- * What is known to follow after a return to the past. As long as nobody does anything new, the run repeats;
- * the first new input leaves that way, which is kept as a run of its own, and takes another.
+ * The recorded future of a run after seeking back. The run replays as long as there is no new input. The
+ * first new input starts a new branch, and the old branch is kept as a separate run.
  */
 import { serialiseRun, type SimulationLoop, type OutsideInput, type SavedRun } from '../sim/loop';
 import type { TerminalSize } from './cluster-host';
@@ -17,12 +17,12 @@ export class KnownRun {
     this.lastId = loop.log.newestId();
   }
 
-  /** Whether the run has come to where it had been. */
+  /** Whether the replay has caught up with the end of the recorded run. */
   isOver(): boolean {
     return this.loop.now >= this.until;
   }
 
-  /** Takes another way from here; answers the run that was left, if anything was to be done on it. */
+  /** Branches here. Returns the abandoned run, if it had any inputs left. */
   leave(run: SavedRun): string | undefined {
     const { loop, until } = this;
     const left = loop.log.takeAhead(this.lastId);
@@ -32,14 +32,14 @@ export class KnownRun {
   }
 }
 
-/** Terminals that would have been opened later: the page has them already. */
+/** Terminals that would have been opened later; the page already has them open. */
 function openingsOf(left: readonly OutsideInput[]) {
   return left.flatMap(({ action }) =>
     action.kind === 'input' && action.input.kind === 'terminal-open' ? [action] : [],
   );
 }
 
-/** Looking, and the page's own furniture: what leaves a known run as it is. */
+/** True for messages that don't branch a recorded run: reads and the page's own UI housekeeping. */
 export function changesNothing(message: ToCluster): boolean {
   if (message.kind === 'api-request') return message.request.method === 'GET';
   return message.kind !== 'terminal-data' && message.kind !== 'api-data';
@@ -53,8 +53,8 @@ export function terminalsOf(run: SavedRun): string[] {
 }
 
 /**
- * How large each terminal was at that instant: its text has to be drawn in that size first, for shells break
- * their lines by it.
+ * Each terminal's size at that time. Its text must first be rendered at that size, because shells wrap lines
+ * to it.
  */
 export function sizesOf(run: SavedRun, at = run.until): ReadonlyMap<string, TerminalSize> {
   const sizes = new Map<string, TerminalSize>();
@@ -72,7 +72,7 @@ export function sized(text: TerminalText, sizes: ReadonlyMap<string, TerminalSiz
   return size ? { ...text, size } : text;
 }
 
-/** Highest number of an API call in a run; calls are named a1, a2, ... */
+/** The highest API call number in a run; calls are named a1, a2, ... */
 export function lastCallOf(run: SavedRun): number {
   let last = 0;
   for (const { action } of run.inputs) {

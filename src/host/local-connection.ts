@@ -1,6 +1,6 @@
 /**
- * Reaches a cluster on this very thread. Messages are delivered in a turn of their own, as those of a
- * worker are, so nobody is called back from within a call.
+ * Connection to a cluster on the same thread. As with a worker, messages are delivered in a separate event
+ * loop turn, so callbacks never run reentrantly.
  */
 import type { MachineFactory } from '../sim/loop';
 import { ClusterDriver } from './driver';

@@ -1,4 +1,4 @@
-/** Saved runs name their machines, and say what these showed. */
+/** Saved runs record their simulator build and checksums of its output. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { DEFAULT_SCENARIO, parseRun, type SavedRun } from '../sim/loop';
 import { createToyMachine } from '../sim/loop/testdata/toy-machine';
@@ -49,7 +49,7 @@ async function typedRun(machines: string): Promise<{ host: MessageHost; saved: S
   return { host, saved: parseRun(await host.saveRun())! };
 }
 
-it('compares what is shown with what was shown, every few lines', async () => {
+it('compares output with the recorded output every few lines', async () => {
   const { saved } = await typedRun('a');
   expect(saved.machines).toBe('a');
   expect(saved.marks!.map(([at]) => at)).toEqual([400_000, 800_000, 1_000_000]);
@@ -91,7 +91,7 @@ it('never resumes a run from a snapshot of other inputs with the same ids and ti
   expect(await page.traceHash()).toBe(await author.traceHash());
 });
 
-it('takes a new way with new marks', async () => {
+it('records new checksums on a new branch', async () => {
   const { host, saved } = await typedRun('a');
   await host.seek(450_000);
   await host.chaos('freeze node3');
@@ -102,7 +102,7 @@ it('takes a new way with new marks', async () => {
   expect(strayed).toEqual([]);
 });
 
-it('opens a run with the machines that it names', async () => {
+it('opens a run with the simulator build that it names', async () => {
   const { host, saved } = await typedRun('a');
   const hash = await host.traceHash();
   await host.loadRun(JSON.stringify(saved));
@@ -114,7 +114,7 @@ it('opens a run with the machines that it names', async () => {
   expect(reached).toEqual(['b']);
   expect(await host.traceHash()).toBe(hash);
   expect(parseRun(await host.saveRun())!.machines).toBe('b');
-  // The page never sees the cluster as it is before the run is in it.
+  // The page never sees the cluster's state before the run is loaded.
   expect(new Set(seen)).toEqual(new Set(['node1 node2 node3']));
 
   const { machines: _, ...unnamed } = saved;
@@ -122,7 +122,7 @@ it('opens a run with the machines that it names', async () => {
   expect(reached).toEqual(['b', '752ef0b']);
 });
 
-it('goes on as it was where the machines of a run are not to be had', async () => {
+it("keeps the current cluster if a run's simulator build is unavailable", async () => {
   const { host, saved } = await typedRun('a');
   const hash = await host.traceHash();
   const run = JSON.stringify({ ...saved, machines: 'gone' });

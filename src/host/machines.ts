@@ -1,21 +1,21 @@
 /**
- * Which machines a run is made of. Every release keeps its own as built files, so that a saved run shows for
- * ever what it showed (docs/saved-runs.md).
+ * Simulator builds of saved runs. Every release keeps its own build as static files, so that a saved run
+ * always shows the same output (docs/saved-runs.md).
  */
 
-/** Of runs that name none: they are older than names. */
+/** The build for runs that name none, because they predate build names. */
 export const FIRST = '752ef0b';
 
-/** The build puts the name in (vite.config.ts). */
+/** Injected at build time (vite.config.ts). */
 declare const DRYDOCK_MACHINES: string | undefined;
 
-/** While somebody works on them, machines have no name that would last. */
+/** Development builds have no permanent name. */
 export const UNRELEASED = 'development';
 
-/** Name of the machines that this program has within it. */
+/** Name of the simulator build bundled with this program. */
 export const TODAYS = typeof DRYDOCK_MACHINES === 'undefined' ? UNRELEASED : DRYDOCK_MACHINES;
 
-/** Name of the machines that a run needs; undefined if the text is no run. */
+/** Name of the simulator build that a run needs; undefined if the text is not a run. */
 export function machinesOf(run: string): string | undefined {
   try {
     const { version, machines = FIRST } = JSON.parse(run) as { version?: 1; machines?: string };
@@ -26,12 +26,12 @@ export function machinesOf(run: string): string | undefined {
   }
 }
 
-/** The same run for today's machines, which may make something else of it. */
+/** Retargets a run to the current build, which may produce different results. */
 export function onTodaysMachines(run: string): string {
   return JSON.stringify({ ...(JSON.parse(run) as object), machines: TODAYS });
 }
 
-/** A run needs machines that are not to be had here. */
+/** Error for a run that needs a simulator build that is unavailable here. */
 export class NoMachines extends Error {
   constructor(readonly machines: string) {
     super(`there are no machines ${machines} here`);

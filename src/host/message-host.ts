@@ -1,7 +1,7 @@
 /**
- * The page's side of a cluster: turns `ClusterHost` calls into messages, and messages into calls of
- * whoever waits for them. It is the same for a cluster on this thread, for one in workers and for one of
- * real engines; only the connection differs.
+ * The page's side of a cluster. Turns `ClusterHost` calls into messages and dispatches incoming messages to
+ * their handlers. It is the same for clusters on this thread, in workers and on real engines; only the
+ * connection differs.
  */
 import type { ApiRequest, LookAnswer } from '../api';
 import { ApiCollector } from './api-collector';
@@ -25,15 +25,15 @@ import { ScreenStore } from './screens';
 import { grown, type TerminalText } from './terminal-log';
 import type { ExecAnswer, ExecRequest, SimulatedHost } from './sim-host';
 
-/** A cluster that was reached. */
+/** An established connection to a cluster. */
 export interface Connection {
-  /** Calls of the control port; answers are promises. */
+  /** Methods of the control port; they return promises. */
   readonly control: ClusterControl;
   post(batch: readonly ToCluster[]): void;
   close(): void;
 }
 
-/** Reaches a cluster; `receive` gets its messages, `broke` is told when it is gone. */
+/** Connects to a cluster. `receive` gets its messages, and `broke` is called if it goes away. */
 export type Connect = (
   receive: (batch: readonly FromCluster[]) => void,
   broke: (message: string) => void,
@@ -49,7 +49,7 @@ const SIMULATED: Capabilities = {
 export class MessageHost implements SimulatedHost {
   private connection: Connection | undefined;
   private readonly terminals = new Map<string, TerminalHandlers>();
-  /** Terminals of a loaded run that the page has not opened yet, with all that they show. */
+  /** Terminals of a loaded run that the page has not opened yet, with their contents. */
   private readonly unopened = new Map<string, TerminalText>();
   private readonly calls = new Map<string, ApiHandlers>();
   private readonly listeners = new Set<(update: ClusterUpdate) => void>();
@@ -68,7 +68,7 @@ export class MessageHost implements SimulatedHost {
     private plan: ClusterPlan,
     private readonly connect: Connect,
     public can: Capabilities = SIMULATED,
-    /** Reaches machines of another release, where there may be some. */
+    /** Connects to another release's simulator build, if such builds may be available. */
     private readonly connectTo?: (machines: string) => Connect,
   ) {}
 
@@ -81,9 +81,9 @@ export class MessageHost implements SimulatedHost {
     if (refuses) this.can = { ...this.can, refuses };
   }
 
-  /** `broken` rejects if the cluster goes; only that of the connection in use is a failure of this one. */
+  /** `broken` rejects if the cluster goes away. Only a failure of the active connection fails this host. */
   private async reach(connect: Connect) {
-    // A backend may have something to say before it is reached.
+    // A backend may send messages before the connection is established.
     const made: { connection?: Connection } = {};
     const isInUse = () => made.connection === this.connection;
     let tellBroken: (error: Error) => void;
@@ -100,11 +100,14 @@ export class MessageHost implements SimulatedHost {
     return { connection, broken };
   }
 
-  /** Puts a cluster of other machines in the place of this one, which goes on until they stand. */
+  /**
+   * Replaces this cluster with one from another simulator build. The old cluster keeps running until the new
+   * one is ready.
+   */
   private async changeMachines(machines: string, connect: Connect): Promise<void> {
     const { speed, paused } = this.last?.clock ?? this.plan;
     const plan = { ...this.plan, machines, speed, paused, awaitsRun: true };
-    // Older ones do not know how to wait for their run, and start a machine meanwhile.
+    // Older builds can't wait for their run, so they start one node in the meantime.
     const scenario = { ...plan.scenario, nodes: 1 };
     const { connection, broken } = await this.reach(connect);
     await Promise.race([connection.control.start({ ...plan, scenario }), broken]);
@@ -144,7 +147,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   openTerminal(node: string, cols: number, rows: number, handlers: TerminalHandlers): HostTerminal {
-    // Named by its place, so that a saved run finds its terminals again in another page.
+    // Named by position, so that a saved run can find its terminals in another page.
     let number = 1;
     while (this.terminals.has(`${node}.${number}`)) number++;
     const terminal = `${node}.${number}`;
@@ -246,7 +249,7 @@ export class MessageHost implements SimulatedHost {
   }
 
   saveRest(known: number, lastId: number): Promise<RunPart> {
-    // What was typed a moment ago belongs to it.
+    // Flush first, so that input typed a moment ago is included.
     this.send();
     return this.control.saveRest(known, lastId);
   }
@@ -263,13 +266,13 @@ export class MessageHost implements SimulatedHost {
     } catch (error) {
       if (!(error instanceof NoMachines)) throw error;
       for (const { noMachines } of this.travellers) noMachines?.(error.machines, run, at);
-      // Machines that have waited for the run begin without it.
+      // Nodes that were waiting for the run start without it.
       return this.control.load('');
     }
     return this.control.load(run, at);
   }
 
-  /** Whether its machines are those of an earlier release, because a run needs them. */
+  /** Whether the cluster uses an earlier release's simulator build because a run requires it. */
   get isOlder(): boolean {
     return this.plan.machines !== undefined && this.plan.machines !== TODAYS;
   }
@@ -284,7 +287,7 @@ export class MessageHost implements SimulatedHost {
     return this.connection.control;
   }
 
-  /** Messages of one turn of the event loop travel together. */
+  /** Messages from one event loop turn are batched. */
   private post(message: ToCluster): void {
     this.outgoing.push(message);
     if (this.outgoing.length === 1) queueMicrotask(() => this.send());
@@ -304,7 +307,7 @@ export class MessageHost implements SimulatedHost {
           void this.print(message.terminal, message.data);
           break;
         case 'terminal-closed':
-          // It stays known: in the past it is open.
+          // Keep the terminal registered, since it is still open after seeking back.
           this.terminals.get(message.terminal)?.closed();
           break;
         case 'edit':
@@ -350,7 +353,7 @@ export class MessageHost implements SimulatedHost {
     }
   }
 
-  /** Exchanges that were under way belong to a time that has not come. */
+  /** Exchanges in progress belong to a future that hasn't happened after the rewind. */
   private rewind(at: number): void {
     for (const call of this.calls.values()) call.end();
     this.calls.clear();

@@ -1,6 +1,6 @@
 /**
- * Everything that crosses a worker border, as types. Streams (terminals, API exchanges, updates) go as
- * batches of raw messages over a port of their own; `ClusterControl` is called over another port.
+ * Types of all messages that cross a worker boundary. Streams (terminals, API exchanges, updates) are sent as
+ * batches of raw messages over their own port; `ClusterControl` is called over another port.
  */
 import type { ApiHead, ApiRequest, LookAnswer, MachineConfig } from '../api';
 import type { NodeResult, NodeWork, Scenario } from '../sim/loop';
@@ -10,8 +10,8 @@ import type { ScreenPatch } from './screens';
 import type { TerminalText } from './terminal-log';
 
 /**
- * Number of this form of the messages. A release keeps its machines, and a later page still talks to them: so
- * whatever changes here, or in the types that are named here, counts one up and is translated in
+ * Version of the message format. Each release keeps its simulator build, and later pages still talk to it. So
+ * any change here, or in the types referenced here, must increment this number and be translated in
  * older/messages.ts.
  */
 export const MESSAGES = 2;
@@ -39,7 +39,10 @@ export type ToCluster =
       readonly rows: number;
     }
   | { readonly kind: 'terminal-close'; readonly node: string; readonly terminal: string }
-  /** So much of what it was given stands on the screen: no input of the run, only a leave to go on. */
+  /**
+   * Flow control: this much of the output has been drawn. Not an input of the run; it only lets the run
+   * continue.
+   */
   | {
       readonly kind: 'terminal-drawn';
       readonly node: string;
@@ -59,7 +62,7 @@ export type ToCluster =
       readonly data: Uint8Array;
     }
   | { readonly kind: 'api-close-input'; readonly node: string; readonly call: string }
-  /** Answer to `fetch`: no input of the run by itself, but the machine that asked keeps it there. */
+  /** Response to `fetch`. Not an input by itself, but the requesting node records it in the run. */
   | {
       readonly kind: 'fetched';
       readonly fetch: number;
@@ -67,7 +70,7 @@ export type ToCluster =
     }
   | { readonly kind: 'api-hang-up'; readonly node: string; readonly call: string };
 
-/** An update before its screens are put together. */
+/** An update before its screens are reassembled. */
 export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links'> {
   readonly patches: readonly ScreenPatch[];
   /** Undefined if no link changed. */
@@ -78,46 +81,49 @@ export interface RawUpdate extends Omit<ClusterUpdate, 'screens' | 'links'> {
 export type FromCluster =
   | { readonly kind: 'terminal'; readonly terminal: string; readonly data: string }
   | { readonly kind: 'terminal-closed'; readonly terminal: string }
-  /** `edit FILE` ran in that terminal, at a Return of this page's reader. */
+  /** `edit FILE` ran in this terminal, after this page's user pressed Return. */
   | {
       readonly kind: 'edit';
       readonly terminal: string;
       readonly path: string;
-      /** Found in printed text, as machines of release 752ef0b have it: only the line that was typed tells whose wish it is. */
+      /**
+       * The request was found in terminal output, which is how release 752ef0b sends it. Only the typed line
+       * shows whether the user asked for it.
+       */
       readonly isPrinted?: boolean;
     }
-  /** A machine asks registries outside: the cluster stands still until `fetched` comes. */
+  /** A node requests data from an external registry. The cluster is paused until `fetched` arrives. */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'api-head'; readonly call: string; readonly head: ApiHead }
   | { readonly kind: 'api-data'; readonly call: string; readonly data: Uint8Array }
   | { readonly kind: 'api-end'; readonly call: string }
   | { readonly kind: 'update'; readonly update: RawUpdate }
-  /** Something that the page should say of the cluster as a whole; '' takes it back. */
+  /** A cluster-wide notice for the page to show; '' clears it. */
   | { readonly kind: 'notice'; readonly text: string; readonly offline?: boolean }
-  /** The cluster is back at that instant of its run, and goes on from it. */
+  /** The cluster was rewound to this time and continues from there. */
   | { readonly kind: 'rewound'; readonly at: number }
-  /** It has got to where it was sent: what the terminals show, and the number of the run's last API call. */
+  /** The seek has finished. Carries the terminals' contents and the number of the run's last API call. */
   | {
       readonly kind: 'arrived';
       readonly terminals: readonly TerminalText[];
       readonly lastCall: number;
     }
-  /** A run that is repeated shows something else than when it was saved: since about that instant. */
+  /** A replay diverged from the saved run at about this time. */
   | { readonly kind: 'strayed'; readonly at: number }
-  /** Somebody did something new in the past; the run as it had been, as `serialiseRun` writes it. */
+  /** New input in the past branched the run. Carries the abandoned run, in `serialiseRun` format. */
   | { readonly kind: 'way-left'; readonly run: string; readonly at: number }
   | { readonly kind: 'failure'; readonly message: string };
 
-/** How a cluster is to be run. */
+/** Options for running a cluster. */
 export interface ClusterPlan {
   readonly scenario: Scenario;
   readonly speed: Speed;
   readonly paused: boolean;
-  /** How many workers share the machines; 0 is one for each machine. */
+  /** Number of workers that share the nodes; 0 means one per node. */
   readonly workers: number;
-  /** What the machines are called, which stands in runs that are saved. */
+  /** Name of the simulator build, which is recorded in saved runs. */
   readonly machines?: string;
-  /** No machine starts before a run is loaded: that run brings its own. */
+  /** No node starts until a run is loaded, since that run defines its own nodes. */
   readonly awaitsRun?: boolean;
 }
 
@@ -126,22 +132,22 @@ export interface ExecRequest {
   readonly command: string;
   readonly stdin?: string;
   readonly tty?: { readonly cols: number; readonly rows: number };
-  /** Virtual time after which it is given up. */
+  /** Timeout in virtual time. */
   readonly timeoutUs?: number;
 }
 
 export interface ExecAnswer {
   readonly stdout: string;
   readonly stderr: string;
-  /** Undefined if the time was up first. */
+  /** Undefined on timeout. */
   readonly exitCode: number | undefined;
   readonly startedAt: number;
   readonly endedAt: number;
 }
 
-/** Control of a cluster; every call is answered once it has been carried out. */
+/** Control interface of a cluster. Each call resolves once it has been carried out. */
 export interface ClusterControl {
-  /** Answers what chaos cannot do there, if anything. */
+  /** Returns the chaos commands that this cluster doesn't support, if any. */
   start(plan: ClusterPlan): Promise<Refusals | void>;
   stop(): Promise<void>;
   setSpeed(speed: Speed): Promise<void>;
@@ -152,28 +158,31 @@ export interface ClusterControl {
   removeNode(node: string): Promise<void>;
   /** Sends a complete update now. */
   resend(): Promise<void>;
-  /** At full speed, whatever the pace, to that instant. */
+  /** Runs to that time at full speed, regardless of the set speed. */
   runTo(at: number): Promise<void>;
-  /** At full speed until the command has ended, or at the set pace where time goes by. */
+  /** Runs a command to completion: at full speed if paused, otherwise at the set speed. */
   exec(request: ExecRequest): Promise<ExecAnswer>;
-  /** The same in a copy of the cluster, at full speed: it leaves no trace. */
+  /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
   writeFile(node: string, path: string, data: Uint8Array, mode: number): Promise<void>;
-  /** One read of a machine that leaves no trace. */
+  /** Reads from a node without side effects. */
   look(node: string, request: ApiRequest): Promise<LookAnswer>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
-  /** The run so far, as `serialiseRun` writes it. */
+  /** Returns the run so far, in `serialiseRun` format. */
   save(): Promise<string>;
-  /** What the run has beyond its first `known` inputs, if the last of them is `lastId`; else the whole run. */
+  /**
+   * Returns the part of the run after its first `known` inputs if the last of them is `lastId`, and otherwise
+   * the whole run.
+   */
   saveRest(known: number, lastId: number): Promise<RunPart>;
-  /** Goes to an instant, past or to come, and stops time there. */
+  /** Seeks to a past or future time and pauses there. */
   seek(at: number): Promise<void>;
-  /** Goes to an instant of a saved run, its end if none is given; false if the text is none. */
+  /** Seeks to a time in a saved run (by default its end). Returns false if the text is not a run. */
   load(run: string, at?: number): Promise<boolean>;
 }
 
-/** From the conductor to a worker of machines. One answer belongs to each `run`, in order. */
+/** From the simulation loop to a node worker. Each `run` gets one response, in order. */
 export type ToNodes =
   | { readonly kind: 'add'; readonly index: number; readonly config: MachineConfig }
   | { readonly kind: 'run'; readonly work: readonly NodeWork[] }
@@ -196,18 +205,21 @@ export type ToNodes =
   | { readonly kind: 'restore'; readonly mark: number | undefined }
   | { readonly kind: 'forget'; readonly mark: number };
 
-/** The answers: one for each message that asks for something, in order. */
+/** Responses from a node worker: one per request, in order. */
 export type FromNodes =
   | { readonly kind: 'results'; readonly results: readonly NodeResult[] }
   | { readonly kind: 'digest'; readonly digest: string }
-  /** No answer yet: a machine asks first. */
+  /** Not the response yet: a node needs external data first. */
   | { readonly kind: 'fetch'; readonly fetch: number; readonly job: Question }
   | { readonly kind: 'screens'; readonly patches: readonly ScreenPatch[] }
   | { readonly kind: 'look'; readonly answer: LookAnswer }
   | { readonly kind: 'digests'; readonly digests: readonly (readonly [number, string])[] }
   | { readonly kind: 'failure'; readonly message: string };
 
-/** Of one message to a backend, in which bytes are base64. */
+/** Maximum size of a message to a backend, in which bytes are base64-encoded. */
 export const MESSAGE_MAX_BYTES = 64 << 20;
-/** Of a file in one: base64 takes four letters for three bytes, and the rest of the message needs room. */
+/**
+ * Maximum size of a file in a message. Base64 uses four characters for three bytes, and the rest of the
+ * message needs space too.
+ */
 export const MESSAGE_FILE_MB = (MESSAGE_MAX_BYTES >> 20) * 0.75 - 1;

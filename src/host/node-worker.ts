@@ -1,19 +1,19 @@
 /**
- * What runs in a worker of machines: it carries out windows as they come and answers each message in
- * order, also while a machine waits for a computation.
+ * The node worker. Runs windows as they arrive and responds to messages in order, even while a node is
+ * waiting for a computation.
  */
 import type { MachineFactory } from '../sim/loop';
 import { LocalFleet, type AsyncComputer } from './fleet';
 import type { FromNodes, ToNodes } from './messages';
 import { Questions, asking } from './questions';
 
-/** As much of a worker's global scope as is used here. */
+/** The subset of a worker's global scope that is used here. */
 export interface WorkerScope {
   postMessage(message: unknown, transfer?: Transferable[]): void;
   onmessage: ((event: MessageEvent) => void) | null;
 }
 
-/** Serves machines to the conductor that owns this worker. */
+/** Hosts nodes for the simulation loop that owns this worker. */
 export function serveNodes(
   scope: WorkerScope,
   makeMachine: MachineFactory,
@@ -44,7 +44,7 @@ export function serveNodes(
   };
 }
 
-/** The conductor waits for each answer before it asks again, so one at a time is under way. */
+/** The simulation loop waits for each response before sending again, so only one request is in flight. */
 function serve(
   fleet: LocalFleet,
   message: Exclude<ToNodes, { kind: 'fetched' }>,

@@ -1,6 +1,6 @@
 /**
- * Requests to package registries on behalf of nodes: only to origins that somebody has allowed, and without
- * credentials. A redirect is followed if its target is allowed too.
+ * Requests to package registries on behalf of nodes. They go only to origins that the user has allowed, and
+ * without credentials. A redirect is followed if its target is allowed too.
  */
 import type { FetchJob, FetchedFile, Missing } from '../api';
 import type { Ask } from './questions';
@@ -15,7 +15,7 @@ const NO_ANSWER: FetchedFile = { status: 0, data: '' };
 
 type MayAsk = (origin: string) => boolean | Promise<boolean>;
 
-/** `mayAsk`: whether somebody has allowed that origin. */
+/** `mayAsk`: whether the user has allowed that origin. */
 export const fetchWhere =
   (mayAsk: MayAsk): Ask =>
   async (job) => {
@@ -71,13 +71,16 @@ async function fetchOnce(url: string, { accept, as }: FetchJob): Promise<Fetched
   return { status, data, contentType };
 }
 
-/** What npm reads of a version. */
+/** The fields of a package version that npm reads. */
 const READ = [
   ...['dependencies', 'optionalDependencies', 'peerDependencies', 'peerDependenciesMeta', 'bin'],
   ...['engines', 'deprecated', 'license', 'tarball', 'integrity', 'shasum'],
 ];
 
-/** The run keeps what comes, and of a known package npm's registry tells megabytes. */
+/**
+ * Drops unused metadata, because the run stores every response and npm's registry returns megabytes for a
+ * popular package.
+ */
 function slim(text: string): string {
   if (!text.includes('"dist-tags"')) return text;
   try {

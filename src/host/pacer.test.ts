@@ -12,7 +12,7 @@ describe('pacing', () => {
     expect(pacer.target(2500, 600_000)).toBe(Infinity);
   });
 
-  it('stands still while paused and goes on without a jump', () => {
+  it('stops while paused and resumes without a jump', () => {
     const pacer = new Pacer(0, 2, false);
     pacer.setPaused(true, 100, 200_000);
     expect(pacer.target(9999, 200_000)).toBe(200_000);
@@ -21,14 +21,14 @@ describe('pacing', () => {
     expect(pacer.target(10_050, 200_000)).toBe(300_000);
   });
 
-  it('makes up for a hidden tab but not for a night', () => {
+  it('catches up after a hidden tab but not after a whole night', () => {
     const pacer = new Pacer(0, 1, false);
     expect(pacer.target(60_000, 0)).toBe(60_000_000);
     expect(pacer.target(8 * 3_600_000, 60_000_000)).toBe(150_000_000);
     expect(pacer.target(8 * 3_600_000 + 1000, 150_000_000)).toBe(151_000_000);
   });
 
-  it('does not race once a cluster that could not keep up has less to do', () => {
+  it("does not race ahead when an overloaded cluster's load drops", () => {
     const pacer = new Pacer(0, 1, false);
     let now = 0;
     // A tenth of the speed, for a minute.
@@ -39,7 +39,7 @@ describe('pacing', () => {
     expect(pacer.target(60_010, now)).toBe(now + 1_000_000);
   });
 
-  it('makes up for a sleep in slices, at whatever speed it can', () => {
+  it('catches up after a sleep in slices, as fast as it can', () => {
     const pacer = new Pacer(0, 1, false);
     let now = 0;
     for (let ms = 60_000; now < 59_000_000; ms += 10) {

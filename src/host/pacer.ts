@@ -1,14 +1,14 @@
 /**
- * Maps wall time to virtual time. It knows no clock: whoever owns one tells it the time. A computer
- * that slept, or cannot keep up, does not have to make up for all it missed.
+ * Maps wall time to virtual time. It has no clock of its own; the caller passes in the time. A computer that
+ * was asleep or can't keep up doesn't have to catch up on everything it missed.
  */
 import type { ClockState, Speed } from './cluster-host';
 
-/** A hidden tab is woken once a minute at worst; what is missed beyond this is forgotten. */
+/** A hidden tab is woken at least once a minute. Time missed beyond this limit is dropped. */
 const MAX_CATCH_UP_MS = 90_000;
-/** Who is not asked for so long slept, and may make up for it. */
+/** A gap this long between calls counts as a sleep, after which catching up is allowed. */
 const SLEPT_MS = 500;
-/** How far a cluster that is at work all the time may fall behind. Once it has less to do, it would race. */
+/** Maximum lag of a constantly busy cluster. Without a limit, it would race ahead once its load drops. */
 const MAX_LAG_MS = 1000;
 
 export class Pacer {
@@ -16,7 +16,7 @@ export class Pacer {
   private anchorUs = 0;
   private paused: boolean;
   private askedMs: number;
-  /** Up to here it is making up for a sleep. */
+  /** The virtual time up to which the pacer is catching up after a sleep. */
   private sleptUntilUs = 0;
 
   constructor(
@@ -29,7 +29,7 @@ export class Pacer {
     this.paused = paused;
   }
 
-  /** Virtual time goes by at all. */
+  /** Whether virtual time is advancing. */
   get running(): boolean {
     return !this.paused && this.speed > 0;
   }
@@ -52,7 +52,7 @@ export class Pacer {
     this.anchor(nowMs, nowUs);
   }
 
-  /** From here on virtual time goes with wall time. */
+  /** Synchronizes virtual time with wall time from this point on. */
   anchor(nowMs: number, nowUs: number): void {
     this.anchorMs = nowMs;
     this.anchorUs = nowUs;
@@ -60,7 +60,7 @@ export class Pacer {
     this.sleptUntilUs = 0;
   }
 
-  /** The virtual instant that belongs to this wall time; never before `nowUs`. */
+  /** The virtual time that corresponds to this wall time; never earlier than `nowUs`. */
   target(nowMs: number, nowUs: number): number {
     if (!this.running) return nowUs;
     if (this.speed === Infinity) return Infinity;
@@ -78,7 +78,7 @@ export class Pacer {
     return Math.max(nowUs, dueUs);
   }
 
-  /** Milliseconds of wall time until that virtual instant is due. */
+  /** Milliseconds of wall time until that virtual time is due. */
   waitMs(atUs: number, nowMs: number): number {
     if (!this.running || atUs === Infinity) return Infinity;
     if (this.speed === Infinity) return 0;

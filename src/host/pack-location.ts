@@ -1,2 +1,5 @@
-/** Whether packs lie within the page, not beside it: so in the page that is one file (scripts/build/single.ts). */
+/**
+ * Flag for packs that are embedded in the page rather than served next to it, as in the single-file build
+ * (scripts/build/single.ts).
+ */
 export const isWithinPage = false as boolean;

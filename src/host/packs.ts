@@ -1,24 +1,24 @@
 /**
- * Files that lie beside the machines' own and that machines ask for (`PacksJob`). Once fetched, the page's
- * service worker keeps them. What does not come, or comes otherwise than it was made, is no answer: the program
- * that asked says so.
+ * Packs: files served next to the simulator's own that nodes request (`PacksJob`). The page's service worker
+ * caches them after the first download. A missing or corrupted pack yields no result, and the requesting
+ * program reports the failure.
  */
 import type { HashJob, PacksAnswer, PacksJob } from '../api';
 
-/** Comes with the machines' code, which this file does not bring along. */
+/** Provided with the simulator code, which this file doesn't import. */
 type Hash = (job: HashJob) => readonly Uint8Array[];
 
-/** Letters of the digest at the end of a name. */
+/** The hex digest at the end of a name. */
 const DIGEST = /-([0-9a-f]{16})$/;
 
-/** Some servers answer with their first page instead of "not found". */
+/** Some servers return their index page instead of "not found". */
 function isPack(name: string, bytes: Uint8Array, hashHere: Hash): boolean {
   const [hash] = hashHere({ contents: [[bytes]] });
   const hex = Array.from(hash!.subarray(0, 8), (byte) => byte.toString(16).padStart(2, '0'));
   return DIGEST.exec(name)?.[1] === hex.join('');
 }
 
-/** `found`: what came, in the order of the names. */
+/** `found`: the downloaded packs, in the order of the names. */
 export function packsAnswer(
   { packs }: PacksJob,
   found: readonly (Uint8Array | undefined)[],
@@ -43,7 +43,7 @@ async function fetchPack(address: URL): Promise<Uint8Array | undefined> {
   }
 }
 
-/** `script`: address of the machines' script, which lies in a folder beside theirs. */
+/** `script`: URL of the simulator script, which is in a directory next to the packs' directory. */
 export async function fetchPacks(
   job: PacksJob,
   script: string,

@@ -1,4 +1,4 @@
-/** Packs that the page itself holds, if it is one file: workers cannot read it. */
+/** Packs embedded in the single-file page, which workers can't read. */
 import type { PacksAnswer, PacksJob } from '../api';
 
 export function packsOfPage({ packs }: PacksJob): PacksAnswer {

@@ -15,12 +15,12 @@ function check(before: unknown, after: unknown): unknown {
 }
 
 describe('patches', () => {
-  it('are none for what is equal', () => {
+  it('are undefined for equal values', () => {
     expect(diff({ a: [1, { b: 2 }] }, { a: [1, { b: 2 }] })).toBeUndefined();
     expect(diff(new Uint8Array([1]), new Uint8Array([1]))).toBeUndefined();
   });
 
-  it('leave untouched records identical', () => {
+  it('preserve the identity of untouched records', () => {
     const before = {
       nodes: [
         { ID: 'a', x: 1 },
@@ -38,7 +38,7 @@ describe('patches', () => {
     expect(result.nodes[2]).not.toBe(before.nodes[0]);
   });
 
-  it('know a field that is undefined from one that is not there', () => {
+  it('distinguish an undefined field from a missing one', () => {
     check({ a: undefined, b: 1 }, { b: undefined });
     check({ a: 1 }, { a: undefined });
     check({}, { a: undefined });

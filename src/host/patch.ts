@@ -1,10 +1,9 @@
 /**
- * Reversible differences between two states of plain data. They are what crosses the border between a
- * worker and the page: small, and applying one leaves untouched records identical, so that a view can
- * tell by `===` what it need not draw again.
+ * Reversible diffs between two states of plain data, sent from a worker to the page. They are small, and
+ * applying one preserves the identity of untouched records, so a view can use `===` to skip redrawing.
  */
 
-/** A value that came, went or was replaced: without `was` it is new, without `is` it is gone. */
+/** An added, removed or replaced value. It was added if `was` is absent, and removed if `is` is absent. */
 interface Replacement {
   readonly kind: 'value';
   readonly was?: unknown;
@@ -13,9 +12,9 @@ interface Replacement {
 
 export type Patch =
   | Replacement
-  /** An object, or a list of the same length without keys: what changed in it by name. */
+  /** Changes by field name in an object, or in a list without keys whose length is unchanged. */
   | { readonly kind: 'fields'; readonly fields: Readonly<Record<string, Patch>> }
-  /** A list of records with keys: their order before and after, if it changed, and what changed. */
+  /** Changes in a list of keyed records: the old and new order, if it changed, and the changed records. */
   | {
       readonly kind: 'records';
       readonly key: string;
@@ -23,12 +22,12 @@ export type Patch =
       readonly records: Readonly<Record<string, Patch>>;
     };
 
-/** Fields by which records of a list are told apart, the first that fits. */
+/** Candidate key fields for the records of a list; the first that fits is used. */
 const KEYS = ['ID', 'Id', 'raftId', 'index', 'name'];
 
 type PlainObject = Readonly<Record<string, unknown>>;
 
-/** What turns `before` into `after`; undefined if they are equal. */
+/** Returns the patch that turns `before` into `after`; undefined if they are equal. */
 export function diff(before: unknown, after: unknown): Patch | undefined {
   if (Object.is(before, after)) return undefined;
   if (Array.isArray(before) && Array.isArray(after)) return diffLists(before, after);
@@ -42,7 +41,7 @@ export function diff(before: unknown, after: unknown): Patch | undefined {
   return { kind: 'value', was: before, is: after };
 }
 
-/** The state after a patch; whatever the patch does not touch stays the very same. */
+/** Returns the patched state. Untouched values keep their identity. */
 export function applyPatch(before: unknown, patch: Patch): unknown {
   switch (patch.kind) {
     case 'value':
@@ -62,7 +61,7 @@ export function applyPatch(before: unknown, patch: Patch): unknown {
   }
 }
 
-/** The patch that takes another one back. */
+/** Returns the patch that undoes the given one. */
 export function invertPatch(patch: Patch): Patch {
   switch (patch.kind) {
     case 'value': {
@@ -163,7 +162,7 @@ function applyRecords(
   });
 }
 
-/** The field that tells the records of both lists apart; undefined if none does. */
+/** The field that uniquely identifies the records in both lists; undefined if there is none. */
 function keyOf(before: readonly unknown[], after: readonly unknown[]): string | undefined {
   return KEYS.find((key) => hasKey(before, key) && hasKey(after, key));
 }

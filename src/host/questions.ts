@@ -1,10 +1,10 @@
-/** What machines ask the world outside: the page answers, or whoever else runs the cluster. */
+/** Requests from nodes to the outside world, answered by the page or whatever else runs the cluster. */
 import type { FetchAnswer, FetchJob, PacksAnswer, PacksJob } from '../api';
 import type { AsyncComputer } from './fleet';
 import { isWithinPage } from './pack-location';
 
 export type Question = FetchJob | PacksJob;
-/** Undefined where nobody is asked. */
+/** Undefined if the request was not sent to anyone. */
 export type Reply = FetchAnswer | PacksAnswer | undefined;
 
 export type Ask = (job: Question) => Promise<Reply>;
@@ -15,7 +15,7 @@ const NOBODY: FetchAnswer = {
   why: 'who runs this cluster has allowed none',
 };
 
-/** Questions that somebody beyond a border between threads answers, by their numbers. */
+/** Pending requests that another thread answers, tracked by number. */
 export class Questions {
   private readonly waiting = new Map<number, (answer: Reply) => void>();
   private last = 0;

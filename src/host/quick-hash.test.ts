@@ -3,7 +3,7 @@ import { layersLab } from '../docker/engine';
 import { hashLargeWith } from '../sim/node';
 import { quickHasher } from './quick-hash';
 
-test('large contents have the same digest either way', async () => {
+test('large contents have the same digest in both implementations', async () => {
   const large = Uint8Array.from({ length: 200_000 }, (_, i) => (i * i) % 251);
   const plain = layersLab.digest(large);
   let used = 0;

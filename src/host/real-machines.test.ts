@@ -1,4 +1,6 @@
-/** The real machine on every host of Node: the same seed and inputs, the same hash. */
+/**
+ * Determinism of the full simulated node on every Node.js host: the same seed and inputs give the same hash.
+ */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { createHost, runTrace, type HostKind } from './create';
 import type { SimulatedHost } from './sim-host';
@@ -45,7 +47,7 @@ it('has the same hash inline, on two and three workers', async () => {
   expect(await hashOn('worker')).toBe(inline);
 }, 300_000);
 
-it('comes back from the past to the same instant, to the last bit', async () => {
+it('reaches exactly the same state after seeking back and forward', async () => {
   const { host, hash } = await runOn('inline');
   for (const history of [UNTIL_US - 1, UNTIL_US / 2, 0]) {
     await host.seek(history);

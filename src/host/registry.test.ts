@@ -1,4 +1,4 @@
-/** npm and pip at registries that somebody names: two mock servers on loopback. */
+/** npm and pip with custom registries, using two mock servers on loopback. */
 import { createHash } from 'node:crypto';
 import { createServer, type RequestListener, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -161,13 +161,13 @@ test.each([
   'echo "@school:registry=\\${R}/ok/" >.npmrc; npm install',
   'npm config set @school:registry $R/ok; npm install --registry $R/page-503',
   'npm install --@school:registry $R/ok',
-])('npm asks the registry of a scope: %s', async (script) => {
+])("npm uses a scope's registry: %s", async (script) => {
   const name = '@school/left-behind';
   expect(await npm(`${script} ${name}`, name)).toMatch(INSTALLED);
   expect(asked[0]).toBe(`${registry}/ok/@school%2fleft-behind`);
 });
 
-test('npm installs no placeholder for what the registry lacks', async () => {
+test('npm installs no placeholder for a package that the registry lacks', async () => {
   const project = (request: string) => `echo "{\\"dependencies\\":{${request}}}" >package.json`;
   const install = 'npm install --registry $R/ok';
   expect(await npm(`${project('\\"left-behind\\":\\"^2\\"')}; ${install}`)).toContain('ETARGET');
@@ -245,7 +245,7 @@ test('the run replays without the registry', async () => {
   expect(asked).toEqual([]);
 });
 
-test('no registry is asked without permission', async () => {
+test('no registry is contacted without permission', async () => {
   const closed = newHost();
   await closed.start();
   expect(await npmAt('ok', closed)).toMatch(/registry .* was not asked: .*allowed none[^]*E404/);

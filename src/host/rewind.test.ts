@@ -1,4 +1,4 @@
-/** Travels in time: the run repeats, and takes another way where somebody does something new. */
+/** Time travel: the run replays, and branches on new input. */
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { DEFAULT_SCENARIO, parseRun, serialiseRun } from '../sim/loop';
 import { createToyMachine } from '../sim/loop/testdata/toy-machine';
@@ -38,7 +38,7 @@ describe.each([
   ['inline', local],
   ['worker', worker],
 ])('the %s host', (_name, connect) => {
-  it('comes back to where it was, to the last bit', async () => {
+  it('returns to exactly the same state', async () => {
     const host = await open(connect);
     await host.runTo(200_000);
     await host.chaos('freeze node3');
@@ -60,7 +60,7 @@ describe.each([
     expect(await other.loadRun('{}')).toBe(false);
   });
 
-  it('begins with a run that was kept as it grew', async () => {
+  it('starts from a run that was saved incrementally', async () => {
     const host = await open(connect);
     const first = await host.saveRest(0, 0);
     await host.chaos('freeze node3');
@@ -83,7 +83,7 @@ describe.each([
     expect(shown).toEqual(['never']);
   });
 
-  it('leaves the known run at the first new input, and can return to it', async () => {
+  it('branches at the first new input, and can return to the original run', async () => {
     const host = await open(connect);
     const left: string[] = [];
     host.onSeek({ rewound: () => undefined, wayLeft: (run) => left.push(run) });
@@ -98,7 +98,7 @@ describe.each([
     expect(left).toHaveLength(1);
     await host.loadRun(left[0]!, 400_000);
     expect(await host.traceHash()).toBe(hash);
-    // Numbers are given once, whichever way they were given on.
+    // Input IDs are never reused, even across branches.
     const { id } = parseRun(left[0]!)!.inputs.at(-1)!;
     await host.chaos('freeze node2');
     expect(parseRun(await host.saveRun())?.inputs.at(-1)?.id).toBe(id + 2);

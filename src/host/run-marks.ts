@@ -1,26 +1,26 @@
 /**
- * Checksums that a run carries of what its terminals showed, every few commands. Where the run is repeated they
- * are compared, so nobody takes another run for the saved one. A mark speaks of what was printed before its
- * instant: that is the same however time was cut into windows.
+ * Checksums of terminal output, stored in a run every few commands. A replay compares them, so that a
+ * diverging run is not mistaken for the saved one. A checksum covers the output before its timestamp, which
+ * doesn't depend on how time was split into windows.
  */
 import type { RunMark } from '../sim/loop';
 import type { TerminalLog } from './terminal-log';
 
-/** Lines typed from one mark to the next. */
+/** Lines typed between two checksums. */
 const LINES_PER_MARK = 4;
 
 export class RunMarks {
-  /** Marks that the run has come by; those behind them are still to be compared. */
+  /** Number of checksums that the run has passed; the rest are still to be compared. */
   private passed: number;
   private all: RunMark[];
   private lines = 0;
-  /** Instant of a mark that can be made once nothing before it is outstanding. */
+  /** Time of the next checksum, which is taken once no earlier output is pending. */
   private due: number | undefined;
 
   constructor(
     known: readonly RunMark[] = [],
     now = -1,
-    /** Told once, of the first mark that does not hold. */
+    /** Called once, for the first checksum that doesn't match. */
     private strayed?: (at: number) => void,
   ) {
     this.all = [...known];
@@ -28,13 +28,13 @@ export class RunMarks {
     if (this.passed < 0) this.passed = known.length;
   }
 
-  /** Somebody typed something at that instant. */
+  /** Records input typed at this time. */
   typed(data: string, at: number): void {
     if (!data.includes('\r')) return;
     if (++this.lines % LINES_PER_MARK === 0) this.due ??= at;
   }
 
-  /** Time has come to `now`, and nothing is printed any more before it. */
+  /** Called when time reaches `now` and no more output can precede it. */
   pass(now: number, terminals: TerminalLog): void {
     for (; this.passed < this.all.length && this.all[this.passed]![0] <= now; this.passed++) {
       const [at, sum] = this.all[this.passed]!;
@@ -48,13 +48,13 @@ export class RunMarks {
     this.due = undefined;
   }
 
-  /** From here on terminals may show something else. */
+  /** Called when terminal output may differ from the recording from here on. */
   leave(now: number, terminals: TerminalLog): void {
     this.pass(now, terminals);
     this.all.length = this.passed;
   }
 
-  /** All of them, and one of the run's end where nothing is known to follow. */
+  /** Returns all checksums, plus one for the end of the run if there is no recorded future. */
   at(now: number, terminals: TerminalLog): readonly RunMark[] {
     this.pass(now, terminals);
     const isEnd = this.passed === this.all.length && (this.all.at(-1)?.[0] ?? -1) < now;

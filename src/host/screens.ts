@@ -1,23 +1,23 @@
 /**
- * Screens on their way from the machines to the page: where a machine lives, its screen is compared
- * with the one sent before, and only the difference goes out, with a number. A page that misses a number
- * asks for everything again.
+ * Screen synchronization from nodes to the page. Each screen is diffed against the previous one where its
+ * node runs, and only the diff is sent, with a sequence number. A page that misses a number requests
+ * everything again.
  */
 import type { NodeScreen } from '../api';
 import { applyPatch, diff, type Patch } from './patch';
 
 export interface ScreenPatch {
   readonly node: string;
-  /** Counts up from 0 for each node; 0 carries the whole screen. */
+  /** Per-node sequence number; patch 0 carries the whole screen. */
   readonly number: number;
   readonly patch: Patch;
 }
 
-/** Beside the machines: remembers what was sent. */
+/** The node side: remembers what was sent. */
 export class ScreenSource {
   private readonly sent = new Map<string, { screen: NodeScreen; number: number }>();
 
-  /** What has changed since the last call; undefined if nothing has. */
+  /** Returns the changes since the last call; undefined if there are none. */
   patch(node: string, screen: NodeScreen): ScreenPatch | undefined {
     const before = this.sent.get(node);
     const change = diff(before?.screen, screen);
@@ -27,18 +27,18 @@ export class ScreenSource {
     return { node, number, patch: change };
   }
 
-  /** The next patch carries the whole screen. */
+  /** Makes the next patch carry the whole screen. */
   forget(node?: string): void {
     if (node === undefined) this.sent.clear();
     else this.sent.delete(node);
   }
 }
 
-/** On the page: puts the screens together again. */
+/** The page side: reassembles the screens. */
 export class ScreenStore {
   private readonly known = new Map<string, { screen: NodeScreen; number: number }>();
 
-  /** Applies patches; false when one is missing and everything has to be asked for. */
+  /** Applies patches. Returns false if one is missing, so that everything must be requested again. */
   apply(patches: readonly ScreenPatch[]): boolean {
     let complete = true;
     for (const { node, number, patch } of patches) {
@@ -47,7 +47,7 @@ export class ScreenStore {
         complete = false;
         continue;
       }
-      // A whole screen again may still be the same in most of its records.
+      // Even when a whole screen is resent, most of its records may be unchanged.
       const screen = (
         number === 0 ? settle(before?.screen, patch) : applyPatch(before?.screen, patch)
       ) as NodeScreen;

@@ -1,6 +1,7 @@
 /**
- * Reaches a cluster in the one worker that all frames of a page share: the machines' code is there once, and each
- * cluster has but its own state. It ends with the frame, which holds a lock as long as it is there.
+ * Connection to a cluster in the worker that all frames of a page share. The simulator code is loaded once,
+ * and each cluster adds only its own state. The cluster ends with its frame, which holds a lock for its
+ * lifetime.
  */
 import type { Connect } from './message-host';
 import { connectWorker } from './worker-connection';
@@ -13,7 +14,10 @@ export const connectShared: Connect = async (receive, broke) => {
   return connect(receive, broke);
 };
 
-/** False where there are no locks: in pages by plain HTTP, and where a reader lets frames of other sites have nothing. */
+/**
+ * Returns false if locks are unavailable: on pages served over plain HTTP, or if the user blocks storage for
+ * third-party frames.
+ */
 async function hold(lock: string): Promise<boolean> {
   const manager = navigator.locks as LockManager | undefined;
   return new Promise((resolve) => {

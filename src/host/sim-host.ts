@@ -1,6 +1,6 @@
 /**
- * What a simulated cluster can do beyond `ClusterHost`: headless programs run command lines to their
- * end, go to an instant at full speed, and compare runs by their hash.
+ * Features of a simulated cluster beyond `ClusterHost`. Headless programs use them to run command lines to
+ * completion, advance to a time at full speed, and compare runs by hash.
  */
 import type { ClockState, ClusterHost } from './cluster-host';
 import type { ExecAnswer, ExecRequest } from './messages';
@@ -9,16 +9,19 @@ import type { Ask } from './questions';
 export type { ExecAnswer, ExecRequest };
 
 export interface SimulatedHost extends ClusterHost {
-  /** Paused: at full speed until the command has ended. Running: at the set pace. */
+  /** Runs a command to completion: at full speed if paused, otherwise at the set speed. */
   exec(request: ExecRequest): Promise<ExecAnswer>;
-  /** The same in a copy of the cluster, at full speed: it leaves no trace. */
+  /** Runs a command at full speed in a copy of the cluster, without side effects. */
   attempt(request: ExecRequest): Promise<ExecAnswer>;
-  /** At full speed, whatever the pace, to that virtual instant. */
+  /** Runs to that virtual time at full speed, regardless of the set speed. */
   runTo(at: number): Promise<void>;
   /** Sends subscribers a complete update now, instead of at the next regular time. */
   refresh(): Promise<void>;
   clock(): Promise<ClockState>;
   traceHash(): Promise<string>;
-  /** Asks registries of packages for machines, which stand still meanwhile. Nobody is asked if it is not set. */
+  /**
+   * Queries package registries on behalf of nodes, which are paused meanwhile. If it is not set, no registry
+   * is contacted.
+   */
   fetchOutside: Ask;
 }

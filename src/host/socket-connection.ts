@@ -1,6 +1,6 @@
 /**
- * Reaches a cluster of real engines: the same messages as those to a worker, as JSON over one WebSocket to
- * the backend (`npm run real`). Calls of the control carry a number, which their answers repeat.
+ * Connection to a cluster of real engines. Sends the same messages as to a worker, as JSON over one WebSocket
+ * to the backend (`npm run real`). Control calls carry an ID that their responses echo.
  */
 import { fromJson, toJson } from '../lib/base';
 import {
@@ -27,11 +27,11 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** Nobody has said why. */
+/** Used when no reason was given. */
 export const LOST = 'The connection to the backend is lost';
 const TOO_LARGE = `a real machine takes files of up to ${MESSAGE_FILE_MB} MB from the page`;
 
-/** A program that is no page makes its own socket, with the cookie of its member. */
+/** A client other than a page opens its own socket, with its member's cookie. */
 export type OpenSocket = (address: string) => WebSocket;
 
 export function connectSocket(
@@ -46,7 +46,7 @@ export function connectSocket(
       let closing = false;
       const send = (message: ToBackend) => {
         const text = toJson(message);
-        // The backend would hang up.
+        // The backend would close the connection.
         if (text.length > MESSAGE_MAX_BYTES) throw new Error(TOO_LARGE);
         socket.send(text);
       };
@@ -55,7 +55,7 @@ export function connectSocket(
           send({ call: ++calls, name, args });
           waiting.set(calls, { resolve: done, reject: failed });
         });
-      // Comlink does the same for workers: a method is whatever is called.
+      // Any property is treated as a method, as Comlink does for workers.
       const control = new Proxy({} as ClusterControl, {
         get: (_target, name) =>
           name === 'then' ? undefined : (...args: unknown[]) => call(String(name), args),

@@ -1,12 +1,12 @@
 /**
- * A connection to real engines that outlives gaps: a moment without wifi, a page that comes back from the browser's
- * history, a backend that is restarted. The cluster is still there; the shells are not, so terminals get new ones.
+ * A connection to real engines that survives interruptions: a Wi-Fi dropout, a page restored from browser
+ * history, or a backend restart. The cluster survives but its shells don't, so terminals get new ones.
  */
 import type { ClusterControl, FromCluster, ToCluster } from './messages';
 import type { Connect, Connection } from './message-host';
 import { LOST } from './socket-connection';
 
-/** It is tried again for a minute. */
+/** Retries last for one minute. */
 const TRIES = 60;
 const TRY_MS = 1000;
 const NEW_SHELL = '\r\n\x1b[2mConnected again; this is a new shell.\x1b[0m\r\n';
@@ -18,7 +18,7 @@ class Steady {
   private current: Connection | undefined;
   private readonly terminals = new Map<string, ToCluster & { kind: 'terminal-open' }>();
   private readonly exchanges = new Set<string>();
-  /** What was sent during a gap. */
+  /** Messages queued while disconnected. */
   private held: ToCluster[] = [];
   private plan: readonly unknown[] | undefined;
   private isClosed = false;
@@ -45,14 +45,14 @@ class Steady {
       (batch) => {
         for (const message of batch) {
           if (message.kind === 'terminal-closed') this.terminals.delete(message.terminal);
-          // It has ended: to start again would be another cluster.
+          // The cluster has ended; starting again would create a different one.
           if (message.kind === 'failure') this.plan = undefined;
           if (message.kind === 'api-end') this.exchanges.delete(message.call);
         }
         this.receive(this.pendingNotice === undefined ? batch : batch.map((m) => this.inGap(m)));
       },
       (message) => {
-        // Before it has started there is nothing to go on with.
+        // There is nothing to resume before the cluster has started.
         const canGoOn = message === LOST && this.current && this.plan && !this.isClosed;
         if (canGoOn) void this.again();
         else if (this.current) this.broke(message);
@@ -81,7 +81,7 @@ class Steady {
       if (message.kind === 'api-request') this.exchanges.add(message.call);
     }
     if (this.current) this.current.post(batch);
-    // Half a command is none for a new shell.
+    // Drop keystrokes, so that a new shell doesn't receive half a command.
     else this.held.push(...batch.filter(({ kind }) => kind !== 'terminal-data'));
   }
 

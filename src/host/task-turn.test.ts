@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { TaskTurn } from './task-turn';
 
 describe('a turn of the event loop', () => {
-  it('lets Node look at its sockets each time', async () => {
+  it('lets Node poll its sockets on every turn', async () => {
     let rounds = 0;
     let counting = true;
     const count = () => {

@@ -1,10 +1,10 @@
 /**
- * Lets waiting messages, requests and timers have their turn, without the 4 ms that browsers add to a timer
- * of zero length. Node would take up to a thousand messages of a channel before it looks at its sockets, so
- * there each turn is one round of its event loop.
+ * Event loop yielding: lets pending messages, requests and timers run, without the 4 ms that browsers add to
+ * a zero-length timer. Node would process up to a thousand messages from a channel before polling its
+ * sockets, so there each yield is one full iteration of the event loop.
  */
 
-/** Node's, which browsers do not have. */
+/** Available in Node but not in browsers. */
 const { setImmediate: nextRound } = globalThis as {
   readonly setImmediate?: (callback: () => void) => unknown;
 };
@@ -17,7 +17,7 @@ export class TaskTurn {
     if (this.channel) this.channel.port1.onmessage = () => this.release();
   }
 
-  /** One turn of the event loop. */
+  /** Yields for one turn of the event loop. */
   yield(): Promise<void> {
     return new Promise((resolve) => {
       this.resolve = resolve;
@@ -26,7 +26,7 @@ export class TaskTurn {
     });
   }
 
-  /** Lets the program end (Node waits for open ports). */
+  /** Lets the program exit (Node waits for open ports). */
   close(): void {
     this.channel?.port1.close();
     this.channel?.port2.close();

@@ -1,6 +1,6 @@
 /**
- * What each terminal has printed, so that a return to the past can show its screen as it was. A text is
- * one string that only grows; very long ones lose their beginning, as a terminal's scrollback does.
+ * A log of each terminal's output, used to restore its screen after seeking back. Each log is a single
+ * append-only string; very long ones are trimmed at the start, like a terminal's scrollback.
  */
 import { Fingerprint } from '../lib/base';
 import type { TerminalSize, TerminalState } from './cluster-host';
@@ -9,16 +9,16 @@ export interface TerminalText {
   readonly terminal: string;
   readonly text: string;
   readonly state: TerminalState;
-  /** Which it was printed for, at the end. */
+  /** The terminal size that the end of the text was rendered for. */
   readonly size?: TerminalSize;
 }
 
-/** It stands in links, which are to stay short. */
+/** The checksum appears in links, which should stay short. */
 const SUM_LETTERS = 8;
 const MAX_LENGTH = 400_000;
 const KEEP_LENGTH = 200_000;
 
-/** It is cut at a line's end, so that no escape sequence is torn. */
+/** Trims at a line break, so that no escape sequence is split. */
 export function grown(before: string, data: string): string {
   const text = before + data;
   if (text.length <= MAX_LENGTH) return text;
@@ -27,7 +27,7 @@ export function grown(before: string, data: string): string {
 
 export class TerminalLog {
   private texts = new Map<string, TerminalText>();
-  /** Of all that was printed, and of what came before the latest instant at which something was. */
+  /** Checksums of all output, and of the output before the most recent print time. */
   private sum = '';
   private sumBefore = '';
   private printedAt = -1;
@@ -45,7 +45,7 @@ export class TerminalLog {
     this.texts.set(terminal, { terminal, text, state: 'ended' });
   }
 
-  /** Checksum of all that terminals printed before an instant, which is not before the last print. */
+  /** Checksum of all terminal output before a time, which must not precede the last print. */
   sumAt(at: number): string {
     return (at > this.printedAt ? this.sum : this.sumBefore).slice(0, SUM_LETTERS);
   }
@@ -54,7 +54,7 @@ export class TerminalLog {
     return this.texts.get(terminal) ?? { terminal, text: '', state: 'to come' };
   }
 
-  /** A log that goes on apart; records are never changed. */
+  /** Returns an independent copy. Records are immutable. */
   copy(): TerminalLog {
     const copy = new TerminalLog();
     const { sum, sumBefore, printedAt } = this;

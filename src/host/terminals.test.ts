@@ -1,4 +1,7 @@
-/** What terminals of real machines get, and when: a page that draws slowly, and one that opens another's run. */
+/**
+ * Content and timing of terminal output from full simulated nodes, for a page that draws slowly and for one
+ * that opens someone else's run.
+ */
 import { afterEach, expect, it } from 'vitest';
 import { createHost } from './create';
 import type { TerminalHandlers, TerminalSize, TerminalState } from './cluster-host';
@@ -16,11 +19,11 @@ async function open(speed: number): Promise<SimulatedHost> {
   return host;
 }
 
-/** A screen whose text can be waited for; it draws when it is told to. */
+/** A screen whose text can be awaited. It draws only on request. */
 class Screen implements TerminalHandlers {
   text = '';
   isSlow = false;
-  /** For which the text was printed. */
+  /** The size that the text was rendered for. */
   size: TerminalSize | undefined;
   readonly files: string[] = [];
   private waiting: (() => void)[] = [];
@@ -44,7 +47,7 @@ class Screen implements TerminalHandlers {
     for (const drawn of this.waiting.splice(0)) drawn();
   }
 
-  /** Waits until the end of the text matches, and there are so many lines. */
+  /** Waits until the end of the text matches and the text has this many lines. */
   shows(wanted: RegExp, lines = 0): Promise<void> {
     return new Promise((resolve) => {
       const look = () => {
@@ -60,7 +63,7 @@ class Screen implements TerminalHandlers {
 
 const linesOf = (text: string) => text.split('\n').length;
 
-it('waits for a screen that has not drawn, and answers ^C at once', async () => {
+it('waits for a screen that has not drawn yet, and responds to ^C immediately', async () => {
   const host = await open(Infinity);
   const screen = new Screen();
   const terminal = host.openTerminal('node1', 80, 24, screen);
@@ -68,7 +71,7 @@ it('waits for a screen that has not drawn, and answers ^C at once', async () => 
   screen.isSlow = true;
   terminal.write('yes\r');
   await screen.shows(/y/, 9000);
-  // Nothing has been drawn, so time stands still, at full speed too.
+  // Nothing has been drawn, so time is paused, even at full speed.
   const { now } = await host.clock();
   await new Promise((resolve) => setImmediate(resolve));
   expect((await host.clock()).now).toBe(now);
@@ -82,7 +85,7 @@ it('waits for a screen that has not drawn, and answers ^C at once', async () => 
   expect(linesOf(screen.text) - before).toBeLessThan(10);
 });
 
-it('opens the editor for who typed `edit`, and not for who opens the run', async () => {
+it('opens the editor for the user who typed `edit`, but not for one who opens the run', async () => {
   const host = await open(Infinity);
   const screen = new Screen();
   const terminal = host.openTerminal('node1', 80, 24, screen);
@@ -108,7 +111,7 @@ it('opens the editor for who typed `edit`, and not for who opens the run', async
   expect(copy.files).toEqual(['/tmp/c']);
 });
 
-it('tells for which size the text of a run was printed', async () => {
+it("reports the terminal size that a run's text was rendered for", async () => {
   const host = await open(Infinity);
   const screen = new Screen();
   const terminal = host.openTerminal('node1', 80, 24, screen);

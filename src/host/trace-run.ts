@@ -1,24 +1,23 @@
 /**
- * The run by which hosts are compared: a swarm is formed with a service on it, and time goes on to an
- * instant. Every input has a virtual time that follows from the run itself, so the hash is the same
- * wherever the machines live.
+ * The reference run for comparing hosts: forms a swarm with one service, then advances to a given time. Each
+ * input's virtual time is derived from the run itself, so the hash is the same wherever the nodes run.
  */
 import type { ExecAnswer, SimulatedHost } from './sim-host';
 
-/** Inputs are given at whole hundredths of a second, and never before all windows have ended. */
+/** Inputs are given at multiples of 10 ms, and never before all windows have ended. */
 const STEP_US = 10_000;
-/** Machines that are managers, out of the first five. */
+/** The manager nodes among the first five. */
 const MANAGERS = [1, 3, 5];
 
 export interface TraceOptions {
   readonly nodes: number;
   readonly untilUs: number;
   readonly image?: string;
-  /** Told of each command and of what it printed. */
+  /** Receives each command and its output. */
   readonly report?: (line: string) => void;
 }
 
-/** Starts the host, which must be made paused, runs the story and answers the hash. */
+/** Starts the host, which must have been created paused, runs the scenario and returns the hash. */
 export async function runTrace(host: SimulatedHost, options: TraceOptions): Promise<string> {
   const { nodes, untilUs, image = 'nginx:1.12' } = options;
   await host.start();

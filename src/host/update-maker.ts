@@ -1,6 +1,6 @@
 /**
- * Makes the page's updates: what has changed since the last one, about every 100 ms of wall time while
- * something happens. Looking changes nothing: a screen is an observer read of the machine.
+ * Producer of page updates: the changes since the last update, about every 100 ms of wall time while there is
+ * activity. Reading a node's screen has no side effects.
  */
 import {
   describeAction,
@@ -14,11 +14,11 @@ import type { RawUpdate } from './messages';
 
 /** Wall time between two updates. */
 export const UPDATE_MS = 100;
-/** With nothing to tell, the page still hears the clock so often. */
+/** Interval of clock updates to the page when nothing else changes. */
 const IDLE_UPDATE_MS = 1000;
 const MAX_XRAY = 1000;
 const MAX_INPUTS = 400;
-/** Beyond this many machines only the links that are not as usual are told. */
+/** Above this many nodes, only links in a non-default state are reported. */
 const MAX_FULL_MESH = 24;
 
 export class UpdateMaker {
@@ -40,7 +40,7 @@ export class UpdateMaker {
     this.xray.push(event);
   }
 
-  /** The next update carries everything. */
+  /** Makes the next update carry the full state. */
   resend(): void {
     this.whole = true;
   }

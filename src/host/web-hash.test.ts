@@ -7,7 +7,7 @@ import { WebHasher } from './web-hash';
 const bytes = (length: number, seed: number) =>
   Uint8Array.from({ length }, (_, i) => (i * i + seed) % 251);
 
-test('contents have the same hashes on one thread, on two, and within a machine', async () => {
+test('contents have the same hashes on one thread, on two threads, and inside a node', async () => {
   const contents = [
     [bytes(300_000, 1), bytes(7, 2), bytes(1_200_000, 3)],
     [bytes(1_500_000, 4)],
@@ -22,7 +22,7 @@ test('contents have the same hashes on one thread, on two, and within a machine'
   const web = new WebHasher(
     () => new Worker(new URL('../../workers/hash.ts', import.meta.url), { type: 'module' }),
   );
-  // The second time a worker has its share; the third time with memory that was used before.
+  // The second round uses a worker; the third reuses memory.
   for (let i = 0; i < 3; i++) expect(await web.hash({ contents })).toEqual(expected);
   expect(hashHere({ contents })).toEqual(expected);
 });

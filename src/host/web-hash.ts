@@ -1,7 +1,7 @@
 /**
- * Hashes that machines ask of their host, by WebCrypto: it uses the processor's own instructions but answers by a
- * promise, and no machine waits for one. From the second time on that there are several contents, a worker
- * takes a share of them.
+ * Hashing for nodes, done by the host with WebCrypto. WebCrypto uses native CPU instructions but returns a
+ * promise, which a node can't await. Starting with the second job that has multiple contents, a worker takes
+ * part of the load.
  */
 import type { HashJob } from '../api';
 import type { WorkerScope } from './node-worker';
@@ -10,9 +10,9 @@ import type { WorkerLike } from './worker-fleet';
 type Parts = readonly Uint8Array[];
 type Hashes = readonly Uint8Array[];
 
-/** Who makes one large layer may soon make the next, and memory that has been used before is quicker. */
+/** One large layer is often followed by another, and reusing memory is faster. */
 const REST_MS = 60_000;
-/** After so long a machine hashes by itself. */
+/** After this timeout, the node does the hashing itself. */
 const PATIENCE_MS = 5000;
 
 interface Task {
@@ -22,7 +22,7 @@ interface Task {
 
 interface Answer {
   readonly hashes: Hashes;
-  /** Those of the task. */
+  /** The task's buffer, handed back. */
   readonly bytes: ArrayBuffer;
 }
 
@@ -30,7 +30,7 @@ async function digest(content: Uint8Array): Promise<Uint8Array> {
   return new Uint8Array(await crypto.subtle.digest('SHA-256', content as BufferSource));
 }
 
-/** What the worker does. */
+/** The worker's entry point. */
 export function serveHashes(scope: WorkerScope): void {
   scope.onmessage = ({ data }) =>
     void answer(data as Task).then((done) => scope.postMessage(done, [done.bytes]));
@@ -44,7 +44,7 @@ async function answer({ bytes, sizes }: Task): Promise<Answer> {
   return { hashes, bytes };
 }
 
-/** Memory that is used again and again. */
+/** A reusable buffer. */
 class Scratch {
   private bytes = new ArrayBuffer(0);
 
@@ -64,12 +64,12 @@ export class WebHasher {
   private own = new Scratch();
   private others = new Scratch();
   private rest: ReturnType<typeof setTimeout> | undefined;
-  /** Several machines may ask at once, and the worker does one task at a time. */
+  /** Several nodes may send jobs at once, but the worker handles one task at a time. */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly spawn: () => WorkerLike) {}
 
-  /** Rejects where there is no WebCrypto: pages that came by plain HTTP have none. */
+  /** Rejects if WebCrypto is unavailable, as on pages served over plain HTTP. */
   hash(job: HashJob): Promise<Hashes> {
     const hashes = this.last.then(() => this.hashNow(job));
     this.last = hashes.catch(() => undefined);
@@ -80,7 +80,7 @@ export class WebHasher {
     if (!globalThis.crypto?.subtle) throw new Error('no WebCrypto');
     clearTimeout(this.rest);
     this.rest = setTimeout(() => this.end(), REST_MS);
-    // The first time this thread is done before a worker has started.
+    // The first time, this thread finishes before a worker could start.
     const [own, others] = this.worker ? halves(contents) : [contents, []];
     if (contents.length > 1) this.worker ??= this.start();
     const [theirs, ours] = await Promise.all([this.ask(others), this.digestAll(own)]);
@@ -114,7 +114,7 @@ export class WebHasher {
     join(new Uint8Array(bytes), contents.flat());
     worker.postMessage({ bytes, sizes } satisfies Task, [bytes]);
     return new Promise((resolve, reject) => {
-      // Its answer would be taken for that of the next task: so it has to go.
+      // Terminate the worker, or its late response would be mistaken for the next task's.
       const timer = setTimeout(() => {
         this.end();
         reject(new Error('the worker is silent'));
@@ -153,7 +153,7 @@ function join(into: Uint8Array, parts: Parts): void {
   }
 }
 
-/** Two shares of about the same size: the largest first, each to the lesser one. */
+/** Splits the contents into two groups of similar size: largest first, each into the smaller group. */
 function halves(contents: readonly Parts[]): [Parts[], Parts[]] {
   const shares: [Parts[], Parts[]] = [[], []];
   const sizes = [0, 0];

@@ -1,13 +1,11 @@
-/**
- * Reaches a cluster in a worker of its own.
- */
+/** Connection to a cluster in a dedicated worker. */
 import { wrap } from 'comlink';
 import type { Ports } from './cluster-worker';
 import type { ClusterControl, FromCluster } from './messages';
 import type { Connect } from './message-host';
 import type { WorkerLike } from './worker-fleet';
 
-/** A connection over two fresh ports to the worker that `spawn` makes; `lock` is for one that others use, too. */
+/** Connects over two new ports to the worker that `spawn` creates. `lock` is for a shared worker. */
 export function connectWorker(spawn: () => WorkerLike, lock?: string): Connect {
   return (receive, broke) => {
     const worker = spawn();

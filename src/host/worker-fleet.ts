@@ -1,6 +1,6 @@
 /**
- * Machines in workers: one for each machine, or a pool that shares them. Each worker answers in order,
- * so a list of those who wait is all the bookkeeping there is.
+ * Nodes in workers: either one worker per node or a shared pool. Each worker responds in order, so a queue of
+ * pending requests is the only bookkeeping needed.
  */
 import type { ApiRequest, LookAnswer, MachineConfig } from '../api';
 import type { NodeResult, NodeWork } from '../sim/loop';
@@ -9,7 +9,7 @@ import type { FromNodes, ToNodes } from './messages';
 import type { Ask } from './questions';
 import type { ScreenPatch } from './screens';
 
-/** As much of a Worker as is used here, in the browser and in Node. */
+/** The subset of Worker that is used here, in the browser and in Node. */
 export interface WorkerLike {
   postMessage(message: unknown, transfer?: Transferable[]): void;
   terminate(): void;
@@ -24,7 +24,7 @@ interface Waiting {
   readonly reject: (error: Error) => void;
 }
 
-/** One worker and who waits for its answers. */
+/** A worker and its pending requests. */
 class Lane {
   private readonly waiting: Waiting[] = [];
   private failure: Error | undefined;
@@ -76,10 +76,10 @@ export class WorkerFleet implements Fleet {
   private readonly pool: Lane[] = [];
   private lanes = new Map<number, Lane>();
   private readonly kept = new Map<number, ReadonlyMap<number, Lane>>();
-  /** All workers; some load their script while the machines before theirs boot. */
+  /** All workers. Some load their script while earlier nodes are booting. */
   private readonly all: Lane[] = [];
 
-  /** Machines share so many `workers`; 0 is one for each, and `machines` are there at the start. */
+  /** `workers` is the pool size, with 0 meaning one per node. `machines` is the initial node count. */
   constructor(
     private readonly spawn: () => WorkerLike,
     private readonly workers: number,
@@ -156,7 +156,7 @@ export class WorkerFleet implements Fleet {
     return this.pool[at];
   }
 
-  /** A worker without a machine: a new one, or that of a machine which was taken away. */
+  /** Returns a worker without a node: a new one, or one whose node was removed. */
   private nextLane(): Lane {
     const busy = new Set([...this.pool, ...this.lanes.values()]);
     const free = this.all.find((lane) => !busy.has(lane));

@@ -4,7 +4,7 @@ import { DEFAULT_SCENARIO } from '../sim/loop';
 import { connectInline } from './inline-connection';
 import { MessageHost } from './message-host';
 
-test('a file from outside follows links, and is refused where something else is in its way', async () => {
+test('writing a file from outside follows symlinks, and fails if the path is blocked', async () => {
   const scenario = { ...DEFAULT_SCENARIO, nodes: 1 };
   const host = new MessageHost({ scenario, speed: 0, paused: true, workers: 0 }, connectInline);
   onTestFinished(() => host.stop());

@@ -1,19 +1,19 @@
-/** Whether somebody has answered a question rightly. */
+/** Answer checking for lab questions. */
 import type { LabQuestion } from './lab';
 
-/** How typed answers are compared: letter case, blanks and a last full stop do not matter. */
+/** Normalizes a typed answer. Case, whitespace and a trailing period are ignored. */
 export function plainAnswer(text: string): string {
   return text.trim().toLowerCase().replace(/\s+/g, ' ').replace(/\.$/, '');
 }
 
-/** `told`: what the question's command has printed, where it has one. */
+/** `told`: the output of the question's command, if it has one. */
 export function isRightAnswer(question: LabQuestion, typed: string, told?: string): boolean {
   const given = plainAnswer(typed);
   if (given === '') return false;
   return question.answers.includes(given) || (told !== undefined && plainAnswer(told) === given);
 }
 
-/** All right choices, and no other. */
+/** True if all correct choices are picked, and no others. */
 export function areRightChoices({ choices }: LabQuestion, picked: ReadonlySet<number>): boolean {
   return choices.every(({ isRight }, i) => isRight === picked.has(i));
 }

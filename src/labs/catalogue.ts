@@ -1,6 +1,6 @@
 /**
- * What the cluster has to know of a lab before its text is there: it starts first. The build reads it from
- * the labs' own settings (scripts/build/lab-catalogue.ts).
+ * Lab metadata that the cluster needs before the lab's text has loaded, since the cluster starts first. The
+ * build extracts it from each lab's front matter (scripts/build/lab-catalogue.ts).
  */
 export interface LabEntry {
   readonly id: string;
@@ -16,7 +16,7 @@ declare const DRYDOCK_LABS: readonly LabEntry[];
 
 export const LAB_CATALOGUE: readonly LabEntry[] = DRYDOCK_LABS;
 
-/** Groups of labs with their headings, in this order; others follow as they are called. */
+/** Lab groups and their headings, in display order. Other groups follow under their own names. */
 const PATHS: readonly (readonly [string, string])[] = [
   ['containers', 'Containers'],
   ['swarm', 'Swarm'],
@@ -25,7 +25,7 @@ const PATHS: readonly (readonly [string, string])[] = [
 ];
 const REST = 'More';
 
-/** The catalogue by paths. */
+/** The catalog, grouped by learning path. */
 export function labPaths(): readonly (readonly [string, readonly LabEntry[]])[] {
   const groups = new Map<string, LabEntry[]>(PATHS.map(([, heading]) => [heading, []]));
   for (const entry of LAB_CATALOGUE) {

@@ -1,4 +1,4 @@
-/** Reads checks: short English sentences about the cluster, as people write them. */
+/** Parser for checks: short, natural English sentences about the cluster. */
 import { commandCondition, CONDITIONS, OK_CONDITION } from './conditions';
 import type { Check } from './lab';
 import { SENTENCES } from './sentences';
@@ -24,10 +24,13 @@ function parseWith(table: typeof SENTENCES, sentence: string): Check | undefined
   return undefined;
 }
 
-/** All words that sentences are made of, but for names. */
+/** The vocabulary of check sentences, excluding names. */
 const WORDS = new Set(SENTENCES.flatMap(([, { source }]) => source.match(/[a-z]{2,}/g) ?? []));
 
-/** As the patterns want it: without a list's mark or a full stop, in their letter case, with straight quotes. */
+/**
+ * Normalizes a sentence for the patterns: no list marker or trailing period, matching case, and straight
+ * quotes.
+ */
 export function plainSentence(written: string): string {
   const item = written.trim().replace(/^[-*+] +/, '');
   if (OK_CONDITION.test(item)) return item;
@@ -43,11 +46,11 @@ export function plainSentence(written: string): string {
   return plain.join(' ') + straight.slice(end);
 }
 
-/** An example of the sentence that has most words in common with it. */
+/** Returns the example sentence that shares the most words with the input. */
 export function similarSentence(sentence: string): string | undefined {
   const all = sentence.toLowerCase().split(' ');
   const own = new Set(all);
-  // Where little else is in common, one about the same kind of thing.
+  // If few words match, fall back to a sentence about the same kind of object.
   let best = SENTENCES.find(([example]) => example.startsWith(`${all[0]} `))?.[0];
   let most = 1;
   for (const [example] of SENTENCES) {

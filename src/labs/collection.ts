@@ -1,6 +1,5 @@
 /**
- * A catalogue of labs as a plain text: a Markdown list of links, below headings. It reads well wherever
- * Markdown is shown.
+ * A lab catalog as plain text: a Markdown list of links under headings. It reads well in any Markdown viewer.
  */
 import { markdownNodes } from './format/markdown-nodes';
 import { isBlock } from './format/pieces';
@@ -9,9 +8,9 @@ import { Problems } from './format/problems';
 
 export interface LabLink {
   readonly title: string;
-  /** As it stands there: "volumes.md", "https://..." */
+  /** The link target as written: "volumes.md", "https://..." */
   readonly address: string;
-  /** What else stands on the line. */
+  /** The rest of the line. */
   readonly about: string;
 }
 export interface LabCollection {
@@ -24,7 +23,7 @@ export const CATALOGUE_FILE = 'catalogue.md';
 const LINK =
   /^\[([^\]]+)\]\((?:<([^>]+)>|([^)>\s]+))(?:\s[^)]*)?\)\s*(?:[-:\u2013\u2014]\s*)?([^]*)$/;
 
-/** Undefined where it lists nothing, or is a lab that happens to have a list of links. */
+/** Returns undefined if the text lists nothing, or is a lab that happens to contain a list of links. */
 export function readCollection(text: string): LabCollection | undefined {
   const groups: { title: string; labs: LabLink[] }[] = [{ title: '', labs: [] }];
   const problems = new Problems(CATALOGUE_FILE);
@@ -48,7 +47,7 @@ export function readCollection(text: string): LabCollection | undefined {
   return full.length > 0 ? { title, groups: full } : undefined;
 }
 
-/** The catalogue of labs that lie in a folder, by their own settings. */
+/** Generates the catalog for a folder of labs from their front matter. */
 export function writeCollection(
   title: string,
   labs: readonly { readonly title: string; readonly address: string; readonly path?: string }[],

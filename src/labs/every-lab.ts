@@ -1,4 +1,4 @@
-/** All labs that Drydock carries, at once. Tests read them so; the page loads one after the other. */
+/** All built-in labs, loaded eagerly for tests. The page loads them one at a time. */
 import type { Lab } from './lab';
 import { labOfFiles } from './library';
 
@@ -8,7 +8,7 @@ const FILES = import.meta.glob<string>('./content/*/**', {
   eager: true,
 });
 
-/** In the order of their names. Throws `LabError` where one of them is not well formed. */
+/** Sorted by name. Throws `LabError` if a lab is malformed. */
 export function allLabs(): readonly Lab[] {
   const ids = new Set(Object.keys(FILES).map((path) => path.split('/')[2]!));
   return [...ids].sort().map((id) => labOfFiles(id, Object.entries(FILES)));

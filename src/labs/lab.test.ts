@@ -6,7 +6,7 @@ import { answerPart, evaluateStep, isThrough, spoilers, startLab } from './progr
 import { inSequel, SEQUELS } from './sequels';
 import { LabError, parseCheck, parseLab, SENTENCES } from './texts';
 
-test('every lab is well formed, and each step has something to do: to type or to answer', () => {
+test('every lab is well formed, and each step has something to type or answer', () => {
   for (const lab of allLabs()) {
     for (const { title, solution, parts } of lab.steps) {
       const asks = parts.some(({ kind }) => kind === 'question' || kind === 'prediction');
@@ -15,11 +15,11 @@ test('every lab is well formed, and each step has something to do: to type or to
   }
 });
 
-/** Somebody who reads with care, and looks at what each command or file did. */
+/** Reading speed of a careful learner who checks the result of each command or file. */
 const WORDS_A_MINUTE = 130;
 const ACTIONS_PER_MINUTE = 2;
 
-test('every lab takes 5 to 15 minutes: by what it says, and by what there is to read and do', () => {
+test('every lab takes 5 to 15 minutes, both as declared and as estimated from its content', () => {
   for (const { id, minutes, intro, steps } of allLabs()) {
     const parts = steps.flatMap((step) => step.parts);
     const prose = [intro, ...parts.map((part) => (part.kind === 'prose' ? part.markdown : ''))];
@@ -31,7 +31,7 @@ test('every lab takes 5 to 15 minutes: by what it says, and by what there is to 
   }
 });
 
-test('a sequel has the machines of its lab, and the steps that were kept under that name', () => {
+test("a sequel has the same nodes as its lab, and the steps saved under that lab's name", () => {
   const labs = new Map(allLabs().map((lab) => [lab.id, lab]));
   for (const [id, sequel] of SEQUELS) {
     const { nodes, seed, engine, steps } = labs.get(id)!;
@@ -44,7 +44,7 @@ test('a sequel has the machines of its lab, and the steps that were kept under t
   expect(inSequel('01-swarm', 11, true)).toEqual({ id: '01-swarm-at-work', step: 6 });
 });
 
-test('the page knows a lab by its settings before it has its text', () => {
+test("the page knows a lab's settings before loading its text", () => {
   const known = allLabs().map(({ id, title, minutes, nodes, seed, engine, path }) => ({
     ...{ id, title, minutes, nodes, seed, engine, path },
   }));
@@ -53,7 +53,7 @@ test('the page knows a lab by its settings before it has its text', () => {
   );
 });
 
-test('a wrong lab says where it is wrong', () => {
+test('an invalid lab reports where the error is', () => {
   const head = '---\ntitle: x\nminutes: 1\nnodes: 2\nseed: 1\n---\n';
   expect(() => parseLab('x', 'no fields')).toThrow(LabError);
   expect(() => parseLab('x', `${head}## One\n\`\`\`check\nthe moon is full\n\`\`\`\n`)).toThrow(
@@ -62,7 +62,7 @@ test('a wrong lab says where it is wrong', () => {
   expect(() => parseLab('x', `${head}## One\n\`\`\`run\nls\n\`\`\`\n`)).toThrow('names its node');
 });
 
-test('checks look at the cluster and at what was printed', () => {
+test('checks inspect the cluster and the terminal output', () => {
   const check = parseCheck('node1 printed the names of 2 nodes')!;
   const screen = { cluster: undefined } as never;
   const view = {
@@ -74,7 +74,7 @@ test('checks look at the cluster and at what was printed', () => {
   expect(check.evaluate(both).done).toBe(true);
 });
 
-test('a check says what is in its way', () => {
+test('a check explains why it does not pass', () => {
   const containers = [
     { Names: ['/calm'], State: 'exited', Status: 'Exited (0)' },
     { Names: ['/Web'], State: 'running', Status: 'Up' },
@@ -86,7 +86,7 @@ test('a check says what is in its way', () => {
   expect(told('container calm is exited on node1')).toBe('');
 });
 
-test('a container that ran for an instant earns no tick; one that was seen twice keeps it', () => {
+test('a container that ran only briefly does not pass a check, but one seen twice stays passed', () => {
   const lab = allLabs().find(({ id }) => id === '01-first-container')!;
   const isDoneAfter = (...states: string[]) =>
     states.reduce((progress, State) => {
@@ -98,20 +98,20 @@ test('a container that ran for an instant earns no tick; one that was seen twice
   expect(isDoneAfter('running', 'running', 'exited')).toBe(true);
 });
 
-test('a check that is not understood comes with one about the same thing', () => {
+test('an unrecognized check suggests one about the same kind of object', () => {
   expect(() =>
     parseLab('x', '---\nmachines: 1\n---\n## One\n```check\ncontainer db runs\n```\n'),
   ).toThrow('One that is: container web is running on node1');
 });
 
-test('the manual tells every kind of sentence', () => {
+test('the manual documents every kind of sentence', () => {
   const manual = readFileSync('docs/labs.md', 'utf8');
   const examples = SENTENCES.map(([example]) => example);
   expect(examples.filter((example) => !manual.includes(`\`${example}\``))).toEqual([]);
   for (const [example, pattern] of SENTENCES) expect(example).toMatch(pattern);
 });
 
-test('the words behind a prediction and its command wait until it is made', () => {
+test('the text after a prediction and its command stays hidden until the prediction is made', () => {
   const F = '```';
   const run = `${F}run node1\nls\n${F}\n`;
   const asked = `${F}predict\nWell?\n- [x] yes\n- [ ] no\n${F}\n`;
@@ -126,7 +126,7 @@ test('the words behind a prediction and its command wait until it is made', () =
   expect(spoilers(step!, answerPart(startLab(lab), 2))).toEqual([]);
 });
 
-test('a lab is done by its last checks or by half of its steps, not by skipping', () => {
+test('a lab is completed by its last checks or by half of its steps, not by skipping', () => {
   const lab = allLabs().find(({ id }) => id === '01-first-container')!;
   const ways = [[], [0, 1], [0, 1, 2], [4]];
   expect(ways.map((done) => isThrough(lab, done))).toEqual([false, false, true, true]);

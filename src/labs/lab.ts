@@ -1,14 +1,14 @@
 /**
- * A lab as data: steps with prose, commands, files, questions, and what the cluster must then show. No lab
- * has code of its own. `readLab` makes it from a text (docs/labs.md).
+ * The lab data model: steps with prose, commands, files, questions, and checks on the cluster's state. Labs
+ * contain no code of their own. `readLab` builds one from text (docs/labs.md).
  */
 import type { CheckResult, LabView } from './view';
 
 export interface Check {
   readonly sentence: string;
-  /** Of the lab's text. */
+  /** Line number in the lab's text. */
   readonly line?: number;
-  /** It holds once this ends well on that machine. */
+  /** The check passes once this script exits with code 0 on its node. */
   readonly script?: LabScript;
   evaluate(view: LabView): CheckResult;
 }
@@ -18,27 +18,27 @@ export interface LabScript {
   readonly text: string;
 }
 
-/** Where something is typed: `node1`, or `node1:2` for a second shell there. */
+/** The target of typed input: `node1`, or `node1:2` for a second shell on that node. */
 export interface LabShell {
   readonly node: string;
-  /** 1 is the second shell. Without it, the machine's own is meant. */
+  /** 1 is the second shell. Defaults to the node's main shell. */
   readonly slot?: number;
 }
 
-/** As a lab's text has it. */
+/** The shell's name as written in a lab. */
 export const shellName = ({ node, slot = 0 }: LabShell): string =>
   slot === 0 ? node : `${node}:${slot + 1}`;
 
 /** One command that the guide offers to run. */
 export interface LabCommand extends LabShell {
-  /** May hold `{worker-token}` and `{manager-token}`. */
+  /** May contain `{worker-token}` and `{manager-token}`. */
   readonly text: string;
-  /** One types it oneself: there is no button. */
+  /** The learner must type the command; there is no button. */
   readonly byHand?: boolean;
-  /** The manager whose swarm the tokens are of, where there may be several. */
+  /** The manager whose swarm the tokens belong to, if there can be several swarms. */
   readonly of?: string;
 }
-/** A file that the guide offers to write, or that one types in the editor. */
+/** A file that the guide offers to write, or that the learner types in the editor. */
 export interface LabFile {
   readonly node: string;
   /** Absolute. */
@@ -46,42 +46,42 @@ export interface LabFile {
   readonly text: string;
 }
 export interface LabQuestion {
-  /** Markdown, as are the choices and what is said after the answer. */
+  /** The question in Markdown, like the choices and the explanation shown after the answer. */
   readonly ask: string;
   readonly choices: readonly { readonly text: string; readonly isRight: boolean }[];
-  /** What may be typed where there is nothing to choose, as `plainAnswer` has it. */
+  /** Accepted typed answers for a question without choices, normalized by `plainAnswer`. */
   readonly answers: readonly string[];
-  /** A command whose output is the right answer. */
+  /** A command whose output is the correct answer. */
   readonly asks?: { readonly node: string; readonly text: string };
   readonly after: string;
 }
-/** A box of a picture: a machine, a service, a port. */
+/** A box in a picture, such as a node, service or port. */
 export interface PictureBox {
-  /** What the arrow that leads to it says; undefined where none does. */
+  /** Label of the arrow that points to the box; undefined if there is no arrow. */
   readonly arrow?: string;
   readonly name: string;
   readonly note: string;
-  /** What is in it: tasks, files. */
+  /** The box's contents, such as tasks or files. */
   readonly holds: readonly string[];
 }
-/** A step's text in the order of the page. */
+/** One part of a step's content, in page order. */
 export type LabPart =
   | { readonly kind: 'prose'; readonly markdown: string }
   | { readonly kind: 'command'; readonly command: LabCommand }
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'picture'; readonly rows: readonly (readonly PictureBox[])[] }
   | { readonly kind: 'question'; readonly question: LabQuestion }
-  /** Answered by what the next command shows. */
+  /** Answered by the output of the next command. */
   | { readonly kind: 'prediction'; readonly question: LabQuestion };
 
-/** What is done to the machines without the learner. */
+/** An automatic action on the nodes that doesn't involve the learner. */
 export type LabAct =
   | { readonly kind: 'file'; readonly file: LabFile }
   | { readonly kind: 'script'; readonly node: string; readonly text: string }
-  /** So many virtual seconds after the step, or the lab, has begun. */
+  /** Runs this many virtual seconds after the step or lab starts. */
   | { readonly kind: 'chaos'; readonly after: number; readonly line: string };
 
-/** What a line is typed for, and so how long it is waited for. */
+/** The recipient of a typed line, which determines how long to wait after it. */
 export type Typed = 'shell' | 'program' | 'moment';
 
 /** One line of a solution: a heading, a command, or a condition to wait for. */
@@ -95,25 +95,25 @@ export type SolutionLine =
   | { readonly kind: 'pause'; readonly seconds: number }
   | LabWrite;
 
-/** The step's own file of that path is written. */
+/** Writes the step's file with this path. */
 export interface LabWrite {
   readonly kind: 'write';
   readonly path: string;
   readonly step: string;
-  /** How many of that path the step has written before: it may offer one file in several states. */
+  /** How many times the step has already written this path, since it may offer several versions of a file. */
   readonly earlier?: number;
 }
 
 export interface LabStep {
   readonly title: string;
-  /** Of its heading in the lab's text. */
+  /** Line number of the step's heading in the lab's text. */
   readonly line: number;
   readonly setup: readonly LabAct[];
   readonly parts: readonly LabPart[];
   readonly checks: readonly Check[];
-  /** Shown one after the other. */
+  /** Revealed one at a time. */
   readonly hints: readonly string[];
-  /** Without headings. */
+  /** The step's solution, without headings. */
   readonly solution: readonly SolutionLine[];
 }
 
@@ -122,15 +122,15 @@ export interface LabSettings {
   readonly minutes: number;
   readonly nodes: number;
   readonly seed: number;
-  /** Version of Docker that it is written for, where it needs one: "20.10". */
+  /** The Docker version that the lab requires, if any: "20.10". */
   readonly engine?: string;
-  /** What is said when all steps are done. */
+  /** The text shown when all steps are done. */
   readonly ending: string;
-  /** The view that is open when it begins. */
+  /** The view that is open when the lab starts. */
   readonly view?: string;
-  /** Where it stands in a catalogue: "containers". */
+  /** The lab's group in a catalog: "containers". */
   readonly path?: string;
-  /** Name of the file with a saved run, at whose end it begins. */
+  /** File name of a saved run; the lab starts from the end of that run. */
   readonly start?: string;
 }
 
@@ -138,14 +138,14 @@ export interface Lab extends LabSettings {
   readonly id: string;
   /** Prose before the first step; '' if there is none. */
   readonly intro: string;
-  /** What is done before the first step. */
+  /** Actions that run before the first step. */
   readonly setup: readonly LabAct[];
-  /** The saved run itself. */
+  /** The contents of the saved run. */
   readonly run?: string;
   readonly steps: readonly LabStep[];
 }
 
-/** The file that a line writes. Who writes more often than the step offers it, writes the last again. */
+/** The file that a line writes. Writes beyond the versions that the step offers repeat the last version. */
 export function fileOf(
   step: LabStep | undefined,
   { path, earlier = 0 }: LabWrite,
@@ -156,7 +156,7 @@ export function fileOf(
   return files[earlier] ?? files.at(-1);
 }
 
-/** All of a lab's solution, with the headings of its steps. */
+/** A lab's complete solution, with step headings. */
 export function solutionOf(lab: Lab): SolutionLine[] {
   return lab.steps.flatMap(({ title, solution }) => [{ kind: 'step', title }, ...solution]);
 }

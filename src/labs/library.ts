@@ -1,11 +1,11 @@
-/** The labs that Drydock carries: each is loaded when somebody opens it. */
+/** The built-in labs, each lazy-loaded when it is opened. */
 import { LAB_FILE } from './format/problems';
 import { parseLab } from './format/read-lab';
 import type { Lab } from './lab';
 
 const FILES = import.meta.glob<string>('./content/*/**', { query: '?raw', import: 'default' });
 
-/** Rejects where its files cannot be had. */
+/** Rejects if the lab's files can't be loaded. */
 export async function openLab(id: string): Promise<Lab> {
   const own = Object.entries(FILES).filter(([path]) => path.startsWith(`./content/${id}/`));
   return labOfFiles(
@@ -14,7 +14,7 @@ export async function openLab(id: string): Promise<Lab> {
   );
 }
 
-/** `files`: texts by their places, those of other labs too. */
+/** `files`: file contents by path, which may include other labs' files. */
 export function labOfFiles(id: string, files: readonly (readonly [string, string])[]): Lab {
   const folder = `./content/${id}/`;
   const own = files.filter(([path]) => path.startsWith(folder));

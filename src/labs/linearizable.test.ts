@@ -1,4 +1,4 @@
-/** Histories that everybody agrees on, and random ones from a real cell. */
+/** Linearizability tests with well-known histories and with random ones from a real register. */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../lib/base';
 import { ANY, checkHistory, explain, type Cell, type Operation } from './linearizable';
@@ -21,7 +21,7 @@ const swap = (before: Cell, after: Cell, calledAt: number, answeredAt?: number):
   answeredAt,
 });
 
-test('what happens one after the other', () => {
+test('checks sequential operations', () => {
   const good = [swap(undefined, 'a', 1, 2), read('a', 3, 4), swap('a', 'b', 5, 6), read('b', 7, 8)];
   expect(explain(good, undefined)).toBeUndefined();
   const stale = [...good, read('a', 9, 10)];
@@ -29,14 +29,14 @@ test('what happens one after the other', () => {
   expect(checkHistory(stale, () => undefined)?.key).toBe('k');
 });
 
-test('what overlaps may have happened in any order', () => {
+test('overlapping operations may take effect in any order', () => {
   const both = [swap(undefined, 'a', 1, 10), read(undefined, 2, 3), read('a', 4, 5)];
   expect(explain(both, undefined)).toBeUndefined();
   const back = [swap(undefined, 'a', 1, 10), read('a', 2, 3), read(undefined, 4, 5)];
   expect(explain(back, undefined)).toBeDefined();
 });
 
-test('what was never answered may have happened, later or never', () => {
+test('an operation without a response may take effect later or never', () => {
   expect(explain([swap(undefined, 'a', 1), read(undefined, 2, 3)], undefined)).toBeUndefined();
   expect(explain([swap(undefined, 'a', 1), read('a', 20, 30)], undefined)).toBeUndefined();
   const twice = [swap(undefined, 'a', 1), read('a', 2, 3), read(undefined, 4, 5)];
@@ -50,7 +50,7 @@ test('two swaps of the same value cannot both succeed', () => {
   expect(explain([both[0]!, blind as Operation], 'a')).toBeUndefined();
 });
 
-test('random histories of a real cell pass, and fail when an answer is changed', () => {
+test('random histories of a real register pass, and fail when a response is changed', () => {
   for (let seed = 1; seed <= 60; seed++) {
     const random = new RandomStream(seed, 'history');
     let cell: Cell;

@@ -1,19 +1,19 @@
 /**
- * Whether a history of overlapping operations could have happened one after the other: the search of
- * Wing and Gong with Lowe's memory of states, key by key, as Porcupine does it. The object is a cell
- * that is absent or holds a text.
+ * Linearizability checker: decides whether a history of overlapping operations has a valid sequential order.
+ * Uses the Wing and Gong search with Lowe's state memoization, key by key, as Porcupine does. The object is a
+ * register that is either absent or holds a string.
  *
- * An operation without an answer may have happened at any time after its call, or never.
+ * An operation without a response may have taken effect at any time after its call, or never.
  */
 
 export type Cell = string | undefined;
 
-/** What an operation asks of the cell and makes of it. */
+/** An operation's precondition and its effect on the register. */
 export interface Effect {
   readonly kind: 'read' | 'swap';
-  /** The cell before it; 'any' where nothing is known of that. */
+  /** The register's value before the operation; 'any' if it is unknown. */
   readonly before: Cell | { readonly any: true };
-  /** Of a swap: the cell after it. */
+  /** For a swap: the register's value afterward. */
   readonly after: Cell;
 }
 
@@ -23,7 +23,7 @@ export interface Operation {
   readonly text: string;
   readonly effect: Effect;
   readonly calledAt: number;
-  /** Undefined while there is no answer. */
+  /** Undefined until there is a response. */
   readonly answeredAt: number | undefined;
 }
 
@@ -37,7 +37,10 @@ interface Mark {
   after: Mark | undefined;
 }
 
-/** Undefined if the history of that one key is fine; else the operation that nothing explains. */
+/**
+ * Returns undefined if one key's history is linearizable, and otherwise the operation that can't be
+ * linearized.
+ */
 export function explain(operations: readonly Operation[], initial: Cell): Operation | undefined {
   const head = marksOf(operations);
   const answers = operations.map((_, i) => findMark(head, i, false));
@@ -92,7 +95,7 @@ function apply(effect: Effect, state: Cell): { readonly state: Cell } | undefine
   return { state: kind === 'read' ? state : after };
 }
 
-/** Calls and answers in the order of time; at one instant calls come first. */
+/** Calls and responses in time order; on ties, calls come first. */
 function marksOf(operations: readonly Operation[]): Mark {
   const marks: Mark[] = [];
   operations.forEach(({ calledAt, answeredAt }, operation) => {
@@ -136,7 +139,7 @@ function unlift(call: Mark, answer: Mark | undefined): void {
   }
 }
 
-/** All keys; undefined if all is well. */
+/** Checks all keys; returns undefined if the history is linearizable. */
 export function checkHistory(
   operations: readonly Operation[],
   initial: (key: string) => Cell,

@@ -1,7 +1,10 @@
-/** What a lab needs within its containers: programs that their images have by name alone, and compilers. */
+/**
+ * A lab's requirements inside its containers: compilers, and programs that are only placeholders in their
+ * images.
+ */
 import { startedPrograms } from './started-image';
 
-/** Seen in a lab's commands and files, and known to fail whatever the image. */
+/** Patterns in a lab's commands and files that are known to fail with any image. */
 const KNOWN = [
   [/^(RUN|CMD|ENTRYPOINT) .*\b(mvnw?|gradlew?|javac|java)"?[ ,]/m, 'a Java that compiles and runs'],
   [/^(RUN|CMD|ENTRYPOINT) .*\bdotnet"?[ ,]/m, 'a .NET that compiles and runs'],
@@ -9,11 +12,11 @@ const KNOWN = [
   [/^RUN (.*&& *)?(gcc|g\+\+|clang) /m, 'a C that compiles'],
   [/--(replicaof|slaveof)\b/, "Redis' replication"],
 ] as const;
-/** Each is a container that has to be started. */
+/** Each probe has to start a container. */
 const TRIED_MAX = 40;
 const PLAIN = /^[a-z][\w.+-]*$/i;
 
-/** Lines of the script that prints what is not there; `$have` names the images that are. */
+/** Lines for the script that prints what is missing; `$have` lists the available images. */
 export function insideScript(text: string): string[] {
   const pairs = [...startedPrograms(text), ...builtPrograms(text)]
     .filter(([image, program]) => /^\w[\w./:@-]*$/.test(image) && PLAIN.test(program))
@@ -27,7 +30,7 @@ export function insideScript(text: string): string[] {
   ];
 }
 
-/** What Dockerfiles run, with the image that they begin from. */
+/** The programs that Dockerfiles run, each with its base image. */
 function builtPrograms(text: string): (readonly [string, string])[] {
   let image = '';
   return text.split('\n').flatMap((line) => {

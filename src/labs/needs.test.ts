@@ -24,7 +24,7 @@ const COMMANDS = [
   'cat > Dockerfile <<END\nFROM mcr.microsoft.com/dotnet/sdk:8.0\nRUN dotnet publish\nEND',
 ];
 
-test('what a lab needs and the machines lack is listed, and nothing else', () => {
+test('lists exactly what a lab needs and the nodes lack', () => {
   const setup = '```setup\nln -s /bin/true /usr/local/bin/own-tool\n```\n';
   const blocks = COMMANDS.map((text) => `\`\`\`run\n${text}\n\`\`\`\n`).join('');
   const lab = parseLab('x', `---\nmachines: 1\n---\n${setup}## One\n${blocks}`);

@@ -1,10 +1,13 @@
-/** What a lab's commands need, as a script for one of its machines that prints what is not there, a line each. */
+/**
+ * Requirements of a lab's commands, as a script that runs on one of its nodes and prints each missing item on
+ * its own line.
+ */
 import { shellName, type Lab, type LabFile } from './lab';
 import { insideScript } from './needs-inside';
 import { leavesPrompt, promptAfter } from './prompts';
 import { startedImages } from './started-image';
 
-/** Words of the shell, and what labs themselves bring along. */
+/** Shell keywords and builtins, and commands that labs provide themselves. */
 const SHELL = new Set(
   (
     'alias bg break case cd chaos continue declare do docker done echo elif else esac eval exec exit export ' +
@@ -14,12 +17,12 @@ const SHELL = new Set(
 );
 const CLONES = /\bgit clone\s+(?:-\S+\s+)*((?:https?|git):\/\/[\w./-]+)/g;
 const SITES = /\bhttps?:\/\/(?:[a-z][\w-]*\.)+(?!local\b|internal\b|test\b)[a-z]{2,}\b/g;
-/** Packages that a Dockerfile's line names are tried in such an image. */
+/** Packages named in a Dockerfile line are tested in a matching image. */
 const INSTALLERS = [
   ['npm', /^RUN .*?\bnpm (?:i|install) ([^&|;\n]*)/gm, 'node:alpine'],
   ['pip', /^RUN .*?\bpip3? install (?!.*-r )([^&|;\n]*)/gm, 'python:alpine'],
 ] as const;
-/** Programs, and packages of another name that bring them. */
+/** Programs that are provided by a package with a different name. */
 const BROUGHT = [
   ['ssh-keygen', 'openssh'],
   ['pip', 'python3-pip'],
@@ -28,10 +31,10 @@ const BROUGHT = [
   ['npx', 'npm'],
   ['ab', 'apache2-utils'],
 ] as const;
-/** Virtual time in which the script can pull the images that it looks into. */
+/** Virtual time allowed for the script to pull the images that it inspects. */
 export const NEEDS_US = 300_000_000;
 
-/** Longer lines are data or packed programs, and patterns would be slow on them. */
+/** Longer lines are data or minified programs, and the patterns would be slow on them. */
 const LINE_MAX = 1000;
 const readable = (texts: readonly string[]): string =>
   texts
@@ -42,9 +45,9 @@ const readable = (texts: readonly string[]): string =>
 const each = (words: readonly string[], body: string) =>
   `for x in ${[...new Set(words)].join(' ')}; do ${body}; done`;
 
-/** To be run in a copy of the machines. What is found quickly comes first. */
+/** The script is meant to run in a copy of the cluster. Quick checks come first. */
 export function needsScript(lab: Lab): string {
-  /** By their shells. */
+  /** Commands, keyed by shell. */
   const commands = new Map<string, string[]>();
   const files: LabFile[] = [];
   const acts = [...lab.setup, ...lab.steps.flatMap(({ setup }) => setup)];
@@ -92,7 +95,7 @@ export function needsScript(lab: Lab): string {
       fetching.join('\n').match(SITES) ?? [],
       'curl -s -m 1 -o /dev/null $x || echo "the site $x"',
     ),
-    // Packages and images may be there by their names alone, and then say so.
+    // Packages and images may be mere placeholders, in which case they report that.
     each(
       programs.filter((name) => installed.has(name)),
       'apt-get install -y $x >/dev/null 2>&1; ' +
@@ -116,7 +119,7 @@ const packagesOf = (text: string, line: RegExp): string[] =>
     .flatMap(([, words]) => words!.split(/\s+/))
     .filter((word) => /^[a-z@][\w@/.=-]*$/i.test(word));
 
-/** One that is never closed goes to the end, as in a shell. */
+/** An unterminated here-document extends to the end, as in a shell. */
 function withoutHeredocs(text: string): string {
   let end: string | undefined;
   const lines = text.split('\n').flatMap((line) => {
@@ -131,7 +134,7 @@ function withoutHeredocs(text: string): string {
   return lines.join('\n');
 }
 
-/** First words of the machine's own commands; texts of heredocs are none. */
+/** The first words of commands that run on the node itself, excluding here-document text. */
 function programsOf(text: string): string[] {
   let isInside = false;
   const own = withoutHeredocs(text)
@@ -154,7 +157,7 @@ function programsOf(text: string): string[] {
     });
 }
 
-/** Those that come from a registry. */
+/** The images that are pulled from a registry. */
 function imagesOf(text: string, files: readonly LabFile[]): string[] {
   const pulled = [...text.matchAll(/\bdocker\s+(?:image\s+)?pull\s+(?:-\S+\s+)*(\S+)/g)];
   const made = new Set([
@@ -162,7 +165,7 @@ function imagesOf(text: string, files: readonly LabFile[]): string[] {
     ...(text.match(/(?<=\bbuild\b.*\s(?:-t|--tag)[ =])\S+/g) ?? []),
     ...(text.match(/(?<=\bdocker (?:\w+ )?(?:tag|commit) .* )\S+(?= *$)/gm) ?? []),
   ]);
-  // Commands write files too.
+  // Commands can write files too.
   const written = text.match(/(?<=^(?:FROM| +image:) +)[^\s"']+/gm) ?? [];
   const named = [...pulled.map(([, image]) => image!), ...startedImages(text), ...written];
   const images = [...named, ...files.flatMap(imagesOfFile)];
@@ -182,7 +185,7 @@ function imagesOfFile({ path, text }: LabFile): string[] {
   if (!isYaml && !/Dockerfile|Containerfile/i.test(path)) return [];
   const pattern = isYaml ? /^ *image: *["']?([^\s"'$]+)/gm : /^FROM\s+(?:--\S+\s+)?(\S+)/gm;
   const stages = new Set(text.match(/(?<=\sas\s+)\S+/gi));
-  // A service that is built names the image that it makes.
+  // For a service that is built, the image name is the build's output.
   const pulled = isYaml
     ? text.split(/^ {2}(?=\S)/m).filter((own) => !/^ +build:/m.test(own))
     : [text];

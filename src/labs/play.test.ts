@@ -1,4 +1,7 @@
-/** A lab's own solution solves it, with each version of Docker, and no check holds before its step is done. */
+/**
+ * Checks that each lab's solution solves it on every Docker version, and that no check passes before its step
+ * is done.
+ */
 import { expect, it } from 'vitest';
 import { verifyAll } from '../bin/labs/inline-machines';
 import { sample } from '../testing/sample';
@@ -10,7 +13,7 @@ import { SEQUELS } from './sequels';
 
 type Play = readonly [id: string, engine: string, lab: Lab];
 
-/** As somebody does it who goes on with the same machines. */
+/** Appends the sequel, as for a learner who continues with the same cluster. */
 function withSequel(lab: Lab): Lab {
   const sequel = allLabs().find(({ id }) => id === SEQUELS.get(lab.id)?.id);
   return { ...lab, steps: [...lab.steps, ...(sequel?.steps ?? [])] };

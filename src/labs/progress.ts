@@ -1,30 +1,27 @@
 /**
- * A person's way through a lab: the current step, what the terminals printed since it began, and which
- * checks hold. Plain values in, plain values out; the page and the tests share it.
+ * A learner's progress through a lab: the current step, the terminal output since it started, and which
+ * checks pass. Pure functions on plain values, shared by the page and the tests.
  */
 import type { NodeScreen } from '../api';
 import { NOT_YET, type LabView, type CheckResult } from './view';
 import type { Lab, LabPart, LabStep } from './lab';
 
-/** Places of the choices, or what was typed. */
+/** Indexes of the picked choices, or the typed text. */
 export type GivenAnswer = readonly number[] | string;
 
 export interface LabProgress {
   readonly step: number;
-  /** Once a check held it counts, though the cluster moves on. */
+  /** A check stays passed even if the cluster changes afterward. */
   readonly results: readonly CheckResult[];
   readonly printed: Readonly<Record<string, string>>;
-  /**
-   * Places of the questions among the step's parts that were answered rightly, and of predictions that were
-   * made.
-   */
+  /** Indexes, among the step's parts, of the correctly answered questions and of the predictions made. */
   readonly answered: readonly number[];
-  /** Of those, by their places, so that they can be shown again. */
+  /** The answers given, by part index, so that they can be shown again. */
   readonly given?: Readonly<Record<number, GivenAnswer>>;
   readonly finished: boolean;
 }
 
-/** Kept of each node's output: enough for a long listing. */
+/** Amount of output kept per node: enough for a long listing. */
 const PRINTED_MAX = 20_000;
 
 export function startLab(lab: Lab): LabProgress {
@@ -36,14 +33,14 @@ function beginStep(lab: Lab, step: number): LabProgress {
   return { step, results, printed: {}, answered: [], finished: step >= lab.steps.length };
 }
 
-/** A terminal of `node` printed something. */
+/** Records output from a terminal on `node`. */
 export function notePrinted(progress: LabProgress, node: string, text: string): LabProgress {
   const before = progress.printed[node] ?? '';
   const after = (before + stripControls(text)).slice(-PRINTED_MAX);
   return { ...progress, printed: { ...progress.printed, [node]: after } };
 }
 
-/** Looks at the cluster again. Identical progress is returned as the same object. */
+/** Reevaluates the checks against the cluster. Returns the same object if nothing changed. */
 export function evaluateStep(
   lab: Lab,
   progress: LabProgress,
@@ -69,22 +66,22 @@ export function evaluateStep(
   return changed ? { ...progress, results } : progress;
 }
 
-/** What there was to do is done; a step that only tells something is done at once. */
+/** Whether all of the step's tasks are done. A purely informational step is done immediately. */
 export function stepDone({ parts }: LabStep, { results, answered }: LabProgress): boolean {
   const isOpen = (part: LabPart, i: number) => 'question' in part && !answered.includes(i);
   return results.every(({ done }) => done) && !parts.some(isOpen);
 }
 
 /**
- * Whether somebody at a lab's end has done it and not only skipped there: the checks of its last step held, or half of
- * its steps are `done`.
+ * Whether a learner at the end of a lab completed it rather than skipping ahead: the last step's checks
+ * passed, or half of the steps are `done`.
  */
 export function isThrough({ steps }: Lab, done: readonly number[]): boolean {
   const hasEnded = done.includes(steps.length - 1) && steps.at(-1)!.checks.length > 0;
   return hasEnded || 2 * done.length >= steps.length;
 }
 
-/** Place of the words behind the command of a prediction that is still to be made: they give it away. */
+/** Indexes of the text that follows the command of a pending prediction and would give away the answer. */
 export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[] {
   let isAsked = false;
   return parts.flatMap(({ kind }, i) => {
@@ -95,7 +92,7 @@ export function spoilers({ parts }: LabStep, { answered }: LabProgress): number[
   });
 }
 
-/** The question at that place of the step was answered. */
+/** Records an answer to the question at this index in the step. */
 export function answerPart(progress: LabProgress, part: number, answer?: GivenAnswer): LabProgress {
   if (progress.answered.includes(part)) return progress;
   const given = { ...progress.given, ...(answer === undefined ? {} : { [part]: answer }) };
@@ -106,12 +103,12 @@ export function nextStep(lab: Lab, progress: LabProgress): LabProgress {
   return beginStep(lab, progress.step + 1);
 }
 
-/** Goes to any step, forwards or back. */
+/** Goes to any step, forward or back. */
 export function goToStep(lab: Lab, step: number): LabProgress {
   return beginStep(lab, Math.max(0, Math.min(step, lab.steps.length - 1)));
 }
 
-/** Text without the terminal's control sequences. */
+/** Strips terminal control sequences from text. */
 export function stripControls(text: string): string {
   return text.replace(
     /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007|\u001b[78]|\u001b[()=>].?/g,

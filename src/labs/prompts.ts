@@ -1,16 +1,16 @@
-/** Which lines of a lesson lead to the prompt of a container's shell or of an interpreter, and which lead back. */
+/** Detection of lesson lines that enter or exit a container's shell or an interpreter prompt. */
 import { startedImages } from './started-image';
 
 const SHELLS = /^(\S*\/)?(a|ba|z)?sh$/;
 const INTERPRETERS = /^(python[\d.]*|node|irb|mongo(sh)?)$/;
-/** They ask for lines unless their arguments hold some. */
+/** Clients that open a prompt unless their arguments include a command. */
 const CLIENTS = /^(mysql|mariadb|psql|sqlite3|redis-cli)$/;
 const ONE_LINE = /\s(-[ce]|--command|--execute)\b|[<|]/;
 const SYSTEMS = /^(ubuntu|debian|alpine|busybox|centos|fedora|rockylinux|almalinux|bash)(:|$)/;
 
 export type Prompt = 'shell' | 'interpreter';
 
-/** Undefined for a line that comes back to the prompt at which it was typed. */
+/** Returns undefined for a line that returns to the prompt it was typed at. */
 export function promptAfter(typed: string): Prompt | undefined {
   const line = typed.replace(/\$\([^()]*\)/g, 'word');
   const words = line.trim().split(/\s+/);
@@ -31,7 +31,7 @@ export function promptAfter(typed: string): Prompt | undefined {
   if (INTERPRETERS.test(last.replace(/:.*/, ''))) return 'interpreter';
   const [image] = startedImages(line);
   const at = words.findLastIndex((word) => CLIENTS.test(word));
-  // A database's container may have the name of its client, and so has its image.
+  // A database's container and its image may have the same name as its client.
   const isProgram =
     at >= 0 &&
     (words[at] !== image || (words[at - 1] === image && !words[at - 2]!.startsWith('--name')));
@@ -41,7 +41,7 @@ export function promptAfter(typed: string): Prompt | undefined {
   return hasCommand ? undefined : 'interpreter';
 }
 
-/** `docker run -e NAME=value` is no line for the program. */
+/** The -e in `docker run -e NAME=value` is not a command for the program. */
 const ENV = /\s-e\s+\w+=/g;
 const isDetach = (flag: string): boolean => flag === '--detach' || /^-[it]*d/.test(flag);
 

@@ -1,9 +1,9 @@
-/** Checks that tell what somebody has done: sentences that hold now and did not before. */
+/** Suggested checks that describe what a user did: sentences that hold now but didn't before. */
 import type { ContainerSummary } from '../api';
 import { parseCheck } from './check';
 import { clusterOf, type LabView } from './view';
 
-/** More would only say the same once more. */
+/** More suggestions would be redundant. */
 const MOST = 6;
 
 export function proposeChecks(before: LabView, after: LabView): string[] {
@@ -52,7 +52,7 @@ function* ofServices(before: LabView, after: LabView): Generator<string> {
 }
 
 const PROJECT = 'com.docker.compose.project';
-/** Containers that an orchestrator has named are told by what they are for. */
+/** Containers named by an orchestrator are described by their service instead. */
 const isOwn = ({ Labels }: ContainerSummary) =>
   Labels[PROJECT] === undefined && Labels['com.docker.swarm.service.id'] === undefined;
 const nameOf = ({ Names }: ContainerSummary) => (Names[0] ?? '').slice(1);

@@ -1,10 +1,10 @@
 /**
- * Judges whether managers keep what Raft promises: its five safety properties (Ongaro and Ousterhout 2014,
- * figure 3), and that a member keeps its word over a crash. It looks at them from outside, whenever it is
- * told to: the fuzzer shows it whole logs after each step, the page the end of each log ten times a second.
+ * Raft safety checker. Verifies the five safety properties (Ongaro and Ousterhout 2014, figure 3), and that a
+ * member keeps its term and vote across a crash. It observes managers from outside, on demand: the fuzzer
+ * passes it whole logs after each step, and the page passes the tail of each log ten times a second.
  *
- * Log matching is checked by induction: an index with a term has one command and one predecessor, in
- * every log that ever held it.
+ * Log matching is checked by induction: a given index and term has one command and one predecessor in every
+ * log that ever held it.
  */
 export type SafetyProperty =
   | 'election safety'
@@ -19,27 +19,27 @@ export interface LogEntry {
   readonly term: number;
 }
 
-/** A manager as it is seen at one instant. */
+/** A manager's observed state at one point in time. */
 export interface MemberView<E extends LogEntry> {
   readonly name: string;
   readonly raftId: string;
   readonly role: string;
   readonly term: number;
   readonly votedFor: string;
-  /** Term and vote are on its disk: before that nobody was told of them. */
+  /** Whether term and vote are on disk. Until then, no other member has heard of them. */
   readonly durable: boolean;
   readonly committed: number;
   readonly applied: number;
-  /** The part of its log that can be seen. */
+  /** The visible range of the log. */
   readonly firstIndex: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Term of the entry before that part; undefined if it is not known. */
+  /** Term of the entry before that range; undefined if it is unknown. */
   readonly termBefore: number | undefined;
   readonly at: (index: number) => E | undefined;
 }
 
-/** What is remembered of a member from one look to the next. */
+/** A member's state as remembered between observations. */
 interface Known<E> {
   raftId: string;
   role: string;
@@ -49,15 +49,16 @@ interface Known<E> {
   applied: number;
   lastIndex: number;
   lastTerm: number;
-  /** The log as it was seen last, by index. */
+  /** The log as last observed, by index. */
   entries: Map<number, E>;
 }
 
 interface Fact {
   readonly term: number;
   /**
-   * The lowest term of a member that held it for committed. Leaders of later terms must have it; one whose
-   * votes were under way meanwhile may lack it, although the entry itself is older.
+   * The lowest term in which a member considered the entry committed. Leaders of later terms must have the
+   * entry. A leader whose votes were in flight at the time may lack it, even though the entry itself is
+   * older.
    */
   readonly committedIn: number;
   readonly text: string;
@@ -107,7 +108,7 @@ export class RaftSafety<E extends LogEntry> {
     Object.assign(known, { role, term, votedFor, committed, applied, lastIndex, lastTerm });
   }
 
-  /** A term never goes back, and a member has one vote in each. */
+  /** A member's term never decreases, and it votes only once per term. */
   private checkWord({ name, raftId, term, votedFor }: MemberView<E>): void {
     const before = this.terms.get(raftId) ?? 0;
     if (term < before) this.report('vote kept', `${name} went back from term ${before} to ${term}`);
@@ -181,7 +182,7 @@ export class RaftSafety<E extends LogEntry> {
   private checkCommitted(view: MemberView<E>, known: Known<E>): void {
     const { committed, applied } = view;
     if (committed < known.committed && applied < known.applied) {
-      // It was started again: what it holds is checked from the beginning.
+      // The member restarted, so check its log from the beginning.
       known.committed = 0;
       known.applied = 0;
     }

@@ -1,13 +1,13 @@
 /**
- * Where Drydock's labs end on real engines, and why. The guide says so before the first step; `npm run real:labs`
- * shows that all steps before that one hold, and that it does not.
+ * The step at which each built-in lab stops working on real engines, and why. The guide shows this before the
+ * first step. `npm run real:labs` verifies that all earlier steps pass and that this one fails.
  */
 
 export interface RealLimit {
-  /** Title of the first step that cannot be done. */
+  /** Title of the first step that can't be completed. */
   readonly step: string;
   readonly why: string;
-  /** Where it depends on the host: "if ...", "unless ...", "with ...". */
+  /** The condition, if it depends on the host: "if ...", "unless ...", "with ...". */
   readonly where?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Scripts as checks: somebody else runs them and puts their answers into the view. Machines are given them as
- * command lines: bash, in the home where terminals begin.
+ * Script checks. The caller runs them and puts the results in the view. Nodes receive them as bash command
+ * lines that run in the home directory, where terminals start.
  */
 import type { Check, LabScript } from './lab';
 import type { CheckResult, LabView } from './view';
@@ -9,7 +9,7 @@ const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
 export const scriptCommand = (text: string): string => `cd /root && exec bash -c ${quoted(text)}`;
 
-/** Its answer stands in the view under this name. */
+/** The key of a script's result in the view. */
 export const scriptKey = ({ node, text }: LabScript): string => `${node}\n${text}`;
 
 export function commandCheck(script: LabScript, sentence: string): Check {

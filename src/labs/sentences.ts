@@ -1,6 +1,6 @@
 /**
- * What checks of labs can say about the cluster. Adding a kind of sentence is adding one entry to `SENTENCES`;
- * its example stands in docs/labs.md.
+ * The sentences that lab checks can state about the cluster. To add a kind of sentence, add one entry to
+ * `SENTENCES`; its example goes in docs/labs.md.
  */
 import type { ImageSummary, Node, Service, Task } from '../api';
 import { clusterOf, type CheckResult, type LabView } from './view';
@@ -14,10 +14,10 @@ export const count = (have: number, want: number): CheckResult => ({
   begun: have > 0 && want > 0,
 });
 
-/** So many that are left over are told by their names. */
+/** Up to this many leftover items are listed by name. */
 const NAMED = 4;
 
-/** Machines that are on and lead, as they see it themselves. */
+/** Powered-on nodes that consider themselves the leader. */
 function leaders(view: LabView): readonly string[] {
   const on = Object.entries(view.screens).filter(([, screen]) => screen.power === 'on');
   return on.flatMap(([name, screen]) => (screen.raft?.role === 'leader' ? [name] : []));
@@ -25,7 +25,7 @@ function leaders(view: LabView): readonly string[] {
 
 export function nodeNamed(view: LabView, name: string): Node | undefined {
   const nodes = (clusterOf(view)?.nodes ?? []).filter((n) => n.Description.Hostname === name);
-  // A machine that left and joined again has two records: the live one speaks.
+  // A node that left and rejoined has two records; use the live one.
   return nodes.find((n) => n.Status.State === 'ready') ?? nodes[nodes.length - 1];
 }
 
@@ -38,14 +38,14 @@ export function tasksOf(view: LabView, name: string): readonly Task[] {
   return (clusterOf(view)?.tasks ?? []).filter((t) => id !== undefined && t.ServiceID === id);
 }
 
-/** Tasks that run and are meant to. */
+/** Tasks that are running and whose desired state is running. */
 function running(view: LabView, name: string): readonly Task[] {
   return tasksOf(view, name).filter(
     (t) => t.DesiredState === 'running' && t.Status.State === 'running',
   );
 }
 
-/** An image as a person writes it, without the digest that pins it. */
+/** The image name as a user writes it, without the pinned digest. */
 function imageOf(task: Task): string {
   return (task.Spec.ContainerSpec?.Image ?? '').replace(/@sha256:.*$/, '');
 }
@@ -70,7 +70,7 @@ const AVAILABILITY: Readonly<Record<string, string>> = {
   drained: 'drain',
 };
 
-/** An example, the pattern, and what it means; the groups are handed to the evaluator. */
+/** Each entry is an example, a pattern and an evaluator, which receives the pattern's groups. */
 export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
   [
     'the swarm has 3 nodes',
@@ -213,7 +213,8 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       return { ...result, progress: `still ${names.join(', ')}` };
     },
   ],
-  // A project of Docker Compose, by the labels of its containers; those of `compose run` are not its services'.
+  // A Docker Compose project, identified by its containers' labels. `compose run` containers don't count
+  // toward its services.
   [
     'project shop runs 3 containers of web',
     /^project (\S+) (?:runs|has) (no|\d+) containers?(?: of (\S+))?$/,
@@ -228,7 +229,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       return count(wanted.length, n === 'no' ? 0 : Number(n));
     },
   ],
-  // Versions of Docker may say it in other words: `node1 printed "Using cache" or "CACHED"`.
+  // Wording can differ between Docker versions: `node1 printed "Using cache" or "CACHED"`.
   [
     'node1 printed "Welcome to nginx!" or "welcome"',
     /^(\w+) printed "(.+)"$/,
@@ -266,7 +267,7 @@ export const SENTENCES: readonly (readonly [string, RegExp, Evaluate])[] = [
       const own = all?.find(({ Names }) => Names.includes(`/${name}`));
       if (how === 'gone') return yes(all !== undefined && !own);
       const result = yes(own?.State === how || (own?.Status.includes(`(${how})`) ?? false));
-      // Also a container that has nothing to do runs for some milliseconds.
+      // Even a container with nothing to do runs for a few milliseconds.
       if (how === 'running' && result.done) return { ...result, isUnsure: true };
       return own?.State === 'exited' && !result.done
         ? { ...result, progress: 'it has ended' }

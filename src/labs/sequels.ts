@@ -1,10 +1,10 @@
 /**
- * Labs that go on in a second one, with the same machines. Browsers may keep progress of releases in which the two
- * were one lab under the first name, so the steps of both keep their order.
+ * Labs that continue in a sequel on the same cluster. Browsers may have saved progress from releases in which
+ * the two were one lab under the first one's name, so the steps of both must keep their order.
  */
 export interface Sequel {
   readonly id: string;
-  /** How many steps the first lab has. */
+  /** Number of steps in the first lab. */
   readonly after: number;
 }
 
@@ -15,7 +15,7 @@ export const SEQUELS: ReadonlyMap<string, Sequel> = new Map([
   ['05-compose', { id: '05-compose-to-swarm', after: 4 }],
 ]);
 
-/** Where a step that was kept under a lab's name is found; undefined if that is in the lab itself. */
+/** Maps a step saved under a lab's name to its position in the sequel; undefined if it is in the lab itself. */
 export function inSequel(id: string, step: number, isFinished: boolean) {
   const sequel = SEQUELS.get(id);
   if (!sequel || !(step > sequel.after || (step === sequel.after && !isFinished))) return undefined;

@@ -1,14 +1,14 @@
-/** Which word of a command line is the image that it starts. */
+/** Detection of the image argument in a command line that starts a container. */
 
 /** Flags of `docker run` and `docker service create` that take no value. */
 const BARE =
   /^(-[dPiqt]+|--(detach|rm|init|privileged|interactive|tty|read-only|publish-all|quiet|no-healthcheck|with-registry-auth))$/;
-/** To the end of the line, and of those that a backslash joins to it. */
+/** Matches to the end of the line, including backslash continuations. */
 const STARTS =
   /(\bdocker\s+(?:(?:container\s+)?(?:run|create)|service\s+create)\b)((?:\\[ \t]*\n|.)*)/g;
 const WORD = /(?:"[^"]*"|'[^']*'|\$\([^)]*\)|[^\s\\])+/g;
 
-/** The text with each such image as `change` has it. */
+/** Replaces each started image in the text with the result of `change`. */
 export function withStartedImages(
   text: string,
   change: (image: string, program: string) => string,
@@ -30,7 +30,7 @@ export function withStartedImages(
   });
 }
 
-/** Each image with the word behind it. */
+/** Each started image with the word that follows it. */
 export function startedPrograms(text: string): (readonly [image: string, program: string])[] {
   const found: (readonly [string, string])[] = [];
   withStartedImages(text, (image, program) => {

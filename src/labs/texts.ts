@@ -1,4 +1,4 @@
-/** The door to what reads labs. The page loads it by itself, apart from the rest of this folder. */
+/** Entry point for the lab parser. The page loads it separately from the rest of this directory. */
 export * from './check';
 export * from './collection';
 export * from './format/problems';

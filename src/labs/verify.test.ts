@@ -14,7 +14,7 @@ async function prove(...steps: string[]) {
 }
 const FILE = '```check node1 The file is there\ntest -e /root/a && touch /root/b\n```\n';
 
-test('scripts leave no trace, and setups are done before their step', async () => {
+test('scripts have no side effects, and setup runs before its step', async () => {
   expect(
     await prove(
       `## One\n${FILE}`,
@@ -25,7 +25,7 @@ test('scripts leave no trace, and setups are done before their step', async () =
   ).toEqual([['One'], ['Two']]);
 });
 
-test('a check that says nothing, and one that is never true', async () => {
+test('reports a check that proves nothing, and one that never passes', async () => {
   expect(await prove(`## One\n${FILE}`, '```setup\ntouch a\n```\n')).toEqual([
     ['One', '5: "The file is there" holds before anything is done in this step'],
   ]);
@@ -34,7 +34,7 @@ test('a check that says nothing, and one that is never true', async () => {
   ]);
 });
 
-test('faults come at their times, and questions have answers', async () => {
+test('faults occur on schedule, and questions have answers', async () => {
   expect(
     await prove(
       '## One\n```chaos\nat 20s registry down\n```\n```check node1 No image comes\n',

@@ -1,6 +1,6 @@
 /**
- * Proves a lab: plays its solution through terminals, line by line, waiting for the prompt as a person
- * would, and looks that each check fails before its step and holds after it. The machines are the caller's.
+ * Lab verification. Types the solution into terminals line by line, waiting for the prompt as a person would,
+ * and verifies that each check fails before its step and passes after it. The caller provides the cluster.
  */
 import type { NodeScreen } from '../api';
 import { fileOf, shellName } from './lab';
@@ -8,7 +8,7 @@ import type { Lab, LabAct, LabShell, LabStep, SolutionLine } from './lab';
 import * as way from './progress';
 import { scriptCommand, scriptKey } from './script';
 
-/** Machines with virtual time that goes on only here: on this thread, or in a worker. */
+/** A cluster, on this thread or in a worker, whose virtual time advances only through this interface. */
 export interface LabCluster {
   readonly now: number;
   readonly nodes: readonly string[];
@@ -17,7 +17,7 @@ export interface LabCluster {
   openTerminal(node: string, cols: number, rows: number): LabTerminal;
   type(terminal: LabTerminal, data: string): void;
   exec(node: string, command: string): Soon<LabAnswer>;
-  /** In a copy of the machines, so that a look changes nothing. */
+  /** Runs a command in a copy of the cluster, so that it has no side effects. */
   attempt(node: string, command: string, timeoutUs: number): Soon<LabAnswer>;
   writeFile(node: string, path: string, text: string): Soon<void>;
   chaos(line: string): Soon<{ readonly text: string; readonly exitCode: number }>;
@@ -31,39 +31,36 @@ export interface LabTerminal {
 interface LabAnswer {
   readonly stdout: string;
   readonly stderr: string;
-  /** Undefined if the time was up first. */
+  /** Undefined on timeout. */
   readonly exitCode: number | undefined;
 }
 
 export interface StepResult {
   readonly title: string;
-  /** How many checks failed before the step and held after it. */
+  /** Number of checks that failed before the step and passed after it. */
   readonly proved: number;
   readonly failures: readonly VerifyFailure[];
 }
 export interface VerifyFailure {
-  /** Of the lab's text. */
+  /** Line number in the lab's text. */
   readonly line: number;
   readonly text: string;
-  /** What the terminal showed last, where that may help. */
+  /** The most recent terminal output, if it may help. */
   readonly shown: string;
 }
 
 const SECOND = 1_000_000;
-/** For a command, and for checks that need their time. */
+/** Timeout for a command, and for checks that take time to pass. */
 const PATIENCE_US = 90 * SECOND;
 const LOOK_US = SECOND / 4;
-/** After that long without a sound a program waits for what is typed next. */
+/** A program that prints nothing for this long is assumed to be waiting for input. */
 const QUIET_US = SECOND;
 const SCRIPT_US = 20 * SECOND;
 const COLUMNS = 200;
 const ROWS = 40;
 const LINES_SHOWN = 4;
 
-/**
- * One step after the other, as they are proved. It ends with the first that fails, for the next ones build on
- * it.
- */
+/** Yields each step as it is verified. Stops at the first failure, since later steps build on it. */
 export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator<StepResult> {
   const player = new Player(lab, machines);
   await player.begin();
@@ -75,13 +72,13 @@ export async function* verifyLab(lab: Lab, machines: LabCluster): AsyncGenerator
   }
 }
 
-/** A person at the terminals of a cluster, with the guide open. */
+/** Simulates a learner at a cluster's terminals, with the guide open. */
 class Player {
-  /** By the names of their shells. */
+  /** Keyed by shell name. */
   private readonly terminals = new Map<string, { node: string; terminal: LabTerminal }>();
   private readonly seen = new Map<string, number>();
   private progress: way.LabProgress;
-  /** Faults that come by themselves. */
+  /** Faults scheduled by the lab. */
   private faults: { readonly at: number; readonly line: string }[] = [];
   private failures: VerifyFailure[] = [];
   private lastShell: LabShell | undefined;
@@ -121,7 +118,7 @@ class Player {
     this.lastShell = undefined;
   }
 
-  /** What the lab does by itself. */
+  /** Runs the lab's automatic setup actions. */
   private async prepare(acts: readonly LabAct[], line: number): Promise<void> {
     const { machines } = this;
     for (const act of acts) {
@@ -169,7 +166,7 @@ class Player {
     const { node } = shell;
     if (!machines.nodes.includes(node)) return this.fail(step.line, `there is no machine ${node}`);
     const terminal = this.terminalOf(shell);
-    // The first prompt of a further shell is not the end of its first command.
+    // Wait for a new shell's first prompt, so that it isn't mistaken for the end of the first command.
     if (shell.slot !== undefined && terminal.text === '') await this.waitForPrompt(terminal, 0);
     this.lastShell = shell;
     if (line.kind === 'keys') {
@@ -187,7 +184,7 @@ class Player {
       this.fail(step.line, `no prompt came after ${shellName(shell)}$ ${text}`);
   }
 
-  /** The shell's, or that of a program that asks for something. */
+  /** Waits for the shell's prompt, or for that of a program asking for input. */
   private async waitForPrompt(terminal: LabTerminal, from: number): Promise<boolean> {
     let length = 0;
     let since = this.machines.now;
@@ -200,7 +197,7 @@ class Player {
     }, PATIENCE_US);
   }
 
-  /** A person waits for the last check as long as it takes. */
+  /** Waits for the last check for as long as it takes, as a learner would. */
   private async settle(step: LabStep): Promise<void> {
     const end = this.machines.now + PATIENCE_US;
     const isDone = () => this.progress.results.every(({ done }) => done);
@@ -216,7 +213,7 @@ class Player {
     await this.askQuestions(step);
   }
 
-  /** Where a command knows the answer, it has to have one by now. */
+  /** If a question's answer comes from a command, that command must produce one by now. */
   private async askQuestions({ parts, line }: LabStep): Promise<void> {
     for (const part of parts) {
       const asks = 'question' in part ? part.question.asks : undefined;
@@ -227,7 +224,7 @@ class Player {
     }
   }
 
-  /** The guide looks at the cluster and at what was printed. */
+  /** Evaluates the checks against the cluster and the terminal output, as the guide does. */
   private async look(withScripts: boolean): Promise<void> {
     for (const [name, { node, terminal }] of this.terminals) {
       const from = this.seen.get(name) ?? 0;
@@ -258,7 +255,7 @@ class Player {
     return { screens, printed: progress.printed };
   }
 
-  /** Lets time go on until something is so; faults come when they are due. */
+  /** Advances time until a condition holds, injecting faults when they are due. */
   private async pass(isSo: () => boolean, forUs: number, everyUs = 0): Promise<boolean> {
     const { machines } = this;
     const end = machines.now + forUs;
@@ -289,12 +286,12 @@ class Player {
     return terminal;
   }
 
-  /** Tokens are what a manager tells, as the guide fills them in. */
+  /** Fills in join tokens from a manager, as the guide does. */
   private async fill(text: string): Promise<string> {
     const [whole, role] = /\{(worker|manager)-token\}/.exec(text) ?? [];
     if (whole === undefined) return text;
     const isManager = (node: string) => this.machines.screen(node).cluster !== undefined;
-    // Real engines are asked only now and then.
+    // Real engines are polled only periodically.
     await this.pass(() => this.machines.nodes.some(isManager), PATIENCE_US, LOOK_US);
     for (const node of this.machines.nodes) {
       if (!isManager(node)) continue;

@@ -1,22 +1,22 @@
-/** What checks of labs look at, and what comes of it. */
+/** Inputs and results of lab checks. */
 import type { NodeScreen } from '../api';
 
-/** What a check looks at. */
+/** The state that a check inspects. */
 export interface LabView {
   readonly screens: Readonly<Record<string, NodeScreen>>;
-  /** What each node's terminals have printed since the step began. */
+  /** Output of each node's terminals since the step started. */
   readonly printed: Readonly<Record<string, string>>;
-  /** Exit codes of the scripts that checks have, by `scriptKey`; none for those that have not ended. */
+  /** Exit codes of check scripts, by `scriptKey`. Scripts that haven't exited have no entry. */
   readonly scripts?: Readonly<Record<string, number>>;
 }
 
 export interface CheckResult {
   readonly done: boolean;
-  /** How far it is: "2 of 5 so far"; '' where there is nothing between no and yes. */
+  /** Progress text such as "2 of 5 so far"; '' for an all-or-nothing check. */
   readonly progress: string;
-  /** Whether some of it is there. */
+  /** Whether there is partial progress. */
   readonly begun: boolean;
-  /** It may hold for an instant by accident, and counts for good only if the next look finds it too. */
+  /** The check may pass briefly by accident, so it counts only if it also passes the next evaluation. */
   readonly isUnsure?: boolean;
 }
 
@@ -24,7 +24,10 @@ export const NOT_YET: CheckResult = { done: false, progress: '', begun: false };
 
 type Cluster = NonNullable<NodeScreen['cluster']>;
 
-/** Who leads. One that was cut off still believes it for a while, in an older term. */
+/**
+ * The current leader. A partitioned leader still considers itself the leader for a while, but in an older
+ * term.
+ */
 export function leaderOf(screens: LabView['screens']): NodeScreen | undefined {
   let leader: NodeScreen | undefined;
   for (const screen of Object.values(screens)) {
@@ -34,7 +37,7 @@ export function leaderOf(screens: LabView['screens']): NodeScreen | undefined {
   return leader;
 }
 
-/** The cluster as its leader holds it; while nobody leads, as one of the managers last heard. */
+/** The leader's view of the cluster or, while there is no leader, a manager's last known view. */
 export function clusterOf({ screens }: LabView): Cluster | undefined {
   const last = () => Object.values(screens).find((s) => s.power === 'on' && s.cluster);
   return leaderOf(screens)?.cluster ?? last()?.cluster;

@@ -1,3 +1,3 @@
-/** The door to what authors of labs need beside the reader. */
+/** Entry point for the tools that lab authors need besides the parser. */
 export * from './verify';
 export * from './proposals';

@@ -6,7 +6,7 @@ import { isTest, misplacement, violation } from './import-rule';
 import { TYPE_CYCLES_ALLOWED, moduleOf } from './layers';
 import { readModules } from './module-graph.mjs';
 
-/** A check that reads nothing finds nothing. */
+/** Guards against the check passing because it read no files. */
 const MODULES_MIN = 500;
 const IMPORTS_MIN = 1000;
 

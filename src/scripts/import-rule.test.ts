@@ -43,11 +43,14 @@ test.each([
   expect(violation(from, to)).toBeUndefined();
 });
 
-test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/a.ts'])('%s has no place', (file) => {
-  expect(misplacement(file)).toContain('no module');
-});
+test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/a.ts'])(
+  '%s belongs to no layer',
+  (file) => {
+    expect(misplacement(file)).toContain('no module');
+  },
+);
 
-test('the compiler and the linter guard the same pure part', () => {
+test('the compiler and the linter guard the same pure layers', () => {
   expect(pure.include).toEqual([...PURE_GROUPS, 'pure.canary.ts']);
   const lint = readFileSync(join(root, '.oxlintrc.json'), 'utf8');
   expect(lint).toContain(`"src/{${PURE_GROUPS.join()}}/**/*.ts"`);

@@ -16,7 +16,7 @@ export const isTest = (file: string): boolean => /[.]test[.]tsx?$|\/testdata\//.
 const isDivided = (group: string) =>
   !Object.hasOwn(MODULES, group) && Object.keys(MODULES).some((name) => groupOf(name) === group);
 
-/** Why a file has no place in the layers, or undefined if it has one. */
+/** Why a file belongs to no layer, or undefined if it belongs to one. */
 export function misplacement(file: string): string | undefined {
   if (isTest(file) || file.startsWith('workers/') || file === 'src/pure.canary.ts')
     return undefined;

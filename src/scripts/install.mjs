@@ -1,4 +1,4 @@
-/** Installs the dependencies if they are missing. Plain JavaScript, because it runs before tsx is there. */
+/** Installs the dependencies if they are missing. Plain JavaScript, because it runs before tsx is installed. */
 import { execSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 
 export const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
-/** The packages that a lock file names, with their versions; those of other systems left out. */
+/** The packages in a lock file, with their versions, except those for other platforms. */
 function packagesOf(lockFile) {
   if (!existsSync(lockFile)) return {};
   const { packages } = JSON.parse(readFileSync(lockFile, 'utf8'));
@@ -14,7 +14,7 @@ function packagesOf(lockFile) {
   return Object.fromEntries(own.map(([path, { version }]) => [path, version]));
 }
 
-/** Runs `npm ci` unless every package of the lock file is installed in its version. */
+/** Runs `npm ci` unless every package in the lock file is installed at its locked version. */
 export function installPackages() {
   const wanted = packagesOf(join(root, 'package-lock.json'));
   const found = packagesOf(join(root, 'node_modules/.package-lock.json'));

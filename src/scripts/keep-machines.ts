@@ -31,7 +31,10 @@ function findCommit(wanted: string): string | undefined {
   }
 }
 
-/** The version of the messages between page and cluster. Runs of commits without one name no simulator build. */
+/**
+ * The version of the protocol between page and cluster. Runs saved by commits without one name no simulator
+ * build.
+ */
 function messageVersion(commit: string): number | undefined {
   if (commit.startsWith(FIRST)) return 1;
   const text = git('show', `${commit}:src/host/messages.ts`);
@@ -66,7 +69,7 @@ async function bundle(checkout: string, script: string): Promise<Uint8Array> {
   return Buffer.from(output[0].code);
 }
 
-/** What `npm run gen:packs` of that commit needs, at the paths where the script looks for it. */
+/** The files that the commit's `npm run gen:packs` needs, at the paths where the script looks for them. */
 async function packingFiles(commit: string, checkout: string): Promise<File[]> {
   const { scripts } = JSON.parse(git('show', `${commit}:package.json`)) as {
     readonly scripts: { readonly packs?: string };

@@ -24,9 +24,9 @@ const groupsUpTo = (last: string) => GROUPS.slice(0, GROUPS.indexOf(last) + 1);
 
 /** The deterministic part: no clock, shared randomness, promises or engine-dependent math. */
 export const PURE_GROUPS = groupsUpTo('sim');
-/** What the simulator's workers are built from. */
+/** The groups that the simulator's workers are built from. */
 export const SIMULATOR_GROUPS = groupsUpTo('host');
-/** They may import any file below them. All others enter a module through its entry points. */
+/** Groups that may import any file in lower layers. All others must use a module's entry points. */
 export const TOOL_GROUPS = ['bin', 'testing', 'scripts'];
 
 const [BASE, GO, PKI] = ['lib/base', 'lib/go-compat', 'lib/pki'];
@@ -62,7 +62,10 @@ export const MODULES: Readonly<Record<string, readonly string[]>> = {
   ui: [BASE, GO, VERSIONS, API, CONTENT, EXPERIMENTS, 'host', 'labs'],
 };
 
-/** Entry points beside each module's `index.ts`. They keep large code out of bundles that don't need it. */
+/**
+ * Entry points in addition to each module's `index.ts`. They keep large code out of bundles that don't need
+ * it.
+ */
 export const ENTRY_POINTS: readonly string[] = [
   'src/host/create.ts',
   'src/host/outside.ts',

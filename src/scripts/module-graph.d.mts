@@ -1,4 +1,4 @@
-/** An import of a module: what stands there, the file that it means, and whether it is left when the program runs. */
+/** An import: its specifier, the file it resolves to, and whether it remains at run time. */
 export interface Import {
   readonly specifier: string;
   readonly runs: boolean;

@@ -1,4 +1,4 @@
-/** Which module imports which, as the bundler's own parser reads it. */
+/** The module import graph, as read by the bundler's own parser. */
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { normalizePath, parseSync } from 'vite';
@@ -15,7 +15,7 @@ function* sources(dir) {
   }
 }
 
-/** What a module imports: the specifier, and whether that is left when it runs. */
+/** A module's imports: each specifier, and whether the import remains at run time. */
 function importsOf(path) {
   const text = readFileSync(path, 'utf8');
   const { module, errors } = parseSync(path, text);
@@ -42,8 +42,8 @@ function resolve(from, specifier) {
 }
 
 /**
- * All modules below these folders, each with its imports in order: what stands there, the file that it means
- * (undefined if there is none), and whether it is left when the program runs.
+ * All modules in these folders, each with its imports in order: the specifier, the file it resolves to
+ * (undefined if there is none), and whether the import remains at run time.
  */
 export function readModules(folders) {
   const modules = new Map();

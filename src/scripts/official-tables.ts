@@ -1,7 +1,8 @@
 /**
- * Makes the tables of official images anew, as of a day, from a clone of docker-library/official-images:
+ * Regenerates the tables of official images, as of a given date, from a clone of
+ * docker-library/official-images:
  *   npx tsx src/scripts/official-tables.ts CLONE 2026-01-14
- * and tells which of the tags that there were do not follow from them.
+ * It also reports historical tags that cannot be derived from the tables.
  */
 import { writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -9,7 +10,7 @@ import { officialImages } from '../docker/hub/official/table';
 import { readFamily } from './official/history';
 import { linesFor } from './official/lines';
 
-/** The files of tables and the families in them. */
+/** The table files and the image families in each. */
 const FILES = {
   bases: 'alpine debian ubuntu busybox buildpack-deps',
   redhat: 'centos fedora rockylinux almalinux amazonlinux oraclelinux',

@@ -26,7 +26,7 @@ if (!programs.every((path) => existsSync(join('/usr', path)))) {
   packages.push('python3-flask', 'python3-pip-whl', 'docker-registry', 'redis-server');
   run('apt-get', 'install', '-y', '-qq', '--no-install-recommends', ...packages);
 }
-// What stands behind `--` is for the backend: npm run real:test -- --driver docker
+// Arguments after `--` go to the backend: npm run real:test -- --driver docker
 process.env.DRYDOCK_REAL_FLAGS = process.argv.slice(2).join(' ');
 (await import('tsx/esm/api')).register();
 const { findBrowser } = await import('../testing/find-browser.ts');

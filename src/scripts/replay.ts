@@ -1,7 +1,8 @@
 /**
- * `npm run replay -- FILE [--today] [--screens]`: opens a saved run, a file or its link, without a page. The last
- * line is the hash of the run: it is the same wherever the run is repeated. `--today` has today's machines repeat
- * a run of others, which may make something else of it; `--screens` prints what the terminals had shown.
+ * `npm run replay -- FILE [--today] [--screens]`: replays a saved run, from a file or a link, without a
+ * browser. The last line is the run's hash, which is the same wherever it is replayed. `--today` replays a
+ * run from another build on the current simulator, which may give a different result; `--screens` prints what
+ * the terminals showed.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +19,7 @@ import { nameOfFiles } from './machines/name';
 
 const USAGE = 'usage: npm run replay -- FILE-OR-LINK [--today] [--screens]';
 
-/** What stands in each terminal at the end, by its name; those of a machine count up from 1. */
+/** Prints the final screen of each terminal under its name; a node's terminals are numbered from 1. */
 async function printScreens(host: SimulatedHost, run: string): Promise<void> {
   const opened = parseRun(run)!.inputs.flatMap(({ action }) =>
     action.kind === 'input' && action.input.kind === 'terminal-open' ? [action.node] : [],
@@ -75,11 +76,11 @@ async function main(): Promise<number> {
     return 1;
   }
   const { run } = shared;
-  // A page that was built of these very sources has these machines.
+  // A page built from these exact sources has this simulator build.
   const isOurs =
     values.today || machinesOf(run) === nameOfFiles(join(import.meta.dirname, '../..'));
   try {
-    // Without them, a run that used `npm install` would end with another hash.
+    // Without the packs, a run that used `npm install` would end with a different hash.
     makeMissingPacks();
     await replay(isOurs ? onTodaysMachines(run) : run, values.screens);
     return 0;

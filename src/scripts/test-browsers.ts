@@ -28,7 +28,7 @@ const ROOT = join(import.meta.dirname, '../..');
 const TRANSCRIPT = join(ROOT, 'e2e/transcripts/javascript-engines.txt');
 const TIMEOUT_MINUTES = 10;
 
-/** Plays the transcript, and saves the run as Share does. */
+/** Plays the transcript and saves the run as the Share button does. */
 async function newRun(machines: string): Promise<SharedRun> {
   const transcript = readTranscript(readFileSync(TRANSCRIPT, 'utf8'));
   const options = { settings: {}, folder: ROOT, show: () => undefined };

@@ -1,5 +1,6 @@
 /**
- * `npm run bench [-- NAME... --quick]`: measures speed, each as a ratio within one run, and prints a table.
+ * `npm run bench [-- NAME... --quick]`: runs the benchmarks, each as a ratio within one run, and prints a
+ * table.
  */
 import { measureBuildContext } from './bench/build-context';
 import { measureBusy } from './bench/busy';

@@ -1,11 +1,12 @@
 /**
- * `npm run test:clients`: real Docker clients, unmodified, at a served cluster: what each did, and what it did not.
- * The lab's commands are then typed by docker 20.10 and by our own client, and compared. Ends with
- * `N passed, N failed`; a client that is not installed is named with the way to get it.
+ * `npm run test:clients`: runs real, unmodified Docker clients against a served cluster and reports what
+ * worked and what did not. It then runs the lab's commands with docker 20.10 and with our own client, and
+ * compares them. Ends with `N passed, N failed`; a client that is not installed is listed with installation
+ * instructions.
  *
- * `npm run test:clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` types plausible lines at docker 28 and at our own
- * client, and compares each answer. `--from FILE` types the lines of a file instead, and `--fuzz compose` sessions in
- * the folders of Compose projects.
+ * `npm run test:clients -- --fuzz [--lines N] [--seed S] [--write FOLDER]` runs plausible commands with
+ * docker 28 and with our own client, and compares each output. `--from FILE` runs the commands in a file
+ * instead, and `--fuzz compose` runs sessions in Compose project folders.
  */
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
@@ -23,7 +24,7 @@ import { ThisComputer } from '../bin/serve/this-computer';
 
 const PORT = 23_740;
 
-/** The served cluster is new for each client, so none finds what another left. */
+/** Each client gets a fresh served cluster, so none sees another's leftovers. */
 async function withCluster(work: (bench: Bench) => Promise<Outcome[]>): Promise<Outcome[]> {
   const epochUs = Date.now() * 1000;
   const host = createHost('inline', { seed: 1, nodes: 1, hub: 'real', speed: 1, epochUs });
@@ -88,7 +89,7 @@ const { values, positionals: wanted } = parseArgs({
   },
 });
 
-/** `--fuzz`: plausible lines, and nothing else. */
+/** `--fuzz`: runs only the plausible commands. */
 async function fuzz(): Promise<never> {
   const typist = wanted.includes('compose') ? 'compose' : 'docker';
   const name = typist === 'compose' ? 'compose 2' : 'docker 28';

@@ -1,6 +1,7 @@
 /**
- * `npm run test:compose`: `docker compose config` of ours beside the real `docker-compose`, over ordinary projects and
- * over files made by chance. `--record` keeps the real one's answers, which the tests play without it.
+ * `npm run test:compose`: compares our `docker compose config` with the real `docker-compose`, on ordinary
+ * projects and on randomly generated files. `--record` saves the real output, so the tests can run without
+ * the real program.
  *
  *     npm run test:compose -- [--program FILE] [--from N] [--count N] [--record]
  */
@@ -21,7 +22,7 @@ const { values } = parseArgs({
     record: { type: 'boolean', default: false },
   },
 });
-/** Go's random order makes several answers possible. */
+/** Go's random map order makes several outputs possible. */
 const TRIES = 12;
 const SHOWN_LINES = 12;
 

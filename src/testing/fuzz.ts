@@ -1,15 +1,15 @@
 /**
  * `npm run test:fuzz -- [KIND] [--seeds A..B] [--lines N] [--verbose]`. Kinds:
- * - `lines`: random command lines, keystrokes and API requests thrown at swarms of three; 100,000 in all if not
- *   said otherwise
- * - `cluster`: whole swarms under random faults and commands with checkers looking on (fuzz/cluster)
- * - `images`: Dockerfiles, contexts, archives and file operations, --lines of them a seed
- * - `contain`: texts for everything that reads some, of which none may reach beyond its program (fuzz/contain);
- *   `--texts JSON|FILE` gives those of a report again, `--planted` tries faults planted on purpose
- * - `properties`: the unit tests with random input, with other seeds than theirs
+ * - `lines`: random command lines, keystrokes and API requests sent to three-node swarms; 100,000 in total by
+ *   default
+ * - `cluster`: whole swarms under random faults and commands, watched by checkers (fuzz/cluster)
+ * - `images`: Dockerfiles, contexts, archives and file operations, --lines of them per seed
+ * - `contain`: input for every parser, none of which may affect anything beyond its program (fuzz/contain);
+ *   `--texts JSON|FILE` replays the input from a report, `--planted` tries deliberately injected faults
+ * - `properties`: the property-based unit tests, with different seeds than usual
  *
- * Without a kind: all. Prints the failing seed with the command that replays it. The lines are given in a process
- * of their own, so that a hang is seen from outside.
+ * With no kind, runs them all. Prints the failing seed and the command that replays it. The lines run in a
+ * separate process, so a hang can be detected from outside.
  */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -22,16 +22,16 @@ import { runPropertySeeds } from './fuzz/properties';
 import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session';
 
 const DEFAULT_SEEDS = '1..500';
-/** Inputs of a seed where --lines does not say, and of all seeds together. */
+/** Default number of inputs per seed when --lines is not given, and across all seeds. */
 const LINES_MAX = 200;
 const LINES_IN_ALL = 100_000;
-/** Wall time of one input beyond which it counts as a hang. */
+/** Wall time after which one input counts as a hang. */
 const HANG_MS = 120_000;
-/** Swarms that are formed; seeds share them. */
+/** Number of swarms formed; seeds share them. */
 const SWARMS = 4;
 
 const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
-/** Seeds of `properties` where it was not asked for: each takes ten seconds. */
+/** Number of seeds for `properties` when it was not explicitly requested; each takes ten seconds. */
 const PROPERTY_SEEDS = 20;
 const USAGE =
   'usage: npm run test:fuzz -- [lines|cluster|images|contain|properties] [--seeds A..B] [--lines N] [--verbose] [--texts JSON] [--planted]';
@@ -128,7 +128,7 @@ function watch(): Promise<number> {
   });
 }
 
-/** Faults planted on purpose: each may end its own program, request or machine alone. */
+/** Runs the deliberately injected faults; each may end only its own program, request or node. */
 function runPlants(): number {
   const wrong = tryPlants();
   for (const what of wrong) console.log(`FAILED ${what}`);

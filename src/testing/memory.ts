@@ -1,7 +1,7 @@
 /**
- * `npm run test:memory [-- --hours H]`: the lab's cluster, with its services, requests and a machine that comes and
- * goes, for an hour of virtual time at full speed. The JavaScript heap after collection must not grow by
- * more than 10 %. Ends with `N passed, N failed`.
+ * `npm run test:memory [-- --hours H]`: runs the lab's cluster, with its services, requests and a node that
+ * goes down and comes back, for an hour of virtual time at full speed. The JavaScript heap after garbage
+ * collection must not grow by more than 10 %. Ends with `N passed, N failed`.
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,10 @@ import { SECOND_US } from '../lib/base';
 import { InlineCluster } from '../host/inline';
 
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
-/** Rings of history fill up (task history, logs for slow followers); growth counts from then on. */
+/**
+ * Time for bounded histories to fill up (task history, logs for slow followers); growth is measured after
+ * that.
+ */
 const WARM_UP_SECONDS = 600;
 const ROUND_SECONDS = 60;
 const WARM_UP_ROUNDS = WARM_UP_SECONDS / ROUND_SECONDS;
@@ -43,11 +46,11 @@ function form(): InlineCluster {
   return cluster;
 }
 
-/** A minute of use; every tenth changes a service and loses a machine for a while. */
+/** One minute of use; every tenth round updates a service and takes a node down for a while. */
 function round(cluster: InlineCluster, number: number): void {
   for (const node of cluster.nodes) cluster.exec(node, 'curl -s localhost:80 localhost:81');
   cluster.exec('node1', 'docker service ls; docker service ps nginx1; docker node ls');
-  // At first often, so that the history of each slot is as long as it gets.
+  // Update often at first, so each slot's history reaches its maximum length.
   const changes = number < WARM_UP_ROUNDS ? number % 2 === 1 : number % 10 === 3;
   if (changes) cluster.exec('node1', 'docker service update -d --force nginx1');
   if (number % 10 === 6) cluster.power('node3', 'off');
@@ -85,7 +88,7 @@ function main(): number {
 
 if ('gc' in globalThis) process.exitCode = main();
 else {
-  // Collection on demand needs a flag of the engine.
+  // Forcing garbage collection needs a V8 flag.
   const flags = [...process.execArgv, '--expose-gc'];
   const self = fileURLToPath(import.meta.url);
   const run = spawnSync(process.execPath, [...flags, self, ...process.argv.slice(2)], {

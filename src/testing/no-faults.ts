@@ -1,6 +1,6 @@
 /**
- * For every unit test: a fault of our own that was contained still fails the test, unless it was planted there
- * and taken by `takeFaults`.
+ * Setup for every unit test: a contained internal error still fails the test, unless the test injected it and
+ * consumed it with `takeFaults`.
  */
 import { afterEach, expect } from 'vitest';
 import { takeFaults } from '../lib/base';

@@ -1,8 +1,8 @@
 /**
- * Holds examples of packages against what the real ones printed:
+ * Compares the output of package examples with that of the real packages:
  *   npm run test:packages -- [--record] [WORD...]
- * plays those with one of the words in their name or their file's, or all. `--record` runs them with this
- * computer's own programs instead, and keeps what they print.
+ * Runs the examples whose name or file name contains one of the words, or all of them. `--record` runs them
+ * with this computer's own programs instead, and saves their output.
  */
 import { writeFileSync } from 'node:fs';
 import { takeFaults } from '../lib/base';

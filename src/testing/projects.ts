@@ -1,7 +1,7 @@
 /**
- * Builds small projects as people have them, and asks them:
+ * Builds small realistic projects and checks their behavior:
  *   npm run test:projects -- [WORD]
- * plays those with the word in their name, or all.
+ * Runs the projects whose name contains the word, or all of them.
  */
 import { ALL_PROJECTS, mistakes, newMachine } from './projects/play';
 

@@ -1,6 +1,6 @@
 /**
- * fast-check for all tests with random input: the same seed each time, so that nothing fails by chance. New
- * seeds come from `npm run test:fuzz -- properties`, by DRYDOCK_SEED and DRYDOCK_RUNS.
+ * fast-check for all property-based tests, with a fixed seed so that nothing fails at random. `npm run
+ * test:fuzz -- properties` supplies new seeds through DRYDOCK_SEED and DRYDOCK_RUNS.
  */
 import fc from 'fast-check';
 

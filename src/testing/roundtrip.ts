@@ -1,9 +1,9 @@
 /**
- * `npm run real:roundtrip`: images go from Drydock to a real dockerd and back. An image that was
- * built in Drydock on an archive with Debian's static busybox is saved, loaded and run by the real
- * engine; images that the real engine built are loaded and run in Drydock. Both times `docker
- * history`, the layers' digests, the settings and the files must be equal. Needs root and Debian's
- * packages docker.io and busybox-static. Ends with `N passed, N failed`.
+ * `npm run real:roundtrip`: moves images from Drydock to a real dockerd and back. An image built in Drydock
+ * on an archive with Debian's static busybox is saved, then loaded and run by the real engine; images built
+ * by the real engine are loaded and run in Drydock. In both directions `docker history`, the layer digests,
+ * the settings and the files must match. Needs root and the Debian packages docker.io and busybox-static.
+ * Ends with `N passed, N failed`.
  */
 import { existsSync } from 'node:fs';
 import { differences, listArchive } from './roundtrip/listing';
@@ -49,7 +49,7 @@ async function files(engine: Asks, image: string): Promise<Map<string, string>> 
   const archive = await must(engine, 'GET', `/containers/${id}/export`);
   await must(engine, 'DELETE', `/containers/${id}?v=1`);
   const listing = listArchive(archive, true);
-  // Made by each engine for the container, at a time of its own.
+  // Each engine creates these for the container, with its own timestamps.
   for (const name of ['.dockerenv', 'dev/console', 'dev/pts', 'dev/shm', 'etc/mtab'])
     listing.delete(name);
   for (const [name, line] of listing)
@@ -58,7 +58,7 @@ async function files(engine: Asks, image: string): Promise<Map<string, string>> 
   return listing;
 }
 
-/** What `docker history` shows; only the engine that built an image knows the ids below the top. */
+/** The output of `docker history`; only the engine that built an image knows the IDs below the top one. */
 async function history(engine: Asks, name: string): Promise<unknown> {
   const rows = (await json(engine, `/images/${name}/history`)) as unknown as {
     Id: string;

@@ -1,4 +1,4 @@
-/** Saved runs as Windows tools write them, in the commands that read runs from disk. */
+/** Tests that the commands that read runs from disk accept saved runs as Windows tools write them. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

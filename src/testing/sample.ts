@@ -1,16 +1,21 @@
 /**
- * Sampling of long tests. A test file that is run by itself plays all its cases. The test driver (main.ts) sets
- * `DRYDOCK_TURN`, and then each group plays one shard. Shards divide the whole group, so N consecutive turns cover a
- * group that is sampled one in N.
+ * Sampling of long tests. A test file that is run by itself runs all its cases. The test driver (main.ts)
+ * sets `DRYDOCK_TURN`, and then each group runs one shard. Shards partition the group, so N consecutive
+ * values cover a group that is sampled one in N.
  */
 import { appendFileSync, readFileSync } from 'node:fs';
 
 export interface Sampling<T> {
-  /** One case in so many is played by `npm test`. */
+  /** `npm test` runs one in this many cases. */
   readonly oneIn: number;
-  /** The same for `npm test -- --full`. Only browser tests and statistical runs may leave out cases there. */
+  /**
+   * The sampling rate for `npm test -- --full`, where only browser tests and statistical runs may skip cases.
+   */
   readonly oneInFull?: number;
-  /** The file or folder that holds a case, from the project's root. The case is always played if that has changed. */
+  /**
+   * The file or folder that holds a case, relative to the project root. The case always runs if that path has
+   * changed.
+   */
   readonly pathOf?: (each: T) => string;
 }
 
@@ -26,7 +31,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export const isFull = (env: Environment = process.env): boolean =>
   env['DRYDOCK_FULL'] === '1' || env['DRYDOCK_SHARE'] === 'all';
 
-/** The cases to play. `DRYDOCK_SHARE=all` plays all; a number there moves on to another shard. */
+/** The cases to run. `DRYDOCK_SHARE=all` runs them all; a number selects a different shard. */
 export function shard<T>(
   cases: readonly T[],
   { oneIn, oneInFull = 1, pathOf }: Sampling<T>,
@@ -46,7 +51,7 @@ export function shard<T>(
   return cases.filter((each, i) => i % shards === own || hasChanged(pathOf?.(each)));
 }
 
-/** As `shard`, with the driver's settings; tells the driver what was left out. */
+/** Like `shard`, with the driver's settings; reports the skipped cases to the driver. */
 export function sample<T>(group: string, cases: readonly T[], sampling: Sampling<T>): T[] {
   const folder = process.env['DRYDOCK_SUITE'];
   if (folder === undefined) return shard(cases, sampling, process.env, []);

@@ -1,16 +1,16 @@
 /**
- * The JavaScript that a first visit loads before the first prompt, gzipped: the limit is 350 kB. What the
- * workers load is told apart.
+ * Size check for the JavaScript that a first visit loads before the first prompt: the limit is 350 kB
+ * gzipped. The workers' scripts are reported separately.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { pathToFileURL } from 'node:url';
 
 const LIMIT = 350_000;
-/** What is loaded by itself: the entry, what draws the page, and the first view. */
+/** Files that always load: the entry, the code that renders the page, and the first view. */
 const FIRST = ['index.html', 'src/ui/draw.tsx', 'src/ui/views/topology/Topology.tsx'];
 
-/** Files of a build and their gzipped bytes. */
+/** The files of a build and their gzipped sizes in bytes. */
 export function firstLoad(dist) {
   const manifest = JSON.parse(readFileSync(`${dist}/.vite/manifest.json`, 'utf8'));
   const files = new Set();
@@ -25,7 +25,7 @@ export function firstLoad(dist) {
   const assets = readdirSync(`${dist}/assets`);
   const entry = assets.find((at) => /^cluster-.*js$/.test(at));
   const text = readFileSync(`${dist}/assets/${entry}`, 'utf8');
-  // What the first worker loads by itself; languages and servers come when they are needed.
+  // The files that the first worker always loads; languages and servers load on demand.
   const workers = assets.filter(
     (at) => at === entry || (at.startsWith('node-') && text.includes(at)),
   );

@@ -1,4 +1,7 @@
-/** Starting the project's tools through Node itself: their launchers in `node_modules/.bin` need a shell on Windows. */
+/**
+ * Starts the project's tools through Node itself, because their launchers in `node_modules/.bin` need a shell
+ * on Windows.
+ */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
@@ -21,7 +24,7 @@ export function tool(name: string, ...args: readonly string[]): string[] {
 
 interface Options {
   readonly env?: Readonly<Record<string, string>>;
-  /** Holds the output back until the end, for a step that runs beside others. */
+  /** Buffers the output until the end, for a step that runs in parallel with others. */
   readonly isQuiet?: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
  * `npm run trace -- --seed S --nodes N --until SECONDS --host inline|worker|pool [--workers W]
- * [--engine-version V]`: forms a swarm with a service on it, runs so long, and prints the hash of the run as its last line.
+ * [--engine-version V]`: forms a swarm with a service, runs for the given time, and prints the run's hash as
+ * the last line.
  */
 import { versionNamed } from '../api/versions';
 import { parseArgs } from 'node:util';

@@ -1,8 +1,9 @@
 /**
- * `npm run test:transcript -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR] [--hub H] [--limit S]
- * [--engine-version V]`: plays conversations with simulated machines (docs/transcript-tests.md) and shows them as they
- * go. `-`, or no file, is standard input. `--update` writes what came into the file, `--check` shows only what is not as expected.
- * Ends with `N passed, N failed` and exit code 1 if anything failed, 2 on wrong usage.
+ * `npm run test:transcript -- [FILE...] [--update] [--check] [--nodes N] [--seed S] [--size CxR]
+ * [--hub H] [--limit S] [--engine-version V]`: runs transcript tests on simulated nodes
+ * (docs/conversations.md) and prints them as they run. `-`, or no file, reads stdin. `--update` writes the
+ * actual output to the file; `--check` prints only mismatches. Ends with `N passed, N failed`; exits with
+ * code 1 if anything failed, and 2 on a usage error.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';

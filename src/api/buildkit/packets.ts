@@ -1,12 +1,11 @@
 /**
- * Messages of the file synchronisation between client and daemon (tonistiigi/fsutil `types/wire.proto` and
- * `stat.proto`): the sender names its files, the receiver asks for those it has not, and both say that
- * they are through.
+ * File sync messages between client and daemon (tonistiigi/fsutil `types/wire.proto` and `stat.proto`). The
+ * sender lists its files, the receiver requests the ones it lacks, and both signal that they are done.
  */
 import { NO_BYTES, encodeUtf8 } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 
-/** A file's attributes; `mode` in the bits of Go's `os.FileMode`. */
+/** A file's attributes. `mode` uses the bits of Go's `os.FileMode`. */
 export interface SyncStat {
   readonly path: string;
   readonly mode: number;
@@ -15,7 +14,7 @@ export interface SyncStat {
   readonly size: number;
   /** Unix time in microseconds. */
   readonly mtimeUs: number;
-  /** Of a symbolic link, or the first name of a hard link. */
+  /** The target of a symbolic link, or the first name of a hard link. */
   readonly linkname: string;
   readonly devmajor: number;
   readonly devminor: number;
@@ -26,7 +25,7 @@ export const GO_MODE_SYMLINK = 0x0800_0000;
 export const GO_MODE_DEVICE = 0x0400_0000;
 export const GO_MODE_FIFO = 0x0200_0000;
 export const GO_MODE_CHAR = 0x0020_0000;
-/** Bits of each type of file (`os.FileMode`). */
+/** The mode bits for each file type (`os.FileMode`). */
 export const GO_TYPE_BITS = {
   file: 0,
   dir: GO_MODE_DIR,
@@ -40,7 +39,7 @@ const GO_SETUID = 0x0080_0000;
 const GO_SETGID = 0x0040_0000;
 const GO_STICKY = 0x0010_0000;
 
-/** Permission bits of a Unix mode as Go has them. */
+/** Converts the permission bits of a Unix mode to Go's representation. */
 export function goPermissions(mode: number): number {
   return (
     (mode & 0o777) +
@@ -50,7 +49,7 @@ export function goPermissions(mode: number): number {
   );
 }
 
-/** The other way. */
+/** Converts Go's permission bits to a Unix mode. */
 export function unixPermissions(mode: number): number {
   return (
     (mode & 0o777) |
@@ -65,10 +64,10 @@ export function hasBit(mode: number, bit: number): boolean {
 }
 
 export type Packet =
-  /** Without a stat: there are no more. */
+  /** A packet without a stat ends the file list. */
   | { readonly kind: 'stat'; readonly stat: SyncStat | undefined }
   | { readonly kind: 'request'; readonly id: number }
-  /** Empty: the file is over. */
+  /** Empty data means end of file. */
   | { readonly kind: 'data'; readonly id: number; readonly data: Uint8Array }
   | { readonly kind: 'fin' }
   | { readonly kind: 'error'; readonly message: string };
@@ -107,7 +106,7 @@ function writeStat(stat: SyncStat): Uint8Array {
     .finish();
 }
 
-/** Undefined for what is no packet. */
+/** Returns undefined if the bytes aren't a valid packet. */
 export function readPacket(bytes: Uint8Array): Packet | undefined {
   const fields = readProto(bytes);
   if (!fields) return undefined;

@@ -1,15 +1,15 @@
 /**
- * A place in the file that a build is read from (moby/buildkit `solver/pb/ops.proto`, `solver/errdefs`): what
- * warnings and errors point at, and how clients show it.
+ * Source locations in a build file (moby/buildkit `solver/pb/ops.proto`, `solver/errdefs`). Warnings and
+ * errors point to them, and clients print them.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
 
 export interface SourceLocation {
   readonly filename: string;
-  /** All of the file. */
+  /** The whole file. */
   readonly text: string;
-  /** First and last, from 1. */
+  /** First and last line, 1-based. */
   readonly lines: readonly [first: number, last: number];
 }
 
@@ -45,7 +45,7 @@ export function readRange(bytes: Uint8Array): SourceLocation['lines'] {
 
 const SOURCE_DETAIL = 'github.com/moby/buildkit/errdefs.Source+json';
 
-/** `google.rpc.Status` with the place as a detail, as trailers of an answer carry it. */
+/** Encodes a `google.rpc.Status` with the source location as a detail, as carried in response trailers. */
 export function writeErrorDetails(
   code: number,
   message: string,
@@ -64,7 +64,7 @@ export function writeErrorDetails(
   return new ProtoWriter().number(1, code).text(2, message).message(3, detail).finish();
 }
 
-/** The places among the details of an error. */
+/** Extracts the source locations from an error's details. */
 export function readErrorDetails(bytes: Uint8Array): SourceLocation[] {
   return (readProto(bytes) ?? []).flatMap(({ field, bytes: detail }) => {
     if (field !== 3) return [];
@@ -104,7 +104,9 @@ interface Position {
   readonly line?: number;
 }
 
-/** Lines around a place, its own marked (`errdefs.Source.Print`). */
+/**
+ * Formats the lines around a source location, with the location's own lines marked (`errdefs.Source.Print`).
+ */
 export function showLocation({ filename, text, lines: [first, last] }: SourceLocation): string {
   const all = text.split('\n');
   if (first > all.length || first < 1) return '';

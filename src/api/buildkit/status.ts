@@ -1,6 +1,6 @@
 /**
- * What a build by BuildKit says of itself (moby/buildkit `api/services/control/control.proto`:
- * `StatusResponse`): steps (vertices) with their times, bars within them, and what they print.
+ * BuildKit's build status messages (moby/buildkit `api/services/control/control.proto`: `StatusResponse`):
+ * steps (vertices) with their timing, progress bars and log output.
  */
 import { NO_BYTES, SECOND_US } from '../../lib/base';
 import { ProtoWriter, readProto, textOf } from '../grpc';
@@ -14,11 +14,11 @@ export interface BuildVertex {
   /** Unix time in microseconds, here and below. */
   readonly started?: number;
   readonly completed?: number;
-  /** '' without one. */
+  /** '' if there is no error. */
   readonly error: string;
 }
 export interface VertexStatus {
-  /** What is shown: "extracting sha256:...". */
+  /** The displayed label: "extracting sha256:...". */
   readonly id: string;
   readonly vertex: string;
   readonly current: number;
@@ -34,12 +34,12 @@ export interface VertexLog {
   readonly stream: number;
   readonly data: Uint8Array;
 }
-/** What the Dockerfile is warned of. */
+/** A warning about the Dockerfile. */
 export interface VertexWarning {
   readonly vertex: string;
   readonly short: string;
   readonly detail: readonly string[];
-  /** '' without one. */
+  /** '' if there is no URL. */
   readonly url: string;
   readonly source?: SourceLocation;
 }
@@ -133,7 +133,7 @@ function writeStatus(status: VertexStatus): Uint8Array {
   return writer.finish();
 }
 
-/** Undefined for what is no status. */
+/** Returns undefined if the bytes aren't a valid status message. */
 export function readBuildStatus(bytes: Uint8Array): BuildStatus | undefined {
   const fields = readProto(bytes);
   if (!fields) return undefined;

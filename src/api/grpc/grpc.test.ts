@@ -5,7 +5,7 @@ import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { GrpcConnection, type GrpcEvent } from './grpc';
 import { ProtoWriter, readProto, textOf, varint } from './protobuf';
 
-/** Both sides in turn until neither has anything to say. */
+/** Passes data back and forth until neither side has anything to send. */
 function exchange(a: GrpcConnection, b: GrpcConnection): { a: GrpcEvent[]; b: GrpcEvent[] } {
   const seen = { a: [] as GrpcEvent[], b: [] as GrpcEvent[] };
   for (;;) {
@@ -18,7 +18,7 @@ function exchange(a: GrpcConnection, b: GrpcConnection): { a: GrpcEvent[]; b: Gr
 }
 
 describe('gRPC', () => {
-  test('a call, messages both ways, a status with words', () => {
+  test('a call carries messages both ways and ends with a status message', () => {
     const client = new GrpcConnection('client');
     const server = new GrpcConnection('server');
     const stream = client.call('/a.B/C', [['dir-name', 'context']]);
@@ -35,7 +35,7 @@ describe('gRPC', () => {
     ]);
   });
 
-  test('data beyond the window waits for room and arrives whole', () => {
+  test('data beyond the flow control window waits and arrives intact', () => {
     const client = new GrpcConnection('client');
     const server = new GrpcConnection('server');
     const stream = client.call('/a.B/C', []);
@@ -47,7 +47,7 @@ describe('gRPC', () => {
   });
 });
 
-/** A connection of Node's own HTTP/2 whose other end is ours. */
+/** A connection between Node's own HTTP/2 implementation and ours. */
 class Pipe extends Duplex {
   readonly sent: Buffer[] = [];
   override _write(chunk: Buffer, _encoding: string, done: () => void): void {
@@ -58,7 +58,7 @@ class Pipe extends Duplex {
 }
 
 describe('against another implementation', () => {
-  test('headers that are compressed and indexed are read', async () => {
+  test('compressed and indexed headers are decoded', async () => {
     const pipe = new Pipe();
     const session = connect('http://localhost', { createConnection: () => pipe });
     const answers: IncomingHttpHeaders[] = [];
@@ -96,7 +96,7 @@ describe('against another implementation', () => {
 });
 
 describe('Protocol Buffers', () => {
-  test('numbers, texts and embedded messages come back', () => {
+  test('numbers, strings and embedded messages round-trip', () => {
     const inner = new ProtoWriter().number(1, 300).finish();
     const bytes = new ProtoWriter().text(1, 'ü').number(2, -5).message(3, inner).finish();
     const fields = readProto(bytes)!;
@@ -110,7 +110,7 @@ describe('Protocol Buffers', () => {
     expect(fields[0]!.big).toBe(1_795_470_000_123_456_000n);
     expect(varint(2 ** 40)).toHaveLength(6);
   });
-  test('damage is seen', () => {
+  test('corrupt data is detected', () => {
     expect(readProto(Uint8Array.of(0x0a, 5, 1))).toBeUndefined();
   });
 });

@@ -1,6 +1,6 @@
 /**
- * gRPC over an HTTP/2 connection: calls with messages both ways, and the status at their end. Both sides
- * of BuildKit's session are made of it: the daemon calls, the client's program answers.
+ * gRPC over an HTTP/2 connection: calls with messages in both directions and a final status. Both sides of
+ * BuildKit's session use it: the daemon makes the calls and the client program serves them.
  */
 import { NO_BYTES, concatBytes, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import type { Header } from './hpack';
@@ -10,7 +10,7 @@ const PREFIX = 5;
 const DETAILS = 'grpc-status-details-bin';
 const CONTENT_TYPE: Header = ['content-type', 'application/grpc'];
 
-/** `google.golang.org/grpc/codes` as far as they are used. */
+/** The subset of `google.golang.org/grpc/codes` that is used. */
 export const GRPC_OK = 0;
 export const GRPC_UNKNOWN = 2;
 export const GRPC_NOT_FOUND = 5;
@@ -20,12 +20,12 @@ export const GRPC_UNAVAILABLE = 14;
 export interface GrpcStatus {
   readonly code: number;
   readonly message: string;
-  /** More about an error, as `google.rpc.Status`. */
+  /** Error details, encoded as `google.rpc.Status`. */
   readonly details?: Uint8Array;
 }
 
 export type GrpcEvent =
-  /** On the answering side: someone calls. */
+  /** Server side: an incoming call. */
   | {
       readonly kind: 'call';
       readonly stream: number;
@@ -33,18 +33,18 @@ export type GrpcEvent =
       readonly metadata: readonly Header[];
     }
   | { readonly kind: 'message'; readonly stream: number; readonly data: Uint8Array }
-  /** On the answering side: the caller has said all. */
+  /** Server side: the caller has finished sending. */
   | { readonly kind: 'half-closed'; readonly stream: number }
-  /** On the calling side: the answer is over. */
+  /** Client side: the response is complete. */
   | { readonly kind: 'status'; readonly stream: number; readonly status: GrpcStatus }
   | { readonly kind: 'canceled'; readonly stream: number }
   | { readonly kind: 'lost' };
 
 export class GrpcConnection {
   private readonly http: Http2Connection;
-  /** Bytes of a message that is not whole yet, by stream. */
+  /** Buffered bytes of an incomplete message, by stream. */
   private readonly partial = new Map<number, Uint8Array>();
-  /** Streams whose answer has begun. */
+  /** Streams whose response has started. */
   private readonly answered = new Set<number>();
 
   constructor(role: 'client' | 'server') {
@@ -55,12 +55,12 @@ export class GrpcConnection {
     return this.http.takeOutput();
   }
 
-  /** How many messages are held back by flow control. */
+  /** The number of messages held back by flow control. */
   get backlog(): number {
     return this.http.backlog;
   }
 
-  // --- the caller
+  // --- client side
 
   call(method: string, metadata: readonly Header[]): number {
     return this.http.openStream([
@@ -80,7 +80,7 @@ export class GrpcConnection {
     this.http.data(stream, concatBytes([prefixOf(data.length), data]), false);
   }
 
-  /** The caller has said all. */
+  /** Signals that the caller has finished sending. */
   halfClose(stream: number): void {
     this.http.data(stream, NO_BYTES, true);
   }
@@ -90,7 +90,7 @@ export class GrpcConnection {
     this.http.reset(stream, 8);
   }
 
-  // --- the one who answers
+  // --- server side
 
   private beginAnswer(stream: number): void {
     if (this.answered.has(stream)) return;

@@ -1,6 +1,6 @@
 /**
- * HPACK (RFC 7541): header lists of HTTP/2. Reading knows all of it; writing uses literals that enter no
- * table, which every reader understands.
+ * HPACK (RFC 7541), the header compression of HTTP/2. The decoder is complete. The encoder emits only
+ * non-indexed literals, which every decoder understands.
  */
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { huffmanDecode } from './huffman';
@@ -71,17 +71,17 @@ const STATIC: readonly Header[] = [
   ['www-authenticate', ''],
 ];
 
-/** What an entry of the table takes besides its texts. */
+/** Size of a table entry in addition to its name and value. */
 const ENTRY_OVERHEAD = 32;
 const TABLE_BYTES = 4096;
 
-/** Reads the header blocks of one connection in their order. */
+/** Decodes the header blocks of one connection, in order. */
 export class HpackReader {
   /** Newest first. */
   private table: Header[] = [];
   private limit = TABLE_BYTES;
 
-  /** Undefined where the block is damaged, after which the connection is of no use. */
+  /** Returns undefined if the block is corrupt, which makes the connection unusable. */
   read(block: Uint8Array): Header[] | undefined {
     const out: Header[] = [];
     const cursor = new Cursor(block);
@@ -171,7 +171,7 @@ class Cursor {
   }
 }
 
-/** A header block. */
+/** Encodes a header block. */
 export function hpackWrite(headers: readonly Header[]): Uint8Array {
   const parts: Uint8Array[] = [];
   for (const [name, value] of headers) {

@@ -1,15 +1,16 @@
 /**
- * One HTTP/2 connection without TLS (RFC 7540), either side, as bytes in and bytes out: BuildKit's daemon
- * is the client on the connection that `POST /session` leaves open. Plain data, so that it can be cloned.
+ * One side of an HTTP/2 connection without TLS (RFC 7540), as bytes in and bytes out. The BuildKit daemon is
+ * the client on the connection that `POST /session` leaves open. The state is plain data, so it can be
+ * cloned.
  *
- * Differs: no priorities and no pushes; what we may receive is given back at once.
+ * Differs: no priorities and no server push; the receive window is replenished immediately.
  */
 import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
 import { HpackReader, hpackWrite, type Header } from './hpack';
 
 const PREFACE = encodeUtf8('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const FRAME_HEAD = 9;
-/** What both sides may send in one frame unless they agree on more. */
+/** The maximum frame size, unless both sides negotiate a larger one. */
 const FRAME_BYTES = 16_384;
 const WINDOW_BYTES = 65_535;
 
@@ -44,14 +45,14 @@ export type Http2Event =
       readonly end: boolean;
     }
   | { readonly kind: 'reset'; readonly stream: number; readonly code: number }
-  /** Nothing more comes, and nothing more is understood. */
+  /** The connection is dead: nothing more arrives or is parsed. */
   | { readonly kind: 'lost' };
 
-/** What waits until the other side lets it through. */
+/** Outgoing data that is blocked by flow control. */
 interface Outgoing {
   window: number;
   readonly waiting: { readonly data: Uint8Array; readonly end: boolean }[];
-  /** Headers that close the stream, behind the data. */
+  /** Headers that close the stream, sent after the data. */
   trailers: readonly Header[] | undefined;
 }
 
@@ -61,15 +62,15 @@ export class Http2Connection {
   private readonly reader = new HpackReader();
   private readonly streams = new Map<number, Outgoing>();
   /**
-   * Bytes to acknowledge by stream; 0 is the connection. They go out in one update each: an update for
-   * every frame makes the sender cut ever smaller frames (silly window syndrome).
+   * Bytes to acknowledge, by stream; 0 is the connection. Each stream gets one window update, because an
+   * update per frame makes the sender send ever smaller frames (silly window syndrome).
    */
   private readonly received = new Map<number, number>();
   private window = WINDOW_BYTES;
   private streamWindow = WINDOW_BYTES;
   private frameBytes = FRAME_BYTES;
   private nextStream = 1;
-  /** A header block that goes on in the next frame. */
+  /** A header block that continues in the next frame. */
   private block: { stream: number; end: boolean; parts: Uint8Array[] } | undefined;
   private awaitsPreface: boolean;
   private broken = false;
@@ -80,7 +81,7 @@ export class Http2Connection {
     this.frame(SETTINGS, 0, 0, NO_BYTES);
   }
 
-  /** Bytes to send. */
+  /** Takes the pending bytes to send. */
   takeOutput(): Uint8Array {
     for (const [stream, count] of this.received) {
       const payload = new Uint8Array(4);
@@ -93,7 +94,7 @@ export class Http2Connection {
     return bytes;
   }
 
-  /** How many writes wait for the other side to open its window. */
+  /** The number of writes waiting for the peer to open its flow control window. */
   get backlog(): number {
     let count = 0;
     for (const { waiting } of this.streams.values()) count += waiting.length;
@@ -113,7 +114,7 @@ export class Http2Connection {
 
   // --- sending
 
-  /** A new stream of the client. */
+  /** Opens a new client stream. */
   openStream(headers: readonly Header[]): number {
     const id = this.nextStream;
     this.nextStream += 2;
@@ -142,7 +143,7 @@ export class Http2Connection {
     this.flush(stream, state);
   }
 
-  /** Closes the stream with headers, once all data is out. */
+  /** Closes the stream with trailing headers, once all data has been sent. */
   trailers(stream: number, headers: readonly Header[]): void {
     const state = this.streams.get(stream);
     if (!state) return;

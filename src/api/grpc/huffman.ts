@@ -1,9 +1,9 @@
 /**
- * The Huffman code of HPACK (RFC 7541, appendix B). The code is canonical, so the lengths say it all.
- * Only reading is needed: what we send is not compressed.
+ * The Huffman code of HPACK (RFC 7541, appendix B). The code is canonical, so the code lengths define it
+ * completely. Only decoding is needed, because we send uncompressed strings.
  */
 
-/** Bits of each byte's code, 256 of them, and of the end of string. */
+/** Code length in bits for each of the 256 byte values and for the end-of-string symbol. */
 const LENGTHS: readonly number[] = [
   13, 23, 28, 28, 28, 28, 28, 28, 28, 24, 30, 28, 28, 30, 28, 28, 28, 28, 28, 28, 28, 28, 30, 28,
   28, 28, 28, 28, 28, 28, 28, 28, 6, 10, 10, 12, 13, 6, 8, 11, 10, 10, 8, 11, 8, 6, 6, 6, 5, 5, 5,
@@ -38,7 +38,7 @@ function makeTable(): CodeTable {
   return Object.freeze({ first, symbols });
 }
 
-/** Undefined where the bits are no text. */
+/** Returns undefined if the bits aren't a valid encoding. */
 export function huffmanDecode(data: Uint8Array): Uint8Array | undefined {
   const out: number[] = [];
   let code = 0;
@@ -57,6 +57,6 @@ export function huffmanDecode(data: Uint8Array): Uint8Array | undefined {
       length = 0;
     }
   }
-  // What is left over is the beginning of the end of string: ones.
+  // Leftover bits must be a prefix of the end-of-string code, which is all ones.
   return length < 8 && code === 2 ** length - 1 ? Uint8Array.from(out) : undefined;
 }

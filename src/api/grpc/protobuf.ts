@@ -1,6 +1,6 @@
 /**
- * Protocol Buffers on the wire, as far as BuildKit's messages need them (proto3: varints, and fields that
- * carry their length). Fields at their zero are left out, as Go's gogo/protobuf marshals them.
+ * The subset of the Protocol Buffers wire format that BuildKit's messages need (proto3: varints and
+ * length-delimited fields). Zero-valued fields are omitted, as in Go's gogo/protobuf.
  */
 import { NO_BYTES, concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
 
@@ -9,7 +9,7 @@ const FIXED64 = 1;
 const LENGTH = 2;
 const FIXED32 = 5;
 
-/** Numbers up to 2^53 as a varint; negative ones as the 64-bit two's complement. */
+/** Encodes numbers up to 2^53 as a varint, and negative numbers as 64-bit two's complement. */
 export function varint(value: number): number[] {
   if (value < 0) return negativeVarint(value);
   const out: number[] = [];
@@ -47,7 +47,10 @@ export class ProtoWriter {
     return this;
   }
 
-  /** A number too large for ours: nanoseconds since 1970, given as microseconds. */
+  /**
+   * Writes nanoseconds since 1970. The value is passed in microseconds because it wouldn't fit in a
+   * JavaScript number.
+   */
   nanoseconds(field: number, us: number): this {
     if (us === 0) return this;
     this.key(field, VARINT);
@@ -74,7 +77,7 @@ export class ProtoWriter {
     return this.bytes(field, encodeUtf8(value));
   }
 
-  /** An embedded message stands there even when it is empty. */
+  /** An embedded message is written even when it is empty. */
   message(field: number, value: Uint8Array): this {
     this.key(field, LENGTH);
     this.parts.push(Uint8Array.from(varint(value.length)), value);
@@ -86,16 +89,16 @@ export class ProtoWriter {
   }
 }
 
-/** A field as it was read: a number, or bytes. */
+/** A decoded field: a number or bytes. */
 export interface ProtoField {
   readonly field: number;
   readonly number: number;
-  /** Of a varint: all 64 bits, unsigned. */
+  /** For a varint: all 64 bits, unsigned. */
   readonly big: bigint;
   readonly bytes: Uint8Array;
 }
 
-/** All fields in their order; undefined for bytes that are no message. */
+/** Returns all fields in order, or undefined if the bytes aren't a valid message. */
 export function readProto(data: Uint8Array): ProtoField[] | undefined {
   const out: ProtoField[] = [];
   let at = 0;

@@ -1,17 +1,17 @@
-/** How BuildKit, its Dockerfile frontend and the client's display of a build differ. */
+/** Version differences in BuildKit, its Dockerfile frontend and the client's build progress output. */
 import { goQuote } from '../../lib/go-compat';
 import type { ByRelease } from './release';
 
 /** The Dockerfile frontend that comes with the engine. */
 export const DOCKERFILE_FRONTEND: ByRelease<{
-  /** Before all its errors, and before those of the definition that it makes. */
+  /** The prefix of all its errors, and the prefix of errors in the LLB definition that it creates. */
   readonly words: string;
   readonly definitionWords: string;
-  /** Heredocs, `COPY --link` and their like need no `# syntax=` line. */
+  /** Heredocs, `COPY --link` and similar features need no `# syntax=` line. */
   readonly isModern: boolean;
-  /** .dockerignore is read once the images are known, not together with the Dockerfile. */
+  /** .dockerignore is read after the images are resolved, not together with the Dockerfile. */
   readonly ignoresLate: boolean;
-  /** It warns of what is bad style, and proposes names that are close to a wrong one. */
+  /** It warns about bad style and suggests close matches for a misspelled name. */
   readonly advises: boolean;
   /** `[2/3] ONBUILD COPY ...` */
   readonly namesTriggers: boolean;
@@ -34,7 +34,7 @@ export const DOCKERFILE_FRONTEND: ByRelease<{
   },
 };
 
-/** Errors of a Dockerfile as a later frontend words them. */
+/** Dockerfile errors as reworded by a later frontend. */
 export const DOCKERFILE_ERRORS: ByRelease<readonly (readonly [was: RegExp, is: string])[]> = {
   '20.10': [],
   '28': [
@@ -48,27 +48,27 @@ export const DOCKERFILE_ERRORS: ByRelease<readonly (readonly [was: RegExp, is: s
   ],
 };
 
-/** Why a base image is not there. */
+/** The error for a base image that can't be resolved. */
 export const IMAGE_NOT_RESOLVED: ByRelease<(given: string, name: string, why: string) => string> = {
   '20.10': (_given, _name, why) => why,
   '28': (given, name, why) => `${given}: failed to resolve source metadata for ${name}: ${why}`,
 };
 
-/** A RUN that failed. */
+/** The error for a failed RUN. */
 export const RUN_FAILED: ByRelease<(command: readonly string[], why: string) => string> = {
   '20.10': (command, why) => `executor failed running [${command.join(' ')}]: ${why}`,
   '28': (command, why) =>
     `process ${goQuote(command.join(' '))} did not complete successfully: ${why}`,
 };
 
-/** Something that a COPY names is not in its source, which is known to BuildKit by `reference`. */
+/** The error for a COPY path that isn't in its source. BuildKit identifies the source by `reference`. */
 export const NOT_IN_SOURCE: ByRelease<(why: string, reference: string) => string> = {
   '20.10': (why) => why,
   '28': (why, reference) =>
     `failed to calculate checksum of ref ${reference}: ${why.replace(/ not found: not found$/, ': not found')}`,
 };
 
-/** The line of a history for EXPOSE; `ports` as "80/tcp". */
+/** The image history line for EXPOSE. `ports` have the form "80/tcp". */
 export const EXPOSE_HISTORY: ByRelease<(ports: readonly string[]) => string> = {
   '20.10': (ports) =>
     `map[${[...new Set(ports)]
@@ -78,29 +78,29 @@ export const EXPOSE_HISTORY: ByRelease<(ports: readonly string[]) => string> = {
   '28': (ports) => `[${ports.join(' ')}]`,
 };
 
-/** How the client shows that a build goes on. */
+/** The client's build progress display. */
 export const BUILD_DISPLAY: ByRelease<{
   /** Each step is followed by its digest. */
   readonly showsDigests: boolean;
-  /** Steps are numbered as they are first shown, not as they are first heard of. */
+  /** Steps are numbered when they are first shown, not when they are first reported. */
   readonly numbersWhenShown: boolean;
-  /** What a failed step printed last is told once more at the end, without the step's number. */
+  /** A failed step's last output is repeated at the end, without the step number. */
   readonly repeatsLogs: boolean;
 }> = {
   '20.10': { showsDigests: true, numbersWhenShown: false, repeatsLogs: false },
   '28': { showsDigests: false, numbersWhenShown: true, repeatsLogs: true },
 };
 
-/** Whether `docker build` and `docker builder` are other names of the plugin buildx. */
+/** Whether `docker build` and `docker builder` are aliases for the buildx plugin. */
 export const BUILDX_BUILDS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether steps that the cache has are told of only once the build's context is there. */
+/** Whether cached steps are reported only after the build context has been transferred. */
 export const TELLS_CACHED_LATE: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether images that are built on are records of the build cache, too. */
+/** Whether base images also get build cache records. */
 export const RECORDS_BASES: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** The BuildKit that is part of the engine. */
+/** The BuildKit version built into the engine. */
 export const BUILDKIT_VERSION: ByRelease<{
   readonly version: string;
   readonly revision: string;
@@ -109,13 +109,16 @@ export const BUILDKIT_VERSION: ByRelease<{
   '28': { version: 'v0.25.2', revision: 'dcc0fe5e96ae78919b30057d0804c52f13a2eb7e' },
 };
 
-/** The plugin that comes with the client. */
+/** The buildx plugin that ships with the client. */
 export const BUILDX_VERSION: ByRelease<{ readonly version: string; readonly revision: string }> = {
   '20.10': { version: '', revision: '' },
   '28': { version: 'v0.29.1', revision: 'a32761aeb3debd39be1eca514af3693af0db334b' },
 };
 
-/** What a build with `BUILDKIT_INLINE_CACHE` says of its cache: in a step of its own once the image is done, or not. */
+/**
+ * The cache export message of a build with `BUILDKIT_INLINE_CACHE`, and the separate step (if any) that shows
+ * it after the image is done.
+ */
 export const INLINE_CACHE_WORDS: ByRelease<{ readonly step: string; readonly status: string }> = {
   '20.10': { step: 'exporting cache', status: 'preparing build cache for export' },
   '28': { step: '', status: 'preparing layers for inline cache' },
@@ -138,7 +141,7 @@ const plugin = (name: string, title: string, version: string): ClientPlugin => (
   Path: `/usr/libexec/docker/cli-plugins/docker-${name}`,
 });
 
-/** Plugins that `docker info` finds beside the client. */
+/** The client plugins that `docker info` lists. */
 export const CLIENT_PLUGINS: ByRelease<readonly ClientPlugin[]> = {
   '20.10': [],
   '28': [

@@ -1,13 +1,13 @@
-/** What the classic builder says, where releases differ. */
+/** Version differences in the classic builder's output. */
 import type { ByRelease } from './release';
 
-/** The container of a step is gone. */
+/** The message for removing a step's intermediate container. */
 export const INTERMEDIATE_REMOVED: ByRelease<(id: string) => string> = {
   '20.10': (id) => `Removing intermediate container ${id}\n`,
   '28': (id) => ` ---> Removed intermediate container ${id}\n`,
 };
 
-/** An instruction in an error about `--change`, as it was written or in small letters. */
+/** The spelling of an instruction in a `--change` error: as written, or lowercase. */
 export const CHANGE_WORD: ByRelease<(written: string) => string> = {
   '20.10': (written) => written.toLowerCase(),
   '28': (written) => written,

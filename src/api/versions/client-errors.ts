@@ -1,27 +1,27 @@
-/** How the client words its errors. */
+/** Version differences in the client's error messages. */
 import { wordTable } from '../../lib/base';
 import { goQuote } from '../../lib/go-compat';
 import type { ByRelease } from './release';
 
-/** A command as its errors name it. */
+/** A command as it appears in its error messages. */
 interface Called {
   /** "docker service create" */
   readonly path: string;
-  /** What follows "Usage:  ". */
+  /** The text after "Usage:  ". */
   readonly usage: string;
   readonly summary: string;
 }
 
 const runForMore = (path: string) => `Run '${path} --help' for more information`;
 
-/** An error about how a command was called: what is wrong, and where to read how it is right. */
+/** Formats a usage error: the problem, then where to find the correct usage. */
 const oldUsageError = (problem: string, { path, usage, summary }: Called) =>
   `${problem}\nSee '${path} --help'.\n\nUsage:  ${usage}\n\n${summary}`;
 
 const many = (count: number) => `${count} ${count === 1 ? 'argument' : 'arguments'}`;
 const between = (min: number, max: number) => `requires at least ${min} and at most ${many(max)}`;
 
-/** More or fewer arguments than a command takes; `max` is Infinity where there is no limit. */
+/** The error for too many or too few arguments. `max` is Infinity if there is no limit. */
 export const WRONG_NUMBER_OF_ARGUMENTS: ByRelease<
   (called: Called, min: number, max: number) => string
 > = {
@@ -43,7 +43,7 @@ export const WRONG_NUMBER_OF_ARGUMENTS: ByRelease<
     } else if (min === max) rule = `requires ${many(min)}`;
     else if (min === 0) {
       rule = `requires at most ${many(max)}`;
-      // A slip of the real client.
+      // Reproduces a typo in the real Docker client.
       more = `S${more}`;
     }
     return `docker: '${path}' ${rule}\n\nUsage:  ${usage}\n\n${more}`;
@@ -56,14 +56,17 @@ export const NO_SCALE: ByRelease<(called: Called, argument: string) => string> =
   '28': (called, argument) => oldUsageError(`invalid scale specifier '${argument}'.`, called),
 };
 
-/** What some groups of 28 say that they take, wherever no help is shown. */
+/** The usage suffix that some command groups in 28 print when the help isn't shown. */
 const GROUP_USES: Readonly<Record<string, string>> = wordTable({
   'docker manifest': ' COMMAND',
   'docker stack': ' [OPTIONS]',
   'docker volume': ' COMMAND',
 });
 
-/** An unknown flag, or a value that a flag refuses. A group shows its whole help, where it still does. */
+/**
+ * The error for an unknown flag or an invalid flag value. In 20.10, a command group also prints its full
+ * help.
+ */
 export const WRONG_FLAG: ByRelease<
   (problem: string, path: string, usage: string, groupHelp: string) => string
 > = {
@@ -73,7 +76,7 @@ export const WRONG_FLAG: ByRelease<
     `${problem}\n\nUsage:  ${usage}${GROUP_USES[path] ?? ''}\n\n${runForMore(path)}`,
 };
 
-/** `docker nosuch`, `docker image nosuch`: the latter showed nothing but the help of the group. */
+/** The error for `docker nosuch` and `docker image nosuch`. The latter used to print only the group's help. */
 export const UNKNOWN_COMMAND: ByRelease<
   (group: string, word: string, groupHelp: string) => string
 > = {
@@ -87,7 +90,10 @@ export const UNKNOWN_COMMAND: ByRelease<
   },
 };
 
-/** Why `docker run` or `create` did not; `started` where the container was there and only its start failed. */
+/**
+ * The error when `docker run` or `create` fails. `started` means that the container was created and only its
+ * start failed.
+ */
 export const NOT_RUN: ByRelease<(verb: string, why: string, started: boolean) => string> = {
   '20.10': (verb, why, started) => {
     const text = `docker: ${why.replace(/\.$/, '')}.`;
@@ -96,10 +102,10 @@ export const NOT_RUN: ByRelease<(verb: string, why: string, started: boolean) =>
   '28': (verb, why) => `docker: ${why}\n\n${runForMore(`docker ${verb}`)}`,
 };
 
-/** Whether the client takes blanks off names, and refuses those of which nothing is left. */
+/** Whether the client trims whitespace from names and rejects names that end up empty. */
 export const NAMES_ARE_TRIMMED: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Go types of what `inspect` reads, but for those of the swarm. */
+/** The Go types that `inspect` decodes into, except for swarm objects. */
 export const DECODED_TYPES: ByRelease<Readonly<Record<string, string>>> = {
   '20.10': wordTable({
     container: 'types.ContainerJSON',
@@ -117,26 +123,26 @@ export const DECODED_TYPES: ByRelease<Readonly<Record<string, string>>> = {
   }),
 };
 
-/** Who says that an object is missing: the client in its own words, or the daemon. */
+/** Which side words the error for a missing object: the client or the daemon. */
 export const TELLS_OF_MISSING: ByRelease<'client' | 'daemon'> = {
   '20.10': 'client',
   '28': 'daemon',
 };
 
-/** The error of `docker service inspect` and its like. */
+/** The error from `docker service inspect` and similar commands. */
 export const NOT_INSPECTED: ByRelease<(message: string, code: number) => string> = {
   '20.10': (message, code) => `Status: ${message}, Code: ${code}`,
   '28': (message) => message,
 };
 
-/** What `docker network rm` says after it has told each failure. */
+/** The line that `docker network rm` prints after reporting each failure. */
 export const NETWORKS_NOT_REMOVED: ByRelease<string> = { '20.10': '', '28': 'exit status 1' };
 
 const unreadable = (file: string, why: string) =>
   `Error reading content from ${goQuote(file)}: ${why}`;
 const fromStdin = (file: string) => (file === '-' ? 'STDIN' : file);
 
-/** The file of `docker secret create` or `config create` cannot be read; `why` as Go says it. */
+/** The error when `docker secret create` or `config create` can't read its file. `why` is Go's error. */
 export const UNREADABLE_CONTENT: ByRelease<
   Readonly<Record<'secret' | 'config', (file: string, why: string) => string>>
 > = {
@@ -147,19 +153,19 @@ export const UNREADABLE_CONTENT: ByRelease<
   },
 };
 
-/** What is said of a secret or config without a byte; the daemon refused it. */
+/** The client's error for an empty secret or config. In 20.10 the daemon rejects it instead. */
 export const EMPTY_CONTENT: ByRelease<string | undefined> = {
   '20.10': undefined,
   '28': 'data is empty',
 };
 
-/** `docker secret create x`: the daemon refused an empty secret. */
+/** The error for `docker secret create x`. In 20.10 the daemon rejects the empty secret instead. */
 export const SECRET_NEEDS_FILE: ByRelease<string> = {
   '20.10': '',
   '28': 'secret file is required',
 };
 
-/** What is wrong with a file of variables or labels. */
+/** The error for an invalid env file or label file. */
 export const BAD_ENV_FILE: ByRelease<(file: string, why: string) => string> = {
   '20.10': (file, why) => {
     if (why.startsWith('bufio')) return why;
@@ -170,13 +176,13 @@ export const BAD_ENV_FILE: ByRelease<(file: string, why: string) => string> = {
   '28': (file, why) => `invalid env file (${file}): ${why}`,
 };
 
-/** `docker port c1 x`; `why` as Go says it. */
+/** The error for `docker port c1 x`. `why` is Go's error. */
 export const BAD_PORT: ByRelease<(port: string, why: string) => string> = {
   '20.10': (_port, why) => why,
   '28': (port, why) => `Error: invalid port (${port}): ${why}`,
 };
 
-/** How a port is named that is not published: whole, or as somebody typed it. */
+/** The spelling of an unpublished port in the error: in full, or as the user typed it. */
 export const UNPUBLISHED_PORT: ByRelease<(whole: string, typed: string) => string> = {
   '20.10': (whole) => whole,
   '28': (_whole, typed) => typed,
@@ -188,25 +194,28 @@ export const NO_COMPOSE_FILE: ByRelease<string> = {
   '28': 'Specify a Compose file (with --compose-file)',
 };
 
-/** `docker exec` of a command that the container does not have. */
+/** The exit code of `docker exec` for a command that isn't in the container. */
 export const EXEC_NOT_FOUND_CODE: ByRelease<number> = { '20.10': 126, '28': 127 };
 
-/** The version of go-yaml that reads the files of stacks. */
+/** The go-yaml version that parses stack files. */
 export const STACK_YAML: ByRelease<2 | 3> = { '20.10': 2, '28': 3 };
 
-/** A compose file that is a list or a text. */
+/** The error for a Compose file that is a list or a string. */
 export const COMPOSE_IS_NO_MAPPING: ByRelease<string> = {
   '20.10': 'Top-level object must be a mapping',
   '28': 'top-level object must be a mapping',
 };
 
-/** A service of a stack without an image; the engine refused it once the rest had been made. */
+/**
+ * The error for a stack service without an image. In 20.10 the engine rejects it, after everything else has
+ * been created.
+ */
 export const SERVICE_NEEDS_IMAGE: ByRelease<((service: string) => string) | undefined> = {
   '20.10': undefined,
   '28': (service) => `invalid image reference for service ${service}: no image specified`,
 };
 
-/** `docker context rm` of the one in use, and any other failure of it. */
+/** The error for `docker context rm` of the current context, and for any other failure of that command. */
 export const CONTEXT_IN_USE: ByRelease<(name: string) => string> = {
   '20.10': () => 'context is in use, set -f flag to force remove',
   '28': (name) => `context "${name}" is in use, set -f flag to force remove`,
@@ -216,7 +225,7 @@ export const CONTEXT_NOT_REMOVED: ByRelease<(name: string, why: string) => strin
   '28': (_name, why) => why,
 };
 
-/** Whether `docker context rm --force` is content with a context that is not there. */
+/** Whether `docker context rm --force` succeeds for a context that doesn't exist. */
 export const FORCE_REMOVES_NO_CONTEXT: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** `docker run --rm --restart always` */
@@ -225,7 +234,7 @@ export const RESTART_AND_REMOVE: ByRelease<string> = {
   '28': 'conflicting options: cannot specify both --restart and --rm',
 };
 
-/** A context that nobody made; its folder is named since. */
+/** The error for a context that doesn't exist. Newer releases include its folder. */
 export const CONTEXT_MISSING: ByRelease<(name: string, folder: string) => string> = {
   '20.10': (name) => `context ${name} does not exist`,
   '28': (name, folder) =>

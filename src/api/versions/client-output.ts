@@ -1,16 +1,19 @@
-/** What the client prints besides errors and help. */
+/** Version differences in the client's output, other than errors and help. */
 import type { ByRelease } from './release';
 
-/** The end of a service's progress; `name` as the command was given it, the id after `create`. */
+/**
+ * The last line of a service's progress output. `name` is the name given to the command, or the ID after
+ * `create`.
+ */
 export const CONVERGED: ByRelease<(name: string) => string> = {
   '20.10': () => 'Service converged',
   '28': (name) => `Service ${name} converged`,
 };
 
-/** Whether the bars of a rollback run backwards and end empty. */
+/** Whether the progress bars of a rollback run backward and end empty. */
 export const ROLLBACK_BARS_EMPTY: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Below the last sentence of `docker swarm init`. */
+/** The newlines after the last sentence of `docker swarm init`. */
 export const AFTER_SWARM_INIT: ByRelease<string> = { '20.10': '\n\n', '28': '\n' };
 
 /** Between "Successfully rotated manager unlock key." and the new key. */
@@ -21,7 +24,7 @@ export const REMEMBER_KEY: ByRelease<string> = {
   '28': 'Remember to store this key',
 };
 
-/** `docker stack deploy` tells that it does not wait. */
+/** The hint from `docker stack deploy` that it doesn't wait. */
 export const STACK_DEPLOY_HINT: ByRelease<string> = {
   '20.10': '',
   '28':
@@ -29,16 +32,16 @@ export const STACK_DEPLOY_HINT: ByRelease<string> = {
     'In a future release, --detach=false will become the default.\n',
 };
 
-/** An address and its port: `:::8080`, `[::]:8080`. */
+/** The format of an address with a port: `:::8080`, `[::]:8080`. */
 export const HOST_PORT: ByRelease<(ip: string, port: string | number) => string> = {
   '20.10': (ip, port) => `${ip}:${port}`,
   '28': (ip, port) => (ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`),
 };
 
-/** Whether `prune` sums up what it reclaimed when the question was answered with no. */
+/** Whether `prune` prints the reclaimed total even when the user answers no at the prompt. */
 export const PRUNE_SUMS_UP_NOTHING: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** What `volume prune` and `system prune` say they will remove. */
+/** The warnings in which `volume prune` and `system prune` list what they will remove. */
 export const PRUNE_WORDS: ByRelease<{
   readonly volumes: string;
   readonly systemVolumes: string;
@@ -56,11 +59,11 @@ export const PRUNE_WORDS: ByRelease<{
   },
 };
 
-/** `docker search`; the client of 20.10 puts what has more stars first. */
+/** The output of `docker search`. The 20.10 client sorts by stars, highest first. */
 export const SEARCH_LIST: ByRelease<{
   readonly table: string;
   readonly isSorted: boolean;
-  /** As the engine is told; 0 and below are no limit. */
+  /** The limit as sent to the engine. 0 and below mean no limit. */
   readonly limit: (limit: number) => number | undefined;
 }> = {
   '20.10': {
@@ -81,7 +84,7 @@ export const AUTOMATED_FILTER_WARNING: ByRelease<string> = {
     'yield any results in future.\n',
 };
 
-/** What `docker create` warns of by itself, before or after it asks the engine. */
+/** Client-side warnings of `docker create`, printed before or after it calls the engine. */
 export const CREATE_WARNINGS: ByRelease<{
   readonly oom: string;
   readonly dns: (server: string) => string;
@@ -112,61 +115,64 @@ export const CONTEXT_TABLE: ByRelease<string> = {
   '28': 'table {{.Name}}{{if .Current}} *{{end}}\t{{.Description}}\t{{.DockerEndpoint}}\t{{.Error}}',
 };
 
-/** Whether `docker ps --quiet --format x` prints ids all the same. */
+/** Whether `docker ps --quiet --format x` still prints IDs. */
 export const QUIET_IGNORES_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether `docker ps --format` is tried in any case; with `--size=false` it then asks for no sizes. */
+/** Whether `docker ps --format` is always validated. If so, `--size=false` keeps it from requesting sizes. */
 export const CHECKS_PS_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** What is said of `-h`. */
+/** The warning printed for `-h`. */
 export const HELP_SHORTHAND_ADVICE: ByRelease<string> = {
   '20.10': 'please use --help',
   '28': 'use --help',
 };
 
-/** Sizes of images in `docker system df -v`: with one digit more. */
+/** The field used for image sizes in `docker system df -v`, which are shown with one more digit. */
 export const DISK_USAGE_IMAGE_SIZE: ByRelease<'VirtualSize' | 'Size'> = {
   '20.10': 'VirtualSize',
   '28': 'Size',
 };
 
-/** The configuration of an image: that of a container, or the one of OCI, which says only what there is. */
+/** The type of an image's config: the container config, or the OCI config, which omits empty fields. */
 export const IMAGE_CONFIG: ByRelease<'Config' | 'OciConfig'> = {
   '20.10': 'Config',
   '28': 'OciConfig',
 };
 
-/** How Go calls the structs of an answer, where a template asks one for what it has not. */
+/** The Go type names of response structs, for the error when a template accesses a missing field. */
 export const GO_TYPES: ByRelease<Readonly<Record<string, string>>> = {
   '20.10': {},
   '28': { Volume: 'volume.Volume' },
 };
 
-/** How Go calls what a template of `docker info` is given. */
+/** The Go type name of the value passed to a `docker info` template. */
 export const INFO_TYPE: ByRelease<string> = { '20.10': 'system.info', '28': 'system.dockerInfo' };
 
-/** Whether `docker version` says of the client that its experiments are on. */
+/** Whether `docker version` reports the client as experimental. */
 export const CLIENT_IS_EXPERIMENTAL: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /** Whether `docker volume create` sends empty labels and options, which `inspect` then shows. */
 export const SENDS_EMPTY_MAPS: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Compose files that `docker stack` reads: up to version 3.`newest`; as which one counts that names none. */
+/**
+ * The Compose file versions that `docker stack` supports: up to 3.`newest`, and the version assumed for a
+ * file that declares none.
+ */
 export const COMPOSE_VERSIONS: ByRelease<{ readonly newest: number; readonly unnamed: string }> = {
   '20.10': { newest: 9, unnamed: '1.0' },
   '28': { newest: 13, unnamed: '3.13' },
 };
 
-/** Whether `--format json` means JSON, not a template that says "json". */
+/** Whether `--format json` selects JSON output instead of being a template that prints "json". */
 export const JSON_IS_A_FORMAT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** What `docker info` says of the client before its context. */
+/** The client lines that `docker info` prints before the context. */
 export const CLIENT_INFO_START: ByRelease<(version: string) => string> = {
   '20.10': () => '',
   '28': (version) => ` Version:    ${version}\n`,
 };
 
-/** What the default context knows of itself. */
+/** The metadata of the default context. */
 export const DEFAULT_CONTEXT: ByRelease<
   (orchestrator: string | undefined) => { readonly StackOrchestrator?: string }
 > = {
@@ -174,22 +180,22 @@ export const DEFAULT_CONTEXT: ByRelease<
   '28': () => ({}),
 };
 
-/** What a copy of the default context has besides. */
+/** Extra metadata in a copy of the default context. */
 export const DEFAULT_CONTEXT_COPY: ByRelease<{ readonly Description?: string }> = {
   '20.10': {},
   '28': { Description: 'Current DOCKER_HOST based configuration' },
 };
 
-/** Lists tell more of networks, volumes and containers, to those who ask for it. */
+/** Whether network, volume and container lists offer additional columns on request. */
 export const HAS_NEWER_COLUMNS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Columns of `docker context ls` that come and go. */
+/** Columns of `docker context ls` that exist only in some releases. */
 export const CONTEXT_COLUMNS: ByRelease<readonly string[]> = {
   '20.10': ['KubernetesEndpoint', 'StackOrchestrator'],
   '28': ['Error'],
 };
 
-/** Whether the version of an object of the swarm is printed as a number, not as a struct. */
+/** Whether a swarm object's version is printed as a number instead of a struct. */
 export const VERSION_IS_A_NUMBER: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** Fields that the client's Go structs do not have yet. */
@@ -205,10 +211,10 @@ export const MISSING_FIELDS: ByRelease<Readonly<Record<string, readonly string[]
   '28': { ContainerJSONBase: ['Node'] },
 };
 
-/** Whether `docker run -a stdin` waits for the container's end; it printed the id and returned. */
+/** Whether `docker run -a stdin` waits for the container to exit. It used to print the ID and return. */
 export const IS_ATTACHED_BY_STDIN: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** How the client starts ssh for a host behind it, and what it advises where that fails. */
+/** The ssh command that the client uses to reach a remote host, and its advice when that fails. */
 export const SSH_HELPER: ByRelease<{
   readonly flags: readonly string[];
   readonly advice: string;
@@ -217,7 +223,10 @@ export const SSH_HELPER: ByRelease<{
   '28': { flags: ['-o ConnectTimeout=30', '-T'], advice: 'make sure the URL is valid' },
 };
 
-/** How `docker stats` draws its table again: the newer one draws it twice, the second time over what is left. */
+/**
+ * The redraw sequence of `docker stats`. The newer client draws the table twice, the second time over what is
+ * left.
+ */
 export const STATS_SCREEN: ByRelease<(table: string) => string> = {
   '20.10': (table) => `\x1b[2J\x1b[H${table}`,
   '28': (table) => {

@@ -1,6 +1,6 @@
 /**
- * Sentences of the client's errors that a later release words otherwise. They are written down in the words of 20.10
- * where they arise, and told anew where they are printed.
+ * Client error messages that a later release rewords. They are written in the wording of 20.10 where they are
+ * raised, and translated where they are printed.
  */
 import { valueIn, type ByRelease, type Release } from './release';
 
@@ -40,7 +40,7 @@ const CLIENT_SENTENCES: ByRelease<readonly (readonly [was: string, is: string])[
   ],
 };
 
-/** An error as that release prints it; it may have several lines. */
+/** An error as that release prints it. It may span several lines. */
 export function inWordsOf(release: Release, text: string): string {
   const sentences = new Map(valueIn(release, CLIENT_SENTENCES));
   return text

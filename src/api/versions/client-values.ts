@@ -1,11 +1,11 @@
-/** How the client refuses the values of its flags. */
+/** Version differences in how the client validates flag values. */
 import { goQuote } from '../../lib/go-compat';
 import type { ByRelease } from './release';
 
-/** Whether `--orchestrator` of `docker stack` chooses one. */
+/** Whether the `--orchestrator` flag of `docker stack` has any effect. */
 export const HAS_ORCHESTRATORS: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Whether `docker network create --ip-range` refuses an address alone. */
+/** Whether `docker network create --ip-range` rejects an address without a prefix length. */
 export const RANGE_HAS_LENGTH: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** `--add-host HOST:IP`, later also `HOST=IP` and `[IP]`. */
@@ -15,13 +15,13 @@ export const EXTRA_HOST: ByRelease<RegExp> = {
 };
 export const IN_BRACKETS: ByRelease<RegExp> = { '20.10': /(?!)/, '28': /^\[(.+)\]$/ };
 
-/** Whether `docker run` sends an endpoint for the network that nobody named. */
+/** Whether `docker run` sends an endpoint for the default network when no network is given. */
 export const NAMES_DEFAULT_NETWORK: ByRelease<boolean> = { '20.10': false, '28': true };
 
 /** `docker run -v ./folder:/data` */
 export const BINDS_RELATIVE_PATHS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Keys of `--network name=...` that give the endpoint an address and the like. */
+/** The keys of `--network name=...` that set the endpoint's address and similar options. */
 export const NETWORK_KEYS: ByRelease<readonly string[]> = {
   '20.10': ['ip', 'ip6'],
   '28': ['ip', 'ip6', 'mac-address', 'link-local-ip', 'gw-priority'],
@@ -42,24 +42,24 @@ export const BAD_IP: ByRelease<(text: string) => string> = {
   '28': (text) => `IP address is not correctly formatted: ${text}`,
 };
 
-/** `docker run --memory 4x`: whether a wrong suffix is told from a wrong number. */
+/** `docker run --memory 4x`: whether the error distinguishes an invalid suffix from an invalid number. */
 export const TELLS_WRONG_SUFFIX: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** `docker run --gpus x`; `why` as Go says it of the number. */
+/** The error for `docker run --gpus x`. `why` is Go's number parsing error. */
 export const BAD_GPU_COUNT: ByRelease<(count: string, why: string) => string> = {
   '20.10': (_count, why) => `count must be an integer: ${why}`,
   '28': (count, why) =>
     `invalid count (${count}): value must be either "all" or an integer: ${why.replace(/^.*: /, '')}`,
 };
 
-/** `docker create --pull x`; it was taken for `never`. */
+/** The error for `docker create --pull x`. An invalid value used to be treated as `never`. */
 export const BAD_PULL: ByRelease<((policy: string) => string) | undefined> = {
   '20.10': undefined,
   '28': (policy) =>
     `invalid pull option: '${policy}': must be one of "always", "missing" or "never"`,
 };
 
-/** `--restart POLICY[:COUNT]`: what is wrong with it, if the client sees something. */
+/** The client-side error for `--restart POLICY[:COUNT]`, if there is one. */
 export const BAD_RESTART_POLICY: ByRelease<(policy: string) => string | undefined> = {
   '20.10': (policy) => {
     const [, count, more] = policy.split(':');
@@ -75,7 +75,7 @@ export const BAD_RESTART_POLICY: ByRelease<(policy: string) => string | undefine
   },
 };
 
-/** `docker service create --publish protocol=x,mode=y`; `why` as Go says it of the number. */
+/** The errors for `docker service create --publish protocol=x,mode=y`. `why` is Go's number parsing error. */
 export const BAD_PUBLISH: ByRelease<{
   readonly field: (field: string) => string;
   readonly key: (key: string) => string;
@@ -105,13 +105,13 @@ export const BAD_PUBLISH: ByRelease<{
 
 const PRETTY = 'annot supply extra formatting options to the pretty template';
 
-/** `docker node inspect --format prettyx`; of services it is still said with a large letter. */
+/** The error for `docker node inspect --format prettyx`. For services the message is still capitalized. */
 export const NO_PRETTY_TEMPLATE: ByRelease<(noun: string) => string> = {
   '20.10': () => `C${PRETTY}`,
   '28': (noun) => (noun === 'service' ? 'C' : 'c') + PRETTY,
 };
 
-/** `docker inspect --type x`, with the kinds of objects that it knows. */
+/** The error for `docker inspect --type x`, with the known object types. */
 export const BAD_TYPE: ByRelease<(type: string, known: readonly string[]) => string> = {
   '20.10': (type) => `${goQuote(type)} is not a valid value for --type`,
   '28': (type, known) => {
@@ -122,5 +122,5 @@ export const BAD_TYPE: ByRelease<(type: string, known: readonly string[]) => str
 export const REFUSES_EMPTY_TYPE: ByRelease<boolean> = { '20.10': false, '28': true };
 export const INSPECTS_CONFIGS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether `--mount` takes a part of a volume or of an image. */
+/** Whether `--mount` supports a subpath of a volume or an image. */
 export const MOUNTS_PARTS: ByRelease<boolean> = { '20.10': false, '28': true };

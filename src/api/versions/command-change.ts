@@ -1,40 +1,43 @@
-/** How a release changes a command: its flags, and what its help says. */
+/** Types that describe how a release changes a command's flags and help text. */
 
-/** A flag that came with a release. */
+/** A flag added in a release. */
 export interface AddedFlag {
   readonly name: string;
   readonly short?: string;
   readonly type: 'bool' | 'int' | 'string' | 'strings' | 'map' | 'duration' | 'bytes' | 'list';
   readonly help: string;
   readonly check?: 'not-negative';
-  /** Taken, and without effect here. */
+  /** The flag is accepted but has no effect here. */
   readonly accepted?: true;
-  /** Help lists it only on a manager of a swarm. */
+  /** The help lists it only on a swarm manager. */
   readonly onManagers?: true;
-  /** What to do instead, where it is only still taken. */
+  /** The deprecation advice, if the flag is deprecated but still accepted. */
   readonly deprecated?: string;
 }
 
-/** How a command differs from that of the oldest release. */
+/** A command's differences from the oldest release. */
 export interface CommandChange {
-  /** In the list of its group; also its own first sentence where there is no `long`. */
+  /**
+   * The description in its group's command list. Also the first sentence of its own help if there is no
+   * `long`.
+   */
   readonly summary?: string;
   readonly long?: string;
   /** Its examples are no longer shown. */
   readonly dropsExamples?: true;
-  /** The help does not list it, or, in a release before it, it is not there at all. */
+  /** The command is hidden from the help or, for the next field, doesn't exist in this release. */
   readonly isHidden?: true;
   readonly isMissing?: true;
   readonly aliases?: readonly string[];
-  /** Those that help lists, where it leaves some out. */
+  /** The aliases that the help lists, if it omits some. */
   readonly listedAliases?: readonly string[];
-  /** Help of flags, by name. */
+  /** Help text for flags, by name. */
   readonly help?: Readonly<Record<string, string>>;
-  /** What help says that flags take, by name. */
+  /** The value type that the help shows for flags, by name. */
   readonly takes?: Readonly<Record<string, string>>;
-  /** Flags that still work and are shown no more. */
+  /** Flags that still work but are no longer shown. */
   readonly hidden?: readonly string[];
-  /** The same, and each use is answered with what to do instead. */
+  /** Hidden flags that also print deprecation advice each time they are used. */
   readonly deprecated?: Readonly<Record<string, string>>;
   readonly gone?: readonly string[];
   readonly added?: readonly AddedFlag[];

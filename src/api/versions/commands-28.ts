@@ -1,16 +1,16 @@
-/** How the commands of 28 differ from those of 20.10, as their help tells it. */
+/** Differences between the commands of 28 and 20.10, taken from their help output. */
 import { wordTable } from '../../lib/base';
 import type { AddedFlag, CommandChange } from './command-change';
 import { CLUSTER_VOLUME_FLAGS } from './volumes-28';
 
 const REFER =
   'Refer to https://docs.docker.com/go/formatting/ for more information about formatting output with templates';
-/** `--format` of `inspect` and its like. */
+/** Help for `--format` in `inspect` and similar commands. */
 const FORMAT = `Format output using a custom template:
 'json':             Print in JSON format
 'TEMPLATE':         Print output using the given Go template.
 ${REFER}`;
-/** `--format` of lists. */
+/** Help for `--format` in list commands. */
 const LIST_FORMAT = `Format output using a custom template:
 'table':            Print output in table format with column headers (default)
 'table TEMPLATE':   Print output in table format using the given Go template
@@ -18,7 +18,7 @@ const LIST_FORMAT = `Format output using a custom template:
 'TEMPLATE':         Print output using the given Go template.
 ${REFER}`;
 
-/** Of `run` and `create`. */
+/** Flag help for `run` and `create`. */
 const RUN_HELP = {
   cgroupns: `Cgroup namespace to use (host|private)
 'host':    Run the container in the Docker host's cgroup namespace
@@ -49,7 +49,7 @@ const RUN_FLAGS: readonly AddedFlag[] = [
   },
 ];
 
-/** Of `stop` and `restart`. */
+/** Flags added to `stop` and `restart`. */
 const STOP_FLAGS: readonly AddedFlag[] = [
   { name: 'signal', short: 's', type: 'string', help: 'Signal to send to the container' },
   {
@@ -60,10 +60,10 @@ const STOP_FLAGS: readonly AddedFlag[] = [
   },
 ];
 
-/** Of `stack` and all its commands. */
+/** Deprecation for `stack` and all its subcommands. */
 const NO_ORCHESTRATOR = { orchestrator: 'option will be ignored' };
 
-/** Of `swarm init` and `join`. */
+/** Flag help for `swarm init` and `join`. */
 const SWARM_HELP = {
   'advertise-addr': 'Advertised address (format: "<ip|interface>[:port]")',
   availability: 'Availability of the node ("active", "pause", "drain") (default "active")',
@@ -175,7 +175,7 @@ export const CHANGES_28: Readonly<Record<string, CommandChange>> = wordTable({
     long: contextText('Update'),
     gone: ['default-stack-orchestrator', 'kubernetes'],
   },
-  // The old builder, which somebody has asked for.
+  // The classic builder, when it is explicitly requested.
   'image build': {
     help: {
       'add-host': 'Add a custom host-to-IP mapping ("host:ip")',

@@ -1,9 +1,9 @@
-/** Which commands and flags the client has, and how its help is laid out. */
+/** Version differences in the client's commands, flags and help layout. */
 import type { CommandChange } from './command-change';
 import { CHANGES_28 } from './commands-28';
 import type { ByRelease } from './release';
 
-/** By the words behind `docker`; '' is `docker` itself. */
+/** Keyed by the words after `docker`; '' is `docker` itself. */
 export const COMMAND_CHANGES: ByRelease<Readonly<Record<string, CommandChange>>> = {
   '20.10': {
     compose: { isMissing: true },
@@ -17,16 +17,16 @@ export const COMMAND_CHANGES: ByRelease<Readonly<Record<string, CommandChange>>>
 };
 
 interface HelpLayout {
-  /** Before "Usage:" where somebody asked for help. */
+  /** Printed before "Usage:" when help was requested. */
   readonly start: string;
   /** Commands that `docker --help` lists first, in this order. */
   readonly common: readonly string[];
-  /** Groups that it lists apart. */
+  /** Swarm command groups, which the help lists separately. */
   readonly swarm: readonly string[];
-  /** Global options stand before the commands, or behind them under a title of their own. */
+  /** Whether global options come before the commands, or after them under their own heading. */
   readonly globalOptions: 'first' | 'last';
   readonly guides: string;
-  /** The names of a command: its other words, or all the ways to type it. */
+  /** The way aliases are listed: as single words, or as full commands. */
   readonly aliases: 'words' | 'commands';
 }
 
@@ -54,8 +54,8 @@ export const HELP_LAYOUT: ByRelease<HelpLayout> = {
 };
 
 /**
- * What help lists only on a manager of a swarm that is not locked, and what only on a member; all of it always
- * before that.
+ * Commands that the help lists only on an unlocked swarm manager, or only on a swarm member. Older releases
+ * always list all of them.
  */
 export const LISTED_IN_SWARM: ByRelease<{
   readonly managers: readonly string[];

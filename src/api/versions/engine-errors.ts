@@ -1,14 +1,14 @@
 /**
- * How the engine words its errors. They are written down in the words of 20.10 where they arise; a later
- * release tells some of them otherwise.
+ * Version differences in the engine's error messages. They are written in the wording of 20.10 where they are
+ * raised, and some are reworded for later releases.
  */
 import { goQuote } from '../../lib/go-compat';
 import { valueIn, type ByRelease, type Release } from './release';
 
-/** Each sentence that fits is told anew; the status stays unless one is given. */
+/** A rewrite rule for matching messages. The status stays the same unless one is given. */
 type Retold = readonly [was: RegExp, is: string, status?: number];
 
-/** A sentence that begins with a small letter now. */
+/** A rule for a message that now starts with a lowercase letter. */
 const small = (words: string): Retold => {
   const [first = '', ...rest] = words;
   return [new RegExp(`(^|: )${words}`), `$1${first.toLowerCase()}${rest.join('')}`];
@@ -22,7 +22,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
   '20.10': [],
   '28': [
     small('Invalid filter '),
-    // The same words, told as the client's mistake.
+    // Same message, now reported as a client error.
     [/(^|: )invalid filter$/, '$&', 400],
     [/(\/v2\/": )(x509: )/, '$1tls: failed to verify certificate: $2'],
     small('Invalid signal: '),
@@ -84,7 +84,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
       /^image with reference (\S+) was found but does not match the specified platform: wanted (.*), actual: (.*)$/,
       'image with reference $1 was found but its platform ($3) does not match the specified platform ($2)',
     ],
-    // The same words, told as the client's mistake.
+    // Same message, now reported as a client error.
     [
       /^(extraction point is not a directory|container rootfs is marked read-only|invalid tag format)$/,
       '$1',
@@ -100,7 +100,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
     [/^failed to reach build target (.*) in Dockerfile$/, 'target stage "$1" could not be found'],
     [/Error while dialing dial tcp/, 'Error while dialing: dial tcp'],
     [/^Error processing tar file\(exit status 1\): /, ''],
-    // What runc says of a command that it cannot start.
+    // The error from runc for a command that it can't start.
     [/^(failed to create shim task: .*): unknown$/s, 'failed to create task for container: $1'],
     [
       /(runc create failed: unable to start container process: )(exec: )/,
@@ -111,7 +111,7 @@ const ENGINE_ERRORS: ByRelease<readonly Retold[]> = {
   ],
 };
 
-/** An error as that release tells it. */
+/** Rewords an error for that release. */
 export function retold<E extends { readonly status: number; readonly message: string }>(
   release: Release,
   error: E,
@@ -127,7 +127,7 @@ export function retold<E extends { readonly status: number; readonly message: st
     : { ...error, status, message };
 }
 
-/** `GET /images/{name}/json` of an image that is not there. */
+/** The error from `GET /images/{name}/json` for a missing image. */
 export const IMAGE_NOT_INSPECTED: ByRelease<(name: string, why: string) => string> = {
   '20.10': (name, why) => `no such image: ${name}: ${why}`,
   '28': (_name, why) => why,
@@ -140,7 +140,7 @@ interface Refusal {
 const oneOf = (kind: string, value: string, known: readonly string[]) =>
   `invalid value for ${kind} (${value}): must be one of ${known.join(', ')}`;
 
-/** What `docker ps --filter` refuses. `bound`: a container that others are said to be older or newer than. */
+/** Errors from `docker ps --filter`. `bound` is the container that a before or since filter compares with. */
 export const LIST_FILTER_ERRORS: ByRelease<{
   readonly exited: (value: string) => Refusal;
   readonly status: (value: string, known: readonly string[]) => string;
@@ -167,14 +167,16 @@ export const LIST_FILTER_ERRORS: ByRelease<{
   },
 };
 
-/** Sharing the network of a container that does not run; `state` is "exited" or "created". */
+/** The error for joining the network of a container that isn't running. `state` is "exited" or "created". */
 export const NETWORK_NOT_SHARED: ByRelease<(id: string, name: string, state: string) => string> = {
   '20.10': (id) => `cannot join network of a non running container: ${id}`,
   '28': (_id, name, state) =>
     `cannot join network namespace of a non running container: container ${name} is ${state}`,
 };
 
-/** Taking a container off the network of the host, where that is told otherwise than the way there. */
+/**
+ * The error for disconnecting a container from the host network, if it differs from the error for connecting.
+ */
 export const STAYS_ON_HOST: ByRelease<Refusal | undefined> = {
   '20.10': undefined,
   '28': {
@@ -184,7 +186,7 @@ export const STAYS_ON_HOST: ByRelease<Refusal | undefined> = {
   },
 };
 
-/** A published port that the machine does not give; `outside` and `inside` are addresses with their ports. */
+/** The error for a published port that can't be bound. `outside` and `inside` are addresses with ports. */
 export const PORT_NOT_BOUND: ByRelease<
   (protocol: string, outside: string, inside: string, reason: string) => string
 > = {
@@ -194,34 +196,34 @@ export const PORT_NOT_BOUND: ByRelease<
     `failed to bind host port for ${outside}:${inside}/${protocol}: ${reason}`,
 };
 
-/** Whether `docker kill` with a signal that there is not names the container. */
+/** Whether the `docker kill` error for an invalid signal names the container. */
 export const KILL_NAMES_CONTAINER: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** A size of a terminal that is no number; `name` is "height" or "width", `why` Go's word. */
+/** The error for a non-numeric terminal size. `name` is "height" or "width", and `why` is Go's error. */
 export const BAD_SIZE: ByRelease<(name: string, value: string, why: string) => string> = {
   '20.10': (_name, value, why) => `strconv.Atoi: parsing ${goQuote(value)}: ${why}`,
   '28': (name, value, why) => `invalid resize ${name} ${goQuote(value)}: ${why}`,
 };
 
-/** Resizing the terminal of an exec that has ended. */
+/** The error for resizing the terminal of an exec that has exited. */
 export const EXEC_GONE: ByRelease<(id: string) => string> = {
   '20.10': () => 'no such exec',
   '28': (id) => `NotFound: process does not exist ${id}: not found`,
 };
 
-/** Resizing the terminal of an exec whose process could not be started. */
+/** The error for resizing the terminal of an exec whose process failed to start. */
 export const EXEC_NEVER_RAN: ByRelease<{ readonly status: number; readonly message: string }> = {
   '20.10': { status: 404, message: 'no such exec' },
   '28': { status: 400, message: 'exec process is not started' },
 };
 
-/** Before whatever was wrong with a container's networks at its start. */
+/** The prefix of any networking error when a container starts. */
 export const NETWORKING_FAILED: ByRelease<string> = {
   '20.10': '',
   '28': 'failed to set up container networking: ',
 };
 
-/** `docker rm` of a container that runs; `state` is "running", "paused" or "restarting". */
+/** The error for `docker rm` of a running container. `state` is "running", "paused" or "restarting". */
 export const RUNNING_CONTAINER_STAYS: ByRelease<
   (name: string, id: string, state: string) => string
 > = {
@@ -237,7 +239,9 @@ export const RUNNING_CONTAINER_STAYS: ByRelease<
   },
 };
 
-/** `docker network rm` while containers are on it: `endpoints` are their names and short ids. */
+/**
+ * The error for `docker network rm` while containers are attached. `endpoints` has their names and short IDs.
+ */
 export const NETWORK_IN_USE: ByRelease<
   (name: string, id: string, endpoints: readonly (readonly [string, string])[]) => string
 > = {
@@ -249,5 +253,5 @@ export const NETWORK_IN_USE: ByRelease<
   },
 };
 
-/** What runc says of a folder that is to be run, before "permission denied". */
+/** The text that runc prints before "permission denied" when the command is a directory. */
 export const FOLDER_COMMAND: ByRelease<string> = { '20.10': '', '28': 'is a directory: ' };

@@ -1,19 +1,19 @@
-/** What the engine answers. */
+/** Version differences in the engine's responses. */
 import type { ByRelease } from './release';
 
-/** Versions of the Engine API: the one that is spoken, and the oldest that is understood. */
+/** Engine API versions: the current one, and the oldest supported one. */
 export const API: ByRelease<{ readonly version: string; readonly minimum: string }> = {
   '20.10': { version: '1.41', minimum: '1.12' },
   '28': { version: '1.51', minimum: '1.24' },
 };
 
-/** What clients build by that do not say it; '' where the engine leaves it to them. */
+/** The default builder for clients that don't choose one; '' if the engine leaves it to the client. */
 export const BUILDER_VERSION: ByRelease<'' | '2'> = { '20.10': '', '28': '2' };
 
-/** Whether `/_ping` tells what the node is in a swarm. */
+/** Whether `/_ping` reports the node's swarm status. */
 export const PING_TELLS_SWARM: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Who built the programs, and of what; 20.10 is Debian's, 28 Docker's own. */
+/** Build information for the binaries. 20.10 is Debian's build, and 28 is Docker's own. */
 export const BUILDS: ByRelease<{
   readonly client: string;
   readonly clientCommit: string;
@@ -64,13 +64,13 @@ export const LOG_DRIVERS: ByRelease<readonly string[]> = {
   ],
 };
 
-/** What a container is told of IPv6 in its /etc/hosts. */
+/** The IPv6 entries in a container's /etc/hosts. */
 export const IPV6_HOSTS: ByRelease<readonly string[]> = {
   '20.10': ['fe00::0\tip6-localnet', 'ff00::0\tip6-mcastprefix'],
   '28': ['fe00::\tip6-localnet', 'ff00::\tip6-mcastprefix'],
 };
 
-/** Around the lines of /etc/resolv.conf in a container. */
+/** The comments around the entries of a container's /etc/resolv.conf. */
 export const RESOLV_CONF_NOTES: ByRelease<
   (lines: string, embedded: boolean, hostServers: readonly string[]) => string
 > = {
@@ -92,41 +92,44 @@ ${lines}
   },
 };
 
-/** Whether `volume prune` leaves volumes with a name of their own, unless it is told `all`. */
+/** Whether `volume prune` keeps named volumes unless `all` is set. */
 export const PRUNE_KEEPS_NAMED_VOLUMES: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Label of a volume that nobody gave a name. */
+/** The label of an anonymous volume. */
 export const ANONYMOUS_VOLUME_LABELS: ByRelease<Readonly<Record<string, string>> | null> = {
   '20.10': null,
   '28': { 'com.docker.volume.anonymous': '' },
 };
 
 /**
- * Whether a container leaves its networks and volumes, and who waits for its end is told, before it is said to
- * have died.
+ * Whether a container releases its networks and volumes, and waiters are notified, before its die event is
+ * emitted.
  */
 export const DISCONNECTS_BEFORE_DEATH: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a container joins its networks only when its first process stands ready. */
+/** Whether a container joins its networks only after its first process is ready. */
 export const JOINS_NETWORKS_LAST: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a container that has ended forgets the sandbox that it had. */
+/** Whether an exited container's sandbox is cleared from its state. */
 export const FORGETS_SANDBOX: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a volume that was there is said to be created when somebody asks for it. */
+/** Whether requesting an existing volume reports it as created again. */
 export const VOLUME_CREATED_AGAIN: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Whether all that is wrong with the networks of a container is told at once, when it is made. */
+/** Whether all errors in a container's network settings are reported together when it is created. */
 export const TELLS_ALL_FLAWS: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether a container that asks for namespaces that there are not is refused when it is made. */
+/** Whether a container that requests nonexistent namespaces is rejected when it is created. */
 export const CHECKS_NAMESPACES_EARLY: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** How a new network is looked at; `noManager` is the status for an overlay network outside a swarm. */
+/**
+ * Validation rules for a new network. `noManager` is the status for creating an overlay network outside a
+ * swarm.
+ */
 export const NEW_NETWORK: ByRelease<{
   readonly checksIpam: boolean;
   readonly isNameUnique: boolean;
-  /** Subnets for IPv6 that nobody has to ask for. */
+  /** Whether IPv6 subnets are allocated automatically. */
   readonly hasIPv6Pool: boolean;
   readonly noManager: number;
 }> = {
@@ -135,8 +138,8 @@ export const NEW_NETWORK: ByRelease<{
 };
 
 /**
- * What `inspect` tells of the addresses of networks: whether the default bridge has its gateway among them, what a
- * network without any has, and whether an internal one is a way out for its containers.
+ * Network addresses in `inspect`: whether the default bridge lists its gateway, the value for a network
+ * without addresses, and whether an internal network gives its containers a gateway.
  */
 export const NETWORK_ADDRESSES: ByRelease<{
   readonly tellsBridgeGateway: boolean;
@@ -147,38 +150,41 @@ export const NETWORK_ADDRESSES: ByRelease<{
   '28': { tellsBridgeGateway: true, none: null, internalGateway: false },
 };
 
-/** Whether each network of a container can have a MAC address of its own; else the container has one. */
+/** Whether a container can have a separate MAC address on each network. Otherwise it has just one. */
 export const MAC_IS_OF_ENDPOINT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** What `inspect` tells of a container's layer beside its folders. */
+/** The fields that `inspect` shows for a container's layer in addition to its directories. */
 export const LAYER_OWNER: ByRelease<(container: string) => Readonly<Record<string, string>>> = {
   '20.10': () => ({}),
   '28': (container) => ({ ID: container }),
 };
 
-/** What `network inspect` tells between the driver and IPv6. */
+/** The fields that `network inspect` shows between the driver and IPv6. */
 export const NETWORK_FIELDS: ByRelease<Readonly<Record<string, unknown>>> = {
   '20.10': {},
   '28': { EnableIPv4: true },
 };
 
-/** Time between health checks while a container starts, where it says none; before that one rule held for all. */
+/**
+ * The default health check interval during a container's start period. Older releases use the regular
+ * interval throughout.
+ */
 export const HEALTH_START_INTERVAL_NS: ByRelease<number | undefined> = {
   '20.10': undefined,
   '28': 5e9,
 };
 
 /**
- * From the manager's word until a new member has docker_gwbridge, in seconds. On a fresh manager of 20.10 it was not
- * there 1 s after init, on a worker it was 1.8 s after the join.
+ * Seconds from the manager's message until a new member has docker_gwbridge. Measured on 20.10: a fresh
+ * manager didn't have it 1 s after init, and a worker had it 1.8 s after joining.
  */
 export const INGRESS_SECONDS: ByRelease<number> = { '20.10': 1.2, '28': 0.1 };
 
-/** What a container is made with where its request does not say. */
+/** Defaults for settings that a container's create request omits. */
 export const HOST_DEFAULTS: ByRelease<{
   readonly networkMode: string;
   readonly restartPolicy: string;
-  /** Said before the first start. */
+  /** The runtime reported before the first start. */
   readonly runtime: string | undefined;
   readonly maskedPaths: readonly string[];
 }> = {
@@ -204,7 +210,10 @@ export const HOST_DEFAULTS: ByRelease<{
   },
 };
 
-/** What else `inspect` tells of a container on a network; it has aliases on networks of users only. */
+/**
+ * Extra fields that `inspect` shows for a container's network endpoint. Aliases exist only on user-defined
+ * networks.
+ */
 export const ENDPOINT_FIELDS: ByRelease<
   (container: string, aliases: readonly string[] | null) => Readonly<Record<string, unknown>>
 > = {
@@ -215,7 +224,7 @@ export const ENDPOINT_FIELDS: ByRelease<
   }),
 };
 
-/** What a filter may say for yes and no, where it may say nothing else. */
+/** The values that a boolean filter accepts for true and false. */
 export const FILTER_WORDS: ByRelease<{
   readonly yes: readonly string[];
   readonly no: readonly string[];
@@ -224,47 +233,47 @@ export const FILTER_WORDS: ByRelease<{
   '28': { yes: ['1', 'true'], no: ['0', 'false'] },
 };
 
-/** What `docker images` can be told to look for beside what it always could. */
+/** Filters that `docker images` supports in addition to the original ones. */
 export const MORE_IMAGE_FILTERS: ByRelease<readonly string[]> = { '20.10': [], '28': ['until'] };
 
-/** Whether a new name of an image is read before the image is looked for, with `latest` where it has no tag. */
+/** Whether a new tag is parsed before the image is looked up, defaulting to `latest` if it has no tag. */
 export const TAGS_STRICTLY: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether `docker save` writes an OCI layout, with what older engines read beside it. */
+/** Whether `docker save` writes an OCI layout, plus the files that older engines read. */
 export const SAVES_LAYOUT: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether the settings of an image are those that the OCI knows. */
+/** Whether an image's config has only the OCI fields. */
 export const IMAGE_CONFIG_IS_OCI: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether an image that no container made says so. */
+/** Whether an image that wasn't committed from a container still has an empty Container field. */
 export const TELLS_EMPTY_CONTAINER: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Type of a container's logs; they were sent without one. */
+/** The content type header for container logs. Older releases send none. */
 export const LOG_HEADERS: ByRelease<(type: string) => Readonly<Record<string, string>>> = {
   '20.10': () => ({}),
   '28': (type) => ({ 'Content-Type': type }),
 };
 
-/** Whether a container's death tells how many seconds it had lived. */
+/** Whether a container's die event includes how many seconds it ran. */
 export const DEATH_TELLS_AGE: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** What the answer to a new service says where there is nothing to warn of. */
+/** The warnings field of a service create response when there are no warnings. */
 export const NO_SERVICE_WARNINGS: ByRelease<{ readonly Warnings?: null }> = {
   '20.10': {},
   '28': { Warnings: null },
 };
 
-/** Whether the answer to a wait has a field for an error that there was not. */
+/** Whether a wait response includes the error field when there was no error. */
 export const WAIT_TELLS_NO_ERROR: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Whether a limit for the kernel's memory is said to be a thing of the past. */
+/** Whether a kernel memory limit gets a deprecation warning. */
 export const WARNS_OF_KERNEL_MEMORY: ByRelease<boolean> = { '20.10': true, '28': false };
 
-/** Limits that `inspect` tells of no more. */
+/** Limits that `inspect` no longer shows. */
 export const HIDDEN_LIMITS: ByRelease<readonly string[]> = {
   '20.10': [],
   '28': ['KernelMemory', 'KernelMemoryTCP'],
 };
 
-/** Whether a container's MAC address on a bridge follows its IP address; else it is drawn. */
+/** Whether a container's MAC address on a bridge is derived from its IP address. Otherwise it is random. */
 export const MAC_FOLLOWS_IP: ByRelease<boolean> = { '20.10': true, '28': false };

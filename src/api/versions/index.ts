@@ -1,4 +1,4 @@
-/** What differs between releases of Docker, each difference once. */
+/** Differences between Docker releases, each defined once. */
 export * from './build';
 export * from './builder';
 export * from './client-errors';

@@ -1,4 +1,4 @@
-/** The versions of Docker's own packages for Debian 12, newest first: of each minor release the last one. */
+/** Versions of Docker's own packages for Debian 12, newest first, with the last patch of each minor release. */
 export const PACKAGED_VERSIONS = [
   '28.5.2',
   '28.4.0',

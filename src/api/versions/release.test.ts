@@ -2,20 +2,20 @@ import { expect, test } from 'vitest';
 import { releaseOf, valueIn, versionNamed, type ByRelease } from './release';
 import { retold } from './engine-errors';
 
-test('a version does as the nearest older release', () => {
+test('a version behaves like the nearest older release', () => {
   const cases = { '19.03.15': '20.10', '20.10.24+dfsg1': '20.10', '27.5.1': '20.10', '28': '28' };
   for (const [version, release] of Object.entries(cases)) expect(releaseOf(version)).toBe(release);
   expect(releaseOf('28.5.2')).toBe('28');
   expect(releaseOf('30.0')).toBe('28');
 });
 
-test('a release without a value of its own does as the one before it', () => {
+test('a release without its own value inherits from the previous one', () => {
   const onlyOld: ByRelease<string> = { '20.10': 'as ever' };
   expect(valueIn('28', onlyOld)).toBe('as ever');
   expect(valueIn('28', { '20.10': 'a', '28': 'b' })).toBe('b');
 });
 
-test('versions are asked for by name', () => {
+test('versions can be selected by name', () => {
   expect(versionNamed('28')).toBe('28.5.2');
   expect(versionNamed('20.10')).toBe('20.10.24');
   expect(versionNamed('27.3')).toBe('27.3');
@@ -23,7 +23,7 @@ test('versions are asked for by name', () => {
     expect(versionNamed(none)).toBeUndefined();
 });
 
-test('28 tells errors in words of its own, and sometimes with another status', () => {
+test('28 has its own error messages, sometimes with a different status', () => {
   const was = { status: 500, message: 'Invalid subnet x : invalid CIDR address: x' };
   expect(retold('20.10', was)).toBe(was);
   const message = 'invalid network config:\ninvalid subnet x: invalid CIDR block notation';

@@ -1,30 +1,38 @@
 /**
- * Which release of Docker a machine has, and how a difference between releases is written down: with what
- * each release does that changed it. A release without a value of its own does as the one before it.
+ * Docker releases, and the format for declaring a difference between them: one value for each release that
+ * changed the behavior. A release without its own value inherits from the previous one.
  */
 
-/** Releases that differ, oldest first. A later one is added here and, where it differs, in this folder. */
+/**
+ * Releases with distinct behavior, oldest first. Add a new one here, and add its differences in this folder.
+ */
 export const RELEASES = ['20.10', '28'] as const;
 export type Release = (typeof RELEASES)[number];
 export const OLDEST = RELEASES[0];
 
-/** The version that stands for each. */
+/** The representative version of each release. */
 const VERSIONS: Readonly<Record<Release, string>> = { '20.10': '20.10.24', '28': '28.5.2' };
 
-/** What machines have where nobody says anything else. */
+/** The default engine version for nodes. */
 export const USUAL_VERSION = VERSIONS['28'];
 
-/** `?engine=28`, `--engine-version 28`: a release by its name, or any version; undefined for what is none. */
+/**
+ * Parses `?engine=28` or `--engine-version 28`: a release name or any version. Returns undefined for anything
+ * else.
+ */
 export function versionNamed(text: string | undefined | null): string | undefined {
   const release = RELEASES.find((name) => name === text);
   if (release) return VERSIONS[release];
   return /^\d{1,3}(\.\d{1,3}){0,2}$/.test(text ?? '') ? text! : undefined;
 }
 
-/** One difference. */
+/** One difference between releases. */
 export type ByRelease<T> = { readonly [OLDEST]: T } & { readonly [R in Release]?: T };
 
-/** What a version does: "28.5.2" as release 28, "25.0.1" as the nearest older one, "19.03" as the oldest. */
+/**
+ * The release that a version behaves like: "28.5.2" like 28, "25.0.1" like the nearest older release, "19.03"
+ * like the oldest.
+ */
 export function releaseOf(version: string): Release {
   return RELEASES.findLast((release) => !isBefore(version, release)) ?? OLDEST;
 }
@@ -35,7 +43,7 @@ function isBefore(version: string, release: string): boolean {
   return major < newMajor || (major === newMajor && minor < newMinor);
 }
 
-/** What that release does. */
+/** The value of a difference in that release. */
 export function valueIn<T>(release: Release, difference: ByRelease<T>): T {
   for (let at = RELEASES.indexOf(release); at > 0; at--) {
     const name = RELEASES[at]!;

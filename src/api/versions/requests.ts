@@ -1,8 +1,10 @@
-/** How the engine reads requests, and refuses those that it cannot read. */
+/** Version differences in how the engine parses requests and rejects malformed ones. */
 import { wordTable } from '../../lib/base';
 import type { ByRelease } from './release';
 
-/** A body that is sent as something else than JSON; `flaw` is what is wrong with the header itself. */
+/**
+ * The error for a body whose content type isn't JSON. `flaw` is the parse error of the header itself, if any.
+ */
 export const NOT_JSON: ByRelease<(type: string, flaw: string | undefined) => string> = {
   '20.10': (type) => `Content-Type specified (${type}) must be 'application/json'`,
   '28': (type, flaw) =>
@@ -11,10 +13,13 @@ export const NOT_JSON: ByRelease<(type: string, flaw: string | undefined) => str
       : `malformed Content-Type header (${type}): ${flaw}`,
 };
 
-/** Whether all calls read their bodies alike: nothing stands for no settings, and what follows is refused. */
+/**
+ * Whether all endpoints parse their bodies the same way: an empty body means no settings, and trailing data
+ * is rejected.
+ */
 export const READS_BODIES_ALIKE: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Go's names of what bodies hold, where a later release changed them. */
+/** Go type names in request bodies that a later release renamed. */
 const TYPES_28: Readonly<Record<string, string>> = wordTable({
   'runconfig.ContainerConfigWrapper': 'container.CreateRequest',
   'types.ExecConfig': 'container.ExecOptions',
@@ -26,7 +31,7 @@ const TYPES_28: Readonly<Record<string, string>> = wordTable({
   'volume.VolumeCreateBody': 'volume.CreateOptions',
 });
 
-/** Go's sentence about a value that does not fit, with the names that types have in that release. */
+/** Go's type mismatch error, with that release's type names. */
 export const MISFIT: ByRelease<(sentence: string) => string> = {
   '20.10': (sentence) => sentence,
   '28': (sentence) =>
@@ -35,25 +40,28 @@ export const MISFIT: ByRelease<(sentence: string) => string> = {
         const field = `field ${was.replace(/.*\./, '')}.`;
         return text.replace(was, is).replace(field, `field ${is.replace(/.*\./, '')}.`);
       }, sentence)
-      // Settings of the container itself are a struct within it.
+      // The container's own settings are an embedded struct.
       .replace(
         /(field CreateRequest\.)(?!HostConfig|NetworkingConfig)(.* of type )/,
         '$1Config.$2',
       ),
 };
 
-/** What is said of the `filters` parameter that is no JSON, where Go's own words are kept from clients. */
+/**
+ * The error for a `filters` parameter that isn't valid JSON, in releases that hide Go's own message from
+ * clients.
+ */
 export const UNREAD_FILTERS: ByRelease<string | undefined> = {
   '20.10': undefined,
   '28': 'invalid filter',
 };
 
-/** Whether a push without the header for a registry's account is refused. */
+/** Whether a push without the registry auth header is rejected. */
 export const PUSH_NEEDS_AUTH: ByRelease<boolean> = { '20.10': true, '28': false };
 
 /**
- * `limit` of a search: what is no number, and which numbers stand for none. One below 0 is an error without words,
- * which is no answer but its status.
+ * The `limit` of a search: the error for a non-numeric value, and the values that count as unset. A negative
+ * limit is an error without a message, so the response is only a status.
  */
 export const SEARCH_LIMIT: ByRelease<{
   readonly isUnsaid: (limit: number) => boolean;
@@ -66,13 +74,13 @@ export const SEARCH_LIMIT: ByRelease<{
   },
 };
 
-/** How a reference to an image is read. */
+/** Rules for parsing image references. */
 export const REFERENCES: ByRelease<{
-  /** A name with capital letters is told with the error. */
+  /** The error for a name with uppercase characters includes the name. */
   readonly tellsName: boolean;
-  /** `UPPER/app` is an app on the machine UPPER. */
+  /** In `UPPER/app`, UPPER is treated as the registry host. */
   readonly capitalsAreDomain: boolean;
-  /** How long the name may be is told of it without its domain. */
+  /** The length limit applies to the name without its domain. */
   readonly limitsPath: boolean;
 }> = {
   '20.10': { tellsName: false, capitalsAreDomain: false, limitsPath: false },

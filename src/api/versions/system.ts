@@ -1,12 +1,12 @@
-/** What an engine says of itself and its machine, where releases differ. */
+/** Version differences in the system information that an engine reports. */
 import type { ByRelease } from './release';
 
-/** Fields of `GET /info` that follow from the release alone, as its newest API tells them. */
+/** Fields of `GET /info` that depend only on the release, as its newest API version reports them. */
 export const INFO_FIELDS: ByRelease<{
   readonly DriverStatus: readonly (readonly [string, string])[];
   readonly RegistryConfig: Readonly<Record<string, unknown>>;
   readonly SecurityOptions: readonly string[];
-  /** Behind the security options. */
+  /** Fields that come after the security options. */
   readonly more: Readonly<Record<string, unknown>>;
 }> = {
   '20.10': {
@@ -55,32 +55,32 @@ export const INFO_FIELDS: ByRelease<{
   },
 };
 
-/** Whether daemon.json can give the images to containerd. */
+/** Whether daemon.json can enable the containerd image store. */
 export const HAS_SNAPSHOTTER: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** How an engine names itself: groups of letters, or a UUID. */
+/** The format of the engine ID: groups of characters, or a UUID. */
 export const ENGINE_ID: ByRelease<'groups' | 'uuid'> = { '20.10': 'groups', '28': 'uuid' };
 
-/** What a task of the swarm tells at its end. */
+/** Extra fields at the end of a swarm task. */
 export const TASK_FIELDS: ByRelease<{ readonly Volumes?: null }> = {
   '20.10': {},
   '28': { Volumes: null },
 };
 
-/** What is told of the privileges of a service's containers beside those that they were given. */
+/** Privilege fields reported for a service's containers in addition to the configured ones. */
 export const PRIVILEGES_FIELDS: ByRelease<{ readonly NoNewPrivileges?: false }> = {
   '20.10': {},
   '28': { NoNewPrivileges: false },
 };
 
-/** Names under which containers can be told to run with runc. */
+/** The runtime names that select runc. */
 export const RUNTIMES: ByRelease<readonly string[]> = {
   '20.10': ['io.containerd.runc.v2', 'io.containerd.runtime.v1.linux', 'runc'],
   '28': ['io.containerd.runc.v2', 'runc'],
 };
 
-/** Whether the engine tells what its runtimes can do. */
+/** Whether the engine reports its runtimes' features. */
 export const TELLS_RUNTIME_FEATURES: ByRelease<boolean> = { '20.10': false, '28': true };
 
-/** Whether what later versions of the API left out is told to clients of older ones. */
+/** Whether fields that later API versions removed are still sent to clients of older versions. */
 export const FOLLOWS_CLIENT: ByRelease<boolean> = { '20.10': false, '28': true };

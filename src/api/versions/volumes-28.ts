@@ -1,4 +1,4 @@
-/** What `docker volume create` of 28 offers for volumes of a whole cluster. */
+/** The cluster volume options of `docker volume create` in 28. */
 import type { AddedFlag } from './command-change';
 
 const flag = (name: string, type: AddedFlag['type'], help: string): AddedFlag => ({

@@ -1,6 +1,6 @@
 /**
- * Where an engine listens that was there before: `tcp://`, `unix://`, and TLS with the files that the docker
- * client takes. What is wrong with a host is said in words that name the remedy.
+ * The address of an existing engine: `tcp://`, `unix://`, or TLS with the same files that the docker client
+ * uses. Errors about a host say how to fix the problem.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { request } from 'node:http';
@@ -11,12 +11,12 @@ import { connect as connectTls } from 'node:tls';
 import type { SystemInfo } from '../../api';
 
 export interface EngineAddress {
-  /** As it was given. */
+  /** The host as the user typed it. */
   readonly name: string;
   readonly dial: () => Socket;
 }
 
-/** The docker client's own variables. */
+/** The docker client's own environment variables. */
 export interface ClientEnvironment {
   readonly DOCKER_CERT_PATH?: string;
   readonly DOCKER_TLS_VERIFY?: string;
@@ -27,7 +27,7 @@ const TLS_PORT = 2376;
 const CERTIFICATES = ['ca.pem', 'cert.pem', 'key.pem'] as const;
 const ANSWER_MS = 8000;
 
-/** Throws an Error whose message is for the person who typed the host. */
+/** Parses a host. Throws an Error with a message for the user who typed it. */
 export function readAddress(name: string, environment: ClientEnvironment): EngineAddress {
   const [, scheme = 'tcp', rest = ''] = /^(?:([a-z]+):\/\/)?(.*)$/.exec(name) ?? [];
   if (scheme === 'unix') {
@@ -65,7 +65,10 @@ function certificates({ DOCKER_CERT_PATH }: ClientEnvironment) {
   return { ca, cert, key };
 }
 
-/** The first words with an engine: who it is. Rejects with what is wrong, and what would help. */
+/**
+ * Makes first contact with an engine and returns its system info. Rejects with the problem and a suggested
+ * fix.
+ */
 export function greet({ name, dial }: EngineAddress): Promise<SystemInfo> {
   return new Promise((resolve, reject) => {
     const refuse = (why: string) => reject(new Error(`${name}: ${why}`));

@@ -11,8 +11,8 @@ import { greet, readAddress } from './address';
 import { errorAbout } from './one-swarm';
 import { refusalOf } from './permitted';
 
-describe('who only looks', () => {
-  it('may ask what the page and the docker client ask', () => {
+describe('a read-only viewer', () => {
+  it('may send the queries that the page and the docker client send', () => {
     const asked = [
       'GET /_ping',
       'HEAD /_ping',
@@ -30,7 +30,7 @@ describe('who only looks', () => {
     }
   });
 
-  it('may not change anything, nor learn what would let it', () => {
+  it('may not change anything, or read credentials that would allow it', () => {
     const refused = [
       'POST /v1.41/containers/create',
       'POST /containers/x/attach?stream=1',
@@ -44,7 +44,7 @@ describe('who only looks', () => {
       'GET /containers/x/archive?path=/run/secrets',
       'GET /containers/x/export',
       'GET /grpc',
-      // Other readings of the same address.
+      // Alternative spellings of the same URL.
       'GET //swarm',
       'GET /images/x/../../swarm',
       'GET /images/%2e%2e/%2e%2e/swarm/unlockkey%3f/json',
@@ -60,7 +60,7 @@ describe('who only looks', () => {
   });
 });
 
-describe('a guarded door', () => {
+describe('a filtering proxy', () => {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-door-'));
   const seen: string[] = [];
   const engine = createServer((asked, answer) => {
@@ -90,7 +90,7 @@ describe('a guarded door', () => {
       sent.end('body');
     });
 
-  it('lets questions through without a body, and nothing else', async () => {
+  it('forwards read-only requests without their body, and nothing else', async () => {
     await new Promise<void>((resolve) => engine.listen(0, '127.0.0.1', resolve));
     const { port } = engine.address() as AddressInfo;
     const path = join(folder, 'look.sock');
@@ -105,7 +105,7 @@ describe('a guarded door', () => {
   });
 });
 
-test('hosts that cannot be used are refused with the remedy', async () => {
+test('unusable hosts are rejected with a suggested fix', async () => {
   const none = {};
   const read = (name: string, environment = none) => readAddress(name, environment);
   expect(() => read('unix://docker.sock')).toThrow('write it like unix:///run/docker.sock');
@@ -117,7 +117,7 @@ test('hosts that cannot be used are refused with the remedy', async () => {
   await expect(greet(read('unix:///nowhere/docker.sock'))).rejects.toThrow('no such socket');
 });
 
-test('engines of one swarm belong together', () => {
+test('engines must belong to the same swarm', () => {
   const hosts = [{ name: 'a' }, { name: 'b' }];
   const swarm = (id: string, manages: string | undefined, managers: readonly string[]) =>
     ({
@@ -139,7 +139,7 @@ test('engines of one swarm belong together', () => {
   expect(judge(alone)).toBe('a: this engine is in no swarm');
 });
 
-test("a container's facts by what its engine answers", () => {
+test("a container's facts are derived from its engine's responses", () => {
   const container = {
     ...{ Id: 'ab12', Driver: 'overlay2', Mounts: [], NetworkSettings: { Networks: {} } },
     State: { Pid: 535, Paused: false, OOMKilled: false },

@@ -1,4 +1,4 @@
-/** `npm run real -- --attach HOST...`: the page on a swarm that is there already. */
+/** Entry point for `npm run real -- --attach HOST...`: the page on an existing swarm. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Options } from '../options';
@@ -11,7 +11,7 @@ import { AttachedSwarm } from './swarm';
 import { Visits } from './visits';
 import { makeSocketFolder } from './workbench';
 
-/** Doors are for others too: the state folder itself is closed to them. */
+/** The proxy sockets go here because other users need them and can't access the state folder. */
 const RUN = '/run/drydock-attached';
 
 export async function attach(options: Options, audit: Audit) {

@@ -1,4 +1,4 @@
-/** Whether the engines that were named are there, and belong to one swarm. */
+/** Checks that the given engines are reachable and belong to the same swarm. */
 import type { SystemInfo } from '../../api';
 import { greet, type EngineAddress } from './address';
 
@@ -15,7 +15,7 @@ export async function greetAll(addresses: readonly EngineAddress[]): Promise<Sys
   return infos;
 }
 
-/** Whether engines that answer make one swarm that can be shown. */
+/** Returns an error message unless the responding engines form a single swarm that can be shown. */
 export function errorAbout(
   addresses: readonly Pick<EngineAddress, 'name'>[],
   infos: readonly Pick<SystemInfo, 'Swarm'>[],

@@ -1,6 +1,6 @@
 /**
- * Which requests only look. This is a list of what is let through, not of what is held back: a route that it
- * does not know changes something until somebody has read what it does (Engine API 1.41).
+ * The allowlist of read-only requests (Engine API 1.41). An unknown route is treated as a write until someone
+ * has reviewed what it does.
  */
 
 const NAME = '[^/]+';
@@ -11,25 +11,25 @@ const LOOKS: readonly RegExp[] = [
   `exec/${NAME}/json`,
   'images/json',
   'images/search',
-  // Names of images have slashes.
+  // Image names contain slashes.
   'images/.+/(json|history|get)',
   `(networks|volumes|plugins|nodes|services|tasks|secrets|configs)(/${NAME})?`,
   `plugins/${NAME}/json`,
   `(services|tasks)/${NAME}/logs`,
 ].map((route) => new RegExp(`^(?:${route})$`));
 
-/** Nothing changes by waiting for a container's end. */
+/** Waiting for a container to exit changes nothing. */
 const WAIT = new RegExp(`^containers/${NAME}/wait$`);
-/** Tells size and mode of a file, not what is in it. */
+/** Returns a file's size and mode, not its contents. */
 const STAT = new RegExp(`^containers/${NAME}/archive$`);
-/** They only look, but what they tell gives power over the swarm. */
+/** These routes are read-only, but their responses grant control over the swarm. */
 const KEYS: Readonly<Record<string, string>> = {
   swarm: 'who knows the join tokens can add managers',
   'swarm/unlockkey': "who knows the key can read the managers' disks",
 };
 const HOW = 'This swarm is only looked at';
 
-/** Why a request is not let through, as the engine's own error; undefined if it only looks. */
+/** The reason a request is blocked, worded as an engine error; undefined if the request is read-only. */
 export function refusalOf(method: string, target: string): string | undefined {
   const path = pathOf(target);
   if (path === undefined) return `${HOW}: "${target.slice(0, 80)}" is no address of the Engine API`;
@@ -45,7 +45,7 @@ export function refusalOf(method: string, target: string): string | undefined {
   return `${HOW}: "${method} /${path}" could change it`;
 }
 
-/** The route as the engine will read it, without the version; undefined for what has other readings. */
+/** The route as the engine will parse it, without the version prefix; undefined if the path is ambiguous. */
 function pathOf(target: string): string | undefined {
   try {
     const path = decodeURIComponent(target.replace(/[?#].*$/s, ''));

@@ -1,7 +1,7 @@
 /**
- * A swarm that was there before: each engine that was named is reached by a door of our own, which lets only
- * those requests through that look, and is watched as a machine of a room is. Machines that nobody named are
- * shown as the managers tell of them.
+ * An existing swarm. Each given engine is reached through our own proxy, which forwards only read-only
+ * requests, and is watched like a node of a cluster that we created. Nodes without a given address are shown
+ * as the managers report them.
  */
 import { rmSync } from 'node:fs';
 import type { Server } from 'node:net';
@@ -22,9 +22,9 @@ import { makeSocketFolder, openBench, prepareBenches, sayAndEnd } from './workbe
 interface Engine {
   readonly plan: { readonly name: string; readonly address: string };
   readonly power: 'on';
-  /** The door that only lets one look. */
+  /** The read-only proxy socket. */
   readonly socket: string;
-  /** The door for whoever may change the swarm. */
+  /** The proxy socket for users who may change the swarm. */
   readonly open: string | undefined;
   readonly watch: EngineWatch;
 }
@@ -36,7 +36,7 @@ const WITHOUT_PROXY =
 const NOT_OURS =
   'this swarm is only visited: its machines and links are not to be broken from here';
 
-/** A machine whose engine nobody gave an address of. */
+/** A node whose engine address wasn't given. */
 const UNNAMED: RealMachine = {
   power: 'on',
   socket: '/dev/null',
@@ -98,7 +98,7 @@ export class AttachedSwarm {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** The swarm as somebody sees it who may change it, or may not. */
+  /** The swarm as seen by a user with or without write access. */
   seenBy(mayChange: boolean): RealCluster {
     const machine = (name: string) => this.machine(name, mayChange);
     const refuse = () => Promise.reject(new Error(NOT_OURS));
@@ -136,7 +136,7 @@ export class AttachedSwarm {
     return { power, socket, openTerminal };
   }
 
-  /** The records of a manager that has an answer. */
+  /** The cluster state from a manager, preferably one that is responding. */
   private get cluster(): Cluster | undefined {
     const managers = this.engines.filter(({ watch }) => watch.cluster);
     return (managers.find(({ watch }) => !watch.silent) ?? managers[0])?.watch.cluster;
@@ -179,7 +179,7 @@ function nameOf({ Description: { Hostname }, ID }: Node): string {
   return Hostname || ID.slice(0, 12);
 }
 
-/** What managers know of an engine, as it would say it itself. */
+/** Builds an engine's system info from what the managers know about it. */
 function infoOf({ ID, Spec, Status, Description }: Node): SystemInfo {
   const { Hostname: Name, Engine, Resources } = Description;
   const numbers = { Containers: 0, ContainersRunning: 0, Images: 0 };

@@ -1,4 +1,7 @@
-/** Members at an attached swarm: all see the same one, and nobody waits. Only the teacher may change it. */
+/**
+ * Sessions on an attached swarm: all members see the same swarm, and there is no queue. Only the teacher may
+ * change it.
+ */
 import type { Audit } from '../server/audit';
 import type { Role } from '../server/access';
 import type { Clusters, Listener } from '../server/clusters';
@@ -36,7 +39,7 @@ export class Visits implements Clusters {
     };
   }
 
-  /** Its pages are at its own addresses. */
+  /** An attached swarm's web pages are at its own addresses, so there is nothing to proxy. */
   visit(): Promise<undefined> {
     return Promise.resolve(undefined);
   }

@@ -1,7 +1,7 @@
 /**
- * Terminals of a swarm that is only visited: no shell on its machines, but one beside the backend, in a sandbox
- * (bubblewrap) that has a docker client, the door of one engine, and nothing else: no network, no file of the
- * host but programs, no user that the host knows.
+ * Terminals for an attached swarm. The shell doesn't run on the swarm's nodes but next to the backend, in a
+ * sandbox (bubblewrap) that has only a docker client and the proxy socket of one engine: no network, no host
+ * files except programs, and no user that the host knows.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,21 +14,21 @@ import { NODE_ROOT } from '../cluster/user-namespace';
 
 export interface Bench {
   readonly name: string;
-  /** Unix socket that belongs to NODE_ROOT. */
+  /** The proxy's Unix socket, owned by NODE_ROOT. */
   readonly proxy: string;
-  /** Said before the first prompt. */
+  /** Printed before the first prompt. */
   readonly greeting: string;
 }
 
 const FILES = fileURLToPath(new URL('../disk', import.meta.url));
-/** Programs find what these say: names of users, which editor `vi` is. */
+/** Host config files that programs need, for example for user names and for which editor `vi` is. */
 const SETTINGS = ['alternatives', 'bash.bashrc', 'bash_completion.d', 'localtime', 'profile'];
 const LIMITS = { memoryBytes: 2 ** 30, pids: 300, cpus: 0 };
 const FILES_MAX_BYTES = String(64 << 20);
 const GROUP = 'terminals';
 const SAY = 'printf "\\033[2m%s\\033[0m\\n" "$1"; exec bash --login';
 
-/** All terminals share these limits: they are there to run a client. */
+/** All terminals share these limits, since they only need to run a client. */
 export async function prepareBenches(groups: ControlGroups): Promise<void> {
   await groups.makeNode(GROUP, LIMITS, 0);
 }
@@ -63,12 +63,12 @@ export function openBench(
   return openPty(command, cols, rows);
 }
 
-/** A terminal that has only this to say. */
+/** A terminal that prints this text and exits. */
 export function sayAndEnd(cols: number, rows: number, text: string): IPty {
   return openPty(['printf', '%s', text], cols, rows);
 }
 
-/** A folder whose doors NODE_ROOT can reach. */
+/** Creates a folder for proxy sockets that NODE_ROOT can access. */
 export function makeSocketFolder(path: string): void {
   mkdirSync(path, { recursive: true, mode: 0o711 });
 }

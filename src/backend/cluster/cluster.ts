@@ -1,6 +1,6 @@
 /**
- * The cluster of one session: machines on a LAN of their own, each with a watch on its engine, and the same
- * `chaos` language as the simulator's, carried out on real machines and cables.
+ * One session's cluster: nodes on their own LAN, each with a watcher on its engine. It supports the same
+ * `chaos` language as the simulator, applied to real nodes and links.
  */
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
@@ -32,18 +32,18 @@ import { PacketCounter } from './packets';
 import { PAGE_PORT, PageProxy } from './page-proxy';
 
 export interface ClusterPlan {
-  /** Names its folder and its control group. */
+  /** Used as the name of its folder and its cgroup. */
   readonly id: string;
   readonly folder: string;
-  /** What all clusters start from (seed.ts). */
+  /** The initial state of all clusters (seed.ts). */
   readonly seed: string;
   readonly limits: MachineLimits;
   readonly nodesMax: number;
-  /** Of the host's disk, for all that it writes; none where that is not counted. */
+  /** Its quota on the host's disk for everything it writes; absent if usage isn't tracked. */
   readonly diskBytes?: number;
 }
 
-/** What a later backend needs to go on with a cluster. */
+/** The data that a later backend needs to resume a cluster. */
 export interface ClusterRecord {
   readonly plan: ClusterPlan;
   readonly site: SiteRecord;
@@ -59,7 +59,7 @@ interface Answer {
   readonly exitCode: number;
 }
 
-/** Verbs of the simulator that real machines cannot follow, and why. */
+/** The simulator's chaos verbs that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
   drop: 'real packets are not counted; "loss" and "cut" work',
   skew: 'all machines share the clock of their host',
@@ -72,12 +72,15 @@ const FILL =
   'rm -f /var/tmp/.full; fallocate -l "$(df --output=avail -B1 /var | tail -1)" /var/tmp/.full';
 const KILL_MS = 10_000;
 const DISK_IS_FULL = "this cluster's disk has no room for one more machine: delete something first";
-/** Of a cluster's disk, for what it pushes. */
+/** The fraction of a cluster's disk quota that is reserved for pushed images. */
 const HUB_PART = 0.25;
 const FULL_PART = 0.9;
-/** A machine with less has no room for its engine's own files. */
+/** The minimum that a node needs for its engine's own files. */
 const MACHINE_BYTES = 100 * 2 ** 20;
-/** The machine's own, and that of the sandbox which takes in published ports. */
+/**
+ * Reads the conntrack tables of the node and of the ingress sandbox, which receives traffic for published
+ * ports.
+ */
 const READ_TABLES = `cat /proc/net/nf_conntrack
 echo @
 nsenter --net=/run/docker/netns/ingress_sbox cat /proc/net/nf_conntrack 2>/dev/null`;
@@ -101,7 +104,7 @@ class ClusterNode implements ChaosNode {
   get frozen(): boolean {
     return this.machine.frozen;
   }
-  /** Its engine is up. */
+  /** Called once the node's engine is up. */
   start(): void {
     this.watch.start();
     this.mesh.start().catch(logged(`mesh of ${this.config.name}`));
@@ -113,7 +116,7 @@ class ClusterNode implements ChaosNode {
 }
 
 export class ManagedCluster {
-  /** Counts changes of what the page would see. */
+  /** Incremented whenever the state that the page shows changes. */
   version = 0;
   private readonly members: ClusterNode[] = [];
   private readonly network = new Network(0);
@@ -125,9 +128,9 @@ export class ManagedCluster {
   private leaving: readonly string[] = [];
   private hubState: HubState = 'up';
   private lastNumber = 0;
-  /** Machines being changed at this moment. */
+  /** The number of nodes that are being changed right now. */
   private changing = 0;
-  /** Called when its record is another one. */
+  /** Called when the cluster's record changes. */
   onChange: (() => void) | undefined;
 
   private constructor(
@@ -151,15 +154,15 @@ export class ManagedCluster {
     const managed = new ManagedCluster(plan, driver, await driver.openLan(plan.id));
     const machines = Array.from({ length: nodes }, () => managed.add());
     const parts = [managed.hub.become('up'), managed.startHttpServer(), ...machines];
-    // Who clears away after a failure finds nothing that is still being made.
+    // Wait for every part, so that cleanup after a failure finds nothing still being created.
     await Promise.allSettled(parts);
     await Promise.all(parts);
     return managed;
   }
 
   /**
-   * The cluster of an earlier backend: what runs goes on, what ran is switched on again, and broken links stay
-   * broken.
+   * Resumes an earlier backend's cluster: running nodes keep running, nodes that were running are powered on
+   * again, and broken links stay broken.
    */
   static async resume(record: ClusterRecord, driver: Driver): Promise<ManagedCluster> {
     const { plan, site, lastNumber, machines, links, chaos, hub } = record;
@@ -185,7 +188,7 @@ export class ManagedCluster {
     return managed;
   }
 
-  /** How to go on with it later; undefined in the middle of a change. */
+  /** The record for resuming the cluster later; undefined in the middle of a change. */
   get record(): ClusterRecord | undefined {
     const site = this.driver.siteOf(this.plan.id);
     const machines = this.members.map(({ machine }) => machine.record);
@@ -196,7 +199,7 @@ export class ManagedCluster {
     };
   }
 
-  /** Lets go of it, running. */
+  /** Detaches from the cluster and leaves it running. */
   leave(): void {
     for (const member of this.members) {
       member.stop();
@@ -208,7 +211,7 @@ export class ManagedCluster {
     this.names = undefined;
   }
 
-  /** Switches all off in good order; the disks stay. */
+  /** Shuts down all nodes gracefully. The disks are kept. */
   async halt(): Promise<void> {
     this.leave();
     const running = this.members.filter(({ power, frozen }) => power === 'on' && !frozen);
@@ -219,7 +222,7 @@ export class ManagedCluster {
   private async switchOn(member: ClusterNode): Promise<void> {
     await member.machine.boot();
     member.start();
-    // Its cable is a new one.
+    // The node has a new link, so reapply the network faults.
     await this.breakLinks();
   }
 
@@ -258,7 +261,7 @@ export class ManagedCluster {
     return this.members.find(({ config }) => config.name === name)?.machine;
   }
 
-  /** A connection to a port of one of its machines, from the LAN. */
+  /** Connects to a port on one of its nodes, from the LAN. */
   dial(name: string, port: number): Duplex {
     const machine = this.machine(name);
     if (!machine) throw new Error(`no such node: ${name}`);
@@ -306,7 +309,7 @@ export class ManagedCluster {
     return name;
   }
 
-  /** Another quota from now on; nothing that is there is taken away. */
+  /** Sets a new quota. Nothing that already exists is removed. */
   async allow(quota: Pick<ClusterPlan, 'nodesMax' | 'diskBytes'>): Promise<void> {
     const { nodesMax, diskBytes } = this.plan;
     if (this.changing > 0 || (quota.nodesMax === nodesMax && quota.diskBytes === diskBytes)) return;
@@ -314,12 +317,12 @@ export class ManagedCluster {
     await this.change(() => this.shareDisk());
   }
 
-  /** What its machines hold of the host's disk. */
+  /** The space that its nodes use on the host's disk. */
   get diskBytes(): number {
     return this.members.reduce((sum, { machine }) => sum + machine.diskBytes, 0);
   }
 
-  /** Machines whose disks are nearly full, in words. */
+  /** Messages about nodes whose disks are nearly full. */
   get fullDisks(): string[] {
     return this.members.flatMap(({ machine: { plan, diskPart } }) =>
       diskPart < FULL_PART
@@ -328,7 +331,7 @@ export class ManagedCluster {
     );
   }
 
-  /** Shares its part of the host's disk among its machines; answers what the last of them may hold. */
+  /** Divides the cluster's disk quota among its nodes. Returns the last node's share. */
   private async shareDisk(): Promise<number> {
     if (this.plan.diskBytes === undefined) return Infinity;
     const machines = this.members.map(({ machine }) => machine);
@@ -349,12 +352,12 @@ export class ManagedCluster {
     await this.change(() => member.machine.destroy());
   }
 
-  /** One line of chaos; answered once it has been carried out. */
+  /** Runs one chaos command. Resolves once it has been applied. */
   break(line: string): Promise<Answer> {
     return this.change(() => this.disturb(line));
   }
 
-  /** Verbs of chaos that do not work here, and why. */
+  /** Chaos verbs that don't work here, with the reasons. */
   get refuses(): Refusals {
     const { netem, refuses } = this.driver;
     const slow = netem ? [] : NETEM_VERBS.map((verb) => [verb, NO_NETEM] as const);
@@ -395,7 +398,7 @@ export class ManagedCluster {
     return this.hub.become(state);
   }
 
-  /** Ends it: nothing of it is left on the host. */
+  /** Destroys the cluster, leaving nothing on the host. */
   async end(): Promise<void> {
     this.leave();
     await this.driver.clear(this.plan.id);
@@ -459,7 +462,7 @@ export class ManagedCluster {
     return new Map(await Promise.all(tables));
   }
 
-  /** Lets the kernel do to the links what is said of them. */
+  /** Applies the configured link faults in the kernel. */
   private async breakLinks(): Promise<void> {
     const numberOf = (name: string) => this.machine(name)!.plan.number;
     const broken = this.network
@@ -467,7 +470,7 @@ export class ManagedCluster {
       .map(({ from, to, settings }) => ({ from: numberOf(from), to: numberOf(to), settings }));
     await this.lan.change(['nft', '-f', '-'], filterRules(broken));
     if (!this.driver.netem) return;
-    // A machine in which somebody typed `reboot` has taken its cable with it.
+    // A node in which someone ran `reboot` has lost its link.
     const cables = await this.lan.change(['ip', '-oneline', 'link']);
     const running = this.members.filter(({ power }) => power === 'on');
     const ports = running
@@ -477,7 +480,7 @@ export class ManagedCluster {
   }
 }
 
-/** There is one Hub for all machines: each is told the same of it. */
+/** The Hub's state after these faults. All nodes share one Hub, so they all get the same fault. */
 function hubAfter(entries: ChaosEffect['entries']): HubState | undefined {
   const faults = entries.flatMap(({ input }) => (input?.kind === 'fault' ? [input.fault] : []));
   const [down, limit] = (['registry-down', 'registry-limit'] as const).map((kind) =>

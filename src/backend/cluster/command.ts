@@ -1,4 +1,4 @@
-/** Runs a program of the host to its end. */
+/** Helpers that run a host program to completion. */
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { Duplex } from 'node:stream';
@@ -14,7 +14,10 @@ export interface CommandAnswer {
   readonly stderr: string;
 }
 
-/** All of the backend's own environment that its programs get: what enters a node could read the rest there. */
+/**
+ * The only part of the backend's environment that its programs get. A program that enters a node would expose
+ * the rest there.
+ */
 export const HOST_ENVIRONMENT = {
   PATH: '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin',
 };
@@ -23,14 +26,14 @@ export const HOST_ENVIRONMENT = {
 export const DETACHED = { env: HOST_ENVIRONMENT, detached: true };
 
 const TIMEOUT_MS = 60_000;
-/** For a program whose stream is closed. */
+/** Grace period for a program whose stream has been closed. */
 const LINGER_MS = 5000;
-/** For what still stands in its pipes when it has ended. */
+/** Time to drain a program's pipes after it exits. */
 const REST_MS = 1000;
-/** More than this from one program is a flood. */
+/** The maximum output accepted from one program. */
 const OUTPUT_MAX_BYTES = 64 << 20;
 
-/** The processes that a process has started, by the host's numbers. */
+/** The host PIDs of a process's children. */
 export function childrenOf(pid: number): number[] {
   try {
     const text = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8');
@@ -44,8 +47,9 @@ export function childrenOf(pid: number): number[] {
 }
 
 /**
- * Ends a program. One that runs in a node has a parent outside, which waits for it: the signal goes to the
- * program itself, for without that parent nobody might bury it, and its namespace could not end.
+ * Kills a program. A program that runs in a node has a parent outside that waits for it. The signal goes to
+ * the program itself, because without that parent it might never be reaped, and its namespace couldn't be
+ * destroyed.
  */
 export function endProgram(pid: number, signal: 'SIGHUP' | 'SIGKILL' = 'SIGKILL'): void {
   const inside = childrenOf(pid);
@@ -53,12 +57,12 @@ export function endProgram(pid: number, signal: 'SIGHUP' | 'SIGKILL' = 'SIGKILL'
     try {
       process.kill(each, signal);
     } catch {
-      // It has ended by itself.
+      // It has already exited.
     }
   }
 }
 
-/** Answers whatever its exit code is; rejects only where it cannot be started. */
+/** Resolves regardless of the exit code. Rejects only if the program can't be started. */
 export function attempt(
   command: readonly string[],
   { input, timeoutMs = TIMEOUT_MS }: CommandOptions = {},
@@ -82,7 +86,7 @@ export function attempt(
     child.on('error', reject);
     child.on('exit', () => {
       clearTimeout(timer);
-      // What it has left running in the background may hold its pipes for ever.
+      // Background processes that it started may hold its pipes open forever.
       const pipes = [child.stdout, child.stderr];
       setTimeout(() => pipes.forEach((pipe) => pipe.destroy()), REST_MS);
     });
@@ -93,22 +97,22 @@ export function attempt(
   });
 }
 
-/** What a program reads and prints, as one stream; it ends with it. */
+/** A program's stdin and stdout as one duplex stream. The program ends when the stream does. */
 export function bothEnds(command: readonly string[], ended?: () => void): Duplex {
   const child = spawn(command[0]!, command.slice(1), {
     stdio: ['pipe', 'pipe', 'ignore'],
     ...DETACHED,
   });
   const line = Duplex.from({ readable: child.stdout, writable: child.stdin });
-  // It may still have to pass on the last that was written to it.
+  // The program may still need to forward the last data written to it.
   line.once('close', () => setTimeout(() => child.kill('SIGKILL'), LINGER_MS).unref());
   child.once('close', () => ended?.());
-  // Whoever holds the line hears of it; afterwards nobody needs to.
+  // The stream's owner gets errors through its own listener. Later errors can be ignored.
   for (const end of [line, child]) end.on('error', () => undefined);
   return line;
 }
 
-/** What it printed; rejects with its complaint where it failed. */
+/** Returns the program's output, or rejects with its error message if it failed. */
 export async function run(command: readonly string[], options?: CommandOptions): Promise<string> {
   const { code, stdout, stderr } = await attempt(command, options);
   if (code === 0) return stdout.toString();

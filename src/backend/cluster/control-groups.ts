@@ -1,8 +1,8 @@
 /**
- * Control groups of the nodes. Each node has two, one in the other: the outer one holds its limits and
- * stays the host's, the inner one (`box`) is all that the node sees, and its own to divide. In version 1
- * every controller has a hierarchy of its own, in version 2 there is one. Whatever runs in a session is
- * found by its group, also by a backend that knows nothing else of it.
+ * Cgroups for nodes. Each node has two nested cgroups: the outer one holds its limits and stays under the
+ * host's control, and the inner one (`box`) is all that the node sees and is delegated to it. In cgroup v1
+ * every controller has its own hierarchy; in v2 there is just one. Everything that runs in a session can be
+ * found by its cgroup, even by a backend that knows nothing else about it.
  */
 import {
   existsSync,
@@ -18,7 +18,7 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 
 export interface Hierarchy {
-  /** Where it is mounted. */
+  /** The mount point. */
   readonly path: string;
   readonly version: 1 | 2;
   readonly controllers: readonly string[];
@@ -27,27 +27,27 @@ export interface Hierarchy {
 export interface Limits {
   readonly memoryBytes: number;
   readonly pids: number;
-  /** Processors; 0 is no limit. */
+  /** Number of CPUs; 0 means no limit. */
   readonly cpus: number;
 }
 
-/** How much of its disk a node may use; 0 is no limit. */
+/** A node's disk I/O limits; 0 means no limit. */
 export interface DiskPace {
   readonly bytesPerSecond: number;
   readonly writesPerSecond: number;
 }
 
 const CPU_PERIOD_US = 100_000;
-/** Files of a group that its new owner may write, beside the folder itself. */
+/** The cgroup files that a delegated owner may write, in addition to the directory itself. */
 const DELEGATED = ['cgroup.procs', 'tasks', 'cgroup.subtree_control', 'cgroup.threads'];
 const LIMITING = ['cpu', 'memory', 'pids'];
 const MOVE_TRIES = 100;
 const KILL_TRIES = 1500;
 const KILL_PAUSE_MS = 20;
-/** After so many, what remains goes at once, in whatever order. */
+/** After this many tries, all remaining processes are killed at once, in any order. */
 const PATIENT_TRIES = 250;
 
-/** Reads the hierarchies off `/proc/mounts`. Version 2 counts only where no limits are in version 1. */
+/** Parses the cgroup hierarchies from `/proc/mounts`. v2 is used only if v1 has no limiting controllers. */
 export function hierarchiesOf(mounts: string): readonly Hierarchy[] {
   const found: Hierarchy[] = [];
   for (const line of mounts.split('\n')) {
@@ -57,7 +57,7 @@ export function hierarchiesOf(mounts: string): readonly Hierarchy[] {
     else if (type === 'cgroup') found.push({ path, version: 1, controllers: namesOf(options) });
   }
   const first = found.filter(({ version }) => version === 1);
-  // Some VPNs mount net_cls alone beside version 2.
+  // Some VPNs mount just net_cls as v1 alongside v2.
   const limits = first.some(({ controllers }) =>
     controllers.some((name) => LIMITING.includes(name)),
   );
@@ -73,7 +73,7 @@ function namesOf(options: string): string[] {
     .map((word) => word.replace(/^name=/, ''));
 }
 
-/** The settings that put limits on a group, as file and value. */
+/** The settings that apply limits to a cgroup, as file and value pairs. */
 export function limitSettings(
   { version, controllers }: Hierarchy,
   { memoryBytes, pids, cpus }: Limits,
@@ -101,8 +101,8 @@ export function limitSettings(
 }
 
 /**
- * The settings for a disk's pace, by its device number. Version 1 does not pass them on to the groups below:
- * they hold for the engine and the shells in the box, not for its containers.
+ * The I/O throttling settings for a disk, by device number. In cgroup v1, child cgroups don't inherit them:
+ * they apply to the engine and the shells in the box, but not to its containers.
  */
 export function paceSettings(
   { version, controllers }: Hierarchy,
@@ -124,12 +124,13 @@ export function paceSettings(
 export class ControlGroups {
   readonly hierarchies = hierarchiesOf(readFileSync('/proc/mounts', 'utf8'));
 
-  /** `name` is the group of the whole backend. */
+  /** `name` is the cgroup of the whole backend. */
   constructor(readonly name: string) {}
 
   /**
-   * Gives all clusters together the weight of several programs: by itself a group weighs no more than one
-   * process of the host beside it, however many run in it. Who starts the backend with `nice` wants none of that.
+   * Gives all clusters together the CPU weight of several programs. By default a cgroup weighs no more than a
+   * single sibling host process, however many processes run in it. Skipped if the backend was started with
+   * `nice`.
    */
   weigh(): void {
     this.make('.');
@@ -140,11 +141,11 @@ export class ControlGroups {
     }
   }
 
-  /** Makes a group with its parents; processes of the host itself may live in it. */
+  /** Creates a cgroup and its parents. The host's own processes may run in it. */
   make(path: string): void {
     for (const hierarchy of this.hierarchies) {
       let folder = hierarchy.path;
-      // In version 2 a group that has passed its controllers on takes no process.
+      // In cgroup v2, a cgroup that has enabled controllers for its children can't contain processes.
       for (const part of join(this.name, path).split('/')) {
         spread(folder, hierarchy);
         folder = join(folder, part);
@@ -154,7 +155,7 @@ export class ControlGroups {
     }
   }
 
-  /** Makes a node's two groups; the inner one belongs to `owner`. */
+  /** Creates a node's two cgroups. The inner one belongs to `owner`. */
   async makeNode(path: string, limits: Limits, owner: number): Promise<void> {
     this.make(`${path}/box`);
     for (const hierarchy of this.hierarchies) {
@@ -169,7 +170,7 @@ export class ControlGroups {
     }
   }
 
-  /** `device` is the number of the node's disk, as MAJOR:MINOR. */
+  /** `device` is the device number of the node's disk, as MAJOR:MINOR. */
   paceDisk(path: string, device: string, pace: DiskPace): void {
     for (const hierarchy of this.hierarchies) {
       for (const [file, value] of paceSettings(hierarchy, device, pace))
@@ -177,7 +178,7 @@ export class ControlGroups {
     }
   }
 
-  /** Arguments of `root.sh` that name a node's groups. */
+  /** The arguments for `root.sh` that name a node's cgroups. */
   mountsOf(path: string): string[] {
     return this.hierarchies.map(({ path: mount, version }) => {
       const group = join(mount, this.name, path, 'box');
@@ -185,7 +186,7 @@ export class ControlGroups {
     });
   }
 
-  /** A command that runs in that group. */
+  /** Wraps a command so that it runs in that cgroup. */
   within(path: string, command: readonly string[]): string[] {
     const groups = this.hierarchies.map((each) => join(each.path, this.name, path));
     const move =
@@ -194,15 +195,15 @@ export class ControlGroups {
   }
 
   /**
-   * In version 2 no process may live in a group that is divided: what has started in the box moves into
-   * `box/init`, which is then the group to enter a node by.
+   * In cgroup v2 a cgroup with children can't contain processes. This moves the processes that started in the
+   * box to `box/init`, which is then the cgroup to use when entering the node.
    */
   settle(path: string): string {
     const [hierarchy] = this.hierarchies;
     if (hierarchy?.version !== 2) return `${path}/box`;
     const box = join(hierarchy.path, this.name, path, 'box');
     mkdirSync(join(box, 'init'), { recursive: true });
-    // Some may just be starting others.
+    // Repeat, because some processes may be forking right now.
     for (let tries = 0, pids = pidsIn(box); pids.length > 0 && tries < MOVE_TRIES; tries++) {
       for (const pid of pids) tryWrite(join(box, 'init/cgroup.procs'), String(pid));
       pids = pidsIn(box);
@@ -211,7 +212,7 @@ export class ControlGroups {
     return `${path}/box/init`;
   }
 
-  /** Holds still all that runs in a group, or lets it go on. */
+  /** Freezes or thaws all processes in a cgroup. */
   freeze(path: string, frozen: boolean): void {
     for (const { path: mount, version, controllers } of this.hierarchies) {
       const folder = join(mount, this.name, path);
@@ -222,7 +223,7 @@ export class ControlGroups {
     }
   }
 
-  /** The groups right below that of the whole backend. */
+  /** The direct children of the backend's cgroup. */
   children(): string[] {
     const folders = this.hierarchies.map(({ path }) => join(path, this.name));
     const entries = folders
@@ -231,7 +232,7 @@ export class ControlGroups {
     return [...new Set(entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : [])))];
   }
 
-  /** Every process in a group and those below it, by the host's numbers. */
+  /** The host PIDs of all processes in a cgroup and its descendants. */
   processes(path: string): number[] {
     const hierarchy = this.hierarchies.find((h) => h.controllers.includes('pids'));
     const { path: mount } = hierarchy ?? this.hierarchies[0]!;
@@ -248,13 +249,13 @@ export class ControlGroups {
   }
 
   /**
-   * Kills all that runs in a group and removes it. Programs that entered a node have a parent outside that
-   * buries them, without which a process namespace may not end: those go last.
+   * Kills all processes in a cgroup and removes it. Programs that entered a node have a parent outside that
+   * reaps them, and without it the PID namespace may never be destroyed. Those parents are killed last.
    */
   async remove(path: string): Promise<void> {
     const folders = this.hierarchies.map((each) => join(each.path, this.name, path));
     for (let tries = 0; tries < KILL_TRIES; tries++) {
-      // What stands still makes no new processes.
+      // Frozen processes can't fork.
       this.freeze(path, true);
       const pids = this.processes(path);
       const inside = pids.filter(isInNamespace);
@@ -270,7 +271,7 @@ export class ControlGroups {
   }
 }
 
-/** What is frozen does not die, and what gets little processor time dies slowly. */
+/** Thaws a cgroup and lifts its CPU limits: frozen processes don't die, and throttled ones die slowly. */
 function letDie(group: string): void {
   const settings = [
     ['freezer.state', 'THAWED'],
@@ -285,7 +286,7 @@ function letDie(group: string): void {
   }
 }
 
-/** A group and all below it, parents first. */
+/** A cgroup and all its descendants, parents first. */
 function* below(folder: string): Generator<string> {
   if (!existsSync(folder)) return;
   yield folder;
@@ -302,7 +303,7 @@ function pidsIn(group: string): number[] {
     .filter((pid) => pid > 0);
 }
 
-/** A cpuset of version 1 begins empty, and takes no process until it has processors and memory. */
+/** A v1 cpuset starts out empty, and accepts no processes until it has CPUs and memory nodes. */
 function inheritProcessors(folder: string, { controllers }: Hierarchy): void {
   if (!controllers.includes('cpuset')) return;
   for (const file of ['cpuset.cpus', 'cpuset.mems']) {
@@ -313,7 +314,7 @@ function inheritProcessors(folder: string, { controllers }: Hierarchy): void {
   }
 }
 
-/** Version 2: lets the groups below have the controllers that this one has. */
+/** For cgroup v2: enables this cgroup's controllers for its children. */
 function spread(folder: string, { version }: Hierarchy): void {
   if (version !== 2) return;
   const names = (tryRead(join(folder, 'cgroup.controllers')) ?? '').split(/\s+/).filter(Boolean);
@@ -328,16 +329,19 @@ function tryRead(path: string): string | undefined {
   }
 }
 
-/** Kernels lack one or the other setting (swap accounting, say); the rest still counts. */
+/**
+ * Ignores write errors: some kernels lack a setting (swap accounting, for example), and the others should
+ * still apply.
+ */
 function tryWrite(path: string, value: string): void {
   try {
     writeFileSync(path, value);
   } catch {
-    // The group is gone, or the kernel has no such setting.
+    // The cgroup is gone, or the kernel has no such setting.
   }
 }
 
-/** Whether a process has another number where it lives. */
+/** Whether a process is in a nested PID namespace. */
 function isInNamespace(pid: number): boolean {
   return /^NSpid:\t\d+\t/m.test(tryRead(`/proc/${pid}/status`) ?? '');
 }
@@ -346,7 +350,7 @@ function tryRemove(path: string): void {
   try {
     rmdirSync(path);
   } catch {
-    // Its last process is still dying.
+    // Its last process is still exiting.
   }
 }
 
@@ -354,6 +358,6 @@ function kill(pid: number): void {
   try {
     process.kill(pid, 'SIGKILL');
   } catch {
-    // It is gone.
+    // The process is already gone.
   }
 }

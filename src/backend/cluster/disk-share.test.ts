@@ -3,12 +3,12 @@ import { allotments, shareDisk } from './disk-share';
 
 const GIB = 2 ** 30;
 
-it('shares what is free among the clusters allowed, and leaves a floor', () => {
+it('divides the free space among the allowed clusters and keeps a reserve', () => {
   const share = shareDisk({ freeBytes: 105 * GIB, sizeBytes: 100 * GIB }, 10);
   expect(share).toEqual({ clusters: 10, bytes: 7.5 * GIB, floorBytes: 5 * GIB });
 });
 
-it('allows fewer clusters where each would get less than 1 GB, and none where there is no room', () => {
+it('allows fewer clusters if each would get less than 1 GB, and none if there is no space', () => {
   const share = shareDisk({ freeBytes: 6 * GIB, sizeBytes: 10 * GIB }, 10);
   expect(share.clusters).toBe(4);
   expect(share.bytes).toBeGreaterThanOrEqual(GIB);
@@ -16,9 +16,9 @@ it('allows fewer clusters where each would get less than 1 GB, and none where th
   expect(() => shareDisk(full, 10)).toThrow('1.2 GB free, of which 0.5 GB stay free');
 });
 
-it('never gives the machines of a cluster more than its share together', () => {
+it("never gives a cluster's nodes more than its share in total", () => {
   expect(allotments(9, [0, 0, 0])).toEqual([3, 3, 3]);
-  // Three are full when a fourth comes.
+  // Three nodes are full when a fourth is added.
   expect(allotments(9, [3, 3, 3, 0])).toEqual([3, 3, 3, 0]);
   const some = allotments(900, [300, 100, 0, 0]);
   expect(some).toEqual([425, 225, 125, 125]);

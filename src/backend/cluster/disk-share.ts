@@ -1,6 +1,6 @@
 /**
- * How much of the host's disk each cluster may fill. What is free, less a floor and a part for those that are
- * switched off, is shared among the clusters allowed: so a full one harms nobody but its owner.
+ * Disk quotas for clusters. The host's free space, minus a reserve and a portion for powered-off clusters, is
+ * divided among the allowed clusters, so a full cluster affects only its owner.
  */
 import { statfsSync } from 'node:fs';
 
@@ -10,19 +10,22 @@ export interface DiskSpace {
 }
 
 export interface DiskShare {
-  /** How many clusters there is room for. */
+  /** The number of clusters that fit. */
   readonly clusters: number;
-  /** For each of them. */
+  /** The quota per cluster. */
   readonly bytes: number;
-  /** Stays free. */
+  /** The reserve that stays free. */
   readonly floorBytes: number;
 }
 
 const GIB = 2 ** 30;
-/** With less, a cluster cannot hold the images of the labs. */
+/** The minimum that a cluster needs to hold the labs' images. */
 const LEAST_BYTES = GIB;
 const FLOOR_PART = 0.05;
-/** For clusters that are switched off and kept: those of the morning, while the afternoon's class is full. */
+/**
+ * The portion for powered-off clusters that are kept, such as the morning class's while the afternoon class
+ * is at capacity.
+ */
 const KEPT_PART = 0.25;
 const FLOOR_MOST_BYTES = 10 * GIB;
 
@@ -31,7 +34,10 @@ export function diskSpaceAt(folder: string): DiskSpace {
   return { freeBytes: bavail * bsize, sizeBytes: blocks * bsize };
 }
 
-/** Fewer clusters than asked for where they would get too little; throws where there is no room for one. */
+/**
+ * Allows fewer clusters than requested if each would get too little. Throws if there is no space for even
+ * one.
+ */
 export function shareDisk({ freeBytes, sizeBytes }: DiskSpace, asked: number): DiskShare {
   const floorBytes = Math.min(FLOOR_MOST_BYTES, Math.max(GIB / 2, sizeBytes * FLOOR_PART));
   const spare = Math.max(0, freeBytes - floorBytes) * (1 - KEPT_PART);
@@ -50,8 +56,8 @@ export function inGigabytes(bytes: number): string {
 }
 
 /**
- * What each machine of a cluster may hold: what it has, and an equal part of what is left. All together never
- * get more than `bytes`, however often machines are added.
+ * The quota of each node in a cluster: its current usage plus an equal share of what is left. The total never
+ * exceeds `bytes`, however many nodes are added.
  */
 export function allotments(bytes: number, used: readonly number[]): readonly number[] {
   const left = bytes - used.reduce((sum, each) => sum + each, 0);

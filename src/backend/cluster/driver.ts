@@ -1,88 +1,97 @@
 /**
- * Where machines stand: in namespaces of this host (host-driver.ts), or in containers of a Docker host
- * (../containers). Rooms, faults, terminals and lenses are the same for both.
+ * The driver interface, which decides where nodes run: in namespaces on this host (host-driver.ts), or in
+ * containers on a Docker host (../containers). Clusters, faults, terminals and views work the same with both.
  */
 import type { Refusals } from '../../host';
 import type { ProcessMark } from './handover';
 import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 
-/** How a later backend finds a body again that it has not made. */
+/** The data that a later backend needs to find a `Body` that it didn't create. */
 export interface BodyRecord {
-  /** Its first process; none while it is off. */
+  /** Its init process; absent while it is powered off. */
   readonly process?: ProcessMark;
-  /** On this host its control group; on a Swarm its node. */
+  /** Its cgroup on this host, or its node on a Swarm. */
   readonly entrance: string;
 }
 
-/** What the machines of a session share. */
+/** The resources that a session's nodes share. */
 export type SiteRecord = HostSite | FarSite;
 
-/** On a Docker host or a Swarm, where all is found by its name. */
+/** A site on a Docker host or a Swarm, where everything is found by name. */
 export interface FarSite {
   readonly driver: 'docker' | 'swarm';
-  /** Nodes of the Swarm that have something of it; the first has its LAN. */
+  /** The Swarm nodes that host part of it. The first one hosts its LAN. */
   readonly nodes: readonly string[];
 }
 
-/** On this host: two processes that keep its network and its users. */
+/** A site on this host: two processes that hold its network and user namespaces open. */
 export interface HostSite {
   readonly driver?: undefined;
   readonly lan: ProcessMark;
   readonly users: ProcessMark;
-  /** The host's number of their root. */
+  /** The host UID of the nodes' root user. */
   readonly root: number;
 }
 
-/** What a machine is made of. */
+/** The driver-specific implementation of a node. */
 export interface Body {
   readonly record: BodyRecord;
-  /** Finds it by the record that it was made with; if it still runs, its engine answers at that socket. */
+  /**
+   * Reattaches to the node, using the record that it was constructed with. If it is still running, its engine
+   * responds on that socket.
+   */
   resume(socket: string): Promise<boolean>;
-  /** Closes what this backend holds open for it. */
+  /** Closes the resources that this backend holds open for the node. */
   leave?(): void;
-  /** Makes it, switched off. */
+  /** Creates the node, powered off. */
   install(): Promise<void>;
-  /** Gives it power, and lays its cable. */
+  /** Powers the node on and connects it to the LAN. */
   powerOn(): Promise<void>;
-  /** All that runs in it is gone at once, the disk stays. */
+  /** Kills everything in the node immediately. The disk is kept. */
   powerOff(): Promise<void>;
   freeze(frozen: boolean): Promise<void>;
-  /** Lets each write to its disk take so long; 0 is as long as it takes. */
+  /** Makes each disk write take this long; 0 means no added latency. */
   slowDisk(writeUs: number): Promise<void>;
-  /** What its disk holds on this host. */
+  /** The space that its disk uses on this host. */
   diskBytes?(): number;
-  /** Lets its disk hold no more than that on this host. */
+  /** Limits the space that its disk may use on this host. */
   limitDisk?(bytes: number): Promise<void>;
-  /** Starts dockerd, which will answer at that socket of the backend's; the answer tells whether it has ended. */
+  /**
+   * Starts dockerd, which will respond on that backend socket. The returned function reports whether it has
+   * exited.
+   */
   startEngine(socket: string): Promise<() => boolean>;
-  /** The command that runs a program in it, as its root; with a name for its terminal, if it has one. */
+  /**
+   * The command that runs a program in the node as root. `terminal` names the program's terminal, if it has
+   * one.
+   */
   inside(program: readonly string[], terminal?: string): string[];
-  /** Ends what runs at a terminal that nobody looks at any more. */
+  /** Ends the programs on a terminal that nobody is viewing anymore. */
   hangUp?(terminal: string): Promise<void>;
-  /** Nothing of it is left. */
+  /** Removes the node completely. */
   destroy(): Promise<void>;
 }
 
 export interface Driver {
-  /** Verbs of chaos that these machines cannot follow, and why. */
+  /** Chaos verbs that these nodes don't support, with the reasons. */
   readonly refuses: Refusals;
-  /** Whether the kernel there can delay packets. */
+  /** Whether the kernel that runs the nodes can delay packets. */
   readonly netem: boolean;
-  /** The LAN of a session; `left` by an earlier backend, it may be there already. */
+  /** Opens a session's LAN. It may already exist if an earlier backend `left` it behind. */
   openLan(session: string, left?: SiteRecord): Promise<Lan>;
-  /** What has to be said first to whoever uses these machines. */
+  /** A warning to show first to anyone who uses these nodes. */
   readonly caution?: string;
-  /** Whether what an earlier backend has left still runs. */
+  /** Whether the site that an earlier backend left behind is still running. */
   runs(session: string, left: SiteRecord): boolean;
-  /** None unless its LAN stands. */
+  /** Undefined unless the session's LAN is up. */
   siteOf(session: string): SiteRecord | undefined;
-  /** Keeps in mind where a session is that is switched off. */
+  /** Remembers the site of a powered-off session. */
   reserve?(session: string, left: SiteRecord): void;
-  /** Ends all that runs of a session; its disks stay. */
+  /** Stops all of a session's processes. Its disks are kept. */
   halt(session: string): Promise<void>;
   body(plan: MachinePlan, lan: Lan, record?: BodyRecord): Body;
-  /** Ends all machines of a session, and its LAN. */
+  /** Ends all of a session's nodes and its LAN. */
   clear(session: string): Promise<void>;
   memoryBytes(session: string): number;
 }

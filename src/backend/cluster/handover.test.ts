@@ -19,7 +19,7 @@ const record = (member: string, pid = process.pid): SessionRecord => {
   return { format: FORMAT, member, number: 1, beganAt: 0, room: { site } } as SessionRecord;
 };
 
-it('finds clusters by the records beside their disks, and none by half a record', () => {
+it('finds clusters by the records next to their disks, and ignores a partial record', () => {
   for (const name of ['a1', 'b2', 'c3', 'd4']) mkdirSync(join(sessions, name));
   writeRecord(join(sessions, 'a1'), JSON.stringify(record('a1')));
   writeRecord(join(sessions, 'b2'), JSON.stringify({ ...record('b2'), format: 0 }));
@@ -28,7 +28,7 @@ it('finds clusters by the records beside their disks, and none by half a record'
   expect(readRecords(join(sessions, 'nowhere'))).toEqual([]);
 });
 
-it('goes on with what runs, and not with what was switched off or has died', () => {
+it('resumes running clusters, but not ones that were powered off or have died', () => {
   expect(isRunning(record('a1'))).toBe(true);
   expect(isRunning({ ...record('a1'), endedAt: 5 })).toBe(false);
   expect(isRunning(record('a1', 2 ** 30))).toBe(false);

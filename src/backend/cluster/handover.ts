@@ -1,7 +1,8 @@
 /**
- * What one backend leaves to the next. Beside its disks each cluster has a file that tells what it is made of,
- * written whenever that changes: so it is found again after a restart, a crash or a power cut. Its processes may
- * still run by then. They count only if they are the very same, not others that got their numbers.
+ * Handover from one backend to the next. Each cluster has a file next to its disks that describes it and is
+ * rewritten on every change, so the cluster can be found again after a restart, a crash or a power failure.
+ * Its processes may still be running by then. They count only if they are the same processes, not others that
+ * reused their PIDs.
  */
 import {
   closeSync,
@@ -18,20 +19,20 @@ import type { ClusterRecord } from './cluster';
 
 export interface ProcessMark {
   readonly pid: number;
-  /** The kernel's start, and the process' own within it. */
+  /** Identifies the kernel's boot and the process's start time within that boot. */
   readonly since: string;
 }
 
-/** Changes with what stands in a record: what another release has left is not gone on with. */
+/** Record format version. Records of other versions are not resumed. */
 export const FORMAT = 1;
 
 export interface SessionRecord {
   readonly format: typeof FORMAT;
   readonly member: string;
-  /** The cluster's, in its class. */
+  /** The cluster's number within its class. */
   readonly number: number;
   readonly beganAt: number;
-  /** When it was switched off; none while it runs. */
+  /** When it was powered off; absent while it is running. */
   readonly endedAt?: number;
   readonly room: ClusterRecord;
 }
@@ -49,7 +50,7 @@ export function isAlive({ pid, since }: ProcessMark): boolean {
 function sinceOf(pid: number): string {
   try {
     const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
-    // The second field is the program's name, which may hold anything.
+    // The second field is the program's name, which may contain any characters.
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ').at(-1)!.split(' ');
     return fields[0] === 'Z' ? '' : `${boot} ${fields[19]}`;
   } catch {
@@ -57,7 +58,7 @@ function sinceOf(pid: number): string {
   }
 }
 
-/** Whether it runs on this host and can be gone on with as it is. */
+/** Whether the cluster is running on this host and can be resumed as is. */
 export function isRunning({ endedAt, room: { site } }: SessionRecord): boolean {
   return endedAt === undefined && standsHere(site);
 }
@@ -66,7 +67,7 @@ export function standsHere(site: SiteRecord): boolean {
   return site.driver === undefined && isAlive(site.lan) && isAlive(site.users);
 }
 
-/** Replaces a file as a whole: a full disk, a crash or a power cut leaves the one before. */
+/** Replaces a file atomically: a full disk, a crash or a power failure leaves the previous version intact. */
 export function writeWhole(path: string, data: string | Uint8Array): void {
   const file = openSync(`${path}.new`, 'w', 0o600);
   try {
@@ -82,14 +83,14 @@ export function writeRecord(folder: string, record: string): void {
   writeWhole(join(folder, FILE), record);
 }
 
-/** All clusters that can be gone on with. */
+/** The records of all clusters that can be resumed. */
 export function readRecords(sessions: string): SessionRecord[] {
   return foldersIn(sessions).flatMap((name) => {
     try {
       const record = JSON.parse(readFileSync(join(sessions, name, FILE), 'utf8')) as SessionRecord;
       return record.format === FORMAT && record.member === name ? [record] : [];
     } catch {
-      // It had not begun yet, or belongs to another release.
+      // The cluster hadn't started yet, or belongs to another release.
       return [];
     }
   });

@@ -1,7 +1,8 @@
 /**
- * A machine that is a tree of processes in namespaces of this host, with a disk that stays. It boots `root.sh`,
- * gets its cable, and runs the host's own dockerd. All that the backend does in it afterwards, it does through a
- * process that has entered it: a path that its root may have bent leads nowhere else.
+ * A node implemented as a process tree in namespaces on this host, with a persistent disk. It boots
+ * `root.sh`, is connected to the LAN, and runs the host's own dockerd. After that, the backend acts on it
+ * only through a process that has entered the node, so a path that the node's root has tampered with can't
+ * lead outside.
  */
 import { spawn } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, statSync } from 'node:fs';
@@ -18,14 +19,14 @@ import type { Lan } from './lan';
 import type { MachinePlan } from './machine';
 import type { UserNamespace } from './user-namespace';
 
-/** What all machines of this host share. */
+/** The resources that all nodes on this host share. */
 export interface Ground {
   readonly groups: ControlGroups;
   /** Whether the kernel can delay packets. */
   readonly netem: boolean;
 }
 
-/** What the machines of a session share. */
+/** The resources that a session's nodes share. */
 export interface Site {
   readonly lan: Lan;
   readonly users: UserNamespace;
@@ -36,13 +37,13 @@ const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 const BOOT_MS = 300_000;
 const TRY_MS = 25;
 const STOP_TRIES = 600;
-/** As mkfs.ext4 makes file systems of some size; disk.sh asks for it. */
+/** The block size that mkfs.ext4 uses for larger filesystems. disk.sh requests it explicitly. */
 const DISK_BLOCK = 4096;
-/** Of a file system, for its tables: 256 bytes for each 16 KiB. They are written only bit by bit. */
+/** The fraction of a filesystem used by its inode tables: 256 bytes per 16 KiB. They are written lazily. */
 const TABLES_PART = 1 / 64;
 
 export class HostBody implements Body {
-  /** Its first process, by the host's number; 0 while it is off. */
+  /** The host PID of its init process; 0 while it is powered off. */
   private pid: number;
   private entrance: string;
   private diskMost = Infinity;
@@ -72,7 +73,7 @@ export class HostBody implements Body {
     return join(this.plan.folder, 'disk.img');
   }
 
-  /** Takes a copy of the seed's disk; only what is written on it takes room. */
+  /** Makes a sparse copy of the seed's disk: only written blocks use space. */
   async install(): Promise<void> {
     const { folder } = this.plan;
     for (const part of ['root', 'disk']) mkdirSync(join(folder, part), { recursive: true });
@@ -115,15 +116,15 @@ export class HostBody implements Body {
       first.once('exit', () => clearTimeout(late));
       first.stdout.once('data', () => clearTimeout(late));
     });
-    // unshare, root.sh that has become unshare, boot.sh
+    // The process chain is: unshare, root.sh (which has become unshare), boot.sh.
     this.pid = childOf(childOf(first.pid!));
   }
 
-  /** Starts dockerd, which listens also at a socket that the host has opened for itself. */
+  /** Starts dockerd, which also listens on a socket that the host has opened for its own use. */
   async startEngine(socket: string): Promise<() => boolean> {
     const listener = createServer();
     await new Promise<void>((resolve) => listener.listen(`${socket}.new`, resolve));
-    // Closing the server here would remove a socket of the first name.
+    // Rename the socket, because closing the server here would delete it under its original name.
     renameSync(`${socket}.new`, socket);
     const line =
       'ulimit -n "$(ulimit -Hn)"; LISTEN_PID=$$ LISTEN_FDS=1 exec dockerd -H fd:// ' +
@@ -143,7 +144,7 @@ export class HostBody implements Body {
   async powerOff(): Promise<void> {
     this.pid = 0;
     await this.ground.groups.remove(this.plan.group);
-    // Two mounts of one disk would destroy it.
+    // Mounting the same disk twice would corrupt it.
     for (let tries = 0; tries < STOP_TRIES; tries++) {
       if ((await run(['losetup', '-j', this.disk])) === '') return;
       await setTimeout(TRY_MS);
@@ -164,7 +165,7 @@ export class HostBody implements Body {
     return blocks * 512 + size * TABLES_PART;
   }
 
-  /** The file system keeps the rest to itself, and `df` says so. */
+  /** Limits the disk by reserving the remaining blocks in the filesystem, which `df` reflects. */
   async limitDisk(bytes: number): Promise<void> {
     this.diskMost = bytes;
     const device = (await run(['losetup', '-n', '-O', 'NAME', '-j', this.disk])).trim();
@@ -195,7 +196,7 @@ export class HostBody implements Body {
   }
 }
 
-/** Node.js passes a server on to its own kind only; any other program takes the descriptor. */
+/** Node.js can pass a server only to another Node.js process. Any other program needs the file descriptor. */
 function descriptorOf(server: Server): number {
   return (server as unknown as { readonly _handle: { readonly fd: number } })._handle.fd;
 }

@@ -1,4 +1,4 @@
-/** Machines in namespaces of this host, each session on a LAN and with users of its own. */
+/** The driver for nodes in namespaces on this host. Each session gets its own LAN and its own UID range. */
 import type { Refusals } from '../../host';
 import type { BodyRecord, Driver, HostSite } from './driver';
 import { markOf, standsHere } from './handover';
@@ -11,10 +11,10 @@ import { UserNamespace, freeRoot } from './user-namespace';
 export class HostDriver implements Driver {
   readonly refuses: Refusals = {};
   private readonly sites = new Map<string, Site>();
-  /** Whose root each session's is: its disks belong to that user, also while it is off. */
+  /** The host UID of each session's root. Its disks belong to that user, even while it is powered off. */
   private readonly roots = new Map<string, number>();
 
-  /** `seed` is what all clusters start from (seed.ts). */
+  /** `seed` is the initial state of all clusters (seed.ts). */
   constructor(
     private readonly ground: Ground,
     private readonly seed: string,

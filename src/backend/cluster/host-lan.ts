@@ -1,4 +1,4 @@
-/** LANs in network namespaces of this host, which have no way out. */
+/** LANs in network namespaces on this host, with no outside access. */
 import { spawn } from 'node:child_process';
 import type { Socket } from 'node:dgram';
 import { readlinkSync } from 'node:fs';
@@ -9,7 +9,7 @@ import type { ControlGroups } from './control-groups';
 import { Lan, type Reach } from './lan';
 
 const TRIES = 500;
-/** Opens a port of the network that it runs in, and hands it over to the process that started it. */
+/** A script that opens a port in its own network namespace and passes it to its parent process. */
 const OPEN_PORT =
   "const door = require('node:net').createServer(); process.on('disconnect', () => process.exit()); " +
   "door.listen(Number(process.argv[1]), '0.0.0.0', () => process.send('', door, () => door.close()));";
@@ -17,7 +17,7 @@ const OPEN_UDP_PORT =
   "const door = require('node:dgram').createSocket('udp4'); process.on('disconnect', () => process.exit()); " +
   "door.bind(Number(process.argv[1]), () => process.send('', door, () => door.close()));";
 
-/** All that works for a LAN does so in its control group. */
+/** All of a LAN's helper processes run in its cgroup. */
 export function reachIn(groups: ControlGroups, group: string): Reach {
   const command = (program: readonly string[]) => groups.within(group, program);
   return {

@@ -1,46 +1,47 @@
 /**
- * The LAN of one session: a bridge in a network namespace of its own, which has no way out. Each node's
- * eth0 is one end of a cable whose other end is a port of the bridge.
+ * A session's LAN: a bridge in its own network namespace, with no outside access. Each node's eth0 is one end
+ * of a link whose other end is a bridge port.
  */
 import type { Socket } from 'node:dgram';
 import type { Duplex } from 'node:stream';
 import { bothEnds, run } from './command';
 import { answerName } from './names';
 
-/** Whatever the backend itself offers to a cluster is here. */
+/** The address of all services that the backend itself provides to a cluster. */
 export const BRIDGE_ADDRESS = '192.168.0.100';
 const NAMES_PORT = 53;
 const NOBODY = '65534';
-/** Connections to machines of one session, from outside. */
+/** The maximum number of concurrent connections from outside to one session's nodes. */
 const DIALLED_MAX = 32;
 
-/** What a cluster finds at a port of its LAN. */
+/** A listener on a port of a cluster's LAN. */
 export interface PortListener {
   on(event: 'connection', take: (line: Duplex) => void): unknown;
   close(): void;
 }
 
-/** How a machine is wired to the bridge. */
+/** The link that connects a node to the bridge. */
 export interface Cable {
-  /** The command that runs a program where the machine stands. */
+  /** The command that runs a program on the node's host. */
   command(program: readonly string[]): string[];
-  /** Lays it from a port of the bridge to `eth0` of a process' network. */
+  /** Creates the link from a bridge port to `eth0` in a process's network namespace. */
   lay(port: string, pid: number): Promise<void>;
 }
 
-/** How the backend gets to where a LAN is. */
+/** The backend's access to the host of a LAN. */
 export interface Reach {
-  /** The command that runs a program there. */
+  /** The command that runs a program on that host. */
   command(program: readonly string[]): string[];
-  /** Opens a port at all addresses of the network that process `pid` lives in. */
+  /** Listens on a port on all addresses in the network namespace of process `pid`. */
   listen(pid: number, port: number): Promise<PortListener>;
-  /** The same for UDP, where this process can have such a port. */
+  /** The UDP equivalent, if this process can own such a port. */
   receive?(pid: number, port: number): Promise<Socket>;
 }
 
 /**
- * Left alone, a bridge takes the lowest address of its ports, and a new cable a random one. Then who remembers the
- * old one calls in vain for half a minute, whenever a machine is added or started.
+ * A fixed MAC address derived from an IP address. By default a bridge takes the lowest MAC address of its
+ * ports, and a new link gets a random one. Peers with a stale ARP entry would then fail for half a minute
+ * whenever a node is added or started.
  */
 function hardwareAddress(address: string): string {
   const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
@@ -49,7 +50,7 @@ function hardwareAddress(address: string): string {
 
 export class Lan {
   private dialled = 0;
-  /** To machines beside the bridge: a pair of virtual interfaces. */
+  /** The link to nodes on the same host as the bridge: a veth pair. */
   private readonly short: Cable = {
     command: (program) => this.reach.command(program),
     lay: async (port, pid) => {
@@ -58,13 +59,13 @@ export class Lan {
     },
   };
 
-  /** `pid` is a process that lives in its namespace. */
+  /** `pid` is a process in the LAN's network namespace. */
   constructor(
     readonly pid: number,
     private readonly reach: Reach,
   ) {}
 
-  /** Builds the bridge in a namespace that has nothing yet. */
+  /** Creates the bridge in an empty namespace. */
   async build(): Promise<void> {
     await this.ip(
       'link set lo up',
@@ -72,14 +73,15 @@ export class Lan {
       `addr add ${BRIDGE_ADDRESS}/24 dev lan`,
       'link set lan up',
     );
-    // Where nobody answers names, every question is refused at once, not only one in a second.
+    // Disable ICMP rate limiting, so that without a DNS server every query is refused immediately instead of
+    // one per second.
     await this.change(['sh', '-c', 'echo 0 >/proc/sys/net/ipv4/icmp_ratelimit']);
   }
 
-  /** Wires the network namespace of a process to the bridge. */
+  /** Connects a process's network namespace to the bridge. */
   async connect(number: number, pid: number, address: string, cable = this.short): Promise<void> {
     const port = `port${number}`;
-    // The kernel takes its time to clear away the cable of a machine that has lost its power.
+    // The kernel is slow to remove the link of a node that has lost power.
     await this.change(['ip', 'link', 'del', port]).catch(() => undefined);
     await cable.lay(port, pid);
     await this.ip(`link set ${port} master lan`, `link set ${port} up`);
@@ -93,8 +95,8 @@ export class Lan {
   }
 
   /**
-   * A connection to a machine's port, made in this network by a nobody. The host itself has no way here, and
-   * this network none out.
+   * Connects to a node's port from inside this network, as the user nobody. The host itself has no route in,
+   * and this network has no route out.
    */
   dial(address: string, port: number): Duplex {
     if (this.dialled >= DIALLED_MAX) throw new Error('too many connections at once');
@@ -104,12 +106,12 @@ export class Lan {
     return bothEnds(this.reach.command(call), () => this.dialled--);
   }
 
-  /** Opens a port at the bridge's own address; who connects is served by this very process. */
+  /** Listens on a port at the bridge's own address. This process serves the connections. */
   listen(port: number): Promise<PortListener> {
     return this.reach.listen(this.pid, port);
   }
 
-  /** Answers names at the bridge's address, until that is closed. */
+  /** Serves DNS at the bridge's address until the returned socket is closed. */
   async serveNames(addressOf: (name: string) => string | undefined): Promise<Socket | undefined> {
     const socket = await this.reach.receive?.(this.pid, NAMES_PORT);
     socket?.on('error', () => undefined);
@@ -119,7 +121,7 @@ export class Lan {
     });
   }
 
-  /** Runs a program in its network (nft, tc); answers what it printed. */
+  /** Runs a program (nft, tc) in the LAN's network namespace and returns its output. */
   change(program: readonly string[], input = ''): Promise<string> {
     const enter = ['nsenter', '-t', String(this.pid), '-n'];
     return run(this.reach.command([...enter, ...program]), { input });

@@ -1,26 +1,26 @@
 /**
- * Broken links between machines, as the kernel does them at the bridge, where no machine can reach: cuts and
- * losses are rules of its packet filter; delays, copies, disorder and rates are done by netem at the port that
- * leads to the receiver, for each sender apart. Kernels may lack netem.
+ * Network faults between nodes, applied by the kernel at the bridge, out of the nodes' reach. Cuts and packet
+ * loss are packet filter rules. Delay, duplication, reordering and rate limits use netem on the receiver's
+ * port, separately for each sender. Some kernels lack netem.
  */
 import { DEFAULT_LINK, type LinkSettings } from '../../sim/loop';
 import { attempt } from './command';
 
-/** One direction between two machines, by their numbers. */
+/** One direction of a link between two nodes, identified by their numbers. */
 export interface BrokenLink {
   readonly from: number;
   readonly to: number;
   readonly settings: LinkSettings;
 }
 
-/** Verbs that only netem can carry out. */
+/** Chaos verbs that require netem. */
 export const NETEM_VERBS = ['delay', 'duplicate', 'reorder', 'bandwidth'];
-/** Disorder needs a delay that others can overtake. */
+/** Reordering needs a delay, so that other packets can overtake. */
 const DISORDER_US = 5000;
-/** Packets that wait on a slow link. */
+/** Queue length of a slow link, in packets. */
 const QUEUE = 10_000;
 
-/** The packet filter's rules for what is broken, as `nft -f` reads them. */
+/** The packet filter rules for the broken links, as input for `nft -f`. */
 export function filterRules(broken: readonly BrokenLink[]): string {
   const rules = broken.flatMap(({ from, to, settings: { cut, lossPermille } }) => {
     if (!cut && lossPermille === 0) return [];
@@ -40,7 +40,7 @@ export function filterRules(broken: readonly BrokenLink[]): string {
   ].join('\n');
 }
 
-/** What `tc -batch` has to do so that the ports of these machines delay just this. */
+/** The `tc -batch` commands that make these nodes' ports apply exactly this traffic shaping. */
 export function shapingLines(
   broken: readonly BrokenLink[],
   ports: readonly number[],
@@ -68,7 +68,7 @@ function netemOf(settings: LinkSettings): string {
   const { delayUs, jitterUs, duplicatePermille, reorderPermille, bytesPerSecond } = settings;
   const isDelayed = delayUs !== DEFAULT_LINK.delayUs || jitterUs !== DEFAULT_LINK.jitterUs;
   const delay = reorderPermille > 0 ? Math.max(delayUs, DISORDER_US) : delayUs;
-  // netem's jitter goes both ways, ours is added.
+  // netem's jitter is symmetric around the delay, while ours only adds to it.
   const half = Math.round(jitterUs / 2);
   return [
     isDelayed || reorderPermille > 0 ? ` delay ${delay + half}us ${half}us` : '',
@@ -78,7 +78,7 @@ function netemOf(settings: LinkSettings): string {
   ].join('');
 }
 
-/** Whether this kernel has netem: tried where nobody is disturbed. */
+/** Whether this kernel has netem, tested where it can't affect anything. */
 export async function hasNetem(): Promise<boolean> {
   const trial = 'tc qdisc add dev lo root netem delay 1ms';
   const { code } = await attempt(['unshare', '--net', 'sh', '-c', trial]);

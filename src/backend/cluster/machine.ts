@@ -1,6 +1,6 @@
 /**
- * One node: a machine that can be switched on and off, with a disk that stays and a Docker engine. What it is made
- * of is its body's affair (driver.ts).
+ * A node: it can be powered on and off, and has a persistent disk and a Docker engine. Its `Body` (driver.ts)
+ * provides the implementation.
  */
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ import type { Body, BodyRecord } from './driver';
 import { openPty } from './pty';
 
 export interface MachineLimits extends Limits {
-  /** Read from its disk and written to it, apart; 0 is no limit. */
+  /** Applies separately to disk reads and writes; 0 means no limit. */
   readonly diskBytesPerSecond: number;
 }
 
@@ -21,14 +21,14 @@ export interface MachinePlan {
   readonly name: string;
   readonly number: number;
   readonly address: string;
-  /** The host's folder for it; holds a socket that the node does not see. */
+  /** The node's folder on the host. It holds a socket that the node can't see. */
   readonly folder: string;
-  /** Its session and its name: its control group here, its name elsewhere. */
+  /** The session and node name. Used as the cgroup on this host, and as the name elsewhere. */
   readonly group: string;
   readonly limits: MachineLimits;
 }
 
-/** What a later backend needs to find a machine again. */
+/** The data that a later backend needs to find a node again. */
 export interface MachineRecord extends BodyRecord {
   readonly plan: MachinePlan;
   readonly frozen: boolean;
@@ -48,7 +48,7 @@ export class Machine {
     private readonly body: Body,
   ) {}
 
-  /** Finds it as an earlier backend has left it; answers whether it still runs. */
+  /** Reattaches to the node as an earlier backend left it. Returns whether it is still running. */
   async resume({ frozen }: MachineRecord): Promise<boolean> {
     const runs = await this.body.resume(this.socket);
     if (runs) Object.assign(this, { power: 'on', frozen });
@@ -60,12 +60,12 @@ export class Machine {
     return { plan, frozen, ...body.record };
   }
 
-  /** This backend lets go of it. */
+  /** Detaches this backend from the node. */
   leave(): void {
     this.body.leave?.();
   }
 
-  /** Where the host reaches its Engine API. */
+  /** The socket on which the host reaches the node's Engine API. */
   get socket(): string {
     return join(this.plan.folder, 'api.sock');
   }
@@ -74,7 +74,7 @@ export class Machine {
     return this.body.install();
   }
 
-  /** Switches it on; with it, its engine. */
+  /** Powers on the node and starts its engine. */
   async boot(): Promise<void> {
     await this.body.powerOn();
     this.power = 'on';
@@ -95,32 +95,32 @@ export class Machine {
     throw new Error(`dockerd of ${this.plan.name} did not start: ${log.stdout.toString()}`);
   }
 
-  /** Takes its power: all that runs in it is gone at once, the disk stays. */
+  /** Cuts the power: everything in the node is killed immediately. The disk is kept. */
   async powerOff(): Promise<void> {
     this.power = 'off';
     this.frozen = false;
     await this.body.powerOff();
   }
 
-  /** Stops the engine alone, in good order (SIGTERM). */
+  /** Stops only the engine, gracefully (SIGTERM). */
   async stopEngine(): Promise<void> {
     const wait =
       'pid=$(cat /run/docker.pid) && kill "$pid" && while kill -0 "$pid"; do sleep 0.05; done';
     await this.execute(['sh', '-c', `${wait}; sync`], { timeoutMs: STOP_MS });
   }
 
-  /** Stops the engine, then the machine. */
+  /** Stops the engine, then the node. */
   async shutdown(): Promise<void> {
     await this.stopEngine();
     await this.powerOff();
   }
 
-  /** What its disk holds on this host; 0 where it is not counted. */
+  /** The space that its disk uses on this host; 0 if that isn't tracked. */
   get diskBytes(): number {
     return this.body.diskBytes?.() ?? 0;
   }
 
-  /** 1 is a full disk. */
+  /** The fraction of the disk in use; 1 means full. */
   get diskPart(): number {
     return this.diskBytes / this.diskMost;
   }
@@ -139,12 +139,12 @@ export class Machine {
     this.frozen = frozen;
   }
 
-  /** Runs a program in it, as its root. */
+  /** Runs a program in the node as root. */
   execute(command: readonly string[], options?: CommandOptions): Promise<CommandAnswer> {
     return attempt(this.inside(command), options);
   }
 
-  /** A shell at a terminal. */
+  /** Opens a shell on a terminal. */
   openTerminal(cols: number, rows: number, variable?: string): IPty {
     const name = randomUUID();
     const login = ['env', ...(variable === undefined ? [] : [variable]), 'bash', '--login'];
@@ -158,7 +158,7 @@ export class Machine {
     await this.body.destroy();
   }
 
-  /** The command that runs a program in it. */
+  /** The command that runs a program in the node. */
   inside(command: readonly string[]): string[] {
     return this.body.inside(command);
   }

@@ -16,7 +16,7 @@ const leads = (network: MeshNetwork, services: readonly unknown[] = []) =>
     .filter((line) => line.includes('dnat to'))
     .map((line) => line.trim());
 
-it('leads a published port round all tasks of its service', () => {
+it('balances a published port across all tasks of its service', () => {
   const network = ingress({ web: { ...web, Tasks: [task('10.0.0.6'), task('10.0.0.5')] } });
   const way = 'th dport 8080 dnat to numgen inc mod 2 map { 0 : 10.0.0.5, 1 : 10.0.0.6 }';
   expect(leads(network)).toEqual([`meta l4proto { tcp, udp, sctp } ${way}`]);
@@ -29,7 +29,7 @@ it('leads a published port round all tasks of its service', () => {
   });
 });
 
-it('only marks packets where IPVS spreads them', () => {
+it('only marks packets when IPVS does the balancing', () => {
   const network = ingress({ web: { ...web, Tasks: [task('10.0.0.6'), task('10.0.0.5')] } });
   const { rules, spread } = meshOrder(network, [], 'ipvs');
   expect(rules).toContain('th dport 8080 meta mark set 167772164\n');
@@ -37,7 +37,7 @@ it('only marks packets where IPVS spreads them', () => {
   expect(spread).toBe('167772164=10.0.0.5,10.0.0.6');
 });
 
-it('leaves out a task that is being stopped, unless its machine cannot know that', () => {
+it("omits a stopping task, unless its node can't know that it is stopping", () => {
   const nodes = ['ready', 'down'].map((State) => ({ ID: State, Status: { State } }));
   const tasks = [
     ['at10.0.0.5', 'ready', 'shutdown'],
@@ -56,12 +56,12 @@ it('leaves out a task that is being stopped, unless its machine cannot know that
   expect(leads(without(leaving, network))[0]).toContain('{ 0 : 10.0.0.6, 1 : 10.0.0.7 }');
 });
 
-it('leads nowhere without a task, nor to what is no service', () => {
+it("forwards nothing without a task, or for something that isn't a service", () => {
   const sandbox = { VIP: '<nil>', Ports: [], Tasks: [task('10.0.0.2')] };
   expect(leads(ingress({ '': sandbox, web: { ...web, Tasks: [] } }))).toEqual([]);
 });
 
-it("leads a service's own address in other networks", () => {
+it("balances a service's virtual IP in other networks", () => {
   const back = {
     ...ingress({ db: { ...web, Ports: [], Tasks: [task('10.0.1.7')] } }),
     Ingress: false,
@@ -70,13 +70,13 @@ it("leads a service's own address in other networks", () => {
   expect(meshOrder(back, [])).toMatchObject({ sandbox: 'lb_ab12cd34e', addresses: '10.0.0.4' });
 });
 
-it('tells a sandbox that was made anew from the one before', () => {
+it('distinguishes a recreated sandbox from the previous one', () => {
   const network = ingress({});
   const anew = { ...network, Containers: { 'ingress-sbox': { EndpointID: 'e2' } } };
   expect(meshOrder(anew, [])).not.toEqual(meshOrder(network, []));
 });
 
-it('has not done its work while the sandbox that it is for is not there', () => {
+it("doesn't count rules as applied while their sandbox is missing", () => {
   const script = join(import.meta.dirname, 'mesh.sh');
   const statusWith = (addresses: string) => spawnSync('sh', [script, 'lb_none', addresses]).status;
   expect([statusWith('10.0.0.4'), statusWith('')]).toEqual([1, 0]);

@@ -1,8 +1,9 @@
 /**
- * The routing mesh. Engines spread the connections to a service over its tasks by IPVS, which they set up by
- * netlink: in a user namespace no kernel lets them. So it is done for them, in the same place, the sandbox that
- * an engine has for each overlay network: by IPVS too where that works there, and else by the packet filter.
- * Each machine goes by what its own engine heard of tasks by gossip, also while it is cut off.
+ * The routing mesh. Engines load-balance a service's connections across its tasks with IPVS, which they
+ * configure over netlink. No kernel allows that in a user namespace, so the backend does it for them in the
+ * same place, the engine's sandbox for each overlay network. It uses IPVS if that works there, and the packet
+ * filter otherwise. Each node uses what its own engine has learned about tasks through gossip, even while it
+ * is cut off.
  */
 import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
@@ -13,11 +14,11 @@ import { ask } from '../engine/exchange';
 import type { Cluster } from '../engine/screen';
 import type { Machine } from './machine';
 
-/** A network as `docker network inspect --verbose` has it. */
+/** A network as `docker network inspect --verbose` reports it. */
 export interface MeshNetwork {
   readonly Id: string;
   readonly Ingress: boolean;
-  /** Its sandbox is among them. */
+  /** Includes the network's sandbox. */
   readonly Containers: Readonly<Record<string, { readonly EndpointID: string }>>;
   readonly Services?: Readonly<Record<string, MeshService>>;
 }
@@ -29,13 +30,13 @@ interface MeshService {
   readonly Tasks: readonly { readonly Name: string; readonly EndpointIP: string }[];
 }
 
-/** What a machine's engine is known to have. */
+/** The known state of a node's engine. */
 export interface MeshKnowledge {
-  /** Ids of the overlay networks on it. */
+  /** IDs of the overlay networks on the node. */
   readonly networks: readonly string[];
-  /** As managers tell them; networks do not say whether a port is one of TCP or of UDP. */
+  /** Services as the managers report them. Networks don't say whether a port is TCP or UDP. */
   readonly services: readonly Service[];
-  /** Ids of tasks that are being stopped. */
+  /** IDs of tasks that are being stopped. */
   readonly leaving: readonly string[];
 }
 
@@ -45,36 +46,38 @@ const SCRIPT = readFileSync(fileURLToPath(new URL('mesh.sh', import.meta.url)), 
 const IPVS = readFileSync(fileURLToPath(new URL('ipvs.pl', import.meta.url)), 'utf8');
 const INGRESS = 'ingress_sbox';
 /**
- * Tries IPVS in a network of its own. Answers find their way back only with this setting, which older kernels
- * leave to the host. A machine that is a container has the host's users, and its engine needs no help.
+ * Tests IPVS in a separate network namespace. Replies are routed back only with this setting, which older
+ * kernels reserve for the host. A node that is a container shares the host's user namespace, so its engine
+ * needs no help.
  */
 const TRIAL = `echo 1 >/proc/sys/net/ipv4/vs/conntrack || exit
 if grep -q ' 4294967295$' /proc/self/uid_map; then echo engine
 else perl -e "$1" 167772162 && echo ipvs; fi`;
-/** Marks are set after the engine's own, and before IPVS reads them. */
+/** Our marks are set after the engine's own, and before IPVS reads them. */
 const HOOKS = { ipvs: 'filter hook input priority 0', filter: 'nat hook prerouting priority -100' };
 const ALL_PROTOCOLS: readonly PortProtocol[] = ['tcp', 'udp', 'sctp'];
 
-/** The sandbox of a network, by its file in Docker's folder. */
+/** A network's sandbox, identified by its file in Docker's folder. */
 export function sandboxOf({ Id, Ingress }: MeshNetwork): string {
   return Ingress ? INGRESS : `lb_${Id.slice(0, 9)}`;
 }
 
 export type MeshWay = 'ipvs' | 'filter';
 
-/** What mesh.sh is told of a network. */
+/** The input to mesh.sh for one network. */
 export interface MeshOrder {
   readonly sandbox: string;
   readonly addresses: string;
   readonly ports: string;
   readonly rules: string;
-  /** What ipvs.pl is told. */
+  /** The input to ipvs.pl. */
   readonly spread: string;
 }
 
 /**
- * Published ports of the ingress network, and the address that stands for a service in any other, lead round the
- * service's tasks. These see the sandbox's own address, as with IPVS.
+ * Builds the rules that balance the ingress network's published ports, and a service's virtual IP in any
+ * other network, across the service's tasks. The tasks see the sandbox's own address as the source, as with
+ * IPVS.
  */
 export function meshOrder(
   network: MeshNetwork,
@@ -87,7 +90,7 @@ export function meshOrder(
     const tasks = Tasks.map(({ EndpointIP }) => EndpointIP).toSorted();
     if (!isIPv4(VIP) || tasks.length === 0) continue;
     const places = tasks.map((address, i) => `${i} : ${address}`).join(', ');
-    // Packets for a service are marked with its address, as a number.
+    // Packets for a service are marked with its address as a number.
     const mark = VIP.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
     const lead =
       way === 'ipvs'
@@ -104,7 +107,7 @@ export function meshOrder(
   }
   const made = Object.values(network.Containers).map(({ EndpointID }) => EndpointID);
   const rules = [
-    // A sandbox that was made anew has none of them.
+    // Including the endpoint IDs makes the rules reapply to a recreated sandbox, which has none of them.
     `# ${made.toSorted().join(' ')}`,
     'table ip drydock',
     'delete table ip drydock',
@@ -131,8 +134,8 @@ export function meshOrder(
 }
 
 /**
- * An engine gives no more connections to a task two seconds before it stops it, but lists it to the end. Only a
- * manager tells which these are. A machine that is cut off has not heard of it.
+ * An engine stops sending connections to a task two seconds before stopping it, but lists the task until the
+ * end. Only a manager reports which tasks these are. A node that is cut off hasn't heard about it.
  */
 export function leavingOf({ tasks, nodes }: Pick<Cluster, 'tasks' | 'nodes'>): string[] {
   const ready = nodes.flatMap(({ ID, Status }) => (Status.State === 'ready' ? [ID] : []));
@@ -161,9 +164,9 @@ function protocolsOf(services: readonly Service[], name: string, port: string): 
   return named.length > 0 ? named : [...ALL_PROTOCOLS];
 }
 
-/** Keeps the rules of one machine as its engine's news. */
+/** Keeps one node's rules in sync with its engine's state. */
 export class Mesh {
-  /** By network. */
+  /** The applied rules, by network. */
   private readonly applied = new Map<string, MeshOrder>();
   private timer: NodeJS.Timeout | undefined;
   private runs = 0;
@@ -175,7 +178,7 @@ export class Mesh {
     private readonly know: () => MeshKnowledge,
   ) {}
 
-  /** After each start of the machine. */
+  /** Call after each boot of the node. */
   async start(): Promise<void> {
     this.stop();
     this.applied.clear();
@@ -200,7 +203,7 @@ export class Mesh {
     this.timer = undefined;
   }
 
-  /** Looks now, or right after the look that it is in. */
+  /** Polls now, or right after the poll in progress. */
   hurry(): void {
     this.isHurried = true;
     if (!this.timer) return;
@@ -212,7 +215,7 @@ export class Mesh {
     if (run !== this.runs) return;
     this.timer = undefined;
     this.isHurried = false;
-    // What fails, as in a machine that is going down, is tried again.
+    // Failures, such as on a node that is shutting down, are retried.
     if (!this.machine.frozen) await this.look().catch(() => undefined);
     if (run === this.runs)
       this.timer = setTimeout(() => void this.follow(run), this.isHurried ? 0 : LOOK_MS);

@@ -6,7 +6,7 @@ import { answerName } from './names';
 
 const addressOf = (name: string) => (name === 'node1' ? '192.168.0.11' : undefined);
 
-it('tells a real resolver the machines, and that there is nothing else', async () => {
+it("resolves the nodes for a real resolver, and reports that other names don't exist", async () => {
   const socket = createSocket('udp4').bind(0, '127.0.0.1');
   onTestFinished(() => void socket.close());
   socket.on('message', (packet, { port, address }) =>
@@ -20,7 +20,7 @@ it('tells a real resolver the machines, and that there is nothing else', async (
   await expect(resolver.resolve4('cache')).rejects.toThrow('ENOTFOUND');
 });
 
-it('does not answer what is cut off, or an answer itself', () => {
+it('ignores truncated packets and responses', () => {
   const whole = Buffer.from('000101000001000000000000016100' + '00010001', 'hex');
   for (let size = 0; size < whole.length; size++)
     expect(answerName(whole.subarray(0, size), addressOf)).toBeUndefined();

@@ -1,16 +1,19 @@
-/** The name server of a LAN (RFC 1035): it knows the machines, and says of all else that there is no such name. */
+/** A LAN's DNS server (RFC 1035). It resolves the nodes' names and returns NXDOMAIN for everything else. */
 
 const HEADER = 12;
 const LABEL_MAX = 63;
-/** An answer, from who knows it best, and needs to ask nobody. */
+/** Header flags: response, authoritative, recursion available. */
 const ANSWER = 0x8480;
 const WANTS_RECURSION = 0x0100;
 const NO_SUCH_NAME = 3;
 const TYPE_A = 1;
-/** The name of the question, type A, the Internet, good for a minute, four bytes. */
+/**
+ * The answer record: a pointer to the question's name, type A, class IN, a TTL of one minute, and four bytes
+ * of data.
+ */
 const RECORD = [0xc0, HEADER, 0, TYPE_A, 0, 1, 0, 0, 0, 60, 0, 4];
 
-/** Undefined for what is not one plain question. */
+/** Returns undefined unless the packet is a single standard query. */
 export function answerName(
   packet: Buffer,
   addressOf: (name: string) => string | undefined,

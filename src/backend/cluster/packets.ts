@@ -1,11 +1,11 @@
 /**
- * What engines say to each other, as the LAN's bridge counts it: packets by sender, receiver and port. What
- * is in them stays unseen: both raft's connections and gossip are encrypted.
+ * Traffic between engines, counted at the LAN's bridge: packets by sender, receiver and port. The contents
+ * aren't visible, because both Raft connections and gossip are encrypted.
  */
 import type { Talk } from '../engine/cluster';
 import type { Lan } from './lan';
 
-/** All packets so far from one machine to another, by their numbers. */
+/** The total packet count from one node to another, identified by their numbers. */
 export interface PacketCount {
   readonly from: number;
   readonly to: number;
@@ -13,7 +13,7 @@ export interface PacketCount {
   readonly packets: number;
 }
 
-/** Answers count by the port that was called. */
+/** Replies are counted under the original destination port. */
 const COUNTERS = `table bridge drydock_packets
 delete table bridge drydock_packets
 table bridge drydock_packets {

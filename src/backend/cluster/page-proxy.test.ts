@@ -1,4 +1,4 @@
-/** `chaos` and `edit` as they lie on a machine's disk, asking a door of this very process. */
+/** Tests for `chaos` and `edit` as installed on a node's disk, run against a listener in this process. */
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { PageProxy } from './page-proxy';
 
 const PROGRAMS = fileURLToPath(new URL('../disk/usr-local/bin', import.meta.url));
 
-test('programs of a terminal reach its page, and nobody else does', async () => {
+test('programs in a terminal can reach its page, and nothing else can', async () => {
   const server = createServer();
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const listener = new PageProxy();

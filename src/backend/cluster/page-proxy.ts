@@ -1,9 +1,10 @@
 /**
- * Where `chaos` and `edit` in a terminal reach the page around it: a port of the cluster's LAN. Each terminal has a
- * key of its own in its environment, which neither containers nor printed text know.
+ * The listener through which `chaos` and `edit` in a terminal reach the surrounding page: a port on the
+ * cluster's LAN. Each terminal has its own key in its environment, which isn't available to containers or to
+ * printed text.
  *
- * Asked is with three texts, each ended by a zero byte: the key, the word, what it is about. The answer is an exit
- * code, a zero byte, and what is to be printed.
+ * A request is three null-terminated strings: the key, the command and its argument. The response is an exit
+ * code, a null byte, and the text to print.
  */
 import { randomUUID } from 'node:crypto';
 import type { Duplex } from 'node:stream';
@@ -15,7 +16,7 @@ export interface DeskAnswer {
   readonly exitCode: number;
 }
 
-/** Whoever looks at a terminal. */
+/** The page that is viewing a terminal. */
 export interface Desk {
   chaos(line: string): Promise<DeskAnswer>;
   edit(path: string): void;
@@ -29,7 +30,7 @@ export class PageProxy {
   private listener: PortListener | undefined;
   private at = '';
 
-  /** `at` is the door as those inside find it: address, slash, port. */
+  /** `at` is the listener's address as seen from inside the cluster: address, slash, port. */
   open(listener: PortListener, at: string): void {
     this.listener = listener;
     this.at = at;
@@ -41,7 +42,7 @@ export class PageProxy {
     this.listener = undefined;
   }
 
-  /** Lets the programs of one terminal ask; `variable` goes into their environment. */
+  /** Allows one terminal's programs to send requests. `variable` goes into their environment. */
   admit(desk: Desk): { readonly variable: string; leave: () => void } {
     const key = randomUUID();
     this.desks.set(key, desk);

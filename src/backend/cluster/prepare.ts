@@ -1,4 +1,7 @@
-/** What stands before the first session: nothing left of an earlier run but its clusters, and the disk of new ones. */
+/**
+ * Host setup before the first session: removes everything from an earlier run except its clusters, and
+ * prepares the disk for new ones.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ControlGroups } from './control-groups';
@@ -9,27 +12,27 @@ import { holdLock, takeOver, watchOver } from './reaper';
 import { findSeed } from './seed';
 
 export interface GroundPlan {
-  /** Folder that holds all there is of it on the host's disk. */
+  /** The folder that holds all of the backend's state on the host's disk. */
   readonly state: string;
   readonly diskBytes: number;
-  /** Folder with archives of images; '' for none. */
+  /** Folder with image archives; '' for none. */
   readonly archives: string;
-  /** How long clusters run on for the next backend when this one dies. */
+  /** How long clusters keep running for the next backend if this one dies. */
   readonly resumeSeconds: number;
 }
 
 export interface Prepared extends Ground {
   /** The disk that nodes start from. */
   readonly seed: string;
-  /** Clusters of an earlier backend; some still run. */
+  /** Clusters from an earlier backend; some may still be running. */
   readonly left: readonly SessionRecord[];
-  /** Leaves what runs to the next backend; if none comes in time, it ends. */
+  /** Leaves running clusters to the next backend. They are stopped if none starts in time. */
   leave(seconds: number): void;
-  /** Ends all that runs, and keeps the seed and what clusters have on their disks. */
+  /** Stops everything that is running, but keeps the seed and the clusters' disks. */
   release(): Promise<void>;
 }
 
-/** The control group of all that belongs to a state folder. */
+/** The cgroup for everything that belongs to a state folder. */
 export function groupOf(state: string): string {
   return `drydock${state.replaceAll('/', '-')}`;
 }
@@ -58,7 +61,7 @@ export async function prepareGround(
   return { ...ground, seed, left, leave: (seconds) => watcher.wait(seconds), release };
 }
 
-/** Ends what runs of all but these, and deletes what cannot be gone on with. */
+/** Stops the processes of all clusters except these, and deletes whatever can't be resumed. */
 async function clearOthers(
   groups: ControlGroups,
   folder: string,

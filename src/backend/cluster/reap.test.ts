@@ -1,4 +1,4 @@
-/** The watcher alone, with plain folders for control groups. */
+/** Tests for the watcher alone, with plain folders in place of cgroups. */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -23,13 +23,13 @@ it('leaves clusters to the backend that has taken them over', () => {
   expect(existsSync(group)).toBe(true);
 });
 
-it('does not wait for anybody where nothing runs', () => {
+it("doesn't wait for a backend when nothing is running", () => {
   writeFileSync(claim, '');
   watch('');
   expect([group, claim].filter(existsSync)).toEqual([]);
 });
 
-it('does nothing after a backend that has cleared away itself', () => {
+it('does nothing if the backend cleaned up after itself', () => {
   mkdirSync(group);
   writeFileSync(claim, '');
   watch('done\n');

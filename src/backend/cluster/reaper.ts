@@ -1,8 +1,9 @@
 /**
- * Gives everything back to the host, even when the backend dies without a word: a watcher of its own waits at a
- * pipe that only the backend holds open. When it closes, clusters run on for the next backend; if none comes in
- * time, the watcher ends them, and what they had on their disks stays. Mounts, namespaces and loop devices need
- * no care: they end with the processes that live in them, and those are found by their control group.
+ * Cleanup that returns all resources to the host, even if the backend dies unexpectedly. A separate watcher
+ * process waits on a pipe that only the backend holds open. When the pipe closes, clusters keep running for
+ * the next backend. If none starts in time, the watcher stops them and keeps their disks. Mounts, namespaces
+ * and loop devices need no cleanup: they go away with the processes that use them, and those are found by
+ * their cgroup.
  */
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,27 +16,27 @@ import { ControlGroups } from './control-groups';
 import { isAlive, markOf, type ProcessMark } from './handover';
 
 export interface Watcher {
-  /** All is cleared away: it need not do anything. */
+  /** Signals that everything is cleaned up, so the watcher has nothing to do. */
   release(): void;
-  /** Clears away only if no other backend takes over in that time. */
+  /** Makes the watcher clean up only if no other backend takes over within that time. */
   wait(seconds: number): void;
 }
 
 export interface Watch {
   readonly groups: ControlGroups;
   readonly state: string;
-  /** How long clusters wait for another backend when this one dies. */
+  /** How long clusters wait for another backend if this one dies. */
   readonly seconds: number;
 }
 
-/** The watcher of a state folder, by its process. */
+/** The file that identifies a state folder's watcher process. */
 const MARK = 'watcher.json';
-/** Whoever takes this file away, the next backend or the watcher, has the clusters. */
+/** Whoever removes this file, the next backend or the watcher, owns the clusters. */
 const CLAIM = 'claim';
 const TRIES = 600;
 const TRY_MS = 100;
 
-/** Takes over from an earlier backend, or waits until its watcher has ended what that one left. */
+/** Takes over from an earlier backend, or waits until its watcher has stopped what it left behind. */
 export async function takeOver(state: string): Promise<void> {
   rmSync(join(state, CLAIM), { force: true });
   const mark = markIn(state);
@@ -51,8 +52,8 @@ function markIn(state: string): ProcessMark | undefined {
 }
 
 /**
- * Starts the watcher; it runs on its own when the backend is gone. Its control group is its own too: a service
- * manager that stops the backend takes it for none of its processes.
+ * Starts the watcher, which outlives the backend. It has its own cgroup, so a service manager that stops the
+ * backend doesn't count it among the backend's processes.
  */
 export function watchOver({ groups, state, seconds }: Watch): Watcher {
   const script = fileURLToPath(new URL('reap.sh', import.meta.url));
@@ -65,7 +66,7 @@ export function watchOver({ groups, state, seconds }: Watch): Watcher {
   return startWatcher(state, (claim) => own.within('.', ['sh', script, claim, waits, ...folders]));
 }
 
-/** Starts a program that hears "done", "wait SECONDS" or nothing when this backend ends. */
+/** Starts a program that receives "done", "wait SECONDS" or nothing when this backend exits. */
 export function startWatcher(state: string, commandOf: (claim: string) => string[]): Watcher {
   const claim = join(state, CLAIM);
   const command = commandOf(claim);
@@ -83,7 +84,7 @@ export function startWatcher(state: string, commandOf: (claim: string) => string
   };
 }
 
-/** One backend for each state folder: the kernel keeps the name as long as the process lives. */
+/** Allows one backend per state folder: the kernel holds the lock's name for as long as the process lives. */
 export function holdLock(state: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const lock = createServer();

@@ -1,6 +1,6 @@
 /**
- * What every cluster starts from: the disk of its machines with a Debian's settings, and a Hub with the images of
- * the labs, built once by a real engine. Kept as long as what it is made of stays the same.
+ * The seed that every cluster starts from: a node disk with Debian's configuration, and a Hub with the labs'
+ * images, built once by a real engine. It is cached until its inputs change.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import {
@@ -26,11 +26,11 @@ import { Machine } from './machine';
 import { NODE_ROOT, UserNamespace } from './user-namespace';
 
 export interface SeedPlan {
-  /** Folder that keeps seeds. */
+  /** The folder that stores seeds. */
   readonly folder: string;
-  /** Largest size that a node's disk can grow to. */
+  /** The maximum size that a node's disk can grow to. */
   readonly diskBytes: number;
-  /** Folder with archives of `docker save`; '' for none. */
+  /** Folder with `docker save` archives; '' for none. */
   readonly archives: string;
   /** Seeds that clusters still read. */
   readonly inUse: readonly string[];
@@ -38,7 +38,7 @@ export interface SeedPlan {
 
 const IMAGES = fileURLToPath(new URL('../images', import.meta.url));
 const FILES = fileURLToPath(new URL('../disk', import.meta.url));
-/** Programs of the host that the images are made from, as far as it has them. */
+/** The host programs that the images are built from, if they are installed. */
 const MADE_OF = [
   '/usr/sbin/dockerd',
   '/usr/bin/dockerd',
@@ -51,7 +51,7 @@ const MADE_OF = [
 const LIMITS = { memoryBytes: 2 ** 31, pids: 2000, cpus: 0, diskBytesPerSecond: 0 };
 const BUILD_MS = 600_000;
 
-/** Folder of the seed, which is made first if need be. */
+/** Returns the seed's folder, building the seed first if necessary. */
 export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: string) => void) {
   const archives = archivesIn(plan.archives);
   const folder = join(plan.folder, keyOf(plan, archives));
@@ -74,7 +74,7 @@ export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: stri
   return folder;
 }
 
-/** The Hub's certificate, which the machines of this host trust, and nobody else. */
+/** Creates the Hub's certificate, which only this host's nodes trust. */
 async function makeIdentity(folder: string): Promise<void> {
   const names = HUB_NAMES.map((name) => `DNS:${name}`).join(',');
   await run([
@@ -85,7 +85,7 @@ async function makeIdentity(folder: string): Promise<void> {
   ]);
 }
 
-/** Builds images in a machine of its own and puts them on the Hub that all clusters will read. */
+/** Builds the images on a dedicated node and pushes them to the Hub that all clusters will read. */
 async function buildImages(folder: string, ground: Ground, archives: readonly string[]) {
   const { groups } = ground;
   const users = await UserNamespace.create(groups, 'seed/users', NODE_ROOT);
@@ -114,7 +114,7 @@ async function buildImages(folder: string, ground: Ground, archives: readonly st
     for (const archive of archives) await must(['docker', 'load', '-q'], readFileSync(archive));
     await must(['sh', '/tmp/images/publish.sh', librarian.name, librarian.password]);
     writeFileSync(join(folder, 'images.txt'), told);
-    // Each node makes an identity of its own.
+    // Each node generates its own identity.
     await must(['rm', '-rf', '/tmp/images', '/etc/docker/key.json', '/root/.docker']);
     await machine.shutdown();
   } finally {
@@ -131,7 +131,7 @@ function archivesIn(folder: string): string[] {
     .map((name) => join(folder, name));
 }
 
-/** Changes with whatever goes onto the disk. */
+/** A cache key over everything that goes onto the disk. */
 function keyOf({ diskBytes }: SeedPlan, archives: readonly string[]): string {
   const hash = createHash('sha256').update(`${diskBytes} ${NODE_ROOT}`);
   const own = [IMAGES, FILES].flatMap((folder) =>

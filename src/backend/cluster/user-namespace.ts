@@ -1,7 +1,7 @@
 /**
- * The user namespace that the nodes of a cluster live in. Their root is a nobody of the host, and another one
- * for each cluster: whatever leaves a node finds files that are not its own, no devices, and no power over the
- * host's kernel; and what the kernel allows each user is not shared with other clusters.
+ * The user namespace of a cluster's nodes. Their root maps to an unprivileged host user, a different one for
+ * each cluster. A process that escapes a node finds only files that it doesn't own, no devices, and no
+ * privileges in the host's kernel. Per-user kernel limits aren't shared with other clusters either.
  */
 import { spawn } from 'node:child_process';
 import { readlinkSync, writeFileSync } from 'node:fs';
@@ -9,13 +9,16 @@ import { setTimeout } from 'node:timers/promises';
 import { DETACHED } from './command';
 import type { ControlGroups } from './control-groups';
 
-/** Users of the host from here on are those of nodes; no distribution gives them to anybody. */
+/** Host UIDs from this value up belong to nodes. No distribution assigns them. */
 export const NODE_ROOT = 1_900_000_000;
-/** A cluster has users 0 to 65535. */
+/** A cluster has UIDs 0 to 65535. */
 const NODE_USERS = 65_536;
 const TRIES = 500;
 
-/** Root of a cluster's nodes, by the host's number, if these are taken. The first is whoever makes the seed. */
+/**
+ * Picks a free host UID for a cluster's root, given the ones that are taken. The first UID is used to build
+ * the seed.
+ */
 export function freeRoot(taken: ReadonlySet<number>): number {
   let root = NODE_ROOT + NODE_USERS;
   while (taken.has(root)) root += NODE_USERS;
@@ -23,7 +26,7 @@ export function freeRoot(taken: ReadonlySet<number>): number {
 }
 
 export class UserNamespace {
-  /** `pid` is a process that lives in it, `root` the host's number of its root. */
+  /** `pid` is a process in the namespace, and `root` is the host UID of its root. */
   constructor(
     readonly pid: number,
     readonly root: number,

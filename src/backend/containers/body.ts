@@ -1,6 +1,6 @@
 /**
- * A machine that is a container of a Docker host, with an engine inside. It gets what an engine needs of the
- * kernel and no more; who is root in it could still become root of the Docker host.
+ * A node implemented as a container on a Docker host, with an engine inside. It gets only the kernel
+ * privileges that an engine needs, but root in the container could still become root on the Docker host.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
@@ -12,12 +12,15 @@ import type { Cable, Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';
 import type { DockerHost } from './docker-host';
 
-/** Beside those that every container has. */
+/** Capabilities in addition to a container's default set. */
 const CAPABILITIES = [
   ...['SYS_ADMIN', 'NET_ADMIN', 'SYS_PTRACE', 'SYS_NICE', 'SYSLOG', 'IPC_LOCK'],
   'DAC_READ_SEARCH',
 ];
-/** What lets a container mount, divide its control groups and use devices that its own containers get. */
+/**
+ * Flags that let a container mount filesystems, create child cgroups and use the devices that its own
+ * containers get.
+ */
 export const RIGHTS = [
   ...CAPABILITIES.flatMap((name) => ['--cap-add', name]),
   ...['seccomp', 'apparmor', 'systempaths'].flatMap((name) => [
@@ -26,14 +29,14 @@ export const RIGHTS = [
   ...['--device-cgroup-rule', 'a *:* rwm', '--cgroupns', 'private'],
 ];
 
-/** Where a machine stands. */
+/** The place where a node runs. */
 export interface Site {
   readonly host: DockerHost;
-  /** Of a Swarm. */
+  /** The Swarm node, if on a Swarm. */
   readonly node?: string;
-  /** Leads to the LAN, if that is on another host. */
+  /** The link to the LAN, if the LAN is on another host. */
   readonly cable?: Cable;
-  /** Lets others have its place. */
+  /** Releases the node's reservation. */
   readonly leave?: () => Promise<unknown>;
 }
 
@@ -41,13 +44,13 @@ export interface ContainerPlan {
   readonly image: string;
   readonly diskBytes: number;
   readonly container: string;
-  /** By which it is found again, as flags. */
+  /** The flags that mark the container so that it can be found again. */
   readonly flags: readonly string[];
-  /** Asked once, when the machine is made or found again on that node. */
+  /** Called once, when the node is created or found again on that Swarm node. */
   readonly findSite: (node?: string) => Promise<Site>;
 }
 
-/** Waits until the machine has booted, then until its dockerd answers; fails if that ends. */
+/** Waits until the node has booted and its dockerd responds. Fails if dockerd exits. */
 const START = `until [ -e /run/booted ]; do sleep 0.05; done
 ulimit -n "$(ulimit -Hn)"
 dockerd --storage-driver overlay2 >>/var/log/dockerd.log 2>&1 &
@@ -56,12 +59,15 @@ until curl -sf --unix-socket /run/docker.sock http://d/_ping; do
   sleep 0.1
 done`;
 
-/** Notes who runs at a terminal, which the docker client gives its size only a moment later. */
+/**
+ * Records the PID of the terminal's process, then waits for the terminal size, which the docker client sets a
+ * moment later.
+ */
 const BEGIN_TERMINAL =
   'echo $$ >"/run/$0"; for try in $(seq 50); do [ "$(stty size)" = "0 0" ] || break; sleep 0.02; done; exec "$@"';
 
 export class ContainerBody implements Body {
-  /** Its first process, by its host's number; 0 while it is off. */
+  /** The PID of its init process on its host; 0 while it is powered off. */
   private pid = 0;
   private listener: Server | undefined;
   private site: Site | undefined;
@@ -83,7 +89,7 @@ export class ContainerBody implements Body {
     const pid = await this.host.processOf(this.place.container);
     if (pid === 0) return false;
     if (pid !== this.left?.process?.pid) {
-      // Somebody else has started it, without a cable.
+      // Someone else started the container, so it has no link to the LAN.
       await this.powerOff();
       return false;
     }
@@ -107,7 +113,7 @@ export class ContainerBody implements Body {
     const { image, diskBytes, container, flags } = this.place;
     const { name, limits, folder } = this.plan;
     mkdirSync(folder, { recursive: true });
-    // Half made by a backend that was killed.
+    // A backend that was killed may have left a half-created container.
     const old = await this.host.named(container);
     if (old) await this.host.remove([old]);
     await this.host.run([
@@ -141,7 +147,7 @@ export class ContainerBody implements Body {
 
   private async openProxy(socket: string): Promise<void> {
     if (this.listener) return;
-    // An earlier backend's.
+    // Remove an earlier backend's socket.
     rmSync(socket, { force: true });
     const call = ['docker', 'system', 'dial-stdio'];
     this.listener = await openProxy(socket, () => this.host.dial(this.place.container, call));
@@ -161,7 +167,7 @@ export class ContainerBody implements Body {
     return this.host.inside(container, [...begin, ...settings, ...program], true);
   }
 
-  /** A docker client that ends leaves what it ran in the container. */
+  /** When a docker client exits, the program that it ran in the container keeps running. */
   async hangUp(terminal: string): Promise<void> {
     const end = 'kill -HUP "$(cat "/run/$0")"; rm "/run/$0"';
     await attempt(this.inside(['sh', '-c', end, terminal]));

@@ -1,7 +1,7 @@
 /**
- * Cables from a cluster's LAN to its machines on other nodes of a Swarm. They run through an overlay network of the
- * cluster's own, in which each of these nodes has an outlet. Between two outlets a cable is a VXLAN; its ends lie in
- * the LAN and in the machine, which see nothing of the network between.
+ * Links from a cluster's LAN to its nodes on other Swarm nodes. They run through the cluster's own overlay
+ * network, in which each of those Swarm nodes has an endpoint (an outlet). A link between two outlets is a
+ * VXLAN tunnel. Its ends are in the LAN and in the node, and neither sees the network in between.
  */
 import { randomInt } from 'node:crypto';
 import { run } from '../cluster/command';
@@ -11,14 +11,14 @@ import { hold } from './driver';
 import { haveNetwork } from './launchers';
 
 export interface CablesPlan {
-  /** Makes networks of the Swarm. */
+  /** The manager that creates Swarm networks. */
   readonly manager: DockerHost;
   readonly image: string;
-  /** Of the network; its outlets' begin with it. */
+  /** The network's name, also the prefix of its outlets' names. */
   readonly name: string;
   readonly labels: readonly string[];
   readonly lan: Lan;
-  /** The LAN's. */
+  /** The Docker host of the LAN. */
   readonly host: DockerHost;
 }
 
@@ -27,7 +27,10 @@ interface Outlet {
   readonly address: string;
 }
 
-/** Tells in a second or two that it does not reach the other outlet yet: nodes hear of each other by gossip. */
+/**
+ * Pings the other outlet with retries. A try fails in a second or two until the Swarm nodes have learned of
+ * each other through gossip.
+ */
 const REACH = 'for try in $(seq 40); do busybox ping -c1 -W1 "$0" && exit; sleep 0.2; done; exit 1';
 
 const VXLAN_IDS = 2 ** 24;
@@ -38,7 +41,7 @@ export class Cables {
 
   constructor(private readonly plan: CablesPlan) {}
 
-  /** Those to one node; nothing is made before the first is needed. */
+  /** The links to one Swarm node. Nothing is created until the first one is needed. */
   to(node: string, host: DockerHost): Promise<Cable> {
     const way = this.ways.get(node) ?? this.open(node, host);
     this.ways.set(node, way);
@@ -74,10 +77,11 @@ export class Cables {
   }
 
   private async lay(near: Outlet, far: Outlet, port: string, pid: number): Promise<void> {
-    // By chance, for those of an earlier backend may still lie there.
+    // Use a random ID, because an earlier backend's links may still exist.
     const id = randomInt(1, VXLAN_IDS);
     const end = (from: Outlet, to: Outlet, owner: number, name: string) => {
-      // Carries whole frames of 1500 bytes: what is too long for the network between, the kernel cuts up.
+      // Carries full 1500-byte frames. The kernel fragments packets that are too large for the underlying
+      // network.
       const kind = `vxlan id ${id} local ${from.address} remote ${to.address} dstport 4789`;
       const lines = `link add cable${id} type ${kind}\nlink set cable${id} netns ${owner} name ${name}\n`;
       return run(this.at(from, ['ip', '-batch', '-']), { input: lines });

@@ -14,7 +14,7 @@ const HOST = {
   Swarm: { ControlAvailable: false },
 };
 
-test('a Docker host that machines cannot stand on says why', () => {
+test("a Docker host that can't run nodes is rejected with the reason", () => {
   expect(errorAbout(HOST, false)).toBeUndefined();
   expect(errorAbout({ ...HOST, OSType: 'windows' }, false)).toContain('need Linux');
   expect(errorAbout({ ...HOST, Architecture: 's390x' }, false)).toContain('is s390x');
@@ -23,14 +23,14 @@ test('a Docker host that machines cannot stand on says why', () => {
   expect(errorAbout(HOST, true)).toContain('no manager of a Swarm');
 });
 
-test('the docker client gets its own settings, and no others', () => {
+test('the docker client gets only its own settings', () => {
   const host = new DockerHost({ DOCKER_HOST: 'tcp://far:2376', DOCKER_CONTEXT: '', SECRET: 'x' });
   expect(host.inside('node1', ['id'], true)).toEqual([
     ...['env', 'DOCKER_HOST=tcp://far:2376', 'docker', 'exec', '-it', 'node1', 'id'],
   ]);
 });
 
-test('one program carries many connections, both ways', async () => {
+test('one program multiplexes many connections in both directions', async () => {
   const script = fileURLToPath(new URL('ports/lines.mjs', import.meta.url));
   const host = new DockerHost({});
   host.dial = (_, [, , ...words]) => bothEnds([process.execPath, script, ...words]);
@@ -51,7 +51,7 @@ test('one program carries many connections, both ways', async () => {
   caller.close();
   await new Promise((resolve) => server.close(resolve));
 
-  // The port is free again, and offered.
+  // The port is free again, so listen on it.
   const listener = await offerPort(host, '', port);
   listener.on('connection', echo);
   const dial = () => connect({ port, host: '127.0.0.1', allowHalfOpen: true });

@@ -1,6 +1,6 @@
 /**
- * The Docker host that `DOCKER_HOST` names, spoken to by the docker client: it knows every way there (TCP, TLS,
- * ssh) and the person who runs the backend knows how to set it.
+ * The Docker host named by `DOCKER_HOST`, accessed through the docker client. The client supports every
+ * transport (TCP, TLS, ssh), and whoever runs the backend knows how to configure it.
  */
 import type { Duplex } from 'node:stream';
 import { attempt, bothEnds, run, type CommandOptions } from '../cluster/command';
@@ -16,7 +16,7 @@ export const SESSION = 'drydock.session';
 export interface FoundContainer {
   readonly name: string;
   readonly state: string;
-  /** '' for what serves all clusters. */
+  /** '' for a container that serves all clusters. */
   readonly session: string;
 }
 
@@ -27,7 +27,7 @@ export function labelFilters(labels: readonly string[]): string[] {
 export class DockerHost {
   constructor(private readonly environment: Readonly<Record<string, string | undefined>>) {}
 
-  /** The command that does this there. */
+  /** The docker command line that runs these arguments against the host. */
   command(...words: readonly string[]): string[] {
     const settings = KNOWN.flatMap((name) => {
       const value = this.environment[name];
@@ -62,33 +62,33 @@ export class DockerHost {
     await this.remove(await this.find(labels));
   }
 
-  /** Ends what runs in them; their disks stay. */
+  /** Stops the containers. Their disks are kept. */
   async halt(containers: readonly FoundContainer[]): Promise<void> {
     const named = (...states: string[]) =>
       containers.flatMap(({ name, state }) => (states.includes(state) ? [name] : []));
     const [paused, running] = [named('paused'), named('paused', 'running')];
-    // What is paused cannot be killed.
+    // A paused container can't be killed.
     if (paused.length > 0) await this.run(['unpause', ...paused]);
     if (running.length === 0) return;
-    // One may just have ended by itself.
+    // Ignore errors: a container may have just exited on its own.
     await attempt(this.command('kill', ...running));
     await this.run(['wait', ...running]);
   }
 
-  /** Undefined where there is none of that name. */
+  /** Returns undefined if no container has that name. */
   async named(name: string): Promise<FoundContainer | undefined> {
     const state = await this.run(['ps', '--all', '--format', '{{.State}}', '-f', `name=^${name}$`]);
     return state === '' ? undefined : { name, state, session: '' };
   }
 
-  /** Its first process, by the host's number. */
+  /** The host PID of the container's init process. */
   async processOf(container: string): Promise<number> {
     return Number(await this.run(['inspect', '--format', '{{.State.Pid}}', container]));
   }
 
   /**
-   * An image by its id. A service that calls it by a name is kept waiting by its node, which first asks a registry
-   * that there may be no way to.
+   * Resolves an image name to its ID. A service that refers to an image by name is delayed, because its node
+   * first contacts a registry that may be unreachable.
    */
   idOf(image: string): Promise<string> {
     return this.run(['image', 'inspect', '--format', '{{.Id}}', image]);
@@ -99,7 +99,7 @@ export class DockerHost {
     return this.command('exec', terminal ? '-it' : '-i', container, ...program);
   }
 
-  /** Both ends of a program in a container. */
+  /** The stdin and stdout of a program in a container, as one duplex stream. */
   dial(container: string, program: readonly string[]): Duplex {
     return bothEnds(this.inside(container, program));
   }

@@ -1,6 +1,6 @@
 /**
- * Machines in containers of a Docker host. A session's LAN is a container too: it sees the host's processes, so it
- * can lay cables to the machines, and has no network but the one that it makes.
+ * The driver for nodes in containers on a Docker host. A session's LAN is also a container. It shares the
+ * host's PID namespace, so it can create links to the nodes, and it has no network except the one it creates.
  */
 import type { Refusals } from '../../host';
 import type { BodyRecord, Driver, FarSite } from '../cluster/driver';
@@ -12,14 +12,14 @@ import { offerPort } from './lines';
 
 export interface ContainerTarget {
   readonly host: DockerHost;
-  /** Image of the machines. */
+  /** The image for node containers. */
   readonly image: string;
-  /** By which all that this backend makes is found again. */
+  /** Labels that identify everything this backend creates. */
   readonly labels: readonly string[];
   readonly netem: boolean;
-  /** What a machine can write. */
+  /** The amount that a node can write. */
   readonly diskBytes: number;
-  /** Sessions of an earlier backend whose LAN ran at the start. */
+  /** An earlier backend's sessions whose LAN was running at startup. */
   readonly running: ReadonlySet<string>;
 }
 
@@ -92,7 +92,7 @@ export class ContainerDriver implements Driver {
     return this.place.host.removeAll(this.labels(session));
   }
 
-  /** The Docker host's memory is not counted here. */
+  /** The Docker host's memory isn't tracked here. */
   memoryBytes(): number {
     return 0;
   }
@@ -110,8 +110,8 @@ export interface HolderPlan {
 }
 
 /**
- * Sees to a container that keeps a network; it sees the host's processes, so cables can be laid to them from there.
- * Answers whether it is a new one.
+ * Ensures that a container exists to hold a network namespace. It shares the host's PID namespace, so it can
+ * create links to the host's processes. Returns whether the container is new.
  */
 export async function hold(host: DockerHost, plan: HolderPlan): Promise<boolean> {
   const { image, container, network, labels } = plan;

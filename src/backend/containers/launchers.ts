@@ -1,7 +1,7 @@
 /**
- * Engines of a Swarm's nodes, reached through the one manager that `DOCKER_HOST` names. Services of a Swarm may not
- * have the rights that machines need, but they may hold their node's engine by its socket: a launcher on every node
- * offers that engine on a network that only this backend's containers are in.
+ * Access to the engines on a Swarm's nodes, through the one manager named by `DOCKER_HOST`. Swarm services
+ * can't have the privileges that our nodes need, but they can mount their Swarm node's engine socket. So a
+ * launcher on every Swarm node exposes that engine on a network that only this backend's containers join.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import type { Server } from 'node:net';
@@ -14,22 +14,22 @@ import { labelFlags, type ContainerTarget } from './driver';
 import { Caller } from './lines';
 
 export interface LaunchersPlan extends ContainerTarget {
-  /** Names of this backend's services and networks begin with it. */
+  /** The name prefix of this backend's services and networks. */
   readonly name: string;
-  /** For a socket of each engine. */
+  /** The folder for the engines' sockets. */
   readonly folder: string;
 }
 
 export const PORT = '2375';
 const TRIES = 120;
 const TRY_MS = 500;
-/** Nodes of a Swarm hear of a new address within seconds. */
+/** Swarm nodes learn of a new address within seconds. */
 const ENGINE_TRIES = 40;
 const ANSWER_MS = 5000;
 
 export class Launchers {
   private readonly listeners = new Map<string, Promise<Server>>();
-  /** Of the launchers, by their nodes. */
+  /** Launcher addresses, by Swarm node. */
   private readonly addresses = new Map<string, string>();
   private readonly caller: Caller;
 
@@ -37,7 +37,7 @@ export class Launchers {
     this.caller = new Caller(plan.host, this.gate);
   }
 
-  /** A container that can reach them, and we it. */
+  /** The gateway container: it can reach the launchers, and the backend can reach it. */
   get gate(): string {
     return `${this.plan.name}-gate`;
   }
@@ -46,7 +46,7 @@ export class Launchers {
     return this.plan.host;
   }
 
-  /** Of the gate, the launchers and their network, and of no cluster. */
+  /** Labels for the gateway, the launchers and their network, but not for any cluster. */
   get labels(): string[] {
     return [...this.plan.labels, 'drydock.launchers=yes'];
   }
@@ -55,12 +55,12 @@ export class Launchers {
     return `${this.plan.name}-launcher`;
   }
 
-  /** Starts one on every node; rejects where a node cannot have one. */
+  /** Starts a launcher on every Swarm node. Rejects if a node can't run one. */
   async start(): Promise<void> {
     const { manager, service } = this;
     const { image, name, folder } = this.plan;
     const marks = labelFlags(this.labels);
-    // An earlier backend's may be of another image; no cluster needs them.
+    // An earlier backend's launchers may use another image, and no cluster depends on them.
     await this.clear();
     mkdirSync(folder, { recursive: true });
     await haveNetwork(manager, name, this.labels);
@@ -76,7 +76,7 @@ export class Launchers {
     await manager.run([...gate, image, 'sleep', 'infinity']);
   }
 
-  /** Waits until every node that works has a launcher. */
+  /** Waits until every working Swarm node has a launcher. */
   private async settle(): Promise<void> {
     const { manager, service } = this;
     const format = '{{.Node}}/{{.CurrentState}}/{{.Error}}';
@@ -108,7 +108,7 @@ export class Launchers {
       .map((line) => ({ id: line.split('/')[0]!, name: line.split('/')[1]! }));
   }
 
-  /** Those of all nodes that work, by their names. */
+  /** The engines of all working Swarm nodes, by node name. */
   async engines(): Promise<ReadonlyMap<string, DockerHost>> {
     const nodes = await this.readyNodes();
     const engines = nodes.map(async ({ id, name }) => [name, await this.engineOf(id)] as const);
@@ -124,7 +124,7 @@ export class Launchers {
     );
   }
 
-  /** The engine of a node, by its id. */
+  /** The engine of a Swarm node, by node ID. */
   async engineOf(node: string): Promise<DockerHost> {
     const socket = join(this.plan.folder, `${node}.sock`);
     const dial = () => this.caller.dial(this.addresses.get(node)!, PORT);
@@ -133,7 +133,7 @@ export class Launchers {
     await listener;
     const host = new DockerHost({ DOCKER_HOST: `unix://${socket}` });
     for (let tries = 0; tries < ENGINE_TRIES; tries++) {
-      // Its launcher may only just be starting, or be another one than the last time.
+      // The node's launcher may still be starting, or may have been replaced since the last time.
       this.addresses.set(node, await this.addressOf(node));
       const { code } = await attempt(host.command('version'), { timeoutMs: ANSWER_MS });
       if (code === 0) return host;
@@ -173,7 +173,10 @@ export async function endServices(manager: DockerHost, labels: readonly string[]
   if (services.length > 0) await manager.run(['service', 'rm', ...services]);
 }
 
-/** Ends services with these labels, and waits until their networks are gone: an engine lets go of one late. */
+/**
+ * Removes the services with these labels and waits until their networks are gone, because engines are slow to
+ * release them.
+ */
 export async function clearSwarm(manager: DockerHost, labels: readonly string[]): Promise<void> {
   await endServices(manager, labels);
   for (let tries = 0; tries < TRIES; tries++) {
@@ -184,7 +187,7 @@ export async function clearSwarm(manager: DockerHost, labels: readonly string[])
   }
 }
 
-/** Makes an overlay network without a way out, unless one with these labels is there. */
+/** Creates an internal overlay network, unless one with these labels exists. */
 export async function haveNetwork(manager: DockerHost, name: string, labels: readonly string[]) {
   if ((await networksOf(manager, labels)).length > 0) return;
   const kind = ['--driver', 'overlay', '--attachable', '--internal'];

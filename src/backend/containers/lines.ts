@@ -1,7 +1,8 @@
 /**
- * Connections between this process and networks of another host. Nothing there can call us, and a docker client
- * for each of them would be slow: one program in a container (ports/lines.mjs) carries them all over one stream.
- * They take bytes only: of strings that are written together, Node.js sends what is no longer there.
+ * Connections between this process and networks on another host. Nothing there can connect to us, and a
+ * docker client per connection would be slow, so one program in a container (ports/lines.mjs) multiplexes
+ * them all over one stream. Write only bytes to them: when strings are written together, Node.js sends memory
+ * that has already been freed.
  */
 import { EventEmitter } from 'node:events';
 import { connect, createServer, type ClientHttp2Session } from 'node:http2';
@@ -10,11 +11,11 @@ import type { PortListener } from '../cluster/lan';
 import type { DockerHost } from './docker-host';
 import { SETTINGS, asSocket } from './ports/ends.mjs';
 
-/** A program that could not be started is tried again after this. */
+/** Retry delay for a program that failed to start. */
 const AGAIN_MS = 1000;
 const program = (...words: readonly string[]) => ['/boot/node', '/boot/lines.mjs', ...words];
 
-/** Calls addresses that a container can reach. */
+/** Connects to addresses that a container can reach. */
 export class Caller {
   private session: ClientHttp2Session | undefined;
 
@@ -38,7 +39,7 @@ export class Caller {
   }
 }
 
-/** Opens a port in a container's network; who connects there is served here. */
+/** Listens on a port in a container's network. This process serves the connections. */
 export async function offerPort(
   host: DockerHost,
   container: string,

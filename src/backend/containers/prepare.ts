@@ -1,6 +1,6 @@
 /**
- * What a Docker host needs before the first session: nothing left of an earlier backend but its clusters, the
- * machines' image, and somebody who switches them off when no backend comes back.
+ * Docker host setup before the first session: removes everything from an earlier backend except its clusters,
+ * provides the node image, and starts a watcher that powers off the clusters if no backend comes back.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
@@ -26,41 +26,41 @@ interface HostInfo {
 const FOLDER = fileURLToPath(new URL('.', import.meta.url));
 const REPOSITORY = 'drydock-machine';
 const BUILD_MS = 900_000;
-/** What a machine does at its start, in short. */
+/** A short version of what a node does at boot. */
 const TRIAL = `mount -t devtmpfs dev /mnt && ip link add trial0 type veth peer name trial1 &&
   mount -o remount,bind,rw /sys || exit 1
 [ -e /mnt/loop-control ] || { echo 'it has no loop devices (modprobe loop)' >&2; exit 1; }
 tc qdisc add dev trial0 root netem delay 1ms 2>/dev/null && echo netem || echo none`;
 
 export interface SwarmPlan {
-  /** For sockets of its engines. */
+  /** The folder for the sockets of the Swarm's engines. */
   readonly folder: string;
-  /** That a machine is placed by. */
+  /** The memory reservation used to schedule a node. */
   readonly memoryBytes: number;
-  /** Keeps each cluster on one node. */
+  /** Keeps each cluster on one Swarm node. */
   readonly together: boolean;
 }
 
 export interface FarPlan {
   readonly seed: string;
-  /** Tells this backend's containers from others' on the same host. */
+  /** Distinguishes this backend's containers from others on the same host. */
   readonly owner: string;
-  /** What a machine can write. */
+  /** The amount that a node can write. */
   readonly diskBytes: number;
   readonly swarm?: SwarmPlan;
-  /** For the files by which the next backend takes over. */
+  /** The folder for the handover files that the next backend uses to take over. */
   readonly folder: string;
-  /** Clusters of an earlier backend that stay. */
+  /** The earlier backend's clusters to keep. */
   readonly kept: readonly string[];
-  /** How long clusters run on for the next backend when this one dies. */
+  /** How long clusters keep running for the next backend if this one dies. */
   readonly resumeSeconds: number;
 }
 
 export interface FarGround {
   readonly driver: Driver;
-  /** Removes all that this backend has there. */
+  /** Removes everything that this backend has on the Docker host. */
   readonly release: () => Promise<void>;
-  /** Leaves what runs to the next backend; if none comes in time, it is switched off. */
+  /** Leaves running clusters to the next backend. They are powered off if none starts in time. */
   readonly leave: (seconds: number) => void;
 }
 
@@ -103,7 +103,10 @@ export async function prepareDockerHost(
   return { driver: new SwarmDriver({ ...place, launchers, memoryBytes, together }), ...ends };
 }
 
-/** Removes all clusters but these, and switches off those that have lost their LAN; answers the others. */
+/**
+ * Removes all clusters except the kept ones, and powers off those that have lost their LAN. Returns the ones
+ * still running.
+ */
 async function sweep(
   engines: readonly DockerHost[],
   labels: readonly string[],
@@ -121,7 +124,7 @@ async function sweep(
   return running;
 }
 
-/** Only clusters that run keep room in the Swarm, and only those that are kept a network. */
+/** Only running clusters keep their reservations in the Swarm, and only kept clusters keep their network. */
 async function releaseReservations(
   manager: DockerHost,
   labels: readonly string[],
@@ -149,7 +152,7 @@ async function releaseReservations(
   }
 }
 
-/** Whether the kernel there can delay packets; rejects if it does not let machines do what they must. */
+/** Returns whether the host's kernel can delay packets. Rejects if it denies nodes the privileges they need. */
 async function tryRights(host: DockerHost, name: string, image: string): Promise<boolean> {
   const trial = ['run', '--rm', '--network', 'none', ...RIGHTS, image, 'sh', '-c', TRIAL];
   const { code, stdout, stderr } = await attempt(host.command(...trial));
@@ -157,7 +160,7 @@ async function tryRights(host: DockerHost, name: string, image: string): Promise
   throw new Error(`The Docker host ${name} does not let containers be machines: ${stderr}`);
 }
 
-/** Why machines cannot stand there; undefined if they can. */
+/** The reason that nodes can't run on the host; undefined if they can. */
 export function errorAbout(info: HostInfo, asSwarm: boolean): string | undefined {
   const own = { x64: 'x86_64', arm64: 'aarch64' }[process.arch as string] ?? process.arch;
   if (info.OSType !== 'linux') return `runs ${info.OSType}: machines need Linux`;
@@ -183,14 +186,14 @@ async function findImage(host: DockerHost, seed: string, tell: (text: string) =>
   command.push(process.execPath);
   await run(command, { timeoutMs: BUILD_MS });
   const old = known.split('\n').filter(Boolean);
-  // Those stay that a kept cluster is made of.
+  // Images that a kept cluster uses aren't removed.
   if (old.length > 0) await attempt(host.command('rmi', ...old));
   return image;
 }
 
-/** Changes with whatever goes into the image. */
+/** A cache key over everything that goes into the image. */
 function keyOf(seed: string): string {
-  // It trusts the Hub of that very seed.
+  // The image trusts the Hub certificate of this particular seed.
   const hash = createHash('sha256').update(readFileSync(join(seed, 'hub.crt')));
   hash.update(process.version);
   for (const name of readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).toSorted()) {

@@ -1,6 +1,7 @@
 /**
- * One cluster on the nodes of a Swarm. Where each machine stands, the Swarm decides: it places a service that does
- * nothing but keep the room. The first machine stands beside the LAN; cables lead to those on other nodes.
+ * One cluster spread over the nodes of a Swarm. The Swarm decides where each of the cluster's nodes runs, by
+ * scheduling a placeholder service that only reserves resources. The first node runs next to the LAN, and
+ * those on other Swarm nodes are connected by tunnels.
  */
 import { setTimeout } from 'node:timers/promises';
 import type { BodyRecord, FarSite } from '../cluster/driver';
@@ -14,13 +15,13 @@ import { clearSwarm, endServices, type Launchers } from './launchers';
 
 export interface SwarmTarget extends ContainerTarget {
   readonly launchers: Launchers;
-  /** Memory that the Swarm reserves for a machine. */
+  /** The memory that the Swarm reserves for each of the cluster's nodes. */
   readonly memoryBytes: number;
-  /** A cluster's machines all stand on one node. */
+  /** True if all of a cluster's nodes run on one Swarm node. */
   readonly together: boolean;
 }
 
-/** Where the LAN is. */
+/** The location of the LAN. */
 interface Centre {
   readonly node: string;
   readonly driver: ContainerDriver;
@@ -28,21 +29,24 @@ interface Centre {
 }
 
 const TRIES = 240;
-/** So often the Swarm may say that no node has room: another cluster may just be leaving. */
+/**
+ * How many times the Swarm may report that no node has capacity. Another cluster may be just about to release
+ * some.
+ */
 const FULL_TRIES = 30;
 const TRY_MS = 250;
 
 export class SwarmCluster {
-  /** Engines that have something of it, by their nodes. */
+  /** The engines that host part of the cluster, by Swarm node. */
   private readonly engines = new Map<string, DockerHost>();
   private centre: Centre | undefined;
-  /** The place beside the LAN, which was kept together with it. */
+  /** Whether the slot next to the LAN, which was reserved together with it, is still free. */
   private isFirstFree = true;
 
   constructor(
     private readonly session: string,
     private readonly place: SwarmTarget,
-    /** Where an earlier backend, or this one, has left it. */
+    /** The Swarm nodes on which this or an earlier backend left the cluster. */
     private readonly left: readonly string[] = [],
   ) {}
 
@@ -71,7 +75,7 @@ export class SwarmCluster {
     return this.centre!.driver.bodyAt(plan, lan, findSite, record);
   }
 
-  /** A machine stays on the node that has its disk. */
+  /** A node stays on the Swarm node that has its disk. */
   private async findSite(name: string, own?: string): Promise<Site> {
     const { node: near, cables } = this.centre!;
     if (this.isFirstFree && (own ?? near) === near) {
@@ -91,7 +95,7 @@ export class SwarmCluster {
     return host;
   }
 
-  /** Answers the node that the Swarm has chosen for a machine, by its id. */
+  /** Reserves resources for a node. Returns the ID of the Swarm node that was chosen. */
   private async reserveCapacity(service: string, node?: string): Promise<string> {
     const { host, image, memoryBytes } = this.place;
     const names = ['service', 'ls', '--format', '{{.Name}}', ...labelFilters(this.labels)];
@@ -126,7 +130,7 @@ export class SwarmCluster {
     throw new Error(`the Swarm found no room for another machine: ${told.split('/').at(-1)}`);
   }
 
-  /** Its machines stay where they are; their room in the Swarm is free for others. */
+  /** The cluster's nodes stay where they are, but their reservations in the Swarm are released. */
   async halt(): Promise<void> {
     await this.atNodes(async (host) => host.halt(await host.find(this.labels)));
     await endServices(this.place.host, this.labels);
@@ -137,7 +141,7 @@ export class SwarmCluster {
     await clearSwarm(this.place.host, this.labels);
   }
 
-  /** A node that is away now is seen to at the next start. */
+  /** A Swarm node that is unreachable now is handled at the next start. */
   private atNodes(work: (host: DockerHost) => Promise<void>): Promise<unknown> {
     return Promise.allSettled(this.site.nodes.map(async (node) => work(await this.engineOf(node))));
   }

@@ -1,4 +1,4 @@
-/** Machines on the nodes of a Swarm, each cluster spread as the Swarm sees fit (swarm-cluster.ts). */
+/** The driver for nodes on a Swarm. The Swarm's scheduler spreads each cluster (swarm-cluster.ts). */
 import type { BodyRecord, Driver, FarSite, SiteRecord } from '../cluster/driver';
 import type { Lan } from '../cluster/lan';
 import type { MachinePlan } from '../cluster/machine';

@@ -1,4 +1,7 @@
-/** Who switches the clusters of a Docker host off when their backend is gone and no other comes (watch.sh). */
+/**
+ * The watcher that powers off a Docker host's clusters when their backend is gone and no other takes over
+ * (watch.sh).
+ */
 import { mkdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { startWatcher, takeOver, type Watcher } from '../cluster/reaper';
@@ -7,9 +10,9 @@ import { PORT, type Launchers } from './launchers';
 
 export interface FarWatch {
   readonly host: DockerHost;
-  /** That of the owner. */
+  /** The owner label. */
   readonly labels: readonly string[];
-  /** On a Swarm. */
+  /** Set only on a Swarm. */
   readonly launchers: Launchers | undefined;
   readonly folder: string;
   readonly seconds: number;

@@ -10,7 +10,7 @@ import { askAnyEngine, openAtAnyEngine } from './api-version';
 
 const folder = mkdtempSync(join(tmpdir(), 'engine-'));
 const socket = join(folder, 'docker.sock');
-/** As Docker 29.0 answers. */
+/** Responds as Docker 29.0 does. */
 const engine = createServer(({ url = '' }, response) => {
   const message =
     'client version 1.41 is too old. Minimum supported API version is 1.44, please upgrade your client to a newer version';
@@ -28,7 +28,7 @@ it.each([
   ['/v1.41/wrong', '400 /v1.44/wrong'],
   ['/v1.50/swarm', '200 /v1.50/swarm'],
   ['/v1.50/wrong', '400 /v1.50/wrong'],
-])('asks for %s in a version that the engine speaks', async (path, answer) => {
+])('requests %s with an API version that the engine supports', async (path, answer) => {
   const call = jsonRequest('GET', path);
   const { status, body } = await askAnyEngine(socket, call, 60_000);
   expect(`${status} ${decodeUtf8(body)}`).toBe(answer);
@@ -43,7 +43,7 @@ it.each([
   expect(heard.join(' ')).toBe(answer);
 });
 
-it('does so too where the refusal has no body', async () => {
+it('also retries when the rejection has no body', async () => {
   const { status } = await askAnyEngine(socket, jsonRequest('HEAD', '/v1.41/swarm'), 60_000);
   expect(status).toBe(200);
 });

@@ -1,6 +1,6 @@
 /**
- * The page speaks the API of Docker 20.10. An engine that has given that up (29.0 to 29.2, or by a setting) names
- * the oldest version that it speaks, and is asked again in that one.
+ * API version fallback. The page uses the Docker 20.10 API. An engine that has dropped that version (29.0 to
+ * 29.2, or by configuration) reports the oldest one it supports, and the request is retried with it.
  */
 import type { ApiHead, ApiRequest, LookAnswer } from '../../api';
 import type { ApiExchange, ApiHandlers } from '../../host';
@@ -23,7 +23,7 @@ export async function askAnyEngine(
 ): Promise<LookAnswer> {
   const answer = await ask(socket, call, timeoutMs);
   if (answer.status !== REFUSED) return answer;
-  // The answer to a HEAD has no room for the reason.
+  // A HEAD response has no body to carry the reason.
   const told = call.method === 'HEAD' ? ask(socket, { ...call, method: 'GET' }, timeoutMs) : answer;
   const again = inOldest(call, [(await told).body]);
   return again ? ask(socket, again, timeoutMs) : answer;
@@ -34,7 +34,7 @@ export function openAtAnyEngine(
   call: ApiRequest,
   handlers: ApiHandlers,
 ): ApiExchange {
-  /** What the page did before the engine answered. */
+  /** The page's actions from before the engine responded. */
   let early: ((exchange: ApiExchange) => void)[] | undefined = [];
   let refusal: { readonly head: ApiHead; readonly parts: Uint8Array[] } | undefined;
   const end = () => {

@@ -1,6 +1,6 @@
 /**
- * A cluster of real engines as the page's door uses it: a room that was made for a member, or a swarm that was
- * there before and is only looked at.
+ * The interface to a cluster of real engines, as the page's connection uses it: either a cluster created for
+ * a member, or an existing swarm that is only observed.
  */
 import type { Duplex } from 'node:stream';
 import type { IPty } from '@lydell/node-pty';
@@ -11,17 +11,17 @@ import type { PageProxy } from '../cluster/page-proxy';
 
 export interface RealMachine {
   readonly power: 'on' | 'off';
-  /** Unix socket at which the backend reaches its Engine API. */
+  /** The Unix socket on which the backend reaches the node's Engine API. */
   readonly socket: string;
-  /** `variable` stands in the environment of what runs there. */
+  /** `variable` is added to the environment of the terminal's programs. */
   openTerminal(cols: number, rows: number, variable?: string): IPty;
-  /** Runs a program in it, as its root; nobody enters a machine that is only looked at. */
+  /** Runs a program in the node as root. Not available on a node that is only observed. */
   execute?(command: readonly string[], options?: CommandOptions): Promise<CommandAnswer>;
-  /** The command that does so. */
+  /** The command that runs a program in the node. */
   inside?(command: readonly string[]): readonly string[];
 }
 
-/** All packets so far from one machine to another. */
+/** The total packet count from one node to another. */
 export interface Talk {
   readonly from: string;
   readonly to: string;
@@ -32,32 +32,32 @@ export interface Talk {
   readonly ofManagers: boolean;
 }
 
-/** What a machine's kernel remembers of connections (`/proc/net/nf_conntrack`). */
+/** A node's kernel connection tracking tables (`/proc/net/nf_conntrack`). */
 export interface ConnectionTables {
   readonly own: string;
-  /** In the sandbox of the ingress network, which published ports lead to. */
+  /** The table in the ingress network's sandbox, to which published ports are forwarded. */
   readonly ingress: string;
 }
 
 export interface RealCluster {
-  /** Counts changes of what the page would see. */
+  /** Incremented whenever the state that the page shows changes. */
   readonly version: number;
   readonly nodes: readonly NodeState[];
   readonly links: readonly LinkState[];
   screens(): NodeScreen[];
   machine(name: string): RealMachine | undefined;
-  /** Where programs in its terminals reach the page. */
+  /** The listener through which programs in the cluster's terminals reach the page. */
   readonly pageProxy?: PageProxy;
-  /** A connection to a port of one of its machines. */
+  /** Connects to a port on one of its nodes. */
   dial(name: string, port: number): Duplex;
-  /** What its machines have said to each other so far, where that can be counted. */
+  /** Packet counts between its nodes so far, if they can be counted. */
   packets?(): Promise<readonly Talk[]>;
-  /** By the machines' names. */
+  /** Connection tracking tables, by node name. */
   connections?(): Promise<ReadonlyMap<string, ConnectionTables>>;
   add(): Promise<string>;
   remove(name: string): Promise<void>;
-  /** What of chaos does not work here, and why. */
+  /** Chaos verbs that don't work here, with the reasons. */
   readonly refuses: Refusals;
-  /** One line of chaos; answered once it has been carried out. */
+  /** Runs one chaos command. Resolves once it has been applied. */
   break(line: string): Promise<{ readonly text: string; readonly exitCode: number }>;
 }

@@ -1,10 +1,13 @@
 /**
- * What the kernel knows of a container, for the Container lens: /proc, control groups and `ip`, read by one
- * script inside the machine and put into the same record that a simulated machine answers.
+ * Kernel-level facts about a container, for the Container view. One script inside the node reads /proc,
+ * cgroups and `ip`, and the result is parsed into the same record that a simulated node returns.
  */
 import type { ContainerXray, NamespaceIds, XrayInterface, XrayMount, XrayProcess } from '../../api';
 
-/** `sh -c READ_FACTS sh ID PID`; each piece stands behind a line `@name`. PID is 0 if it does not run. */
+/**
+ * Run as `sh -c READ_FACTS sh ID PID`. Each section of the output follows a line `@name`. PID is 0 if the
+ * container isn't running.
+ */
 export const READ_FACTS = `
 say() { printf '\\n@%s\\n' "$1"; }
 value() { for f in "$@"; do [ -e "$f" ] && { cat "$f"; return; }; done; }
@@ -49,12 +52,12 @@ interface Link {
   readonly addr_info: readonly { readonly local: string; readonly prefixlen: number }[];
 }
 
-/** Linux counts processor time of processes in hundredths of a second. */
+/** Linux counts process CPU time in hundredths of a second. */
 const TICK_US = 10_000;
-/** Version 1 writes "no limit" as the largest number of pages. */
+/** In cgroup v1, "no limit" is written as the largest possible number of pages. */
 const NO_LIMIT = 2 ** 60;
 
-/** Puts the pieces together; `at` is the time of the reading in microseconds. */
+/** Parses the script's output. `at` is the time of the reading, in microseconds. */
 export function containerFacts(text: string, id: string, pid: number, at: number): ContainerXray {
   const pieces = text.split(/^@/m).map((piece): readonly [string, string] => {
     const end = piece.indexOf('\n');
@@ -105,7 +108,7 @@ function processesIn(pieces: readonly (readonly [string, string])[]): XrayProces
         state: field('State')[0] ?? '?',
         command: command || field('Name'),
         memoryBytes: numberIn(field('VmRSS')) * 1024,
-        // utime and stime, the 14th and 15th field.
+        // utime and stime, the 14th and 15th fields.
         cpuUs: (Number(stat[11] ?? 0) + Number(stat[12] ?? 0)) * TICK_US,
         namespaces: namespacesIn(status),
       },
@@ -120,7 +123,7 @@ function namespacesIn(text: string): NamespaceIds {
   return { mnt, pid, net, uts, ipc: id('ipc'), user: id('user'), cgroup: id('cgroup') };
 }
 
-/** A line of /proc/PID/mountinfo: path and options, then ` - `, type, source and options of the whole. */
+/** Parses a line of /proc/PID/mountinfo: path and options, then ` - `, type, source and superblock options. */
 function mountIn(line: string): XrayMount[] {
   const [mount = '', whole = ''] = line.split(' - ');
   const [, , , , path, options = ''] = mount.split(' ');
@@ -165,7 +168,7 @@ function numberIn(text: string): number {
   return Number(/-?\d+/.exec(text)?.[0] ?? 0);
 }
 
-/** 0 for "max" and for what is as good as none. */
+/** Returns 0 for "max" and for values that effectively mean no limit. */
 function limitIn(text: string): number {
   const limit = numberIn(text);
   return limit >= NO_LIMIT ? 0 : limit;

@@ -1,6 +1,6 @@
 /**
- * A unix socket of the backend's own for an engine that is elsewhere. Whoever speaks at it (the page, a
- * terminal's docker client, the backend's own questions) need not know how the engine is reached.
+ * Local Unix socket proxies for remote engines. Their clients (the page, a terminal's docker client, the
+ * backend's own queries) don't need to know how the engine is reached.
  */
 import { chmodSync, chownSync } from 'node:fs';
 import { Agent, createServer as createHttpServer, request } from 'node:http';
@@ -10,10 +10,10 @@ import type { Duplex } from 'node:stream';
 import { sentenceOf } from '../faults';
 
 export type Dial = () => Duplex;
-/** Why a request is not let through; undefined if it is. */
+/** Returns the reason a request is blocked, or undefined if it is allowed. */
 export type Refusal = (method: string, target: string) => string | undefined;
 
-/** Everything goes through, as it comes. */
+/** Opens a proxy that forwards everything unchanged. */
 export function openProxy(path: string, dial: Dial): Promise<Server> {
   const server = createServer({ allowHalfOpen: true }, (caller) => {
     const engine = dialled(dial);
@@ -30,7 +30,10 @@ export function openProxy(path: string, dial: Dial): Promise<Server> {
   return listen(server, path);
 }
 
-/** Undefined where it cannot even be tried, as without a process left for it. */
+/**
+ * Returns undefined if the connection can't even be attempted, for example when no more processes can be
+ * started.
+ */
 function dialled(dial: Dial): Duplex | undefined {
   try {
     return dial();
@@ -39,7 +42,10 @@ function dialled(dial: Dial): Duplex | undefined {
   }
 }
 
-/** Requests are read, and refused ones never reach the engine. Nothing is ever upgraded to a raw stream. */
+/**
+ * Opens a proxy that parses requests, so that rejected ones never reach the engine. Connections are never
+ * upgraded to a raw stream.
+ */
 export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Promise<Server> {
   const agent = new Agent({ keepAlive: true });
   agent.createConnection = dial as typeof agent.createConnection;
@@ -65,7 +71,7 @@ export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Pr
   return listen(server, path);
 }
 
-/** The request goes on without its body: what only looks has none. */
+/** Forwards the request without its body, since read-only requests have none. */
 function forward(agent: Agent, asked: IncomingMessage, answer: ServerResponse): void {
   const { method, url: path, headers: given } = asked;
   const dropped = ['connection', 'content-length', 'transfer-encoding', 'expect', 'upgrade'];
@@ -73,9 +79,9 @@ function forward(agent: Agent, asked: IncomingMessage, answer: ServerResponse): 
     Object.entries(given).filter(([name]) => !dropped.includes(name)),
   );
   const sent = request({ agent, method, path, headers }, (reply) => {
-    // The page reads some by the names that the engine gave them.
+    // Pass the raw headers: the page reads some of them by the engine's exact spelling.
     answer.writeHead(reply.statusCode ?? 502, reply.rawHeaders);
-    // A stream's head comes before its first byte, as the engine itself sends it.
+    // Send a stream's headers before its first byte, as the engine does.
     answer.flushHeaders();
     reply.pipe(answer);
     reply.on('error', () => answer.destroy());
@@ -100,7 +106,7 @@ function listen<S extends Server>(server: S, path: string): Promise<S> {
   });
 }
 
-/** Leaves a door to that user of the host alone. */
+/** Restricts a proxy socket to that host user. */
 export function giveSocket(path: string, owner: number): void {
   chmodSync(path, 0o600);
   chownSync(path, owner, owner);

@@ -1,7 +1,7 @@
 /**
- * Exchanges with a real engine over its unix socket: whole answers for the backend's own questions, and
- * streams in both directions for whatever the page asks. The backend's own name no version of the API: each engine
- * then answers in its newest, and Docker 29.0 refuses that of 20.10.
+ * HTTP exchanges with a real engine over its Unix socket: buffered responses for the backend's own queries,
+ * and two-way streams for the page's requests. The backend's own queries don't specify an API version,
+ * because each engine then uses its newest, and Docker 29.0 rejects that of 20.10.
  */
 import { request, type IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -11,24 +11,24 @@ import type { ApiExchange, ApiHandlers } from '../../host';
 import { sentenceOf } from '../faults';
 
 const ANSWER_MAX_BYTES = 256 << 20;
-/** Headers of the browser's side that are not the engine's business. */
+/** Headers from the browser side that aren't forwarded to the engine. */
 const DROPPED = [
   ...['host', 'connection', 'content-length', 'transfer-encoding'],
   ...['trailer', 'expect'],
 ];
 
-/** The same bytes without Buffer's own idea of JSON. */
+/** The same bytes as a plain array, without Buffer's custom JSON serialization. */
 export function plain(bytes: Buffer): Uint8Array {
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-/** What an engine answers to a request that is none. */
+/** An engine's response to a malformed request. */
 export function badRequest(thrown: unknown): LookAnswer {
   const body = encodeUtf8(JSON.stringify({ message: sentenceOf(thrown) }));
   return { status: 400, headers: { 'Content-Type': 'application/json' }, body };
 }
 
-/** One exchange to its end; status 0 where nobody answers in time. */
+/** Performs one complete exchange. The status is 0 if there is no response in time. */
 export function ask(socketPath: string, call: ApiRequest, timeoutMs: number): Promise<LookAnswer> {
   return askFor(socketPath, call, timeoutMs).catch(badRequest);
 }
@@ -59,7 +59,10 @@ function askFor(socketPath: string, call: ApiRequest, timeoutMs: number): Promis
   });
 }
 
-/** An exchange whose answer comes in pieces, and which may become a raw stream. Throws where HTTP cannot say it. */
+/**
+ * Opens an exchange with a streamed response, which may become a raw stream. Throws if the request can't be
+ * expressed in HTTP.
+ */
 export function open(socketPath: string, call: ApiRequest, handlers: ApiHandlers): ApiExchange {
   const { method, path, headers, body } = call;
   const held: Uint8Array[] = [];
@@ -111,7 +114,7 @@ function headOf(answer: IncomingMessage, hijacked: boolean): ApiHead {
   return { status: answer.statusCode ?? 0, headers: named(answer), hijacked };
 }
 
-/** Names as the engine wrote them. */
+/** The headers, with their names spelled as the engine sent them. */
 function named({ rawHeaders }: IncomingMessage): Record<string, string> {
   const headers: Record<string, string> = {};
   for (let at = 0; at < rawHeaders.length; at += 2) headers[rawHeaders[at]!] = rawHeaders[at + 1]!;

@@ -1,6 +1,6 @@
 /**
- * The Container lens' facts of a machine that nobody can enter: `docker top`, `docker stats` and `docker
- * inspect` tell most of what the kernel does. What they leave out is 0 or empty.
+ * Container view facts for a node that the backend can't enter. `docker top`, `docker stats` and `docker
+ * inspect` report most of what the kernel would. Anything they omit is 0 or empty.
  */
 import {
   jsonRequest,
@@ -13,7 +13,7 @@ import {
 } from '../../api';
 import { ask } from './exchange';
 
-/** What is taken of `GET /containers/X/json`. */
+/** The fields used from `GET /containers/X/json`. */
 export interface Inspected {
   readonly Id: string;
   readonly State: { readonly Pid: number; readonly Paused: boolean; readonly OOMKilled: boolean };
@@ -45,11 +45,11 @@ interface Top {
 }
 
 const ANSWER_MS = 8000;
-/** Columns of `ps`; the last may hold spaces. */
+/** Columns for `ps`; the last one may contain spaces. */
 const COLUMNS = 'pid,ppid,uid,stat,rss,time,pidns,mntns,netns,utsns,ipcns,userns,args';
-/** Those that busybox's has too, as on Alpine. */
+/** The columns that BusyBox's ps also supports, as on Alpine. */
 const FEW_COLUMNS = 'pid,ppid,user,stat,rss,time,args';
-/** The engine's settings by which a container lives in its machine's namespace. */
+/** The engine settings that put a container in one of its node's namespaces. */
 const SHARING = { pid: 'PidMode', net: 'NetworkMode', uts: 'UTSMode', ipc: 'IpcMode' } as const;
 const NOBODY = 65_534;
 const PERIOD_US = 100_000;
@@ -80,7 +80,7 @@ export function factsOf(
   at: number,
 ): ContainerXray {
   const processes = (top?.Processes ?? []).map(processOf).map((process) => {
-    // The first one of a process namespace is number 1 there.
+    // The first process in a PID namespace has PID 1 there.
     const isFirst = process.pid === State.Pid && HostConfig['PidMode'] !== 'host';
     return isFirst ? { ...process, innerPid: 1 } : process;
   });
@@ -116,13 +116,13 @@ export function factsOf(
   };
 }
 
-/** As `docker stats` counts it: without the files that the kernel can forget. */
+/** Memory usage as `docker stats` counts it, excluding reclaimable page cache. */
 function memoryIn({ memory_stats: { usage = 0, stats = {} } }: Stats): number {
   const cache = stats['total_inactive_file'] ?? stats['inactive_file'] ?? 0;
   return cache < usage ? usage - cache : usage;
 }
 
-/** busybox writes 12m for 12288. */
+/** BusyBox prints 12m for 12288. */
 function kilobytesIn(size: string): number {
   return parseFloat(size) * (size.endsWith('g') ? 2 ** 20 : size.endsWith('m') ? 2 ** 10 : 1);
 }
@@ -131,7 +131,7 @@ function processOf(given: readonly string[]): XrayProcess {
   const isFew = given.length === FEW_COLUMNS.split(',').length;
   const row = isFew ? given.toSpliced(6, 0, ...Array<string>(6).fill('0')) : given;
   const [pid = 0, ppid = 0] = row.slice(0, 2).map(Number);
-  // Of users by name, only root's number is known.
+  // For users listed by name, only root's UID is known.
   const uid = row[2] === 'root' ? 0 : /^\d+$/.test(row[2] ?? '') ? Number(row[2]) : NOBODY;
   const [state = '?', memory = '0', time = '0'] = row.slice(3, 6);
   const [pidns = 0, mnt = 0, net = 0, uts = 0, ipc = 0, user = 0] = row
@@ -145,7 +145,7 @@ function processOf(given: readonly string[]): XrayProcess {
   };
 }
 
-/** `[DD-]HH:MM:SS`, as ps writes processor time. */
+/** Parses `[DD-]HH:MM:SS`, the format in which ps prints CPU time. */
 function secondsIn(time: string): number {
   const [days = 0, ...rest] = time.includes('-')
     ? time.split(/[-:]/).map(Number)

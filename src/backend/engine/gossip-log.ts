@@ -1,20 +1,23 @@
 /**
- * What an engine's own log tells of the engines it gossips with: who joined, whom it suspects, whom it gave up
- * (lines of memberlist and of libnetwork's `networkdb`). A suspicion that was denied ends without a line.
+ * Gossip membership parsed from an engine's log: which peers joined, are suspected or were declared dead
+ * (lines from memberlist and libnetwork's `networkdb`). A refuted suspicion isn't logged.
  */
 import type { GossipScreen } from '../../api';
 
 type Member = GossipScreen['members'][number];
 
 interface Entry extends Member {
-  /** When it came to its state, in milliseconds since 1970. */
+  /** When the peer entered its state, in milliseconds since 1970. */
   readonly since: number;
 }
 
-/** By gossip name, which an engine has anew at each start. */
+/** Keyed by gossip name, which changes each time an engine starts. */
 export type GossipState = ReadonlyMap<string, Entry>;
 
-/** Suspected for longer than this, and not given up: it denied (memberlist: at most 6 times 4 s). */
+/**
+ * A peer that was suspected for longer than this without being declared dead has refuted the suspicion
+ * (memberlist: at most 6 times 4 s).
+ */
 const SUSPICION_MAX_MS = 24_000;
 
 const STARTED = /^New memberlist node - .* will use memberlist nodeID:/;
@@ -23,7 +26,7 @@ const SUSPECTED = /^memberlist: Suspect (\w+) has failed/;
 const CHANGED = /^Node (\w+) change state \w+ --> Node(Active|Left|Failed)/;
 const STATES = { Active: 'alive', Left: 'left', Failed: 'dead' } as const;
 
-/** The state after one line of the log; the very same where the line tells nothing of it. */
+/** Applies one log line to the state. Returns the same object if the line is irrelevant. */
 export function readGossipLine(state: GossipState, line: string): GossipState {
   const [, time = '', message = ''] = /^time="([^"]+)" level=\w+ msg="(.*)"/.exec(line) ?? [];
   if (STARTED.test(message)) return new Map();
@@ -41,7 +44,10 @@ export function readGossipLine(state: GossipState, line: string): GossipState {
   return new Map(state).set(entry.name, { ...entry, state: next, since });
 }
 
-/** What the engine believes at `now`, in milliseconds since 1970; of several lives at one address the last. */
+/**
+ * The engine's view of the members at `now` (milliseconds since 1970). If an address has had several gossip
+ * names, the last one counts.
+ */
 export function membersOf(state: GossipState, now: number): readonly Member[] {
   const latest = new Map<string, Member>();
   for (const { since, ...member } of [...state.values()].toSorted((a, b) => a.since - b.since)) {

@@ -1,6 +1,6 @@
 /**
- * Reads that the page makes of a machine beside its screen (api/look.ts): GETs go to its engine, files are
- * read by a program inside it.
+ * Read-only queries that the page sends to a node, in addition to its screen state (api/look.ts). GETs go to
+ * its engine, and files are read by a program inside the node.
  */
 import {
   ApiCall,
@@ -21,7 +21,7 @@ const FILE_MAX_BYTES = 4 << 20;
 
 const NOTHING: LookAnswer = { status: 0, headers: {}, body: new Uint8Array() };
 
-/** Kind, permissions and size of the path; then a folder's entries, or a file's bytes. */
+/** Prints the path's type, permissions and size, then a folder's entries or a file's contents. */
 const READ = `
 stat -L -c '%F/%a/%s' -- "$1" || exit 44
 if [ -d "$1" ]; then exec find -L "$1" -mindepth 1 -maxdepth 1 -printf '%y/%s/%f\\0'; fi
@@ -83,7 +83,7 @@ function json(status: number, value: unknown): LookAnswer {
   return { status, headers, body: encodeUtf8(JSON.stringify(value)) };
 }
 
-/** Makes or replaces a file as its root would, with its folders. */
+/** Creates or replaces a file as the node's root user, including its parent folders. */
 export async function writeFile(
   machine: RealMachine | undefined,
   path: string,

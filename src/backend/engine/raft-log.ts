@@ -1,6 +1,6 @@
 /**
- * What an engine's own log tells of Raft. The Engine API says who leads and who is reachable; terms, votes
- * and elections stand in the log alone (lines of etcd's raft and of swarmkit's `raft.node`).
+ * Raft state parsed from an engine's log. The Engine API reports the leader and reachability, but terms,
+ * votes and elections appear only in the log (lines from etcd's raft and swarmkit's `raft.node`).
  */
 import type { RaftRole } from '../../api';
 
@@ -8,9 +8,9 @@ export interface RaftState {
   readonly raftId: string;
   readonly role: RaftRole;
   readonly term: number;
-  /** Raft id that it voted for in this term; '' if nobody. */
+  /** The Raft ID that it voted for in this term; '' if it hasn't voted. */
   readonly votedFor: string;
-  /** Raft id of the leader that it knows; '' if none. */
+  /** The Raft ID of its known leader; '' if none. */
   readonly leader: string;
 }
 
@@ -44,7 +44,7 @@ const LINES: readonly (readonly [RegExp, Change])[] = [
   [/^raft\.node: \w+ lost leader/, (state) => ({ ...state, leader: '' })],
 ];
 
-/** The state after one line of the log; the very same where the line tells nothing of it. */
+/** Applies one log line to the state. Returns the same object if the line is irrelevant. */
 export function readRaftLine(state: RaftState | undefined, line: string): RaftState | undefined {
   const message = /msg="((?:[^"\\]|\\.)*)"/.exec(line)?.[1];
   if (message === undefined) return state;

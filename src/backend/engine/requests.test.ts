@@ -17,7 +17,7 @@ const screens = [
   { name: 'node2', address: '192.168.0.12', containers: [TASK] },
 ] as unknown as NodeScreen[];
 
-/** As Linux 6.1 writes them. */
+/** Formats a conntrack line as Linux 6.1 does. */
 const line = (state: string, there: string, back: string) =>
   `ipv4     2 tcp      6 119 ${state} ${there} ${back} mark=0 zone=0 use=2\n`;
 const FROM_NODE2 = line(
@@ -42,7 +42,7 @@ const LOST = line(
   'src=192.168.0.11 dst=192.168.0.12 sport=8080 dport=4000',
 );
 
-/** What comes to light when the tables of node1 and node2 are looked at one after the other. */
+/** The hops found by reading successive snapshots of the tables of node1 and node2. */
 function told(...looks: readonly (readonly [string, string, string?])[]): string[] {
   const finder = new RequestFinder();
   return looks.flatMap(([one, two, ingress = '']) => {
@@ -54,24 +54,24 @@ function told(...looks: readonly (readonly [string, string, string?])[]): string
   });
 }
 
-it('follows a request from another machine to the container', () => {
+it('follows a request from another node to the container', () => {
   const way = ['node2 connect', 'node1 published-port', 'node1 accept', 'node2 answer'];
   expect(told(['', ''], [FROM_NODE2, ''], [FROM_NODE2, ''])).toEqual(way);
   expect(told([FROM_NODE2, ''], [FROM_NODE2, ''])).toEqual([]);
 });
 
-it('makes one request of the two connections of docker-proxy', () => {
+it("merges docker-proxy's two connections into one request", () => {
   const way = ['node1 connect', 'node1 published-port', 'node1 accept', 'node1 answer'];
   expect(told(['', ''], [PROXIED, ''])).toEqual(way);
 });
 
-it('tells of a request that nobody answers once that is clear', () => {
+it('reports an unanswered request once it is clear that no reply is coming', () => {
   const silent = ['node2 connect', 'node2 timeout'];
   expect(told(['', ''], ['', LOST])).toEqual([]);
   expect(told(['', ''], ['', LOST], ['', LOST], ['', LOST])).toEqual(silent);
 });
 
-it('follows a request through the routing mesh to the task on another machine', () => {
+it('follows a request through the routing mesh to a task on another node', () => {
   const own = line(
     'TIME_WAIT',
     'src=127.0.0.1 dst=127.0.0.1 sport=40000 dport=80',
@@ -84,7 +84,7 @@ it('follows a request through the routing mesh to the task on another machine', 
   );
   const way = ['node1 connect', 'node1 ingress-sandbox', 'node1 ipvs', 'node2 accept'];
   expect(told(['', ''], [own, '', led])).toEqual([...way, 'node1 answer']);
-  // Where the sandbox cannot be looked into, the way ends there.
+  // If the sandbox can't be inspected, the path ends there.
   const seen = ['node1 connect', 'node1 ingress-sandbox', 'node1 answer'];
   expect(told(['', ''], [own, ''])).toEqual(seen);
 });

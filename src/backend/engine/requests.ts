@@ -1,21 +1,23 @@
 /**
- * Requests that real kernels remember. Each machine's connection tracking (`/proc/net/nf_conntrack`) says who
- * asked for which address and port and who answered instead; it keeps closed connections for two minutes. When
- * each hop was made, it does not say.
+ * Request tracing from real kernels. Each node's connection tracking table (`/proc/net/nf_conntrack`) shows
+ * who connected to which address and port, and who actually replied. It keeps closed connections for two
+ * minutes, but doesn't record when each hop happened.
  */
 import type { ContainerSummary, HopRecord, HopStep, NodeScreen } from '../../api';
 import type { ConnectionTables } from './cluster';
 
-/** One TCP connection as the kernel of a machine has seen it. */
+/** One TCP connection as a node's kernel saw it. */
 export interface Tracked {
   readonly from: string;
   readonly fromPort: number;
   readonly to: string;
   readonly port: number;
-  /** Who answers: another address where a rule of iptables led the connection on. */
+  /**
+   * The address that replies. It differs from the destination if an iptables rule redirected the connection.
+   */
   readonly answeredBy: string;
   readonly answeredPort: number;
-  /** From where that one sees it come. */
+  /** The source address that the replying side sees. */
   readonly seenFrom: string;
   readonly seenPort: number;
   readonly answered: boolean;
@@ -23,13 +25,13 @@ export interface Tracked {
 
 export interface FoundHop {
   readonly node: string;
-  /** The machine that the request came from. */
+  /** The node that the request came from. */
   readonly asker: string;
   readonly record: HopRecord;
 }
 
 const SERVICE_LABEL = 'com.docker.swarm.service.name';
-/** Managers and gossip try to reach lost machines all the time. */
+/** Managers and gossip constantly try to reach lost nodes. */
 const SWARM_PORTS = new Set([2377, 7946]);
 const TUPLE = String.raw`src=(\S+) dst=(\S+) sport=(\d+) dport=(\d+)`;
 const LINE = new RegExp(String.raw`^ipv4 +2 tcp .*?${TUPLE}(.*?)${TUPLE}`);
@@ -50,11 +52,11 @@ export function readConnections(table: string): Tracked[] {
   });
 }
 
-/** Finds what is new between two looks at all machines' tables. */
+/** Finds the new connections between two polls of all nodes' tables. */
 export class RequestFinder {
-  /** By machine; what was there at the first look is no news. */
+  /** Known connections, by node. Those present at the first poll aren't reported. */
   private readonly known = new Map<string, ReadonlySet<string>>();
-  /** New at the last look, and without an answer then. */
+  /** Connections that were new and still unanswered at the last poll. */
   private waiting: ReadonlySet<string> = new Set();
 
   find(tables: ReadonlyMap<string, ConnectionTables>, screens: readonly NodeScreen[]): FoundHop[] {
@@ -83,7 +85,7 @@ function flowOf({ from, fromPort, to, port }: Tracked): string {
   return `${from}:${fromPort} ${to}:${port}`;
 }
 
-/** A second later still nobody has answered. */
+/** The hops for a connection that is still unanswered a second later. */
 function silence(
   connection: Tracked,
   { name, address }: NodeScreen,
@@ -108,15 +110,15 @@ function ingressOf({ NetworkSettings: { Networks }, State }: ContainerSummary): 
   return State === 'running' ? (Networks['ingress']?.IPAddress ?? '') : '';
 }
 
-/** The way of one connection, as the machine that took it has seen it. */
+/** The path of one connection, as seen by the node that accepted it. */
 class Way {
   constructor(
     private readonly connection: Tracked,
     private readonly screen: NodeScreen,
     private readonly screens: readonly NodeScreen[],
-    /** All that is new on this machine. */
+    /** All new connections on this node. */
     private readonly fresh: readonly Tracked[],
-    /** What its ingress sandbox remembers. */
+    /** The connections that its ingress sandbox tracks. */
     private readonly ingress: readonly Tracked[],
   ) {}
 
@@ -140,7 +142,7 @@ class Way {
     return this.throughMesh();
   }
 
-  /** The machine's sandbox leads it on to a task, on whatever machine that is. */
+  /** The node's sandbox forwards the connection to a task, which may be on any node. */
   private throughMesh(): FoundHop[] {
     const { port, answeredBy, seenFrom, seenPort } = this.connection;
     const mesh = { step: 'ingress-sandbox', in: answeredBy, port, mark: undefined } as const;
@@ -197,7 +199,7 @@ class Way {
     );
   }
 
-  /** The second half of what docker-proxy does for a published port. */
+  /** Whether this is the second of the two connections that docker-proxy uses for a published port. */
   private isProxied({ Ports }: ContainerSummary): boolean {
     const { port } = this.connection;
     return Ports.some(

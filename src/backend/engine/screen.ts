@@ -1,13 +1,14 @@
 /**
- * A node's screen from what its engine answers: the same records that a simulated machine shows, since both
- * have the Engine API's own shapes. What an engine does not tell stays empty, as Raft's log.
+ * Builds a node's screen state from its engine's responses. The records are the same as for a simulated node,
+ * since both use the Engine API's types. Data that an engine doesn't expose, such as the Raft log, stays
+ * empty.
  */
 import type { GossipScreen, Node, NodeScreen, RaftScreen, SystemInfo } from '../../api';
 import type { RaftState } from './raft-log';
 
 export type Cluster = NonNullable<NodeScreen['cluster']>;
 
-/** What the last questions brought; parts that nobody answered keep what they had. */
+/** The results of the latest queries. Parts whose query got no response keep their previous value. */
 export interface Answers {
   readonly info?: SystemInfo;
   readonly containers: NodeScreen['containers'];
@@ -24,9 +25,9 @@ export interface Known {
   readonly power: 'on' | 'off';
   readonly answers: Answers;
   readonly raft: RaftState | undefined;
-  /** Raft ids by swarm node id, as each manager's own log tells them. */
+  /** Raft IDs by swarm node ID, taken from each manager's log. */
   readonly raftIds: ReadonlyMap<string, string>;
-  /** What its log tells of the engines it gossips with. */
+  /** The gossip members according to the engine's log. */
   readonly gossip?: GossipScreen['members'] | undefined;
 }
 
@@ -66,7 +67,7 @@ function raftOf(
         }
       : [],
   );
-  // Before the log has been read, the list of nodes tells who leads.
+  // Until the log has been read, the node list identifies the leader.
   const listed = nodes.find(({ ManagerStatus }) => ManagerStatus?.Leader === true)?.ID;
   return {
     raftId: state?.raftId ?? self,

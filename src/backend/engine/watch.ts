@@ -1,7 +1,7 @@
 /**
- * Keeps a node's screen up to date: asks its engine again when an event says that something happened, and now
- * and then besides; a manager for its tasks every second, for these change without events. What may hang while
- * a swarm has no leader is asked apart from what never does.
+ * Keeps a node's screen state up to date. It polls the engine after each event and periodically, and polls a
+ * manager's tasks every second because they change without events. Queries that can hang while a swarm has no
+ * leader are sent separately from those that never do.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { request, type ClientRequest } from 'node:http';
@@ -14,33 +14,36 @@ import { membersOf, readGossipLine, type GossipState } from './gossip-log';
 import { readRaftLine, type RaftState } from './raft-log';
 import { NO_ANSWERS, screenOf, type Answers, type Cluster } from './screen';
 
-/** Between two rounds of questions without an event. */
+/** The interval between polls when there are no events. */
 const ROUND_MS = 1000;
-/** For `/info` an engine starts programs: asked every second, ninety idle ones keep a processor busy. */
+/**
+ * An engine spawns programs to answer `/info`. Polled every second, ninety idle engines would keep one CPU
+ * busy.
+ */
 const CALM_MS = 5000;
-/** What an event tells of may go on for so long. */
+/** How long changes may continue after an event. */
 const LIVELY_MS = 2500;
-/** After an event, so that a flood of them is one round. */
+/** The delay after an event, so that a burst of events triggers a single poll. */
 const SOON_MS = 120;
 const ANSWER_MS = 4000;
 const LINE_MAX = 4000;
-/** Lines of its log that tell of Raft and of gossip. */
+/** Matches the engine's log lines about Raft and gossip. */
 const TELLING = 'module=raft|memberlist|gossip cluster|change state Node';
 
 type Lane = 'engine' | 'swarm';
 
-/** A machine whose engine is watched. */
+/** A node whose engine is watched. */
 export interface Watched {
   readonly plan: { readonly name: string; readonly address: string };
   readonly power: 'on' | 'off';
   readonly socket: string;
-  /** The command that runs a program in it; without one, its engine's log cannot be read. */
+  /** The command that runs a program in the node. Without it, the engine's log can't be read. */
   inside?(command: readonly string[]): readonly string[];
 }
 
 export class EngineWatch {
   raft: RaftState | undefined;
-  /** Its engine did not answer the last time. */
+  /** True if the engine didn't respond to the last poll. */
   silent = false;
   private answers: Answers = NO_ANSWERS;
   private gossip: GossipState = new Map();
@@ -52,29 +55,29 @@ export class EngineWatch {
   private log: ChildProcess | undefined;
   private running = false;
 
-  /** `changed` is called after each change of what is known. */
+  /** `changed` is called whenever the known state changes. */
   constructor(
     private readonly machine: Watched,
     private readonly changed: () => void,
   ) {}
 
-  /** What its engine last said of itself. */
+  /** The engine's latest system info. */
   get info(): SystemInfo | undefined {
     return this.answers.info;
   }
 
-  /** The swarm's records, if it is a manager. */
+  /** The swarm's records, if the node is a manager. */
   get cluster(): Cluster | undefined {
     return this.info?.Swarm.ControlAvailable ? this.answers.cluster : undefined;
   }
 
-  /** Ids of the overlay networks that its engine has. */
+  /** IDs of the engine's overlay networks. */
   get overlays(): string[] {
     const found = this.answers.networks.filter(({ Driver }) => Driver === 'overlay');
     return this.nodeId === '' ? [] : found.map(({ Id }) => Id);
   }
 
-  /** Swarm's id of the node; '' while it is in none. */
+  /** The swarm node ID; '' while the node isn't in a swarm. */
   get nodeId(): string {
     return this.answers.info?.Swarm.NodeID ?? '';
   }
@@ -126,7 +129,7 @@ export class EngineWatch {
       this.answers = { ...this.answers, ...found };
       this.changed();
     } catch (error) {
-      // An engine of another version may answer what we cannot read.
+      // An engine of another version may send a response that we can't parse.
       logFault(`engine of ${this.machine.plan.name}`, error);
     } finally {
       this.asking.delete(lane);
@@ -172,7 +175,7 @@ export class EngineWatch {
     };
   }
 
-  /** The store as this manager answers it; undefined while there is no leader to ask. */
+  /** The store as this manager reports it; undefined while there is no leader. */
   private async askManager(): Promise<Cluster | undefined> {
     const [nodes, services, tasks, networks, secrets, configs] = await Promise.all([
       this.get<Cluster['nodes']>('/nodes'),
@@ -199,7 +202,7 @@ export class EngineWatch {
     return status === 200 ? (JSON.parse(Buffer.from(body).toString()) as T) : undefined;
   }
 
-  /** Any event means that something is new. */
+  /** Any event triggers a new poll. */
   private listen(): void {
     const { socket: socketPath } = this.machine;
     const events = request({ socketPath, path: '/events' }, (answer) => {
@@ -233,7 +236,7 @@ export class EngineWatch {
   }
 }
 
-/** The fields that the page shows; others change all the time. */
+/** Only the fields that the page shows; the others change constantly. */
 function shownOf(info: SystemInfo): SystemInfo {
   const { ID, Name, ServerVersion, NCPU, MemTotal, Containers, ContainersRunning, Images } = info;
   const { Swarm } = info;

@@ -1,6 +1,6 @@
 /**
- * Who may push where: names and passwords as the simulated Hub takes them (an account comes to be with the
- * first login under its name), and the tokens that its token server gives for them.
+ * Push authorization: usernames and passwords as the simulated Hub accepts them (the first login under a name
+ * creates the account), and the tokens that its token server issues for them.
  */
 import { createHmac, randomBytes, scryptSync, timingSafeEqual } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -10,16 +10,16 @@ export interface Credentials {
   readonly password: string;
 }
 
-/** Docker IDs: 4 to 30 small letters and digits. */
+/** Docker IDs: 4 to 30 lowercase alphanumeric characters. */
 const DOCKER_ID = /^[a-z0-9]{4,30}$/;
 const TOKEN_SECONDS = 300;
-/** Engines log in again for each token. */
+/** The scrypt cost, kept low because engines log in again for each token. */
 const COST = 1024;
-/** More names than a cluster has people. */
+/** More accounts than a cluster has users. */
 const ACCOUNTS_MAX = 100;
 
 export class Accounts {
-  /** Tokens end with the process; the engines then ask for new ones. */
+  /** Tokens become invalid when the process exits. The engines then request new ones. */
   private readonly key = randomBytes(32);
   private readonly known: Map<string, string>;
 
@@ -32,7 +32,7 @@ export class Accounts {
     this.known = new Map(JSON.parse(text) as [string, string][]);
   }
 
-  /** Whether these are right; a new name is taken as it comes. */
+  /** Whether the credentials are valid. An unknown name is registered on the spot. */
   admit({ name, password }: Credentials): boolean {
     const { librarian } = this;
     if (librarian && name === librarian.name) return password === librarian.password;
@@ -46,13 +46,13 @@ export class Accounts {
     return true;
   }
 
-  /** '' stands for somebody without a name, who may only read. */
+  /** Issues a token. '' is the anonymous user, who may only read. */
   tokenFor(name: string): { readonly token: string; readonly expires_in: number } {
     const text = `${name}.${Math.floor(Date.now() / 1000) + TOKEN_SECONDS}`;
     return { token: `${text}.${this.sign(text)}`, expires_in: TOKEN_SECONDS };
   }
 
-  /** The name that a token was given for; undefined for one that is none, or no more. */
+  /** The name that a token was issued to; undefined if the token is invalid or expired. */
   holder(token: string): string | undefined {
     const [name = '', until = '', signature = ''] = token.split('.');
     const [wanted, given] = [Buffer.from(this.sign(`${name}.${until}`)), Buffer.from(signature)];

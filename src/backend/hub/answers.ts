@@ -1,6 +1,6 @@
 /**
- * The API of Docker Hub, as far as an engine speaks it: the registry (distribution's API v2), the token
- * server and the search. Real engines judge it: what they print is made of these statuses and codes.
+ * The parts of the Docker Hub API that an engine uses: the registry (distribution's API v2), the token server
+ * and search. Real engines are its clients, and build their messages from these statuses and error codes.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Accounts } from './accounts';
@@ -16,13 +16,13 @@ const LIMIT =
   'You have reached your pull rate limit. You may increase the limit by authenticating and ' +
   'upgrading: https://www.docker.com/increase-rate-limit';
 
-/** What the registry refuses, as it says so (distribution registry/api/errcode). */
+/** A registry error response (distribution registry/api/errcode). */
 class Refusal extends Error {
   constructor(
     readonly status: number,
     readonly code: string,
     message: string,
-    /** An engine reads an error without any as another kind. */
+    /** An engine treats an error without a detail as a different kind of error. */
     readonly detail: unknown = {},
     readonly headers: Readonly<Record<string, string>> = {},
   ) {
@@ -36,18 +36,18 @@ const unknownUpload = () =>
 const wrongDigest = () =>
   new Refusal(400, 'DIGEST_INVALID', 'provided digest did not match uploaded content');
 
-/** One request about one repository. */
+/** A request for one repository. */
 interface Ask {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
   readonly repository: string;
-  /** What follows `blobs/`, `manifests/` or `uploads/`. */
+  /** The path after `blobs/`, `manifests/` or `uploads/`. */
   readonly what: string;
   readonly query: URLSearchParams;
 }
 
 export class Answers {
-  /** Refuses pulls without a login. */
+  /** If true, pulls without a login are rejected. */
   limited = false;
 
   constructor(
@@ -66,7 +66,7 @@ export class Answers {
       if (response.headersSent) response.destroy();
       else refuse(response, error);
     }
-    // What was not read would keep the connection busy.
+    // Drain the request: an unread body would keep the connection busy.
     request.resume();
   }
 
@@ -118,7 +118,7 @@ export class Answers {
     throw new Refusal(405, 'UNSUPPORTED', 'The operation is unsupported.');
   }
 
-  /** Everybody needs a token, if only one for nobody. */
+  /** Every client needs a token, even if only an anonymous one. */
   private userOf({ headers }: IncomingMessage): string {
     const token = /^Bearer (.+)$/.exec(headers.authorization ?? '')?.[1] ?? '';
     const user = this.accounts.holder(token);
@@ -217,7 +217,7 @@ export class Answers {
   }
 }
 
-/** The blobs that a manifest cannot do without, or the manifests of a list. */
+/** The digests of the blobs that a manifest requires, or of the manifests in a manifest list. */
 function digestsIn(bytes: Buffer): string[] {
   type Part = { readonly digest: string };
   try {
@@ -229,7 +229,7 @@ function digestsIn(bytes: Buffer): string[] {
     const digests = (manifests ?? [config, ...layers]).map(({ digest }) => digest);
     if (digests.every((digest) => DIGEST.test(digest))) return digests;
   } catch {
-    // Said below.
+    // Reported below.
   }
   throw new Refusal(400, 'MANIFEST_INVALID', 'manifest invalid');
 }

@@ -1,4 +1,4 @@
-/** The Hub as an engine asks it, over HTTP: what it takes, and what it refuses. */
+/** Tests for the Hub over HTTP, as an engine uses it: what it accepts and what it rejects. */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -40,13 +40,13 @@ async function push(user: string, repository: string, text: string, digest = dig
   return (await ask(user, 'PUT', `${place}?digest=${digest}`)).status;
 }
 
-it('makes an account of a new name, and then wants its password', () => {
+it('creates an account for a new name, then requires its password', () => {
   expect(accounts.admit({ name: 'alice', password: 'harbour' })).toBe(true);
   expect(accounts.admit({ name: 'alice', password: 'harbor' })).toBe(false);
   expect(accounts.admit({ name: '../x', password: 'harbour' })).toBe(false);
 });
 
-it('keeps what was pushed, for its own repository', async () => {
+it('stores pushed data for its own repository only', async () => {
   expect(await push('alice', 'alice/app', 'layer')).toBe(201);
   const layer = digestOf('layer');
   expect((await ask('', 'HEAD', `/v2/alice/app/blobs/${layer}`)).status).toBe(200);
@@ -56,7 +56,7 @@ it('keeps what was pushed, for its own repository', async () => {
   expect(await (await ask('', 'GET', `/v2/alice/other/blobs/${layer}`)).text()).toBe('layer');
 });
 
-it('gives an image by its tag, once all of it is there', async () => {
+it('serves an image by tag once it is complete', async () => {
   const config = { digest: digestOf('settings') };
   const manifest = JSON.stringify({ config, layers: [{ digest: digestOf('layer') }] });
   const place = '/v2/alice/app/manifests/1';
@@ -72,7 +72,7 @@ it('gives an image by its tag, once all of it is there', async () => {
   expect((await ask('', 'GET', `${place}-all`)).headers.get('content-type')).toBe(mediaType);
 });
 
-it('refuses what is wrong, of somebody else, too large or no name', async () => {
+it("rejects invalid data, other users' repositories, oversized uploads and invalid names", async () => {
   expect(await push('alice', 'alice/app', 'text', digestOf('another'))).toBe(400);
   expect(await push('bobby', 'alice/app', 'text')).toBe(403);
   expect(await push('', 'alice/app', 'text')).toBe(403);

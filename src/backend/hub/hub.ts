@@ -1,7 +1,7 @@
 /**
- * The Docker Hub of one cluster's LAN, where nothing else is: it holds the labs' images, and takes what the
- * cluster pushes. Engines find it under the real one's names (disk/etc/hosts) and trust its certificate, which
- * was made for them alone (seed.ts).
+ * The Docker Hub on a cluster's otherwise isolated LAN. It holds the labs' images and accepts the cluster's
+ * pushes. Engines find it under the real Docker Hub's hostnames (disk/etc/hosts) and trust its certificate,
+ * which was created just for them (seed.ts).
  */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server as HttpsServer } from 'node:https';
@@ -13,15 +13,15 @@ import { Answers } from './answers';
 import { Store } from './store';
 
 export interface HubPlan {
-  /** Keeps what the cluster pushes. */
+  /** The folder that stores the cluster's pushes. */
   readonly folder: string;
-  /** Images that are there from the start; '' for none. */
+  /** The folder of preloaded images; '' for none. */
   readonly library: string;
-  /** Folder of its certificate. */
+  /** The folder with its certificate. */
   readonly identity: string;
-  /** All that a cluster may push. */
+  /** The total size that a cluster may push. */
   readonly maxBytes?: number | undefined;
-  /** May push everywhere. */
+  /** An account that may push to any repository. */
   readonly librarian?: Credentials;
 }
 
@@ -49,7 +49,9 @@ export class Hub {
     });
   }
 
-  /** Down, it refuses connections; limited, it refuses pulls without a login. */
+  /**
+   * Sets the Hub's state. When down, it refuses connections. When limited, it rejects pulls without a login.
+   */
   async become(state: HubState): Promise<void> {
     this.answers.limited = state === 'limited';
     if (state === 'down') this.close();

@@ -1,7 +1,7 @@
 /**
- * What a registry keeps on its disk: blobs by their digest, and for each repository which blobs are its own
- * and what its tags point to. A cluster writes into a store of its own; what it has not is looked for in the
- * one that all clusters read, which holds the images of the labs.
+ * A registry's on-disk storage: blobs by digest and, for each repository, its blobs and its tags. A cluster
+ * writes to its own store. Lookups fall back to the read-only store that all clusters share, which holds the
+ * labs' images.
  */
 import { createHash, randomUUID, type Hash } from 'node:crypto';
 import {
@@ -19,20 +19,20 @@ import {
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 
-/** As docker/distribution reads a repository's name (reference/regexp.go). */
+/** Repository name syntax as in docker/distribution (reference/regexp.go). */
 const PART = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
 export const NAME = new RegExp(`^(?=.{1,255}$)${PART}(?:/${PART})*$`);
 export const TAG = /^\w[\w.-]{0,127}$/;
 export const DIGEST = /^sha256:[0-9a-f]{64}$/;
 
-/** A blob that is still coming. */
+/** A blob upload in progress. */
 interface Upload {
   readonly path: string;
   readonly hash: Hash;
   size: number;
 }
 
-/** Uploads at once; an engine has five for each push. */
+/** The maximum number of concurrent uploads. An engine uses five per push. */
 const UPLOADS_MAX = 200;
 
 export class StoreFull extends Error {}
@@ -41,7 +41,7 @@ export class Store {
   private readonly uploads = new Map<string, Upload>();
   private used: number;
 
-  /** `below` is a store that is only read. */
+  /** `below` is a read-only fallback store. */
   constructor(
     private readonly folder: string,
     private readonly below: string | undefined,
@@ -55,7 +55,7 @@ export class Store {
     this.used = readdirSync(blobs).reduce((sum, name) => sum + statSync(join(blobs, name)).size, 0);
   }
 
-  /** The size of a repository's blob; undefined where it has none of that digest. */
+  /** The size of a repository's blob; undefined if it has no blob with that digest. */
   sizeOf(repository: string, digest: string): number | undefined {
     if (this.find(this.markOf(repository, digest)) === undefined) return undefined;
     const path = this.find(blobPath(digest));
@@ -70,7 +70,7 @@ export class Store {
     return readFileSync(this.find(blobPath(digest))!, 'utf8');
   }
 
-  /** What a tag points to. */
+  /** The digest that a tag points to. */
   resolve(repository: string, tag: string): string | undefined {
     const path = this.find(join('repositories', repository, '_tags', tag));
     return path === undefined ? undefined : readFileSync(path, 'utf8');
@@ -80,7 +80,7 @@ export class Store {
     return this.list(join('repositories', repository, '_tags'));
   }
 
-  /** Every repository that somebody has pushed to. */
+  /** Every repository that has been pushed to. */
   repositories(at = ''): string[] {
     return this.list(join('repositories', at)).flatMap((name) => {
       if (name === '_tags') return [at];
@@ -97,7 +97,7 @@ export class Store {
     return id;
   }
 
-  /** How much of an upload has come; undefined where there is none. */
+  /** The bytes received so far for an upload; undefined if there is no such upload. */
   cameOf(id: string): number | undefined {
     return this.uploads.get(id)?.size;
   }
@@ -111,7 +111,7 @@ export class Store {
     this.used += bytes.length;
   }
 
-  /** Ends an upload; false where its bytes have another digest. */
+  /** Completes an upload. Returns false if its contents don't match the digest. */
   finish(id: string, repository: string, digest: string): boolean {
     const { path, hash, size } = this.uploads.get(id)!;
     this.uploads.delete(id);
@@ -131,12 +131,12 @@ export class Store {
     rmSync(path, { force: true });
   }
 
-  /** Makes a blob that the registry has a repository's own. */
+  /** Links an existing blob to a repository. */
   mark(repository: string, digest: string): void {
     this.write(this.markOf(repository, digest), '');
   }
 
-  /** Keeps a manifest and answers its digest. */
+  /** Stores a manifest and returns its digest. */
   putManifest(repository: string, tag: string | undefined, bytes: Uint8Array): string {
     const id = this.begin();
     this.append(id, bytes);

@@ -1,7 +1,8 @@
 /**
- * Who may use real clusters: whoever came by a link that was printed at the start, or by their own (roster.ts). A link's token is
- * changed for a signed cookie at once, so that it stands in no address afterwards; the cookie names the
- * member, whose cluster it is, and the role. Pages of other sites are refused by their Origin.
+ * Authentication for real clusters. Users join through a link printed at startup or through their personal
+ * link (roster.ts). A link's token is immediately exchanged for a signed cookie, so it doesn't stay in any
+ * URL. The cookie identifies the member, who owns the cluster, and the role. Cross-site requests are rejected
+ * by their Origin.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
@@ -21,13 +22,13 @@ const TOKEN_LENGTH = 22;
 const DAY_MS = 86_400_000;
 
 export class Access {
-  /** All follows from the secret and the roster: links and cookies outlive the backend's process. */
+  /** Everything is derived from the secret and the roster, so links and cookies survive a backend restart. */
   constructor(
     private readonly secret: Uint8Array,
     readonly roster = new Roster(),
   ) {}
 
-  /** Of the links that name nobody. */
+  /** The tokens of the shared, anonymous links. */
   get tokens(): Readonly<Record<Role, string>> {
     return {
       teacher: this.sign('link teacher').slice(0, TOKEN_LENGTH),
@@ -39,7 +40,9 @@ export class Access {
     return `${id}.${this.sign(`link ${id} ${link}`).slice(0, TOKEN_LENGTH)}`;
   }
 
-  /** The pupil whose token it is, or a new member; undefined if nobody gave it out, or it has ended. */
+  /**
+   * The student who owns the token, or a new member. Undefined if the token was never issued or has expired.
+   */
   join(token: string): Member | undefined {
     const student = this.roster.find(token.split('.')[0]!);
     const role = (['teacher', 'student'] as const).find((each) => same(this.tokens[each], token));
@@ -74,9 +77,9 @@ export class Access {
   }
 
   /**
-   * It lasts for a day, or as long as clusters do, also when the browser is closed. Links on other sites bring it
-   * along (Lax), or whoever clicks the class link twice would be somebody new; whatever changes something asks for
-   * the Origin.
+   * The session cookie. It lasts for a day, or as long as clusters do, even if the browser is closed. Links
+   * on other sites send it (Lax); otherwise someone who clicks the class link twice would become a new
+   * member. Every request that changes something checks the Origin.
    */
   cookie(member: Member, secure: boolean, clustersMs = 0): string {
     const age = Math.ceil(Math.max(DAY_MS, clustersMs) / 1000);
@@ -103,14 +106,14 @@ export class Access {
     return student ? Date.now() < student.terms.until : this.roster.open.isOpen;
   }
 
-  /** A cookie ends with the link that it was changed for. */
+  /** A cookie expires with the link that it was exchanged for. */
   private signatureOf({ id, role }: Member): string {
     const student = this.roster.find(id);
     const mark = student ? ` own ${student.link}` : this.openMark;
     return this.sign(`${role}.${id}${role === 'teacher' ? '' : mark}`);
   }
 
-  /** The first link for anybody has none: it is the one that earlier releases gave out. */
+  /** Empty for the first shared link, which is the one that earlier releases issued. */
   private get openMark(): string {
     const { link } = this.roster.open;
     return link === 0 ? '' : ` ${link}`;
@@ -129,15 +132,15 @@ function cookiesIn({ cookie = '' }: IncomingHttpHeaders): string[][] {
   });
 }
 
-/** Whose cluster a request is about: a teacher may name another member. */
+/** The owner of the cluster that a request refers to. A teacher may name another member. */
 export function ownerFor({ id, role }: Member, query: unknown): string {
   const { of: other } = query as { readonly of?: unknown };
   return role === 'teacher' && typeof other === 'string' ? other : id;
 }
 
 /**
- * Whether a request comes from a page of this very server. Only pages send an Origin. A proxy may have changed the
- * Host, so there the public address counts.
+ * Whether a request comes from a page of this server. Only pages send an Origin. A proxy may have rewritten
+ * the Host, so the public address is used behind one.
  */
 export function isOwnOrigin({ origin, host }: IncomingHttpHeaders, publicOrigin = ''): boolean {
   if (publicOrigin !== '') return origin === publicOrigin;

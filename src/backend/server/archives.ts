@@ -1,4 +1,7 @@
-/** An archive of images that was dropped onto the page goes to its engine as it comes: it may be larger than a message. */
+/**
+ * Streams an image archive that was dropped onto the page to its engine, because it may be too large for one
+ * message.
+ */
 import { request as ask, type IncomingMessage } from 'node:http';
 import type { FastifyInstance } from 'fastify';
 import type { Options } from '../options';
@@ -32,7 +35,8 @@ function load(socketPath: string, archive: IncomingMessage): Promise<IncomingMes
   return new Promise((resolve) => {
     const call = { method: 'POST', path: '/images/load?quiet=1', headers: { 'content-type': TAR } };
     const sent = ask({ socketPath, ...call }, resolve);
-    // An engine may refuse before all has come; the page has to get rid of the rest to hear it.
+    // An engine may reject the archive before it has all arrived. Drain the rest, because the page sees the
+    // response only after sending everything.
     sent.on('error', () => resolve(undefined)).on('close', () => archive.resume());
     archive.on('error', () => sent.destroy()).pipe(sent);
   });

@@ -1,4 +1,6 @@
-/** The audit log: one line of JSON for whatever a member did, and for what the backend did to a cluster. */
+/**
+ * The audit log: one JSON line for each action by a member, and for each action by the backend on a cluster.
+ */
 import { appendFileSync, renameSync, statSync } from 'node:fs';
 import { logFault } from '../faults';
 
@@ -12,7 +14,7 @@ export class Audit {
     this.written = statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   }
 
-  /** A full disk ends the log, not what it tells of. */
+  /** A full disk stops the logging, not the action being logged. */
   note(member: string, what: string, about = ''): void {
     try {
       this.write(member, what, about);

@@ -1,6 +1,6 @@
 /**
- * What a teacher may do with the class: list its clusters, end one, say something on all pages, and keep lists of
- * pupils. Looking into a cluster is its page's own WebSocket with `?of=ID` (http.ts).
+ * Teacher actions: list the class's clusters, end one, send an announcement to all pages, and manage student
+ * lists. Viewing a cluster uses the page's regular WebSocket with `?of=ID` (http.ts).
  */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { z } from 'zod';
@@ -37,7 +37,7 @@ interface Tools {
 
 export function serveClass(server: FastifyInstance, tools: Tools): void {
   const { access, clusters, audit, options } = tools;
-  /** Refuses everybody else, and what another site's page asks for. */
+  /** Rejects anyone but a teacher, and cross-site requests. */
   const only = async (request: FastifyRequest, reply: FastifyReply) => {
     const isTeacher = access.member(request.headers)?.role === 'teacher';
     const isOwn = request.method === 'GET' || isOwnOrigin(request.headers, options.public);

@@ -1,20 +1,23 @@
-/** What the doors need of whoever has clusters for members: rooms of their own, or one swarm for all. */
+/**
+ * The interface between the HTTP server and the provider of members' clusters, which is either one cluster
+ * per member or one swarm for all.
+ */
 import type { ClassList, RealBackend } from '../../host';
 import type { RealCluster } from '../engine/cluster';
 import type { Role } from './access';
 import type { PageSession } from './page-link';
 
-/** A page that looks at a cluster. */
+/** A page that is viewing a cluster. */
 export interface Listener {
-  /** The address that it came from. */
+  /** The page's remote address. */
   readonly from: string;
-  /** A sentence to show; '' takes it away. */
+  /** Shows a notice; '' removes it. */
   notice(text: string): void;
   ended(why: string): void;
 }
 
 export interface Clusters {
-  /** What the page is told, before it asks for a cluster. */
+  /** The backend description sent to the page before it requests a cluster. */
   kindFor(role: Role | undefined): RealBackend;
   /** The member's own session, for one page. */
   of(member: string, listener: Listener, role: Role): PageSession & { leave(): void };
@@ -24,11 +27,11 @@ export interface Clusters {
   readonly waiting: number;
   readonly started: number;
   memoryBytes(): number;
-  // Where members have clusters of their own:
-  /** What each may fill of this host's disk. */
+  // Only when members have their own clusters:
+  /** Each cluster's quota on this host's disk. */
   readonly diskBytes?: number | undefined;
   lookInto?(member: string, listener: Listener): PageSession & { leave(): void };
-  /** As this teacher sees it. */
+  /** The class list as this teacher sees it. */
   list?(teacher: string): ClassList;
   announce?(text: string): void;
   end?(member: string, why: string): Promise<void>;

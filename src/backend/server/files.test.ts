@@ -9,10 +9,10 @@ import { filesOf } from './files';
 
 const folder = mkdtempSync(join(tmpdir(), 'files-'));
 afterAll(() => rmSync(folder, { recursive: true }));
-// Machines have the tar of a Linux host.
+// Nodes use a Linux host's tar.
 const onLinux = it.runIf(process.platform === 'linux');
 
-/** Machines that are folders. */
+/** A fake cluster whose nodes are folders. */
 function clusterOf(names: readonly string[], wrap = (command: readonly string[]) => command) {
   for (const name of names) mkdirSync(join(folder, name, 'root'), { recursive: true });
   const machine = (name: string) => ({

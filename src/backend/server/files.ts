@@ -1,16 +1,22 @@
-/** "Save my files": the home folders of all machines of a cluster in one archive, before its time is up. */
+/**
+ * "Save my files": one archive with the home folders of all of a cluster's nodes, to download before the
+ * cluster expires.
+ */
 import { spawn } from 'node:child_process';
 import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { RealCluster } from '../engine/cluster';
 import { DETACHED, endProgram } from '../cluster/command';
 
-/** What ends a tar archive: two blocks of zeros. */
+/** The tar end-of-archive marker: two blocks of zeros. */
 const END = Buffer.alloc(1024);
-/** tar goes on past files that change or cannot be read, and ends with 1 or 2. */
+/** tar continues past files that change or can't be read, and then exits with code 1 or 2. */
 const WHOLE_CODES = [0, 1, 2];
 
-/** A .tar.gz with a folder for each machine that is on. It breaks off with an error rather than end well without a part. */
+/**
+ * A .tar.gz with a folder for each node that is powered on. The stream fails with an error rather than finish
+ * with a part missing.
+ */
 export function filesOf(cluster: Pick<RealCluster, 'nodes' | 'machine'>): Readable {
   async function* parts() {
     for (const { name, frozen } of cluster.nodes) {
@@ -21,11 +27,11 @@ export function filesOf(cluster: Pick<RealCluster, 'nodes' | 'machine'>): Readab
     }
     yield END;
   }
-  // Who reads it hears of the error.
+  // The stream's reader receives the error.
   return pipeline(parts, createGzip({ level: 1 }), () => undefined);
 }
 
-/** What tar writes, but for its end. */
+/** tar's output without the end-of-archive marker. */
 async function* entriesOf([program, ...words]: readonly string[]): AsyncGenerator<Buffer> {
   const tar = spawn(program!, words, {
     stdio: ['ignore', 'pipe', 'ignore'],

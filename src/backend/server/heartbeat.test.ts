@@ -12,7 +12,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** A server with a page that is awake and one that sleeps; each with the server's end of its socket. */
+/** Starts a server with one responsive page and one sleeping page, each with the server's end of its socket. */
 async function meet() {
   const server = fastify();
   await server.register(websocket, { preClose: partWithAll });
@@ -33,7 +33,7 @@ async function meet() {
   return { server, awake, asleep, ends };
 }
 
-it('hangs up on who does not answer for long, and on nobody else', async () => {
+it('disconnects only pages that stay unresponsive', async () => {
   const { server, awake, asleep, ends } = await meet();
   const left = once(ends[1]!, 'close');
   for (let round = 0; round < 3; round++) {
@@ -48,7 +48,7 @@ it('hangs up on who does not answer for long, and on nobody else', async () => {
   await server.close();
 });
 
-it('ends without waiting for who sleeps', async () => {
+it('shuts down without waiting for a sleeping page', async () => {
   const { server, awake, asleep } = await meet();
   const told = once(awake, 'close');
   const closed = server.close();

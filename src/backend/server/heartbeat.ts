@@ -1,14 +1,15 @@
 /**
- * Whether pages are still there. A laptop that went to sleep closes nothing, and a proxy hangs up where nobody
- * says anything for a minute; so each page is pinged, as RFC 6455 has it, and browsers answer by themselves.
+ * WebSocket heartbeats. A laptop that goes to sleep doesn't close its connections, and a proxy drops
+ * connections that are idle for a minute. So each page is pinged as in RFC 6455, and browsers reply
+ * automatically.
  */
 import type { FastifyInstance } from 'fastify';
 import type { WebSocket } from 'ws';
 
 const PING_MS = 30_000;
-/** A ping may wait behind much that the page has to read first. */
+/** A ping may be queued behind a lot of data that the page has to read first. */
 const UNANSWERED_MAX = 2;
-/** For the page's own goodbye, when the backend ends. */
+/** Time for the page to finish the closing handshake when the backend shuts down. */
 const GOODBYE_MS = 1000;
 
 export function keepAlive(socket: WebSocket): void {
@@ -21,7 +22,7 @@ export function keepAlive(socket: WebSocket): void {
   socket.on('close', () => clearInterval(timer));
 }
 
-/** Closes all, and does not wait for who sleeps. */
+/** Closes all sockets without waiting for sleeping pages. */
 export function partWithAll(this: FastifyInstance, done: () => void): void {
   const { clients } = this.websocketServer;
   for (const client of clients) client.close(1001);

@@ -1,4 +1,4 @@
-/** The backend's doors over TLS, as a class meets them, without engines behind them. */
+/** Tests for the backend's HTTP server over TLS, as a class uses it, with no engines behind it. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request, type RequestOptions } from 'node:https';
@@ -38,7 +38,7 @@ const clusters = {
   ),
 } as unknown as Clusters;
 
-/** A certificate for this very name, as a school would give one. */
+/** Creates a certificate for this hostname, as a school would provide. */
 function certify(): { cert: string; key: string } {
   const key = newKey(new RandomStream(3, 'doors'), 'ec');
   const name = nameBytes([['CN', 'localhost']]);
@@ -86,21 +86,21 @@ function connect(cookie: string, path: string, origin?: string): Promise<number>
   const options = { headers, rejectUnauthorized: false };
   const socket = new WebSocket(`wss://localhost:${port}${path}`, options);
   return new Promise((resolve) => {
-    // Whoever is not wanted hears that before the echo.
+    // A rejected client is disconnected before the pong arrives.
     socket.on('open', () => socket.ping());
     socket.on('pong', () => socket.close(1000));
     socket.on('close', resolve);
   });
 }
 
-it('tires of wrong links, but never of a right one from the same address', async () => {
+it('rate-limits invalid links, but never a valid one from the same address', async () => {
   const codes: unknown[] = [];
   for (let i = 0; i < 11; i++) codes.push((await ask(`/?join=wrong${i}`)).statusCode);
   expect(codes).toEqual([...Array.from({ length: 10 }, () => 403), 429]);
   await enter('student');
 });
 
-it("lets a teacher, and nobody else, have a say in the class' clusters", async () => {
+it("lets only a teacher manage the class's clusters", async () => {
   const [teacher, student] = [await enter('teacher'), await enter('student')];
   const origin = `https://localhost:${port}`;
   const headers = { origin, 'content-type': 'application/json' };
@@ -123,7 +123,7 @@ it("lets a teacher, and nobody else, have a say in the class' clusters", async (
   expect(ended).toHaveBeenCalledWith('ab12');
 });
 
-it('leads to a cluster of another member only for a teacher', async () => {
+it("lets only a teacher connect to another member's cluster", async () => {
   const origin = `https://localhost:${port}`;
   await connect(await enter('student'), '/cluster?of=ab12', origin);
   expect(guest).not.toHaveBeenCalled();
@@ -133,14 +133,14 @@ it('leads to a cluster of another member only for a teacher', async () => {
   expect(await connect(await enter('teacher'), '/cluster', 'https://localhost:1')).toBe(1008);
 });
 
-it('knows who comes again by the link on another site, which can do nothing itself', async () => {
+it("recognizes a member who returns through a link on another site, which can't act by itself", async () => {
   const first = await ask(`/?join=${access.tokens.teacher}`);
   const [given = ''] = first.headers['set-cookie'] ?? [];
   expect(given).toMatch(/; Max-Age=86400; HttpOnly; SameSite=Lax; Secure$/);
   const cookie = given.split(';')[0]!;
   const again = await ask(`/?join=${access.tokens.teacher}`, { headers: { cookie } });
   expect(again.headers['set-cookie']).toEqual([given]);
-  // Whatever changes something is in this list.
+  // This list has every request that changes something.
   const changes = [
     ['POST', '/class/announcement'],
     ['POST', '/class/pupils'],
@@ -160,7 +160,7 @@ it('knows who comes again by the link on another site, which can do nothing itse
   for (const each of [said, ended, own]) expect(each).not.toHaveBeenCalled();
 });
 
-it('gives pupils links of their own, which end', async () => {
+it('gives students personal links that expire', async () => {
   const origin = `https://localhost:${port}`;
   const order = async (cookie: string, body: object) => {
     const headers = { origin, cookie, 'content-type': 'application/json' };
@@ -173,7 +173,7 @@ it('gives pupils links of their own, which end', async () => {
   expect((await ask('/class/pupils', { headers: { cookie: anybody } })).statusCode).toBe(403);
   expect(await order(teacher, { ...add, terms: { until: 1, machines: 0 } })).toBe(400);
   expect(await order(teacher, add)).toBe(200);
-  // One after the other, in one browser.
+  // The links are opened one after another in the same browser.
   let cookie = anybody;
   for (const pupil of access.roster.pupils) {
     const { headers } = await ask(`/?join=${access.tokenOf(pupil)}`, { headers: { cookie } });
@@ -218,7 +218,7 @@ it('keeps the identity of a teacher who tries the other links', async () => {
   expect(await open(teacher)).toEqual(self);
 });
 
-test('a cluster tells its pages of its end, its teacher and what is said to all', () => {
+test('a cluster notifies its pages of its end, a watching teacher and announcements', () => {
   const held = new Session('ab12', 4, Promise.resolve({ nodes: [] } as unknown as ManagedCluster));
   const told: string[] = [];
   const page = (into: string[]) => ({

@@ -1,6 +1,6 @@
 /**
- * The backend's doors: the page, its WebSocket, `/healthz` and `/metrics`. Everything that is about real
- * clusters wants the cookie of a member; the page itself is no secret.
+ * The backend's HTTP endpoints: the page, its WebSocket, `/healthz` and `/metrics`. Everything involving real
+ * clusters requires a member's cookie; the page itself is public.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ export interface HttpSetup {
   readonly audit: Audit;
 }
 
-/** Failed joins of one address in a minute. */
+/** The maximum number of failed joins per address per minute. */
 const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
 const ENDED = 'This link is not valid any more. Ask for a new one.';
@@ -39,7 +39,7 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
   const { options, page } = setup;
   const { cert, key } = options;
   const tls = cert === '' ? null : { cert: readFileSync(cert), key: readFileSync(key) };
-  // Who asks is what a proxy on this host says; without one, anybody could say it.
+  // Trust the client address reported by a proxy on this host. Without a proxy, anyone could forge it.
   const trustProxy = options.public === '' ? false : 'loopback';
   const server = fastify({
     https: tls,
@@ -74,7 +74,7 @@ export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance
   return server;
 }
 
-/** The page is told that there is a backend, so that it offers real engines. */
+/** Tells the page that there is a backend, so that it offers real engines. */
 function servePage(server: FastifyInstance, setup: HttpSetup): void {
   const { page, access, audit, options, clusters } = setup;
   const text = readFileSync(join(page, 'index.html'), 'utf8');
@@ -92,7 +92,7 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
     if (token === undefined) return index(request, reply);
     const member = access.join(token);
     if (!member) {
-      // A class shares one address: a right link opens whatever others typed.
+      // A class shares one address, so a valid link works no matter how often others have failed.
       const failed = (failures.get(request.ip) ?? 0) + 1;
       failures.set(request.ip, failed);
       return failed > JOINS_MAX
@@ -163,7 +163,7 @@ function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): v
 function serveState(server: FastifyInstance, { access, clusters, options }: HttpSetup): void {
   server.get('/healthz', () => ({ ok: true, sessions: clusters.open.size }));
   server.get('/metrics', async (request, reply) => {
-    // Behind a proxy everybody may seem to be here.
+    // Behind a proxy, every request may appear to be local.
     const isHere = options.public === '' && ['127.0.0.1', '::1'].includes(request.ip);
     const token = /^Bearer (.+)$/.exec(request.headers.authorization ?? '')?.[1] ?? '';
     const member = access.member(request.headers) ?? access.join(token);

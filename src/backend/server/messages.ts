@@ -1,4 +1,4 @@
-/** What may come from a page, checked before anything believes it. */
+/** Schemas for messages from the page, which are validated before anything trusts them. */
 import { z } from 'zod';
 import { fromJson } from '../../lib/base';
 import type { ToCluster } from '../../host';
@@ -47,11 +47,11 @@ const toBackend = z.union([
   z.object({ call: z.number().int(), name: z.string(), args: z.array(z.unknown()) }),
 ]);
 
-/** What a message is about, even if the rest of it cannot be read. */
+/** The subject of a message, extracted even if the rest can't be parsed. */
 const subject = z.union([z.object({ call: name }), z.object({ terminal: name })]);
 export type Subject = z.infer<typeof subject>;
 
-/** One of a batch that cannot be carried out. */
+/** An invalid message in a batch. */
 export interface Unreadable {
   readonly kind: 'unreadable';
   readonly about: Subject;
@@ -62,7 +62,7 @@ export type PageMessage =
   | { readonly batch: readonly (ToCluster | Unreadable)[] }
   | { readonly call: number; readonly name: string; readonly args: readonly unknown[] };
 
-/** Arguments of the calls that real clusters answer. */
+/** Argument schemas for the calls that real clusters support. */
 export const CALLS = {
   start: z.tuple([
     z.object({ scenario: z.object({ nodes: z.number().int().min(1).max(1000) }).loose() }).loose(),
@@ -76,7 +76,7 @@ export const CALLS = {
   writeFile: z.tuple([name, z.string().startsWith('/').max(4096), bytes, z.number().int()]),
 } as const;
 
-/** The arguments of a call; throws a sentence about what is wrong with them. */
+/** Parses a call's arguments. Throws a message that describes what is wrong with them. */
 export function readArguments<N extends keyof typeof CALLS>(
   call: N,
   args: readonly unknown[],
@@ -97,7 +97,7 @@ function readOne(message: unknown): ToCluster | Unreadable {
   return { kind: 'unreadable', about: subject.parse(message), why: problem(error) };
 }
 
-/** The message in a text; undefined if it is none that a page of ours would send. */
+/** Parses a message. Returns undefined if it isn't one that our page would send. */
 export function readMessage(text: string): PageMessage | undefined {
   try {
     const message = toBackend.parse(fromJson(text));

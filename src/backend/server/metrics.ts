@@ -1,4 +1,4 @@
-/** What `/metrics` answers, in Prometheus' text format. */
+/** The `/metrics` response, in the Prometheus text format. */
 import type { Options } from '../options';
 import type { Clusters } from './clusters';
 

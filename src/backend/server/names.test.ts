@@ -54,7 +54,7 @@ it.each([
   ['"Ada\nGrace"', 'The quotes around "Ada" span several lines'],
   [Buffer.from('\uFEFFAda\r\n', 'utf16le').toString(), 'UTF-16'],
   [Buffer.from('Ada\nZoë', 'latin1').toString(), 'Line 2 has a character'],
-])('refuses %j', (text, message) => {
+])('rejects %j', (text, message) => {
   expect(() => readNames(text)).toThrow(message);
 });
 

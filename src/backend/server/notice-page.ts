@@ -1,4 +1,4 @@
-/** A page with one sentence, for who came to a door that does not open. */
+/** A one-sentence error page for visitors who are denied access. */
 import type { FastifyReply } from 'fastify';
 
 const STYLE =
@@ -6,7 +6,7 @@ const STYLE =
   'font:18px/1.5 system-ui,sans-serif;background:light-dark(#fbfaf7,#0e1620);color:light-dark(#14202b,#e8edf2)}' +
   'b{color:light-dark(#b83a14,#ff7a52)}p{margin:0;max-width:44ch}';
 
-/** `text` is ours, never what somebody sent. */
+/** `text` is always our own, never user input. */
 export function turnAway(reply: FastifyReply, status: number, text: string): FastifyReply {
   const head = `<meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>Drydock</title>`;
   const page = `<!doctype html><html lang="en">${head}<style>${STYLE}</style><b>Drydock</b><p>${text}</p>`;

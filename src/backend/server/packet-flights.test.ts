@@ -6,7 +6,7 @@ const talk = (port: Talk['port'], packets: number, ofManagers = false): Talk => 
   ...{ from: 'node1', to: 'node2', port, packets, ofManagers },
 });
 
-test('what was said since the look before is drawn, one message a sender, receiver and port', () => {
+test('traffic since the last poll is drawn as one message per sender, receiver and port', () => {
   const seen = new PacketFlights();
   expect(seen.since([talk(7946, 40)], 0).flights).toEqual([]);
   const { flights, traffic } = seen.since(

@@ -1,6 +1,6 @@
 /**
- * Real packets as the page draws messages: for each second one of a sender, a receiver and a port, with the
- * number of packets as its label.
+ * Converts real packets into the messages that the page draws: one per second for each sender, receiver and
+ * port, labeled with the packet count.
  */
 import { SECOND_US } from '../../lib/base';
 import type { Channel } from '../../api';
@@ -14,8 +14,7 @@ export const NO_TRAFFIC: RawUpdate['traffic'] = {
   control: 0,
   request: 0,
 };
-/** Between two looks, in microseconds. */
-/** Long enough to be seen. */
+/** A message's time in flight, long enough to be visible. */
 const ON_ITS_WAY_US = 1000;
 
 function channelOf({ port, ofManagers }: Talk): Channel {
@@ -28,7 +27,7 @@ export class PacketFlights {
   private before: ReadonlyMap<string, number> | undefined;
   private lastId = 0;
 
-  /** What was said since the look before, to be drawn over the second to come; and how much of it. */
+  /** The traffic since the last poll, as messages to draw over the next second and as totals. */
   since(talks: readonly Talk[], now: number): Pick<RawUpdate, 'flights' | 'traffic'> {
     const { before } = this;
     const key = ({ from, to, port }: Talk) => `${from} ${to} ${port}`;

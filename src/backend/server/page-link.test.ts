@@ -1,4 +1,4 @@
-/** Pages at the backend's door, with terminals of this host and an engine that is a plain server. */
+/** Tests for pages connected to the backend, using this host's terminals and a plain server as the engine. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -23,13 +23,13 @@ const folder = mkdtempSync(join(tmpdir(), 'page-link-'));
 const socket = join(folder, 'api.sock');
 const access = new Access(new Uint8Array(32));
 const engine = createServer((asked, answer) => answer.end(`${asked.method} ${asked.url}`));
-/** Says that it runs, and reads nothing. */
+/** A program that reports that it is running and never reads its input. */
 const DEAF = ['sh', '-c', 'stty -icanon -echo; echo ready; exec sleep 1000'];
 const machine = {
   ...{ power: 'on', socket },
   openTerminal: (cols: number, rows: number) => openPty(DEAF, cols, rows),
 };
-/** Its shell has ended, but nobody has told the page's link. */
+/** A terminal whose shell has exited, but the page's link hasn't been notified yet. */
 let tellLate: () => void;
 const late = new Promise<void>((resolve) => (tellLate = resolve));
 const ended = {
@@ -89,7 +89,7 @@ type Told = Exclude<FromBackend, { batch: unknown }> | FromCluster;
 class Page {
   private readonly told: Told[] = [];
   private wake: () => void = () => undefined;
-  /** Why it was turned away. */
+  /** The reason it was rejected. */
   reason: string | undefined;
   private readonly socket = new WebSocket(`ws://${host}/cluster`, {
     headers: {
@@ -115,7 +115,7 @@ class Page {
     return page;
   }
 
-  /** Characters of terminals that nobody has heard yet. */
+  /** The number of terminal characters that haven't been consumed yet. */
   get waiting(): number {
     const texts = this.told.map((each) => ('data' in each ? each.data.length : 0));
     return texts.reduce((sum, length) => sum + length, 0);
@@ -129,7 +129,7 @@ class Page {
     this.say(toJson({ batch }));
   }
 
-  /** The first message of that kind which nobody has heard yet; undefined if it was turned away. */
+  /** The first unconsumed message of that kind; undefined if the page was rejected. */
   async hear(isIt: (message: Told) => boolean): Promise<Told | undefined> {
     for (;;) {
       const at = this.told.findIndex(isIt);
@@ -152,7 +152,7 @@ const isKind = (kind: FromCluster['kind']) => (message: Told) =>
 
 const BODY = { headers: {}, body: new Uint8Array() };
 
-it('answers others while a program does not read what was pasted', async () => {
+it("keeps serving others while a program doesn't read a paste", async () => {
   const page = await Page.open();
   const shell = { node: 'node1', terminal: 't1' };
   page.post({ kind: 'terminal-open', ...shell, cols: 80, rows: 24 });
@@ -165,7 +165,7 @@ it('answers others while a program does not read what was pasted', async () => {
   await Promise.all([page.close(), other.close()]);
 });
 
-it('holds back what a page has not drawn', async () => {
+it('holds back output until the page has rendered what it got', async () => {
   const page = await Page.open();
   const shell = { node: 'node3', terminal: 't1' };
   page.post({ kind: 'terminal-open', ...shell, cols: 80, rows: 24 });
@@ -176,7 +176,7 @@ it('holds back what a page has not drawn', async () => {
     length += told.data.length;
   };
   while (length < 32_768) await more();
-  // Much could have come meanwhile: the next message is the last of these answers.
+  // Make many round trips, so that a lot of output could have arrived in the meantime.
   for (let call = 1; call <= 200; call++) {
     page.say(toJson({ call, name: 'stop', args: [] }));
     await page.hear((each) => 'answer' in each && each.answer === call);
@@ -188,7 +188,7 @@ it('holds back what a page has not drawn', async () => {
   await page.close();
 });
 
-it('goes on after a gap, with a new shell', async () => {
+it('resumes after a disconnect with a new shell', async () => {
   const cookie = access.cookie({ id: 'a1', role: 'student' }, false).split(';')[0]!;
   const sockets: WebSocket[] = [];
   const open = (address: string) => {
@@ -217,7 +217,7 @@ it('goes on after a gap, with a new shell', async () => {
   const ping = { method: 'GET', path: '/_ping', ...BODY };
   expect((await page.look('node1', ping)).status).toBe(200);
   expect(failed).not.toHaveBeenCalled();
-  // What has ended is not begun again.
+  // A cluster that has ended isn't restarted.
   const told = new Promise((resolve) => failed.mockImplementation(resolve));
   listener.ended('Its time was up');
   expect(await told).toBe('Its time was up');
@@ -229,7 +229,7 @@ it('goes on after a gap, with a new shell', async () => {
   await page.stop();
 });
 
-it('says what is wrong with a request, and answers the next one', async () => {
+it('reports what is wrong with a request, and answers the next one', async () => {
   const page = await Page.open();
   const ask = (call: string, path: string): ToCluster => {
     return { kind: 'api-request', node: 'node1', call, request: { method: 'GET', path, ...BODY } };
@@ -251,7 +251,7 @@ it('says what is wrong with a request, and answers the next one', async () => {
   await page.close();
 });
 
-it('lets a window be resized whose shell has ended', async () => {
+it('allows resizing a terminal whose shell has exited', async () => {
   const page = await Page.open();
   const shell = { node: 'node2', terminal: 't1', cols: 80, rows: 24 };
   page.post({ kind: 'terminal-open', ...shell });
@@ -264,7 +264,7 @@ it('lets a window be resized whose shell has ended', async () => {
 
 const REQUEST = { method: 'GET', path: '/_ping', ...BODY };
 const SIZE = { cols: 80, rows: 24 };
-/** One of each that a page sends. */
+/** One example of each message that a page sends. */
 const MESSAGES: readonly object[] = [
   { kind: 'terminal-open', node: 'node1', terminal: 't1', ...SIZE },
   { kind: 'terminal-data', node: 'node1', terminal: 't1', data: 'ls\r' },
@@ -295,7 +295,7 @@ const ODD: readonly unknown[] = [
   ],
 ];
 
-/** The same with something odd in one place, at any depth. */
+/** Returns a copy with one invalid value, at any depth. */
 function spoil(value: unknown, random: RandomStream): unknown {
   const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
   if (keys.length === 0 || value instanceof Uint8Array || random.below(4) === 0) {
@@ -306,7 +306,7 @@ function spoil(value: unknown, random: RandomStream): unknown {
   return Object.assign(copy, { [key]: spoil((value as Record<string, unknown>)[key], random) });
 }
 
-it('outlives messages that are wrong in any place', async () => {
+it('survives messages with an invalid value in any position', async () => {
   takeFaults();
   const random = new RandomStream(7, 'messages');
   let page = await Page.open();

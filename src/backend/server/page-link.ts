@@ -1,6 +1,6 @@
 /**
- * One page at its WebSocket: terminals, Engine API exchanges, calls, and an update of what changed about ten
- * times a second. Several pages may look at one room.
+ * One page's WebSocket connection: terminals, Engine API exchanges, calls, and state updates about ten times
+ * a second. Several pages can view the same cluster.
  */
 import type { IPty } from '@lydell/node-pty';
 import { toJson } from '../../lib/base';
@@ -24,39 +24,39 @@ import { endProgram } from '../cluster/command';
 import { readArguments, readMessage, type Subject, type Unreadable } from './messages';
 import { NO_TRAFFIC, PacketFlights } from './packet-flights';
 
-/** What a page needs to know of its session. */
+/** The session interface that a page needs. */
 export interface PageSession {
-  /** The room, once it stands. */
+  /** Resolves to the cluster once it is ready. */
   cluster(nodes: number): Promise<RealCluster>;
-  /** The user did something. */
+  /** Records user activity. */
   touch(what: string): void;
-  /** Milliseconds since it began. */
+  /** Milliseconds since the session started. */
   ageMs(): number;
 }
 
-/** The page's socket, as far as it is used here. */
+/** The subset of the page's socket that is used here. */
 export interface PageSocket {
   send(text: string): void;
   close(code: number, reason: string): void;
 }
 
 const UPDATE_MS = 100;
-/** With nothing to tell, the page still hears the clock so often. */
+/** When nothing changes, the page still gets a clock update at this interval. */
 const IDLE_UPDATES = 10;
 const TERMINALS_MAX = 40;
 const EXCHANGES_MAX = 200;
-/** Packets are counted, and requests looked for, so often. */
+/** The interval for counting packets and polling for requests. */
 const PACKETS_MS = 1000;
-/** Requests are looked for as long as this after somebody typed: each look costs every machine a program. */
+/** How long to poll for requests after someone types. Each poll runs a program on every node. */
 const REQUESTS_US = 15_000_000;
 
 export class PageLink {
   private cluster: RealCluster | undefined;
-  /** What came before the room stood. */
+  /** Messages that arrived before the cluster was ready. */
   private early: ToCluster[] = [];
   private readonly source = new ScreenSource();
   private readonly terminals = new Map<string, IPty>();
-  /** A terminal that prints faster than the page draws waits. */
+  /** Flow control: a terminal that prints faster than the page renders is paused. */
   private readonly flowControl = new FlowControl();
   private readonly exchanges = new Map<string, ApiExchange>();
   private inputs: LoggedInput[] = [];
@@ -72,7 +72,7 @@ export class PageLink {
   private seen: ReturnType<PacketFlights['since']> | undefined;
   private readonly requests = new RequestFinder();
   private hops: XrayEvent[] = [];
-  /** The last Return key on each machine, by which its requests are explained. */
+  /** The last Return key press on each node, which its requests are attributed to. */
   private readonly returns = new Map<string, LoggedInput>();
 
   constructor(
@@ -90,7 +90,7 @@ export class PageLink {
     else void this.answer(message.call, message.name, message.args);
   }
 
-  /** What cannot be done ends what it is about, not the page. */
+  /** A failure ends only the call or terminal that the message is about, not the page's connection. */
   private attempt(message: ToCluster | Unreadable): void {
     if (message.kind === 'unreadable') return this.refuse(message.about, message.why);
     try {
@@ -262,7 +262,7 @@ export class PageLink {
     try {
       this.terminals.get(terminal)?.resize(cols, rows);
     } catch {
-      // Its shell has just ended, which the page hears next.
+      // The shell has just exited, and the page is about to be notified.
     }
   }
 
@@ -296,7 +296,7 @@ export class PageLink {
     this.note(node, data.includes('\r') ? 'return' : 'keys', `type ${JSON.stringify(data)}`);
   }
 
-  /** An outside input, as the page's timeline shows it. */
+  /** Logs an external input for the page's timeline. */
   private note(node: string, kind: LoggedInput['kind'], label: string): void {
     const at = this.session.ageMs() * 1000;
     const input = { id: ++this.lastInput, at, kind, node, label };
@@ -334,7 +334,7 @@ export class PageLink {
     this.tell({ kind: 'update', update: { clock, nodes, links, patches, ...rest } });
   }
 
-  /** Again and again, while the page is there and the LAN can be looked at. */
+  /** Polls for as long as the page is connected and the LAN can be inspected. */
   private async lookAtPackets(cluster: RealCluster): Promise<void> {
     const talks = await cluster.packets?.().catch(() => undefined);
     if (!talks || this.isClosed) return;

@@ -1,4 +1,7 @@
-/** The doors behind a proxy with the lines of nginx's manual: it asks from this host, and by another name. */
+/**
+ * Tests for the server behind a proxy configured as in the nginx manual: it connects from this host and uses
+ * a different hostname.
+ */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { request, type IncomingMessage } from 'node:http';
@@ -47,7 +50,7 @@ async function enter(role: 'teacher' | 'student'): Promise<string> {
   return cookie.split(';')[0]!;
 }
 
-it('lets pages of the public address in, and no other', async () => {
+it('accepts only pages from the public address', async () => {
   const cookie = await enter('student');
   const connect = async (origin: string) => {
     const headers = { cookie, origin, 'x-forwarded-for': '192.0.2.7' };
@@ -64,7 +67,7 @@ it('lets pages of the public address in, and no other', async () => {
   expect(site).toMatch(/^https:\/\/drydock\.example:\d+\/$/);
 });
 
-it('tells its numbers to the teacher alone', async () => {
+it('serves its metrics only to the teacher', async () => {
   const bearer = (role: 'teacher' | 'student') => ({
     authorization: `Bearer ${access.tokens[role]}`,
   });

@@ -22,7 +22,7 @@ function classOfAda(roster = new Roster()) {
   return { roster, access, id, opens, headersOf };
 }
 
-it('ends a link and its cookies at their time, and lets them last longer', () => {
+it('expires a link and its cookies on time, and can extend them', () => {
   const { roster, id, opens } = classOfAda();
   expect(opens()).toEqual([id, id]);
   vi.setSystemTime(10 * HOUR_MS);
@@ -31,7 +31,7 @@ it('ends a link and its cookies at their time, and lets them last longer', () =>
   expect(opens()).toEqual([id, id]);
 });
 
-it.each(['renew', 'remove'] as const)('ends them at once by %s', (verb) => {
+it.each(['renew', 'remove'] as const)('revokes them immediately with %s', (verb) => {
   const { roster, access, id, opens } = classOfAda();
   roster[verb]([id]);
   expect(opens()).toEqual([undefined, undefined]);
@@ -39,7 +39,7 @@ it.each(['renew', 'remove'] as const)('ends them at once by %s', (verb) => {
   expect(members).toEqual(verb === 'renew' ? [id] : []);
 });
 
-it('closes the link for anybody for good, and no other', () => {
+it('closes the shared link permanently, and no other link', () => {
   const { roster, access, id, opens, headersOf } = classOfAda();
   const { student, teacher } = access.tokens;
   const [anybody, head] = [student, teacher].map((token) => headersOf(access.join(token)!));
@@ -51,7 +51,7 @@ it('closes the link for anybody for good, and no other', () => {
   expect(access.join(access.tokens.student)?.role).toBe('student');
 });
 
-it('counts the time of each pupil, also over a restart', () => {
+it("tracks each student's time, including across a restart", () => {
   const path = join(folder, 'pupils.json');
   const { roster, id } = classOfAda(new Roster(path));
   roster.add('7b', ['Ada', 'Bob'], { until: HOUR_MS });

@@ -1,4 +1,7 @@
-/** The pupils whom a teacher has named, in lists, with what each may use. Kept in a file of the state folder. */
+/**
+ * The roster: the students that a teacher has named, grouped in lists, with each one's quota. Stored in a
+ * file in the state folder.
+ */
 import { randomBytes } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
@@ -9,7 +12,7 @@ import { writeWhole } from '../cluster/handover';
 export const TERMS = z.strictObject({
   until: z.number().int().positive().max(8.64e15),
   machines: z.number().int().min(1).max(7).optional(),
-  // With less, the images of the labs have no room.
+  // The labs' images don't fit in less.
   diskBytes: z
     .number()
     .min(2 ** 30)
@@ -23,20 +26,20 @@ const STUDENT = z.object({
   list: z.string(),
   terms: TERMS,
   usedMs: z.number(),
-  /** Counts the links that were given out; only the last one opens. */
+  /** Counts the links issued so far. Only the latest one works. */
   link: z.number().int(),
 });
 
 const BOOK = z.object({
   pupils: z.array(STUDENT),
-  /** The link for anybody. */
+  /** The shared link. */
   open: z.object({ isOpen: z.boolean(), link: z.number().int() }),
 });
 
 export type Student = z.infer<typeof STUDENT>;
 type Book = z.infer<typeof BOOK>;
 
-/** When a pupil's cluster has to go off, and what is said then. */
+/** The time when a student's cluster must be powered off, and the message to show then. */
 export interface Deadline {
   readonly at: number;
   readonly why: string;
@@ -44,7 +47,7 @@ export interface Deadline {
 
 export const STUDENTS_MAX = 2000;
 const ID_BYTES = 9;
-/** So much of used time may be lost with a backend. */
+/** The most usage time that can be lost when a backend dies. */
 const SAVE_MS = 60_000;
 
 export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
@@ -52,10 +55,13 @@ export const newMemberId = () => randomBytes(ID_BYTES).toString('hex');
 export class Roster {
   private book: Book = { pupils: [], open: { isOpen: true, link: 0 } };
   private savedAt = 0;
-  /** Called when a link may have ended. */
+  /** Called when a link may have become invalid. */
   readonly watchers = new Set<() => void>();
 
-  /** Without a file nothing is kept. Throws if the file cannot be read: else closed links would open again. */
+  /**
+   * Without a path nothing is saved. Throws if the file can't be read, because closed links would otherwise
+   * work again.
+   */
   constructor(private readonly path?: string) {
     if (path === undefined || !existsSync(path)) return;
     try {
@@ -77,7 +83,7 @@ export class Roster {
     return this.pupils.find((student) => student.id === id);
   }
 
-  /** Who is in that list already stays as they are. */
+  /** Students who are already in that list are left unchanged. */
   add(list: string, names: readonly string[], terms: StudentTerms): void {
     const known = new Set(this.pupils.flatMap((each) => (each.list === list ? [each.name] : [])));
     const added = names
@@ -90,7 +96,7 @@ export class Roster {
     this.change({ pupils: this.pupils.map((p) => (ids.includes(p.id) ? { ...p, terms } : p)) });
   }
 
-  /** The link before ends, also for those who came by it; the cluster stays. */
+  /** Revokes the previous link, including for those who joined through it. The cluster is kept. */
   renew(ids: readonly string[]): void {
     const students = this.pupils.map((p) => (ids.includes(p.id) ? { ...p, link: p.link + 1 } : p));
     this.change({ pupils: students });
@@ -100,20 +106,20 @@ export class Roster {
     this.change({ pupils: this.pupils.filter(({ id }) => !ids.includes(id)) });
   }
 
-  /** A link for anybody that was closed never opens again: the next is another one. */
+  /** A closed shared link never works again. Reopening issues a new one. */
   setOpen(isOpen: boolean): void {
     if (isOpen === this.open.isOpen) return;
     this.change({ open: { isOpen, link: this.open.link + (isOpen ? 0 : 1) } });
   }
 
-  /** The clusters of these members have run for so long. */
+  /** Records that these members' clusters have run for this long. */
   spend(ids: readonly string[], ms: number): void {
     const running = this.pupils.filter(({ id }) => ids.includes(id));
     for (const student of running) student.usedMs += ms;
     if (running.length > 0 && Date.now() - this.savedAt >= SAVE_MS) this.save();
   }
 
-  /** Writes down the time that was used; a full disk ends no lesson. */
+  /** Saves the time used. A full disk doesn't end the lesson. */
   save(): void {
     try {
       if (this.pupils.length > 0) this.write(this.book);
@@ -122,7 +128,7 @@ export class Roster {
     }
   }
 
-  /** None for members without a name. */
+  /** Undefined for anonymous members. */
   deadlineOf(id: string): Deadline | undefined {
     const student = this.find(id);
     if (!student) return undefined;
@@ -133,7 +139,7 @@ export class Roster {
       : { at: until, why: 'Your link has ended; your teacher can let it last longer' };
   }
 
-  /** What cannot be written down does not hold. */
+  /** A change that can't be saved doesn't take effect. */
   private change(parts: Partial<Book>): void {
     const book = { ...this.book, ...parts };
     this.write(book);

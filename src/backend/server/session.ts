@@ -1,4 +1,4 @@
-/** One member's cluster among those of the class: who looks at it, when it ends, and what its pages are told. */
+/** One member's cluster within the class: its viewers, its expiry, and the notices sent to its pages. */
 import type { ClassCluster } from '../../host';
 import { FORMAT, type SessionRecord } from '../cluster/handover';
 import type { ManagedCluster } from '../cluster/cluster';
@@ -8,27 +8,27 @@ import type { Deadline } from './roster';
 export interface Terms {
   readonly idle: number;
   readonly total: number;
-  /** How long it can be had back afterwards; 0 is not at all. */
+  /** How long the cluster can be restored afterward; 0 means not at all. */
   readonly keep: number;
-  /** Of its pupil. */
+  /** The student's deadline. */
   readonly deadline?: Deadline | undefined;
 }
 
-/** How long before its end a cluster's members are warned. */
+/** How long before a cluster expires its members are warned. */
 const WARN_MS = 5 * 60_000;
 
 export class Session {
   usedAt = Date.now();
   private ready: ManagedCluster | undefined;
   private readonly own = new Set<Listener>();
-  /** Teachers who look in. */
+  /** Teachers who are viewing the cluster. */
   private readonly guests = new Set<Listener>();
   private warning = '';
   private announcement = '';
   private readonly hints = new Map<string, string>();
-  /** Its member may look into all clusters. */
+  /** True if the owner is a teacher, who may view all clusters. */
   isTeachers = false;
-  /** Stands before all else on its pages. */
+  /** A warning shown before all other notices on its pages. */
   caution = '';
 
   constructor(
@@ -40,14 +40,14 @@ export class Session {
     cluster.then((made) => (this.ready = made)).catch(() => undefined);
   }
 
-  /** How a later backend finds it; undefined while it changes. */
+  /** The record that a later backend uses to find the cluster; undefined while it is changing. */
   get record(): SessionRecord | undefined {
     const { member, number, beganAt, ready } = this;
     const room = ready?.record;
     return room && { format: FORMAT, member, number, beganAt, room };
   }
 
-  /** Its room, once it stands. */
+  /** The cluster, once it is ready. */
   get made(): ManagedCluster | undefined {
     return this.ready;
   }
@@ -72,19 +72,19 @@ export class Session {
     this.tell();
   }
 
-  /** What its machines say of full disks. */
+  /** The nodes' warnings about full disks. */
   get fullDisks(): string {
     return this.ready?.fullDisks.join(', ') ?? '';
   }
 
-  /** A sentence about something that lasts; '' takes it back. */
+  /** Shows a notice about an ongoing condition; '' removes it. */
   hint(about: string, text: string): void {
     if ((this.hints.get(about) ?? '') === text) return;
     this.hints.set(about, text);
     this.tell();
   }
 
-  /** Milliseconds that it still has; its pages are warned of the end. */
+  /** The remaining time in milliseconds. Also warns the cluster's pages before it expires. */
   left({ idle, total, keep, deadline }: Terms): number {
     const now = Date.now();
     const [unused, all] = [this.usedAt + idle - now, this.beganAt + total - now];

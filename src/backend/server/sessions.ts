@@ -1,6 +1,7 @@
 /**
- * The clusters of all members: one for each, a limited number at once. Who comes when all are taken waits in
- * line and is told how many are ahead. A cluster ends when nobody used it for long, or after its time.
+ * The clusters of all members: one each, with a limit on how many run at once. When all are taken, newcomers
+ * wait in a queue and see how many are ahead of them. A cluster ends after a long idle period or when its
+ * time is up.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,19 +28,22 @@ interface Waiter {
 const LOOK_MS = 5000;
 const TRIES_MAX = 3;
 const STOPPED = 'The backend was stopped';
-/** Clusters alone never touch the floor: something else fills the disk when so little of it is left. */
+/**
+ * Clusters alone never use the disk reserve. If less than this fraction of it is left, something else is
+ * filling the disk.
+ */
 const SHORT_PART = 0.9;
 
 export class Sessions implements Clusters {
   private readonly sessions = new Map<string, Session>();
   private readonly line: Waiter[] = [];
-  /** As it stands beside each cluster's disks. */
+  /** Each cluster's record as last saved next to its disks. */
   private readonly saved = new Map<string, string>();
-  /** Switched off, and kept for their members. */
+  /** Clusters that are powered off and kept for their members. */
   private readonly resting = new Map<string, SessionRecord>();
-  /** Being ended or switched off. */
+  /** Clusters that are being ended or powered off. */
   private readonly closing = new Map<string, Promise<void>>();
-  /** How often those could not be switched on again. */
+  /** The number of times each kept cluster failed to power on again. */
   private readonly failures = new Map<string, number>();
   private ending = 0;
   private isStopped = false;
@@ -57,7 +61,7 @@ export class Sessions implements Clusters {
     private readonly seed: string,
     private readonly audit: Audit,
     private readonly roster: Roster,
-    /** Of this host's disk, where machines write on it. */
+    /** The quotas on this host's disk, if nodes write to it. */
     private readonly disk?: DiskShare,
   ) {}
 
@@ -114,7 +118,7 @@ export class Sessions implements Clusters {
     };
   }
 
-  /** For a teacher's page that looks into the cluster of another member. */
+  /** A session for a teacher's page that views another member's cluster. */
   lookInto(member: string, listener: Listener): PageSession & { leave(): void } {
     return this.session(member, listener, true, () => {
       const held = this.sessions.get(member);
@@ -148,7 +152,7 @@ export class Sessions implements Clusters {
     };
   }
 
-  /** The member's cluster if there is one; looking at it is using it. */
+  /** The member's cluster if there is one. Viewing it counts as activity. */
   async visit(member: string): Promise<ManagedCluster | undefined> {
     const held = this.sessions.get(member);
     if (held) held.usedAt = Date.now();
@@ -169,21 +173,21 @@ export class Sessions implements Clusters {
     return { ...this.options, deadline: this.roster.deadlineOf(member) };
   }
 
-  /** What any cluster may have, or less if the teacher has said so. */
+  /** The default cluster quota, or a lower one set by the teacher. */
   private quotaOf(member: string): Pick<ClusterPlan, 'nodesMax' | 'diskBytes'> {
     const { machines = Infinity, diskBytes = Infinity } = this.roster.find(member)?.terms ?? {};
     const nodesMax = Math.min(machines, this.options['nodes-max']);
     return { nodesMax, ...(this.disk ? { diskBytes: Math.min(diskBytes, this.disk.bytes) } : {}) };
   }
 
-  /** A sentence on all pages of the class; '' takes it back. */
+  /** Shows an announcement on all of the class's pages; '' removes it. */
   announce(text: string): void {
     this.announcement = text;
     for (const held of this.sessions.values()) held.announce(text);
     this.tellLine();
   }
 
-  /** Ends a member's cluster for good, and lets the next one in. */
+  /** Ends a member's cluster permanently and admits the next in the queue. */
   async end(member: string, why: string): Promise<void> {
     if (this.closing.has(member)) await this.closing.get(member)!.catch(() => undefined);
     if (this.resting.has(member)) return this.forget(member);
@@ -193,7 +197,7 @@ export class Sessions implements Clusters {
     });
   }
 
-  /** Switches it off; its member can have it back. */
+  /** Powers off the cluster. Its member can get it back. */
   private rest(member: string, why: string): Promise<void> {
     this.save(this.sessions.get(member)?.record);
     const text = this.saved.get(member);
@@ -237,7 +241,7 @@ export class Sessions implements Clusters {
     rmSync(this.folder(member), { recursive: true, force: true });
   }
 
-  /** Writes down how to go on with a cluster, if that has changed. */
+  /** Saves the record for resuming a cluster, if it has changed. */
   private save(record: SessionRecord | undefined): void {
     if (!record) return;
     const { member } = record;
@@ -257,7 +261,7 @@ export class Sessions implements Clusters {
     this.save(record);
   }
 
-  /** Lets go of all clusters; answers whether some run on. */
+  /** Detaches from all clusters. Returns whether any keep running. */
   async leaveAll(): Promise<boolean> {
     this.isStopped = true;
     clearInterval(this.timer);
@@ -276,12 +280,12 @@ export class Sessions implements Clusters {
       this.audit.note(held.member, 'leave');
       runs = true;
     }
-    // What is just being made, or changed, cannot go on alone.
+    // Clusters that are being created or changed can't be left running unattended.
     await Promise.all([...this.sessions.keys()].map((member) => this.rest(member, STOPPED)));
     return runs;
   }
 
-  /** Goes on with what an earlier backend has left. */
+  /** Resumes the clusters that an earlier backend left behind. */
   resume(records: readonly SessionRecord[]): void {
     for (const record of records) {
       const { member, number, beganAt, room: cluster } = record;
@@ -313,7 +317,7 @@ export class Sessions implements Clusters {
     return held;
   }
 
-  /** What fails to go on is kept, and can be tried again. */
+  /** A cluster that fails to resume is kept, and can be retried. */
   private giveUp(member: string, error: unknown): Promise<void> {
     const failures = (this.failures.get(member) ?? 0) + 1;
     this.failures.set(member, failures);
@@ -321,7 +325,7 @@ export class Sessions implements Clusters {
     return failures < TRIES_MAX ? this.rest(member, why) : this.end(member, why);
   }
 
-  /** Ends them for good, and what is kept of others. */
+  /** Ends all clusters permanently, including those that are powered off and kept. */
   async endAll(why: string): Promise<void> {
     this.isStopped = true;
     clearInterval(this.timer);
@@ -360,7 +364,7 @@ export class Sessions implements Clusters {
     return this.enter(held);
   }
 
-  /** Clusters that run go before those that are kept. */
+  /** Running clusters take priority over those that are only kept. */
   private async makeRoom(): Promise<void> {
     const { disk } = this;
     if (!disk) return;
@@ -377,7 +381,7 @@ export class Sessions implements Clusters {
     }
   }
 
-  /** Switches a cluster on again that was kept. */
+  /** Powers a kept cluster back on. */
   private wake({ member, number, room: cluster }: SessionRecord): Session {
     this.resting.delete(member);
     this.audit.note(member, 'wake');
@@ -412,7 +416,7 @@ export class Sessions implements Clusters {
     });
   }
 
-  /** Tells whose disk is nearly full, and teachers of all of them. */
+  /** Warns members whose disk is nearly full, and tells teachers about all of them. */
   private lookAtDisk({ floorBytes }: DiskShare): void {
     const full = [...this.sessions.values()].flatMap((held) => {
       const { fullDisks, number, member } = held;
@@ -432,11 +436,11 @@ export class Sessions implements Clusters {
     for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
   }
 
-  /** Ends what has had its time. */
+  /** Ends the clusters whose time is up. */
   private look(): void {
     if (this.disk) this.lookAtDisk(this.disk);
     const now = Date.now();
-    // A host that has slept has used nobody's time.
+    // Time that the host spent suspended doesn't count against anyone.
     this.roster.spend([...this.sessions.keys()], Math.min(now - this.lookedAt, 2 * LOOK_MS));
     this.lookedAt = now;
     for (const held of this.sessions.values()) {

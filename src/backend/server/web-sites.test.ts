@@ -1,4 +1,4 @@
-/** Published ports through the backend, with a machine that is a plain web server. */
+/** Tests for published ports proxied through the backend, with a plain web server as the node. */
 import { createServer, type IncomingMessage } from 'node:http';
 import { connect, createServer as createLine, type AddressInfo } from 'node:net';
 import fastify from 'fastify';
@@ -27,7 +27,7 @@ new WebSocketServer({ server: machine }).on('connection', (socket) => {
   socket.on('message', (text: Buffer) => socket.send(`heard ${text.toString()}`));
 });
 
-/** A learner's own program, which answers with whatever it likes. */
+/** The raw response of a learner's own program, which can be anything. */
 let odd = '';
 const oddMachine = createLine((line) => {
   line.on('error', () => undefined);
@@ -70,7 +70,7 @@ async function open(cookie: string, path = '/port/node1/8080/'): Promise<string>
   return (await get(page + path, cookie)).headers.get('location')!;
 }
 
-it('gives a port an origin of its own, where links and cookies work', async () => {
+it('gives a port its own origin, where links and cookies work', async () => {
   const site = await open(alice);
   expect(await open(alice)).toBe(site);
   expect(new URL(site).port).not.toBe(new URL(page).port);
@@ -81,7 +81,7 @@ it('gives a port an origin of its own, where links and cookies work', async () =
   expect((await get(`${site}old`, alice)).headers.get('location')).toBe('/new');
 });
 
-it('passes WebSockets on', async () => {
+it('proxies WebSockets', async () => {
   const socket = new WebSocket((await open(alice)).replace('http', 'ws'), {
     headers: { cookie: alice },
   });
@@ -93,7 +93,7 @@ it('passes WebSockets on', async () => {
   socket.close();
 });
 
-it('says so when a machine takes no more connections', async () => {
+it('reports when a node accepts no more connections', async () => {
   const site = await open(alice, '/port/node1/8082/');
   const socket = new WebSocket(site.replace('http', 'ws'), { headers: { cookie: alice } });
   const refused = await new Promise<IncomingMessage>((resolve) =>
@@ -104,7 +104,7 @@ it('says so when a machine takes no more connections', async () => {
   expect((await get(site, alice)).status).toBe(502);
 });
 
-it('outlives what is no proper answer', async () => {
+it('survives malformed responses', async () => {
   const site = await open(alice, '/port/node1/8081/');
   const answers = [
     ['HTTP/1.1 000 No\r\n\r\n', 502],
@@ -122,7 +122,7 @@ it('outlives what is no proper answer', async () => {
   await expect(get(site, alice).then((answer) => answer.text())).rejects.toThrow();
 });
 
-it('answers the member whose cluster it is, and what is published', async () => {
+it("serves only the cluster's owner, and only published ports", async () => {
   const site = await open(alice);
   const before = asked.length;
   for (const cookie of [bobby, '', 'drydock=student.a1.x']) {
@@ -133,7 +133,7 @@ it('answers the member whose cluster it is, and what is published', async () => 
   expect(asked.length).toBe(before);
 });
 
-it('reads a machine by its name, and nothing else', () => {
+it('parses a node by its name, and nothing else', () => {
   expect(readTarget('node1/80/')).toEqual({ node: 'node1', port: 80 });
   const bad = [
     '',

@@ -1,10 +1,12 @@
 /**
- * Web pages that a member's machines publish, each at an origin of its own: the ports after the page's are free
- * for them, so that cookies, WebSockets and links that begin with `/` work as at the machine itself. All members
- * share these ports; whose cluster answers, and which of its ports, is known by the member's cookie.
+ * A proxy for the web pages that a member's nodes publish, each on its own origin. The ports after the page's
+ * port are reserved for them, so cookies, WebSockets and links that start with `/` work as they do on the
+ * node itself. All members share these ports; the member's cookie determines which cluster and which of its
+ * ports responds.
  *
- * Such a page belongs to the same site as Drydock, but not to its origin: it cannot read anything here, and the
- * cluster's WebSocket refuses it. The member's cookie never gets to a machine, nor one of that name from it.
+ * Such a page is same-site with Drydock but not same-origin: it can't read anything here, and the cluster's
+ * WebSocket rejects it. The member's cookie is never sent to a node, and a node can't set a cookie with that
+ * name.
  */
 import {
   createServer,
@@ -24,38 +26,38 @@ import { COOKIE, ownerFor, type Access } from './access';
 import type { Clusters } from './clusters';
 import { turnAway } from './notice-page';
 
-/** A port of a machine. */
+/** A port on a node. */
 export interface Target {
   readonly node: string;
   readonly port: number;
 }
 
-/** A port of a member's cluster. */
+/** A port in a member's cluster. */
 interface Site extends Target {
   readonly owner: string;
 }
 
 export interface SitesPlan {
-  /** Of the page; 0 if the kernel chooses. */
+  /** The page's port; 0 lets the kernel choose. */
   readonly port: number;
   readonly listen: string;
   readonly tls: { readonly cert: Buffer; readonly key: Buffer } | null;
-  /** Where a proxy stands before it, which then has the same ports. */
+  /** Set if there is a proxy in front, which must then use the same ports. */
   readonly publicOrigin?: string;
 }
 
-/** So many a member; the next one takes the first one's place. */
+/** The maximum number of sites per member. The next one replaces the first. */
 const SITES_MAX = 9;
 const HEAD_MS = 15_000;
 
-/** Reads `NODE/PORT`; undefined if it is not written like that. */
+/** Parses `NODE/PORT`. Returns undefined for any other format. */
 export function readTarget(text: string): Target | undefined {
   const match = /^([a-z0-9]{1,32})\/([1-9]\d{0,4})\/?$/.exec(text);
   const port = Number(match?.[2]);
   return match && port <= 65_535 ? { node: match[1]!, port } : undefined;
 }
 
-/** Cookies without ours; undefined if there is no other. */
+/** The cookie header without our cookie; undefined if no others remain. */
 export function othersCookies(header: string | undefined): string | undefined {
   const cookies = (header ?? '').split(';').map((each) => each.trim());
   const others = cookies.filter((each) => each !== '' && !each.startsWith(`${COOKIE}=`));
@@ -63,7 +65,7 @@ export function othersCookies(header: string | undefined): string | undefined {
 }
 
 export class WebSites {
-  /** What each member has opened, in the order of the ports. */
+  /** The sites that each member has opened, in port order. */
   private readonly opened = new Map<string, { readonly sites: Site[]; next: number }>();
   private readonly servers: Promise<Server>[] = [];
 
@@ -73,7 +75,7 @@ export class WebSites {
     private readonly clusters: Clusters,
   ) {}
 
-  /** `/port/NODE/PORT/` leads to the site of that port. */
+  /** `/port/NODE/PORT/` redirects to that port's site. */
   serve(server: FastifyInstance): void {
     server.get('/port/*', async (asked, reply) => {
       const member = this.access.member(asked.headers);
@@ -106,7 +108,7 @@ export class WebSites {
     return place;
   }
 
-  /** Opens the port of a place; any other where somebody else has it. */
+  /** Listens on a slot's port, or on any free port if that one is taken. */
   private listen(place: number): Promise<Server> {
     const { port, listen, tls } = this.plan;
     const answer: RequestListener = (asked, response) => {
@@ -126,7 +128,7 @@ export class WebSites {
     return this.servers[place];
   }
 
-  /** Where a request goes; a sentence if nowhere. */
+  /** Finds a request's target, or returns an error message if there is none. */
   private async find(place: number, { headers }: IncomingMessage) {
     const member = this.access.member(headers)?.id ?? '';
     const target = this.opened.get(member)?.sites[place];
@@ -146,7 +148,7 @@ export class WebSites {
     forward(cluster, target, asked, response);
   }
 
-  /** A WebSocket, or whatever else the two agree on: from here on, bytes. */
+  /** Proxies an upgrade to WebSocket or any other protocol. After that, raw bytes are relayed. */
   private async upgrade(place: number, asked: IncomingMessage, socket: Duplex, first: Buffer) {
     const found = await this.find(place, asked);
     if (typeof found === 'string') return refuseLine(socket, '404 Not Found', found);
@@ -164,7 +166,7 @@ export class WebSites {
 }
 
 function headersFor({ headers }: IncomingMessage): IncomingMessage['headers'] {
-  // Trailers are not passed on, and without them Node.js refuses to announce any.
+  // Trailers aren't forwarded, and Node.js refuses to announce trailers that it doesn't send.
   const { cookie, trailer: _, ...rest } = headers;
   const others = othersCookies(cookie);
   return { ...rest, ...(others === undefined ? {} : { cookie: others }) };
@@ -192,7 +194,7 @@ function forward(
         ...(others.length > 0 ? { 'set-cookie': others } : {}),
       });
     } catch (error) {
-      // A learner's program may answer with any number as its status.
+      // A learner's program may respond with any number as its status.
       sent.destroy();
       return fail(response, error);
     }
@@ -202,10 +204,10 @@ function forward(
   const end = () => {
     clearTimeout(late);
     if (!response.headersSent) refuse(response, 502, `Port ${port} of ${node} does not answer.`);
-    // What a machine did not want to read would keep the browser's connection busy.
+    // Drain the request: a body that the node didn't read would keep the browser's connection busy.
     asked.unpipe(sent).resume();
   };
-  // It may complain after the answer, or end without a word, as after a change of protocol.
+  // The request may emit an error after the response, or close silently, as it does after a protocol switch.
   sent.on('error', end);
   sent.once('close', end);
   asked.pipe(sent);
@@ -216,7 +218,7 @@ function fail(response: ServerResponse, thrown: unknown): void {
   else refuse(response, 502, sentenceOf(thrown));
 }
 
-/** To who asked for a WebSocket. */
+/** Sends an error response to a client that requested a WebSocket. */
 function refuseLine(socket: Duplex, status: string, text: string): void {
   const type = 'Content-Type: text/plain; charset=utf-8';
   socket.end(`HTTP/1.1 ${status}\r\n${type}\r\nConnection: close\r\n\r\n${text}\n`);

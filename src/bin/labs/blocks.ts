@@ -1,6 +1,6 @@
 /**
- * Types every command of a lab, whatever became of the one before, and tells how each ended. Lessons from
- * elsewhere have no checks to prove; this shows where their text and these machines part.
+ * Types every command of a lab, regardless of how the previous one went, and reports each outcome. Imported
+ * lessons have no checks to verify, so this shows where their text and the simulator diverge.
  */
 import { SECOND_US } from '../../lib/base';
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
@@ -11,20 +11,23 @@ import { scriptCommand } from '../../labs/script';
 
 export interface TypedBlock {
   readonly command: LabCommand;
-  /** `open`: no prompt came. `failed`: a line's status, or words of an error. `setup`: no block, but a script that failed. */
+  /**
+   * `open`: the prompt never returned. `failed`: a nonzero exit status or error text. `setup`: not a block,
+   * but a script that failed.
+   */
   readonly end: 'well' | 'open' | 'failed' | 'setup';
   readonly printed: string;
 }
 
-/** The machine's shell tells each status, unseen, as terminals with shell integration have it. */
+/** Makes the node's shell report each exit status invisibly, as terminals with shell integration do. */
 const TELL_STATUS = String.raw`PROMPT_COMMAND='printf "\033]133;D;%s\007" $?'`;
 const STATUS = /\u001b\]133;D;(\d+)\u0007/g;
-/** Shells in containers tell no status. */
+/** Error text to look for, because shells in containers report no exit status. */
 const ERROR = /not simulated|not found|no such file|denied|\berror\b|can't |cannot |refused/i;
 const PATIENCE_US = 120 * SECOND_US;
-/** A reader's time between two blocks. */
+/** The time that a reader takes between two blocks. */
 const READING_US = 8 * SECOND_US;
-/** A container has ten seconds to end. */
+/** A container has ten seconds to stop. */
 const LEAVING_US = 15 * SECOND_US;
 const [COLUMNS, ROWS] = [200, 50];
 
@@ -40,7 +43,7 @@ export function* typeBlocks(lab: Lab, cluster: InlineCluster): Generator<TypedBl
         next?.kind === 'keys' || (next?.kind === 'command' && next.typed === 'program');
       if (line.kind === 'command') {
         const block = typist.type(line.command, isAnswered, line.typed === 'program');
-        // What only the solution types is no block of the text.
+        // A command that only the solution types isn't a block of the text.
         if (isShown(step, line.command)) yield block;
       } else if (line.kind === 'write')
         yield* typist.prepare([{ kind: 'file', file: fileOf(step, line)! }]);
@@ -55,18 +58,21 @@ const isShown = ({ parts, hints }: LabStep, { text }: LabCommand) =>
   parts.some((part) => part.kind === 'command' && bare(part.command.text) === bare(text)) ||
   hints.some((hint) => bare(hint).includes(`\`\`\`${bare(text)}\`\`\``));
 
-/** What ends a server, a pager and an editor; the last clears a line that took these keys. */
+/**
+ * Keys that quit a server, a pager or an editor. The last entry clears a command line that received these
+ * keys.
+ */
 const WAYS_OUT = [['\u0003'], ['q'], ['\u001b', ':q!\r'], ['\u0018', 'n'], ['\u0015']];
 
 class Typist {
-  /** By the names of their shells. */
+  /** Terminals by shell name. */
   private readonly terminals = new Map<string, TypedTerminal>();
-  /** Where a block had no end. It runs on until the next one is typed there. */
+  /** Terminals whose block didn't finish. It keeps running until the next block is typed there. */
   private readonly busy = new Set<TypedTerminal>();
 
   constructor(private readonly cluster: InlineCluster) {}
 
-  /** Tells of scripts that end badly. */
+  /** Reports scripts that fail. */
   *prepare(acts: readonly LabAct[]): Generator<TypedBlock> {
     for (const act of acts) {
       if (act.kind === 'file') this.cluster.writeFile(act.file.node, act.file.path, act.file.text);
@@ -84,7 +90,10 @@ class Typist {
     this.cluster.runFor(SECOND_US);
   }
 
-  /** `isAnswered`: the next line is for the program that this one starts; `isAnswer`: this is such a line. */
+  /**
+   * `isAnswered`: the next line is input for the program that this line starts. `isAnswer`: this line is such
+   * input.
+   */
   type(command: LabCommand, isAnswered: boolean, isAnswer: boolean): TypedBlock {
     if (!isAnswer) this.free(command);
     const terminal = this.terminalOf(command);
@@ -96,7 +105,7 @@ class Typist {
     if (isOpen) this.busy.add(terminal);
     this.cluster.runFor(READING_US);
     const printed = stripControls(shown).replace(/\r+\n/g, '\n').replaceAll('\n\r', '\n').trim();
-    // Who leaves a shell takes along the status of the line before.
+    // Exiting a shell returns the previous command's status, so ignore it.
     const statuses = text === 'exit' ? [] : [...shown.matchAll(STATUS)].map(([, own]) => own);
     const answer = text.split('\n').reduce((rest, line) => rest.replace(line, ''), printed);
     const hasFailed =
@@ -112,13 +121,13 @@ class Typist {
     for (const keys of WAYS_OUT) {
       const from = terminal.text.length;
       for (const key of keys) this.press(shell, [key]);
-      // A job in the background may print on behind the prompt.
+      // A background job may keep printing after the prompt.
       const hasPrompt = this.waitForPrompt(terminal, from, LEAVING_US);
       if (hasPrompt || terminal.text.slice(from).match(STATUS)) return;
     }
   }
 
-  /** A prompt with nothing behind it for a while: a block has several lines. */
+  /** Waits for a prompt with no further output for a while, because a block has several lines. */
   private waitForPrompt(terminal: TypedTerminal, from: number, forUs = PATIENCE_US): boolean {
     let [length, since] = [0, this.cluster.now];
     for (const end = since + forUs; this.cluster.now < end; this.cluster.runFor(SECOND_US)) {
@@ -138,7 +147,7 @@ class Typist {
       terminal = this.cluster.openTerminal(shell.node, COLUMNS, ROWS);
       this.terminals.set(shellName(shell), terminal);
       this.cluster.runFor(SECOND_US);
-      // Not by `press`: on a machine without power it is closed at once.
+      // Don't use `press`: on a powered-off node the terminal closes immediately.
       this.cluster.type(terminal, `${TELL_STATUS}\r`);
       this.cluster.runFor(SECOND_US);
     }

@@ -1,4 +1,4 @@
-/** Labs on this computer's disk: folders with a `lab.md`, Markdown files, and folders that hold either. */
+/** Finds labs on the local disk: folders with a `lab.md`, Markdown files, and folders that contain either. */
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { LAB_FILE } from '../../labs/format/problems';
@@ -8,27 +8,27 @@ import { decodeTextFile } from '../../ui/share/text-file';
 import { isPacked, labFolders, unpackTexts } from '../../ui/workshop/unpack';
 
 export interface FoundLab {
-  /** As the user would name it. */
+  /** The path as the user would write it. */
   readonly path: string;
   readonly id: string;
   readonly text: string;
   /** The name of the file that `text` is from, for messages. */
   readonly file: string;
-  /** Why it could not be imported. There is no text then. */
+  /** The reason it couldn't be imported. If set, there is no text. */
   readonly fault?: string;
-  /** What lies in its folder. */
+  /** The files in its folder. */
   readonly beside: LabFiles;
-  /** Where its text was made of another format: what could not be taken over. */
+  /** If the text was converted from another format: the parts that couldn't be converted. */
   readonly left?: readonly string[];
 }
 
-/** Larger files belong to no lab. */
+/** Larger files aren't considered part of a lab. */
 const FILE_MAX = 16 << 20;
 const DEPTH_MAX = 5;
-/** Markdown that stands beside labs and is none. */
+/** Markdown files that sit next to labs but aren't labs. */
 const NO_LABS = /^(readme|catalogue|license|contributing)\.md$/i;
 
-/** Labs of other formats, as texts of ours. */
+/** Converts labs in other formats to ours. */
 function foundLab(path: string, id: string, files: LabFiles): FoundLab {
   const none = { path, id, file: 'imported text', text: '', beside: new Map<string, string>() };
   try {
@@ -42,7 +42,7 @@ function foundLab(path: string, id: string, files: LabFiles): FoundLab {
   return { ...none, file, text: files.get(file) ?? '', ...(main && { beside: files }) };
 }
 
-/** Throws what the file system says of a path that is not there. */
+/** Throws the filesystem's error if the path doesn't exist. */
 export function findLabs(path: string, depth = 0): FoundLab[] {
   if (statSync(path).isFile()) {
     if (basename(path).toLowerCase() === INDEX_FILE) return [folderLab(dirname(path))];

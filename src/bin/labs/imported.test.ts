@@ -1,4 +1,4 @@
-/** Lessons from elsewhere, imported and typed on simulated machines. */
+/** Tests for third-party lessons, imported and typed on simulated nodes. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from '../../host/inline';
 import { parseLab } from '../../labs/format/read-lab';
@@ -23,7 +23,7 @@ function typed(files: Record<string, string>) {
   };
 }
 
-test('a server runs on in the first shell while the second asks it, with files in their states', () => {
+test('a server keeps running in the first shell while the second queries it, with each file in the right state', () => {
   const pre = (how: string, text: string) =>
     `<pre class="file" data-filename="site/index.html" ${how}>${text}</pre>`;
   const { ends, printed } = typed({
@@ -49,7 +49,7 @@ test('a server runs on in the first shell while the second asks it, with files i
   expect(printed).toContain('Deleted Containers');
 });
 
-test("a second machine asks the first one's engine for the token", () => {
+test("a second node asks the first node's engine for the token", () => {
   const { ends, printed } = typed({
     'index.json': JSON.stringify({
       details: { steps: [{ text: 'a.md' }] },
@@ -64,7 +64,7 @@ test("a second machine asks the first one's engine for the token", () => {
   expect(printed).toContain('This node joined a swarm as a worker.');
 });
 
-test('a folded solution is a hint, and proves its step', async () => {
+test('a collapsed solution becomes a hint and verifies its step', async () => {
   const { lab, cluster } = labOf({
     'index.json': JSON.stringify({ details: { steps: [{ text: 'a.md', verify: 'v.sh' }] } }),
     'v.sh': 'grep -q secret /root/copy',
@@ -79,7 +79,7 @@ test('a folded solution is a hint, and proves its step', async () => {
   expect(await verifyAll(lab, cluster)).toEqual([{ title: 'Step 1', proved: 1, failures: [] }]);
 });
 
-test('a chapter of container.training finds the swarm, registry and folder of those before it', () => {
+test('a container.training chapter gets the swarm, registry and folder from the chapters before it', () => {
   const { ends, printed } = typed({
     'chapter.md': `## Go on
 

@@ -1,4 +1,4 @@
-/** A cluster on this thread, as proofs of labs drive it. */
+/** A cluster on the current thread, as driven by lab verification. */
 import type { InlineCluster, TypedTerminal } from '../../host/inline';
 import type { Lab } from '../../labs/lab';
 import { verifyLab, type LabCluster, type StepResult } from '../../labs/verify';
@@ -23,7 +23,7 @@ export function inlineMachines(cluster: InlineCluster): LabCluster {
   };
 }
 
-/** All steps of a lab that can be proved, up to the first that fails. */
+/** Verifies all of a lab's verifiable steps, stopping at the first failure. */
 export async function verifyAll(lab: Lab, cluster: InlineCluster): Promise<StepResult[]> {
   const steps: StepResult[] = [];
   for await (const step of verifyLab(lab, inlineMachines(cluster))) steps.push(step);

@@ -22,7 +22,7 @@ async function run(files: Record<string, string | Uint8Array>, ...flags: string[
 }
 
 test.each([['--engine=28'], ['--type']])(
-  '%s prints no control character of a lab',
+  "%s prints none of a lab's control characters",
   async (flag) => {
     const odd = '\u001b]0;x\u0007\u009b\u202e';
     const { output } = await run(
@@ -38,7 +38,7 @@ test.each([['--engine=28'], ['--type']])(
   },
 );
 
-test('each fault names its file, and a broken scenario does not stop the others', async () => {
+test("each error names its file, and a broken scenario doesn't stop the others", async () => {
   const { output, code } = await run(
     {
       'a/index.json': '{\n"details" {}}',

@@ -1,6 +1,6 @@
 /**
- * `drydock labs PATH...`: reads labs, and plays their solutions on simulated machines to show that each check
- * fails before its step and holds after it. Ends with exit code 1 if a lab does not, 2 on wrong usage.
+ * `drydock labs PATH...`: parses labs and plays their solutions on simulated nodes, to verify that each check
+ * fails before its step and passes after it. Exits with code 1 if a lab fails, and 2 on a usage error.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -73,7 +73,7 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
   process.exitCode = wrong > 0 || labs.length === 0 ? 1 : 0;
 }
 
-/** A string says what is wrong; '' asks for help. */
+/** A string result is an error message; '' means that help was requested. */
 function optionsOf(args: readonly string[]): Options | string {
   try {
     const { values, positionals } = parseArgs({

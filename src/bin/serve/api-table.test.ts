@@ -1,4 +1,4 @@
-/** `docs/engine-api.md` is made of the routers: `npx vitest run api-table -u` writes it anew. */
+/** `docs/engine-api.md` is generated from the routers. Regenerate it with `npx vitest run api-table -u`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -19,7 +19,7 @@ This page is generated from the API routers. To update it, run \`npx vitest run 
 |---|---|
 `;
 
-test('the table in the docs is that of the routers', async () => {
+test('the table in the docs matches the routers', async () => {
   const rows = new Map<string, string>();
   for (const { line, missing, isExperimental, since, until } of [
     ...ENGINE_ROUTES,
@@ -43,7 +43,7 @@ test('the table in the docs is that of the routers', async () => {
   await expect(HEAD + lines.join('')).toMatchFileSnapshot('../../../docs/engine-api.md');
 });
 
-test('every endpoint that the API documents is there', () => {
+test('every endpoint in the API reference exists', () => {
   const file = join(import.meta.dirname, 'testdata/endpoints-1.51.txt');
   const bare = (line: string) => line.replace(/\{[^}]*\}/g, '{}');
   const own = new Set([...ENGINE_ROUTES, ...SWARM_ROUTES].map(({ line }) => bare(line)));

@@ -1,7 +1,7 @@
 /**
- * Plain HTTP/1.1 on one side, an `ApiExchange` with a simulated node on the other: whole and chunked
- * answers, streams without end, and connections that become raw streams (attach, exec), each side
- * closing on its own, as docker clients use them.
+ * A bridge between plain HTTP/1.1 and an `ApiExchange` with a simulated node. It supports what docker clients
+ * use: buffered and chunked responses, endless streams, and hijacked connections (attach, exec) in which each
+ * side can close independently.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -17,22 +17,25 @@ import {
 import type { ApiExchange, ClusterHost } from '../../host';
 import { InTurn } from './in-turn';
 
-/** Clients take the connection over once they have the head; what comes together with it, docker-py loses. */
+/**
+ * Clients take over the connection once they have the response head, and docker-py loses any data that
+ * arrives together with it.
+ */
 const TAKEOVER_MS = 20;
-/** A request body beyond this is refused, as no client of a simulated engine needs it. */
+/** Larger request bodies are rejected, since no client of a simulated engine needs them. */
 const MAX_BODY_BYTES = 512 * 1024 * 1024;
 
-/** What this computer has to do with a request: folders to mount before it, ports to open after it. */
+/** This computer's work around a request: mounting folders before it, and opening ports after it. */
 export interface Surroundings {
   before(node: string, request: ApiRequest): Promise<ApiError | undefined>;
   started(node: string): Promise<void>;
-  /** Undefined where nothing is to be waited for before a client hears of it. */
+  /** Work that must finish before the client gets the response; undefined if there is none. */
   settled(): Promise<unknown> | undefined;
 }
 
 const STARTS = /^(\/v[\d.]+)?\/containers\/[^/]+\/(re)?start(\?|$)/;
 
-/** Answers one request in full. */
+/** Handles one request from start to finish. */
 export async function bridgeRequest(
   host: ClusterHost,
   node: string,
@@ -68,7 +71,7 @@ export async function bridgeRequest(
     end: () => {
       ended = true;
       telling.do(() => {
-        // No head means that no daemon is there: the connection just breaks.
+        // A missing response head means that no daemon is running, so the connection is simply dropped.
         if (response.headersSent) response.end();
         else response.destroy();
       });
@@ -84,7 +87,7 @@ function refuse(response: ServerResponse, { status, message }: ApiError): void {
   response.end(`${JSON.stringify({ message })}\n`);
 }
 
-/** Answers a request that asked to turn its connection into a raw stream. */
+/** Handles a request to upgrade its connection to a raw stream. */
 export function bridgeUpgrade(
   host: ClusterHost,
   node: string,
@@ -143,7 +146,7 @@ function openRaw(
   });
 }
 
-/** An answer that is no raw stream ends with its connection. */
+/** A response that isn't a raw stream ends when its connection closes. */
 function rawHead(head: ApiHead): string {
   if (head.status === 101 || head.hijacked) return hijackedHead(head);
   return answerHead(head, ['Connection: close']);
@@ -162,10 +165,10 @@ function apiRequest(request: IncomingMessage, body: Buffer): ApiRequest {
   };
 }
 
-/** Newest version that is taken; what came after the engine's own is answered as by the engine's own. */
+/** The newest accepted API version. Versions newer than the engine's own are handled as the engine's own. */
 const NEWEST = '1.51';
 
-/** With the version of the API that this engine speaks in place of a later one. */
+/** Replaces a newer API version in the path with this engine's version. */
 export function spokenPath(path: string, own: string): string {
   const version = /^\/v([\d.]+)(?=\/)/.exec(path)?.[1];
   if (version === undefined || own === '' || compareVersions(version, own) <= 0) return path;

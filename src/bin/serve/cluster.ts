@@ -1,4 +1,4 @@
-/** Starts the cluster that `serve` opens, in the state that was asked for. */
+/** Starts the cluster for `serve`, in the requested state. */
 import type { SimulatedHost } from '../../host';
 import { createHost } from '../../host/create';
 import { onTodaysMachines } from '../../host/machines';
@@ -6,7 +6,7 @@ import { installWorkers } from '../../host/node/worker-threads';
 import { fetchWhere } from '../../host/outside';
 import type { ServeOptions } from './options';
 
-/** Until that has come to rest, nobody waits for a clock. */
+/** Starts the cluster. Until its initial state has settled, it runs without waiting for the wall clock. */
 export async function startCluster(options: ServeOptions): Promise<SimulatedHost> {
   installWorkers();
   const { kind, seed, nodes, hub, speed, engineVersion, managers, run, registries } = options;
@@ -24,14 +24,17 @@ export async function startCluster(options: ServeOptions): Promise<SimulatedHost
   await host.start();
   if (run !== undefined) await goOnFrom(host, run);
   else if (managers > 0) await formSwarm(host, nodes, managers);
-  // Clients ask for what happened "since 10m" by the time of this computer, which went on meanwhile.
+  // Clients compute "since 10m" from this computer's clock, which has advanced in the meantime.
   if (run === undefined && options.epochUs === undefined)
     await host.runTo(Date.now() * 1000 - startedUs);
   host.resume();
   return host;
 }
 
-/** Machines of another release do not come with this program: the run is then repeated by today's. */
+/**
+ * Resumes a saved run. Other releases' simulator builds don't ship with this program, so such a run is
+ * replayed with the current build.
+ */
 async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   let isOlder = false;
   const stop = host.onSeek({
@@ -62,7 +65,7 @@ async function formSwarm(host: SimulatedHost, nodes: number, managers: number): 
   }
 }
 
-/** Of its machines now: a saved run brings its own, and faults add some. */
+/** The names of the cluster's current nodes. A saved run brings its own, and faults can add more. */
 export function namesOf(host: SimulatedHost): Promise<readonly string[]> {
   return new Promise((resolve) => {
     const stop = host.subscribe(({ nodes }) => {

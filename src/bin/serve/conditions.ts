@@ -1,13 +1,16 @@
-/** The waits of recordings: conditions asked with docker commands, as the recorder asked them. */
+/** Wait conditions for recordings, polled with the same docker commands that the recorder used. */
 import { wordTable } from '../../lib/base';
 
-/** How often a condition is asked, in seconds of virtual time, and for how long. */
+/** The polling interval in seconds of virtual time, and the timeout. */
 const ASK_EVERY = 0.25;
 const GIVE_UP = 90;
-/** A command of the recorder's own took that long at the median (`duration_ms`): its answer is as old. */
+/**
+ * The median duration of the recorder's own commands (`duration_ms`). Their results are that much out of
+ * date.
+ */
 const ASKING_SECONDS = 0.08;
 
-/** What a wait needs of a cluster, simulated or real. */
+/** The interface that a wait needs from a cluster, simulated or real. */
 export interface Asked {
   readonly nowSeconds: number;
   exec(node: string, command: string): Answer;
@@ -20,7 +23,7 @@ interface Answer {
   readonly exit: number;
 }
 
-/** Yields command lines, whose answers it gets, and seconds that are to pass. */
+/** A generator that yields command lines (and receives their results) or seconds to wait. */
 export type Asking<T> = Generator<string | number, T, Answer | undefined>;
 
 type Condition = (words: readonly string[]) => Asking<boolean>;
@@ -34,7 +37,7 @@ function* lines(command: string): Asking<string[]> {
   return text === '' ? [] : text.split('\n');
 }
 
-/** Tasks that run as wished on nodes that are not Down; NaN while anything is on its way. */
+/** Counts tasks that run as desired on nodes that aren't Down. Returns NaN while any task is in transition. */
 function* settledTasks(service: string): Asking<number> {
   const format = "'{{.DesiredState}}|{{.CurrentState}}|{{.Node}}'";
   const rows = yield* lines(`docker service ps ${service} --no-trunc --format ${format}`);
@@ -110,7 +113,7 @@ export class UnknownWait extends Error {
   }
 }
 
-/** Asks until the condition holds; false when it does not within `seconds`. */
+/** Polls until the condition is met. Returns false if it isn't met within `seconds`. */
 export function* waiting(now: () => number, text: string, seconds = GIVE_UP): Asking<boolean> {
   const [name, ...words] = text.split(/\s+/);
   const condition = CONDITIONS[name!];
@@ -126,7 +129,7 @@ export function* waiting(now: () => number, text: string, seconds = GIVE_UP): As
   return false;
 }
 
-/** The same on a cluster that answers at once. */
+/** The same wait, for a cluster that responds synchronously. */
 export function waitFor(driver: Asked, node: string, text: string, seconds = GIVE_UP): boolean {
   const steps = waiting(() => driver.nowSeconds, text, seconds);
   let step = steps.next();

@@ -1,16 +1,18 @@
 /**
- * What `serve` answers beside the Engine API, under `/_drydock/`:
+ * The control endpoints that `serve` offers in addition to the Engine API, under `/_drydock/`:
  *
  *   POST /_drydock/chaos   "crash node2"         or {"line": "crash node2"}
  *   POST /_drydock/exec    "docker node ls"      or {"command": "cat", "stdin": "text", "node": "node2"}
- *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2", "seconds": 60}
+ *   POST /_drydock/wait    "service web 3/3"     or {"for": "service web 3/3", "node": "node2", "seconds":
+ *   60}
  *   POST /_drydock/wait    "10"                  or {"seconds": 10}
- *   POST /_drydock/clock   {"speed": 10}         0 pauses, "max" is as fast as it goes
+ *   POST /_drydock/clock   {"speed": 10}         0 pauses, "max" runs as fast as possible
  *   GET  /_drydock/clock
- *   GET  /_drydock/run     all that has happened so far, for the page, `serve --run` and `npm run replay`
+ *   GET  /_drydock/run     the run so far, for the page, `serve --run` and `npm run replay`
  *
- * A command runs on the machine whose port is asked, if none is named. A wait is over at once: it has the time
- * pass at full speed. So does a command while the clock stands, and then equal steps find equal clusters.
+ * By default a command runs on the node whose port received the request. A wait returns quickly, because it
+ * advances time at full speed. So does a command while the clock is paused, which makes the same steps
+ * produce the same cluster.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';
@@ -21,7 +23,7 @@ import { readBody } from './bridge';
 import { namesOf } from './cluster';
 import { waitOn } from './wait';
 
-/** Seconds of the cluster's time, if none are named. */
+/** The default timeout, in seconds of cluster time. */
 const PATIENCE = 90;
 
 /** Output of each node's last command, which `printed` checks search. */
@@ -121,13 +123,13 @@ async function setClock(host: SimulatedHost, _node: string, text: string): Promi
   return good(await clockOf(host));
 }
 
-/** JSON has no infinity. */
+/** The clock's state as JSON, which can't represent infinity. */
 async function clockOf(host: SimulatedHost): Promise<unknown> {
   const { now, speed, paused } = await host.clock();
   return { now, paused, speed: speed === Infinity ? 'max' : speed };
 }
 
-/** A JSON object's values as text; any other text is the value of `key`. */
+/** Parses a JSON object into string values. Any other text becomes the value of `key`. */
 function wordsOf(text: string, key: string): Readonly<Record<string, string | undefined>> {
   const value = parseJson(text);
   if (typeof value !== 'object' || value === null) return text === '' ? {} : { [key]: text };

@@ -1,8 +1,8 @@
 /**
- * Folders of this computer as bind mounts: what a new container or service wants to mount is on the disks of its
- * machines before the engine hears of it. What is below a folder that `serve --writable` names stays the same on
- * both sides from then on; nothing else on this computer is ever written. Paths of the system (/etc, /usr, ...) are
- * the simulated machine's own.
+ * Bind mounts of this computer's folders. Whatever a new container or service mounts is copied to its nodes'
+ * disks before the engine sees the request. From then on, everything under a folder named by `serve
+ * --writable` is synced in both directions; nothing else on this computer is ever written. System paths
+ * (/etc, /usr, ...) refer to the simulated node's own files.
  */
 import { posix } from 'node:path';
 import type { ApiError, ApiRequest, ContainerSummary } from '../../api';
@@ -14,7 +14,7 @@ import { MountedFolder } from './mounted-folder';
 
 const OF_THE_MACHINE =
   /^\/(bin|boot|dev|etc|lib|lib64|proc|run|sbin|sys|usr|var\/(lib|log|run))(\/|$)/;
-/** How often it is looked for changes here, and how much of the time that may take. */
+/** The interval between scans for local changes, and the limit on the share of time that scanning may take. */
 const PAUSE_MS = 250;
 const PAUSES = 20;
 
@@ -22,20 +22,20 @@ interface Bind {
   readonly Type?: string;
   readonly Source?: string;
 }
-/** As far as it is read here: of `/containers/create`, `/services/create` and `/volumes/create`. */
+/** The fields used from the bodies of `/containers/create`, `/services/create` and `/volumes/create`. */
 interface Creation {
   readonly HostConfig?: {
     readonly Binds?: readonly string[] | null;
     readonly Mounts?: readonly Bind[] | null;
   };
   readonly TaskTemplate?: { readonly ContainerSpec?: { readonly Mounts?: readonly Bind[] | null } };
-  /** `o=bind,device=FOLDER` makes a volume of a folder. */
+  /** `o=bind,device=FOLDER` creates a volume from a folder. */
   readonly DriverOpts?: { readonly o?: string; readonly device?: string } | null;
 }
 
 export class Folders {
   private readonly writable: readonly string[];
-  /** Whoever may speak to the engines may read all that the person who started them can read. */
+  /** If true, anyone who can reach the engines can read everything that the user who started them can read. */
   private readonly lendsAll: boolean;
   private folders: MountedFolder[] = [];
   private timer: NodeJS.Timeout | undefined;
@@ -50,7 +50,7 @@ export class Folders {
     this.lendsAll = lent.lendsAll;
   }
 
-  /** Before a request that may change something; answers why it cannot be. */
+  /** Runs before a request that may change something. Returns an error if the request can't be served. */
   async before(node: string, request: ApiRequest): Promise<ApiError | undefined> {
     if (request.method === 'GET' || request.method === 'HEAD') return undefined;
     const path = request.path.replace(/^\/v[\d.]+/, '').replace(/\?.*/, '');
@@ -59,7 +59,7 @@ export class Folders {
     await this.exchange(true);
     if (!isService && !isVolume && path !== '/containers/create') return undefined;
     for (const source of sourcesOf(request.body)) {
-      // As on any engine of another computer, it is a folder of the machine then.
+      // As with any remote engine, the path then refers to a folder on the node.
       if (!this.lendsAll && !this.isWritable(resolvePath(source))) continue;
       const folder = this.folderOf(source);
       folder.isVolume ||= isVolume;
@@ -70,12 +70,14 @@ export class Folders {
     return undefined;
   }
 
-  /** For what somebody sends to a container: it finds what is new here. */
+  /** A queue for input to a container, which syncs first so that the container sees new local files. */
   asking(): InTurn {
     return new InTurn(() => this.exchange(true));
   }
 
-  /** For what a container tells: what it wrote before is here by then. */
+  /**
+   * A queue for a container's output, which waits until the files that the container wrote earlier are here.
+   */
   telling(): InTurn {
     return new InTurn(() => this.settled());
   }
@@ -84,7 +86,7 @@ export class Folders {
     return this.exchange(false);
   }
 
-  /** Undefined where nothing is to be waited for. */
+  /** Returns undefined if there is nothing to wait for. */
   private exchange(looksHere: boolean): Promise<unknown> | undefined {
     const shared = this.shared();
     if (shared.length === 0) return undefined;
@@ -99,7 +101,7 @@ export class Folders {
     return this.folders.filter(({ isWritable }) => isWritable);
   }
 
-  /** The one that holds it; a new one takes the place of those within. */
+  /** The mounted folder that contains the source. A new one replaces any folders inside it. */
   private folderOf(source: string): MountedFolder {
     const place = resolvePath(source);
     const isWritable = this.isWritable(place);
@@ -116,11 +118,11 @@ export class Folders {
   }
 
   private rest(pauseMs: number): void {
-    // A cluster that has ended answers nothing more.
+    // Ignore errors: a cluster that has ended no longer responds.
     this.timer = setTimeout(() => void this.watch().catch(() => undefined), pauseMs).unref();
   }
 
-  /** Somebody may edit what a container serves. */
+  /** Polls for local changes, since the user may edit the files that a container serves. */
   private async watch(): Promise<void> {
     const startedMs = performance.now();
     for (const folder of this.shared())
@@ -128,7 +130,10 @@ export class Folders {
     if (this.timer) this.rest(Math.max(PAUSE_MS, PAUSES * (performance.now() - startedMs)));
   }
 
-  /** By a container that is there, running or not: changes for nobody would only make the run longer. */
+  /**
+   * Whether an existing container, running or not, mounts the folder. Syncing unused folders would only make
+   * the run longer.
+   */
   private async isMounted(folder: MountedFolder): Promise<boolean> {
     if (folder.isVolume) return true;
     const request = { method: 'GET', path: '/containers/json?all=1', headers: {}, body: NO_BYTES };
@@ -148,7 +153,7 @@ export class Folders {
   }
 }
 
-/** Paths that may be this computer's. A body that cannot be read is the engine's to refuse. */
+/** The mount sources that may be on this computer. A malformed body is left for the engine to reject. */
 function sourcesOf(body: Uint8Array): readonly string[] {
   let creation: Creation | null;
   try {

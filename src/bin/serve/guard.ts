@@ -1,12 +1,12 @@
 /**
- * Who may speak to the served engines: programs of this very computer or, where `serve` listens at another
- * address, all who reach it. A page of some other site that makes the browser send a request gives itself away
- * by its Origin, or by its Host after a DNS trick. buildx sends an empty Host, which no browser does: the host of
- * an http address is never empty.
+ * Access control for the served engines. They accept local programs or, if `serve` listens on another
+ * address, anyone who can reach it. A cross-site request from a browser is detected by its Origin, or by its
+ * Host after DNS rebinding. buildx sends an empty Host, which no browser does, because the host of an HTTP
+ * URL is never empty.
  */
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** Why a request is refused; undefined if it is not. */
+/** The reason a request is rejected; undefined if it is allowed. */
 export function objection(headers: IncomingHttpHeaders, address = '127.0.0.1'): string | undefined {
   const { host, origin } = headers;
   const isOurs = (name: string) => isLoopback(name) || (isBeyond(address) && isNearby(name));
@@ -18,8 +18,9 @@ export function objection(headers: IncomingHttpHeaders, address = '127.0.0.1'): 
 }
 
 /**
- * The same for the beginning of a connection to a published port. Programs may name any host there, as one does
- * to try a proxy's rules; a browser gives itself away by the encodings that it takes, which no page can change.
+ * The same check for the start of a connection to a published port. Programs may send any Host there, for
+ * example to test a proxy's rules. A browser is detected by the encodings that it accepts, which no page can
+ * change.
  */
 export function portObjection(head: string, address?: string): string | undefined {
   const header = (name: string) =>
@@ -31,17 +32,20 @@ export function portObjection(head: string, address?: string): string | undefine
   return objection({ host, ...(origin === undefined ? {} : { origin }) }, address);
 }
 
-/** Browsers take every name under localhost for this computer. */
+/** Browsers resolve every name under localhost to this computer. */
 function isLocalName(host: string): boolean {
   return isLoopback(host) || /^([\w-]+\.)+localhost(:\d{1,5})?$/i.test(host);
 }
 
-/** Whether others than this computer can reach that address. */
+/** Whether other computers can reach that address. */
 export function isBeyond(address: string): boolean {
   return !isLoopback(address.includes(':') ? `[${address}]` : address);
 }
 
-/** An address as such, or a name without a dot, as containers of one network have: no DNS trick can use these. */
+/**
+ * Whether the host is an IP address or a name without a dot, like those of containers on one network. DNS
+ * rebinding can't use either.
+ */
 function isNearby(host: string): boolean {
   return /^(\d{1,3}(\.\d{1,3}){3}|\[[\da-f:.]+\]|[\w-]+)(:\d{1,5})?$/i.test(host);
 }

@@ -1,4 +1,7 @@
-/** Does one thing after the other, each once what it needs is there; at once where there is nothing to wait for. */
+/**
+ * A serial queue that runs each job once its prerequisite is ready, or immediately if there is nothing to
+ * wait for.
+ */
 export class InTurn {
   private last: Promise<void> | undefined;
 
@@ -18,7 +21,7 @@ export class InTurn {
     need: Promise<unknown> | undefined,
     work: () => void,
   ): Promise<void> {
-    // What is needed may never come: its client hears of the rest all the same.
+    // The prerequisite may fail, but the client still gets the rest.
     await Promise.allSettled([last, need]);
     work();
   }

@@ -27,7 +27,7 @@ afterAll(async () => {
   await host.stop();
 });
 
-/** Sends text as it stands, closes its side, and answers all that came back. */
+/** Sends raw text, closes its side of the connection, and returns everything that came back. */
 function talk(text: string, half = true): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
@@ -46,12 +46,12 @@ function talk(text: string, half = true): Promise<string> {
 }
 
 describe('a served node', () => {
-  it('answers requests', async () => {
+  it('responds to requests', async () => {
     const answer = await fetch(`http://127.0.0.1:${port}/v1.41/_ping`);
     expect([answer.status, await answer.text()]).toEqual([200, 'GET /v1.41/_ping on node2']);
   });
 
-  it('turns a connection into a stream and closes each side on its own', async () => {
+  it('upgrades a connection to a stream and closes each side independently', async () => {
     const answer = await talk(
       `POST /attach HTTP/1.1\r\nHost: localhost:${port}\r\nConnection: Upgrade\r\n` +
         'Upgrade: tcp\r\nContent-Length: 5\r\n\r\nabcde',
@@ -71,7 +71,7 @@ describe('a served node', () => {
     ['Host: [::1]:2375', 200],
     ['Host:', 200],
     ['Host:\r\nOrigin: https://evil.example', 403],
-  ])('judges %j', async (headers, status) => {
+  ])('allows or rejects %j', async (headers, status) => {
     const answer = await talk(
       `GET /_ping HTTP/1.1\r\n${headers}\r\nConnection: close\r\n\r\n`,
       false,
@@ -87,13 +87,13 @@ describe('a served node', () => {
     ['0.0.0.0', 'evil.example', false],
     ['0.0.0.0', '127.0.0.1.evil.example', false],
     ['::1', '192.168.0.7', false],
-  ])('listening at %s it takes requests for %s: %s', (address, name, isTaken) => {
+  ])('when listening on %s, accepts requests for %s: %s', (address, name, isTaken) => {
     expect(objection({ host: name }, address) === undefined).toBe(isTaken);
     const origin = { host: name, origin: 'http://192.168.0.7' };
     expect(objection(origin, address)).toBeDefined();
   });
 
-  it('breaks things and sets the clock', async () => {
+  it('injects faults and sets the clock', async () => {
     const post = async (path: string, body: string) => {
       const answer = await fetch(`http://localhost:${port}${path}`, { method: 'POST', body });
       return [answer.status, await answer.json()];

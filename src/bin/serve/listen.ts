@@ -1,6 +1,4 @@
-/**
- * The doors of a served cluster: one HTTP server a node, on the loopback interface if no other is named.
- */
+/** The listeners of a served cluster: one HTTP server per node, on the loopback interface by default. */
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import { NO_BYTES, decodeUtf8 } from '../../lib/base';
 import type { SimulatedHost } from '../../host';
@@ -8,7 +6,7 @@ import { bridgeRequest, bridgeUpgrade, spokenPath, type Surroundings } from './b
 import { serveControl } from './control';
 import { objection } from './guard';
 
-/** Listens for one node, at a port or at a path of a socket; rejects if the port is taken. */
+/** Listens for one node, on a port or a socket path. Rejects if the port is in use. */
 export async function listen(
   host: SimulatedHost,
   node: string,
@@ -17,7 +15,7 @@ export async function listen(
   address = '127.0.0.1',
 ): Promise<Server> {
   const own = await versionOf(host, node);
-  // No browser reaches a socket in the file system.
+  // Browsers can't reach a Unix socket.
   const refusalOf = (headers: IncomingHttpHeaders) =>
     typeof at === 'string' ? undefined : objection(headers, address);
   const server = createServer((request, response) => {
@@ -39,10 +37,11 @@ export async function listen(
       return;
     }
     request.url = spokenPath(request.url ?? '/', own);
-    // `tcp` makes a stream of the connection, `websocket` messages; docker clients ask for "h2c" elsewhere.
+    // `tcp` upgrades the connection to a raw stream and `websocket` to messages. Docker clients request "h2c"
+    // on other routes.
     bridgeUpgrade(host, node, request, socket, first, around);
   });
-  // `docker events` and `logs -f` may say nothing for hours.
+  // `docker events` and `logs -f` can be silent for hours.
   server.requestTimeout = 0;
   server.keepAliveTimeout = 60_000;
   return new Promise((resolve, reject) => {
@@ -53,7 +52,7 @@ export async function listen(
   });
 }
 
-/** Of the Engine API; '' where no engine says. */
+/** The node's Engine API version; '' if no engine reports one. */
 async function versionOf(host: SimulatedHost, node: string): Promise<string> {
   const request = { method: 'GET', path: '/version', headers: {}, body: NO_BYTES };
   const { status, body } = await host.look(node, request);

@@ -1,6 +1,6 @@
 /**
- * Files of this computer that a cluster has mounted: reading a folder, and writing what a container has changed
- * in it. Nothing is ever written through a link, so whatever a container puts there, it stays in that folder.
+ * Local files that a cluster has mounted: reading a folder, and writing back a container's changes. Writes
+ * never follow symbolic links, so whatever a container puts there stays inside that folder.
  */
 import * as fs from 'node:fs';
 import { dirname, join, sep } from 'node:path';
@@ -17,7 +17,7 @@ export interface LocalFile {
   readonly size: number;
   readonly mtimeUs: number;
   readonly target: string;
-  /** Another one after each change. */
+  /** Changes each time the file changes. */
   readonly stamp: string;
 }
 
@@ -37,7 +37,7 @@ function localFile(stat: fs.Stats, target = ''): LocalFile | undefined {
   return { ...known, size: type === 'file' ? size : 0 };
 }
 
-/** Undefined for what is not there, or is neither file, folder nor link. */
+/** Returns undefined if the path doesn't exist, or isn't a file, folder or link. */
 function localFileAt(path: string): LocalFile | undefined {
   try {
     const stat = fs.lstatSync(path, { throwIfNoEntry: false });
@@ -56,8 +56,8 @@ function namesIn(folder: string): readonly string[] {
 }
 
 /**
- * What is at a path and below it, folders before what they hold; the key of the top is ''. Undefined where it is
- * too much. What may not be read is left out.
+ * Reads the tree at a path, with folders before their contents. The key of the root is ''. Returns undefined
+ * if the tree is too large. Unreadable entries are skipped.
  */
 export function readTree(top: string): Map<string, LocalFile> | undefined {
   const found = new Map<string, LocalFile>();
@@ -74,7 +74,7 @@ export function readTree(top: string): Map<string, LocalFile> | undefined {
   return found;
 }
 
-/** The place that a path leads to, be it there already or not. */
+/** The real path that a path resolves to, whether or not it exists yet. */
 export function resolvePath(path: string): string {
   try {
     return fs.realpathSync(path);
@@ -88,7 +88,7 @@ export function isWithin(path: string, folder: string): boolean {
   return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-/** What a container has made of a file. */
+/** A file as a container has changed it. */
 export interface Written {
   readonly type: LocalFile['type'];
   readonly mode: number;
@@ -97,7 +97,7 @@ export interface Written {
   readonly data: Uint8Array;
 }
 
-/** Folders on the way to a file are made; a link among them would lead elsewhere. */
+/** Creates a file's parent folders. None of them may be a link, which would lead elsewhere. */
 function makeWay(top: string, path: string): void {
   const parts = path.split('/').slice(1, -1);
   if (path === '') return void fs.mkdirSync(dirname(top), { recursive: true });
@@ -110,8 +110,8 @@ function makeWay(top: string, path: string): void {
 }
 
 /**
- * Writes a file as a container has it. `known` is its stamp as far as it was read: undefined comes back where it
- * is another one meanwhile, and the file is left as it is.
+ * Writes a container's version of a file. `known` is the file's stamp when it was last read. If the stamp has
+ * changed since, the file is left alone and the result is undefined.
  */
 export function writeLocal(
   top: string,
@@ -124,7 +124,7 @@ export function writeLocal(
   const there = localFileAt(place);
   if (there?.stamp !== known) return undefined;
   const { type, target, data } = written;
-  // Nothing gets the rights of its owner for others to use.
+  // Drop the setuid and setgid bits.
   const mode = written.mode & 0o777;
   if (there && (there.type !== type || type === 'symlink')) removeLocal(top, path);
   if (type === 'file') return writeContent(place, mode, written.mtimeUs / 1_000_000, data);
@@ -145,7 +145,7 @@ function writeContent(place: string, mode: number, mtime: number, data: Uint8Arr
       fs.fchmodSync(file, mode);
       fs.futimesSync(file, mtime, mtime);
     } catch {
-      // It belongs to somebody else, who lets us write into it and no more.
+      // The file belongs to another user, who only allows us to write to it.
     }
     return localFile(fs.fstatSync(file));
   } finally {
@@ -153,7 +153,7 @@ function writeContent(place: string, mode: number, mtime: number, data: Uint8Arr
   }
 }
 
-/** A folder only goes when it is empty: what it holds may be new. */
+/** A folder is removed only if it is empty, because its contents may be new. */
 export function removeLocal(top: string, path: string): void {
   makeWay(top, path);
   const place = top + path;

@@ -1,6 +1,6 @@
 /**
- * A simulated cluster without a page. Node I answers the Engine API on a port of its own, so that a real docker
- * client can be pointed at it. The first node's port opens last: once it answers, all is ready.
+ * A simulated cluster without a page. Each node serves the Engine API on its own port, so a real docker
+ * client can be pointed at it. The first node's port opens last: once it responds, everything is ready.
  */
 import type { AddressInfo } from 'node:net';
 import { reachableName } from '../../backend/reachable-name';
@@ -10,7 +10,7 @@ import { listen } from './listen';
 import { readServeOptions, usageOf, type ServeOptions } from './options';
 import { ThisComputer } from './this-computer';
 
-/** Until it is stopped; `calledAs` is what its user typed. */
+/** Runs until it is stopped. `calledAs` is the command that the user typed. */
 export async function serve(args: readonly string[], calledAs: string): Promise<void> {
   if (args.includes('--help')) return console.log(usageOf(calledAs));
   let options: ServeOptions;
@@ -47,7 +47,7 @@ async function serveNodes(host: SimulatedHost, options: ServeOptions): Promise<v
   const place = reachableName(address);
   for (const [name, own] of ports) console.log(`${name}: docker -H tcp://${place}:${own}`);
   console.log('The cluster is ready.');
-  // Who started this by `startSwarm` is told, and takes it along when it ends.
+  // Notify a parent that started this process with `startSwarm`. This process exits when that parent does.
   process.send?.(Object.fromEntries(ports));
   process.on('disconnect', () => process.exit(0));
 }

@@ -1,7 +1,8 @@
 /**
- * A folder of this computer on the disks of the machines that mount it. What is new here is given to them, as an
- * input of the run; what containers make of it is written back where that was asked for, and is else replaced by
- * what is here when the next container mounts it. Where both sides have changed a file, this computer's stays.
+ * Sync between a local folder and the disks of the nodes that mount it. Local changes are sent to the nodes
+ * as inputs of the run. Containers' changes are written back if that was requested; otherwise the local
+ * version replaces them when the next container mounts the folder. If both sides have changed a file, the
+ * local version wins.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
@@ -17,35 +18,38 @@ import {
   type LocalFile,
 } from './local-files';
 
-/** Contents that one request gives to a machine. */
+/** The maximum file content sent to a node in one request. */
 const GIVEN_BYTES = 8 * 1024 * 1024;
-/** Others do not wait longer for a machine that takes nothing: it may be frozen. */
+/** The longest that other nodes wait for a node that accepts nothing. It may be frozen. */
 const PATIENCE_MS = 10_000;
 
-/** A file as it was when both had the same; undefined: it is not from here, or has to be given anew. */
+/**
+ * A file's stamps when both sides last matched. An undefined local stamp means that the file isn't from here,
+ * or must be sent again.
+ */
 interface Pair {
   readonly ours: string | undefined;
-  /** '' where the machine could not take it, or nobody may read it here. */
+  /** '' if the node couldn't accept the file, or it is unreadable here. */
   readonly theirs: string;
 }
 
 interface Copy {
-  /** Of the last look at it; '' before the first. */
+  /** The ETag from the last poll; '' before the first. */
   tag: string;
   readonly pairs: Map<string, Pair>;
-  /** Until the machine has taken what it was given. */
+  /** Pending until the node has accepted what was sent. */
   giving?: Promise<void> | undefined;
 }
 
 type Tree = ReadonlyMap<string, TreeEntry>;
 
 export class MountedFolder {
-  /** Its containers do not name the folder. */
+  /** True if the folder backs a volume, so containers don't name it directly. */
   isVolume = false;
   private readonly place: string;
   private readonly copies = new Map<string, Copy>();
   private last: Promise<unknown> = Promise.resolve();
-  /** Waits for the round under way to end. */
+  /** The next sync, which waits for the current one to finish. */
   private next: { done: Promise<boolean>; looksHere: boolean } | undefined;
   private isFollowed = false;
 
@@ -58,7 +62,7 @@ export class MountedFolder {
     this.place = resolvePath(source);
   }
 
-  /** The machine has a copy from the next round on. */
+  /** The node gets a copy starting with the next sync. */
   mountOn(node: string): void {
     if (!this.copies.has(node)) this.copies.set(node, { tag: '', pairs: new Map() });
   }
@@ -68,8 +72,8 @@ export class MountedFolder {
   }
 
   /**
-   * Both sides get what is new on the other. Without `looksHere` nothing is done unless a container has changed
-   * something. False where the folder is too large.
+   * Syncs changes in both directions. Without `looksHere`, nothing happens unless a container has changed
+   * something. Returns false if the folder is too large.
    */
   exchange(looksHere: boolean): Promise<boolean> {
     if (this.next) this.next.looksHere ||= looksHere;
@@ -107,7 +111,7 @@ export class MountedFolder {
     return true;
   }
 
-  /** Undefined where nothing has changed, or nobody answers. */
+  /** Returns undefined if nothing has changed or the node doesn't respond. */
   private async treeOf(node: string, copy: Copy): Promise<Tree | undefined> {
     const path = `/xray/tree?path=${encodeURIComponent(this.source)}`;
     const headers = { 'if-none-match': copy.tag };
@@ -117,7 +121,7 @@ export class MountedFolder {
     if (answer.status !== 200) return undefined;
     const entries = JSON.parse(Buffer.from(answer.body).toString('utf8')) as readonly TreeEntry[];
     const tree = new Map(entries.map((entry) => [entry.path.slice(this.source.length), entry]));
-    // What was there before belongs to the machine.
+    // Files that were already there belong to the node.
     if (isFirst)
       for (const [path, { stamp }] of tree)
         copy.pairs.set(path, { ours: undefined, theirs: stamp });
@@ -128,7 +132,7 @@ export class MountedFolder {
   private async takeBack(node: string, tree: Tree, here: Map<string, LocalFile>): Promise<void> {
     const { pairs } = this.copies.get(node)!;
     const gone = [...pairs].filter(([path, { theirs }]) => theirs !== '' && !tree.has(path));
-    // What a folder holds goes first.
+    // Remove a folder's contents before the folder.
     for (const [path] of gone.sort(([a], [b]) => (a < b ? 1 : -1))) {
       const { ours } = pairs.get(path)!;
       pairs.delete(path);
@@ -161,7 +165,7 @@ export class MountedFolder {
       const asked = `/xray/files?path=${encodeURIComponent(path)}&offset=${offset}`;
       const request = { method: 'GET', path: asked, headers: {}, body: NO_BYTES };
       const { status, body } = await this.host.look(node, request);
-      // It is shorter by now, which the next round will see.
+      // The file has shrunk in the meantime, which the next sync will notice.
       if (status !== 200 || body.length === 0) break;
       parts.push(body);
     }
@@ -178,7 +182,7 @@ export class MountedFolder {
     }
   }
 
-  /** What the machine lacks, and what it has and is gone here. */
+  /** Sends the node the files that it lacks, and deletes those that were removed here. */
   private async give(node: string, here: ReadonlyMap<string, LocalFile>): Promise<void> {
     const { pairs } = this.copies.get(node)!;
     const gone = [...pairs].flatMap(([path, { ours }]) =>
@@ -208,7 +212,7 @@ export class MountedFolder {
     }
   }
 
-  /** The stamps of what was given; undefined where no daemon takes it, which may be later. */
+  /** Returns the stamps of the files sent, or undefined if no daemon accepts them (one may do so later). */
   private async send(
     node: string,
     gone: readonly string[],
@@ -229,7 +233,7 @@ export class MountedFolder {
   }
 }
 
-/** Undefined where it may not be read. */
+/** Returns undefined if the file is unreadable. */
 function contentHere(path: string): Uint8Array | undefined {
   try {
     return new Uint8Array(readFileSync(path));

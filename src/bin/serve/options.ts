@@ -1,4 +1,4 @@
-/** What `serve` can be told. */
+/** Command line options for `serve`. */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,9 +9,9 @@ import { decodeTextFile } from '../../ui/share/text-file';
 
 export interface ServeOptions {
   readonly nodes: number;
-  /** Of node1; 0 takes any free ones. */
+  /** node1's port; 0 picks any free ports. */
   readonly port: number;
-  /** Where to listen. */
+  /** The address to listen on. */
   readonly address: string;
   readonly kind: HostKind;
   readonly seed: number;
@@ -19,13 +19,13 @@ export interface ServeOptions {
   readonly hub: 'real' | 'stand-in';
   readonly engineVersion: string | undefined;
   readonly writable: readonly string[];
-  /** Origins of registries of packages that machines may ask. */
+  /** Origins of the package registries that nodes may contact. */
   readonly registries: readonly string[];
-  /** Managers of the swarm that all machines form; 0 for none. */
+  /** The number of managers in the swarm that all nodes form; 0 for no swarm. */
   readonly managers: number;
-  /** Where the cluster's clock begins, if not at the present time. */
+  /** The start time of the cluster's clock. Defaults to the current time. */
   readonly epochUs: number | undefined;
-  /** A saved run to go on from, as text. */
+  /** A saved run to resume, as text. */
   readonly run: string | undefined;
 }
 
@@ -47,7 +47,7 @@ export const usageOf = (calledAs: string) => `usage: ${calledAs} [FLAGS]
   --registry ADDRESS     npm and pip in machines may fetch packages from there; may be repeated
   --host worker|pool     the machines in threads of their own`;
 
-/** Throws an Error whose message is for the person who typed it. */
+/** Throws an Error with a message for the user. */
 export function readServeOptions(args: readonly string[]): ServeOptions {
   const { values } = parseArgs({
     args: [...args],
@@ -120,7 +120,7 @@ function runIn(typed: string): string {
   return shared.run;
 }
 
-/** npm runs programs in the project's folder, whoever types elsewhere. */
+/** npm runs programs in the project's folder, even if the user typed the command elsewhere. */
 const typedAt = (path: string) => resolve(process.env['INIT_CWD'] ?? '', path);
 
 function folderOf(typed: string): string {

@@ -1,6 +1,6 @@
 /**
- * Published ports answer at the address that the cluster is served at, as those of a real engine do. Where several
- * machines publish the same one, the first machine's answers.
+ * Forwarding of published ports, which respond on the cluster's listen address as those of a real engine do.
+ * If several nodes publish the same port, the first node wins.
  */
 import { createServer, type Server, type Socket } from 'node:net';
 import { publishedPorts, type ContainerSummary, type NodeScreen } from '../../api';
@@ -9,20 +9,20 @@ import type { SimulatedHost } from '../../host';
 import type { Folders } from './folders';
 import { portObjection } from './guard';
 
-/** A head that is longer than this is no browser's. */
+/** No browser sends a request head longer than this. */
 const MAX_HEAD = 64 * 1024;
 const REQUEST_LINE = /^[A-Z]{3,10} \S+ HTTP\/1\.[01]\r?\n/;
 
 interface Published {
   readonly server: Server;
   node: string;
-  /** The screens, which lag behind, have shown it. */
+  /** True once the port has appeared in the screen state, which lags behind. */
   shown: boolean;
 }
 
 export class PublishedPorts {
   private readonly servers = new Map<number, Published>();
-  /** Taken by others on this computer; said once. */
+  /** Ports that other programs on this computer are using. Each is reported once. */
   private readonly refused = new Set<number>();
   private readonly screens = new Map<string, NodeScreen>();
   private readonly stopListening: () => void;
@@ -45,7 +45,7 @@ export class PublishedPorts {
     });
   }
 
-  /** A container has just started: its client may try its ports at once. */
+  /** Call when a container has just started, because its client may try its ports immediately. */
   async refresh(node: string): Promise<void> {
     const path = '/containers/json';
     const answer = await this.host.look(node, { method: 'GET', path, headers: {}, body: NO_BYTES });

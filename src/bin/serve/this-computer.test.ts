@@ -1,4 +1,4 @@
-/** Ports and folders of the computer that serves, with a whole machine behind them. */
+/** Tests for the serving computer's ports and folders, with a full simulated node behind them. */
 import { mkdtemp, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import type { Server } from 'node:http';
 import { connect, type AddressInfo } from 'node:net';
@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createHost } from '../../host/create';
-// Loaded here, as the host would only do so when it starts.
+// Imported here because the host would only load it when it starts.
 import '../../host/inline-connection';
 import { listen } from './listen';
 import { ThisComputer } from './this-computer';
@@ -51,7 +51,7 @@ async function publishedPort(name: string): Promise<number> {
   return Number(NetworkSettings.Ports['80/tcp']![0]!.HostPort);
 }
 
-/** As it stands, so that any Host can be named. */
+/** Sends a raw request, so that any Host header can be used. */
 function ask(port: number, ...headers: string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1');
@@ -63,8 +63,8 @@ function ask(port: number, ...headers: string[]): Promise<string> {
   });
 }
 
-describe('a container of a served cluster', () => {
-  it('shows a folder of this computer on a port of this computer', async () => {
+describe('a container in a served cluster', () => {
+  it('serves a local folder on a local port', async () => {
     const HostConfig = {
       Binds: [`${folder}:/usr/share/nginx/html:ro`],
       PortBindings: { '80/tcp': [{ HostPort: '' }] },
@@ -76,7 +76,7 @@ describe('a container of a served cluster', () => {
     // As with a real engine, the port is open before the server in the container listens.
     const page = await vi.waitUntil(() => ask(port, 'Host: localhost'), { timeout: 10_000 });
     expect(page).toMatch(/200 OK[^]*from this computer\n$/);
-    // Programs may name any host; a page of another site gives itself away.
+    // Programs may send any Host, but a cross-site page is detected.
     expect(await ask(port, 'Host: shop.example')).toContain('200 OK');
     const browser = 'Accept-Encoding: gzip, deflate';
     expect(await ask(port, 'Host: shop.localhost', browser)).toContain('200 OK');
@@ -84,7 +84,7 @@ describe('a container of a served cluster', () => {
     expect(await ask(port, 'Host: localhost', 'Origin: https://evil.example')).toContain('403');
   });
 
-  it('does not take a folder that is too large', async () => {
+  it('rejects a folder that is too large', async () => {
     await mkdir(join(folder, 'many'));
     const names = Array.from({ length: 5_001 }, (_, i) => join(folder, 'many', String(i)));
     await Promise.all(names.map((name) => writeFile(name, '')));

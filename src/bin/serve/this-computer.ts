@@ -1,4 +1,4 @@
-/** What a served cluster has of the computer that it runs on: its folders to mount, and its ports. */
+/** The resources of this computer that a served cluster uses: folders to mount, and ports. */
 import type { ApiError, ApiRequest } from '../../api';
 import type { SimulatedHost } from '../../host';
 import type { Surroundings } from './bridge';
@@ -7,9 +7,9 @@ import { isBeyond } from './guard';
 import { PublishedPorts } from './published';
 
 export interface Lent {
-  /** Only below these folders anything is written. */
+  /** Files are written only under these folders. */
   readonly writable?: readonly string[];
-  /** Where the cluster is served; others who reach it may mount the writable folders only. */
+  /** The cluster's listen address. Remote clients may mount only the writable folders. */
   readonly address?: string;
 }
 

@@ -1,4 +1,4 @@
-/** `GET /containers/{name}/attach/ws` of a served machine, with a WebSocket client that is none of ours. */
+/** Tests `GET /containers/{name}/attach/ws` on a served node, using a third-party WebSocket client. */
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
@@ -8,7 +8,7 @@ import { MessageHost } from '../../host/message-host';
 import { DEFAULT_SCENARIO } from '../../sim/loop';
 import { listen } from './listen';
 
-it('types into a container and hears it', { timeout: 60_000 }, async () => {
+it('sends input to a container and receives its output', { timeout: 60_000 }, async () => {
   const host = new MessageHost(
     { scenario: { ...DEFAULT_SCENARIO, nodes: 1 }, speed: 50, paused: false, workers: 0 },
     connectInline,
@@ -32,7 +32,7 @@ it('types into a container and hears it', { timeout: 60_000 }, async () => {
   const { port } = server.address() as AddressInfo;
   const base = `ws://127.0.0.1:${port}/v1.41/containers`;
   const socket = new WebSocket(`${base}/echo/attach/ws?stream=1`);
-  // As long as to need two bytes for its length.
+  // Long enough to need a two-byte length field.
   const line = `${'hello '.repeat(40)}\n`;
   socket.on('open', () => socket.send(line));
   const heard = await new Promise((resolve, reject) => {

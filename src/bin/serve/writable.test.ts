@@ -1,10 +1,10 @@
-/** Folders that a served cluster may write, with a whole machine that mounts them. */
+/** Tests for writable folders of a served cluster, with a full simulated node that mounts them. */
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { createHost } from '../../host/create';
-// Loaded here, as the host would only do so when it starts.
+// Imported here because the host would only load it when it starts.
 import '../../host/inline-connection';
 import type { SimulatedHost } from '../../host';
 import { encodeUtf8 } from '../../lib/base';
@@ -37,7 +37,9 @@ beforeEach(() => said.splice(0));
 const write = (path: string, text: string) => fs.writeFileSync(join(top, path), text);
 const read = (path: string) => fs.readFileSync(join(top, path), 'utf8');
 
-/** A container with that folder on /app; answers what its command printed, once all of it is settled. */
+/**
+ * Runs a container with that folder mounted on /app. Returns the command's output once everything has synced.
+ */
 async function run(folder: string, command: string): Promise<string> {
   const body = JSON.stringify({ HostConfig: { Binds: [`${join(top, folder)}:/app`] } });
   const path = '/v1.41/containers/create';
@@ -50,7 +52,7 @@ async function run(folder: string, command: string): Promise<string> {
   return stdout + stderr;
 }
 
-it('has what a container writes, and the container what is new here', async () => {
+it("syncs a container's writes here, and local changes to the container", async () => {
   write('shared/in', 'one\n');
   fs.mkdirSync(join(shared, 'gone'));
   write('shared/gone/x', '');
@@ -70,14 +72,14 @@ it('has what a container writes, and the container what is new here', async () =
   expect(said).toEqual([]);
 });
 
-it('writes nothing in other folders', async () => {
+it('writes nothing to other folders', async () => {
   fs.mkdirSync(join(top, 'other'));
   write('other/f', 'mine\n');
   expect(await run('other', 'cat /app/f; echo x | tee /app/f /app/new')).toBe('mine\nx\n');
   expect([read('other/f'), fs.readdirSync(join(top, 'other'))]).toEqual(['mine\n', ['f']]);
-  // The next container has what is here.
+  // The next container sees the local version.
   expect(await run('other', 'cat /app/f')).toBe('mine\n');
-  // A link does not make it writable.
+  // A link doesn't make the folder writable.
   fs.symlinkSync(join(top, 'other'), join(shared, 'way-out'));
   await run('shared/way-out', 'echo x > /app/f');
   expect(read('other/f')).toBe('mine\n');
@@ -92,7 +94,7 @@ it('does not follow a link out of the folder', async () => {
     node: 'node1',
     command: `docker run --rm -v ${shared}:/app alpine sh -c 'echo new > /app/sub/g; echo new > /app/sub/f'`,
   });
-  // Meanwhile somebody has put a link in the place of the folder that the container wrote to.
+  // Meanwhile, someone has replaced the folder that the container wrote to with a link.
   fs.rmSync(join(shared, 'sub'), { recursive: true });
   fs.symlinkSync(join(top, 'outside'), join(shared, 'sub'));
   await changed;
@@ -101,7 +103,7 @@ it('does not follow a link out of the folder', async () => {
   expect(fs.readlinkSync(join(shared, 'sub'))).toBe(join(top, 'outside'));
 });
 
-it('keeps what both have changed as it is here', async () => {
+it('keeps the local version of a file that both sides changed', async () => {
   write('shared/both', 'old\n');
   await run('shared', 'true');
   const command = `docker run --rm -v ${shared}:/app alpine sh -c 'echo container > /app/both'`;
@@ -111,7 +113,7 @@ it('keeps what both have changed as it is here', async () => {
   expect(read('shared/both')).toBe('person\n');
 });
 
-it('repeats without the folder', { timeout: 60_000 }, async () => {
+it('replays deterministically without the folder', { timeout: 60_000 }, async () => {
   write('shared/kept', 'bytes of the run\n');
   await run('shared', 'cp /app/kept /app/copy');
   host.pause();
@@ -131,7 +133,7 @@ it('repeats without the folder', { timeout: 60_000 }, async () => {
   }
 });
 
-it('refuses a folder that is too large', async () => {
+it('rejects a folder that is too large', async () => {
   fs.mkdirSync(join(shared, 'large'));
   write('shared/large/file', '');
   fs.truncateSync(join(shared, 'large/file'), 65 * 1024 * 1024);

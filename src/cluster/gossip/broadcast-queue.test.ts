@@ -6,7 +6,7 @@ import { retransmitLimit } from './formulas';
 const MEMBERS = 30;
 const ROUNDS = 2000;
 
-/** The same by sorting all that waits, each time. */
+/** A reference implementation that sorts the whole queue each time. */
 function takeBySorting(items: { id: number; bytes: number; told: number }[], room: number) {
   items.sort((a, b) => a.told - b.told || b.bytes - a.bytes || b.id - a.id);
   const taken: number[] = [];
@@ -19,7 +19,7 @@ function takeBySorting(items: { id: number; bytes: number; told: number }[], roo
   return taken;
 }
 
-test('tells the least told first, then the largest, then the newest', () => {
+test('sends the least transmitted first, then the largest, then the newest', () => {
   const random = new RandomStream(1, 'queue');
   const queue = new BroadcastQueue<number>();
   let items: { id: number; bytes: number; told: number; subject: string }[] = [];

@@ -1,12 +1,12 @@
 /**
- * News that waits to be told: each item goes out a limited number of times, least told first
+ * The gossip broadcast queue: each item is transmitted a limited number of times, least transmitted first
  * (memberlist `queue.go`, TransmitLimitedQueue, which keeps its items in a tree).
  */
 import { LAN_CONFIG } from './config';
 import { retransmitLimit } from './formulas';
 
 interface Item<M> {
-  /** News about the same thing replaces what is queued; '' for none. */
+  /** A new item with the same subject replaces the queued one; '' for no subject. */
   readonly subject: string;
   readonly message: M;
   readonly bytes: number;
@@ -15,12 +15,12 @@ interface Item<M> {
 }
 
 export class BroadcastQueue<M> {
-  /** By how often they were told; in each list the largest first, then the newest. */
+  /** Items by transmit count. Each list has the largest first, then the newest. */
   private readonly tiers: Item<M>[][] = [];
   private readonly subjects = new Map<string, Item<M>>();
   private nextId = 1;
   private count = 0;
-  /** No item was ever smaller. */
+  /** The smallest item size seen so far. */
   private leastBytes = Infinity;
 
   constructor(private readonly retransmitMult = LAN_CONFIG.retransmitMult) {}
@@ -45,7 +45,7 @@ export class BroadcastQueue<M> {
     this.place(item);
   }
 
-  /** What fits into `bytesMax`: least told, then larger, then newest. */
+  /** Takes the items that fit in `bytesMax`: least transmitted first, then largest, then newest. */
   take(members: number, bytesMax: number): { readonly messages: M[]; readonly bytes: number } {
     const messages: M[] = [];
     if (this.count === 0) return { messages, bytes: 0 };
@@ -93,7 +93,7 @@ export class BroadcastQueue<M> {
   }
 }
 
-/** Where the first item of no more than `room` bytes is, from `start` on. */
+/** The index of the first item of at most `room` bytes, starting at `start`. */
 function firstThatFits<M>(tier: readonly Item<M>[], start: number, room: number): number {
   let low = start;
   for (let high = tier.length; low < high;) {

@@ -1,17 +1,17 @@
-/** The settings of memberlist (`config.go`): Docker leaves them at the defaults for a LAN. */
+/** memberlist's settings (`config.go`). Docker leaves them at the LAN defaults. */
 import { MILLISECOND_US, SECOND_US } from '../../lib/base';
 
 export interface GossipConfig {
   readonly probeIntervalUs: number;
   readonly probeTimeoutUs: number;
-  /** Members that are asked to probe when the direct way fails. */
+  /** The number of members asked to probe indirectly when a direct probe fails. */
   readonly indirectChecks: number;
-  /** A connection is tried beside the indirect probes. */
+  /** Whether a TCP ping is tried alongside the indirect probes. */
   readonly tcpPings: boolean;
   readonly retransmitMult: number;
   readonly suspicionMult: number;
   readonly suspicionMaxMult: number;
-  /** Scores of one's own health: 0 to one less than this. */
+  /** The local health score ranges from 0 to one less than this. */
   readonly awarenessMax: number;
   readonly pushPullIntervalUs: number;
   readonly gossipIntervalUs: number;
@@ -34,7 +34,7 @@ export const LAN_CONFIG: GossipConfig = Object.freeze({
   gossipToDeadUs: 30 * SECOND_US,
 });
 
-/** Without Lifeguard: nobody doubts himself, and one accuser is as good as three. */
+/** SWIM without Lifeguard: no local health awareness, and one accuser counts as much as three. */
 export const PLAIN_SWIM: GossipConfig = Object.freeze({
   ...LAN_CONFIG,
   suspicionMaxMult: 1,

@@ -1,4 +1,7 @@
-/** Members by themselves: news spreads as theory says, and Lifeguard spares the living. */
+/**
+ * Tests for gossip members in isolation: updates spread as theory predicts, and Lifeguard prevents false
+ * positives.
+ */
 import { expect, test } from 'vitest';
 import { LAN_CONFIG, PLAIN_SWIM, type GossipConfig } from './config';
 import { Crowd } from './crowd';
@@ -6,14 +9,14 @@ import { predictFailedProbe, predictFirstProbe, predictSpread } from './predicti
 
 const SECOND = 1_000_000;
 
-test('news spreads as predicted', () => {
+test('updates spread as predicted', () => {
   const [members, runs] = [40, 40];
-  // Probes would carry it too, and make it a little quicker.
+  // Disable probes, which would also carry the update and speed it up slightly.
   const config = { ...LAN_CONFIG, probeIntervalUs: 1e15 };
   const crowd = new Crowd({ members, seed: 1, config });
   const sums = [0, 0, 0, 0, 0, 0];
   for (let run = 0; run < runs; run++) {
-    // Between two beats, so that each round is one beat.
+    // Start between two gossip ticks, so that each round is one tick.
     crowd.run(2 * SECOND + 100_000 - (crowd.now % 200_000));
     const number = crowd.startRumor(run % members);
     for (let round = 0; round < sums.length; round++) {
@@ -27,7 +30,7 @@ test('news spreads as predicted', () => {
   expect(predictFailedProbe(0.05, 3)).toBeCloseTo(0.000622, 6);
 });
 
-test('a busy member loses its temper only without Lifeguard', () => {
+test('an overloaded member declares healthy ones dead only without Lifeguard', () => {
   const falseDeaths = (config: GossipConfig) => {
     const crowd = new Crowd({ members: 12, seed: 2, config });
     for (let round = 0; round < 15; round++) {
@@ -43,13 +46,13 @@ test('a busy member loses its temper only without Lifeguard', () => {
   expect(falseDeaths(LAN_CONFIG) * 10).toBeLessThanOrEqual(without);
 });
 
-test('a member that trusts itself less waits longer, but probes each second again when it is well', () => {
+test('a member with a poor health score waits longer, and probes every second again once it recovers', () => {
   const crowd = new Crowd({ members: 6, seed: 3, config: { ...LAN_CONFIG, tcpPings: false } });
   crowd.run(5 * SECOND);
   crowd.hold(0);
   crowd.run(4 * SECOND);
   const { prober } = crowd.members[0]!.list;
-  // Its three helpers said nothing either.
+  // Its three indirect probers didn't respond either.
   expect(prober.awareness).toBeGreaterThanOrEqual(3);
   expect(prober.current!.endsAt - prober.current!.startedAt).toBeGreaterThanOrEqual(4 * SECOND);
   crowd.release(0);
@@ -60,7 +63,7 @@ test('a member that trusts itself less waits longer, but probes each second agai
   expect(prober.probes - before).toBe(10);
 });
 
-test('members that believe the same hold one record of it until one of them hears news', () => {
+test('members with the same view of a peer share one record until one of them gets an update', () => {
   const crowd = new Crowd({ members: 5, seed: 4 });
   const held = () => new Set(crowd.members.slice(1).map(({ list }) => list.members.get('m0')));
   crowd.run(2 * SECOND);

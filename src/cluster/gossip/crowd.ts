@@ -1,6 +1,6 @@
 /**
- * Many gossiping members on one imagined LAN, with no machines around them: what figures, tests and the
- * page's experiments run. The members are the real thing (`memberlist.ts`); only the LAN is simple.
+ * Many gossiping members on one simplified LAN, without nodes around them. Used by figures, tests and the
+ * page's experiments. The members are the full implementation (`memberlist.ts`); only the LAN is simplified.
  */
 import { RandomStream, Runtime, type Wakeable } from '../../lib/base';
 import { LAN_CONFIG, type GossipConfig } from './config';
@@ -12,16 +12,16 @@ export interface CrowdOptions {
   readonly members: number;
   readonly seed: number;
   readonly config?: GossipConfig;
-  /** Share of the datagrams that get lost. */
+  /** The fraction of datagrams that are lost. */
   readonly loss?: number;
   readonly delayUs?: number;
-  /** They know each other from the start; else they have to be brought together. */
+  /** If true, members know each other from the start. Otherwise they have to be joined. */
   readonly acquainted?: boolean;
-  /** So many swarms that know nothing of each other; their members take turns, as cards are dealt. */
+  /** The number of separate swarms that don't know about each other. Members are assigned round-robin. */
   readonly swarms?: number;
 }
 
-/** What one member found out about another. */
+/** One member's observation about another. */
 export interface CrowdEvent {
   readonly at: number;
   readonly by: string;
@@ -38,7 +38,7 @@ interface Parcel {
 export class CrowdMember implements GossipTransport, MemberDelegate {
   readonly list: Memberlist;
   alive = true;
-  /** Neither hears nor is heard while this is set; its own clocks go on. */
+  /** While set, the member neither sends nor receives, but its timers keep running. */
   held = false;
   readonly waiting: Parcel[] = [];
 
@@ -72,7 +72,7 @@ export class CrowdMember implements GossipTransport, MemberDelegate {
 export class Crowd implements Wakeable {
   readonly members: CrowdMember[] = [];
   readonly events: CrowdEvent[] = [];
-  /** Messages by label since the start, lost ones included; and of them those that arrived. */
+  /** Message counts by label since the start, including lost ones, and the counts of those that arrived. */
   readonly sent = new Map<string, number>();
   readonly arrived = new Map<string, number>();
   private readonly runtime: Runtime;
@@ -137,7 +137,9 @@ export class Crowd implements Wakeable {
     member.list.stop();
   }
 
-  /** A machine too busy to read or write its sockets; what waits goes its way at the release. */
+  /**
+   * Simulates a node that is too busy to read or write its sockets. Queued messages are delivered on release.
+   */
   hold(index: number): void {
     this.members[index]!.held = true;
   }
@@ -151,7 +153,7 @@ export class Crowd implements Wakeable {
     }
   }
 
-  /** A piece of news that starts with one member: it defends itself against a rumour. */
+  /** Starts an update at one member, by making it refute a suspicion about itself. */
   startRumor(index: number): number {
     const { list } = this.members[index]!;
     const { name } = list;
@@ -161,7 +163,7 @@ export class Crowd implements Wakeable {
     return incarnation + 1;
   }
 
-  /** How many have heard the news of that number about a member. */
+  /** The number of members that have heard that incarnation of a member. */
   countInformed(index: number, incarnation: number): number {
     const name = `m${index}`;
     let informed = 0;

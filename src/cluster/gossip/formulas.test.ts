@@ -8,7 +8,10 @@ import {
   suspicionTimeoutUs,
 } from './formulas';
 
-/** members, confirmations needed, push/pull s, retransmits, timeouts in ms by confirmations. */
+/**
+ * Columns: members, confirmations needed, push/pull interval in s, retransmits, timeouts in ms by
+ * confirmation count.
+ */
 const REAL: [number, number, number, number, number[]][] = [
   [1, 0, 30, 4, [4000]],
   [2, 0, 30, 4, [4000]],

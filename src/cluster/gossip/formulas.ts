@@ -1,16 +1,16 @@
 /**
- * The formulas of memberlist (`util.go`, `suspicion.go`). Logarithms are made of additions and
- * multiplications only, so that every browser gets the same digits.
+ * memberlist's formulas (`util.go`, `suspicion.go`). Logarithms are computed with only additions and
+ * multiplications, so the results are deterministic across browsers.
  */
 import { MILLISECOND_US } from '../../lib/base';
 import { LAN_CONFIG, type GossipConfig } from './config';
 
-/** What fits into one datagram. */
+/** The maximum size of one datagram. */
 export const PACKET_BYTES_MAX = 1400;
-/** Up to so many members the interval of full exchanges stays as it is. */
+/** The push/pull interval isn't scaled up to this cluster size. */
 const PUSH_PULL_MEMBERS = 32;
 
-/** Base-2 logarithm of a number from 1 up, to about 40 binary digits. */
+/** Base-2 logarithm of a number of at least 1, accurate to about 40 bits. */
 export function log2(value: number): number {
   let whole = 0;
   let rest = value;
@@ -29,30 +29,30 @@ export function log2(value: number): number {
 }
 
 const LOG2_OF_10 = log2(10);
-/** Above the error of `log2`, below anything that the formulas tell apart. */
+/** Larger than the error of `log2`, and smaller than any difference that matters to the formulas. */
 const EPSILON = 1e-9;
 
-/** How often a piece of news is sent: 4 x ceil(log10(n + 1)). */
+/** The number of times that an update is sent: 4 x ceil(log10(n + 1)). */
 export function retransmitLimit(members: number, mult = LAN_CONFIG.retransmitMult): number {
   let digits = 0;
   for (let power = 1; power < members + 1; power *= 10) digits++;
   return mult * digits;
 }
 
-/** Shortest time from suspicion to death: 4 x log10(n) probe intervals, at least 4. */
+/** The minimum suspicion timeout: 4 x log10(n) probe intervals, and at least 4. */
 export function suspicionMinUs(members: number, config = LAN_CONFIG): number {
   const factor = Math.max(1, log2(Math.max(1, members)) / LOG2_OF_10);
   const thousandths = Math.floor(factor * 1000 + EPSILON);
   return (config.suspicionMult * thousandths * config.probeIntervalUs) / 1000;
 }
 
-/** How many others must agree before the shortest time holds. */
+/** The number of confirmations needed to reach the minimum timeout. */
 export function confirmationsNeeded(members: number, config = LAN_CONFIG): number {
   const wanted = config.suspicionMult - 2;
   return members - 2 < wanted ? 0 : wanted;
 }
 
-/** Time from suspicion to death when so many others have confirmed it. */
+/** The suspicion timeout after the given number of confirmations. */
 export function suspicionTimeoutUs(
   members: number,
   confirmations: number,
@@ -68,7 +68,7 @@ export function suspicionTimeoutUs(
   return Math.max(min, ms * MILLISECOND_US);
 }
 
-/** Interval of full exchanges: longer in big clusters. */
+/** The push/pull (full state sync) interval, which is longer in large clusters. */
 export function pushPullIntervalUs(members: number, config = LAN_CONFIG): number {
   if (members <= PUSH_PULL_MEMBERS) return config.pushPullIntervalUs;
   const steps = Math.ceil(log2(members / PUSH_PULL_MEMBERS) - EPSILON) + 1;

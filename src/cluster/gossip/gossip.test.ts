@@ -97,14 +97,14 @@ describe('members', () => {
     net.run(5 * SECOND);
     const before = net.messages;
     net.run(100 * SECOND);
-    // One ping and its ack a second and node, and little else.
+    // One ping and its ack per second and node, and little else.
     const perNode = (net.messages - before) / 100 / 4;
     expect(perNode).toBeGreaterThan(1.9);
     expect(perNode).toBeLessThan(2.4);
     for (const node of net.nodes) expect(node.told.length).toBe(3);
   });
 
-  test('notice a dead one in the time that real clusters need', () => {
+  test('detect a dead member as quickly as real clusters do', () => {
     const times: number[] = [];
     for (let seed = 1; seed <= 10; seed++) {
       const net = new Net(5, seed);
@@ -120,7 +120,7 @@ describe('members', () => {
     expect(Math.max(...times)).toBeLessThan(8.2);
   });
 
-  test('defend themselves, come back after a cut, and leave at once', () => {
+  test('refute suspicions, rejoin after a partition, and leave immediately', () => {
     const net = new Net(4);
     net.run(5 * SECOND);
     net.cut.add('10.0.0.4');
@@ -143,7 +143,7 @@ describe('members', () => {
 });
 
 describe('tables', () => {
-  test('reach the nodes of a network only, and new ones by bulk sync', () => {
+  test('reach only the nodes on a network, and new nodes by bulk sync', () => {
     const net = new Net(4);
     net.run(2 * SECOND);
     const [one, two, three, four] = net.nodes as [Node, Node, Node, Node];
@@ -171,7 +171,7 @@ describe('tables', () => {
     expect(four.entries.size).toBe(0);
   });
 
-  test('lose the entries of a dead node and get them back', () => {
+  test("drop a dead node's entries and get them back", () => {
     const net = new Net(3);
     const [one, two, three] = net.nodes as [Node, Node, Node];
     for (const node of net.nodes) node.db.joinNetwork('net');
@@ -187,7 +187,7 @@ describe('tables', () => {
     net.run(3 * SECOND);
     expect(one.entries.get('c')).toBe('C');
     expect(two.entries.get('c')).toBe('C');
-    // The host starts again under a new name before anybody has noticed.
+    // The host restarts under a new name before anyone has noticed.
     net.kill(three);
     const again = net.add('n3b', three.address);
     again.db.joinNetwork('net');

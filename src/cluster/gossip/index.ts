@@ -1,4 +1,4 @@
-/** Gossip between the nodes of a swarm: who is alive, and the tables of overlay networks. */
+/** Gossip between the nodes of a swarm: membership, failure detection and the overlay network tables. */
 export { LAN_CONFIG, PLAIN_SWIM, type GossipConfig } from './config';
 export { Crowd, type CrowdEvent, type CrowdOptions } from './crowd';
 export * from './formulas';

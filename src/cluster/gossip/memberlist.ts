@@ -1,9 +1,10 @@
 /**
- * Who is alive: SWIM with suspicion and Lifeguard as hashicorp/memberlist does it (`state.go`). A pure
- * core: messages come in through `receive`, leave through the transport, time comes by timers.
+ * Membership and failure detection: SWIM with suspicion and Lifeguard, as in hashicorp/memberlist
+ * (`state.go`). A pure core: messages arrive through `receive` and leave through the transport, and time
+ * advances through timers.
  *
- * Differs: one message stands for a TCP exchange, there are no versions and no metadata, and the
- * 200 ms gossip timer runs only while there is news.
+ * Differs: one message represents a TCP exchange, there are no versions or metadata, and the 200 ms gossip
+ * timer runs only while there are updates to send.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import { BroadcastQueue } from './broadcast-queue';
@@ -26,14 +27,14 @@ import { Prober, type PacketMessage, type ProbingNode } from './prober';
 import { Roster, isGone, memberOf, type Member } from './roster';
 import { Suspicions } from './suspicion';
 
-/** What sits on top: networkdb. */
+/** The delegate for the layer above, networkdb. */
 export interface MemberDelegate {
   onMemberJoin(member: Member): void;
-  /** `left`: it said so itself. */
+  /** `left` means that the member announced its own departure. */
   onMemberLeave(member: Member, left: boolean): void;
-  /** News that is not about members. */
+  /** An update that isn't about membership. */
   onNews(news: ClusterNews | EntryNews, from: string): void;
-  /** Its part of a full exchange. */
+  /** The delegate's part of a push/pull exchange. */
   localState(): Pick<ClusterState, 'attachments' | 'time'>;
   mergeState(state: ClusterState): void;
   onBulkSync(from: string, message: GossipMessage & { kind: 'bulk-sync' }): void;
@@ -64,7 +65,7 @@ export class Memberlist implements Wakeable, ProbingNode {
   private startedAt = 0;
   private running = false;
   private leaving = false;
-  /** Who told what is being taken in now; '' when it is this node's own finding. */
+  /** The sender of the update being processed; '' if this node detected it itself. */
   private teller = '';
 
   constructor(
@@ -86,7 +87,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     return this.roster.byName;
   }
 
-  /** `known` are members that it has heard of before, as after a long time together. */
+  /** `known` are members that the node already knows, as in a long-running cluster. */
   start(known: readonly Member[] = []): void {
     this.running = true;
     this.startedAt = this.runtime.now;
@@ -108,12 +109,12 @@ export class Memberlist implements Wakeable, ProbingNode {
     return this.running;
   }
 
-  /** Exchanges everything with a node at that address, known or not. */
+  /** Does a full push/pull with the node at that address, whether or not it is known. */
   contact(address: string): void {
     if (address !== this.options.address) this.pushPull(address, false);
   }
 
-  /** Says goodbye; the news goes out by gossip. */
+  /** Announces that this node is leaving. The update spreads by gossip. */
   leave(): void {
     this.leaving = true;
     const { name } = this.options;
@@ -121,7 +122,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.takeDead({ news: 'dead', node: name, incarnation, from: name });
   }
 
-  /** Members that are neither dead nor gone, without this one. */
+  /** Members that are neither dead nor left, excluding this one. */
   living(): Member[] {
     return [...this.members.values()].filter(
       (member) => member.name !== this.name && !isGone(member),
@@ -198,7 +199,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.transport.send(to, label, bytes, message);
   }
 
-  // --- news about members
+  // --- membership updates
   private addMember(name: string, address: string): Member {
     const member = memberOf({ name, address, incarnation: 0, state: 'dead' }, this.runtime.now);
     this.roster.add(member);
@@ -215,7 +216,7 @@ export class Memberlist implements Wakeable, ProbingNode {
       if (incarnation > this.incarnation) this.refute(incarnation);
       return;
     } else if (member.address !== address) {
-      // Two that go by one name: the first keeps it, unless it has left.
+      // Name conflict: the first member keeps the name, unless it has left.
       if (member.state !== 'left') return;
     } else if (incarnation <= member.incarnation) return;
     const before = member.state;
@@ -265,7 +266,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     if (node !== this.name) this.delegate.onMemberLeave(lost, node === from);
   }
 
-  /** Somebody says that this node is in trouble: it is not. */
+  /** Refutes a claim that this node is suspect or dead. */
   private refute(accused: number): void {
     this.incarnation = Math.max(this.incarnation, accused) + 1;
     this.prober.adjustAwareness(1);
@@ -301,13 +302,13 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.broadcast(`member ${subject}`, news);
   }
 
-  /** Queues news for everyone. */
+  /** Queues an update for all members. */
   broadcast(subject: string, news: MemberNews | ClusterNews): void {
     this.queue.add(subject, news, newsBytes(news));
     if (this.members.size > 1) this.armGossip();
   }
 
-  /** The next beat of this node's gossip. */
+  /** The time until this node's next gossip tick. */
   untilTick(): number {
     const { gossipIntervalUs } = this.config;
     return gossipIntervalUs - ((this.runtime.now - this.startedAt) % gossipIntervalUs);
@@ -331,7 +332,7 @@ export class Memberlist implements Wakeable, ProbingNode {
       const message: GossipMessage = { kind: 'news', news: messages };
       this.sendAlone(address, labelOf(messages), 40 + bytes, message);
     }
-    // Alone, it keeps the news for whoever comes.
+    // A node that is alone keeps its updates for whoever joins.
     if (this.queue.size > 0 && (listeners.length > 0 || this.living().length > 0)) this.armGossip();
   }
 
@@ -354,7 +355,7 @@ export class Memberlist implements Wakeable, ProbingNode {
     this.sendAlone(to, 'push/pull', bytes, { kind: 'push-pull', answer, state });
   }
 
-  /** Another node's "dead" is only a suspicion here: the member may still object. */
+  /** Another node's "dead" counts only as a suspicion here, so the member can still refute it. */
   private mergeState(state: ClusterState): void {
     const from = this.name;
     for (const { name: node, address, incarnation, state: theirs } of this.roster.newsIn(

@@ -1,7 +1,4 @@
-/**
- * What gossiping nodes say to each other: memberlist's messages (`net.go`) and networkdb's
- * (`networkdb.proto`), as plain data that nobody changes.
- */
+/** Gossip messages: memberlist's (`net.go`) and networkdb's (`networkdb.proto`), as immutable plain data. */
 export type MemberState = 'alive' | 'suspect' | 'dead' | 'left';
 
 export interface MemberRecord {
@@ -11,7 +8,7 @@ export interface MemberRecord {
   readonly state: MemberState;
 }
 
-/** News about members. */
+/** Membership updates. */
 export type MemberNews =
   | {
       readonly news: 'alive';
@@ -26,7 +23,7 @@ export type MemberNews =
       readonly from: string;
     };
 
-/** News of networkdb that goes to everyone. */
+/** networkdb updates that go to all nodes. */
 export type ClusterNews =
   | {
       readonly news: 'node-leave';
@@ -40,7 +37,7 @@ export type ClusterNews =
       readonly time: number;
     };
 
-/** One entry of a table; goes to the nodes of its network. */
+/** One table entry. It is sent to the nodes on its network. */
 export interface EntryNews {
   readonly news: 'entry';
   readonly op: 'create' | 'update' | 'delete';
@@ -51,14 +48,14 @@ export interface EntryNews {
   readonly key: string;
   readonly value: unknown;
   readonly time: number;
-  /** Of a deleted entry: how long the tombstone still stands. */
+  /** For a deleted entry: the tombstone's remaining lifetime. */
   readonly residualUs: number;
 }
 export type News = MemberNews | ClusterNews | EntryNews;
-/** What most messages bring, one list for all of them. */
+/** The empty update list that most messages carry, shared by all of them. */
 export const NO_NEWS: readonly News[] = Object.freeze([]);
 
-/** Who is in which network, as push/pull exchanges it. */
+/** A node's membership in a network, as exchanged by push/pull. */
 export interface NetworkAttachmentRecord {
   readonly node: string;
   readonly networkId: string;
@@ -87,26 +84,26 @@ export type GossipMessage =
       readonly news: readonly News[];
     }
   | { readonly kind: 'news'; readonly news: readonly News[] }
-  /** Over TCP in the real system. */
+  /** Sent over TCP in real Docker. */
   | { readonly kind: 'stream-ping'; readonly seq: number; readonly node: string }
   | { readonly kind: 'stream-ack'; readonly seq: number }
   | { readonly kind: 'push-pull'; readonly answer: boolean; readonly state: ClusterState }
   | {
       readonly kind: 'bulk-sync';
       readonly node: string;
-      /** An answer with one's own entries is wanted. */
+      /** True if the receiver should reply with its own entries. */
       readonly unsolicited: boolean;
       readonly networks: readonly string[];
       readonly entries: readonly EntryNews[];
       readonly time: number;
     };
 
-/** How messages leave; the owner puts them on the LAN. */
+/** The outgoing transport. Its owner puts the messages on the LAN. */
 export interface GossipTransport {
   send(to: string, label: string, bytes: number, message: GossipMessage): void;
 }
 
-/** Sizes on the wire, as measured (20.10, encrypted), or near it. */
+/** Sizes on the wire, measured (20.10, encrypted) or approximated. */
 export const PING_BYTES = 110;
 export const ACK_BYTES = 47;
 export function newsBytes(news: News): number {
@@ -114,7 +111,7 @@ export function newsBytes(news: News): number {
   return 120 + news.key.length + valueBytes(news.value);
 }
 
-/** Values of tables never change, and the same ones are told again and again. */
+/** A size cache. Table values are immutable, and the same ones are sent repeatedly. */
 const bytesOfValues = new WeakMap<object, number>();
 
 function valueBytes(value: unknown): number {

@@ -1,9 +1,10 @@
 /**
- * Tables shared by the nodes of a network: libnetwork's networkdb (`networkdb.go`, `delegate.go`,
- * `broadcast.go`, `cluster.go`, `event_delegate.go`) on top of memberlist. Two Lamport clocks; an
- * entry is known only to nodes that are in its network; each has one owner.
+ * Tables shared by the nodes on a network: libnetwork's networkdb (`networkdb.go`, `delegate.go`,
+ * `broadcast.go`, `cluster.go`, `event_delegate.go`) on top of memberlist. There are two Lamport clocks. Each
+ * entry has one owner and is known only to the nodes on its network.
  *
- * Differs: the name of a node is chosen by the owner, tombstones go by one timer for the earliest.
+ * Differs: the caller chooses the node's name, and tombstones are reaped by a single timer set for the
+ * earliest one.
  */
 import { SECOND_US } from '../../lib/base';
 import type { RandomStream, Runtime, TimerHandle, Wakeable } from '../../lib/base';
@@ -22,7 +23,7 @@ import {
 } from './messages';
 import { isGone, type Member } from './roster';
 
-/** A change of a table that another node made. */
+/** A table change made by another node. */
 export interface EntryEvent {
   readonly op: 'create' | 'update' | 'delete';
   readonly table: string;
@@ -34,7 +35,7 @@ export interface EntryEvent {
 
 export interface GossipListener {
   onEntry(event: EntryEvent): void;
-  /** `failed`: it was found dead; else it said goodbye. */
+  /** `failed` means that the node was declared dead. Otherwise it left gracefully. */
   onNode(event: 'join' | 'leave' | 'failed', name: string, address: string): void;
 }
 
@@ -42,7 +43,7 @@ export interface GossipOptions {
   readonly runtime: Runtime;
   readonly transport: GossipTransport;
   readonly listener: GossipListener;
-  /** Unique for each start of the daemon: 12 hexadecimal digits. */
+  /** 12 hexadecimal digits, unique for each start of the daemon. */
   readonly name: string;
   /** LAN address. */
   readonly address: string;
@@ -55,7 +56,7 @@ interface Entry {
   readonly owner: string;
   value: unknown;
   time: number;
-  /** Set in a tombstone. */
+  /** Set if the entry is a tombstone. */
   deletedAt: number | undefined;
 }
 interface Attachment {
@@ -67,10 +68,10 @@ interface OwnNetwork {
   inSync: boolean;
 }
 
-/** How long a tombstone stands. */
+/** The lifetime of a tombstone. */
 const REAP_US = 1800 * SECOND_US;
 const RECONNECT_US = SECOND_US;
-/** networkdb `nodeReapInterval`: after that a dead node is given up. */
+/** networkdb `nodeReapInterval`: a dead node is dropped after this time. */
 const NODE_REAP_US = 24 * 3600 * SECOND_US;
 /** networkdb `rejoinClusterInterval`. */
 const REJOIN_US = 60 * SECOND_US;
@@ -81,16 +82,16 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   private readonly random: RandomStream;
   private networkTime = 0;
   private tableTime = 0;
-  /** By "network/table/key". */
+  /** Keyed by "network/table/key". */
   private readonly entries = new Map<string, Entry>();
-  /** node -> network -> attachment, of all nodes. */
+  /** node -> network -> attachment, for all nodes. */
   private readonly attachments = new Map<string, Map<string, Attachment>>();
   private readonly own = new Map<string, OwnNetwork>();
-  /** Who joined last from an address. */
+  /** The node that most recently joined from each address. */
   private readonly hosts = new Map<string, string>();
-  /** Found dead, to be tried again each second for a day, by name. */
+  /** Nodes that were declared dead, by name. They are retried every second for a day. */
   private readonly failed = new Map<string, Member & { readonly at: number }>();
-  /** Said that they leave. */
+  /** Nodes that announced that they are leaving. */
   private readonly goodbyes = new Set<string>();
   private bootstrap: readonly string[] = [];
   private reconnectTimer: TimerHandle | undefined;
@@ -116,7 +117,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.runtime.setTimer(this.random.below(LAN_CONFIG.pushPullIntervalUs), this, 'bulk-sync');
   }
 
-  /** Addresses that are tried until one answers, and again whenever this node is alone. */
+  /** Tries these addresses until one responds, and again whenever this node is alone. */
   join(addresses: readonly string[]): void {
     this.bootstrap = addresses;
     this.rejoin();
@@ -137,7 +138,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return member?.address === address && !isGone(member);
   }
 
-  /** Goodbye to all; `stop` follows within a second. */
+  /** Announces to all nodes that this one is leaving. `stop` follows within a second. */
   leave(): void {
     const time = ++this.networkTime;
     this.memberlist.broadcast('', { news: 'node-leave', node: this.name, time });
@@ -175,7 +176,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.own.get(networkId)!.inSync = true;
   }
 
-  /** All entries of the network are forgotten here. */
+  /** Leaves a network and drops all of its entries locally. */
   leaveNetwork(networkId: string): void {
     if (!this.own.delete(networkId)) return;
     const time = ++this.networkTime;
@@ -184,7 +185,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tellNetwork({ news: 'network-leave', node, networkId, time });
     for (const [path, entry] of [...this.entries]) {
       if (entry.networkId !== networkId) continue;
-      // Its own stay as tombstones, for those who have not heard yet.
+      // This node's own entries remain as tombstones, for nodes that haven't heard yet.
       if (entry.owner === this.name) this.bury(path, entry, entry.time + 1);
       else this.entries.delete(path);
     }
@@ -210,24 +211,26 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return this.attachments.get(node)?.get(networkId)?.leaving === false;
   }
 
-  /** Living nodes that are in the network, without this one. */
+  /** The live nodes on the network, excluding this one. */
   nodesOf(networkId: string): Member[] {
     return this.memberlist.living().filter(({ name }) => this.isIn(name, networkId));
   }
 
-  /** All living nodes in the network, this one first. */
+  /** All live nodes on the network, this one first. */
   peersOf(networkId: string): { readonly name: string; readonly address: string }[] {
     const { name, address } = this.options;
     const own = this.own.has(networkId) ? [{ name, address }] : [];
     return [...own, ...this.nodesOf(networkId)];
   }
 
-  /** Found dead and not given up yet; memberlist forgets them after half a minute. */
+  /**
+   * Nodes that were declared dead but haven't been dropped yet. memberlist forgets them after half a minute.
+   */
   get lostMembers(): readonly Member[] {
     return [...this.failed.values()];
   }
 
-  /** What this node holds of each of its networks. */
+  /** This node's entry and tombstone counts for each of its networks. */
   holdings(): { readonly id: string; readonly entries: number; readonly tombstones: number }[] {
     const counts = new Map([...this.own.keys()].map((id) => [id, { entries: 0, tombstones: 0 }]));
     for (const { networkId, deletedAt } of this.entries.values()) {
@@ -237,7 +240,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return [...counts].map(([id, count]) => ({ id, ...count }));
   }
 
-  // --- entries of this node
+  // --- this node's entries
   createEntry(table: string, networkId: string, key: string, value: unknown): void {
     this.write('create', table, networkId, key, value);
   }
@@ -291,7 +294,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       if (nodes.length === 0) continue;
       const { messages, bytes } = queue.take(nodes.length + 1, PACKET_BYTES_MAX);
       if (messages.length === 0) continue;
-      // All listeners of a beat hear the same, and it counts as told once.
+      // All recipients of a tick get the same message, which counts as one transmission.
       const label = `${messages[0]!.table === 'endpoint_table' ? 'endpoint' : 'peer'} news`;
       const message: GossipMessage = { kind: 'news', news: messages };
       for (const { address } of this.random.shuffle(nodes).slice(0, LAN_CONFIG.gossipNodes))
@@ -319,7 +322,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     }
   }
 
-  /** What a node told of its networks; false when it is old news. */
+  /** Applies a node's update about its networks. Returns false if it is stale. */
   private takeAttachment(record: NetworkAttachmentRecord): boolean {
     const { node, networkId, time, leaving } = record;
     if (node === this.name) return false;
@@ -337,7 +340,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.tellEntry(news);
   }
 
-  /** True when it was new. */
+  /** Returns true if the entry was new. */
   private takeEntry(news: EntryNews, bulk: boolean): boolean {
     this.tableTime = Math.max(this.tableTime, news.time);
     const { networkId, table, key, node: owner, value, time } = news;
@@ -359,7 +362,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     return true;
   }
 
-  /** A node has left a network: its entries there are gone, and the others shall hear it. */
+  /** Deletes the entries of a node that has left a network, and broadcasts the deletions. */
   private buryEntries(owner: string, networkId: string): void {
     for (const [path, entry] of [...this.entries]) {
       if (entry.owner !== owner || entry.networkId !== networkId) continue;
@@ -399,9 +402,9 @@ export class NetworkDb implements MemberDelegate, Wakeable {
   // --- members
   onMemberJoin(member: Member): void {
     this.goodbyes.delete(member.name);
-    // It was out of reach: its networks and entries are asked for.
+    // The node was unreachable, so request its networks and entries.
     if (this.failed.delete(member.name)) this.memberlist.contact(member.address);
-    // The same host under a new name: its former self is gone.
+    // The same host under a new name: its previous identity is gone.
     const former = this.memberlist.members.get(this.hosts.get(member.address) ?? '');
     if (former?.address === member.address && former !== member) this.forget(former.name);
     this.hosts.set(member.address, member.name);
@@ -419,13 +422,13 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.reconnectTimer ??= this.runtime.setTimer(RECONNECT_US, this, 'reconnect');
   }
 
-  /** Its entries and attachments go. */
+  /** Removes a node's entries and attachments. */
   private forget(name: string): void {
     this.attachments.delete(name);
     this.dropEntries(({ owner }) => owner === name);
   }
 
-  /** Tries one of the dead nodes. */
+  /** Tries to reconnect to one of the dead nodes. */
   private reconnect(): void {
     this.reconnectTimer = undefined;
     if (this.failed.size === 0) return;
@@ -436,7 +439,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
     this.reconnectTimer = this.runtime.setTimer(RECONNECT_US, this, 'reconnect');
   }
 
-  // --- full exchanges
+  // --- push/pull
   localState(): Pick<ClusterState, 'attachments' | 'time'> {
     const attachments: NetworkAttachmentRecord[] = [];
     for (const [node, networks] of this.attachments)
@@ -454,7 +457,7 @@ export class NetworkDb implements MemberDelegate, Wakeable {
       if (this.takeAttachment(record) && !record.leaving && this.own.has(record.networkId))
         before.set(record.node, record.time);
     }
-    // Nodes that turned out to be in a network of this one: their entries are asked for.
+    // Request the entries of nodes that turned out to share a network with this one.
     for (const name of before.keys()) {
       const member = this.memberlist.members.get(name);
       if (member) this.sendBulkSync(member, true);

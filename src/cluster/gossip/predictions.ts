@@ -1,12 +1,12 @@
 /**
- * What theory expects of gossip: the figures of the SWIM paper (Das, Gupta, Motivala 2002), to be drawn
- * beside what the members do.
+ * Theoretical predictions for gossip, from the SWIM paper (Das, Gupta, Motivala 2002), to plot next to the
+ * members' actual behavior.
  */
 import { exponential, power } from '../../lib/base';
 
 /**
- * Share of the members that know a piece of news after each round, the first value being the start: each
- * who knows tells `fanout` others a round, chosen at random.
+ * The fraction of members that know an update after each round, starting with the initial value. In each
+ * round, every informed member sends it to `fanout` others, chosen at random.
  */
 export function predictSpread(
   members: number,
@@ -24,19 +24,25 @@ export function predictSpread(
   return shares;
 }
 
-/** Periods until anybody probes a dead member, when targets are drawn at random: e / (e - 1) in a crowd. */
+/**
+ * The expected number of periods until someone probes a dead member, if targets are chosen at random: e / (e
+ * - 1) in a large cluster.
+ */
 export function predictFirstProbe(members: number): number {
   if (members === Infinity) return 1 / (1 - exponential(-1));
   const others = members - 1;
   return 1 / (1 - power(1 - 1 / others, others));
 }
 
-/** Chance that one of so many messages in a row gets lost. */
+/** The probability that at least one message in a chain of that length is lost. */
 export function predictBrokenChain(loss: number, messages: number): number {
   return 1 - power(1 - loss, messages);
 }
 
-/** Chance that a probe of a living member fails: ping and ack, then four messages by way of each helper. */
+/**
+ * The probability that a probe of a live member fails: ping and ack, then four messages through each indirect
+ * prober.
+ */
 export function predictFailedProbe(loss: number, helpers: number): number {
   return predictBrokenChain(loss, 2) * power(predictBrokenChain(loss, 4), helpers);
 }

@@ -1,20 +1,20 @@
 /**
- * Failure detection: one member a second is pinged, then asked after through others (memberlist
- * `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`), and how well this node trusts
- * itself (`awareness.go`, one of Lifeguard's three parts).
+ * Failure detection: each second one member is pinged, then probed indirectly through others (memberlist
+ * `state.go`: `probe`, `probeNode`; `net.go`: `handleIndirectPing`). Also tracks this node's local health
+ * (`awareness.go`, one of Lifeguard's three parts).
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import type { GossipConfig } from './config';
 import { ACK_BYTES, NO_NEWS, PING_BYTES, type GossipMessage } from './messages';
 import type { Member, Roster } from './roster';
 
-/** What the prober asks of its memberlist. */
+/** The interface that the prober needs from its memberlist. */
 export interface ProbingNode {
   readonly name: string;
   readonly roster: Roster;
-  /** A datagram without news; what waits to be told goes with it, as far as there is room. */
+  /** Sends a datagram and piggybacks as many queued updates as fit. */
   sendPacket(to: string, label: string, bytes: number, message: PacketMessage): void;
-  /** As it is. */
+  /** Sends a message without piggybacking. */
   sendAlone(to: string, label: string, bytes: number, message: GossipMessage): void;
   onProbeFailed(node: string, incarnation: number): void;
 }
@@ -26,10 +26,10 @@ export interface Probe {
   readonly incarnation: number;
   readonly startedAt: number;
   readonly endsAt: number;
-  /** Who was asked to try, once the direct way had failed. */
+  /** The members asked to probe indirectly after the direct probe failed. */
   helpers: readonly Member[];
   nacks: number;
-  /** A connection was answered. */
+  /** True if the TCP ping was answered. */
   connected: boolean;
   outcome: 'open' | 'answered' | 'failed';
   timer: TimerHandle;
@@ -37,27 +37,27 @@ export interface Probe {
 
 const NO_HELPERS: readonly Member[] = Object.freeze([]);
 
-/** A probe that is made for somebody else. */
+/** An indirect probe made on behalf of another member. */
 interface Errand {
   readonly asker: string;
-  /** The asker's number for it. */
+  /** The requester's sequence number. */
   readonly seq: number;
   readonly timer: TimerHandle;
 }
 
 export class Prober implements Wakeable {
-  /** What is being probed now. */
+  /** The probe in progress. */
   current: Probe | undefined;
-  /** That, or what was probed last. */
+  /** The probe in progress, or else the most recent one. */
   latest: Probe | undefined;
-  /** 0: well. Each point gives the others one more interval to answer. */
+  /** The local health score; 0 is healthy. Each point gives other members one more interval to respond. */
   awareness = 0;
-  /** Since the start. */
+  /** The number of probes since the start. */
   probes = 0;
   failures = 0;
   private readonly errands = new Map<number, Errand>();
   private nextSeq = 1;
-  /** A turn came while a probe was running. */
+  /** True if the next probe came due while one was still running. */
   private late = false;
   private running = false;
 
@@ -120,13 +120,13 @@ export class Prober implements Wakeable {
         node,
         news: NO_NEWS,
       });
-    // It is told of the suspicion, so that it can defend itself at once.
+    // Notify the member of the suspicion, so that it can refute it immediately.
     const accusation = { news: 'suspect', node, incarnation, from: this.node.name } as const;
     const ping: GossipMessage = { kind: 'ping', seq, node, news: [accusation] };
     this.node.sendAlone(address, 'ping', 2 * PING_BYTES, ping);
   }
 
-  /** No direct answer: three others try, and a connection is tried. */
+  /** No direct response: three other members probe indirectly, and a TCP ping is tried. */
   private askOthers(probe: Probe): void {
     const { config, runtime } = this;
     const { seq, node } = probe;
@@ -152,7 +152,7 @@ export class Prober implements Wakeable {
     else {
       this.failures++;
       this.node.onProbeFailed(node, incarnation);
-      // Helpers that say nothing at all speak against this node, not against the probed one.
+      // Indirect probers that don't respond at all count against this node's health, not against the target.
       this.adjustAwareness(helpers.length > 0 ? helpers.length - nacks : 1);
     }
     this.finish();
@@ -184,7 +184,7 @@ export class Prober implements Wakeable {
     if (this.current?.seq === seq) this.current.nacks++;
   }
 
-  /** Counts only at the end: the usual way would be better. */
+  /** A TCP response counts only at the end of the probe, because a regular ack is preferred. */
   onConnection(seq: number): void {
     if (this.current?.seq === seq) this.current.connected = true;
   }

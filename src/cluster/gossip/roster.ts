@@ -1,27 +1,27 @@
 /**
- * The members that one node knows: in the order in which it probes them, and a few at random
- * (memberlist `state.go`: `probe`, `resetNodes`; `util.go`: `kRandomNodes`).
+ * The members that one node knows, with its probe order and random selection (memberlist `state.go`: `probe`,
+ * `resetNodes`; `util.go`: `kRandomNodes`).
  */
 import type { RandomStream } from '../../lib/base';
 import type { MemberRecord } from './messages';
 
 /**
- * What is believed of one member. Never changed but replaced: a thousand nodes that believe the same may
- * hold one record of it, where a million of their own would not fit into a processor's cache.
+ * A node's view of one member. It is immutable, so a thousand nodes with the same view can share one record.
+ * A million separate records wouldn't fit in the CPU cache.
  */
 export interface Member extends MemberRecord {
-  /** The same as it is told to others in a full exchange. */
+  /** The same data in the form sent in a push/pull exchange. */
   readonly record: MemberRecord;
-  /** When the state changed last. */
+  /** Time of the last state change. */
   readonly changedAt: number;
-  /** When this was heard, and from which address; '' for what the node found out itself. */
+  /** When the state was received, and from which address ('' if the node detected it itself). */
   readonly heardAt: number;
   readonly heardFrom: string;
-  /** When it was suspected last; undefined if it never was. */
+  /** When the member was last suspected; undefined if it never was. */
   readonly suspectedAt: number | undefined;
 }
 
-/** A member as it is when nobody has told anything of it yet. */
+/** A member's initial state, before any update about it. */
 export function memberOf(record: MemberRecord, now: number): Member {
   const { name, address, incarnation, state } = record;
   return {
@@ -45,7 +45,7 @@ export class Roster {
   readonly byName = new Map<string, Member>();
   private list: Member[] = [];
   private nextProbe = 0;
-  /** What `records` gave last, until something changes. */
+  /** The cached result of `records`, cleared on any change. */
   private told: readonly MemberRecord[] | undefined;
   private anySuspect = false;
 
@@ -58,7 +58,7 @@ export class Roster {
     return this.list.length;
   }
 
-  /** All of them in the order in which they were met, for a full exchange. */
+  /** All members in the order in which they were discovered, for a push/pull exchange. */
   records(): readonly MemberRecord[] {
     if (!this.told) {
       this.told = Array.from(this.byName.values(), ({ record }) => record);
@@ -68,9 +68,9 @@ export class Roster {
   }
 
   /**
-   * Those of another node's records that say something else than this one's, or speak of a suspicion, which
-   * counts as one more accuser. Two that have long been together keep the same records in nearly the
-   * same order, so a walk along both spares a thousand searches.
+   * Returns another node's records that differ from this node's, or that report a suspicion, which counts as
+   * one more accuser. Long-time peers hold the same records in nearly the same order, so walking both lists
+   * together saves a thousand lookups.
    */
   newsIn(records: readonly MemberRecord[]): MemberRecord[] {
     const own = this.records();
@@ -78,7 +78,7 @@ export class Roster {
     const news: MemberRecord[] = [];
     let at = 0;
     for (const record of records) {
-      // Each lacks itself at the place where the other has it.
+      // Each list lacks its own node at the position where the other list has it.
       if (own[at] !== record && own[at + 1] === record) at++;
       if (own[at] === record) {
         at++;
@@ -92,7 +92,7 @@ export class Roster {
     return news;
   }
 
-  /** Somewhere in the order, so that a new one does not wait for everybody else. */
+  /** Inserts at a random position in the probe order, so that a new member doesn't wait for all the others. */
   add(member: Member): void {
     this.byName.set(member.name, member);
     this.told = undefined;
@@ -102,14 +102,14 @@ export class Roster {
     [list[at], list[list.length - 1]] = [member, list[at]!];
   }
 
-  /** Believes something else of a member; its place in the order stays. */
+  /** Replaces a member's state, keeping its position in the probe order. */
   replace(old: Member, member: Member): void {
     this.byName.set(member.name, member);
     this.told = undefined;
     this.list[this.list.indexOf(old)] = member;
   }
 
-  /** Whose turn it is; undefined when nobody else is there. */
+  /** The next member to probe; undefined if there are no others. */
   nextToProbe(now: number, gossipToDeadUs: number): Member | undefined {
     for (let checked = 0; checked < this.list.length; checked++) {
       if (this.nextProbe >= this.list.length) {
@@ -123,7 +123,7 @@ export class Roster {
     return undefined;
   }
 
-  /** Those dead since before then are forgotten, the others get a new order. */
+  /** Drops members that have been dead since before that time, and shuffles the rest. */
   private reshuffle(before: number): void {
     const kept = this.list.filter((member) => {
       if (!isGone(member) || member.changedAt >= before) return true;
@@ -135,7 +135,7 @@ export class Roster {
     this.list = this.random.shuffle(kept);
   }
 
-  /** Up to `count` others at random; in a small cluster it may miss some, as the real one does. */
+  /** Picks up to `count` other members at random. In a small cluster it may miss some, as memberlist does. */
   pick(count: number, wanted: (member: Member) => boolean): Member[] {
     const found: Member[] = [];
     const { list } = this;

@@ -1,6 +1,6 @@
 /**
- * Running suspicions: a timer that others make shorter by agreeing (memberlist `suspicion.go`, one of
- * Lifeguard's three parts).
+ * Active suspicions: each has a timer that confirmations from other members shorten (memberlist
+ * `suspicion.go`, one of Lifeguard's three parts).
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../lib/base';
 import type { GossipConfig } from './config';
@@ -8,11 +8,11 @@ import { confirmationsNeeded, suspicionTimeoutUs } from './formulas';
 
 export interface Suspicion {
   readonly startedAt: number;
-  /** When the member is held for dead, as it looks now. */
+  /** The current deadline for declaring the member dead. */
   endsAt: number;
-  /** Members when it began. */
+  /** The cluster size when the suspicion started. */
   readonly members: number;
-  /** Who accused, the first accuser included. */
+  /** All accusers, including the first. */
   readonly accusers: Set<string>;
   timer: TimerHandle;
 }
@@ -42,7 +42,7 @@ export class Suspicions implements Wakeable {
     });
   }
 
-  /** Another accuser makes the wait shorter; false where that is no news. */
+  /** Adds an accuser, which shortens the timeout. Returns false if that changes nothing. */
   confirm(suspicion: Suspicion, node: string, accuser: string): boolean {
     const { accusers, members, startedAt } = suspicion;
     if (accusers.size > confirmationsNeeded(members, this.config)) return false;

@@ -1,4 +1,7 @@
-/** Random elections, proposals, losses, crashes and compactions, with the invariants watching. */
+/**
+ * Fuzz test with random elections, proposals, message loss, crashes and compactions, checked against the
+ * invariants.
+ */
 import { fc } from '../../testing/properties';
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../lib/base';
@@ -101,7 +104,7 @@ class Member implements Observed {
   }
 }
 
-/** One run; throws when a promise is broken. */
+/** Does one run. Throws if a safety property is violated. */
 function run(seed: number, events: number): void {
   const random = new RandomStream(seed, 'faults');
   const count = random.pick([3, 5]);
@@ -146,14 +149,14 @@ function run(seed: number, events: number): void {
   expect(new Set(members.map((m) => m.applied.length)).size).toBe(1);
 }
 
-/** All up, all links whole: a leader comes and everybody applies the same. */
+/** With all members up and all links healed, a leader is elected and all members apply the same entries. */
 function heal(members: Member[], wire: RaftMessage[], deliver: (m: RaftMessage) => void): void {
   for (const m of members) if (!m.up) m.restart();
   let queue = wire;
   for (let tick = 0; tick < 400; tick++) {
     for (const m of members) {
       m.raft.tick();
-      // What a transport does: a snapshot that got no answer is reported as failed.
+      // Act as a transport would: report an unanswered snapshot as failed.
       for (const [id, p] of m.raft.core.progress) {
         if (p.state === 'snapshot') m.raft.reportSnapshot(id, false);
       }
@@ -169,7 +172,7 @@ function heal(members: Member[], wire: RaftMessage[], deliver: (m: RaftMessage) 
   expect(members.filter((m) => m.role === 'leader').length).toBeGreaterThanOrEqual(1);
 }
 
-test('Raft keeps its promises under random faults', () => {
+test("Raft's safety properties hold under random faults", () => {
   fc.assert(fc.property(fc.integer({ min: 1, max: 1e9 }), (seed) => run(seed, 600)));
 });
 

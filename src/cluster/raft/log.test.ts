@@ -1,4 +1,4 @@
-/** The part that the log keeps at hand must never outlive entries that a new leader replaced. */
+/** The log's cached slice must never outlive entries that a new leader replaced. */
 import { expect, it } from 'vitest';
 import { RaftLog } from './log';
 import type { Entry } from './message';
@@ -12,7 +12,7 @@ const entry = (index: number, term: number): Entry => ({
   bytes: 1,
 });
 
-it('answers replaced entries anew and the same entries once', () => {
+it('returns a new slice for replaced entries, and the cached one for unchanged entries', () => {
   const log = new RaftLog(EMPTY_SNAPSHOT, [entry(1, 1), entry(2, 1), entry(3, 1)], 0);
   const before = log.range(0, 3);
   expect(log.from(1, 100)).toBe(before);

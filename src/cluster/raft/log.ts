@@ -1,6 +1,6 @@
 /**
- * The replicated log of one member (etcd-io/raft `log.go`, `log_unstable.go`): entries after the last
- * snapshot, and three marks with `applied <= committed <= lastIndex`, `stable <= lastIndex`.
+ * One member's replicated log (etcd-io/raft `log.go`, `log_unstable.go`): the entries after the last
+ * snapshot, and three indexes with `applied <= committed <= lastIndex`, `stable <= lastIndex`.
  */
 import { assert } from '../../lib/base';
 import { NO_ENTRIES, type Entry, type Snapshot } from './message';
@@ -13,17 +13,17 @@ export class RaftLog {
   private offsetTerm: number;
   /** The last snapshot taken or received. */
   snapshot: Snapshot;
-  /** A snapshot from the leader that is not yet saved. */
+  /** A snapshot from the leader that hasn't been persisted yet. */
   unsavedSnapshot: Snapshot | undefined;
   /** Highest index known to be in the log of a majority. */
   committed: number;
-  /** Highest index that the application has taken. */
+  /** Highest index that the application has applied. */
   applied: number;
-  /** Highest index that is durable here. */
+  /** Highest index that is durable on this member. */
   stable: number;
   /**
-   * The part that was asked for last: a leader sends the same entries to each follower, saves them and
-   * applies them.
+   * Cache of the most recently requested slice. A leader sends the same entries to each follower, persists
+   * them and applies them.
    */
   private part: readonly Entry[] = NO_ENTRIES;
 
@@ -63,7 +63,7 @@ export class RaftLog {
     return this.entries[index - this.offset - 1];
   }
 
-  /** Entries from `from` on, at least one, until `maxBytes` is passed. */
+  /** Entries starting at `from`, until `maxBytes` is exceeded, and at least one. */
   from(from: number, maxBytes: number): readonly Entry[] {
     const start = from - this.offset - 1;
     if (start >= this.entries.length) return NO_ENTRIES;
@@ -85,7 +85,7 @@ export class RaftLog {
 
   private slice(start: number, end: number): readonly Entry[] {
     const { part, entries } = this;
-    // Logs that agree on an entry agree on all before it, so the last one tells.
+    // Logs that agree on an entry agree on all earlier ones, so comparing the last entry is enough.
     if (part.length === end - start && part[part.length - 1] === entries[end - 1]) return part;
     return (this.part = entries.slice(start, end));
   }
@@ -95,7 +95,7 @@ export class RaftLog {
     this.entries.push(entry);
   }
 
-  /** Adds at the end, replacing what conflicts. */
+  /** Appends entries, replacing any that conflict. */
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     const first = entries[0]!.index;
@@ -108,8 +108,8 @@ export class RaftLog {
   }
 
   /**
-   * What a leader says follows (index, term): answers the last index that now agrees, or undefined
-   * when the entry before is not ours.
+   * Appends a leader's entries after (index, term). Returns the last index that now matches, or undefined if
+   * the preceding entry doesn't match ours.
    */
   maybeAppend(
     index: number,
@@ -138,7 +138,7 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** Whether a log that ends like this may lead us (paper, 5.4.1). */
+  /** Whether a log with this last index and term is up to date enough to get our vote (paper, 5.4.1). */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex);
   }
@@ -156,7 +156,7 @@ export class RaftLog {
     return { index: 0, term: 0 };
   }
 
-  /** Starts over from a leader's snapshot. */
+  /** Resets the log to a leader's snapshot. */
   restore(snapshot: Snapshot): void {
     this.entries = [];
     this.snapshot = snapshot;
@@ -167,7 +167,7 @@ export class RaftLog {
     this.stable = snapshot.index;
   }
 
-  /** Forgets entries up to `upTo`, which a snapshot at an applied index makes superfluous. */
+  /** Discards entries up to `upTo`, which a snapshot at an applied index has made redundant. */
   compact(snapshot: Snapshot, upTo: number): void {
     assert(snapshot.index <= this.applied, 'only what was applied is compacted');
     if (snapshot.index > this.snapshot.index) this.snapshot = snapshot;

@@ -1,31 +1,31 @@
 /**
- * What Raft members say to each other, and what the log holds. One flat message shape for all kinds, as
- * in etcd-io/raft `raftpb/raft.proto`; unused fields stay at their zero value.
+ * Raft messages and log entries. All message kinds share one flat shape, as in etcd-io/raft
+ * `raftpb/raft.proto`; unused fields keep their zero value.
  */
 
-/** Id of a member. Never reused in a cluster. '' means nobody. */
+/** A member's ID, never reused within a cluster. '' means no member. */
 export type RaftId = string;
 export const NOBODY: RaftId = '';
 
-/** One change of membership; takes effect when it is applied. */
+/** A membership change. It takes effect when it is applied. */
 export interface ConfChange {
   readonly op: 'add' | 'add-learner' | 'remove' | 'update';
   readonly id: RaftId;
-  /** What the application wants to know with it (address, node id). */
+  /** Application data that accompanies the change (address, node ID). */
   readonly context: unknown;
 }
 
 export interface Entry {
   readonly term: number;
   readonly index: number;
-  /** A normal entry without data is the one that a new leader writes. */
+  /** A normal entry without data is the no-op entry that a new leader writes. */
   readonly kind: 'normal' | 'membership';
   readonly data: unknown;
-  /** Size of the data, for the limit of one append. */
+  /** Size of the data, counted against the size limit of an append. */
   readonly bytes: number;
 }
 
-/** Members that a configuration has. */
+/** The members of a configuration. */
 export interface Membership {
   readonly voters: readonly RaftId[];
   readonly learners: readonly RaftId[];
@@ -60,26 +60,28 @@ export interface RaftMessage {
   readonly from: RaftId;
   readonly to: RaftId;
   readonly term: number;
-  /** Append: term of the entry before. Vote: term of the last entry. Rejection: term at the hint. */
+  /** Append: term of the preceding entry. Vote: term of the last entry. Rejection: term at the hint. */
   readonly logTerm: number;
-  /** Append: index of the entry before. Vote: last index. Responses: index they speak of. */
+  /** Append: index of the preceding entry. Vote: last index. Responses: the index that they refer to. */
   readonly index: number;
   readonly entries: readonly Entry[];
   readonly commit: number;
   readonly reject: boolean;
-  /** Where the follower thinks that the logs may agree. */
+  /** The index at which the follower thinks the logs may match. */
   readonly rejectHint: number;
-  /** Context of a read, or 'transfer' in the vote requests of a transfer. */
+  /** The context of a read, or 'transfer' in the vote requests of a leadership transfer. */
   readonly context: string;
   readonly snapshot: Snapshot | undefined;
 }
 
 export const NO_ENTRIES: readonly Entry[] = Object.freeze([]);
 
-/** A message that is being written: all fields there, so that every message has one shape. */
+/** A mutable message under construction. All fields are present, so every message has the same shape. */
 export type MessageDraft = { -readonly [Field in keyof RaftMessage]: RaftMessage[Field] };
 
-/** A message with the zero value in all other fields; the sender fills in what its kind needs. */
+/**
+ * Creates a message with all other fields at their zero value. The sender fills in those that its kind needs.
+ */
 export function message(type: MessageType, from: RaftId, to: RaftId, term: number): MessageDraft {
   return {
     type,

@@ -1,17 +1,17 @@
 /**
- * The door to the core (etcd-io/raft `rawnode.go`): call `tick`, `step` and `propose`; while `hasReady`,
- * take a `Ready`, make its state durable, send its messages, apply its entries, then call `advance`.
+ * The interface to the Raft core (etcd-io/raft `rawnode.go`). Call `tick`, `step` and `propose`. While
+ * `hasReady`, take a `Ready`, persist its state, send its messages, apply its entries, then call `advance`.
  */
 import type { ConfChange, Entry, Membership, RaftId, RaftMessage, Snapshot } from './message';
 import { Raft, type HardState, type RaftConfig, type ReadState, type StoredState } from './raft';
 
-/** Work for the owner, in this order: save, send, apply. */
+/** Work for the caller, in this order: persist, send, apply. */
 export interface Ready {
-  /** Set when term, vote or commit changed. */
+  /** Set when the term, vote or commit index changed. */
   readonly hardState: HardState | undefined;
-  /** A snapshot from the leader that replaces the whole log: save it and load its data. */
+  /** A snapshot from the leader that replaces the whole log: persist it and load its data. */
   readonly snapshot: Snapshot | undefined;
-  /** New entries to save; they replace saved ones from their first index on. */
+  /** New entries to persist. They replace stored entries from their first index on. */
   readonly entries: readonly Entry[];
   readonly messages: readonly RaftMessage[];
   /** Committed entries to apply. */
@@ -29,7 +29,7 @@ export class RaftNode {
     this.saved = this.hardState();
   }
 
-  /** The state machine, for observers; nobody but this class changes it. */
+  /** The state machine, for observers. Only this class modifies it. */
   get core(): Readonly<Pick<Raft, Observable>> {
     return this.raft;
   }
@@ -43,11 +43,14 @@ export class RaftNode {
   step(m: RaftMessage): void {
     this.raft.step(m);
   }
-  /** False when the command is refused at once (no leader, or a transfer is under way). */
+  /**
+   * Returns false if the command is rejected immediately (there is no leader, or a leadership transfer is in
+   * progress).
+   */
   propose(data: unknown, bytes: number): boolean {
     return this.raft.propose('normal', data, bytes);
   }
-  /** Several commands at once, on the leader only. */
+  /** Proposes several commands at once. Leader only. */
   proposeAll(commands: readonly { data: unknown; bytes: number }[]): boolean {
     return this.raft.proposeAll(commands);
   }
@@ -73,7 +76,7 @@ export class RaftNode {
     this.raft.reportSnapshot(id, ok);
   }
 
-  /** Replaces the log up to the applied index by a snapshot, keeping `keep` entries for slow members. */
+  /** Replaces the log up to the applied index with a snapshot, keeping `keep` entries for slow members. */
   compact(data: unknown, keep: number): Snapshot {
     const { log } = this.raft;
     const index = log.applied;
@@ -98,7 +101,7 @@ export class RaftNode {
     return term !== saved.term || votedFor !== saved.votedFor || log.committed !== saved.commit;
   }
 
-  /** Whether there is work; never while a `Ready` is under way. */
+  /** Whether there is work to do. Always false while a `Ready` is being processed. */
   hasReady(): boolean {
     if (this.underWay) return false;
     const { log, messages, readStates } = this.raft;
@@ -116,7 +119,7 @@ export class RaftNode {
     const { raft } = this;
     const { log } = raft;
     const snapshot = log.unsavedSnapshot;
-    // Only what is durable here is applied here.
+    // Apply only entries that are durable on this member.
     const applyTo = Math.min(log.committed, log.stable);
     const from = snapshot ? snapshot.index : log.applied;
     const ready: Ready = {
@@ -133,7 +136,7 @@ export class RaftNode {
     return ready;
   }
 
-  /** The work of the last `Ready` is done. */
+  /** Signals that the last `Ready` has been processed. */
   advance(): void {
     const ready = this.underWay;
     if (!ready) return;
@@ -147,13 +150,13 @@ export class RaftNode {
     const applied = ready.committed[ready.committed.length - 1];
     if (applied) log.applied = Math.max(log.applied, applied.index);
     const last = ready.entries[ready.entries.length - 1];
-    // What was overwritten meanwhile is not stable.
+    // Entries that were overwritten in the meantime aren't stable.
     if (last && log.matchTerm(last.index, last.term)) log.stable = Math.max(log.stable, last.index);
     this.raft.ownEntriesStable();
   }
 }
 
-/** What observers may read of the core. */
+/** The core's fields that observers may read. */
 type Observable =
   | 'id'
   | 'role'

@@ -1,8 +1,9 @@
 /**
- * What a leader knows of one member (etcd-io/raft `tracker/progress.go`, `tracker/inflights.go`).
+ * A leader's replication progress for one member (etcd-io/raft `tracker/progress.go`,
+ * `tracker/inflights.go`).
  *
- * Probe: one append at a time until the logs are known to agree. Replicate: appends are sent ahead, as
- * many as the window allows. Snapshot: nothing until the snapshot is through.
+ * Probe: one append at a time until the logs are known to match. Replicate: appends are pipelined, as many as
+ * the window allows. Snapshot: nothing is sent until the snapshot completes.
  */
 
 export class Progress {
@@ -11,15 +12,15 @@ export class Progress {
   match: number;
   /** Next index to send. */
   next: number;
-  /** Snapshot state: index of the snapshot under way. */
+  /** In the snapshot state: index of the snapshot being sent. */
   pendingSnapshot = 0;
-  /** Heard from since the last quorum check. */
+  /** True if the member was heard from since the last quorum check. */
   recentActive = false;
-  /** Set when no further append may go until an answer comes. */
+  /** Set when no more appends may be sent until a response arrives. */
   paused = false;
   /** Highest commit index that was sent. */
   sentCommit = 0;
-  /** Last indexes of the appends under way, ascending. */
+  /** The last index of each in-flight append, ascending. */
   private inflights: number[] = [];
 
   constructor(
@@ -67,7 +68,7 @@ export class Progress {
     return this.inflights.length >= this.maxInflight;
   }
 
-  /** An append with this many entries was sent. */
+  /** Records that an append with this many entries was sent. */
   sentEntries(count: number): void {
     if (this.state === 'replicate') {
       if (count > 0) {
@@ -80,7 +81,7 @@ export class Progress {
     }
   }
 
-  /** The member has everything up to `index`; false if that is nothing new. */
+  /** Records that the member has everything up to `index`. Returns false if that was already known. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -89,7 +90,7 @@ export class Progress {
     return true;
   }
 
-  /** The member refused an append after `rejected`; false if that is old news. */
+  /** Records that the member rejected an append after `rejected`. Returns false if the rejection is stale. */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === 'replicate') {
       if (rejected <= this.match) return false;
@@ -104,13 +105,13 @@ export class Progress {
     return true;
   }
 
-  /** Appends up to `index` have arrived. */
+  /** Frees the in-flight appends up to `index`, which have arrived. */
   freeInflights(index: number): void {
     while (this.inflights.length > 0 && this.inflights[0]! <= index) this.inflights.shift();
     this.paused = this.windowFull;
   }
 
-  /** Whether telling the member of `committed` would teach it something. */
+  /** Whether sending `committed` to the member could advance its commit index. */
   canBumpCommit(committed: number): boolean {
     return this.sentCommit < Math.min(committed, this.next - 1);
   }

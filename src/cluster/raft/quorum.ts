@@ -1,13 +1,13 @@
 /** Majority arithmetic over a set of voters (etcd-io/raft `quorum/majority.go`). */
 import type { RaftId } from './message';
 
-/** How many of `voters` make a majority. */
+/** The size of a majority of `voters`. */
 export function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
 /**
- * The highest index that a majority has: the n/2+1st highest of their matches. Without voters every
+ * The highest index that a majority has: the (n/2+1)th highest of their match indexes. With no voters, every
  * index counts as committed, as in etcd.
  */
 export function committedIndex(
@@ -33,7 +33,7 @@ export function committedIndex(
 
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** Outcome of an election: lost as soon as a majority can no longer say yes. */
+/** The outcome of an election. It is lost as soon as a majority is no longer possible. */
 export function voteResult(
   voters: ReadonlySet<RaftId>,
   votes: ReadonlyMap<RaftId, boolean>,

@@ -1,10 +1,10 @@
 /**
- * The Raft state machine of one member: etcd's algorithm (etcd-io/raft `raft.go` 3.6) as a pure core. It
- * owns no clock and sends nothing: `tick` and `step` go in, `messages` and the log's marks come out
- * (node.ts packs them into a `Ready`).
+ * The Raft state machine of one member: etcd's algorithm (etcd-io/raft `raft.go` 3.6) as a pure core. It has
+ * no clock and sends nothing: `tick` and `step` are the inputs, and `messages` and the log's indexes are the
+ * outputs (node.ts packs them into a `Ready`).
  *
- * Differs from etcd: no joint consensus, no asynchronous storage, no lease-based reads; messages are
- * plain records. Swarm runs it with checkQuorum on, preVote off, 10 election ticks.
+ * Differs from etcd: no joint consensus, no asynchronous storage, no lease-based reads; messages are plain
+ * records. Swarm runs it with checkQuorum on, preVote off and 10 election ticks.
  */
 import { assert, type RandomStream } from '../../lib/base';
 import { RaftLog } from './log';
@@ -24,27 +24,30 @@ import { ReadOnly } from './read-only';
 
 export interface RaftConfig {
   readonly id: RaftId;
-  /** Ticks without a leader after which a member stands: this plus 0 to electionTicks - 1. */
+  /**
+   * The election timeout. A member campaigns after this many ticks without a leader, plus 0 to electionTicks
+   * - 1.
+   */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
-  /** Size of one append. */
+  /** The maximum size of one append. */
   readonly maxBytesPerAppend: number;
-  /** Appends under way to one follower. */
+  /** The maximum number of in-flight appends per follower. */
   readonly maxInflight: number;
-  /** A follower hands proposals on to the leader (swarm does not). */
+  /** Whether a follower forwards proposals to the leader (swarm doesn't). */
   readonly forwardProposals: boolean;
-  /** A leader that was removed steps down at once. */
+  /** Whether a removed leader steps down immediately. */
   readonly stepDownOnRemoval: boolean;
   readonly random: RandomStream;
-  /** Ticks by which timeouts differ; as many as electionTicks if not said. */
+  /** The random spread of election timeouts, in ticks. Defaults to electionTicks. */
   readonly timeoutSpread?: number;
-  /** Set in tests: the same timeout after every reset. */
+  /** For tests: the same timeout after every reset. */
   readonly fixedTimeout?: number;
 }
 
-/** What survives a crash. */
+/** The state that survives a crash. */
 export interface HardState {
   readonly term: number;
   readonly votedFor: RaftId;
@@ -67,7 +70,7 @@ export const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 type CampaignKind = 'pre-vote' | 'election' | 'transfer';
 
-/** Answer of a read: the state is good once `index` is applied. */
+/** The result of a read request: the state is safe to read once `index` is applied. */
 export interface ReadState {
   readonly context: string;
   readonly index: number;
@@ -81,21 +84,21 @@ export class Raft {
   readonly log: RaftLog;
   readonly voters = new Set<RaftId>();
   readonly learners = new Set<RaftId>();
-  /** What is known of each member, also of itself; only a leader's is up to date. */
+  /** The progress of each member, including this one. Up to date only on the leader. */
   readonly progress = new Map<RaftId, Progress>();
-  /** Answers of the election under way. */
+  /** The votes received in the current election. */
   readonly votes = new Map<RaftId, boolean>();
-  /** To be sent once what stands before them is durable. */
+  /** Messages to send once the state that precedes them is durable. */
   messages: RaftMessage[] = [];
   readStates: ReadState[] = [];
   electionElapsed = 0;
   electionTimeout = 0;
   private heartbeatElapsed = 0;
   private transferTo: RaftId = NOBODY;
-  /** No membership change is proposed before this index is applied. */
+  /** No membership change is proposed until this index is applied. */
   private pendingConfIndex = 0;
   private readonly reads = new ReadOnly();
-  /** Reads that wait for this leader's first commit. */
+  /** Reads that are waiting for this leader's first commit. */
   private earlyReads: RaftMessage[] = [];
 
   constructor(
@@ -118,7 +121,7 @@ export class Raft {
 
   // --- membership
 
-  /** Starts with these members (a snapshot's, or a test's). */
+  /** Sets the initial members (from a snapshot or a test). */
   setMembership(membership: Membership): void {
     this.voters.clear();
     this.learners.clear();
@@ -225,7 +228,7 @@ export class Raft {
     const own = this.progress.get(this.id)!;
     own.becomeReplicate();
     own.recentActive = true;
-    // Conservative: an unapplied change may stand anywhere before the empty entry.
+    // Conservative: an unapplied change could be anywhere before the empty entry.
     this.pendingConfIndex = this.log.lastIndex;
     this.appendOwn('normal', undefined, 0);
     this.broadcastAppend();
@@ -233,7 +236,7 @@ export class Raft {
 
   // --- time
 
-  /** One tick of the clock (a second, in swarm). */
+  /** One clock tick (a second, in swarm). */
   tick(): void {
     if (this.role === 'leader') this.tickLeader();
     else this.tickElection();
@@ -264,7 +267,7 @@ export class Raft {
     }
   }
 
-  /** Counts who was heard from since the last check, and starts the next count. */
+  /** Checks whether a quorum was heard from since the last check, and resets the flags for the next one. */
   private quorumActive(): boolean {
     let active = 0;
     for (const [id, progress] of this.progress) {
@@ -280,7 +283,7 @@ export class Raft {
 
   // --- elections
 
-  /** The election timer fires now. */
+  /** Fires the election timer now. */
   campaign(): void {
     this.stand(this.config.preVote ? 'pre-vote' : 'election');
   }
@@ -314,9 +317,9 @@ export class Raft {
     else this.becomeLeader();
   }
 
-  // --- messages in
+  // --- incoming messages
 
-  /** Takes one message from another member. */
+  /** Processes one message from another member. */
   step(m: RaftMessage): void {
     if (m.term > this.term) {
       if (this.ignoresHigherTerm(m)) return;
@@ -335,7 +338,7 @@ export class Raft {
     else this.stepCandidate(m);
   }
 
-  /** While a leader's lease holds, vote requests change nothing (checkQuorum). */
+  /** While a leader's lease is valid, vote requests are ignored (checkQuorum). */
   private ignoresHigherTerm(m: RaftMessage): boolean {
     if (m.type !== 'vote' && m.type !== 'pre-vote') return false;
     if (m.context === 'transfer') return false;
@@ -346,7 +349,8 @@ export class Raft {
   private answerLowerTerm(m: RaftMessage): void {
     const { checkQuorum, preVote } = this.config;
     if ((checkQuorum || preVote) && (m.type === 'heartbeat' || m.type === 'append')) {
-      // Makes a leader of an old term step down, for our vote requests may be ignored by its lease.
+      // Make a leader from an older term step down, because its lease may cause our vote requests to be
+      // ignored.
       this.send(message('append-response', this.id, m.from, this.term));
     } else if (m.type === 'pre-vote') {
       const refusal = message('pre-vote-response', this.id, m.from, this.term);
@@ -486,7 +490,7 @@ export class Raft {
     else if (m.type === 'transfer-leader') this.transferLeadership(m.from);
   }
 
-  /** Appends a command if this member leads; false where it must be refused. */
+  /** Appends a command if this member is the leader. Returns false if it must be rejected. */
   propose(kind: Entry['kind'], data: unknown, bytes: number): boolean {
     if (this.role !== 'leader') {
       if (this.leader === NOBODY || !this.config.forwardProposals) return false;
@@ -510,7 +514,7 @@ export class Raft {
     return true;
   }
 
-  /** Several commands in one append. */
+  /** Proposes several commands in one append. */
   proposeAll(commands: readonly { data: unknown; bytes: number }[]): boolean {
     if (this.role !== 'leader' || !this.progress.has(this.id)) return false;
     if (this.transferTo !== NOBODY) return false;
@@ -543,7 +547,7 @@ export class Raft {
       }
     } else progress.freeInflights(m.index);
 
-    // A member that has caught up with the commit index alone cannot move it.
+    // A member that has only caught up to the commit index can't advance it.
     if (progress.match > this.log.committed && this.maybeCommit()) {
       this.releaseEarlyReads();
       this.broadcastAppend();
@@ -568,13 +572,13 @@ export class Raft {
     for (const { request, index } of this.reads.advance(m.context)) this.answerRead(request, index);
   }
 
-  /** An append to that member is known to be lost. */
+  /** Reports that an append to that member was lost. */
   reportUnreachable(id: RaftId): void {
     const progress = this.progress.get(id);
     if (this.role === 'leader' && progress?.state === 'replicate') progress.becomeProbe();
   }
 
-  /** How the sending of a snapshot ended; the member is probed after its next answer. */
+  /** Reports the outcome of sending a snapshot. The member is probed after its next response. */
   reportSnapshot(id: RaftId, ok: boolean): void {
     const progress = this.progress.get(id);
     if (this.role !== 'leader' || progress?.state !== 'snapshot') return;
@@ -583,7 +587,7 @@ export class Raft {
     progress.paused = true;
   }
 
-  /** Entries of this member are durable up to the log's `stable` mark. */
+  /** Signals that this member's entries are durable up to the log's `stable` index. */
   ownEntriesStable(): void {
     const own = this.progress.get(this.id);
     if (this.role !== 'leader' || !own) return;
@@ -596,7 +600,7 @@ export class Raft {
   private maybeCommit(): boolean {
     const index = committedIndex(this.voters, (id) => this.progress.get(id)?.match ?? 0);
     if (index === Infinity || index <= this.log.committed) return false;
-    // Only entries of the own term are committed by counting (paper, figure 8).
+    // Only entries from the current term are committed by counting replicas (paper, figure 8).
     if (!this.log.matchTerm(index, this.term)) return false;
     this.log.commitTo(index);
     return true;
@@ -604,7 +608,7 @@ export class Raft {
 
   // --- reads
 
-  /** Asks for a linearizable read; its index comes in `readStates`. False if there is no leader. */
+  /** Requests a linearizable read, whose index arrives in `readStates`. Returns false if there is no leader. */
   readIndex(context: string): boolean {
     if (this.role !== 'leader' && this.leader === NOBODY) return false;
     const to = this.role === 'leader' ? this.id : this.leader;
@@ -649,7 +653,7 @@ export class Raft {
 
   // --- transfer
 
-  /** Hands leadership to a member; refused for itself, learners and strangers. */
+  /** Transfers leadership to a member. Refused for this member itself, learners and unknown members. */
   transferLeadership(to: RaftId): void {
     if (this.role !== 'leader') {
       if (this.leader !== NOBODY) {
@@ -670,10 +674,10 @@ export class Raft {
     this.send(message('timeout-now', this.id, to, this.term));
   }
 
-  // --- messages out
+  // --- outgoing messages
 
   private send(m: RaftMessage): void {
-    // Mostly it is the only one, and an array that starts with it takes no room for sixteen more.
+    // There is usually just one message. An array literal avoids allocating space for sixteen more.
     if (this.messages.length === 0) this.messages = [m];
     else this.messages.push(m);
   }

@@ -1,6 +1,6 @@
 /**
- * Linearizable reads without log entries (paper, section 8; etcd-io/raft `read_only.go`): the leader
- * notes its commit index, makes sure by a round of heartbeats that it still leads, and answers.
+ * Linearizable reads without log entries (paper, section 8; etcd-io/raft `read_only.go`): the leader records
+ * its commit index, confirms its leadership with a round of heartbeats, and then responds.
  */
 import type { RaftId, RaftMessage } from './message';
 
@@ -11,7 +11,7 @@ interface PendingRead {
 }
 
 export class ReadOnly {
-  /** In the order of asking. */
+  /** In request order. */
   private queue: string[] = [];
   private pending = new Map<string, PendingRead>();
 
@@ -21,7 +21,7 @@ export class ReadOnly {
     this.queue.push(request.context);
   }
 
-  /** Members that have confirmed the read with that context, the leader included. */
+  /** Returns the members that have acknowledged the read with that context, including the leader. */
   acknowledge(from: RaftId, context: string): ReadonlySet<RaftId> {
     const read = this.pending.get(context);
     if (!read) return new Set();
@@ -29,7 +29,7 @@ export class ReadOnly {
     return read.acks;
   }
 
-  /** Takes out that read and all asked before it: one round of heartbeats serves them all. */
+  /** Dequeues that read and all earlier ones: one round of heartbeats serves them all. */
   advance(context: string): { request: RaftMessage; index: number }[] {
     const position = this.queue.indexOf(context);
     if (position < 0) return [];
@@ -41,7 +41,7 @@ export class ReadOnly {
     });
   }
 
-  /** Context that the next heartbeat should carry; '' if no read waits. */
+  /** The context for the next heartbeat; '' if no read is pending. */
   get lastContext(): string {
     return this.queue[this.queue.length - 1] ?? '';
   }

@@ -5,7 +5,7 @@ import { isRaftFile, runRaftCase } from '../../testing/oracle/raft';
 const file = new URL('./testdata/scenarios.json', import.meta.url);
 const content: unknown = JSON.parse(readFileSync(file, 'utf8'));
 
-test('the core behaves as etcd raft does, case by case', () => {
+test('the core matches etcd raft in each scenario', () => {
   if (!isRaftFile(content)) throw new Error('no cases');
   const failed = content.scenarios.flatMap((scenario) => {
     const reasons = runRaftCase(scenario);

@@ -1,4 +1,4 @@
-/** All routes of the swarm's part of the API, for the table in the docs. */
+/** All swarm routes of the API, for the table in the docs. */
 import { LOCAL_ROUTES } from './cluster/local-routes';
 import { LOG_ROUTES } from './cluster/log-routes';
 import { SECRET_ROUTES } from './control/secret-routes';

@@ -1,7 +1,7 @@
 /**
- * The parts of a leader in the order in which they start (swarmkit `manager.Manager.becomeLeader`):
- * the agents' connections, dispatcher, log broker, allocator, scheduler, constraint enforcer, task reaper, replicated, jobs and
- * global orchestrators, root rotation. The certificate authority's server and the role manager belong to cluster/.
+ * The leader's components in startup order (swarmkit `manager.Manager.becomeLeader`): agent connections,
+ * dispatcher, log broker, allocator, scheduler, constraint enforcer, task reaper, the replicated, jobs and
+ * global orchestrators, and root rotation. The CA server and the role manager are in cluster/.
  */
 import { Agent } from './agent';
 import { Allocator } from './allocator';

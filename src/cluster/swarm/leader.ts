@@ -1,6 +1,6 @@
 /**
- * What the parts of the leader and the agent of a node are built with, and which parts a leader runs.
- * Models the fields of swarmkit's `manager.Manager` that `becomeLeader` hands out, and `agent.Config`.
+ * The dependencies of the leader's components and of a node's agent, and the components that a leader runs.
+ * Models the fields of swarmkit's `manager.Manager` that `becomeLeader` passes on, and `agent.Config`.
  */
 import type { NodeDescription, PlacementXray } from '../../api';
 import type { PublicRoot } from './ca/root';
@@ -9,15 +9,15 @@ import type { Executor, ExecutorListener, LogLine, LogOptions } from './seams';
 import type { Store, StoredNetwork, StoredNode, StoredTask, SwarmClock } from './store';
 
 /**
- * Where an agent is, as its dispatcher sees it. An agent may have reached us through another manager,
- * which passes messages on (swarmkit's raft proxy); answers go the same way back.
+ * The route to an agent, as its dispatcher sees it. An agent may have reached us through another manager that
+ * forwards messages (swarmkit's Raft proxy). Responses take the same route back.
  */
 export interface AgentRoute {
-  /** LAN address of the agent's machine. */
+  /** LAN address of the agent's node. */
   readonly address: string;
-  /** LAN address of the manager in between; '' if there is none. */
+  /** LAN address of the forwarding manager; '' if there is none. */
   readonly via: string;
-  /** Node id that the agent's certificate names. */
+  /** The node ID in the agent's certificate. */
   readonly nodeId: string;
 }
 
@@ -28,76 +28,93 @@ export interface Remote {
   readonly address: string;
 }
 
-/** Everything that a part of the leader needs. One per leadership: thrown away with it. */
+/**
+ * Everything that a leader component needs. Created for each period of leadership and discarded when it ends.
+ */
 export interface ManagerContext {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
   readonly store: Store;
-  /** Our own node's id. */
+  /** Our own node's ID. */
   readonly nodeId: string;
-  /** A new random id for tasks, sessions, ... */
+  /** A new random ID for tasks, sessions and so on. */
   newId(): string;
-  /** Managers that agents may use now: members of the raft cluster. */
+  /** The managers that agents may use now: the members of the Raft cluster. */
   managers(): readonly Remote[];
-  /** Sends to an agent, on the way it came. */
+  /** Sends to an agent along the route that it came by. */
   sendToAgent(route: AgentRoute, label: string, message: unknown): void;
-  /** The part of that kind that runs now ("dispatcher", "logbroker"), for parts that need another. */
+  /**
+   * The running component with that name ("dispatcher", "logbroker"), for components that depend on another.
+   */
   part(name: string): LeaderComponent | undefined;
 }
 
-/** A part that only the leader runs. `stop` gives up timers and listeners; it is not started again. */
+/**
+ * A component that only the leader runs. `stop` releases its timers and listeners, and it is never restarted.
+ */
 export interface LeaderComponent {
-  /** "dispatcher", "scheduler", ... unique. */
+  /** A unique name, such as "dispatcher" or "scheduler". */
   readonly name: string;
   start(): void;
   stop(): void;
-  /** A message that an agent sent to the leader (channel 'dispatcher'); true if it was for this part. */
+  /**
+   * Handles a message from an agent to the leader (channel 'dispatcher'). Returns true if it was for this
+   * component.
+   */
   receiveFromAgent?(route: AgentRoute, message: unknown): boolean;
-  /** Of the scheduler: why a task waits; undefined if it does not. A read: it changes nothing. */
+  /** Scheduler only: explains why a task is pending; undefined if it isn't. Read-only. */
   explainTask?(id: string): PlacementXray | undefined;
-  /** Managers joined or left; sessions tell their agents. */
+  /** Called when managers join or leave, so that sessions can notify their agents. */
   managersChanged?(): void;
 }
 
 export type LeaderComponentConstructor = new (context: ManagerContext) => LeaderComponent;
 
-/** What a client of the API wants to read: all tasks of a service, or one task. */
+/** An API client's log request: all tasks of a service, or one task. */
 export interface LogRequest {
   readonly serviceId: string | undefined;
   readonly taskId: string | undefined;
   readonly options: LogOptions;
 }
-/** Where log messages go; the API's side of a subscription. */
+/** The destination for log messages: the API's side of a subscription. */
 export interface LogSink {
   lines(
     from: { readonly nodeId: string; readonly serviceId: string; readonly taskId: string },
     lines: readonly LogLine[],
   ): void;
-  /** All publishers are through (never while following), or `error` says what broke it. */
+  /**
+   * Called when all publishers are done (never while following), or with the `error` that ended the
+   * subscription.
+   */
   end(error: string): void;
 }
-/** The part named 'logbroker' as the API uses it (swarmkit `manager/logbroker`). */
+/** The API's interface to the 'logbroker' component (swarmkit `manager/logbroker`). */
 export interface LogBroker extends LeaderComponent {
-  /** Answers the subscription's id. */
+  /** Returns the subscription's ID. */
   subscribeLogs(request: LogRequest, sink: LogSink): string;
   unsubscribeLogs(id: string): void;
 }
 
-/** What a node's agent is built with. It lives as long as the node is in a swarm and its daemon runs. */
+/**
+ * The dependencies of a node's agent. The agent lives as long as the node is in a swarm and its daemon is
+ * running.
+ */
 export interface AgentContext {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
   readonly nodeId: string;
   readonly executor: Executor;
   newId(): string;
-  /** The engine's present description, as it registers with. */
+  /** The engine's current description, used to register. */
   describe(): NodeDescription;
-  /** Managers it may talk to, from the session and from the node's state; never empty after a join. */
+  /**
+   * The managers that the agent may contact, from the session and the node's state. Never empty after a join.
+   */
   remotes(): readonly Remote[];
-  /** Sends to the dispatcher at a manager (its LAN address is the host part of the remote's). */
+  /** Sends to the dispatcher on a manager (its LAN address is the host part of the remote's address). */
   sendToManager(remote: Remote, label: string, message: unknown): void;
   readonly owner: AgentOwner;
-  /** What the agent keeps on the node's disk; without it nothing survives the daemon. */
+  /** The agent's storage on the node's disk. Without it, nothing survives a daemon restart. */
   readonly storage?: TaskStorage;
 }
 
@@ -106,36 +123,45 @@ export interface AgentContext {
  * bolt database). Secrets and configs are never stored. A write need not be awaited.
  */
 export interface TaskStorage {
-  /** Tasks that were assigned when the daemon ended, with their last status. */
+  /** The tasks that were assigned when the daemon stopped, with their last status. */
   load(): readonly StoredTask[];
   put(task: StoredTask): void;
   remove(taskId: string): void;
 }
 
-/** What the node wants to hear from its agent. */
+/** Callbacks from the agent to its node. */
 export interface AgentOwner {
-  /** The session brought our node object: a changed desired or observed role shows in it. */
+  /**
+   * Called when the session delivers our node object, which reflects any change of the desired or observed
+   * role.
+   */
   onNodeUpdate(node: StoredNode, networks: readonly StoredNetwork[]): void;
   onManagers(remotes: readonly Remote[]): void;
-  /** The root certificate that the cluster trusts now. */
+  /** Called with the root certificate that the cluster now trusts. */
   onRoot(root: PublicRoot): void;
-  /** The session with that manager broke; it should be tried less (swarmkit remotes.Observe -1). */
+  /**
+   * Called when the session with that manager breaks, so it should be tried less often (swarmkit
+   * remotes.Observe -1).
+   */
   onSessionEnd(remote: Remote, error: string): void;
   onSessionBegin(remote: Remote): void;
-  /** The cluster does not know us any more ("node not found" at registration). */
+  /** Called when the cluster no longer knows us ("node not found" at registration). */
   onNodeRemoved(): void;
 }
 
-/** The agent as the node drives it; events of the executor are passed on to it. */
+/** The node's interface to its agent. Executor events are forwarded to it. */
 export interface NodeAgent extends ExecutorListener {
   start(): void;
-  /** Orderly or not, it sends nothing from now on; containers go on unless `leave` was asked for. */
+  /**
+   * Stops the agent, gracefully or not; it sends nothing afterward. Containers keep running unless `leave`
+   * was requested.
+   */
   stop(): void;
-  /** A message from the dispatcher, passed on by the manager at that LAN address. */
+  /** Handles a message from the dispatcher, forwarded by the manager at that LAN address. */
   receive(fromAddress: string, message: unknown): void;
-  /** The connection to that address broke, or nobody leads there: sessions through it end. */
+  /** Ends the sessions through that address, because the connection broke or there is no leader there. */
   connectionLost(address: string, error: string): void;
-  /** Description changed (labels, plugins). */
+  /** Called when the node's description has changed (labels, plugins). */
   descriptionChanged(): void;
 }
 export type NodeAgentConstructor = new (context: AgentContext) => NodeAgent;

@@ -1,22 +1,22 @@
 /**
- * What the swarm needs of its neighbours, in its own words. node/ connects them: `Proposer` to raft/,
- * `Executor` to engine/, `SwarmTransport` to the LAN.
+ * The interfaces the swarm needs from other modules. node/ connects them: `Proposer` to raft/, `Executor` to
+ * engine/, `SwarmTransport` to the LAN.
  */
 import type { RaftScreen, Task, TaskState } from '../../api';
 
 /**
- * The replicated log that the store writes through (swarmkit `manager/state/proposer.go`). Exactly one
- * of `committed` and `refused` of the owner follows each `propose`.
+ * The replicated log that the store writes through (swarmkit `manager/state/proposer.go`). Each `propose` is
+ * followed by exactly one call to the owner's `committed` or `refused`.
  */
 export interface Proposer {
-  /** Only the leader proposes. `token` names the proposal in the answer. */
+  /** Only the leader proposes. `token` identifies the proposal in the callback. */
   propose(changes: readonly StoreChange[], token: number, summary: string): void;
-  /** Commit index of the log now: the version that objects written next will carry. */
+  /** The log's current commit index, used as the version of the objects written next. */
   readonly commitIndex: number;
   readonly isLeader: boolean;
 }
 
-/** One change of the store, as it stands in the log. `object` is a frozen record. */
+/** One store change as recorded in the log. `object` is a frozen record. */
 export interface StoreChange {
   readonly op: 'create' | 'update' | 'remove';
   readonly table: TableName;
@@ -25,27 +25,33 @@ export interface StoreChange {
 export type TableName = 'cluster' | 'node' | 'service' | 'task' | 'network' | 'secret' | 'config';
 
 /**
- * Runs a task's container (swarmkit `agent/exec`, moby `daemon/cluster/executor/container`). Commands
- * are answered later, each by one event, through `ExecutorListener`.
+ * Runs a task's container (swarmkit `agent/exec`, moby `daemon/cluster/executor/container`). Each command
+ * completes asynchronously with one event to `ExecutorListener`.
  */
 export interface Executor {
-  /** Pulls the image if it must, creates networks and the container: ends in `prepared`. */
+  /** Pulls the image if needed and creates the networks and the container. Emits `prepared`. */
   prepare(task: Task, secrets: ExecutorFiles): void;
-  /** Starts the container; `started`, then at its end `exited`. Healthy first where it has a check. */
+  /**
+   * Starts the container. Emits `started` (once healthy, if it has a health check), and `exited` when it
+   * ends.
+   */
   start(task: Task): void;
-  /** Withdraws its DNS and mesh records, waits, SIGTERM, grace period, SIGKILL: `stopped`. */
+  /**
+   * Removes the task's DNS and routing mesh records, waits, sends SIGTERM, then SIGKILL after the grace
+   * period. Emits `stopped`.
+   */
   shutdown(task: Task): void;
-  /** SIGKILL at once. */
+  /** Sends SIGKILL immediately. */
   terminate(taskId: string): void;
-  /** Removes the container: `removed`. Unknown tasks are fine. */
+  /** Removes the container and emits `removed`. An unknown task is not an error. */
   remove(taskId: string): void;
-  /** Containers of tasks that the engine has (after a restart of the daemon). */
+  /** Lists the engine's existing task containers after a daemon restart. */
   adopt(): readonly {
     readonly taskId: string;
     readonly state: TaskState;
     readonly exitCode: number;
   }[];
-  /** Container logs of a task from now or from the start; pieces come as `log`. */
+  /** Streams a task's container logs, from now or from the start, as `log` events. */
   followLogs(taskId: string, subscription: string, options: LogOptions): void;
   stopLogs(subscription: string): void;
 }
@@ -54,7 +60,7 @@ export interface ExecutorFile {
   readonly id: string;
   readonly name: string;
   readonly data: string;
-  /** It has a template driver: its text is filled in for each task. */
+  /** True if it has a template driver, so its content is expanded for each task. */
   readonly isTemplate: boolean;
 }
 export interface ExecutorFiles {
@@ -65,9 +71,9 @@ export interface LogOptions {
   readonly stdout: boolean;
   readonly stderr: boolean;
   readonly follow: boolean;
-  /** Lines from the end; -1 for all. */
+  /** Number of lines from the end; -1 for all. */
   readonly tail: number;
-  /** Unix nanoseconds as a decimal text, '' for no limit. */
+  /** Unix nanoseconds as a decimal string; '' for no limit. */
   readonly since: string;
 }
 export interface LogLine {
@@ -91,17 +97,17 @@ export type ExecutorEvent =
         readonly protocol: 'tcp' | 'udp' | 'sctp';
       }[];
     }
-  /** Ended by itself (also by health: `error` says so). */
+  /** The container exited without being asked to, or failed its health check (`error` says so). */
   | {
       readonly kind: 'exited';
       readonly taskId: string;
       readonly exitCode: number;
       readonly error: string;
     }
-  /** Ended because it was told to. */
+  /** The container stopped on request. */
   | { readonly kind: 'stopped'; readonly taskId: string; readonly exitCode: number }
   | { readonly kind: 'removed'; readonly taskId: string }
-  /** `fatal`: never tried again here (Rejected), else Failed. */
+  /** With `fatal`, the task is never retried on this node (Rejected). Otherwise it is Failed. */
   | {
       readonly kind: 'failed';
       readonly taskId: string;
@@ -115,18 +121,18 @@ export interface ExecutorListener {
   onExecutor(event: ExecutorEvent): void;
 }
 
-/** Messages between the swarm parts of two machines: gRPC in the real system, port 2377. */
+/** Transport between the swarm components of two nodes, modeling gRPC on port 2377. */
 export interface SwarmTransport {
   /**
-   * Sends to the daemon at a LAN address. Lost in silence when the link is cut; `onReset` of the owner
-   * is told when that host is up but its daemon is not.
+   * Sends to the daemon at a LAN address. The message is silently lost if the link is down. The owner's
+   * `onReset` is called if that host is up but its daemon is not.
    */
   send(address: string, channel: 'dispatcher' | 'control', label: string, message: unknown): void;
 }
 
 // --- the replicated log: node/consensus over raft/
 
-/** A member of the raft cluster as the log names it (swarmkit `api.RaftMember`). */
+/** A Raft cluster member as recorded in the log (swarmkit `api.RaftMember`). */
 export interface ConsensusMember {
   readonly raftId: string;
   readonly nodeId: string;
@@ -134,12 +140,12 @@ export interface ConsensusMember {
   readonly address: string;
 }
 export interface ConsensusMemberState extends ConsensusMember {
-  /** Sends to it succeed, as far as this manager knows (always true of itself). */
+  /** Whether sends to the member succeed, as far as this manager knows (always true for itself). */
   readonly reachable: boolean;
   readonly leader: boolean;
 }
 
-/** How a manager's log begins. */
+/** The ways a manager's log can be initialized. */
 export type ConsensusStart =
   | { readonly kind: 'bootstrap'; readonly nodeId: string; readonly address: string }
   | {
@@ -147,23 +153,23 @@ export type ConsensusStart =
       readonly self: ConsensusMember;
       readonly members: readonly ConsensusMember[];
     }
-  /** From what the disk holds. */
+  /** Restore from disk. */
   | { readonly kind: 'restart' }
-  /** The same, as the only member. */
+  /** Restore from disk, as the only member. */
   | { readonly kind: 'force-new-cluster' };
 
-/** Told of the end of a membership change. */
+/** Notified when a membership change finishes. */
 export interface ConsensusReply {
   done(member: ConsensusMember, members: readonly ConsensusMember[]): void;
   failed(error: { readonly code: string; readonly desc: string }): void;
 }
 
-/** The manager, as its log sees it. */
-/** `docker swarm update --snapshot-interval`, and what only the API can change. */
+/** The manager's interface to its log. */
+/** Snapshot settings: `docker swarm update --snapshot-interval`, plus those only the API can change. */
 export interface SnapshotSettings {
   /** Entries between two snapshots. */
   readonly interval: number;
-  /** Entries before a snapshot that stay in the log for followers that lag. */
+  /** Number of entries before a snapshot that are kept in the log for slow followers. */
   readonly entriesKept: number;
 }
 
@@ -173,49 +179,49 @@ export interface ConsensusOwner {
   refused(token: number, reason: 'lost-leadership' | 'stopped'): void;
   /** The whole store, frozen. */
   snapshot(): unknown;
-  /** What the swarm's settings say of snapshots; undefined before there are any. */
+  /** The swarm's snapshot settings; undefined until the swarm has settings. */
   snapshotSettings(): SnapshotSettings | undefined;
   restore(data: unknown): void;
-  /** We lead and have applied all that the log holds, or no longer do. */
+  /** Called when we become leader and have applied the whole log, or when we lose leadership. */
   leadershipChanged(isLeader: boolean): void;
-  /** Another leader is known, or none. */
+  /** Called when the known leader changes, possibly to none. */
   leaderChanged(): void;
   membersChanged(): void;
-  /** First contact with the others: entries or a snapshot came, or we lead. */
+  /** Called on first contact with the cluster: entries or a snapshot arrived, or we became leader. */
   ready(): void;
-  /** The cluster says that this member was removed. */
+  /** Called when the cluster reports that this member was removed. */
   removed(): void;
 }
 
 export interface Consensus extends Proposer {
-  /** Applies what the disk holds and starts to tick; the owner is told things from here on. */
+  /** Applies the state on disk and starts ticking. The owner gets callbacks from here on. */
   start(): void;
   readonly raftId: string;
-  /** The member that leads as far as we know. */
+  /** The current leader, as far as we know. */
   leader(): ConsensusMember | undefined;
   /** No leader for more than 10 ticks. */
   readonly quorumIsLost: boolean;
   members(): readonly ConsensusMemberState[];
-  /** Leader only: dials back, then changes the membership. */
+  /** Leader only: connects back to the new member, then changes the membership. */
   addMember(nodeId: string, address: string, reply: ConsensusReply): void;
   removeMember(raftId: string, reply: ConsensusReply): void;
-  /** swarmkit `CanRemoveMember`: whether a quorum of the shrunken cluster is reachable. */
+  /** swarmkit `CanRemoveMember`: whether a quorum would be reachable without that member. */
   canRemoveMember(raftId: string): boolean;
-  /** To a random reachable member. */
+  /** Transfers leadership to a random reachable member. */
   transferLeadership(): void;
   receive(fromAddress: string, message: unknown): void;
   reset(fromAddress: string): void;
-  /** A persist of ours is durable. */
+  /** Called when one of our disk writes is durable. */
   persisted(token: number): void;
   stop(): void;
   screen(nameOf: (nodeId: string) => string): RaftScreen;
 }
 
-/** Makes logs on this machine's disk. What the disk holds survives power-off. */
+/** Creates logs on this node's disk. Their contents survive a power-off. */
 export interface ConsensusFactory {
   create(owner: ConsensusOwner, start: ConsensusStart): Consensus;
   hasState(): boolean;
   erase(): void;
-  /** A message to a manager that has no log yet: while it joins it answers health checks. */
+  /** Handles a message for a manager that has no log yet. A joining manager answers health checks. */
   receiveEarly(fromAddress: string, message: unknown): void;
 }

@@ -1,7 +1,7 @@
 /**
- * What stands between double braces in a service and in configs and secrets with a template driver
- * (swarmkit `template/context.go`, `expand.go`): Go templates over the task and its node. The leader
- * tries them out when it takes a service, the node fills them in before it makes the container.
+ * Template expansion for services, and for configs and secrets with a template driver (swarmkit
+ * `template/context.go`, `expand.go`). These are Go templates over the task and its node. The leader
+ * validates them when it accepts a service, and the node expands them before it creates the container.
  */
 import { type ContainerSpec, type Mount } from '../../api';
 import {
@@ -38,7 +38,7 @@ class Fields implements GoObject {
   }
 }
 
-/** A struct type without a name, as Go's errors write it. */
+/** An anonymous struct type, named as in Go's error messages. */
 function unnamed(fields: Readonly<Record<string, unknown>>): Fields {
   const types = Object.entries(fields).map(([name, value]) => {
     if (value instanceof Fields) return `${name} ${value.goType}`;
@@ -47,7 +47,7 @@ function unnamed(fields: Readonly<Record<string, unknown>>): Fields {
   return new Fields(`struct { ${types.join('; ')} }`, fields);
 }
 
-/** SERVICE.SLOT.TASK, or SERVICE.NODE.TASK of a global one (`api/naming`). */
+/** SERVICE.SLOT.TASK, or SERVICE.NODE.TASK for a global service (`api/naming`). */
 export function taskName(task: StoredTask): string {
   return `${task.ServiceAnnotations.Name}.${slotOf(task)}.${task.ID}`;
 }
@@ -72,7 +72,7 @@ function contextOf(task: StoredTask, node: TemplateNode): Fields {
   });
 }
 
-/** Throws a TemplateError with the original's words. */
+/** Runs `work` and prefixes any TemplateError with swarmkit's wording. */
 function within<T>(what: string, work: () => T): T {
   try {
     return work();
@@ -82,7 +82,7 @@ function within<T>(what: string, work: () => T): T {
   }
 }
 
-/** The spec of a task's container with everything filled in; throws a TemplateError. */
+/** The task's container spec with all templates expanded. Throws a TemplateError. */
 export function expandContainer(task: StoredTask, node: TemplateNode): ContainerSpec {
   const spec = task.Spec.ContainerSpec ?? {};
   const context = contextOf(task, node);
@@ -111,7 +111,7 @@ export function expandContainer(task: StoredTask, node: TemplateNode): Container
   };
 }
 
-/** Only what comes after the first equals sign is a template. */
+/** Only the part after the first equals sign is a template. */
 function fillEnv(entry: string, fill: (text: string) => string): string {
   const mark = entry.indexOf('=');
   if (mark < 0) return entry;
@@ -145,10 +145,13 @@ function fillMount(
   return filled;
 }
 
-/** The real one does not tell them where they are. */
+/** Real Docker gives config and secret templates no node information. */
 const NO_NODE: TemplateNode = { hostname: '', architecture: '', os: '' };
 
-/** The text of a config or secret with a template driver; `files` finds others by where they lie. */
+/**
+ * Expands a config or secret that has a template driver. `files` looks up other configs and secrets by target
+ * path.
+ */
 export function expandPayload(
   text: string,
   task: StoredTask,

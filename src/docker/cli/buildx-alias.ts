@@ -1,6 +1,6 @@
 /**
- * Since 23.0 `docker build`, `docker bake` and `docker builder` are other names of buildx, unless somebody turns
- * BuildKit off (docker/cli `cmd/docker/builder.go`).
+ * Aliases for buildx. Since 23.0, `docker build`, `docker bake` and `docker builder` run buildx unless
+ * BuildKit is disabled (docker/cli `cmd/docker/builder.go`).
  */
 import { BUILDX_BUILDS } from '../../api/versions';
 import { parseBoolean } from '../../lib/go-compat';
@@ -26,7 +26,7 @@ const DEPRECATED = `DEPRECATED: The legacy builder is deprecated and will be rem
 
 `;
 
-/** The words as they are meant, and what the client says of them. */
+/** Expands a buildx alias. Returns the resulting arguments and environment, and any warning to print. */
 export function leadToBuildx(
   args: readonly string[],
   env: Environment,
@@ -42,7 +42,7 @@ export function leadToBuildx(
   const words = [...meant, ...args.slice(typed.length)];
   const isNamed =
     (env['BUILDX_BUILDER'] ?? '') !== '' || args.some((w) => /^--builder(=|$)/.test(w));
-  // Whoever types `docker build` wants an image in this engine, whichever builder is in use.
+  // `docker build` must produce an image in this engine, regardless of the selected builder.
   return { args: words, env: isNamed ? env : { ...env, BUILDX_BUILDER: context }, warning: '' };
 }
 
@@ -54,7 +54,7 @@ function parseWanted(text: string): boolean {
   throw new CliError(`${what}: ${wanted.message}`);
 }
 
-/** Help names the builder that the environment has chosen. */
+/** Makes the help text show the builder selected by the environment. */
 export function withBuilder<T extends Command | Group>(path: string, item: T, builder: string): T {
   if (builder === '' || !/^docker buildx( |$)/.test(path)) return item;
   const told = (flag: Flag): Flag =>

@@ -1,5 +1,6 @@
 /**
- * Whatever is typed to `docker`, and whatever its files hold, is refused in words and never a fault of our own.
+ * Fuzz test: any invalid `docker` command line or input file must produce an error message, never an internal
+ * error.
  * `SEEDS=1-500 npx vitest run src/docker/cli/client.fuzz.test.ts` tries many more.
  */
 import { expect, test } from 'vitest';
@@ -22,7 +23,7 @@ const LISTS = [
   ],
 ];
 
-test('docker refuses in words', () => {
+test('docker rejects bad input with an error message', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.runFor(SECOND_US);
   for (const line of [
@@ -33,7 +34,7 @@ test('docker refuses in words', () => {
     expect(cluster.exec('node1', `docker ${line}`).exitCode).toBe(0);
   cluster.writeFile('node1', '/root/e.env', 'A=1\nB\n');
   takeFaults();
-  /** One of each kind, with what brought it about. */
+  /** One failure of each kind, with the input that caused it. */
   const found = new Map<string, string>();
   const tried = (given: string) => {
     for (const { where, stack } of takeFaults().faults)

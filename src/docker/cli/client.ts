@@ -1,6 +1,6 @@
 /**
- * The Engine API client (moby: client/), over the kernel's `api` call: paths, queries, filters,
- * and the sentences in which the real client reports what the daemon refused.
+ * The Engine API client (moby: client/), on top of the kernel's `api` call: paths, queries, filters, and the
+ * real client's wording for daemon errors.
  */
 import { TELLS_OF_MISSING, API, BUILDS } from '../../api/versions';
 import { joinPath } from '../../lib/go-compat';
@@ -25,10 +25,10 @@ export type Query = Readonly<
 
 export interface RequestOptions {
   readonly query?: Query;
-  /** JSON body; a Uint8Array goes as it is. */
+  /** JSON body; a Uint8Array is sent as is. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Kind and name for "No such KIND: NAME" when the answer is 404. */
+  /** Kind and name for "No such KIND: NAME" on a 404 response. */
   readonly missing?: readonly [kind: string, name: string];
   /** Keep the sending side open (attach, exec). */
   readonly stream?: boolean;
@@ -39,7 +39,7 @@ const NO_DAEMON =
   'Cannot connect to the Docker daemon at unix:///var/run/docker.sock. ' +
   'Is the docker daemon running?';
 
-/** Escapes a path as Go's url package does: what may stand in a path stays. */
+/** Escapes a path as Go's url package does, keeping the characters that are valid in a path. */
 function escapePath(path: string): string {
   return encodeURI(path).replace(/[?#[\]]/g, (ch) => encodeURIComponent(ch));
 }
@@ -50,7 +50,7 @@ function escapeQuery(text: string): string {
     .replace(/%20/g, '+');
 }
 
-/** Keys sorted, as `url.Values.Encode`; undefined leaves a key out. */
+/** Encodes with sorted keys, like `url.Values.Encode`. Keys with undefined values are omitted. */
 export function encodeQuery(query: Query = {}): string {
   const parts: string[] = [];
   for (const key of Object.keys(query).sort()) {
@@ -88,7 +88,7 @@ function requestOf(method: string, path: string, options: RequestOptions): ApiRe
   return { method, path: full, headers, body, ...(origin ? { origin } : {}) };
 }
 
-/** Opens an exchange; answers with status below 400 only. */
+/** Sends a request and returns the open response. Throws on status 400 or above. */
 export function* open(method: string, path: string, options: RequestOptions = {}): Sys<ApiOpened> {
   const request = requestOf(method, path, options);
   const opened = yield* connected(sys.api(request, options.stream ?? false));
@@ -101,7 +101,9 @@ function* connected<T>(call: Sys<T>): Sys<T> {
   return result;
 }
 
-/** The headers of the daemon's greeting; none where nobody answers, which the next request says. */
+/**
+ * Returns the ping response's headers, or none if the daemon is unreachable (the next request reports that).
+ */
 export function* pingDaemon(): Sys<ApiOpened['headers']> {
   const opened = yield* sys.attempt(
     sys.api({ method: 'HEAD', path: '/_ping', headers: {}, body: NO_BYTES }),
@@ -112,9 +114,9 @@ export function* pingDaemon(): Sys<ApiOpened['headers']> {
   return opened.headers;
 }
 
-/** One of several calls that are made together. */
+/** One of several requests that are sent concurrently. */
 export interface Order {
-  /** POST where none is given. */
+  /** Defaults to POST. */
   readonly method?: 'DELETE';
   readonly path: string;
   readonly options?: RequestOptions;
@@ -129,7 +131,7 @@ function requestOrRefusal({ method, path, options = {} }: Order): ApiRequest | C
   }
 }
 
-/** Gives all orders at once; for each, in their order, why it was refused. */
+/** Sends all requests concurrently. Returns each one's error, if any, in request order. */
 export function* orderAll(orders: readonly Order[]): Sys<(CliError | undefined)[]> {
   const requests = orders.map(requestOrRefusal);
   const sent = requests.flatMap((made) => (made instanceof CliError ? [] : [made]));
@@ -159,7 +161,7 @@ function* accepted(
   if (opened.status < 400) return opened;
   const protocol = request.headers['upgrade'];
   if (protocol !== undefined) {
-    // Who wants the connection itself reads no answer.
+    // A request for a connection upgrade does not read the response body.
     yield* sys.close(opened.fd);
     throw new CliError(`unable to upgrade to ${protocol}, received ${opened.status}`);
   }
@@ -178,14 +180,14 @@ function refusal(
     return new CliError(`Error: No such ${missing[0]}: ${missing[1]}`, 1, 404);
   let message = text.trim();
   if (/json/i.test(opened.headers['Content-Type'] ?? opened.headers['content-type'] ?? '')) {
-    // Where it is no JSON after all, it is shown as it is.
+    // If the body turns out not to be JSON, it is shown as is.
     const parsed = recordOf(decodeGoJson(text));
     if (typeof parsed['message'] === 'string') message = parsed['message'].trim();
   }
   return new CliError(`Error response from daemon: ${message}`, 1, status);
 }
 
-/** The whole body of an answer. */
+/** Returns the whole response body. */
 export function* fetchText(
   method: string,
   path: string,
@@ -197,7 +199,7 @@ export function* fetchText(
   return decodeUtf8(bytes);
 }
 
-/** A JSON answer; undefined where the body is empty. */
+/** Returns the parsed JSON response; undefined if the body is empty. */
 export function* fetchJson<T>(method: string, path: string, options: RequestOptions = {}): Sys<T> {
   const text = yield* fetchText(method, path, options);
   if (text.trim() === '') return undefined as T;
@@ -211,7 +213,7 @@ export const post = <T = undefined>(path: string, options: RequestOptions = {}) 
 export const remove = <T = undefined>(path: string, options: RequestOptions = {}) =>
   fetchJson<T>('DELETE', path, options);
 
-/** Reads a stream of JSON objects, one at a time; undefined at its end. */
+/** Reads a stream of JSON objects one at a time; undefined at the end of the stream. */
 export class JsonStream {
   private buffer: Uint8Array = NO_BYTES;
   private ended = false;
@@ -223,7 +225,7 @@ export class JsonStream {
     return text === undefined ? undefined : readJson<T>(text);
   }
 
-  /** The text of the next object, for numbers that do not fit ours. */
+  /** Returns the raw text of the next object, for numbers too large for a JavaScript number. */
   *nextText(): Sys<string | undefined> {
     for (;;) {
       const end = this.buffer.indexOf(10);
@@ -247,7 +249,7 @@ export class JsonStream {
   }
 }
 
-/** Whole text of a not-so-small file given by name, or of stdin for "-". */
+/** Reads a whole file, which may be fairly large, or stdin for "-". */
 export function* readInput(name: string): Sys<Uint8Array> {
   return name === '-' ? yield* sys.readAll(0) : yield* sys.readFile(name);
 }

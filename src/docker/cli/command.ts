@@ -1,6 +1,6 @@
 /**
- * What a docker command is: one declaration from which parsing, help, completion and the table of
- * supported flags come (the part of cobra and pflag that docker/cli uses).
+ * Command declarations. Parsing, help, completion and the table of supported flags are all derived from one
+ * declaration per command (the subset of cobra and pflag that docker/cli uses).
  */
 import type { Sys } from '../../linux/kernel';
 import type { CheckName } from './flag-checks';
@@ -10,37 +10,37 @@ import type { Invocation } from './invocation';
 
 export interface Flag {
   readonly name: string;
-  /** One letter. */
+  /** One-character shorthand. */
   readonly short?: string;
   readonly type: FlagType;
-  /** As `--help` shows it, unwrapped, with its "(default ...)" part. */
+  /** The text shown by `--help`, unwrapped, including its "(default ...)" part. */
   readonly help: string;
-  /** What it holds when not given, as it would be typed; the type's zero value if omitted. */
+  /** The default value, as it would be typed; the type's zero value if omitted. */
   readonly preset?: string;
-  /** Each text must pass this test (the validators of docker/cli `opts`). */
+  /** Validator that each value must pass (from docker/cli `opts`). */
   readonly check?: CheckName;
   /** Works, but `--help` does not show it. */
   readonly hidden?: true;
-  /** `--help` shows it only on a manager of a swarm. */
+  /** `--help` shows it only on a swarm manager. */
   readonly onManagers?: true;
-  /** Hidden, and each use is answered with this: what to do instead. */
+  /** Hides the flag. Each use prints this message, which says what to use instead. */
   readonly deprecated?: string;
-  /** What `--help` says that it takes, where that is not its type. */
+  /** The value name shown by `--help`, if it differs from the flag's type. */
   readonly takes?: string;
-  /** Accepted and without effect here. */
+  /** Accepted, but has no effect in the simulator. */
   readonly accepted?: true;
-  /** Refused, for no engine here has experiments. */
+  /** Rejected, because no simulated engine has experimental features enabled. */
   readonly isExperiment?: true;
 }
 
-/** How many arguments; `max` Infinity for "at least". */
+/** The allowed number of arguments. `max` is Infinity for "at least". */
 export interface ArgsRule {
   readonly min: number;
   readonly max: number;
-  /** Refused in cobra's own words, not in those of docker/cli. */
+  /** Errors use cobra's wording instead of docker/cli's. */
   readonly isCobra?: true;
 }
-/** As plugins have it whose makers took the rules that come with cobra. */
+/** The same rule for plugins that use cobra's built-in argument validators. */
 export const cobra = (rule: ArgsRule): ArgsRule => ({ ...rule, isCobra: true });
 export const noArgs: ArgsRule = { min: 0, max: 0 };
 export const anyArgs: ArgsRule = { min: 0, max: Infinity };
@@ -49,7 +49,7 @@ export const atMost = (max: number): ArgsRule => ({ min: 0, max });
 export const exactly = (count: number): ArgsRule => ({ min: count, max: count });
 export const between = (min: number, max: number): ArgsRule => ({ min, max });
 
-/** What an argument names; the completion asks the engine for candidates. */
+/** The kind of object an argument names. Completion asks the engine for candidates. */
 export type ArgumentKind =
   | 'container'
   | 'image'
@@ -70,15 +70,15 @@ export type ArgumentKind =
 export interface Command {
   readonly kind: 'command';
   readonly name: string;
-  /** What follows the command path in the usage line; further lines as they stand. */
+  /** The text after the command path in the usage line. Further lines are printed verbatim. */
   readonly usage: string;
   readonly summary: string;
-  /** Longer words for `--help`. */
+  /** Long description for `--help`. */
   readonly long?: string;
   readonly aliases?: readonly string[];
-  /** All ways to type it, where `--help` lists those instead of its aliases. */
+  /** All full command forms, for commands whose `--help` lists those instead of aliases. */
   readonly ways?: readonly string[];
-  /** Shown between aliases and options, as it stands. */
+  /** Printed verbatim between the aliases and the options. */
   readonly examples?: string | undefined;
   readonly args: ArgsRule;
   readonly flags: readonly Flag[];
@@ -87,7 +87,7 @@ export interface Command {
   readonly hidden?: true;
   /** Kind of each argument; the last one repeats. */
   readonly completes?: readonly ArgumentKind[];
-  /** Why it cannot be used here, which takes the place of its help, too. */
+  /** Returns why the command is unavailable here. The message also replaces its help. */
   readonly refusal?: (words: readonly string[]) => string;
   readonly run: (c: Invocation) => Sys<number | void>;
 }
@@ -99,13 +99,15 @@ export interface Group {
   readonly long?: string;
   readonly hidden?: true;
   readonly flags?: readonly Flag[];
-  /** A program of its own that `docker` starts (a CLI plugin): its errors have no advice behind them. */
+  /**
+   * A CLI plugin, which is a separate program that `docker` starts. Its errors have no usage hint after them.
+   */
   readonly isPlugin?: true;
-  /** Of a plugin: its errors begin with this, and wrong flags come with advice after all. */
+  /** Error prefix for a plugin. With it, flag errors do get a usage hint. */
   readonly errorMark?: string;
-  /** Below its help. */
+  /** Text printed below the help. */
   readonly footer?: string;
-  /** What it does itself with words that name none of its commands. */
+  /** Handles arguments that name none of the group's subcommands. */
   readonly run?: (
     args: readonly string[],
     flags: FlagSet,
@@ -114,7 +116,7 @@ export interface Group {
   readonly commands: readonly (Command | Group)[];
 }
 
-/** The same command under a name at the top: `docker ps` for `docker container ls`. */
+/** A top-level alias for a command: `docker ps` for `docker container ls`. */
 export function shortcut(name: string, command: Command, change: Partial<Command> = {}): Command {
   const { aliases: _aliases, ...rest } = command;
   return { ...rest, name, ...change };

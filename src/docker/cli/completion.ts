@@ -1,7 +1,8 @@
 /**
- * `docker __complete WORD...` (spf13/cobra completions.go): candidates for the last word with what they mean, one a
- * line, and last whether files fit too. Commands and flags come from the declarations, names from the engine.
- * Differs: offers the same for all releases, and for more flags than the real client.
+ * `docker __complete WORD...` (spf13/cobra completions.go): prints candidates for the last word with their
+ * descriptions, one per line, followed by whether file names also apply. Commands and flags come from the
+ * declarations, and names come from the engine.
+ * Differs: offers the same candidates for all releases, and completes more flags than the real client.
  */
 import { wordTable } from '../../lib/base';
 import type { ContainerSummary, ImageSummary, Node, Service, Task } from '../../api';
@@ -37,7 +38,7 @@ const FLAG_VALUES: Readonly<Record<string, readonly string[]>> = wordTable({
 const ALIVE = ['running', 'paused', 'restarting'];
 const AWAKE = ['running', 'restarting'];
 const AT_REST = ['created', 'exited'];
-/** States of the containers that a command can do something with; the others take any. */
+/** The container states each command applies to. Unlisted commands accept any state. */
 const STATES: Readonly<Record<string, readonly string[]>> = wordTable({
   attach: AWAKE,
   commit: ALIVE,
@@ -55,13 +56,13 @@ const STATES: Readonly<Record<string, readonly string[]>> = wordTable({
   wait: ALIVE,
 });
 
-/** What the shell may do with the candidates (`ShellCompDirective`). */
+/** Directives for how the shell handles the candidates (`ShellCompDirective`). */
 const DIRECTIVES = {
   files: [0, 'ShellCompDirectiveDefault'],
   'no files': [4, 'ShellCompDirectiveNoFileComp'],
 } as const;
 interface Found {
-  /** Each perhaps with a tab and what it means. */
+  /** Each candidate may be followed by a tab and a description. */
   readonly candidates: readonly string[];
   readonly besides: keyof typeof DIRECTIVES;
 }
@@ -121,7 +122,10 @@ function* candidatesFor(before: readonly string[], current: string, env: Environ
   return only(kind ? yield* namesOf(kind, current, STATES[item.name]) : []);
 }
 
-/** The services of the project in this folder, or of the files that the line names; also those of no profile. */
+/**
+ * The services of the project in this directory, or in the files named on the command line, including those
+ * in no active profile.
+ */
 function* composeServices(before: readonly string[], env: Environment): Sys<string[]> {
   const group = commandTree().commands.find((item) => item.name === 'compose');
   try {
@@ -166,7 +170,7 @@ function* flagValues(flag: Flag): Sys<Found> {
   return { candidates: [], besides: 'files' };
 }
 
-/** Names that the engine knows; none where it refuses. */
+/** Names known to the engine; none if the request fails. */
 function* namesOf(kind: ArgumentKind, current: string, states?: readonly string[]): Sys<string[]> {
   try {
     return yield* ask(kind, current, states);

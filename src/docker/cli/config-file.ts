@@ -36,13 +36,13 @@ function* load(env: Environment): Sys<ConfigFile | { readonly complaint: string 
   };
 }
 
-/** What it holds; nothing where it cannot be read, which was said when the client started. */
+/** Reads the config; empty if it is unreadable, which was already reported at client startup. */
 export function* readConfig(env: Environment): Sys<ConfigFile> {
   const loaded = yield* load(env);
   return 'complaint' in loaded ? {} : loaded;
 }
 
-/** The first read of a command: complains of a file that is no configuration, and goes on. */
+/** A command's first read of the config. Warns about an invalid file and continues. */
 export function* loadConfig(env: Environment): Sys<ConfigFile> {
   const loaded = yield* load(env);
   if (!('complaint' in loaded)) return loaded;

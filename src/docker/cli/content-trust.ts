@@ -1,8 +1,8 @@
 /**
- * DOCKER_CONTENT_TRUST and `docker trust` (docker/cli: cli/trust, cli/command/trust). Signatures are kept by
- * a notary server, and nobody runs one: the cluster's network does not know the Hub's, and a registry that
- * stands in for its own speaks no TLS. So signing and everything that insists on signatures fail, in the
- * real client's words.
+ * DOCKER_CONTENT_TRUST and `docker trust` (docker/cli: cli/trust, cli/command/trust). Signatures live on a
+ * notary server, and the simulation has none: the cluster's network cannot resolve Docker Hub's, and a
+ * registry that acts as its own notary server does not speak TLS. So signing, and anything that requires
+ * signatures, fails with the real client's error messages.
  */
 import { DEFAULT_DOMAIN, isReferenceError, parseReference } from '../../api';
 import { sys, SysError, type Sys } from '../../linux/kernel';
@@ -10,7 +10,7 @@ import { CliError } from './errors';
 
 const NOTARY = 'notary.docker.io';
 
-/** Why the notary server of an image's registry cannot be asked. */
+/** The reason the notary server for an image's registry is unreachable. */
 export function* notaryReason(image: string): Sys<string> {
   const reference = parseReference(image);
   if (!isReferenceError(reference) && reference.domain !== DEFAULT_DOMAIN)
@@ -29,7 +29,7 @@ export function* notaryFailure(image: string): Sys<CliError> {
 
 type TrustFlags = { changed(name: string): boolean; bool(name: string): boolean };
 
-/** Whether the environment asks for signatures and the command line does not say otherwise. */
+/** Whether the environment enables content trust and the command line does not disable it. */
 export function isTrustAsked(env: Readonly<Record<string, string>>, flags: TrustFlags): boolean {
   const asked = /^(1|t|true)$/i.test(env['DOCKER_CONTENT_TRUST'] ?? '');
   const isOff = flags.changed('disable-content-trust') && flags.bool('disable-content-trust');

@@ -1,6 +1,6 @@
 /**
- * Fields of what `inspect` shows of containers, images, networks and volumes (moby: api/types), in their
- * order, for typed.ts. Where the JSON has another name than the Go field it stands behind the kind.
+ * Ordered field tables for the `inspect` output of containers, images, networks and volumes (moby:
+ * api/types), used by typed.ts. If a field's JSON name differs from its Go name, it follows the kind.
  */
 import { GO_TYPES, IMAGE_CONFIG } from '../../api/versions';
 import { MOUNT_SHAPES } from './mount-shapes';
@@ -39,7 +39,7 @@ const BASE_SHAPES: Shapes = {
     SizeRw: '*n',
     SizeRootFs: '*n',
   },
-  /** `struct{}`: sets are maps to it. */
+  /** `struct{}`, the value type of maps used as sets. */
   Nothing: {},
   State: {
     Status: 's',
@@ -150,7 +150,7 @@ const BASE_SHAPES: Shapes = {
   EndpointIPAMConfig: { IPv4Address: 's', IPv6Address: 's', LinkLocalIPs: 'l' },
 };
 
-/** `docker run` has a flag for nearly each of them. */
+/** `docker run` has a flag for nearly every one of these fields. */
 const HOST_CONFIG: Shapes = {
   HostConfig: {
     Binds: 'l',
@@ -300,7 +300,7 @@ const OTHER_SHAPES: Shapes = {
   UsageData: { RefCount: 'n', Size: 'n' },
 };
 
-/** What an image says of containers, in the order of its Go struct. */
+/** An image's container defaults, in the order of the Go struct. */
 const OCI_CONFIG = {
   User: 's',
   ExposedPorts: 'm:Nothing',
@@ -319,14 +319,14 @@ const OCI_CONFIG = {
 
 const OLD_SHAPES: Shapes = { ...BASE_SHAPES, ...HOST_CONFIG, ...MOUNT_SHAPES, ...OTHER_SHAPES };
 
-/** A struct with more fields behind that one; those that it has elsewhere are moved. */
+/** Extends a struct with fields inserted after `behind`. Fields it already has elsewhere are moved. */
 function extended(name: string, behind: string, added: Readonly<Record<string, string>>) {
   const fields = Object.entries(OLD_SHAPES[name]!).filter(([field]) => !(field in added));
   const at = fields.findIndex(([field]) => field === behind) + 1;
   return Object.fromEntries(fields.toSpliced(at, 0, ...Object.entries(added)));
 }
 
-/** Structs of the client that knows images by the configuration of OCI. */
+/** Structs for client versions that use the OCI image config. */
 const NEW_SHAPES: Shapes = {
   ...OLD_SHAPES,
   HostConfig: extended('HostConfig', 'VolumesFrom', { ConsoleSize: 'l', Annotations: 'm' }),
@@ -348,7 +348,7 @@ const NEW_SHAPES: Shapes = {
 };
 const ENGINE_SHAPES = { Config: OLD_SHAPES, OciConfig: NEW_SHAPES };
 
-/** One answer of the Engine API as its Go struct. */
+/** Wraps an Engine API response as its Go struct. */
 export function engineObject(
   shape: 'ContainerJSON' | 'ImageInspect' | 'NetworkResource' | 'Volume',
   data: Readonly<Record<string, unknown>>,

@@ -1,17 +1,17 @@
-/** What the docker client 20.10.24 makes of `--env-file`. */
+/** Tests of how docker client 20.10.24 handles `--env-file`. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../lib/base';
 import { envLines } from './env-file';
 
 const read = (text: string) => envLines(encodeUtf8(text), { KNOWN: 'own' });
 
-test('lines of an env file', () => {
+test('parses the lines of an env file', () => {
   expect(read('\ufeffA=1\r\n# no\n\n  B= x \nKNOWN\nUNKNOWN\nconstructor\nC=a=b')).toEqual([
     ...['A=1', 'B= x ', 'KNOWN=own', 'C=a=b'],
   ]);
 });
 
-test('what is no variable is refused', () => {
+test('rejects a line that is not a valid variable', () => {
   expect(() => read('export A=1')).toThrow("variable 'export A' contains whitespaces");
   expect(() => read('=1')).toThrow("no variable name on line '=1'");
   expect(() => read(`A=${'x'.repeat(65_536)}`)).toThrow('bufio.Scanner: token too long');

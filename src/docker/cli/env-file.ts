@@ -1,16 +1,19 @@
-/** Files of variables, a line each (docker/cli: opts/file.go), as `--env-file`, `--label-file` and compose files name them. */
+/**
+ * Env files with one variable per line (docker/cli: opts/file.go), as used by `--env-file`, `--label-file`
+ * and Compose files.
+ */
 import { decodeUtf8, encodeUtf8 } from '../../lib/base';
 import { trimLeft, trimSpace } from '../../lib/go-compat';
 import { CliError } from './errors';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** What Go's `bufio.Scanner` takes for one line. */
+/** The maximum line length of Go's `bufio.Scanner`. */
 const LINE_BYTES_MAX = 64 * 1024;
 
 /**
- * `KEY=VALUE` each; what is wrong is thrown without the name of the file. A name alone takes the client's own value,
- * and is left out where there is none.
+ * Returns `KEY=VALUE` entries. Errors are thrown without the file name. A bare name takes its value from the
+ * client's environment, and is omitted if unset.
  */
 export function envLines(bytes: Uint8Array, own: Environment): string[] {
   const found: string[] = [];
@@ -41,7 +44,7 @@ function entryOf(bytes: Uint8Array, number: number, own: Environment): string | 
   return value === undefined ? undefined : `${trimSpace(line)}=${value}`;
 }
 
-/** A variable of that name, which may be any word that a user typed. */
+/** Looks up a variable by name, which may be arbitrary user input. */
 export function valueOf(env: Environment, name: string): string | undefined {
   return Object.hasOwn(env, name) ? env[name] : undefined;
 }

@@ -1,7 +1,6 @@
 /**
- * The one error that a command throws (docker/cli: cli.StatusError and plain errors alike): its
- * text goes to stderr with a line feed, and the program ends with its code. program.ts catches
- * it.
+ * The only error that a command throws (docker/cli: both cli.StatusError and plain errors). program.ts
+ * catches it, prints its message and a newline to stderr, and exits with its code.
  */
 import type { Sys } from '../../linux/kernel';
 
@@ -10,24 +9,24 @@ export class CliError extends Error {
   constructor(
     message: string,
     readonly exitCode = 1,
-    /** HTTP status where a daemon answered it. */
+    /** The HTTP status, if the error came from a daemon. */
     readonly status?: number,
   ) {
     super(message);
   }
 }
 
-/** Several failures of one command, a line each, as `strings.Join(errs, "\n")`. */
+/** Throws several failures of one command, one per line, like `strings.Join(errs, "\n")`. */
 export function failAll(messages: readonly string[]): void {
   if (messages.length > 0) throw new CliError(messages.join('\n'));
 }
 
-/** A part of the real client that this simulation does not have. */
+/** The error for a feature of the real client that is not simulated. */
 export function notSimulated(what: string): CliError {
   return new CliError(`not simulated: ${what}`, 125);
 }
 
-/** What the work gives, or undefined where it would end the command: some questions may go unanswered. */
+/** Returns the work's result, or undefined if it would fail the command. For optional requests. */
 export function* ifPossible<T>(work: Sys<T>): Sys<T | undefined> {
   try {
     return yield* work;
@@ -37,7 +36,7 @@ export function* ifPossible<T>(work: Sys<T>): Sys<T | undefined> {
   }
 }
 
-/** The message of a CliError; anything else is not ours to handle. */
+/** Returns the message of a CliError. Other errors are not handled here. */
 export function messageOf(error: unknown): string {
   if (error instanceof CliError) return error.message;
   throw error;

@@ -1,6 +1,6 @@
 /**
- * A kernel for tests of the command line: runs the program to its end, answers its API calls
- * from a function and keeps what it printed. Time passes only when the program sleeps.
+ * A fake kernel for CLI tests. It runs the program to completion, answers its API calls from a function, and
+ * captures its output. Time passes only when the program sleeps.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base';
 import type { ApiRequest } from '../../api';
@@ -22,7 +22,7 @@ export interface FakeOptions {
   readonly files?: Readonly<Record<string, string>>;
   readonly nowUs?: number;
   readonly env?: Readonly<Record<string, string>>;
-  /** Of the client; the oldest if not said. */
+  /** The client's release; defaults to the oldest. */
   readonly release?: Release;
 }
 export interface FakeResult {
@@ -33,7 +33,7 @@ export interface FakeResult {
   readonly requests: readonly string[];
 }
 
-/** How many system calls one command may make. */
+/** Maximum number of system calls per command. */
 const CALLS_MAX = 100_000;
 
 class FakeKernel {
@@ -97,7 +97,7 @@ class FakeKernel {
         this.nowUs += call.us;
         return undefined;
       case 'open':
-        // What is written to files is not looked at.
+        // Writes to files are ignored.
         return call.flags.write ? this.nextFd++ : this.openFile(call.path);
       case 'close':
         this.open.delete(call.fd);

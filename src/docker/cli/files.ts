@@ -1,21 +1,21 @@
-/** Files that the user names, and Go's words when they cannot be read. */
+/** Reading of user-specified files, with Go's error messages. */
 import { decodeUtf8 } from '../../lib/base';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { CliError } from './errors';
 
-/** Text of a file that the user named, or Go's sentence about it. */
+/** Reads a user-specified file as text, or throws Go's error message. */
 export function* readUserFile(path: string): Sys<string> {
   return decodeUtf8(yield* readUserBytes(path));
 }
 
-/** Bytes of a file that the user named, or Go's sentence about it. */
+/** Reads a user-specified file as bytes, or throws Go's error message. */
 export function* readUserBytes(path: string): Sys<Uint8Array> {
   const found = yield* sys.attempt(sys.readFile(path));
   if (found instanceof SysError) throw new CliError(`open ${path}: ${errnoText(found)}`);
   return found;
 }
 
-/** What Go prints for a failed system call. */
+/** Go's message for a failed system call. */
 export function errnoText(error: SysError): string {
   const texts: Partial<Record<SysError['errno'], string>> = {
     ENOENT: 'no such file or directory',

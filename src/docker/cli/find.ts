@@ -1,8 +1,8 @@
-/** Finds commands and groups by their words. */
+/** Lookup of commands and groups by command path. */
 import type { Command, Group } from './command';
 import { commandTree } from './tree';
 
-/** Finds a command or group by words; undefined where the words lead nowhere. */
+/** Finds a command or group by its path; undefined if there is none. */
 export function find(
   words: readonly string[],
 ): readonly [path: string, item: Command | Group] | undefined {
@@ -21,7 +21,7 @@ export function find(
   return [path, item];
 }
 
-/** The command or group that the first of the words name, and the words behind them. */
+/** Returns the command or group named by the leading words, and the remaining words. */
 export function deepest(
   words: readonly string[],
 ): readonly [path: string, item: Command | Group, rest: readonly string[]] {

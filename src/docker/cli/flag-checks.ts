@@ -1,6 +1,4 @@
-/**
- * Tests that some repeatable flags put their texts to (docker/cli: opts/opts.go and hosts.go).
- */
+/** Validators for the values of some repeatable flags (docker/cli: opts/opts.go and hosts.go). */
 import { goQuote, parseDuration } from '../../lib/go-compat';
 import { BAD_IP, BAD_SYSCTL, EXTRA_HOST, IN_BRACKETS } from '../../api/versions';
 import { isReferenceError, parseReference } from '../../api';
@@ -29,7 +27,7 @@ export type CheckName =
 const DOMAIN_PART = '[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?';
 const DOMAIN = new RegExp(`^(${DOMAIN_PART}(?:\\.${DOMAIN_PART})*)\\.?\\s*$`);
 
-/** May answer the text in the form that the engine takes. */
+/** A validator may return the value normalized for the engine. */
 const CHECKS: Readonly<Record<CheckName, (text: string) => string | void>> = {
   'extra-host': (text) => {
     const [, host = '', given = ''] = inRelease(EXTRA_HOST).exec(text) ?? [];
@@ -99,7 +97,7 @@ const CHECKS: Readonly<Record<CheckName, (text: string) => string | void>> = {
   },
 };
 
-/** The text to go on with. Throws a ValueError. */
+/** Returns the value to use. Throws a ValueError. */
 export function checkText(name: CheckName, text: string): string {
   return CHECKS[name](text) ?? text;
 }

@@ -1,7 +1,6 @@
 /**
- * The value types of flags: what they accept and the words in which they refuse (pflag's own
- * types and those of docker/cli `opts`). Each type says how a text becomes a value and how
- * repeated flags add up.
+ * Flag value types, with their accepted input and error messages (pflag's own types and those of docker/cli
+ * `opts`). Each type defines how text is parsed and how repeated flags accumulate.
  */
 import {
   goQuote,
@@ -58,7 +57,7 @@ function map(text: string): readonly [string, string] {
   return mark < 0 ? [text, ''] : [text.slice(0, mark), text.slice(mark + 1)];
 }
 
-/** pflag's `stringToString`: pairs with commas between them, of which a lone one may have some. */
+/** pflag's `stringToString`: comma-separated pairs. A single pair may itself contain commas. */
 function pairs(text: string): readonly (readonly [string, string])[] {
   const isLone = text.indexOf('=') === text.lastIndexOf('=');
   const parts = isLone ? [text.replace(/^"+|"+$/g, '')] : csvFields(text);
@@ -94,7 +93,7 @@ function ipNet(text: string): string {
   return text.trim();
 }
 
-/** Name with a value list, `protocol=cfssl,url=...` (swarm's external CA). */
+/** Parses a swarm external CA: `protocol=cfssl,url=...`. */
 function externalCa(text: string): Readonly<Record<string, unknown>> {
   const ca: { Protocol: string; URL: string; Options: Record<string, string>; CACert: string } = {
     Protocol: '',
@@ -130,7 +129,7 @@ function credentialSpec(text: string): string {
 
 interface ValueType {
   readonly parse: (text: string) => unknown;
-  /** Repeats append; otherwise the last one counts. */
+  /** If true, repeated flags append; otherwise the last one wins. */
   readonly list: boolean;
 }
 
@@ -138,7 +137,7 @@ const one = (parse: (text: string) => unknown): ValueType => ({ parse, list: fal
 const many = (parse: (text: string) => unknown): ValueType => ({ parse, list: true });
 const same = (text: string) => text;
 
-/** By the name that `--help` shows. */
+/** Value types, keyed by the name that `--help` shows. */
 export const VALUE_TYPES = {
   bool: one(parseBool),
   string: one(same),
@@ -183,7 +182,7 @@ export function valueType(type: FlagType): ValueType {
   return VALUE_TYPES[type];
 }
 
-/** What a flag holds that nobody gave and that has no preset. */
+/** The value of a flag that was not given and has no default. */
 export function zeroValue(type: FlagType): unknown {
   if (valueType(type).list) return [];
   if (type === 'bool') return false;

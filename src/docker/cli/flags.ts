@@ -1,7 +1,6 @@
 /**
- * Parsing of flags (spf13/pflag): long and short, values apart or joined, combined short flags,
- * `--`, and whether arguments may stand between flags. Errors carry pflag's sentences;
- * program.ts adds the rest.
+ * Flag parsing (spf13/pflag): long and short flags, separate or attached values, combined short flags, `--`,
+ * and interspersed arguments. Errors carry pflag's messages; program.ts adds the rest.
  */
 import { compareText, goQuote } from '../../lib/go-compat';
 import { HELP_SHORTHAND_ADVICE } from '../../api/versions';
@@ -10,20 +9,20 @@ import { checkText } from './flag-checks';
 import { ValueError, valueType, zeroValue } from './flag-values';
 import { inRelease } from './release';
 
-/** A wrong flag: exit code 125 and a pointer to the help. */
+/** An invalid flag: exit code 125 and a pointer to the help. */
 export class FlagError extends Error {
   override readonly name = 'FlagError';
-  /** What had been read before. */
+  /** The flags parsed before the error. */
   flags?: FlagSet;
 }
 
-/** The values of one command line. */
+/** The flag values of one command line. */
 export class FlagSet {
   private readonly values = new Map<string, unknown>();
   private readonly given = new Set<string>();
-  /** What is said of flags that should not be used any more, a line for each use. */
+  /** Deprecation notices, one line for each use of a deprecated flag. */
   readonly notices: string[] = [];
-  /** Files that are read where they are named, in that order. */
+  /** Files that are read as their flags are parsed, in that order. */
   readonly pemFiles: (readonly [name: string, file: string])[] = [];
 
   constructor(readonly flags: readonly Flag[]) {
@@ -61,7 +60,7 @@ export class FlagSet {
     this.notices.push(`Flag ${used} has been deprecated, ${advice}\n`);
   }
 
-  /** That flags were given which only an engine with experiments takes. */
+  /** The error message if any given flags require an engine with experimental features. */
   needsExperiments(): string | undefined {
     const asked = this.flags.filter(({ name, isExperiment }) => isExperiment && this.changed(name));
     const needs = 'is only supported on a Docker daemon with experimental features enabled';
@@ -70,7 +69,7 @@ export class FlagSet {
       : asked.map(({ name }) => `"--${name}" ${needs}`).join('\n');
   }
 
-  /** True when the command line gave it. */
+  /** True if the flag was given on the command line. */
   changed(name: string): boolean {
     return this.given.has(name);
   }
@@ -88,7 +87,7 @@ export class FlagSet {
   list<T = string>(name: string): readonly T[] {
     return (this.values.get(name) ?? []) as readonly T[];
   }
-  /** `strings` and `command` flags give words. */
+  /** The words of a `strings` or `command` flag. */
   words(name: string): readonly string[] {
     return ((this.values.get(name) ?? []) as readonly (string | readonly string[])[]).flat();
   }
@@ -113,7 +112,7 @@ export interface ParsedLine {
   readonly help: boolean;
 }
 
-/** Of all commands, also where their own help does not list it. */
+/** The help flag, which every command has even if its help does not list it. */
 const HELP: Flag = { name: 'help', type: 'bool', help: 'Print usage' };
 
 class LineParser {

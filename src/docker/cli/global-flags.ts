@@ -4,7 +4,7 @@ import type { Flag } from './command';
 import { inRelease } from './release';
 import { changedFlags } from './tree';
 
-/** `home` is where the help says the client's files are. */
+/** `home` is the location the help shows for the client's config files. */
 export function globalFlags(home: string): readonly Flag[] {
   const directory = `${home}/.docker`;
   const flags: readonly Flag[] = [

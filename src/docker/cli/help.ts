@@ -29,7 +29,7 @@ function wrap(indentWidth: number, columns: number, text: string): string {
     result = `\n${' '.repeat(indent)}`;
   }
   if (room < 24) return text.replaceAll('\n', result);
-  // Go a little over where that saves a last line of one short word.
+  // Allow a slight overrun if it avoids a last line with one short word.
   const slop = 5;
   room -= slop;
   const margin = `\n${' '.repeat(indent)}`;
@@ -42,7 +42,7 @@ function wrap(indentWidth: number, columns: number, text: string): string {
   return result;
 }
 
-/** The lines of the Options part. */
+/** The lines of the Options section. */
 export function flagUsages(flags: readonly Flag[], columns: number): string {
   const shown = [...flags]
     .filter((flag) => !flag.hidden)
@@ -61,7 +61,7 @@ export function flagUsages(flags: readonly Flag[], columns: number): string {
     .join('\n');
 }
 
-/** "docker run [OPTIONS] IMAGE ...", the further lines as they stand. */
+/** The usage line, "docker run [OPTIONS] IMAGE ...". Further lines are kept verbatim. */
 export function useLine(path: string, command: Command): string {
   return command.usage === '' ? path : `${path} ${command.usage}`;
 }
@@ -71,7 +71,7 @@ function optionsPart(flags: readonly Flag[], width: number, title = 'Options'): 
   return `\n\n${title}:\n${flagUsages(flags, width - 1)}`;
 }
 
-/** The usage of a command, without the line feed in front that `--help` prints. */
+/** A command's usage text, without the leading newline that `--help` prints. */
 export function commandUsage(path: string, command: Command, width = HELP_WIDTH): string {
   const words = command.ways ?? [command.name, ...(command.aliases ?? [])];
   const aliases = words.length > 1 ? `\n\nAliases:\n  ${words.join(', ')}` : '';
@@ -81,10 +81,10 @@ export function commandUsage(path: string, command: Command, width = HELP_WIDTH)
   return `${usage}\n\n${command.long ?? command.summary.trimEnd()}${aliases}${examples}${options}\n`;
 }
 
-/** The least that cobra gives to names (`minNamePadding`). */
+/** cobra's minimum width for command names (`minNamePadding`). */
 const PADDING = 11;
 
-/** Commands under a title; nothing where there are none. */
+/** Lists commands under a title; empty if there are none. */
 function listed(title: string, items: readonly (Command | Group)[], padding: number): string {
   if (items.length === 0) return '';
   const nameOf = (item: Command | Group) =>

@@ -1,10 +1,13 @@
-/** The file of `docker build --iidfile`: gone before a build, written after it (docker/cli `build.go`). */
+/**
+ * The `docker build --iidfile` file, which is removed before a build and written after it (docker/cli
+ * `build.go`).
+ */
 import { encodeUtf8 } from '../../lib/base';
 import { SysError, sys, type Sys } from '../../linux/kernel';
 import { CliError } from './errors';
 import { errnoText } from './files';
 
-/** Each builder begins its complaint with a word of its own. */
+/** The two builders start their error message differently, hence `verb`. */
 export function* removeImageIdFile(file: string, verb: 'removing' | 'Removing'): Sys<void> {
   const error = yield* sys.attempt(sys.unlink(file));
   if (error instanceof SysError) {

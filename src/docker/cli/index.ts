@@ -1,6 +1,4 @@
-/**
- * The docker command line: one program over system calls, which talks to the engine's API only.
- */
+/** The docker CLI: a single program that runs on system calls and talks only to the Engine API. */
 export { composeOf } from './standalone';
 export { dockerOf } from './program';
 export { askBuildLimits, limitsText } from './limits';

@@ -1,7 +1,6 @@
 /**
- * `inspect` of any kind of object (docker/cli: cli/command/inspect/inspector.go): a JSON array,
- * or a template run first on the Go struct and, where that fails and the raw answer is kept, on
- * the raw JSON.
+ * `inspect` for any kind of object (docker/cli: cli/command/inspect/inspector.go). Prints a JSON array, or
+ * runs a template on the Go struct, falling back to the raw JSON if that fails and the raw response was kept.
  */
 import { inRelease } from './release';
 import { JSON_IS_A_FORMAT, NO_PRETTY_TEMPLATE } from '../../api/versions';
@@ -25,11 +24,14 @@ import { TypedStruct } from './typed';
 export interface Inspected {
   readonly raw: object;
   readonly typed: GoObject;
-  /** The client kept the raw answer: it is what is printed, and the fallback of templates. */
+  /** The client kept the raw response, which is printed and is the fallback for templates. */
   readonly keepsRaw: boolean;
 }
 
-/** Whether `--pretty` or `--format pretty` asks for words; the former silently wins over a template. */
+/**
+ * Whether `--pretty` or `--format pretty` requests human-readable output. The former silently overrides a
+ * template.
+ */
 export function wantsPretty(noun: string, flags: FlagSet): boolean {
   const format = flags.text('format');
   if (flags.bool('pretty') || format === 'pretty') return true;
@@ -37,7 +39,7 @@ export function wantsPretty(noun: string, flags: FlagSet): boolean {
   return false;
 }
 
-/** Prints all; failures are joined and thrown with exit code 1. */
+/** Prints all objects. Failures are joined and thrown with exit code 1. */
 export function* inspectAll(
   names: readonly string[],
   format: string,
@@ -91,11 +93,11 @@ function jsonText(items: readonly Inspected[], indent: number): string {
     (_key, value: unknown) => plain(value),
     indent,
   );
-  // What the client encodes itself has Go's HTML escapes.
+  // JSON that the client encodes itself has Go's HTML escapes.
   return items.some((item) => !item.keepsRaw) ? escapeHtml(text) : text;
 }
 
-/** Structs, durations and times as JSON has them. */
+/** Converts structs, durations and times to their JSON form. */
 function plain(value: unknown): unknown {
   if (isGoObject(value)) return value.toJson();
   if (value instanceof GoDuration) return value.nanoseconds;

@@ -1,6 +1,5 @@
 /**
- * One run of one command: its flags and arguments, and how it prints. Handed to every command's
- * `run`.
+ * One invocation of a command: its flags and arguments, plus output helpers. Passed to every command's `run`.
  */
 import { goQuote } from '../../lib/go-compat';
 import { sys, type Sys } from '../../linux/kernel';
@@ -15,33 +14,33 @@ export class Invocation {
     readonly flags: FlagSet,
     readonly args: readonly string[],
     readonly env: Readonly<Record<string, string>>,
-    /** Flags of `docker` itself, and the context and host that they and the environment chose. */
+    /** Flags of `docker` itself, and the context and host selected by them and the environment. */
     readonly client: {
       readonly flags: FlagSet;
       readonly context: string;
       readonly host: string;
     },
-    /** Flags of the groups that it stands in, the outermost first. */
+    /** Flags of the enclosing command groups, outermost first. */
     readonly groups: readonly FlagSet[] = [],
   ) {}
 
-  /** First argument; commands that need it have said so in their rule. */
+  /** The first argument. Commands that use it require it in their argument rule. */
   get name(): string {
     return this.args[0] ?? '';
   }
 }
 
-/** Prints on stdout. */
+/** Prints to stdout. */
 export function* out(text: string | Uint8Array): Sys<void> {
   if (text.length > 0) yield* sys.write(1, text);
 }
 
-/** Prints on stderr. */
+/** Prints to stderr. */
 export function* err(text: string | Uint8Array): Sys<void> {
   if (text.length > 0) yield* sys.write(2, text);
 }
 
-/** A line on stdout. */
+/** Prints a line to stdout. */
 export function* line(text: string): Sys<void> {
   yield* sys.write(1, `${text}\n`);
 }
@@ -51,7 +50,7 @@ const LEVELS = {
   info: '\x1b[36mINFO\x1b[0m',
 } as const;
 
-/** A line of the client's own log (logrus), coloured on a terminal. */
+/** Prints a line of the client's own log (logrus), colored on a terminal. */
 function* log(level: keyof typeof LEVELS, text: string): Sys<void> {
   const { unixUs } = yield* sys.clock();
   const time = new Date(unixUs / 1000).toISOString().replace(/\.\d+Z$/, 'Z');
@@ -62,7 +61,7 @@ function* log(level: keyof typeof LEVELS, text: string): Sys<void> {
 export const warn = (text: string) => log('warning', text);
 export const inform = (text: string) => log('info', text);
 
-/** Unix time in seconds, with its fraction. */
+/** Unix time in fractional seconds. */
 export function* nowSeconds(): Sys<number> {
   const { unixUs } = yield* sys.clock();
   return unixUs / 1e6;
@@ -75,7 +74,7 @@ export function* confirm(message: string): Sys<boolean> {
   return answer.toLowerCase() === 'y';
 }
 
-/** Asks for a line that the terminal does not show. */
+/** Prompts for a line with terminal echo off. */
 export function* askHidden(prompt: string): Sys<string> {
   const terminal = yield* sys.isatty(0);
   const before = terminal ? yield* sys.tcgetattr(0) : undefined;
@@ -89,7 +88,7 @@ export function* askHidden(prompt: string): Sys<string> {
   }
 }
 
-/** One line from a descriptor, byte for byte so that nothing behind it is taken. */
+/** Reads one line from a descriptor, byte by byte so that nothing after it is consumed. */
 export function* readLine(fd: number): Sys<string> {
   let text = '';
   for (;;) {

@@ -1,12 +1,12 @@
-/** JSON that came from outside the client: answers of whatever listens there, and files that people edit. */
+/** Parsing of untrusted JSON: responses from whatever server is listening, and user-edited files. */
 import { decodeWholeJson, isJsonFailure } from '../../lib/go-compat';
 import { CliError } from './errors';
 
-/** A value, or the command's end with Go's words. */
+/** Parses a value, or fails the command with Go's error message. */
 export function readJson<T>(text: string): T {
   let value: unknown;
   try {
-    // Much quicker than the reader that knows Go's words.
+    // Much faster than the parser that reproduces Go's error messages.
     value = JSON.parse(text);
   } catch {
     const parsed = decodeWholeJson(text);

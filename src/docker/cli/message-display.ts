@@ -1,6 +1,6 @@
 /**
- * Progress messages as the client shows them (moby: pkg/jsonmessage): on a terminal a line for
- * each id, rewritten in place; elsewhere a line for each message without a bar.
+ * Progress message display (moby: pkg/jsonmessage). On a terminal, each ID has a line that is rewritten in
+ * place. Otherwise each message without a bar prints a line.
  */
 import { humanSize } from '../../lib/go-compat';
 import { sys, SysError, type Sys } from '../../linux/kernel';
@@ -17,7 +17,7 @@ export interface Progress {
 export interface Message {
   readonly id?: string;
   readonly status?: string;
-  /** An empty one still rewrites the line in place. */
+  /** Even an empty progress object rewrites the line in place. */
   readonly progress?: Progress;
   readonly stream?: string;
 }
@@ -34,7 +34,7 @@ export interface WireMessage {
   readonly aux?: unknown;
 }
 
-/** Below this width of the terminal there is no room for bars. */
+/** Minimum terminal width for showing progress bars. */
 const BAR_WIDTH_MIN = 110;
 
 export function progressText(progress: Progress, width: number): string {
@@ -124,8 +124,8 @@ export class MessageDisplay implements MessageSink {
 }
 
 /**
- * Shows a whole stream of an answer; an error in it is thrown. `onAux` sees what is not for
- * display.
+ * Shows a whole response stream and throws any error in it. `onAux` receives the messages that are not
+ * displayed.
  */
 export function* showMessages(
   fd: number,

@@ -1,4 +1,4 @@
-/** Fields of mounts as containers and services ask for them (moby: api/types/mount), for typed.ts. */
+/** Fields of container and service mount specs (moby: api/types/mount), for typed.ts. */
 import type { Shapes } from './typed';
 
 export const MOUNT_SHAPES: Shapes = {

@@ -1,4 +1,4 @@
-/** Names of objects as they go into the paths of requests (moby client/utils.go: `trimID`). */
+/** Validation of object names in request paths (moby client/utils.go: `trimID`). */
 import { DECODED_TYPES, NAMES_ARE_TRIMMED } from '../../api/versions';
 import { wordTable } from '../../lib/base';
 import { CliError } from './errors';
@@ -16,17 +16,17 @@ const KINDS: Readonly<Record<string, string>> = wordTable({
   tasks: 'task',
   volumes: 'volume',
 });
-/** Even who only reads these says what of them. */
+/** Object kinds whose paths end in an action even for reads. */
 const WITH_ACTION = ['containers', 'images', 'plugins'];
 
 interface ObjectPath {
   readonly kind: string;
   readonly name: string;
-  /** `/stop`, or nothing. */
+  /** An action such as `/stop`, or empty. */
   readonly action: string;
 }
 
-/** Undefined for paths of no single object. */
+/** Undefined for a path that does not refer to a single object. */
 function partsOf(method: string, path: string): ObjectPath | undefined {
   const [, plural = '', rest = ''] = /^\/(\w+)\/(.*)$/s.exec(path) ?? [];
   const kind = KINDS[plural];
@@ -41,7 +41,7 @@ function partsOf(method: string, path: string): ObjectPath | undefined {
 
 const blank = (kind: string) => new CliError(`invalid ${kind} name or ID: value is empty`);
 
-/** A name that stands elsewhere in a request. */
+/** Validates a name that appears in a request outside the path. */
 export function checkedName(kind: string, name: string): string {
   if (!inRelease(NAMES_ARE_TRIMMED)) return name;
   const trimmed = name.trim();
@@ -49,7 +49,7 @@ export function checkedName(kind: string, name: string): string {
   return trimmed;
 }
 
-/** Throws where no object is named. */
+/** Throws if the path's object name is empty. */
 export function checkedPath(method: string, path: string): string {
   const parts = partsOf(method, path);
   if (!parts) return path;
@@ -59,11 +59,11 @@ export function checkedPath(method: string, path: string): string {
     if (isInspect && name === '') throw new CliError(`Error: No such ${kind}: `);
     return path;
   }
-  // A slip of the real client.
+  // Reproduces a typo in the real client.
   return `/${kind}s/${checkedName(kind === 'config' && isInspect ? 'contig' : kind, name)}${action}`;
 }
 
-/** A name like `.` leads to the list of all, which is no object. */
+/** A name like `.` resolves to the list endpoint, whose response is not an object. */
 export function checkedAnswer<T>(method: string, path: string, answer: T): T {
   if (!Array.isArray(answer) || method !== 'GET') return answer;
   const parts = partsOf(method, path);

@@ -1,11 +1,11 @@
-/** Files that a command writes whole (docker/cli: cli/command/utils.go), with Go's words. */
+/** Output files that a command writes in full (docker/cli: cli/command/utils.go), with Go's error messages. */
 import { SysError, sys, type FileStat, type Sys } from '../../linux/kernel';
 import { CliError } from './errors';
 import { errnoText } from './files';
 import { out } from './invocation';
 import { cleanPath, dirOf, goQuote } from '../../lib/go-compat';
 
-/** The stat of a path, or nothing where there is none. */
+/** Stats a path; undefined if it does not exist. */
 export function* statOf(path: string, follow = true): Sys<FileStat | undefined> {
   const stat = yield* sys.attempt(follow ? sys.stat(path) : sys.lstat(path));
   if (!(stat instanceof SysError)) return stat;
@@ -29,7 +29,7 @@ function isDevice(type: string | undefined): boolean {
   return type !== undefined && !['file', 'dir', 'symlink', 'fifo', 'socket'].includes(type);
 }
 
-/** The daemon's answer to the file of `-o` or to stdout; `failed` begins a complaint. */
+/** Writes the daemon's response to the `-o` file or to stdout. `failed` is the error prefix. */
 export function* toOutput(path: string, failed: string, content: () => Sys<number>): Sys<void> {
   if (path === '' && (yield* sys.isatty(1)))
     throw new CliError('cowardly refusing to save to a terminal. Use the -o flag or redirect');
@@ -50,7 +50,7 @@ export function* toOutput(path: string, failed: string, content: () => Sys<numbe
   yield* sys.close(fd);
 }
 
-/** `CopyToFile`: under another name first, so that a half-written file is never seen. */
+/** `CopyToFile`: writes under a temporary name first, so that a partial file is never visible. */
 function* copyToFile(path: string, data: Uint8Array): Sys<void> {
   const [a = 0, b = 0, c = 0, d = 0] = yield* sys.random(4);
   const dir = dirOf(path);

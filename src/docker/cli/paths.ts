@@ -1,7 +1,7 @@
-/** Paths as moby's `pkg/archive` takes them apart: `dir`, `dir/` and `dir/.` are three things. */
+/** Path parsing as in moby's `pkg/archive`, where `dir`, `dir/` and `dir/.` mean three different things. */
 import { baseOf, cleanPath, dirOf } from '../../lib/go-compat';
 
-/** True for a path that ends in `.`: the content of a directory is meant. */
+/** True for a path that ends in `.`, which refers to a directory's contents. */
 export function meansContent(path: string): boolean {
   return baseOf(path) === '.';
 }
@@ -11,7 +11,7 @@ export function assertsDirectory(path: string): boolean {
   return path.endsWith('/') || meansContent(path);
 }
 
-/** A cleaned path with the `/` or `/.` that its original ended with. */
+/** Restores the original path's trailing `/` or `/.` on a cleaned path. */
 export function withEndOf(path: string, original: string): string {
   let text = path;
   if (!meansContent(text) && meansContent(original)) text += text.endsWith('/') ? '.' : '/.';
@@ -19,7 +19,7 @@ export function withEndOf(path: string, original: string): string {
   return text;
 }
 
-/** `SplitPathDirEntry`: a directory and a name in it, which is `.` for the directory's content. */
+/** `SplitPathDirEntry`: splits into a directory and a base name, which is `.` for the directory's contents. */
 export function splitEntry(path: string): readonly [dir: string, base: string] {
   let clean = cleanPath(path);
   if (meansContent(path) && !meansContent(clean)) clean += '/.';

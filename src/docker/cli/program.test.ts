@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { runDocker, type FakeAnswer } from './fake-kernel';
 
-/** Words of a command line; quotes keep blanks together. */
+/** Splits a command line into words. Quoted text stays one word. */
 function words(line: string): string[] {
   return [...line.matchAll(/'([^']*)'|"([^"]*)"|(\S+)/g)].map((m) => (m[1] ?? m[2] ?? m[3])!);
 }
@@ -23,7 +23,7 @@ interface Stored {
 const load = (name: string): unknown =>
   JSON.parse(readFileSync(new URL(`./testdata/${name}`, import.meta.url), 'utf8'));
 
-describe('the real client and ours say the same over the same answers', () => {
+describe("our client matches the real client's output for the same responses", () => {
   const data = load('client.json') as { answers: Stored[]; cases: ClientCase[] };
   test.each(data.cases.map((item) => [item.line, item] as const))('docker %s', (_line, item) => {
     const result = runDocker(words(item.line), {
@@ -43,11 +43,14 @@ describe('the real client and ours say the same over the same answers', () => {
   });
 });
 
-/** What docker 20.10.24 (Debian) printed, one file a noun: a line `$ docker ... --help`, then its output. */
+/**
+ * Output of docker 20.10.24 (Debian), one file per object type: a line `$ docker ... --help`, then its
+ * output.
+ */
 const HELP = new URL('./testdata/help/', import.meta.url);
 
 test.each(readdirSync(HELP).filter((file) => !file.startsWith('.')))(
-  '--help is that of 20.10: %s',
+  '--help matches 20.10: %s',
   (file) => {
     const golden = readFileSync(new URL(file, HELP), 'utf8');
     let printed = '';
@@ -59,7 +62,7 @@ test.each(readdirSync(HELP).filter((file) => !file.startsWith('.')))(
   },
 );
 
-/** What `--help` of 28 printed on a machine outside of a swarm. */
+/** Recorded `--help` output of 28 on a host that is not in a swarm. */
 const RECORDED = new URL('../../../e2e/recordings/transcript-28/', import.meta.url);
 const helpOf28 = () => {
   const text = readFileSync(new URL('sys-13-help-all.json', RECORDED), 'utf8');
@@ -67,7 +70,7 @@ const helpOf28 = () => {
   return steps.filter(({ cmd }) => cmd !== undefined);
 };
 
-test('--help is that of 28', () => {
+test('--help matches 28', () => {
   const answer = () => ({ status: 200, headers: { Swarm: 'inactive' } });
   const told = helpOf28();
   const printed = told.map(({ cmd }) => ({
@@ -77,7 +80,7 @@ test('--help is that of 28', () => {
   expect(printed).toEqual(told.map(({ cmd, stdout }) => ({ cmd, stdout })));
 });
 
-test('what should not be used any more is taken, and spoken of', () => {
+test('deprecated flags are accepted with a notice', () => {
   const ask = (line: string, release: '20.10' | '28') => {
     const answer = ({ method }: { method: string }): FakeAnswer =>
       method === 'GET' ? { status: 200, json: [] } : { status: 204 };
@@ -98,9 +101,9 @@ test('what should not be used any more is taken, and spoken of', () => {
   expect(ask('stop --time 1 c1', '20.10')).toBe('c1\n');
 });
 
-describe('progress of a service', () => {
+describe('service progress', () => {
   const states = ['new', 'assigned', 'preparing', 'starting', 'running'];
-  /** Two tasks that go through the states, one step a poll. */
+  /** Two tasks that advance one state per poll. */
   function cluster() {
     let polls = -1;
     return ({ method, path }: { method: string; path: string }): FakeAnswer => {
@@ -169,7 +172,7 @@ describe('progress of a service', () => {
   });
 });
 
-test('completion gives commands, flags and names', () => {
+test('completion offers commands, flags and names', () => {
   const answer = (...line: string[]) =>
     runDocker(['__complete', ...line], {
       answer: ({ path }) => ({
@@ -180,7 +183,7 @@ test('completion gives commands, flags and names', () => {
       }),
     }).stdout;
   expect(answer('serv')).toBe('service\tManage services\n:4\n');
-  /** Without what they mean, and what the shell is to do with them. */
+  /** Returns the candidates without their descriptions or the shell directive. */
   const complete = (...line: string[]) =>
     answer(...line)
       .replace(/\t.*/g, '')

@@ -1,7 +1,7 @@
 /**
- * `docker`: finds the command, parses its flags, checks its arguments and runs it (docker/cli:
- * cmd/docker/docker.go and cli/cobra.go over spf13/cobra). Errors end here and become text and
- * exit code.
+ * The `docker` entry point: finds the command, parses its flags, checks its arguments and runs it
+ * (docker/cli: cmd/docker/docker.go and cli/cobra.go over spf13/cobra). Errors are caught here and turned
+ * into a message and an exit code.
  */
 import { pingDaemon } from './client';
 import {
@@ -33,7 +33,7 @@ import { asRelease, inRelease } from './release';
 import { commandTree } from './tree';
 import { checkArguments } from './usage';
 
-/** The plugin that a path leads into. */
+/** The plugin that a command path belongs to. */
 function pluginOf(path: string): Group | undefined {
   const item = find(path.split(' ').slice(1, 2))?.[1];
   return item?.kind === 'group' && item.isPlugin ? item : undefined;
@@ -42,7 +42,7 @@ function pluginOf(path: string): Group | undefined {
 /** `logrus.ParseLevel` */
 const LOG_LEVELS = ['panic', 'fatal', 'error', 'warn', 'warning', 'info', 'debug', 'trace'];
 
-/** Width for help: the terminal on stdin, or 80. */
+/** Help width: that of the terminal on stdin, or 80. */
 function* helpWidth(): Sys<number> {
   const size = yield* sys.attempt(sys.winsize(0));
   if (size instanceof SysError) return 80;
@@ -58,16 +58,16 @@ function helpText(path: string, item: Command | Group, home: string, width: numb
   return start + groupUsage(path, item, isRoot(item) ? globalFlags(home) : item.flags, width);
 }
 
-/** What follows "Usage:  " where a flag was wrong. */
+/** The text after "Usage:  " in a flag error. */
 function lineOf(path: string, item: Command | Group): string {
   if (item.kind === 'command') return useLine(path, item);
   return isRoot(item) ? 'docker [OPTIONS] COMMAND [ARG...]' : path;
 }
 
-/** The command at the end reads the flags of its groups too, and speaks of them all. */
+/** The final command also parses its groups' flags, and prints the notices for all of them. */
 const noticesOf = (sets: readonly FlagSet[]) => sets.flatMap(({ notices }) => notices).join('');
 
-/** What does not fit the orchestrator is hidden only after the flags were read. */
+/** Flags that do not apply to the orchestrator are hidden only after flag parsing. */
 function unhidden(group: Group): Group {
   if (!group.flags) return group;
   return {
@@ -76,7 +76,7 @@ function unhidden(group: Group): Group {
   };
 }
 
-/** A command that answers no code has done its work. */
+/** A command that returns no exit code has succeeded. */
 function* finish(run: Sys<number | void>): Sys<number> {
   return (yield* run) ?? 0;
 }
@@ -136,7 +136,7 @@ class Run {
       return parseFlags(flags, words, flagsEndAtArgs);
     } catch (error) {
       if (!(error instanceof FlagError)) throw error;
-      // Files before the wrong flag have been read by then.
+      // Files named before the invalid flag have already been read at this point.
       for (const [name, file] of error.flags?.pemFiles ?? []) yield* readPemFile(path, name, file);
       const refusal = error.flags?.needsExperiments();
       if (refusal !== undefined) throw new CliError(refusal);
@@ -144,7 +144,7 @@ class Run {
       if (plugin && plugin.errorMark === undefined) throw new CliError(error.message);
       let usage = '';
       const found = find(path.split(' ').slice(1));
-      // The real client adds its `completion` group only after the flags were read.
+      // The real client adds its `completion` group only after flag parsing.
       if (found?.[1].kind === 'group')
         usage = helpText(path, unhidden(found[1]), this.home, 80).replace(
           /\n {2}completion .*/,
@@ -172,7 +172,7 @@ class Run {
     return 0;
   }
 
-  /** Without what the node cannot do as long as it is what it is in its swarm. */
+  /** Filters out the commands that the node cannot run in its current swarm role. */
   private *usable(path: string, group: Group): Sys<Group> {
     const { managers, members } = inRelease(LISTED_IN_SWARM);
     const words = path === 'docker' ? '' : `${path.slice('docker '.length)} `;
@@ -191,7 +191,7 @@ class Run {
     return { ...command, flags: command.flags.filter(({ onManagers }) => !onManagers) };
   }
 
-  /** As the daemon tells it; where none answers, nothing is left out. */
+  /** The swarm state reported by the daemon. If no daemon responds, no commands are filtered out. */
   private *stateInSwarm(): Sys<string> {
     const headers = yield* through(this.connection!, undefined, this.env, pingDaemon());
     return headers['Swarm'] ?? 'active/manager';
@@ -222,7 +222,7 @@ class Run {
         return yield* this.help(path, group, !plugin);
       }
       if (!find([...path.split(' ').slice(1), line.args[0]!])) {
-        // No subcommand takes the rest: the group reads all flags itself.
+        // No subcommand takes the remaining words, so the group parses all flags itself.
         const whole = yield* this.parse(path, group.flags ?? [], words, false);
         if (whole.help) return yield* this.groupHelp(path, group, [...above, whole.flags]);
         yield* out(noticesOf([...above, whole.flags]));
@@ -232,7 +232,7 @@ class Run {
     const found = find([...path.split(' ').slice(1), words[0]!]);
     if (!found) {
       if (isRoot(group)) {
-        // `docker compose up -d` without the plugin: docker reads the flags itself.
+        // For `docker compose up -d` without the plugin, docker parses the flags itself.
         const whole = yield* this.parse('docker', globalFlags(this.home), words, false);
         if (whole.help) return yield* this.help('docker', commandTree(), false);
       }
@@ -287,7 +287,7 @@ class Run {
     return yield* through(this.connection!, undefined, this.env, finish(run));
   }
 
-  /** A plugin may begin its errors in its own way. */
+  /** A plugin may add its own prefix to its errors. */
   private *marked(path: string, work: Sys<number>): Sys<number> {
     try {
       return yield* work;
@@ -313,7 +313,7 @@ class Run {
   }
 }
 
-/** The program that the executable `docker` of a release is. */
+/** The `docker` executable for a given release. */
 export const dockerOf =
   (release: Release): Program =>
   (start) =>

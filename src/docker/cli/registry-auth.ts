@@ -1,6 +1,6 @@
 /**
- * Credentials for registries: in the client's own configuration file, as a `docker login` leaves them,
- * and as the header that the engine passes on (docker/cli: cli/config/configfile, cli/command/registry.go).
+ * Registry credentials, both as `docker login` stores them in the client's config file and as the header that
+ * the engine forwards (docker/cli: cli/config/configfile, cli/command/registry.go).
  */
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../lib/base';
 import { compareText } from '../../lib/go-compat';
@@ -16,13 +16,16 @@ export interface StoredLogin {
   readonly serveraddress: string;
 }
 
-/** `index.docker.io` and its kin are one; of others scheme and path do not count. */
+/**
+ * Normalizes a server name. `index.docker.io` and its variants share one key; for other servers, the scheme
+ * and path are dropped.
+ */
 export function serverKey(server: string): string {
   if (server === '' || /^(https?:\/\/)?(index\.)?docker\.io(\/|$)/.test(server)) return HUB;
   return server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
 }
 
-/** What a login to that server has left. */
+/** The stored credentials for a server. */
 export function* storedLogin(env: Environment, server: string): Sys<StoredLogin | undefined> {
   const { auths = {} } = yield* readConfig(env);
   const key = serverKey(server);
@@ -51,7 +54,7 @@ export function* forgetLogin(env: Environment, server: string): Sys<void> {
   yield* writeConfig(env, { ...config, auths });
 }
 
-/** Registry of an image's name. */
+/** The registry part of an image name. */
 function registryOf(image: string): string {
   const first = image.split('/')[0]!;
   if (!image.includes('/')) return HUB;
@@ -59,15 +62,15 @@ function registryOf(image: string): string {
 }
 
 /**
- * Asks which registry is the default one, as the real client does before it looks for credentials,
- * and answers the header with those for an image's registry.
+ * Returns the auth header for an image's registry. Like the real client, it asks for the default registry
+ * before it looks up credentials.
  */
 export function* registryAuth(env: Environment, image = ''): Sys<Readonly<Record<string, string>>> {
   yield* get('/info');
   return authHeader(yield* storedLogin(env, registryOf(image)));
 }
 
-/** Base64 for URLs of `{}` where nobody has logged in. */
+/** Without a login, the header is `{}` in URL-safe Base64. */
 function authHeader(login: StoredLogin | undefined): Readonly<Record<string, string>> {
   const text = toBase64(encodeUtf8(JSON.stringify(login ?? {})));
   return { 'x-registry-auth': text.replaceAll('+', '-').replaceAll('/', '_') };

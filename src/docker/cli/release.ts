@@ -1,19 +1,19 @@
 /**
- * Which release the running client is of, for all parts of it: a command asks `inRelease(DIFFERENCE)` and is
- * given what its release does. Commands of several clients take turns on one thread, so each of them is named
- * again whenever it goes on.
+ * The running client's release, available throughout the CLI. A command calls `inRelease(DIFFERENCE)` to get
+ * its release's behavior. Commands of several clients interleave on one thread, so the release is set again
+ * each time a command resumes.
  */
 import { OLDEST, valueIn, type ByRelease, type Release } from '../../api/versions';
 import type { Sys } from '../../linux/kernel';
 
 let running: Release = OLDEST;
 
-/** What the running client does. */
+/** Returns the behavior of the running client's release. */
 export function inRelease<T>(difference: ByRelease<T>): T {
   return valueIn(running, difference);
 }
 
-/** A command as one of the client of that release. */
+/** Runs a command as the client of the given release. */
 export function* asRelease<T>(release: Release, command: Sys<T>): Sys<T> {
   const go = <R>(on: () => R): R => {
     const before = running;

@@ -1,7 +1,10 @@
-/** The size limit of a build context or an archive: the simulator keeps all of it in memory. */
+/** The size limit for a build context or an archive, which the simulator keeps entirely in memory. */
 const BYTES_MAX = 512 * 2 ** 20;
 
-/** Callers add up file sizes and ask before they read anything. Undefined within the limit. */
+/**
+ * The error message for a size over the limit, otherwise undefined. Callers add up file sizes and check
+ * before they read anything.
+ */
 export function sizeRefusal(bytes: number): string | undefined {
   if (bytes <= BYTES_MAX) return undefined;
   const size = Math.ceil(bytes / 2 ** 20);

@@ -1,4 +1,4 @@
-/** `docker-compose`: the plugin as a program by itself (docker/compose: cmd/compatibility/convert.go). */
+/** `docker-compose`: the plugin as a standalone program (docker/compose: cmd/compatibility/convert.go). */
 import type { Program, Sys } from '../../linux/kernel';
 import type { Release } from '../../api/versions';
 import { err } from './invocation';
@@ -9,7 +9,7 @@ const WITH_VALUE = [
   ...['--tlscacert', '--tlscert', '--tlskey', '--host', '-H', '--context', '--log-level'],
 ];
 
-/** What `docker` takes itself goes before `compose`; a lone flag without its value is answered. */
+/** Moves `docker`'s own flags in front of `compose`. If a flag lacks its value, returns that flag instead. */
 function converted(words: readonly string[]): readonly string[] | { readonly lacks: string } {
   const client: string[] = [];
   const command = ['compose'];

@@ -4,7 +4,7 @@ import { show, type Frame } from './streams';
 
 const frame = (stream: number, text: string): Frame => ({ stream, data: encodeUtf8(text) });
 
-test('lines of a log that came together take a call for each change of the stream', () => {
+test('log lines that arrive together take one write per run of the same stream', () => {
   const lines = Array.from({ length: 1000 }, (_, i) => frame(1, `${i}\n`));
   const calls = [...show([...lines, frame(2, 'oops\n'), frame(1, 'end\n')])];
   const written = calls.map((call) =>

@@ -1,4 +1,4 @@
-/** Multiplexed streams of the API: frames of stdout and stderr behind 8-byte heads (stdcopy). */
+/** Multiplexed API streams: stdout and stderr frames with 8-byte headers (stdcopy). */
 import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base';
 import { sys, type Sys } from '../../linux/kernel';
 import { CliError } from './errors';
@@ -9,7 +9,7 @@ export interface Frame {
 }
 
 const HEAD_BYTES = 8;
-/** The stream on which a daemon tells that it cannot go on. */
+/** The stream on which a daemon reports a fatal error. */
 const SYSTEM_ERROR = 3;
 
 function checked(frame: Frame): Frame {
@@ -23,7 +23,7 @@ export class FrameReader {
 
   constructor(readonly fd: number) {}
 
-  /** All whole frames that are there, at least one; none at the end. */
+  /** Returns all complete frames available, waiting for at least one; empty at the end of the stream. */
   *some(): Sys<readonly Frame[]> {
     for (;;) {
       const piece = yield* sys.read(this.fd);
@@ -32,7 +32,7 @@ export class FrameReader {
     }
   }
 
-  /** The next whole frame; undefined at the end. */
+  /** Returns the next complete frame; undefined at the end of the stream. */
   *next(): Sys<Frame | undefined> {
     for (;;) {
       const frame = this.take();
@@ -44,13 +44,13 @@ export class FrameReader {
     }
   }
 
-  /** A piece of a stream without frames (a terminal's); undefined at the end. */
+  /** Returns a chunk of an unframed (TTY) stream; undefined at the end of the stream. */
   *raw(): Sys<Uint8Array | undefined> {
     const piece = yield* sys.read(this.fd);
     return piece.length === 0 ? undefined : piece;
   }
 
-  /** Adds what was read elsewhere (after a poll) and gives the frames that are complete. */
+  /** Adds data read elsewhere (after a poll) and returns the completed frames. */
   feed(piece: Uint8Array): Frame[] {
     this.buffer = concatBytes([this.buffer, piece]);
     const frames: Frame[] = [];
@@ -69,13 +69,16 @@ export class FrameReader {
   }
 }
 
-/** Writes each to its stream, those in a row together. `roundUs` is what the program's loop takes for each. */
+/**
+ * Writes each frame to its stream, batching consecutive frames of the same stream. `roundUs` is the time the
+ * program's loop takes per frame.
+ */
 export function* show(frames: readonly Frame[], roundUs = 0): Sys<void> {
   for (let from = 0, to = 0; from < frames.length; from = to) {
     const { stream } = checked(frames[from]!);
     while (frames[to]?.stream === stream) to++;
     const parts = frames.slice(from, to).map(({ data }) => data);
-    // The first round has been paid by the call that began it.
+    // The first iteration's time was already charged to the call that started it.
     const us = roundUs * (from === 0 ? parts.length - 1 : parts.length);
     yield* sys.writeParts(stream === 2 ? 2 : 1, parts, us);
   }

@@ -238,7 +238,7 @@ export const SWARM_SHAPES: Shapes = {
   EncryptionConfig: { AutoLockManagers: 'b' },
 };
 
-/** One swarm object as its Go struct. */
+/** Wraps a swarm object as its Go struct. */
 export function swarmObject(shape: string, data: object): TypedStruct {
   return new TypedStruct(
     shapesHere(SWARM_SHAPES),

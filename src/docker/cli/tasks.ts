@@ -1,7 +1,6 @@
 /**
- * The table of tasks that `service ps`, `node ps` and `stack ps` share (docker/cli:
- * cli/command/task and idresolver): names from services and slots, older tasks of a slot
- * indented below the newest.
+ * The task table shared by `service ps`, `node ps` and `stack ps` (docker/cli: cli/command/task and
+ * idresolver). Names come from the service and slot, and a slot's older tasks are indented below the newest.
  */
 import { type Node, type Service, type Task } from '../../api';
 import { humanDuration } from '../../lib/go-compat';
@@ -75,7 +74,7 @@ const taskColumns: Columns<TaskRow> = {
   },
 };
 
-/** Names for ids, asked once each; an id that nobody knows stands for itself. */
+/** Resolves IDs to names, with one request per ID. An unknown ID resolves to itself. */
 export class NameResolver {
   private readonly services = new Map<string, string>();
   private readonly nodes = new Map<string, string>();
@@ -105,9 +104,7 @@ export class NameResolver {
   }
 }
 
-/**
- * Prints tasks by the flags `--no-resolve`, `--no-trunc`, `--quiet`, `--format` of the command.
- */
+/** Prints tasks according to the command's `--no-resolve`, `--no-trunc`, `--quiet` and `--format` flags. */
 export function* printTasks(tasks: readonly Task[], c: Invocation, fullIds = false): Sys<void> {
   const { flags } = c;
   const resolver = new NameResolver(!flags.bool('no-resolve'));
@@ -123,7 +120,7 @@ export function* printTasks(tasks: readonly Task[], c: Invocation, fullIds = fal
   const format = yield* listFormat(c, TASK_FORMATS);
   const indent = format.trim().startsWith('table') ? ' \\_ ' : '';
   const now = yield* nowSeconds();
-  // By id: a task that was asked for twice is named twice as it was the second time.
+  // Keyed by ID, so a task that is listed twice shows its second name both times.
   const names = new Map(
     named.map(({ task, name }, i) => [task.ID, name === named[i - 1]?.name ? indent + name : name]),
   );

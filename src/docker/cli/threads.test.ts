@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { SysError, sys, type PollEntry, type Sys, type Syscall } from '../../linux/kernel';
 import { Cancelled, Group, join, withThreads, type Threads } from './threads';
 
-/** A clock, and descriptors that are ready from a time on. */
+/** Runs a program with a fake clock, and descriptors that become ready at given times. */
 function play<T>(program: Sys<T>, readyAt: Readonly<Record<number, number>> = {}): T {
   let now = 0;
   const isReady = ({ fd }: PollEntry) => (readyAt[fd] ?? Infinity) <= now;
@@ -29,7 +29,7 @@ function* note(log: string[], name: string, us: number): Sys<string> {
   return name;
 }
 
-test('threads wait side by side', () => {
+test('threads wait concurrently', () => {
   const log: string[] = [];
   const result = play(
     withThreads(function* (threads) {
@@ -46,7 +46,7 @@ test('threads wait side by side', () => {
   expect(log).toEqual(['quick', 'quick', 'slow']);
 });
 
-test('the first error of a group is its own, and ends the others', () => {
+test('a group fails with its first error and cancels the other threads', () => {
   const log: string[] = [];
   function* failing(): Sys<void> {
     yield* sys.sleep(100);

@@ -1,7 +1,7 @@
 /**
- * Work that goes on side by side in one program, as goroutines do. Each thread is a generator that makes its
- * calls as if it were alone; those that would wait are made when they can be done. A program that runs for long
- * leaves its threads first: what a loop of `turn` forgets belongs to all of them.
+ * Cooperative threads within one program, like goroutines. Each thread is a generator that makes system calls
+ * as if it were alone; blocking calls are deferred until they can complete. A long-running program must leave
+ * its threads first, because the state that a `turn` loop discards is shared by all of them.
  */
 import {
   SysError,
@@ -12,42 +12,42 @@ import {
   type Syscall,
 } from '../../linux/kernel';
 
-/** Thrown into a thread that nobody needs any more (`context.Canceled`). */
+/** Thrown into a thread that is no longer needed (`context.Canceled`). */
 export class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
 
 type Outcome = { readonly value: unknown } | { readonly error: unknown };
 
-/** Until when a thread does nothing, and what it does then. */
+/** The condition a blocked thread waits for, and the call it makes afterward. */
 interface Waiting {
   readonly entries: readonly PollEntry[];
   readonly untilUs?: number | undefined;
-  /** Also until another thread has ended. */
+  /** Also wake when another thread ends. */
   readonly forNews?: true;
-  /** Made when it is over; without one the thread is told which descriptors are ready. */
+  /** The call to make when the wait ends. Without one, the thread receives the ready descriptors. */
   readonly call?: Syscall | undefined;
 }
 
 export class Thread<T = unknown> {
   outcome: Outcome | undefined;
   waiting: Waiting | undefined;
-  /** With what it goes on. */
+  /** The outcome the thread resumes with. */
   next: Outcome | undefined = { value: undefined };
   readonly ready: PollEntry[] = [];
 
   constructor(readonly work: Sys<T>) {}
 
-  /** Ends what it does now with an error, as soon as it has a turn. */
+  /** Interrupts the thread with an error the next time it is scheduled. */
   cancel(why: unknown = new Cancelled()): void {
     if (!this.outcome) this.next = { error: why };
   }
 }
 
-/** Runs threads until the first of them ends, and answers what that one does. */
+/** Runs threads until the main (first) thread ends, and returns its result. */
 export class Threads {
   private all: Thread[] = [];
-  /** What a signal does; it cancels the first thread unless somebody else wants it. */
+  /** The signal handler. By default, a signal cancels the main thread. */
   onSignal: ((signal: Signal) => void) | undefined;
 
   go<T>(work: Sys<T>): Thread<T> {
@@ -92,7 +92,7 @@ export class Threads {
     for (const other of this.all) if (other.waiting?.forNews) other.next ??= { value: [] };
   }
 
-  /** Makes a call, or has the thread wait until it can be made. */
+  /** Makes a call, or blocks the thread until the call can be made. */
   private *make(thread: Thread, call: Syscall): Sys<Outcome | undefined> {
     switch (call.call) {
       case 'turn':
@@ -139,7 +139,7 @@ export class Threads {
     }
   }
 
-  /** Until one of the threads can go on. */
+  /** Waits until one of the threads can resume. */
   private *pause(): Sys<void> {
     const entries = this.all.flatMap((thread) => thread.waiting?.entries ?? []);
     const ends = this.all.flatMap((thread) => thread.waiting?.untilUs ?? []);
@@ -176,7 +176,7 @@ function* nowUs(): Sys<number> {
   return (yield* sys.clock()).monotonicUs;
 }
 
-/** Gives up the exchange whose answer a thread waits for. */
+/** Closes the request whose response a thread is waiting for. */
 function* hangUp({ waiting }: Thread): Sys<void> {
   if (waiting?.call?.call === 'apihead') yield* sys.attempt(sys.close(waiting.call.fd));
 }
@@ -186,14 +186,15 @@ function resultOf<T>({ outcome }: Thread<T>): T {
   return outcome?.value as T;
 }
 
-/** Waits for the end of a thread, and answers or throws as it did. */
+/** Waits for a thread to end, then returns its result or rethrows its error. */
 export function* join<T>(thread: Thread<T>): Sys<T> {
   while (!thread.outcome) yield* sys.poll([]);
   return resultOf(thread);
 }
 
 /**
- * Threads with one aim (`errgroup.Group`): the first error is that of all. With `isBound` it ends the others, too.
+ * A group of threads working on one task (`errgroup.Group`). The first error becomes the group's error. With
+ * `isBound`, it also cancels the other threads.
  */
 export class Group {
   private readonly members: Thread[] = [];
@@ -226,7 +227,7 @@ export class Group {
     try {
       yield* this.ended();
     } catch (error) {
-      // Whoever waits is itself no longer needed.
+      // The waiting thread was itself canceled.
       this.failure ??= { error };
       this.cancel();
       yield* this.ended();
@@ -239,7 +240,7 @@ export class Group {
   }
 }
 
-/** Runs work that may begin threads. Of ^C it ends with `Cancelled`, unless it takes signals itself. */
+/** Runs work that may start threads. On ^C it throws `Cancelled`, unless the work handles signals itself. */
 export function* withThreads<T>(work: (threads: Threads) => Sys<T>): Sys<T> {
   const threads = new Threads();
   const int = yield* sys.sigaction('INT', 'catch');

@@ -1,18 +1,18 @@
-/** Times on the command line (moby api/types/time): what the API is asked with. */
+/** Conversion of command-line times to API timestamps (moby api/types/time). */
 import { parseInstant } from '../../lib/go-compat';
 import { CliError } from './errors';
 import type { FlagSet } from './flags';
 
-/** Throws what the client says of a text that is no time. */
+/** Throws the client's error for an invalid time. */
 export function parseTime(text: string, nowSeconds: number): string {
   const instant = parseInstant(text, nowSeconds);
   if ('message' in instant) throw new CliError(instant.message);
-  // Unix seconds go as they were typed.
+  // Unix seconds are passed through as typed.
   if (/^[+-]?\d+(\.\d+)?$/.test(text)) return text;
   return `${instant.seconds}.${String(instant.nanoseconds).padStart(9, '0')}`;
 }
 
-/** `--since` and `--until` of logs, whose client says which of them it means. */
+/** Parses `--since` or `--until` for logs, where the client's error names the flag. */
 export function logTime(
   flags: FlagSet,
   name: 'since' | 'until',

@@ -1,6 +1,6 @@
 /**
- * The commands of the running client: those of 20.10, which are declared beside what they do, with what its
- * release has changed about them.
+ * The running client's command tree: the 20.10 commands, which are declared next to their implementations,
+ * plus the changes of the client's release.
  */
 import { COMMAND_CHANGES, HELP_LAYOUT, type CommandChange, type Release } from '../../api/versions';
 import type { Sys } from '../../linux/kernel';
@@ -27,7 +27,7 @@ export function commandsOf(release: Release): Group {
   return asRelease(release, tree()).next().value as Group;
 }
 
-/** The change of a short name at the top is that of the command in its group. */
+/** A top-level shortcut gets the same changes as the command in its group. */
 const LONG_NAMES = new Map(
   root.commands.flatMap((group) =>
     group.kind === 'group'
@@ -38,7 +38,7 @@ const LONG_NAMES = new Map(
   ),
 );
 
-/** All ways to type a command: in its group, by its other words, and by its short name at the top. */
+/** All the forms of a command: in its group, by its aliases, and by its top-level shortcut. */
 function waysToType(words: string, changes: Changes): readonly string[] {
   const group = words.replace(/ ?[^ ]+$/, '');
   let item: Command | Group | undefined = root;
@@ -81,7 +81,7 @@ function changedGroup(group: Group, words: string, changes: Changes): Group {
   return { ...changed(group, changes[words] ?? {}), commands };
 }
 
-/** They are reckoned when help asks for them. */
+/** The command's forms are computed lazily, when help needs them. */
 const withWays = (command: Command, words: string, changes: Changes): Command => ({
   ...command,
   get ways() {

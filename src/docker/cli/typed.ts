@@ -1,8 +1,7 @@
 /**
- * API answers seen through the Go structs that the real client decodes them into, for `inspect
- * -f` and `info -f`: fields that JSON left out have zero values, durations and times print as
- * such, and unknown fields are errors in Go's words. A struct is described by a short table of
- * its fields.
+ * Typed views of API responses, mirroring the Go structs that the real client decodes into, for `inspect -f`
+ * and `info -f`. Fields omitted from the JSON have zero values, durations and times print as such, and
+ * unknown fields give Go's errors. Each struct is described by a short table of its fields.
  */
 import { inRelease } from './release';
 import { MISSING_FIELDS, VERSION_IS_A_NUMBER } from '../../api/versions';
@@ -20,10 +19,10 @@ import {
 } from '../../lib/go-compat';
 
 /**
- * Kind of a field: s string, n number, b bool, d duration, t time, f file mode, x bytes, l list,
- * m map, any; `*` in front is a pointer, `[]NAME` a list of structs, `m:NAME` a map of them, NAME a
- * struct, `&NAME` an embedded one, whose fields are also those of the struct around it. Behind a blank
- * stands the field's name in JSON, where that is another.
+ * A field's kind: s string, n number, b bool, d duration, t time, f file mode, x bytes, l list, m map, any. A
+ * leading `*` is a pointer, `[]NAME` a list of structs, `m:NAME` a map of them, NAME a struct, and `&NAME` an
+ * embedded struct, whose fields are promoted to the enclosing one. The field's JSON name follows after a
+ * space if it differs.
  */
 export type Kind = string;
 export interface Shape {
@@ -34,7 +33,7 @@ export type Shapes = Readonly<Record<string, Readonly<Record<string, Kind>>>>;
 
 const known = new Map<object, Map<Shapes, Shapes>>();
 
-/** The structs as the running client has them. */
+/** The struct definitions for the running client's release. */
 export function shapesHere(shapes: Shapes): Shapes {
   const missing = inRelease(MISSING_FIELDS);
   const made = known.get(missing) ?? new Map<Shapes, Shapes>();
@@ -53,7 +52,7 @@ export function shapesHere(shapes: Shapes): Shapes {
   return here;
 }
 
-/** A nil pointer to a struct: any field of it is an error. */
+/** A nil pointer to a struct. Accessing any field is an error. */
 class NilPointer implements GoObject {
   readonly isGoObject = true;
   readonly isNil = true;
@@ -69,7 +68,7 @@ class NilPointer implements GoObject {
   }
 }
 
-/** Types with a `String()` of their own (docker/go-units). */
+/** Types with their own `String()` method (docker/go-units). */
 const STRINGERS: Readonly<
   Record<string, (data: Readonly<Record<string, unknown>>) => string | undefined>
 > = {
@@ -77,7 +76,7 @@ const STRINGERS: Readonly<
   Ulimit: ({ Name, Soft, Hard }) => `${String(Name)}=${Number(Soft)}:${Number(Hard)}`,
 };
 
-/** Fields that JSON leaves out where they are empty (`omitempty`), also where the answer had them. */
+/** Fields that JSON omits when empty (`omitempty`), even if the response included them. */
 const OMITS_EMPTY: Readonly<Record<string, 'all' | readonly string[]>> = wordTable({
   OciConfig: 'all',
   NetworkResource: ['Peers', 'Services'],
@@ -96,12 +95,12 @@ export class TypedStruct implements GoObject {
     readonly goType: string,
     private readonly shape: string,
     private readonly data: Readonly<Record<string, unknown>>,
-    /** The way to it from the object that was asked for. */
+    /** The field path from the inspected object to this struct. */
     private way: string = textOf(data['Id'] ?? data['ID']),
     readonly address?: string,
   ) {}
 
-  /** Each process has a heap of its own, and so prints other addresses. */
+  /** Each process has its own heap, and so prints different addresses. */
   moveTo(pid: number): void {
     this.way = `${pid}:${this.way}`;
   }
@@ -151,7 +150,7 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** What Go prints of a pointer: some place of the heap, another for each value. */
+/** A pointer as Go prints it: an arbitrary heap address, distinct for each value. */
 function addressOf(way: string): string {
   return `0xc000${new Fingerprint().text(way).digest().slice(0, 6)}`;
 }
@@ -257,8 +256,8 @@ const MAP_FIELDS = new Set([
 ]);
 
 /**
- * A struct known only by its data (containers, images, networks, volumes): what is not in the
- * data is an error, after which `inspect` tries the raw JSON, as the real client does.
+ * A struct known only by its data (containers, images, networks, volumes). A field missing from the data is
+ * an error, after which `inspect` tries the raw JSON, as the real client does.
  */
 export class LooseStruct implements GoObject {
   readonly isGoObject = true;
@@ -282,7 +281,7 @@ export class LooseStruct implements GoObject {
     const full = `${this.goType.replace(/^\*?types\./, '')}.${name}`;
     if (MAP_FIELDS.has(name) || MAP_FIELDS.has(full)) {
       const map: Record<string, unknown> = {};
-      // The one map of lists: a port without bindings has none.
+      // Ports is the only map of lists. A port without bindings has a nil list.
       const none = name === 'Ports' ? NIL_LIST : null;
       for (const [key, item] of Object.entries(value)) map[key] = this.wrap('', item ?? none);
       return map;

@@ -1,4 +1,4 @@
-/** Errors about how a command was called (docker/cli: cli/required.go). */
+/** Usage errors for commands (docker/cli: cli/required.go). */
 import { WRONG_NUMBER_OF_ARGUMENTS } from '../../api/versions';
 import { goQuote } from '../../lib/go-compat';
 import type { Command } from './command';
@@ -14,7 +14,7 @@ export function checkArguments(path: string, command: Command, args: readonly st
   throw new CliError(inRelease(WRONG_NUMBER_OF_ARGUMENTS)(called(path, command), min, max));
 }
 
-/** How errors name a command. */
+/** The command's name as shown in errors. */
 export function called(path: string, command: Command) {
   return { path, usage: useLine(path, command), summary: command.summary };
 }

@@ -1,9 +1,9 @@
-/** A flag's text was refused; flags.ts puts flag and text in front of the words. */
+/** The error for an invalid flag value. flags.ts prefixes the message with the flag and the value. */
 export class ValueError extends Error {
   override readonly name = 'ValueError';
 }
 
-/** What a parser gave, or its complaint as this flag's. */
+/** Returns a parser's result, or throws its error as this flag's error. */
 export function checked<T>(result: T | { readonly message: string }): T {
   if (typeof result === 'object' && result !== null && 'message' in result)
     throw new ValueError(result.message);

@@ -1,4 +1,4 @@
-/** Names that busybox answers to. */
+/** BusyBox applet names. */
 import { wordTable } from '../../lib/base';
 
 const COMMON =
@@ -25,7 +25,7 @@ const COMMON =
 
 export const APPLETS: readonly string[] = Object.freeze(COMMON.split(' '));
 
-/** What Debian's busybox-static answers to: the stand-in images are made of it. */
+/** The applets of Debian's busybox-static, which the placeholder images are built from. */
 export const DEBIAN_APPLETS: readonly string[] = Object.freeze(
   (
     '[ [[ acpid adjtimex ar arch arp arping ascii ash awk base64 basename bc blkdiscard blockdev ' +
@@ -51,7 +51,7 @@ export const DEBIAN_APPLETS: readonly string[] = Object.freeze(
   ).split(' '),
 );
 
-/** What Alpine's has besides. */
+/** Additional applets in Alpine's BusyBox. */
 export const ALPINE_APPLETS: readonly string[] = Object.freeze(
   (
     'add-shell addgroup adduser base64 beep chattr chpasswd cksum cryptpw delgroup deluser eject ' +
@@ -60,7 +60,7 @@ export const ALPINE_APPLETS: readonly string[] = Object.freeze(
   ).split(' '),
 );
 
-/** Where Alpine has an applet, if not in /bin. */
+/** Alpine's directories for applets that are not in /bin. */
 const ALPINE_FOLDERS: Readonly<Record<string, ReadonlySet<string>>> = Object.freeze(
   wordTable({
     '/usr/bin': new Set(

@@ -1,4 +1,7 @@
-/** Archives as moby's `pkg/archive` takes them: all that Go reads, but only entries that it can make a file of. */
+/**
+ * Archive reading as in moby's `pkg/archive`: any format that Go reads, but only entry types that moby can
+ * create as files.
+ */
 import { ArchiveError, readTar as readAnyTar, type ReadEntry } from '../../lib/go-compat';
 
 /** All entries; throws ArchiveError. */

@@ -1,7 +1,7 @@
 /**
- * Layers as registries keep them: gzip of the tar, named by its own SHA-256. Layers of the Hub's images
- * state sizes that their few files do not have; a field of the gzip header carries them, so that they
- * outlive a way through any registry. In the manifest stands the stated compressed size.
+ * Layer blobs as registries store them: the gzipped tar, named by its SHA-256. Layers of Docker Hub images
+ * declare sizes larger than their few files. A gzip header field carries the declared size so that it
+ * survives a round trip through any registry. The manifest holds the declared compressed size.
  */
 import { gzipSync } from 'fflate';
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../lib/base';
@@ -13,18 +13,18 @@ import { ArchiveError } from '../../lib/go-compat';
 import { readTar } from './archive';
 import { unpackLayer } from './unpack';
 
-/** Above that, speed counts for more than size. */
+/** Above this size, compress for speed rather than size. */
 const THOROUGH_BYTES_MAX = 4 << 20;
 const FEXTRA = 4;
 
 export interface Blob {
   readonly digest: string;
-  /** As the manifest states it. */
+  /** The size declared in the manifest. */
   readonly size: number;
   readonly bytes: Uint8Array;
 }
 
-/** Blobs by their layer: frozen values, the same on all machines. */
+/** Blob cache by layer. The values are frozen and identical on all nodes. */
 const BLOBS = new WeakMap<Layer, Blob>();
 
 export function blobOf(layer: Layer): Blob {
@@ -38,7 +38,7 @@ export function blobOf(layer: Layer): Blob {
   return blob;
 }
 
-/** What the header says of a layer's size; `by` keeps apart layers whose few files are alike. */
+/** The header text that declares a layer's size. `by` distinguishes layers whose few files are identical. */
 export function statementOf(size: number, by: string): string {
   return `size=${size} by=${digestOf(by).slice(7, 15)}`;
 }
@@ -59,7 +59,7 @@ function statementIn(bytes: Uint8Array): string | undefined {
   return decodeUtf8(bytes.subarray(16, 16 + (bytes[14] ?? 0)));
 }
 
-/** A layer whose archive came with a statement of its size. */
+/** Applies the size declaration that came with a layer's archive. */
 export function withStatement(layer: Layer, statement: string | undefined): Layer {
   const stated = statedSize(statement);
   if (statement === undefined || stated === undefined) return layer;
@@ -71,7 +71,7 @@ function statedSize(statement: string | undefined): number | undefined {
   return stated === undefined ? undefined : Number(stated);
 }
 
-/** A layer out of its blob; throws ArchiveError. `size` is what the manifest says. */
+/** Reads a layer from its blob; throws ArchiveError. `size` is the size from the manifest. */
 export function layerFromBlob(bytes: Uint8Array, size: number, diffId: string): Layer {
   const tar = plainArchive(bytes);
   if (digestOf(tar) !== diffId)

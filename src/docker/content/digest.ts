@@ -1,9 +1,9 @@
-/** SHA-256 as Docker writes it. */
+/** SHA-256 digests in Docker's format. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { HashJob } from '../../api';
 import { encodeUtf8 } from '../../lib/base';
 
-/** SHA-256 of all parts, one after the other. */
+/** Computes the SHA-256 of the concatenated parts. */
 type Hasher = (parts: readonly Uint8Array[]) => Uint8Array;
 
 const plainHasher: Hasher = (parts) => {
@@ -12,19 +12,19 @@ const plainHasher: Hasher = (parts) => {
   return hash.digest();
 };
 let largeHasher = plainHasher;
-/** Below this, no other way is worth its call. */
+/** Below this size, an external hasher is not worth the call overhead. */
 const LARGE_BYTES = 1 << 16;
 
-/** Has large contents hashed by what is quicker here than JavaScript. Digests stay what they are. */
+/** Installs a hasher for large contents that is faster than JavaScript. Digests are unaffected. */
 export function hashLargeWith(hasher: Hasher): void {
   largeHasher = hasher;
 }
 
-/** Digests that were made ahead, by the memory of the content and its place in that. */
+/** Precomputed digests, keyed by the content's buffer and its range in that buffer. */
 const known = new WeakMap<ArrayBufferLike, Map<string, Uint8Array>>();
 const placeOf = ({ byteOffset, length }: Uint8Array) => `${byteOffset}+${length}`;
 
-/** Takes note of the SHA-256 of a content that will be asked for. Nobody writes into such bytes. */
+/** Caches the SHA-256 of content that will be hashed later. Such bytes are never modified. */
 export function noteHash(content: Uint8Array, hash: Uint8Array): void {
   const places = known.get(content.buffer) ?? new Map<string, Uint8Array>();
   known.set(content.buffer, places.set(placeOf(content), hash));
@@ -54,18 +54,18 @@ export function digestOfHash(hash: Uint8Array): string {
   return `sha256:${hexOf(hash)}`;
 }
 
-/** Of what the parts make together, without putting them together. */
+/** Hashes the concatenation of the parts without concatenating them. */
 export function hashOfParts(parts: readonly Uint8Array[]): Uint8Array {
   const size = parts.reduce((sum, part) => sum + part.length, 0);
   return (size < LARGE_BYTES ? plainHasher : largeHasher)(parts);
 }
 
-/** Does what a machine asks of its host, on this thread. */
+/** Runs a machine's hash job synchronously on this thread instead of on the host. */
 export function hashHere(job: unknown): readonly Uint8Array[] {
   return (job as HashJob).contents.map(hashOfParts);
 }
 
-/** Chain id of a layer (image-spec `identity.ChainID`): keys layers, since diff ids may repeat. */
+/** A layer's chain ID (image-spec `identity.ChainID`). Layers are keyed by it, since diff IDs may repeat. */
 export function chainIdOf(parent: string | undefined, diffId: string): string {
   return parent === undefined ? diffId : digestOf(`${parent} ${diffId}`);
 }

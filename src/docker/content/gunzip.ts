@@ -1,16 +1,16 @@
-/** Archives may come compressed; a small one that unpacks to more than a machine would hold is refused. */
+/** Archive decompression. A small archive that would expand beyond a node's capacity is rejected. */
 import { Gunzip } from 'fflate';
 import { bunzip2, concatBytes, isBzip2, isXz, PackingError, TooLarge, unxz } from '../../lib/base';
 import { ArchiveError } from '../../lib/go-compat';
 
-/** Half a gigabyte: more would take the page's memory with it. */
+/** Half a gigabyte; more would exhaust the page's memory. */
 const BYTES_MAX = 512 << 20;
 
 function isGzip(bytes: Uint8Array): boolean {
   return bytes[0] === 0x1f && bytes[1] === 0x8b;
 }
 
-/** The plain archive; throws ArchiveError. */
+/** Returns the uncompressed archive; throws ArchiveError. */
 export function plainArchive(bytes: Uint8Array): Uint8Array {
   if (bytes.length > BYTES_MAX) throw tooBig();
   if (isGzip(bytes)) return gunzip(bytes);
@@ -49,7 +49,7 @@ function gunzip(bytes: Uint8Array): Uint8Array {
     ended ||= final;
   });
   try {
-    // In pieces, so that a bomb is noticed before it has gone off.
+    // Decompress in chunks to catch a decompression bomb before it expands.
     for (let at = 0; at < bytes.length; at += 65536)
       stream.push(bytes.subarray(at, at + 65536), at + 65536 >= bytes.length);
   } catch (error) {

@@ -1,7 +1,7 @@
 /**
- * Names of users and groups: Debian's engine (without the later `NoLookups`) writes them into the
- * archives that it makes, and so into diff ids. They are those of the machine, except where it has gone
- * into a container's directory to read (export, cp). Numbers without a name get none.
+ * User and group names in archives. Debian's engine (without the later `NoLookups`) writes them into the
+ * archives it creates, so they affect diff IDs. They are the host's names, except when the engine reads from
+ * inside a container's directory (export, cp). IDs without a name get none.
  */
 import { groupOf, passwdOf } from './rootfs/users';
 
@@ -27,7 +27,7 @@ export function withNames<T extends Owned>(entry: T): T & Named {
   return { ...entry, uname: userNamed(entry.uid), gname: groupNamed(entry.gid) };
 }
 
-/** Puts the names in place that these files have. */
+/** Returns a function that fills in an entry's owner names from these passwd and group files. */
 export function namer(passwd: string, group: string): <T extends Owned>(entry: T) => T & Named {
   const users = namesIn(passwd);
   const groups = namesIn(group);

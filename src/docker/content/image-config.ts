@@ -1,7 +1,6 @@
 /**
- * The configuration of an image as JSON text (moby `image.Image`), both ways. The top level is sorted by
- * key, everything below stands in the order of Go's structs; absent and empty fields are left out as
- * there.
+ * Encoding and decoding of an image config as JSON (moby `image.Image`). Top-level keys are sorted, and
+ * nested fields follow the order of Go's structs. Absent and empty fields are omitted as in moby.
  */
 import { type HealthConfig } from '../../api';
 import { compareText, decodeWholeJson, goJson, isJsonFailure } from '../../lib/go-compat';
@@ -96,13 +95,13 @@ function healthInOrder(health: HealthConfig): HealthConfig {
   };
 }
 
-/** What a configuration says, with the diff ids that it promises. */
+/** A parsed image config, with the diff IDs it declares. */
 export interface ReadConfig {
   readonly image: Omit<Sealed, 'layers'>;
   readonly diffIds: readonly string[];
 }
 
-/** Reads a configuration; throws ArchiveError with Go's words. */
+/** Parses an image config; throws ArchiveError with Go's message. */
 export function readConfig(text: string): ReadConfig {
   const parsed = decodeWholeJson(text);
   if (isJsonFailure(parsed)) throw new ArchiveError(parsed.message);
@@ -155,7 +154,7 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-/** Every field has a value of its kind afterwards, whatever the text said. */
+/** Ensures that every field has a value of the right type, whatever the JSON contained. */
 function configOf(value: unknown): ContainerConfig {
   const config = emptyConfig();
   if (typeof value !== 'object' || value === null) return config;

@@ -5,7 +5,7 @@
 import type { HealthConfig, Labels } from '../../api';
 import type { LayerNode } from './layer';
 
-/** Layers that can be stacked (moby `layer/layer_store.go: maxLayerDepth`). */
+/** Maximum number of stacked layers (moby `layer/layer_store.go: maxLayerDepth`). */
 const LAYERS_MAX = 125;
 export const TOO_MANY_LAYERS = 'max depth exceeded';
 
@@ -48,30 +48,30 @@ export interface HistoryEntry {
   readonly createdBy: string;
   readonly comment: string;
   readonly emptyLayer: boolean;
-  /** By MAINTAINER or `docker commit --author`. */
+  /** Set by MAINTAINER or `docker commit --author`. */
   readonly author?: string;
 }
 
 export interface Layer {
   readonly diffId: string;
-  /** Bytes that it takes unpacked, as `docker history` shows. */
+  /** Unpacked size in bytes, as `docker history` shows it. */
   readonly size: number;
   /** Digest and size of the compressed blob in the registry. */
   readonly blobDigest: string;
   readonly blobSize: number;
   readonly tree: LayerNode;
-  /** The archive that it came as, byte for byte; others are made of the tree when they are needed. */
+  /** The layer's original archive, byte for byte. If absent, one is generated from the tree on demand. */
   readonly tar?: Uint8Array;
-  /** The compressed archive that it came as. */
+  /** The layer's original compressed archive. */
   readonly blob?: Uint8Array;
-  /** What its compressed archive says of sizes that its few files do not have. */
+  /** The size declaration in the compressed archive, for a layer that claims more than its few files hold. */
   readonly statement?: string;
 }
 
 export interface Image {
-  /** `sha256:...`: digest of the config, or of the manifest in a store that keeps those. */
+  /** `sha256:...`: digest of the config, or of the manifest in a store that keeps manifests. */
   readonly id: string;
-  /** Digest of the config, where the id is another. */
+  /** Digest of the config, if it differs from the ID. */
   readonly configId?: string;
   readonly created: string;
   readonly author: string;
@@ -86,7 +86,7 @@ export interface Image {
   readonly history: readonly HistoryEntry[];
   /** Lowest first. */
   readonly layers: readonly Layer[];
-  /** Image that it was built from here ('' for pulled ones). */
+  /** The image it was built from locally ('' for pulled images). */
   readonly parent: string;
   /** The configuration's JSON, whose SHA-256 is the id. */
   readonly configText?: string;
@@ -97,13 +97,13 @@ export function configIdOf({ id, configId }: Pick<Image, 'id' | 'configId'>): st
   return configId ?? id;
 }
 
-/** What a registry has under a tag or a digest. */
+/** A registry's content for a tag or a digest. */
 export interface Manifest {
   readonly digest: string;
   readonly size: number;
   readonly mediaType: string;
   readonly image: Image;
-  /** The text of the manifest list of which this is the entry for this machine. */
+  /** The text of the manifest list in which this is the entry for this host's platform. */
   readonly list?: string;
 }
 
@@ -132,7 +132,7 @@ export function emptyConfig(): ContainerConfig {
   };
 }
 
-/** Bytes of all layers. */
+/** Total size of all layers in bytes. */
 export function imageSize(image: Image): number {
   return image.layers.reduce((sum, layer) => sum + layer.size, 0);
 }

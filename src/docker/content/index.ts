@@ -1,4 +1,4 @@
-/** The one door of content/. */
+/** The only entry point of content/. */
 export { blobOf, layerFromBlob, statementOf, withStatement } from './blob';
 export { chainIdOf, digestOf, sha256Hex } from './digest';
 export { plainArchive } from './gunzip';

@@ -1,6 +1,7 @@
 /**
- * Digests of large contents, made by the host: it can use the processor's own instructions, but answers later.
- * The machine stands still meanwhile and goes on at the same virtual instant. What is small is hashed at once.
+ * Hashing of large contents, offloaded to the host, which can use CPU instructions but responds
+ * asynchronously. The machine pauses meanwhile and resumes at the same virtual time. Small contents are
+ * hashed immediately.
  */
 import type { HashJob } from '../../api';
 import { computeOutside, type Computed, type Kernel } from '../../linux/kernel';
@@ -9,7 +10,7 @@ import type { Layer } from './image';
 import type { LayerNode } from './layer';
 import { layerOfHash, looksHiding, sealLayer, treeBytes, treeParts } from './seal';
 
-/** Below this the way to the host takes longer than it saves. */
+/** Below this size, the round trip to the host costs more than it saves. */
 const WORTH_ASKING_BYTES = 1 << 20;
 
 export interface LayersTaker {
@@ -33,7 +34,7 @@ class Sealing implements Computed {
   }
 }
 
-/** `sealLayer` for trees that become layers together. */
+/** Like `sealLayer`, for several trees that become layers together. */
 export function sealSoon(kernel: Kernel, trees: readonly LayerNode[], taker: LayersTaker): void {
   const large = trees.filter((tree) => treeBytes(tree) >= WORTH_ASKING_BYTES && !looksHiding(tree));
   if (large.length === 0) return taker.layersSealed(trees.map(sealLayer));
@@ -58,7 +59,7 @@ class Noting implements Computed {
   }
 }
 
-/** Has the digests of what is large among the contents ready when they are asked for. */
+/** Precomputes the digests of the large contents so that they are ready when needed. */
 export function hashSoon(
   kernel: Kernel,
   contents: readonly Uint8Array[],

@@ -1,6 +1,6 @@
 /**
- * A layer's tree as the tar that Docker keeps of it (moby pkg/archive: TarWithOptions with the overlay
- * whiteout format), and back. Entries stand in the order of a sorted walk, without the root.
+ * Conversion between a layer's tree and the tar that Docker stores (moby pkg/archive: TarWithOptions with the
+ * overlay whiteout format). Entries are in sorted walk order, without the root.
  */
 import { NO_BYTES, descend, down, type Descent } from '../../lib/base';
 import type { FileType } from '../../linux/kernel';
@@ -11,7 +11,7 @@ import type { TarEntry, TarType } from '../../lib/go-compat';
 const WHITEOUT = '.wh.';
 const OPAQUE = '.wh..wh..opq';
 
-/** Bits of the file's type, which Docker puts into the mode as Go 1.8 did. */
+/** File type bits, which Docker puts into the mode as Go 1.8 did. */
 const TYPE_BITS: Readonly<Record<FileType, number>> = {
   file: 0o100000,
   dir: 0o40000,
@@ -31,7 +31,7 @@ export function layerEntries(tree: LayerNode): TarEntry[] {
 
 class LayerWalk {
   readonly entries: TarEntry[] = [];
-  /** First name of each file that has several. */
+  /** The first name seen for each hard-linked file. */
   private readonly names = new Map<LayerNode, string>();
 
   *children(dir: LayerNode, path: string): Descent<void> {
@@ -42,7 +42,7 @@ class LayerWalk {
     }
   }
 
-  /** Answers whether there is more below it. */
+  /** Returns whether the node has children to visit. */
   private visit(node: LayerNode, folder: string, name: string): boolean {
     if (node.type === 'socket') return false;
     const path = folder + name;
@@ -63,7 +63,7 @@ class LayerWalk {
     return first;
   }
 
-  /** All whiteouts of a layer are one inode: from the second on they are written with a link name. */
+  /** All whiteouts of a layer share one inode, so every one after the first is written with a link name. */
   private whiteout(node: LayerNode, folder: string, name: string): TarEntry {
     const linkname = this.firstName(node, folder + name);
     const mtimeSeconds = Math.floor(node.mtimeUs / 1_000_000);
@@ -84,7 +84,7 @@ export function entryOf(node: LayerNode, path: string, linkTo?: string): TarEntr
   const mtimeSeconds = Math.floor(mtimeUs / 1_000_000);
   if (linkTo !== undefined)
     return { name: path, type: 'link', mode, ...owner, mtimeSeconds, linkname: linkTo };
-  // Most are plain files, and there may be many thousands.
+  // Fast path for plain files, of which there may be many thousands.
   if (type === 'file' && !node.xattrs)
     return { name: path, type, mode, ...owner, mtimeSeconds, data: node.data ?? NO_BYTES };
   return {
@@ -100,7 +100,7 @@ export function entryOf(node: LayerNode, path: string, linkTo?: string): TarEntr
   };
 }
 
-/** Docker keeps no other attribute. */
+/** The capability xattr is the only one that Docker keeps. */
 function capability(xattrs: ReadonlyMap<string, string> | undefined): Pick<TarEntry, 'xattrs'> {
   const value = xattrs?.get('security.capability');
   return value === undefined ? {} : { xattrs: new Map([['security.capability', value]]) };

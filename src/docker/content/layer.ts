@@ -1,10 +1,10 @@
 /**
- * A layer's file tree as frozen data, and a builder for it. What a layer's tar holds in the real
- * system: files with their attributes, whiteouts, and the mark of an opaque directory. Being frozen, a
- * tree is shared by all machines and all clones.
+ * A layer's file tree as frozen data, and a builder for it. It holds what a real layer's tar holds: files
+ * with their attributes, whiteouts, and opaque directory markers. Because a tree is frozen, all machines and
+ * all clones share it.
  *
- * Knowingly different: the executables of real images are stood for by `#!drydock NAME` files, so a
- * layer's size is data of the catalogue and not the sum of its files.
+ * Known difference: `#!drydock NAME` files replace the executables of real images, so a layer's size comes
+ * from the catalog rather than from the sum of its files.
  */
 import { encodeUtf8, descend, down, type Descent } from '../../lib/base';
 import { ELF_HEADER_BYTES, elfHeader, type FileType } from '../../linux/kernel';
@@ -17,20 +17,20 @@ export interface LayerNode {
   readonly gid: number;
   /** Unix time in microseconds. */
   readonly mtimeUs: number;
-  /** Of a regular file. */
+  /** Contents of a regular file. */
   readonly data?: Uint8Array;
-  /** Of a symbolic link. */
+  /** Target of a symbolic link. */
   readonly target?: string;
   readonly rdev?: number;
-  /** Names that hold this same node, where there are several (hard links). */
+  /** Hard link count, if the node has several names. */
   readonly nlink?: number;
-  /** Extended attributes, values as text of one byte a character. */
+  /** Extended attributes. Values are strings with one byte per character. */
   readonly xattrs?: ReadonlyMap<string, string>;
-  /** Of a directory. */
+  /** Entries of a directory. */
   readonly children?: ReadonlyMap<string, LayerNode>;
-  /** The name is deleted here, whatever lower layers have. */
+  /** The name is deleted in this layer, hiding any entry in lower layers. */
   readonly whiteout?: true;
-  /** Lower layers' directories of this path do not show through. */
+  /** An opaque directory, which hides lower layers' directories at this path. */
   readonly opaque?: true;
 }
 
@@ -39,7 +39,7 @@ interface OpenNode {
   readonly children: Map<string, OpenNode> | undefined;
 }
 
-/** Collects files, then freezes the tree. Parent directories are made as needed (root, 0755). */
+/** Collects files, then freezes the tree. Parent directories are created as needed (root, 0755). */
 export class LayerBuilder {
   private readonly root: OpenNode;
 
@@ -63,12 +63,12 @@ export class LayerBuilder {
     return this.file(path, `#!drydock ${name}\n`, mode);
   }
 
-  /** A server of which only its name and ports are known (programs/unsimulated-server.ts). */
+  /** A placeholder server that has only a name and ports (programs/unsimulated-server.ts). */
   server(path: string, name: string, ports: readonly string[]): this {
     return this.file(path, `#!drydock unsimulated-server\n${[name, ...ports].join(' ')}\n`, 0o755);
   }
 
-  /** The same with the looks of machine code of that size. */
+  /** A simulated executable that looks like an ELF binary of the given size. */
   machineCode(path: string, name: string, bytes: number): this {
     const data = new Uint8Array(bytes);
     data.set(elfHeader());
@@ -125,7 +125,7 @@ function* freezeNode(open: OpenNode): Descent<LayerNode> {
   return Object.freeze({ ...open.node, children: Object.freeze(children) });
 }
 
-/** A digest over all that a layer holds; stands for the diff id where the real tar is not known. */
+/** A digest of a layer's whole contents, used as the diff ID when the real tar is unknown. */
 export function layerDigest(layer: LayerNode, salt: string): string {
   const lines: string[] = [salt];
   descend(describe(layer, '', lines));

@@ -1,6 +1,7 @@
 /**
- * Makes layers and images whose ids are true: the diff id is the SHA-256 of the layer's tar, the image id
- * that of its configuration's JSON, as the image store computes them (moby layer, image/store.go).
+ * Creation of layers and images with true content-addressed IDs. The diff ID is the SHA-256 of the layer's
+ * tar, and the image ID is that of its config JSON, as the image store computes them (moby layer,
+ * image/store.go).
  */
 import { deepFreeze } from '../../lib/base';
 import { digestOf, digestOfHash, hashOfParts } from './digest';
@@ -12,7 +13,7 @@ import { tarParts, writeTar } from '../../lib/go-compat';
 import { readTar } from './archive';
 import { unpackLayer } from './unpack';
 
-/** Bytes of the layer's archive; those that it came with, if it came as one. */
+/** The bytes of the layer's archive; the original bytes if it came from one. */
 export function layerTar(layer: Pick<Layer, 'tree' | 'tar'>): Uint8Array {
   return layer.tar ?? treeTar(layer.tree);
 }
@@ -21,10 +22,10 @@ export function treeTar(tree: LayerNode): Uint8Array {
   return writeTar(layerEntries(tree));
 }
 
-/** A layer of a tree that was made here (commit, build). */
+/** Creates a layer from a locally produced tree (commit, build). */
 export function sealLayer(tree: LayerNode): Layer {
   if (looksHiding(tree)) {
-    // A file that is named like a whiteout is one to whoever reads the layer, this engine too.
+    // A file named like a whiteout acts as one for any reader of the layer, including this engine.
     const tar = treeTar(tree);
     return { ...layerFromTar(tar, unpackLayer(readTar(tar))), size: treeBytes(tree) };
   }
@@ -36,7 +37,7 @@ export function treeParts(tree: LayerNode): readonly Uint8Array[] {
   return tarParts(layerEntries(tree));
 }
 
-/** A layer of a tree that was made here, by the SHA-256 of its archive. */
+/** Creates a layer from a locally produced tree, given the SHA-256 of its archive. */
 export function layerOfHash(tree: LayerNode, hash: Uint8Array): Layer {
   const diffId = digestOfHash(hash);
   return Object.freeze({ diffId, size: treeBytes(tree), ...blobOf(diffId), tree });
@@ -52,17 +53,17 @@ export function looksHiding(tree: LayerNode): boolean {
   return false;
 }
 
-/** A layer that came as an archive, whose bytes are kept. */
+/** Creates a layer from an archive and keeps the archive's bytes. */
 export function layerFromTar(tar: Uint8Array, tree: LayerNode, diffId = digestOf(tar)): Layer {
   return Object.freeze({ diffId, size: treeBytes(tree), ...blobOf(diffId), tree, tar });
 }
 
-/** A registry would have it compressed; what that makes of it is known only when it is pushed. */
+/** Placeholder blob digest and size. The real compressed values are known only once the layer is pushed. */
 function blobOf(diffId: string): Pick<Layer, 'blobDigest' | 'blobSize'> {
   return { blobDigest: digestOf(`gzip of ${diffId}`), blobSize: 0 };
 }
 
-/** Regular files, hard links once, and the length of symbolic links' targets. */
+/** Total size of regular files (counting hard links once) plus the length of symlink targets. */
 export function treeBytes(tree: LayerNode): number {
   const seen = new Set<LayerNode>();
   let bytes = 0;
@@ -78,7 +79,7 @@ export function treeBytes(tree: LayerNode): number {
   return bytes;
 }
 
-/** An image with its configuration's text and the id that follows from it. */
+/** Adds an image's config text and the ID derived from it. */
 export function sealImage(image: Omit<Image, 'id' | 'configText'>): Image {
   const configText = configTextOf(image);
   return deepFreeze({ ...image, id: digestOf(configText), configText });

@@ -1,7 +1,7 @@
 /**
- * A layer's tree out of the entries of its archive (moby pkg/archive `Unpack` with the overlay whiteout
- * format). Stricter than moby, which relies on a chroot: whatever would leave the layer, go through a
- * symbolic link, or make a device that no image needs is refused before anything is changed.
+ * Unpacking of archive entries into a layer tree (moby pkg/archive `Unpack` with the overlay whiteout
+ * format). Stricter than moby, which relies on a chroot: entries that would escape the layer, go through a
+ * symlink, or create a device that no image needs are rejected before anything is changed.
  */
 import { encodeUtf8, descend, down, type Descent } from '../../lib/base';
 import type { LayerNode } from './layer';
@@ -9,7 +9,7 @@ import { ArchiveError, type ReadEntry } from '../../lib/go-compat';
 
 const WHITEOUT = '.wh.';
 const OPAQUE = '.wh..wh..opq';
-/** null, zero, full, random, urandom; tty, console, ptmx; what base images bring. */
+/** The devices that base images include: null, zero, full, random, urandom; tty, console, ptmx. */
 const HARMLESS_DEVICES: ReadonlySet<string> = new Set(
   ['1:3', '1:5', '1:7', '1:8', '1:9', '5:0', '5:1', '5:2'].concat(['0:0', '10:229', '10:200']),
 );
@@ -31,13 +31,13 @@ export function unpackLayer(entries: readonly ReadEntry[]): LayerNode {
   return descend(seal(root, new Map()));
 }
 
-/** Bytes of a path, and of a name in it, that Linux takes. */
+/** Linux's maximum length in bytes of a path, and of one path component. */
 const PATH_MAX = 4096;
 const NAME_MAX = 255;
 
 /**
- * Refuses a name that no file can have, as `mkdir` and `open` do while docker unpacks. It also bounds how
- * deep a tree of folders can be, for all that recurses over one.
+ * Rejects a name that is too long, as `mkdir` and `open` do when Docker unpacks. This also bounds the tree's
+ * depth for all code that recurses over it.
  */
 export function refuseLongName({ name, type }: Pick<ReadEntry, 'name' | 'type'>): void {
   const path = `/${name.replace(/^\/+|\/+$/g, '')}`;
@@ -47,7 +47,7 @@ export function refuseLongName({ name, type }: Pick<ReadEntry, 'name' | 'type'>)
   throw new ArchiveError(`${type === 'dir' ? 'mkdir' : 'open'} ${path}: file name too long`);
 }
 
-/** Components of a name; leaving the layer is refused. */
+/** Splits a name into components. Rejects paths that escape the layer. */
 export function safePath(name: string): string[] {
   const parts: string[] = [];
   for (const part of name.split('/')) {
@@ -73,7 +73,7 @@ function place(root: Open, entry: ReadEntry): void {
     parent.opaque = true;
     return;
   }
-  // Marks of aufs that no layer of this engine has.
+  // aufs metadata entries, which this engine's layers never contain.
   if (name.startsWith('.wh..wh.')) return;
   if (name.startsWith(WHITEOUT)) {
     const hidden = name.slice(WHITEOUT.length);
@@ -94,7 +94,7 @@ function place(root: Open, entry: ReadEntry): void {
   parent.children!.set(name, made);
 }
 
-/** The directory of a name, made where it is missing (root, 0755). */
+/** Returns an entry's parent directory, creating it if needed (root, 0755). */
 function folderAt(root: Open, parts: readonly string[], entry: ReadEntry): Open {
   let at = root;
   for (const part of parts) {
@@ -128,7 +128,7 @@ function linked(root: Open, entry: ReadEntry): Open {
     throw new ArchiveError(`link /${entry.linkname} ${path}: no such file or directory`);
   if (at.children)
     throw new ArchiveError(`link /${entry.linkname} ${path}: operation not permitted`);
-  // Its own owner and mode are applied to the file that both names are.
+  // The link entry's owner and mode apply to the file that both names share.
   Object.assign(at.node, attributesOf(entry));
   at.nlink++;
   return at;

@@ -1,18 +1,18 @@
 /**
- * The processes of the Docker engine as `ps` shows them: dockerd, containerd, a containerd-shim for each
- * container, a docker-proxy for each published port. What they do is done by the engine's own code; these
- * stand in the process table, and who kills one takes its work away.
+ * The Docker engine's processes as `ps` shows them: dockerd, containerd, a containerd-shim per container, and
+ * a docker-proxy per published port. The engine's own code does their work. These only occupy the process
+ * table, but killing one stops the work it represents.
  */
 import { sys, SysError, type ProcessStart, type Sys } from '../../linux/kernel';
 
 export const BACKGROUND_PROGRAM = 'engine-process';
 
-/** What runc says in a container whose command the kernel would not run. */
+/** runc's error output in a container whose command the kernel refused to execute. */
 export interface LastWords {
   readonly lastWords: string;
 }
 
-/** Waits for ever, or ends with its last words. */
+/** Waits forever, or prints its final message and exits. */
 export function* background({ image }: ProcessStart): Sys<number> {
   if (image !== undefined) {
     yield* sys.write(2, (image as LastWords).lastWords);

@@ -1,4 +1,4 @@
-/** Starts and ends the engine's own processes (programs/background.ts). */
+/** Starting and stopping of the engine's own processes (programs/background.ts). */
 import {
   attempt,
   SysError,
@@ -31,7 +31,7 @@ export function endBackground(kernel: Kernel, pid: number | undefined): void {
   if (pid !== undefined) kernel.signal(pid, 'KILL');
 }
 
-/** A container's first process below its containerd-shim, which process 1 has taken over. */
+/** Starts a container's main process under its containerd-shim, which is reparented to PID 1. */
 export function startWithShim(
   kernel: Kernel,
   containerId: string,
@@ -48,13 +48,13 @@ export function startWithShim(
   }
 }
 
-/** What execve(2) says of a file that is there and may be run. */
+/** Errors that execve(2) can return for a file that exists and is executable. */
 const EXEC_REFUSALS: readonly Errno[] = ['ENOENT', 'ENOEXEC', 'ELOOP', 'E2BIG'];
 
 /**
- * runc tells the daemon that all is well just before it becomes the command. If the kernel then refuses
- * (no `#!`, an interpreter that is missing), the container has started, and it ends with runc's words in
- * its log (`standard_init_linux.go`).
+ * runc reports success to the daemon just before it execs the command. If the exec then fails (no `#!`, or a
+ * missing interpreter), the container counts as started and exits with runc's error in its log
+ * (`standard_init_linux.go`).
  */
 export function startAsRunc(kernel: Kernel, options: StartOptions): number {
   const { path = '', ...others } = options;

@@ -1,4 +1,4 @@
-/** What real clients send beside what they must, and what the daemon makes of it. */
+/** Tests of the optional things that real clients send, and how the daemon handles them. */
 import { describe, expect, it } from 'vitest';
 import { sys, type Program } from '../../linux/kernel';
 import { TestMachine } from './testdata/test-machine';
@@ -9,7 +9,7 @@ function pulled(): TestMachine {
   return machine;
 }
 
-it('takes what docker 28 calls the default network for the bridge', () => {
+it('treats docker 28\'s "default" network as the bridge', () => {
   const machine = pulled();
   const networking = { EndpointsConfig: { default: { Aliases: null } } };
   const body = {
@@ -24,7 +24,7 @@ it('takes what docker 28 calls the default network for the bridge', () => {
   expect(Object.keys(net.Networks)).toEqual(['bridge']);
 });
 
-it('wants settings of the container itself', () => {
+it('requires a container config', () => {
   const message = 'Config cannot be empty in order to create a container';
   for (const body of [null, {}, { HostConfig: { AutoRemove: true } }, { Memory: 0 }])
     expect(pulled().json('POST', '/containers/create', body)).toEqual({
@@ -33,7 +33,7 @@ it('wants settings of the container itself', () => {
     });
 });
 
-it('builds with parameters that are null', () => {
+it('builds with null parameters', () => {
   const parameters = ['ulimits', 'buildargs', 'labels', 'cachefrom'].map((name) => `${name}=null`);
   const answer = pulled().call('POST', `/build?${parameters.join('&')}`);
   expect(answer.text).toContain('Cannot locate specified Dockerfile: Dockerfile');
@@ -48,8 +48,8 @@ it('copies out of a container whose first start failed', () => {
   expect(answer.head?.status).toBe(200);
 });
 
-describe('a terminal is resized', () => {
-  /** A container that runs, and an exec in it that has not been started. */
+describe('terminal resize', () => {
+  /** Creates a running container with an exec that has not been started. */
   function withExec(command: string): { machine: TestMachine; exec: string } {
     const machine = pulled();
     machine.json('POST', '/containers/create?name=web', { Image: 'nginx:1.12' });
@@ -58,7 +58,7 @@ describe('a terminal is resized', () => {
     return { machine, exec: `/exec/${(value as { Id: string }).Id}` };
   }
 
-  it('once the process of the exec runs', () => {
+  it("waits until the exec's process is running", () => {
     const { machine, exec } = withExec('nginx');
     const early = machine.open('POST', `${exec}/resize?h=30&w=100`);
     machine.run(2_000_000);
@@ -69,14 +69,14 @@ describe('a terminal is resized', () => {
     expect([early.head?.status, next.head?.status]).toEqual([200, 200]);
   });
 
-  it('but not for longer than ten seconds', () => {
+  it('waits no longer than ten seconds', () => {
     const { machine, exec } = withExec('nginx');
     const answer = machine.json('POST', `${exec}/resize?h=30&w=100`);
     const message = 'timeout waiting for exec session ready';
     expect(answer).toEqual({ status: 500, value: { message } });
   });
 
-  it('and not where the process could not be started, or the container is gone', () => {
+  it('does not wait if the process failed to start or the container is gone', () => {
     const { machine, exec } = withExec('nosuch');
     machine.call('POST', `${exec}/start`, { Detach: true });
     expect(machine.call('POST', `${exec}/resize?h=30&w=100`).head?.status).toBe(404);
@@ -86,7 +86,7 @@ describe('a terminal is resized', () => {
   });
 });
 
-it('ends the output at a terminal with the input, as a client closes it that detaches', () => {
+it('ends TTY output when input closes, as it does when a client detaches', () => {
   const machine = pulled();
   const shared = { Image: 'nginx:1.12', OpenStdin: true };
   for (const [name, Tty, ends] of [
@@ -142,7 +142,7 @@ describe('the start request of an exec decides the framing', () => {
   it.each([
     [true, false, true],
     [false, true, false],
-  ])('but detach keys follow the create request: %s, %s', (created, started, detaches) => {
+  ])('detach keys follow the create request: %s, %s', (created, started, detaches) => {
     const { machine, exec } = createExec({ Cmd: ['sleep'], Tty: created, AttachStdin: true });
     const answer = machine.open('POST', `${exec}/start`, { Tty: started });
     machine.run(1_000_000);

@@ -36,7 +36,7 @@ const RIGHT =
 const ADJECTIVES = LEFT.split(' ');
 const SURNAMES = RIGHT.split(' ');
 
-/** A name; with `retry`, one that also has a digit at its end. */
+/** Generates a name. With `retry`, a digit is appended. */
 export function randomContainerName(random: RandomStream, retry: boolean): string {
   const name = `${random.pick(ADJECTIVES)}_${random.pick(SURNAMES)}`;
   // Steve Wozniak is not boring.

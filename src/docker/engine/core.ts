@@ -1,6 +1,6 @@
 /**
- * What the engine's parts share: the machine that they run on, what is on its disk, and who else is
- * there. One object a boot; the disk outlives it.
+ * State shared by the engine's components: the host they run on, its disk contents, and references to each
+ * other. There is one object per boot; the disk outlives it.
  */
 import {
   encodeUtf8,
@@ -44,15 +44,15 @@ import type { Plugin } from './plugins/plugin';
 import type { Dialler } from './registry/http-exchange';
 import { VolumeStore, Volumes } from './volumes/volumes';
 
-/** What of the engine survives a loss of power (/var/lib/docker, without files). */
+/** The engine state that survives a power loss (/var/lib/docker, without files). */
 export class EngineDisk {
-  /** What each storage driver has; the daemon sees only what its own one has. */
+  /** Images and containers per storage driver. The daemon sees only those of its own driver. */
   private readonly layered = { images: new ImageStore(), containers: new Map<string, Container>() };
   private readonly snapshots = {
     images: new ImageStore(true),
     containers: new Map<string, Container>(),
   };
-  /** The images are containerd's. */
+  /** True if the containerd image store is in use. */
   usesSnapshots = false;
 
   private get own() {
@@ -72,37 +72,40 @@ export class EngineDisk {
   readonly buildCache = new BuildCache();
   readonly buildMemory = new BuildMemory();
   engineId = '';
-  /** What all machines know of the Hub: it is no part of this one, but reached without asking. */
+  /**
+   * Docker Hub contents, which all nodes know. They are not part of this node, but are accessed without a
+   * request.
+   */
   readonly hub = new HubContents();
 }
 
-/** The swarm part's share of the engine's answers; node/ fills it in. */
+/** The swarm's contribution to the engine's responses; node/ provides it. */
 export interface SwarmFace {
   /** `Swarm` of `GET /info`. */
   status(): SystemInfo['Swarm'];
 }
 
-/** Finds the network namespaces that the network part made (kernel/net's stack). */
+/** Finds the network namespaces that the network component created (kernel/net's stack). */
 export interface NamespaceFinder {
   namespaceOf(id: number): NetworkNamespace | undefined;
 }
 
-/** Keeps what is published there and tells all machines of it. */
+/** The world outside the node, which stores published records and distributes them to all nodes. */
 export interface OutsideWorld {
   publish(record: unknown): void;
 }
 
 export interface EngineOptions {
-  /** Host name of the machine. */
+  /** The node's hostname. */
   readonly name: string;
   readonly hub: HubName;
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
-  /** The network part is made with what it needs of the engine. */
+  /** Creates the network component, given its dependencies on the engine. */
   readonly makeNetworks: (directory: ContainerDirectory, events: NetworkEventSink) => Networks;
   readonly swarm: SwarmFace | undefined;
   readonly outside?: OutsideWorld;
-  /** What `docker info` warns of. */
+  /** Warnings shown by `docker info`. */
   readonly warnings?: readonly string[];
 }
 
@@ -117,9 +120,9 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
   readonly engineVersion: string;
   readonly stack: NamespaceFinder & Dialler;
   readonly warnings: readonly string[];
-  /** Of daemon.json when the daemon started. */
+  /** From daemon.json, as read at daemon startup. */
   readonly insecureRegistries: readonly string[];
-  /** What clients build by that do not say it; '' where daemon.json has no `features.buildkit`. */
+  /** The default builder for clients that do not choose one; '' if daemon.json has no `features.buildkit`. */
   readonly builderVersion: '' | '1' | '2';
   readonly swarm: SwarmFace | undefined;
   readonly hub: Hub;
@@ -157,7 +160,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
       disk.engineId = newEngineId(this.ids, this.inRelease(ENGINE_ID) === 'uuid');
   }
 
-  /** What an engine of this version does. */
+  /** Returns the behavior of this engine's release. */
   inRelease<T>(difference: ByRelease<T>): T {
     return valueIn(releaseOf(this.engineVersion), difference);
   }
@@ -167,7 +170,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     return this.kernel.wallClock.now();
   }
 
-  /** Puts something on the Hub. */
+  /** Publishes a record to Docker Hub. */
   publish(record: HubRecord): void {
     this.disk.hub.take(record);
     this.outside?.publish(record);
@@ -175,7 +178,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
 
   // --- containers by reference
 
-  /** By full id, name, or the unique beginning of an id. */
+  /** Finds a container by full ID, name, or unique ID prefix. */
   container(reference: string): Container | ApiError {
     const { containers } = this.disk;
     if (reference === '') return { status: 400, message: 'invalid name or ID supplied: ""' };
@@ -209,7 +212,7 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     if (!container) return;
     container.hostsText = hosts;
     container.resolvConfText = resolvConf ?? container.resolvConfText;
-    // A full disk: the engine logs it and goes on.
+    // If the disk is full, the engine logs the error and continues.
     attempt(() => {
       writeContainerFile(this.kernel, containerId, 'hosts', hosts);
       writeContainerFile(this.kernel, containerId, 'resolv.conf', container.resolvConfText);
@@ -220,7 +223,10 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     this.events.publish('network', action, networkId, attributes);
   }
 
-  /** A container's volumes come and go: with its process, and for each copy (`setupMounts`). */
+  /**
+   * Emits mount or unmount events for a container's volumes, which happens when its process starts or exits
+   * and for each copy (`setupMounts`).
+   */
   volumeEvents(container: Container, action: 'mount' | 'unmount'): void {
     for (const { kind, source, point } of container.mounts) {
       if (kind !== 'volume') continue;
@@ -234,14 +240,14 @@ export class EngineCore implements ContainerDirectory, NetworkEventSink, Registr
     }
   }
 
-  /** A container's event, with its own attributes first. */
+  /** Emits a container event, with the container's own attributes first. */
   containerEvent(container: Container, action: string, more: Record<string, string> = {}): void {
     const attributes = { ...container.attributes(), ...more };
     this.events.publish('container', action, container.id, attributes);
   }
 }
 
-/** Folder of a container's own files on the machine. */
+/** The host directory for a container's own files. */
 export function containerFolder(id: string): string {
   return `/var/lib/docker/containers/${id}`;
 }
@@ -254,17 +260,17 @@ export function writeContainerFile(kernel: Kernel, id: string, name: string, tex
   const owner = { uid: 0, gid: 0 };
   const file =
     dir.fs.lookup(dir, name) ?? dir.fs.create(dir, name, { type: 'file', mode: 0o644, ...owner });
-  // Written in place: the containers have the file bind mounted.
+  // Write in place, because containers have the file bind-mounted.
   dir.fs.truncate(file, 0);
   dir.fs.write(file, 0, encodeUtf8(text));
 }
 
-/** Told of the end of something that takes time. */
+/** Notified when an asynchronous operation finishes. */
 export interface Completion {
   done(error: ApiError | undefined): void;
 }
 
-/** Answers a call with a status of its own, or with the error. */
+/** Responds to a call with the given status, or with the error. */
 export class AnswerEmpty implements Completion {
   constructor(
     private readonly call: ApiCall,

@@ -1,4 +1,7 @@
-/** What /var/lib/docker has besides the files that the engine writes (moby `daemon/daemon.go: NewDaemon`). */
+/**
+ * The contents of /var/lib/docker other than the files that the engine writes (moby `daemon/daemon.go:
+ * NewDaemon`).
+ */
 import type { Kernel } from '../../linux/kernel';
 
 const FOLDERS: readonly (readonly [string, number])[] = [

@@ -1,4 +1,4 @@
-/** Whole exchanges with one engine: pull, create, start, answer requests, logs, stop, remove. */
+/** End-to-end tests with one engine: pull, create, start, serve requests, logs, stop, remove. */
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, deepClone } from '../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
@@ -39,7 +39,7 @@ function create(machine: TestMachine, name: string, body: unknown): string {
   return (value as { Id: string }).Id;
 }
 
-/** Runs a program on the machine itself and answers what it wrote. */
+/** Runs a program on the host itself and returns its output. */
 function onHost(machine: TestMachine, argv: readonly string[]): string {
   const out = { text: '' };
   const listener = {
@@ -84,7 +84,7 @@ describe('nginx in a container', () => {
     expect(machine.call('DELETE', '/containers/web').head?.status).toBe(204);
   });
 
-  it('goes on in a clone', () => {
+  it('keeps running in a clone', () => {
     const machine = pulled('nginx', '1.12');
     create(machine, 'web', { Image: 'nginx:1.12' });
     machine.call('POST', '/containers/web/start');
@@ -100,7 +100,7 @@ describe('nginx in a container', () => {
 });
 
 describe('containers', () => {
-  it('restarts by policy with growing delays, and tells of exit codes', () => {
+  it('restarts by policy with growing delays, and reports exit codes', () => {
     const machine = pulled('ubuntu', 'latest');
     create(machine, 'crash', {
       Image: 'ubuntu',
@@ -127,7 +127,7 @@ describe('containers', () => {
     expect(value).toMatchObject({ State: { ExitCode: 137 } });
   });
 
-  it('says what cannot be run', () => {
+  it('reports commands that cannot be run', () => {
     const machine = pulled('ubuntu', 'latest');
     create(machine, 'nocmd', { Image: 'ubuntu', Cmd: ['nosuchcommand'] });
     expect(machine.json('POST', '/containers/nocmd/start')).toEqual({
@@ -140,7 +140,7 @@ describe('containers', () => {
     });
   });
 
-  it('runs hello-world to its end', () => {
+  it('runs hello-world to completion', () => {
     const machine = pulled('hello-world', 'latest', 'stand-in');
     const id = create(machine, 'hello', { Image: 'hello-world' });
     const wait = machine.open('POST', `/containers/${id}/wait?condition=next-exit`);
@@ -154,7 +154,7 @@ describe('containers', () => {
 });
 
 describe('images', () => {
-  it('removes what it pulled, names first', () => {
+  it('removes a pulled image, untagging it first', () => {
     const machine = pulled('alpine', '3.18', 'stand-in');
     const { value } = machine.json('GET', '/images/json');
     const [image] = value as { Id: string; RepoDigests: string[]; Size: number }[];
@@ -171,7 +171,7 @@ describe('images', () => {
     ]);
   });
 
-  it('refuses what the Hub does not have', () => {
+  it('rejects an image that Docker Hub does not have', () => {
     const machine = new TestMachine('real');
     expect(machine.json('POST', '/images/create?fromImage=nosuchrepo&tag=1')).toEqual({
       status: 404,

@@ -1,6 +1,6 @@
 /**
- * The engine of one machine, as node/ holds it: answers its part of the Engine API, shows itself to the
- * page, boots and goes down. Models dockerd's `daemon.Daemon`, without its swarm part.
+ * One node's engine, as node/ holds it. It serves its part of the Engine API, reports its state to the UI,
+ * boots and shuts down. Models dockerd's `daemon.Daemon` without the swarm part.
  */
 import { MILLISECOND_US, type Runtime, type Wakeable } from '../../lib/base';
 import {
@@ -36,9 +36,9 @@ import type { EngineParts } from './parts';
 import { PLUGIN_ROUTES } from './plugins/routes';
 import { VOLUME_ROUTES } from './volumes/routes';
 
-/** From the request to the answer of a create: layer, records. */
+/** Time from a create request to its response, for the layer and records. */
 const CREATE_US = 35 * MILLISECOND_US;
-/** Exit code of what ran when the machine lost power. */
+/** Exit code of containers that were running when the node lost power. */
 const LOST_EXIT_CODE = 255;
 
 export interface EngineScreen {
@@ -68,7 +68,9 @@ export class Engine implements EngineParts, Wakeable {
     this.lifecycle.monitor = new HealthMonitor(this.lifecycle, this.execs);
   }
 
-  /** Answers the call, now or later, if it is one of the engine's; false leaves it untouched. */
+  /**
+   * Handles the call, now or later, if it is for the engine. Otherwise returns false and leaves it untouched.
+   */
   handle(call: ApiCall): boolean {
     return (
       dispatch(ARCHIVE_ROUTES, this.core, call) ||
@@ -94,7 +96,7 @@ export class Engine implements EngineParts, Wakeable {
     call.json(status, value);
   }
 
-  /** Reads only. */
+  /** Read-only. */
   observe(): EngineScreen {
     const { core } = this;
     return {
@@ -105,7 +107,7 @@ export class Engine implements EngineParts, Wakeable {
     };
   }
 
-  /** The daemon has come up on what is on its disk. */
+  /** Starts the daemon from the state on its disk. */
   boot(): void {
     makeEngineFolders(this.core.kernel);
     showOverlayTree(this.core.kernel, this.core.disk);
@@ -114,7 +116,7 @@ export class Engine implements EngineParts, Wakeable {
     this.lifecycle.boot();
   }
 
-  /** Records of before: whatever ran is gone, and so is who waited. */
+  /** Resets records from before the boot, whose processes and waiters are gone. */
   private forgetProcesses(): void {
     for (const container of this.core.disk.containers.values()) {
       if (container.isRunning) {
@@ -134,7 +136,7 @@ export class Engine implements EngineParts, Wakeable {
     }
   }
 
-  /** Faults that hit the engine; false for those of others. */
+  /** Handles faults that affect the engine. Returns false for other faults. */
   fault(fault: MachineFault): boolean {
     if (fault.kind === 'registry-down') {
       this.core.registry.down = fault.on;
@@ -153,7 +155,7 @@ export class Engine implements EngineParts, Wakeable {
     return true;
   }
 
-  /** Orderly end of the daemon: stops all containers, then calls back. */
+  /** Shuts the daemon down gracefully: stops all containers, then calls back. */
   shutdown(completion: Completion): void {
     this.lifecycle.shuttingDown = true;
     const running = [...this.core.disk.containers.values()].filter((c) => c.isRunning);
@@ -165,7 +167,7 @@ export class Engine implements EngineParts, Wakeable {
   }
 }
 
-/** Calls back when so many others have. */
+/** Calls back once a given number of operations have completed. */
 class Gathering implements Completion {
   private told = false;
   constructor(

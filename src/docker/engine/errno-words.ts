@@ -1,4 +1,4 @@
-/** What Go's `syscall.Errno` says: the words of strerror(3) without a capital. */
+/** Messages of Go's `syscall.Errno`: the strerror(3) text without the initial capital. */
 import { errnoText, type Errno } from '../../linux/kernel';
 
 export function errnoWords(errno: Errno): string {

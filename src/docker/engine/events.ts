@@ -29,13 +29,13 @@ export interface EngineEvent {
   readonly at: number;
 }
 
-/** How many past events are kept (`eventsLimit`). */
+/** Number of past events kept (`eventsLimit`). */
 const EVENTS_LIMIT = 256;
 
 export class Events {
   private past: EngineEvent[] = [];
   private readonly streams = new Set<EventStream>();
-  /** While an observer reads, who leaves no trace. */
+  /** Set while an observer is reading, so that it leaves no events. */
   silent = false;
 
   constructor(
@@ -74,7 +74,7 @@ export class Events {
     const filters = queryFilters(call);
     if (!isFilters(filters)) return call.fail({ status: 500, message: filters.message });
     call.begin(200, { 'Content-Type': 'application/json' });
-    // An end alone asks for all that is remembered, too.
+    // An end time on its own also replays all stored events.
     for (const event of since === undefined && until === undefined ? [] : this.past) {
       const within = event.at >= (since ?? 0) && (until === undefined || event.at <= until);
       if (within && matches(event, filters)) call.write(eventLine(event));
@@ -92,7 +92,7 @@ export class Events {
     this.runtime.cancelTimer(stream.timer);
   }
 
-  /** The daemon ends: all streams do. */
+  /** Ends all streams when the daemon shuts down. */
   shutdown(): void {
     for (const stream of [...this.streams]) stream.wake();
   }
@@ -124,7 +124,9 @@ function readTime(text: string | undefined): number | { readonly message: string
   return text === undefined || text === '' ? undefined : parseUnixTime(text);
 }
 
-/** An event as a line of the stream; image and container events repeat themselves at the top. */
+/**
+ * Formats an event as a stream line. Image and container events repeat their data in legacy top-level fields.
+ */
 function eventLine(event: EngineEvent): string {
   const old =
     event.type === 'container' || event.type === 'image'
@@ -146,7 +148,7 @@ function eventLine(event: EngineEvent): string {
   return `${JSON.stringify(value)}\n`;
 }
 
-/** Go writes maps in the order of their keys. */
+/** Go writes maps in key order. */
 function sorted(attributes: Labels): Labels {
   const keys = Object.keys(attributes).sort();
   return Object.fromEntries(keys.map((key) => [key, attributes[key]!]));
@@ -187,7 +189,7 @@ function matchesAction(event: EngineEvent, filters: Filters): boolean {
   );
 }
 
-/** Names are compared whatever the event is about: a service's filter shows its containers too. */
+/** Names are compared regardless of event type, so a service filter also matches the service's containers. */
 function matchesObject(event: EngineEvent, filters: Filters, type: string): boolean {
   if (!hasFilter(filters, type)) return true;
   const name = event.attributes['name'] ?? '';

@@ -1,6 +1,6 @@
 /**
- * Settings as Go's encoder writes them: fields in the order of the struct, maps sorted, and what is
- * marked `omitempty` left out where it is empty (moby `api/types/container`).
+ * Config serialization that matches Go's JSON encoder: fields in struct order, map keys sorted, and empty
+ * `omitempty` fields omitted (moby `api/types/container`).
  */
 import type { ContainerConfig } from '../content';
 import type { HostConfig } from './containers/host-config';
@@ -20,7 +20,7 @@ const HOST_FIELDS =
   'DeviceRequests KernelMemory KernelMemoryTCP MemoryReservation MemorySwap MemorySwappiness ' +
   'OomKillDisable PidsLimit Ulimits CpuCount CpuPercent IOMaximumIOps IOMaximumBandwidth Mounts? ' +
   'MaskedPaths ReadonlyPaths Init?';
-/** Their members are Go maps. */
+/** Fields whose values are Go maps. */
 const MAPS = [
   'Labels',
   'ExposedPorts',
@@ -31,7 +31,7 @@ const MAPS = [
   'StorageOpt',
 ];
 
-/** Our own answers are no deeper. */
+/** Our own responses never nest deeper than this. */
 const DEPTH_MAX = 20;
 
 type Data = Readonly<Record<string, unknown>>;
@@ -42,7 +42,7 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(keys.map((key) => [key, (value as Data)[key]]));
 }
 
-/** What went through Go's maps: all keys in their order, at every depth. */
+/** Sorts keys at every depth, as if the value had passed through Go maps. */
 export function sortedDeeply(value: unknown, depth = 0): unknown {
   if (typeof value !== 'object' || value === null || depth > DEPTH_MAX) return value;
   if (Array.isArray(value)) return value.map((item) => sortedDeeply(item, depth + 1));
@@ -68,12 +68,14 @@ function ordered(data: Data, fields: string, keep: readonly string[]): Record<st
   return result;
 }
 
-/** Pointers are kept although what they point to is zero. */
+/** Pointer fields are kept even when they point to a zero value. */
 export function orderedConfig(config: ContainerConfig): Record<string, unknown> {
   return ordered(config as unknown as Data, CONFIG_FIELDS, ['StopTimeout']);
 }
 
-/** Of an image's settings those that the OCI knows, empty ones left to `defaults`, sorted as a Go map. */
+/**
+ * Image config fields defined by OCI. Empty ones fall back to `defaults`; the result is sorted like a Go map.
+ */
 const OCI_FIELDS =
   'User ExposedPorts Env Entrypoint Cmd Volumes WorkingDir Labels StopSignal ArgsEscaped Healthcheck ' +
   'OnBuild Shell';

@@ -1,17 +1,17 @@
-/** Random identifiers of the engine, from a stream of their own. */
+/** Random engine IDs, drawn from a dedicated random stream. */
 import type { RandomStream } from '../../lib/base';
 
-/** 64 hexadecimal digits: containers, execs (moby `stringid.GenerateRandomID`). */
+/** 64 hex digits, used for containers and execs (moby `stringid.GenerateRandomID`). */
 export function newId(random: RandomStream): string {
   let text = '';
   for (const byte of random.bytes(32)) text += byte.toString(16).padStart(2, '0');
-  // An id whose first twelve digits are all decimal is refused, as host names must not look like it.
+  // Retry if the first twelve digits are all decimal, because a hostname must not look like a number.
   return /^[0-9]{12}/.test(text) ? newId(random) : text;
 }
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** The engine's own id: twelve groups of four (libtrust key fingerprint). */
+/** The engine ID: twelve groups of four characters (libtrust key fingerprint). */
 export function newEngineId(random: RandomStream, isUuid: boolean): string {
   if (isUuid) {
     const hex = newId(random).slice(0, 32);

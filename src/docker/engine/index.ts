@@ -1,4 +1,4 @@
-/** The one door of the engine. */
+/** The engine's only public entry point. */
 export { Engine, type EngineScreen } from './engine';
 export {
   EngineDisk,

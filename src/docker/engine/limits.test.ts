@@ -1,4 +1,4 @@
-/** What Linux and the engine refuse: files that are no programs, long arguments, too many layers. */
+/** Limits enforced by Linux and the engine: non-executable files, long arguments and too many layers. */
 import { expect, it } from 'vitest';
 import { encodeUtf8 } from '../../lib/base';
 import { writeTar } from '../content';
@@ -6,7 +6,9 @@ import { TestMachine } from './testdata/test-machine';
 
 const own = { type: 'file', uid: 0, gid: 0, mtimeSeconds: 0 } as const;
 
-/** Status of the start, the log and the exit code of a container that has the file as `/t.sh`. */
+/**
+ * Runs a container with the script as `/t.sh`. Returns the start request's status, the log and the exit code.
+ */
 function run(script: string, config: object = {}): readonly [number | undefined, string, unknown] {
   const machine = new TestMachine('real');
   machine.call('POST', '/images/create?fromImage=alpine&tag=latest');
@@ -16,13 +18,13 @@ function run(script: string, config: object = {}): readonly [number | undefined,
   machine.call('PUT', '/containers/c1/archive?path=/', writeTar([file]));
   const started = machine.call('POST', '/containers/c1/start').head?.status;
   machine.run(1_000_000);
-  // The head of the frame is no text.
+  // Skip the binary frame header.
   const log = machine.call('GET', '/containers/c1/logs?stderr=1').text.slice(8);
   const { value } = machine.json('GET', '/containers/c1/json');
   return [started, log, (value as { State: { ExitCode: number } }).State.ExitCode];
 }
 
-it('starts a container whose command the kernel then refuses', () => {
+it('starts a container whose command the kernel then rejects', () => {
   const missing = 'exec /t.sh: no such file or directory\n';
   const format = 'exec /t.sh: exec format error\n';
   expect(run('#!/bin/sh\r\necho hi\r\n')).toEqual([204, missing, 1]);
@@ -30,14 +32,14 @@ it('starts a container whose command the kernel then refuses', () => {
   expect(run('\ufeff#!/bin/sh\necho hi\n')).toEqual([204, format, 1]);
 });
 
-it('takes no argument of 128 KiB', () => {
+it('rejects an argument of 128 KiB', () => {
   const variable = (bytes: number) => ({ Env: [`A=${'x'.repeat(bytes - 3)}`] });
   const long = 'exec /t.sh: argument list too long\n';
   expect(run('#!/bin/true\n', variable(131_073))).toEqual([204, long, 1]);
   expect(run('#!/bin/true\n', variable(131_072))[1]).not.toBe(long);
 });
 
-it('stacks 125 layers and no more', () => {
+it('allows at most 125 layers', () => {
   const machine = new TestMachine('real');
   const build = (steps: number) => {
     const lines = Array.from({ length: steps }, (_, i) => `COPY Dockerfile /f${i}\n`).join('');

@@ -1,8 +1,8 @@
 /**
- * What /var/lib/docker/overlay2 shows to who looks there (moby `daemon/graphdriver/overlay2`): a folder for each
- * layer of an image and each container, with what is in that layer alone, and short links to them.
+ * The contents of /var/lib/docker/overlay2 (moby `daemon/graphdriver/overlay2`): a directory for each image
+ * layer and each container, holding only that layer's files, plus short links to those directories.
  *
- * Differs: it is made when it is read, and nothing can be changed in it.
+ * Difference from Docker: the tree is generated on access and is read-only.
  */
 import { NO_BYTES, encodeUtf8 } from '../../lib/base';
 import {
@@ -25,7 +25,7 @@ import { UnionInode, UpperNode } from './files/union-inode';
 const FOLDER = '/var/lib/docker/overlay2';
 const DIR_BYTES = 4096;
 
-/** Made for this tree. */
+/** A node generated for this tree. */
 class Made {
   constructor(
     readonly type: 'dir' | 'file' | 'symlink',
@@ -34,7 +34,9 @@ class Made {
     readonly inside: ReadonlyMap<string, Shown> = new Map(),
   ) {}
 }
-/** Of a layer, of what a container has written, or as it shows in a running container. */
+/**
+ * A generated node, or one from a layer, a container's upper directory, or a running container's merged view.
+ */
 type Shown = Made | LayerNode | UpperNode | UnionInode;
 class Seen {
   readonly known = new Map<string, Node>();
@@ -74,7 +76,7 @@ class OverlaySource implements TreeSource<Seen> {
     );
   }
 
-  /** All that the driver keeps; where containerd has the images, nothing. */
+  /** All of the driver's directories; empty with the containerd image store. */
   private folders(): ReadonlyMap<string, Shown> {
     const { images, containers, usesSnapshots } = this.disk;
     const all = new Map<string, Shown>();
@@ -135,7 +137,7 @@ class OverlaySource implements TreeSource<Seen> {
       return { mode: shown.mode, uid: 0, gid: 0, size: isDir ? DIR_BYTES : shown.text.length };
     const { mode, uid, gid, mtimeUs } = shown instanceof UnionInode ? shown.top : shown;
     const size = isDir ? DIR_BYTES : this.bytes(node).length;
-    // A deleted name is a device of the numbers 0, 0.
+    // A whiteout is a device with numbers 0, 0.
     return isDeleted(shown) ? { mode: 0, uid: 0, gid: 0 } : { mode, uid, gid, mtimeUs, size };
   }
 
@@ -160,11 +162,11 @@ const isDeleted = (shown: Shown): boolean =>
 
 const typeOf = (shown: Shown): FileType => (isDeleted(shown) ? 'char' : shown.type);
 
-/** Made ones are made anew each time. */
+/** Generated nodes are recreated on every access. */
 const isSame = (a: Shown, b: Shown): boolean =>
   a === b || (a instanceof Made && b instanceof Made && a.type === b.type && a.type === 'dir');
 
-/** Once a machine has started. */
+/** Mounts the tree after a node has booted. */
 export function showOverlayTree(kernel: Kernel, disk: EngineDisk): void {
   const { mnt } = kernel.namespaces;
   if (mnt.isMountPoint(kernel.find(FOLDER))) return;

@@ -1,4 +1,4 @@
-/** The parts of one engine, as the routes of its API know them; `engine.ts` puts them together. */
+/** The components of one engine as its API routes see them; `engine.ts` assembles them. */
 import type { ApiCall } from '../../api';
 import type { BuildKit } from './build/buildkit/buildkit';
 import type { Execs } from './containers/exec';
@@ -10,6 +10,6 @@ export interface EngineParts {
   readonly lifecycle: Lifecycle;
   readonly execs: Execs;
   readonly buildKit: BuildKit;
-  /** Takes the time that the daemon's own work takes. */
+  /** Responds after a delay that models the daemon's processing time. */
   answerLater(call: ApiCall, status: number, value: unknown): void;
 }

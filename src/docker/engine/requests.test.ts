@@ -1,6 +1,7 @@
 /**
- * No request can meet a fault of ours: every route, with references to things in every state, odd
- * parameters, bodies that fit Go's types or do not, two requests at once and clients that hang up.
+ * Checks that no request triggers a simulator bug. Covers every route with references to objects in every
+ * state, odd parameters, bodies that do or don't match Go's types, two concurrent requests, and clients that
+ * disconnect.
  */
 import { expect, it, vi } from 'vitest';
 import type { ApiCall, Route, Router } from '../../api';
@@ -12,7 +13,7 @@ const asked = vi.hoisted((): Asked => ({
   shape: undefined,
 }));
 
-/** Handlers get the contract as it is, and are listened to when they use it. */
+/** Handlers get the real API contract, instrumented to record how they use it. */
 vi.mock('../../api', async (original) => {
   const api = await original<typeof import('../../api')>();
   class ListeningMap extends Map<string, string> {
@@ -49,15 +50,15 @@ function lineOf({ method, pattern }: Route<unknown>): string {
   return `${method} ${path.replace(/\\(.)/g, '$1')}`;
 }
 
-/** One of so many bodies is sent: all of them take minutes. */
+/** Only every nth body is sent, because sending all of them takes minutes. */
 const EVERY = 50;
 
-it('answers whatever is sent to any route without a fault', () => {
+it('handles any request to any route without an internal error', () => {
   const walk = new RequestWalk(asked);
   const { routes } = walk;
   expect(routes.length).toBeGreaterThan(100);
   for (const line of routes) walk.route(line, EVERY);
   expect(walk.complaints).toEqual([]);
-  // Most of them got further than to a refusal.
+  // Most requests were accepted rather than rejected outright.
   expect(walk.accepted).toBeGreaterThan(1000);
 });

@@ -1,7 +1,7 @@
 /**
- * How the catalogues of the simulated Hub are written down, and how an image comes of it: each step is
- * one line of `docker history`, with a layer where the instruction made one. Ids and digests are true
- * SHA-256 over the layers, config and manifest that we make.
+ * The catalog format of the simulated Hub, and the code that builds an image from an entry. Each step is one
+ * line of `docker history`, with a layer if the instruction created one. IDs and digests are real SHA-256
+ * hashes of the layers, config and manifest that we generate.
  */
 import { deepFreeze, encodeUtf8 } from '../../lib/base';
 import {
@@ -24,10 +24,10 @@ import {
 export interface CatalogueStep {
   readonly createdBy: string;
   readonly comment?: string;
-  /** RFC 3339, where it differs from the image's. */
+  /** Creation time in RFC 3339, if it differs from the image's. */
   readonly created?: string;
   readonly layer?: {
-    /** Unpacked, as `docker history` shows it. */
+    /** Unpacked size, as `docker history` shows it. */
     readonly size: number;
     /** Compressed. */
     readonly blobSize: number;
@@ -44,13 +44,13 @@ export interface CatalogueImage {
   /** Oldest first. */
   readonly steps: readonly CatalogueStep[];
   readonly dockerVersion?: string;
-  /** Of its last step, where a legacy build made it. */
+  /** The container of the last step, for images from the legacy builder. */
   readonly container?: string;
 }
 
 export type Catalogue = readonly CatalogueImage[];
 
-/** The image and its manifest, frozen. Costs hashing: callers keep the result. */
+/** Builds the image and its manifest, frozen. Hashing is expensive, so callers cache the result. */
 export function buildManifest(entry: CatalogueImage): Manifest {
   const layers = buildLayers(entry);
   const history: HistoryEntry[] = entry.steps.map((step) => ({
@@ -89,7 +89,7 @@ function buildLayers(entry: CatalogueImage): Layer[] {
   );
 }
 
-/** Images of one base have its layers in common, which need not be hashed for each. */
+/** Layer cache: images with the same base share its layers, which are hashed only once. */
 const BUILT = new WeakMap<object, Layer>();
 
 function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: string): Layer {
@@ -97,7 +97,7 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
   if (!layer) {
     const { size, blobSize } = facts;
     const sealed = sealLayer(facts.tree());
-    // Steps whose files are not shown are still blobs of their own in the registry.
+    // Steps whose files are not modeled still get distinct blobs in the registry.
     const statement = statementOf(size, createdBy);
     const { digest } = blobOf({ ...sealed, size, blobSize, statement });
     layer = { ...sealed, size, blobDigest: digest, blobSize, statement };
@@ -106,7 +106,7 @@ function builtLayer(facts: NonNullable<CatalogueStep['layer']>, createdBy: strin
   return layer;
 }
 
-/** The image of a legacy build keeps the container of its last step; BuildKit's has none. */
+/** An image from the legacy builder keeps the container config of its last step; a BuildKit image has none. */
 function containerConfigOf(
   entry: CatalogueImage,
   config: ContainerConfig,
@@ -123,7 +123,7 @@ function containerConfigOf(
   };
 }
 
-/** The text of a manifest (schema 2), as the daemon writes it. */
+/** Serializes a manifest (schema 2) as the daemon does. */
 export function manifestText(image: Image): string {
   const layers = image.layers.map(blobOf).map((layer) => ({
     mediaType: 'application/vnd.docker.image.rootfs.diff.tar.gzip',

@@ -1,10 +1,10 @@
 /**
- * The simulated Hub, and the public registries beside it: what they answer for a repository and a tag or
- * digest. Data, chosen by the catalogue of the machine; a manifest is made when it is first asked for and
- * kept, as it never changes.
+ * The simulated Hub and other public registries: their responses for a repository and a tag or digest. This
+ * is static data, selected by the node's catalog. A manifest is built on first request and cached, since it
+ * never changes.
  *
- * Knowingly different: our digests are not those of the real images. So a tag with a digest that we do not
- * have stands for the image of that tag.
+ * Known difference: our digests don't match those of the real images, so a tag with an unknown digest
+ * resolves to that tag's image.
  */
 import { DEFAULT_DOMAIN, type ImageReference } from '../../api';
 import { buildManifest, type CatalogueImage } from './catalogue';
@@ -16,24 +16,27 @@ import { isPublicRegistry } from './registries';
 
 export type HubName = 'real' | 'stand-in';
 
-/** Why a registry has nothing to give. */
+/** The reason a registry can't serve an image. */
 export type HubRefusal = 'denied' | 'manifest-unknown';
 
-/** All in which one Hub differs from another. Frozen: machines share it with their copies. */
+/** Everything that differs between Hubs. Frozen, so that nodes share it with their clones. */
 export interface Hub {
-  /** Whether it also stands for the registry of that name. */
+  /** Whether this Hub also simulates the registry with that name. */
   readonly isRegistry: (domain: string) => boolean;
-  /** What it has in a repository: `library/nginx`, `quay.io/keycloak/keycloak`. */
+  /** The images in a repository such as `library/nginx` or `quay.io/keycloak/keycloak`. */
   readonly offersOf: (path: string) => readonly Offered[];
-  /** What else it has there. They take long to list, and are not made to see whether a digest is theirs. */
+  /**
+   * The repository's other, rule-generated images. They are slow to list, and are not built just to check a
+   * digest.
+   */
   readonly offersByRule: (path: string) => readonly Offered[];
-  /** Round trips to it and to its token server before the first line of a pull. */
+  /** Time for the round trips to the Hub and its token server before the first line of a pull. */
   readonly resolveUs: number;
-  /** What a search is refused with; everybody may search without it. */
+  /** The error message for searches; if unset, anyone can search. */
   readonly searchRefusal?: string;
-  /** Whether any good name and password make a new account. */
+  /** Whether logging in with any valid name and password creates an account. */
   readonly takesNewAccounts: boolean;
-  /** Whether plugins can be had from it. */
+  /** Whether the Hub serves plugins. */
   readonly hasPlugins: boolean;
 }
 
@@ -46,10 +49,10 @@ const PUBLIC_HUB: Hub = Object.freeze({
   hasPlugins: true,
 });
 
-/** Chosen once, when a machine is made. */
+/** Chosen once, when a node is created. */
 export const hubNamed = (name: HubName): Hub => (name === 'real' ? PUBLIC_HUB : RECORDED_HUB);
 
-/** Frozen values by their catalogue entry: the same on all machines. */
+/** Cache of frozen manifests by catalog entry, shared by all nodes. */
 const MANIFESTS = new WeakMap<CatalogueImage, Manifest>();
 
 function manifestOf(offer: Offered): Manifest {
@@ -62,7 +65,7 @@ function manifestOf(offer: Offered): Manifest {
   return manifest;
 }
 
-/** What there is under a reference (with a tag or a digest). */
+/** Finds the manifest for a reference (with a tag or a digest). */
 export function findManifest(hub: Hub, reference: ImageReference): Manifest | HubRefusal {
   if (!hub.isRegistry(reference.domain)) return 'denied';
   const repository = repositoryOf(reference);
@@ -72,7 +75,7 @@ export function findManifest(hub: Hub, reference: ImageReference): Manifest | Hu
   const isTagged = ({ tags }: Offered) => tags.includes(tag ?? 'latest');
   const tagged = offers.find(isTagged) ?? hub.offersByRule(repository).find(isTagged);
   if (digest === undefined) return tagged ? manifestOf(tagged) : 'manifest-unknown';
-  // The tag that a digest came of, first: to know a digest costs making the image.
+  // Try the tag that came with the digest first, because computing a digest requires building the image.
   for (const offer of tagged ? [tagged, ...offers] : offers)
     if (manifestOf(offer).digest === digest) return manifestOf(offer);
   if (tag === undefined || !tagged) return 'manifest-unknown';
@@ -82,12 +85,12 @@ export function findManifest(hub: Hub, reference: ImageReference): Manifest | Hu
 const repositoryOf = ({ domain, path }: ImageReference) =>
   domain === DEFAULT_DOMAIN ? path : `${domain}/${path}`;
 
-/** True for a repository of the Hub's own. */
+/** True for a repository in the Hub's built-in catalog. */
 export function isHubRepository(hub: Hub, path: string): boolean {
   return hub.offersOf(path).length > 0;
 }
 
-/** Tags of a repository of the Hub, sorted. */
+/** The tags of a Hub repository, sorted. */
 export function hubTags(hub: Hub, reference: ImageReference): readonly string[] {
   const repository = repositoryOf(reference);
   return [...hub.offersOf(repository), ...hub.offersByRule(repository)]

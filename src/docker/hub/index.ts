@@ -1,4 +1,4 @@
-/** The one door of hub/. */
+/** The only public entry point of hub/. */
 export { manifestText } from './catalogue';
 export {
   type Hub,

@@ -1,6 +1,6 @@
 /**
- * The Hub that the recordings of the oracle were made with: the stand-in images, from beside the swarms, so
- * they came sooner, and nobody could log in or search.
+ * The Hub that the conformance recordings were made with. It served the placeholder images from next to the
+ * swarms, so pulls were faster, and it supported neither login nor search.
  */
 import { DEFAULT_DOMAIN } from '../../api';
 import type { Hub } from './hub';

@@ -1,7 +1,7 @@
 /**
- * Public registries beside Docker Hub that lessons and Dockerfiles name, and what each says of an image
- * that it does not have. Those of vendors' and of courses' images are enough: a company's own registry
- * is found on no network.
+ * Public registries other than Docker Hub that tutorials and Dockerfiles mention, and each one's error for a
+ * missing image. Registries for vendor and course images are enough, since a company's private registry
+ * wouldn't be reachable anyway.
  */
 import { wordTable } from '../../lib/base';
 import type { ImageReference } from '../../api';
@@ -23,7 +23,7 @@ const unauthorized: Words = () =>
 const denied: Words = ({ domain, path, tag, digest }) =>
   `Head "https://${domain}/v2/${path}/manifests/${digest ?? tag ?? 'latest'}": denied`;
 
-/** Of a repository that is not there. */
+/** Error messages for a missing repository. */
 const REFUSALS: Readonly<Record<string, Words>> = wordTable({
   'mcr.microsoft.com': manifestUnknown,
   'ghcr.io': denied,
@@ -46,7 +46,7 @@ const REFUSALS: Readonly<Record<string, Words>> = wordTable({
 
 export const isPublicRegistry = (domain: string): boolean => Object.hasOwn(REFUSALS, domain);
 
-/** What a registry other than the Hub says of an image that it does not have. */
+/** The error message for a missing image on a registry other than the Hub. */
 export function refusalElsewhere(reference: ImageReference, hasRepository: boolean): string {
   return (hasRepository ? manifestUnknown : REFUSALS[reference.domain]!)(reference);
 }

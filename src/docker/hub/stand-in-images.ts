@@ -1,6 +1,6 @@
 /**
- * The stand-in catalogue: the very images that the recordings of the oracle were made with, ids
- * included. busybox in the clothes of the real images; their scripts are the recorded ones.
+ * The placeholder catalog: the exact images, including IDs, that the conformance recordings were made with.
+ * Each is busybox disguised as the real image, with the recorded scripts.
  */
 import {
   sha256Hex,
@@ -80,7 +80,7 @@ function nginx(
   created: string,
 ): CatalogueImage {
   const maintainer = 'NGINX Docker Maintainers <docker-maint@nginx.com>';
-  // Same files, other times: the versions share no layer but their base.
+  // Same files but different timestamps, so the versions share only their base layer.
   const builtUs = parseRfc3339(created);
   return {
     repository: 'library/nginx',
@@ -359,7 +359,7 @@ const registry: CatalogueImage = {
   dockerVersion: '20.10.24+dfsg1',
 };
 
-/** The classic builder made them all, so each remembers the container of its last step. */
+/** All were built with the classic builder, so each records the container of its last step. */
 const made = (entry: CatalogueImage): CatalogueImage => ({
   container: sha256Hex(`container of ${entry.repository}:${entry.tags[0]!}`),
   ...entry,

@@ -1,4 +1,4 @@
-/** Compilers, build tools and installers that images and packages bring. */
+/** Compilers, build tools and installers provided by images and packages. */
 import { wordTable } from '../../lib/base';
 import type { Program } from '../../linux/kernel';
 import { dotnet } from './dotnet';

@@ -1,3 +1,3 @@
-/** The programs of golang images, and what they build. */
+/** The programs in golang images, and the binaries they build. */
 export { air, goCommand } from './command';
 export { goProgram } from './run';

@@ -1,4 +1,4 @@
-/** The programs of Node's images. */
+/** The programs in Node images. */
 export { node } from './node';
 export { npm, npxProgram } from './npm';
 export { packedNode, pkg, pkgFetch } from './pkg';

@@ -1,4 +1,4 @@
-/** Databases that speak SQL. */
+/** SQL databases. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { mysqladmin } from '../servers/mysql/admin';
 import { mysql } from '../servers/mysql/client';

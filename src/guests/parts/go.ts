@@ -1,4 +1,4 @@
-/** The programs of golang images, and what they build. */
+/** The programs in golang images, and the binaries they build. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { air, goCommand, goProgram } from '../go';
 

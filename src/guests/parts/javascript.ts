@@ -1,4 +1,4 @@
-/** The programs of Node's images. */
+/** The programs in Node images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { node, npm, npxProgram, packedNode, pkg, pkgFetch, tsc, yarn } from '../javascript';
 

@@ -1,4 +1,4 @@
-/** Applications of well-known lessons, whose parts are written in several languages. */
+/** Applications from well-known tutorials, whose components are written in several languages. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { coinsHasher, coinsRng, coinsWebui } from '../servers/coins/servers';
 import { coinsWorker } from '../servers/coins/worker';

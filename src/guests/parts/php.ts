@@ -1,4 +1,4 @@
-/** The programs of PHP's images. */
+/** The programs in PHP images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { apacheForeground, php, phpFpm } from '../php';
 

@@ -1,4 +1,4 @@
-/** The programs of Python images. */
+/** The programs in Python images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { pip, projectTool, python, pythonModules, virtualenv } from '../python';
 import { python2WithFlask, pythonWithFlask } from '../servers/python-with-flask';

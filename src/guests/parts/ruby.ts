@@ -1,4 +1,7 @@
-/** The programs of Ruby's images, and those that gems bring: one interpreter, which looks at its name. */
+/**
+ * The programs in Ruby images and those installed by gems: a single interpreter that dispatches on its
+ * program name.
+ */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { ruby } from '../ruby';
 

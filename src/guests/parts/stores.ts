@@ -1,4 +1,4 @@
-/** Servers that keep what programs give them: caches and queues. */
+/** Data stores: caches and queues. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { memcached } from '../servers/memcached';
 import {

@@ -1,4 +1,4 @@
-/** Programs of system packages that people put into their images. */
+/** Programs from system packages that users install in their images. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { socat } from '../servers/utilities/socat';
 import { sshKeygen } from '../servers/utilities/ssh-keygen';

@@ -1,3 +1,3 @@
-/** The programs of PHP's images. */
+/** The programs in PHP images. */
 export { php } from './program';
 export { apacheForeground, phpFpm } from './web';

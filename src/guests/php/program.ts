@@ -1,4 +1,4 @@
-/** The program `php` (`sapi/cli`). */
+/** The `php` program (`sapi/cli`). */
 import { textOfBytes } from '../../lib/base';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
 import { runScript } from './script';

@@ -1,4 +1,4 @@
-/** The programs of Python images. */
+/** The programs in Python images. */
 export { python } from './python';
 export { pip, pythonModules } from './pip';
 export { projectTool } from './uv';

@@ -1,2 +1,2 @@
-/** The programs of Ruby's images. */
+/** The programs in Ruby images. */
 export { ruby } from './program';

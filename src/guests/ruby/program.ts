@@ -1,6 +1,6 @@
 /**
- * The programs `ruby`, `irb` and those of gems. What their command lines mean is in library/core/main.rb. Models Ruby 3.1;
- * where later ones word their complaints otherwise, it follows the version of the image.
+ * The `ruby` and `irb` programs and gem executables. Their command lines are parsed in library/core/main.rb.
+ * Models Ruby 3.1, but where later versions word error messages differently, it follows the image's version.
  */
 import { EndlessMatch } from '../../lib/base';
 import {

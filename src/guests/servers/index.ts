@@ -1,4 +1,4 @@
-/** Programs that only images bring: servers, and what their images start them with. */
+/** Programs that come only with images: servers and their entrypoints. */
 import type { Program, ProgramTable } from '../../linux/kernel';
 import { BUILDERS } from '../builders';
 import { dockerInit } from './docker-init';

@@ -20,7 +20,7 @@ function machine(): InlineCluster {
 
 const BUILD = 'cd /root/e && DOCKER_BUILDKIT=1 docker build --progress=plain -t t:1 .';
 
-test('a build runs its stages, and finds them again', () => {
+test('a build runs its stages, then finds them in the cache', () => {
   const cluster = machine();
   const first = cluster.exec('node1', BUILD);
   expect(first.stderr).toContain('transferring dockerfile: ');
@@ -30,7 +30,7 @@ test('a build runs its stages, and finds them again', () => {
   expect(again.stderr.match(/CACHED/g)).toHaveLength(3);
   cluster.exec('node1', 'echo B > /root/e/a.txt');
   cluster.takeXray();
-  // What it is held against is the last build of these steps, whatever its tag was.
+  // The comparison is with the last build of these steps, regardless of its tag.
   cluster.exec('node1', BUILD.replace('t:1', 't:2'));
   const missed = cluster.takeXray().flatMap(({ record }) => {
     const own = record.kind === 'build-step' && record.cache?.hit === false;
@@ -39,7 +39,7 @@ test('a build runs its stages, and finds them again', () => {
   expect(missed).toEqual(['files', 'parent']);
 });
 
-test('a machine that is copied in the middle of a RUN ends its build like the other', () => {
+test('a node cloned in the middle of a RUN finishes its build like the original', () => {
   const cluster = machine();
   const exec = (on: InlineCluster) =>
     on.exec('node1', 'sleep 6; docker images -q --no-trunc t:1').stdout;
@@ -50,7 +50,7 @@ test('a machine that is copied in the middle of a RUN ends its build like the ot
   expect(exec(copy)).toBe(id);
 });
 
-test('a frontend of 1.4 takes files from the Dockerfile itself', () => {
+test('the 1.4 frontend supports files inlined in the Dockerfile', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.runFor(1_000_000);
   const text = [

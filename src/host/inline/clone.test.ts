@@ -1,4 +1,7 @@
-/** A swarm that is copied while commands run on it: both go on alike, and then apart. */
+/**
+ * Cloning a swarm while commands run on it: both copies continue identically, then diverge on different
+ * input.
+ */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '.';
 
@@ -18,7 +21,7 @@ function form(): InlineCluster {
   return cluster;
 }
 
-/** Copies after so long, and has both go on alike. */
+/** Clones the cluster after the delay and checks that both copies continue identically. */
 function fork(cluster: InlineCluster, afterUs: number, untilUs: number): InlineCluster {
   cluster.runFor(afterUs);
   const copy = cluster.clone();
@@ -27,7 +30,7 @@ function fork(cluster: InlineCluster, afterUs: number, untilUs: number): InlineC
   return copy;
 }
 
-it('has a registry that answers in the copy too', () => {
+it('has a registry that also responds in the clone', () => {
   const cluster = new InlineCluster({ seed: 3, nodes: 1, hub: 'real' });
   cluster.runFor(SECOND);
   cluster.exec('node1', 'docker run -d --name registry -p 5000:5000 registry:2; sleep 1');
@@ -35,8 +38,8 @@ it('has a registry that answers in the copy too', () => {
   expect(stdout).toBe('{"repositories":[]}\n');
 });
 
-describe('a swarm copied in mid-command', () => {
-  it('creates a service in the foreground, twice', () => {
+describe('a swarm cloned mid-command', () => {
+  it('creates a service in the foreground in both copies', () => {
     const cluster = form();
     const run = cluster.startExec('node1', 'docker service create --name two nginx:1.13');
     const copy = fork(cluster, 300_000, 15 * SECOND);
@@ -45,7 +48,7 @@ describe('a swarm copied in mid-command', () => {
     expect(copy.execRun(run.exec)).toEqual(run);
   });
 
-  it('answers curl, twice', () => {
+  it('responds to curl in both copies', () => {
     const cluster = form();
     const run = cluster.startExec('node3', 'for i in 1 2 3 4; do curl -s localhost:80; done');
     const copy = fork(cluster, 4_000, SECOND);
@@ -54,7 +57,7 @@ describe('a swarm copied in mid-command', () => {
     expect(copy.execRun(run.exec)).toEqual(run);
   });
 
-  it('watches in a terminal, alike and then apart', () => {
+  it('runs watch in a terminal identically in both copies, then diverges', () => {
     const cluster = form();
     const terminal = cluster.openTerminal('node1');
     cluster.runFor(100_000);
@@ -80,7 +83,7 @@ describe('a swarm copied in mid-command', () => {
   });
 });
 
-describe('a terminal copied while it is used', () => {
+describe('a terminal cloned while in use', () => {
   it.each([
     ['sleep 100', 'echo $((40+2))', '42'],
     ['f() { echo "<$1>"; }; x=5; sleep 50 & cd /tmp', 'f $x$PWD', '<5/tmp>'],

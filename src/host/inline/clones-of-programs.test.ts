@@ -1,10 +1,10 @@
-/** A machine is copied in the middle of what these programs do, and both copies go on alike. */
+/** Cloning a node while these programs run: both copies must continue identically. */
 import { expect, test } from 'vitest';
 import { InlineCluster } from './inline-cluster';
 
 const APP = 'require "sinatra"; n = 0; get("/") { (n += 1).to_s }';
 
-test('a server in Ruby, a traced process and a call that waits for a file of another machine', () => {
+test('a Ruby server, a traced process and a call waiting for a file on another node', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
   const install = 'apt-get update; apt-get install -y';
   cluster.exec(
@@ -34,7 +34,7 @@ const SLEEPER = `package main
 import ("fmt"; "time")
 func main() { for { fmt.Println("afloat"); time.Sleep(10 * time.Second) } }`;
 
-test('a Go program goes on in copies that are made hours after its start', () => {
+test('a Go program keeps running in clones made hours after it started', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.writeFile('node1', '/root/main.go', SLEEPER);
   cluster.exec('node1', 'docker run -d --name boat -v /root:/src golang:1.21 go run /src/main.go');
@@ -48,7 +48,7 @@ test('a Go program goes on in copies that are made hours after its start', () =>
   }
 });
 
-test('servers that another program has led to answer in a copy', () => {
+test('servers started through another program respond in a clone', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.exec(
     'node1',

@@ -1,4 +1,4 @@
-/** A machine that is copied while Compose works on it: in threads, and in the loop that shows logs. */
+/** Cloning a node while Compose is running on it, both in threads and in the log-following loop. */
 import { expect, it } from 'vitest';
 import { InlineCluster } from '.';
 
@@ -26,36 +26,42 @@ function prepared(): InlineCluster {
   return cluster;
 }
 
-it.each([200_000, 1_200_000, 2_500_000])('up goes on alike after %i us', (afterUs) => {
-  const cluster = prepared();
-  const run = cluster.startExec('node1', 'docker compose up -d', { tty: { cols: 80, rows: 24 } });
-  cluster.runFor(afterUs);
-  const copy = cluster.clone();
-  for (const one of [cluster, copy]) one.runFor(6 * SECOND);
-  expect(run.exitCode).toBe(0);
-  expect(run.stdout).toContain('Healthy');
-  expect(copy.execRun(run.exec)).toEqual(run);
-  expect(copy.traceHash()).toBe(cluster.traceHash());
-});
+it.each([200_000, 1_200_000, 2_500_000])(
+  'up continues identically when cloned after %i us',
+  (afterUs) => {
+    const cluster = prepared();
+    const run = cluster.startExec('node1', 'docker compose up -d', { tty: { cols: 80, rows: 24 } });
+    cluster.runFor(afterUs);
+    const copy = cluster.clone();
+    for (const one of [cluster, copy]) one.runFor(6 * SECOND);
+    expect(run.exitCode).toBe(0);
+    expect(run.stdout).toContain('Healthy');
+    expect(copy.execRun(run.exec)).toEqual(run);
+    expect(copy.traceHash()).toBe(cluster.traceHash());
+  },
+);
 
-it.each([700_000, 4_000_000, 60_000_000])('logs go on alike after %i us', (afterUs) => {
-  const cluster = prepared();
-  const terminal = cluster.openTerminal('node1');
-  cluster.runFor(100_000);
-  cluster.type(terminal, 'COMPOSE_MENU=0 docker compose up\r');
-  cluster.runFor(afterUs);
-  const copy = cluster.clone();
-  const twin = copy.terminal(terminal.terminal)!;
-  for (const one of [cluster, copy]) one.runFor(5 * SECOND);
-  for (const [one, its] of [
-    [cluster, terminal],
-    [copy, twin],
-  ] as const) {
-    one.type(its, '\u0003');
-    one.runFor(3 * SECOND);
-  }
-  expect(terminal.text).toContain('tick');
-  expect(terminal.text).toContain('Stopped');
-  expect(twin.text).toBe(terminal.text);
-  expect(copy.traceHash()).toBe(cluster.traceHash());
-});
+it.each([700_000, 4_000_000, 60_000_000])(
+  'logs continues identically when cloned after %i us',
+  (afterUs) => {
+    const cluster = prepared();
+    const terminal = cluster.openTerminal('node1');
+    cluster.runFor(100_000);
+    cluster.type(terminal, 'COMPOSE_MENU=0 docker compose up\r');
+    cluster.runFor(afterUs);
+    const copy = cluster.clone();
+    const twin = copy.terminal(terminal.terminal)!;
+    for (const one of [cluster, copy]) one.runFor(5 * SECOND);
+    for (const [one, its] of [
+      [cluster, terminal],
+      [copy, twin],
+    ] as const) {
+      one.type(its, '\u0003');
+      one.runFor(3 * SECOND);
+    }
+    expect(terminal.text).toContain('tick');
+    expect(terminal.text).toContain('Stopped');
+    expect(twin.text).toBe(terminal.text);
+    expect(copy.traceHash()).toBe(cluster.traceHash());
+  },
+);

@@ -1,4 +1,7 @@
-/** What the page learns of a Compose project: what `up` would change, in which line, and why a container was made anew. */
+/**
+ * The page's preview of a Compose project: what `up` would change, which line causes it, and why a container
+ * was recreated.
+ */
 import { describe, expect, it } from 'vitest';
 import { jsonRequest, type ProjectXray, type ProjectsXray, type SettingChange } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
@@ -90,8 +93,8 @@ function told({ key, before = '', after = '', place, variables = [] }: SettingCh
   return `${place ? short(place) : ''} ${key}: ${before} -> ${after}${sources}`;
 }
 
-describe('a Compose project beside what runs', () => {
-  it('tells what up would do, and does nothing', () => {
+describe('a Compose project compared with what is running', () => {
+  it('reports what up would do without changing anything', () => {
     const [shop, other] = [new Shop(), new Shop()];
     expect(shop.steps()).toEqual(['shop_default: create', 'job: create', 'web: create']);
     for (const one of [shop, other]) one.up();
@@ -99,7 +102,7 @@ describe('a Compose project beside what runs', () => {
     expect(shop.traceHash).toBe(other.traceHash);
   });
 
-  it('names the line that makes a container be made anew', () => {
+  it('names the line that causes a container to be recreated', () => {
     const shop = new Shop();
     shop.up();
     shop.write('base.yaml', BASE.replace('/srv', '/data'));
@@ -123,7 +126,7 @@ describe('a Compose project beside what runs', () => {
     expect(after.made!.changes.map(told)).toEqual(changes);
   });
 
-  it('knows that up leaves a changed program be, and build does not', () => {
+  it('knows that up ignores changed source code and build does not', () => {
     const shop = new Shop();
     shop.write('Dockerfile', 'FROM alpine:3.18\nCOPY greeting /\nCMD ["sleep", "1000"]\n');
     shop.write('greeting', 'hello\n');
@@ -139,13 +142,13 @@ describe('a Compose project beside what runs', () => {
     });
   });
 
-  it('says in the words of Compose why a file cannot be used', () => {
+  it("reports an invalid file with Compose's error message", () => {
     const shop = new Shop();
     shop.write('compose.yaml', 'services:\n  web:\n    imag: nginx\n');
     expect(shop.look().error).toMatch(/validating .*additional properties 'imag' not allowed/);
   });
 
-  it('knows a machine without a daemon, and one without Compose', () => {
+  it('detects a node without a daemon and one without Compose', () => {
     const shop = new Shop();
     shop.run('systemctl stop docker');
     expect(shop.look().error).toMatch(/^Cannot connect to the Docker daemon/);

@@ -1,4 +1,7 @@
-/** Folders in folders, as deep as a program can make them: the host's stack is no limit of the simulated engine. */
+/**
+ * Directories nested as deep as a program can make them: the host's stack size must not limit the simulated
+ * engine.
+ */
 import { expect, test } from 'vitest';
 import { takeFaults } from '../../lib/base';
 import { InlineCluster } from './inline-cluster';
@@ -14,7 +17,7 @@ const COPY = `FROM alpine
 COPY --from=deep /tmp /x
 `;
 
-test('a container with very deep folders is compared, committed, exported, built on and run', () => {
+test('a container with very deep directories can be diffed, committed, exported, built on and run', () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.runFor(1_000_000);
   cluster.writeFile('node1', '/root/dig.py', DIG, 0o644);

@@ -1,4 +1,4 @@
-/** Every ready-made failure, played in a fresh room: it reaches what it announces. */
+/** Plays every failure demo in a fresh cluster and checks that it reaches the state it announces. */
 import { describe, expect, it } from 'vitest';
 import type { RaftScreen } from '../../api';
 import { sample } from '../../testing/sample';
@@ -12,7 +12,7 @@ const LOOK_US = 100_000;
 type Managers = Readonly<Record<string, RaftScreen>>;
 
 const leaders = (managers: Managers) => Object.values(managers).filter((m) => m.role === 'leader');
-/** Index and term of the entry that a label was set by, on how many managers it is. */
+/** Counts the managers whose logs hold the entry with this summary and index. */
 const holders = (managers: Managers, summary: string, index: number) =>
   Object.values(managers).filter((m) =>
     m.log.some((entry) => entry.index === index && entry.summary === summary),
@@ -20,7 +20,7 @@ const holders = (managers: Managers, summary: string, index: number) =>
 
 type Witness = (managers: Managers, messages: readonly string[]) => boolean;
 
-/** What has to be seen inside the managers at some time, beyond what docker's answers tell. */
+/** Internal manager states that must be observed at some point, beyond what docker's output shows. */
 const WITNESSES: Readonly<Record<string, Witness>> = {
   'two-leaders': (managers) => leaders(managers).length === 2,
   'leader-with-one-follower': (managers) => leaders(managers).length === 2,
@@ -48,7 +48,7 @@ function freshCluster(): InlineCluster {
   return cluster;
 }
 
-/** Plays one; answers also what the page's lamps said against Raft, which must be nothing. */
+/** Plays one demo. Also returns the Raft violations that the page's indicators showed; there must be none. */
 function play(name: string, cluster = freshCluster()) {
   forgetJudged();
   const broken = new Map<string, string>();
@@ -72,7 +72,7 @@ function play(name: string, cluster = freshCluster()) {
     const messages = cluster.takeFlights().map(({ label }) => label);
     witnessed = WITNESSES[name]!(Object.fromEntries(managers) as Managers, messages);
   }
-  // Once all is quiet again no lamp is out.
+  // Once the cluster settles, no indicator shows a violation.
   let last = {};
   for (let look = 0; look < 40; look++) {
     cluster.runFor(LOOK_US);
@@ -88,7 +88,7 @@ describe('demonstrations', () => {
     const { text, state, witnessed, broken, last } = play(name);
     expect(state, text).toBe('done');
     expect(witnessed, text).toBe(true);
-    // Only what the real Swarm does not promise either: reads of a leader that was deposed.
+    // The only violation allowed is one that real Swarm has too: stale reads from a deposed leader.
     const stale = broken.delete('linearizable');
     expect([...broken]).toEqual([]);
     if (name === 'two-leaders') expect(stale).toBe(true);
@@ -96,7 +96,7 @@ describe('demonstrations', () => {
   });
 });
 
-it('mends what an earlier one has left', () => {
+it('repairs what an earlier demo left broken', () => {
   const cluster = freshCluster();
   for (const name of [
     'replace-dead-manager',
@@ -110,7 +110,7 @@ it('mends what an earlier one has left', () => {
 });
 
 describe('chaos demo', () => {
-  it('is followed in the terminal that asked for it, and can be stopped', () => {
+  it('shows progress in the terminal that started it, and can be stopped', () => {
     const cluster = freshCluster();
     const run = cluster.startExec('node3', 'chaos demo leader-crash');
     cluster.runFor(5_000_000);
@@ -122,7 +122,7 @@ describe('chaos demo', () => {
     expect(run.exitCode).toBe(130);
   });
 
-  it('repeats to the last bit from a saved run', () => {
+  it('replays deterministically from a saved run', () => {
     const cluster = new InlineCluster({ seed: 1, nodes: 3 });
     cluster.chaos('demo leader-crash');
     cluster.runFor(25_000_000);

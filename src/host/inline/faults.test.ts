@@ -1,4 +1,4 @@
-/** Faults planted in our own code: what they end, and what goes on. */
+/** Fault injection into our own code: what each fault terminates, and what keeps running. */
 import { afterEach, expect, test, vi } from 'vitest';
 import type { ApiCall } from '../../api';
 import { SECOND_US, takeFaults } from '../../lib/base';
@@ -11,7 +11,7 @@ const PLANTED = 'planted';
 
 afterEach(() => vi.restoreAllMocks());
 
-/** A cluster whose first machine has a program that works for a while and then meets a fault. */
+/** A cluster whose first node has a program that runs for a while and then hits a fault. */
 function clusterWithFault(nodes = 1): InlineCluster {
   (programs as Map<string, unknown>).set(PLANTED, function* () {
     yield* sys.write(1, 'at work\n');
@@ -29,7 +29,7 @@ function clusterWithFault(nodes = 1): InlineCluster {
   return cluster;
 }
 
-/** Has a method of all instances fail where its first argument is that one. */
+/** Makes a method fail on all instances when it is called with this first argument. */
 function plant<T extends object>(
   owner: T,
   name: keyof T,
@@ -47,7 +47,7 @@ function faults(): string[] {
   return takeFaults().faults.map(({ scope, where, message }) => `${scope}, ${where}: ${message}`);
 }
 
-test('a program ends alone, as a crashed one does', () => {
+test('only the faulting program exits, as in a crash', () => {
   const cluster = clusterWithFault();
   const { stdout, stderr } = cluster.exec('node1', './planted; echo "left $?"');
   expect(stdout).toBe('at work\nleft 134\n');
@@ -59,7 +59,7 @@ test('a program ends alone, as a crashed one does', () => {
   expect(faults()).toEqual([expect.stringMatching(/^program, planted \(pid \d+\): planted here$/)]);
 });
 
-test('the shell of a terminal gives its prompt back, and starts again if it was its own fault', () => {
+test("a terminal's shell returns to its prompt, and restarts if the fault was in the shell itself", () => {
   const cluster = clusterWithFault();
   const terminal = cluster.openTerminal('node1', 80, 24);
   cluster.runFor(SECOND_US);
@@ -92,7 +92,7 @@ test('its container exits, and a service restarts its task', () => {
   expect(faults().length).toBeGreaterThan(3);
 });
 
-test('a request answers 500, and the daemon goes on', () => {
+test('a request returns 500, and the daemon keeps running', () => {
   const cluster = clusterWithFault();
   plant(Engine.prototype, 'handle', (call) => (call as ApiCall).path === '/containers/json');
   const listed = cluster.exec('node1', 'docker ps');
@@ -104,7 +104,7 @@ test('a request answers 500, and the daemon goes on', () => {
   expect(faults()).toEqual(['request, GET /containers/json: planted here']);
 });
 
-test('a machine whose kernel fails is one broken machine, and can be switched on again', () => {
+test('a kernel fault breaks only that node, which can be powered on again', () => {
   const cluster = clusterWithFault(3);
   plant(Kernel.prototype, 'openTerminal', (options) => (options as TerminalOptions).cols === 13);
   cluster.exec('node2', 'echo kept > /root/file');

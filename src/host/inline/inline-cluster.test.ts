@@ -6,8 +6,8 @@ function start(seed = 1): InlineCluster {
   return new InlineCluster({ seed, nodes: 3, createMachine: createToyMachine });
 }
 
-describe('a cluster driven by hand', () => {
-  it('runs a command line to its end', () => {
+describe('a manually driven cluster', () => {
+  it('runs a command line to completion', () => {
     const cluster = start();
     cluster.runFor(1_000_000);
     const run = cluster.exec('node1', 'anything');
@@ -33,7 +33,7 @@ describe('a cluster driven by hand', () => {
     expect(response.text()).toBe('GET /_ping on node3');
   });
 
-  it('goes on alike from a clone in mid-command', () => {
+  it('continues identically in a clone made mid-command', () => {
     const cluster = start();
     const run = cluster.startExec('node1', 'wait');
     cluster.runFor(1_000);

@@ -1,7 +1,7 @@
 /**
- * A cluster on the caller's own thread, driven by hand: no clock, no promises. Tests, the oracle
- * runners, the fuzzer and the bench say how far time goes, type into terminals, run command lines and
- * look at screens. The page uses a paced host instead; both stand on the same kernel.
+ * A manually driven cluster on the caller's thread, with no clock and no promises. Tests, the conformance
+ * runners, the fuzzer and the benchmark advance time, type into terminals, run command lines and read
+ * screens. The page uses a paced host instead; both are built on the same kernel.
  */
 import { assert, encodeUtf8 } from '../../lib/base';
 import type { ApiRequest, MachineConfig, Machine, MachineFault, NodeScreen } from '../../api';
@@ -14,16 +14,16 @@ import { computeHere } from '../node/beside';
 import { Sessions, type ExecRun, type TypedTerminal } from './sessions';
 
 export interface InlineOptions extends Partial<Scenario> {
-  /** The real machine if not said. */
+  /** Defaults to the full simulated node. */
   readonly createMachine?: (config: MachineConfig) => Machine;
-  /** On this thread if not said. */
+  /** Defaults to computing on this thread. */
   readonly compute?: Computer;
 }
 
 export interface ExecOptions {
   readonly stdin?: string;
   readonly tty?: { readonly cols: number; readonly rows: number };
-  /** How much virtual time it may take; two minutes if not said. */
+  /** Timeout in virtual time; defaults to two minutes. */
   readonly timeoutUs?: number;
 }
 
@@ -36,9 +36,9 @@ export interface ExecResult {
 }
 
 const DEFAULT_LIMIT_US = 120_000_000;
-/** Exit code of a command that was killed because its time was up. */
+/** Exit code of a command that was killed because it timed out. */
 const TIMED_OUT = 124;
-/** How long a killed command may take to be gone. */
+/** How long a killed command may take to exit. */
 const KILL_PATIENCE_US = 1_000_000;
 
 export class InlineCluster {
@@ -53,7 +53,7 @@ export class InlineCluster {
     this.runTo(0);
   }
 
-  /** A saved run, carried out again to its end. */
+  /** Replays a saved run to its end. */
   static replay(run: SavedRun, options: InlineOptions): InlineCluster {
     const cluster = new InlineCluster({ ...options, ...run.scenario });
     cluster.local.loop.load(run);
@@ -71,7 +71,7 @@ export class InlineCluster {
     return this.local.loop.nodes.map((node) => node.config.name);
   }
 
-  /** Everything before that instant, and inputs given for it. */
+  /** Runs all events before that time, plus the inputs given for it. */
   runTo(at: number): void {
     while (this.local.advance(at)) this.pump();
     this.pump();
@@ -81,7 +81,7 @@ export class InlineCluster {
     this.runTo(this.now + us);
   }
 
-  /** Runs until the condition holds, looking after each window; false if the time was up before. */
+  /** Runs until the condition holds, checking after each window; returns false on timeout. */
   runUntil(condition: () => boolean, limitUs = DEFAULT_LIMIT_US): boolean {
     const limit = this.now + limitUs;
     for (;;) {
@@ -94,7 +94,7 @@ export class InlineCluster {
     }
   }
 
-  /** One event; false if nothing will happen by itself any more. */
+  /** Runs one event; returns false if no more events are scheduled. */
   stepEvent(): boolean {
     const stepped = this.local.stepEvent();
     this.pump();
@@ -103,7 +103,7 @@ export class InlineCluster {
 
   // --- programs
 
-  /** Starts `sh -c COMMAND` at the present instant and does not wait. */
+  /** Starts `sh -c COMMAND` at the current time without waiting for it. */
   startExec(node: string, command: string, options: ExecOptions = {}): ExecRun {
     const exec = this.newId('x');
     const { stdin = '', tty } = options;
@@ -125,8 +125,8 @@ export class InlineCluster {
   }
 
   /**
-   * Runs a command line to its end. What still runs when the time is up is killed and answers 124, as
-   * with `timeout`.
+   * Runs a command line to completion. On timeout, the command is killed and exits with code 124, as with
+   * `timeout`.
    */
   exec(node: string, command: string, options: ExecOptions = {}): ExecResult {
     const run = this.startExec(node, command, options);
@@ -136,18 +136,18 @@ export class InlineCluster {
       this.killExec(run);
       this.runUntil(ended, KILL_PATIENCE_US);
     }
-    // Nobody asks for it again; its output may be large.
+    // The record is no longer needed, and its output may be large.
     this.sessions.execs.delete(run.exec);
     return result(run, inTime ? run.exitCode! : TIMED_OUT);
   }
 
-  /** SIGKILL to a command line that runs. */
+  /** Sends SIGKILL to a running command line. */
   killExec({ node, exec }: ExecRun): void {
     this.local.loop.give(node, { kind: 'exec-kill', exec });
     this.settle();
   }
 
-  /** The run with that id, in a clone. */
+  /** Finds an exec by ID, for use in a clone. */
   execRun(exec: string): ExecRun | undefined {
     return this.sessions.execs.get(exec);
   }
@@ -168,7 +168,7 @@ export class InlineCluster {
     return terminal;
   }
 
-  /** Types at the present instant. */
+  /** Types at the current time. */
   type(to: TypedTerminal, data: string): void {
     const { terminal, node } = to;
     this.local.loop.give(node, { kind: 'terminal-data', terminal, data });
@@ -187,7 +187,7 @@ export class InlineCluster {
     this.settle();
   }
 
-  /** The terminal with that id, in a clone. */
+  /** Finds a terminal by ID, for use in a clone. */
   terminal(id: string): TypedTerminal | undefined {
     return this.sessions.terminals.get(id);
   }
@@ -211,7 +211,7 @@ export class InlineCluster {
     };
   }
 
-  /** One exchange to its end; undefined if it does not end within the limit. */
+  /** Runs one request to completion; returns undefined on timeout. */
   requestApi(
     node: string,
     request: ApiRequest,
@@ -223,7 +223,7 @@ export class InlineCluster {
     return collector.ended ? collector.response() : undefined;
   }
 
-  /** GET of a JSON document, for conditions and checks. */
+  /** GETs a JSON document, for conditions and checks. */
   getJson(node: string, path: string): unknown {
     const response = this.requestApi(node, {
       method: 'GET',
@@ -234,9 +234,9 @@ export class InlineCluster {
     return response && response.status < 300 ? JSON.parse(response.text()) : undefined;
   }
 
-  // --- breaking things
+  // --- fault injection
 
-  /** One chaos line at the present instant. */
+  /** Runs one chaos command at the current time. */
   chaos(line: string): { readonly text: string; readonly exitCode: number } {
     const { loop } = this.local;
     const id = loop.giveChaos(line);
@@ -246,7 +246,7 @@ export class InlineCluster {
     return answer;
   }
 
-  /** Pulls or gives back power, or stops and starts the daemon in good order. */
+  /** Cuts or restores power, or gracefully stops or starts the daemon. */
   power(node: string, what: 'off' | 'on' | 'stop' | 'start'): void {
     const kinds = { off: 'power-off', on: 'boot', stop: 'shutdown', start: 'boot' } as const;
     this.local.loop.give(node, { kind: kinds[what] });
@@ -295,7 +295,7 @@ export class InlineCluster {
     return this.sessions.takeXray();
   }
 
-  /** Messages on the LAN since the last call; only the newest of many. */
+  /** Messages on the LAN since the last call; only the newest if there are many. */
   takeFlights(): readonly Flight[] {
     return this.local.loop.lan.traffic.take().flights;
   }
@@ -315,8 +315,8 @@ export class InlineCluster {
   }
 
   /**
-   * A simulation that goes on alike and apart. Programs and terminals are found in it by their ids;
-   * API exchanges under way lose their handlers.
+   * Creates an independent copy that continues identically. Look up its programs and terminals by ID. API
+   * exchanges in progress lose their handlers.
    */
   clone(): InlineCluster {
     const copy = Object.create(InlineCluster.prototype) as InlineCluster;
@@ -335,7 +335,7 @@ export class InlineCluster {
     return `${prefix}${++this.lastId}`;
   }
 
-  /** Has the inputs of the present instant stepped. */
+  /** Processes the inputs at the current time. */
   private settle(): void {
     this.runTo(this.local.loop.edge());
   }

@@ -1,4 +1,4 @@
-/** Layers whose digests the host makes: they must be those of the archives that `docker save` writes. */
+/** Layer digests computed by the host must match those of the archives that `docker save` writes. */
 import { expect, test } from 'vitest';
 import { RELEASES, versionNamed } from '../../api/versions';
 import { InlineCluster } from './inline-cluster';
@@ -11,7 +11,7 @@ const DOCKERFILE = [
   'COPY big .wh.odd /four/',
 ].join('\n');
 
-/** Sorted, since folders of the archive have names that follow from the digests. */
+/** Sorted, because the archive's directory names are derived from the digests. */
 function layersOf(cluster: InlineCluster, image: string): { promised: string[]; saved: string[] } {
   const lines = (command: string) =>
     cluster.exec('node1', command).stdout.trim().split('\n').toSorted();

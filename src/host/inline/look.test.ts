@@ -1,4 +1,4 @@
-/** Reads of a machine leave no trace, and tell what the kernel knows of a container. */
+/** Reads of a node have no side effects and report the kernel's view of a container. */
 import { expect, test } from 'vitest';
 import { jsonRequest, type ContainerXray } from '../../api';
 import { decodeUtf8 } from '../../lib/base';
@@ -11,7 +11,7 @@ function clusterWithContainer(): InlineCluster {
   return cluster;
 }
 
-test('a look changes nothing', () => {
+test('a read changes nothing', () => {
   const plain = clusterWithContainer();
   const seen = clusterWithContainer();
   const paths = ['/images/json', '/images/nginx:1.13/get', '/containers/web/json?size=1'];
@@ -26,7 +26,7 @@ test('a look changes nothing', () => {
   expect(seen.traceHash()).toBe(plain.traceHash());
 });
 
-test('what the kernel knows of a container', () => {
+test("reports the kernel's view of a container", () => {
   const cluster = clusterWithContainer();
   const machine = cluster.machine('node1');
   const { body } = machine.look!(jsonRequest('GET', '/xray/containers/web'), cluster.now);
@@ -41,7 +41,7 @@ test('what the kernel knows of a container', () => {
   expect(eth0?.hostEnd).toMatch(/^veth/);
 });
 
-test('why a task waits, filter by filter', () => {
+test('explains why a task is pending, filter by filter', () => {
   const cluster = new InlineCluster({ seed: 3, nodes: 1 });
   cluster.runFor(1_000_000);
   cluster.exec('node1', 'docker swarm init');

@@ -1,4 +1,4 @@
-/** What simulated npm installs: real packages, where npm would put them. */
+/** Simulated npm installs real packages in the locations where npm would put them. */
 import { beforeAll, expect, test } from 'vitest';
 import type { PacksJob } from '../../api';
 import { SECOND_US } from '../../lib/base';
@@ -17,7 +17,7 @@ const cluster = new InlineCluster({
       : { isKept: true, missing: (job as PacksJob).packs[0]!, why: 'it did not come' },
 });
 
-test('a run repeats what did not come, where it would come', () => {
+test('a replay reproduces a failed download even where it would now succeed', () => {
   const scenario = { seed: 1, nodes: 1, hub: 'real' } as const;
   const missing = { isKept: true, missing: 'lodash', why: 'it did not come' };
   const alone = new InlineCluster({
@@ -39,7 +39,7 @@ beforeAll(() => {
   cluster.exec('node1', 'docker run -d --name app -w /app node:20-alpine sleep 1000000');
 });
 
-test('puts one version on top and another below who needs it', () => {
+test('hoists one version and nests another under its dependent', () => {
   run('npm init -y && npm install debug@4 morgan');
   const find = 'find . -path "*node_modules/ms/package.json" | sort | xargs grep version';
   expect(run(find).stdout).toMatch(
@@ -48,7 +48,7 @@ test('puts one version on top and another below who needs it', () => {
   expect(run('ls node_modules/morgan').stdout).toContain('LICENSE');
 });
 
-test('installs again what the lock says', () => {
+test('reinstalls the versions in the lock file', () => {
   const before = run('cat package-lock.json; find node_modules | sort | md5sum').stdout;
   expect(run('rm -r node_modules; npm ci').exitCode).toBe(0);
   expect(run('cat package-lock.json; find node_modules | sort | md5sum').stdout).toBe(before);
@@ -58,7 +58,7 @@ test('installs again what the lock says', () => {
   );
 });
 
-test('takes files and folders, and runs what belongs to an installation', () => {
+test('installs from files and directories, and runs install scripts', () => {
   const about = JSON.stringify({ name: 'own', version: '2.0.0', bin: 'run.js' });
   run(`mkdir -p /own/package && cd /own/package && echo '${about}' > package.json`);
   run(
@@ -73,12 +73,12 @@ test('takes files and folders, and runs what belongs to an installation', () => 
   );
 });
 
-test('runs several programs at once by concurrently', () => {
+test('runs several programs at once with concurrently', () => {
   run('npm install concurrently');
   expect(run('npx concurrently -n a,b "echo one" "echo two"').stdout).toMatch(/^\[a\] one$/m);
 });
 
-test('a package that does not come fails its command, and comes the next time', () => {
+test('a failed package download fails the command and succeeds on retry', () => {
   isOnline = false;
   const { exitCode, stderr } = run('npm install lodash');
   expect([exitCode, stderr]).toEqual([1, expect.stringMatching(/network request to .*lodash/)]);

@@ -1,4 +1,4 @@
-/** Swarms of 3, 4, 5 and 7 managers: how many may die, and what a swarm without quorum still does. */
+/** Swarms of 3, 4, 5 and 7 managers: how many can fail, and what still works without quorum. */
 import { describe, expect, it } from 'vitest';
 import { InlineCluster } from '.';
 
@@ -39,14 +39,14 @@ describe.each([
   [5, 2],
   [7, 3],
 ])('%i managers', (managers, tolerated) => {
-  it(`go on without ${tolerated}, stop without one more, and resume`, () => {
+  it(`tolerate losing ${tolerated}, stop after losing one more, and resume`, () => {
     const cluster = form(managers);
     const doomed = cluster.nodes.slice(0, tolerated);
     const next = cluster.nodes[tolerated]!;
     const last = cluster.nodes[managers - 1]!;
     run(cluster, 'node1', create('before'));
 
-    // The leader is among the dead: the others elect one of them.
+    // The leader is among the failed nodes, so the others elect a new one.
     for (const node of doomed) cluster.power(node, 'off');
     cluster.runFor(45 * SECOND);
     run(cluster, last, create('during'));
@@ -58,7 +58,7 @@ describe.each([
     expect(refused.exitCode).toBe(1);
     const looked = cluster.exec(last, 'docker node ls');
     expect(looked).toMatchObject({ stdout: '', stderr: NO_LEADER, exitCode: 1 });
-    // What needs no swarm goes on.
+    // Commands that don't need the swarm still work.
     expect(cluster.exec(last, 'docker run --rm hello-world').exitCode).toBe(0);
 
     cluster.power(next, 'on');

@@ -1,19 +1,19 @@
 /**
- * What a hand-driven cluster has open: programs, terminals and API exchanges, each with what came out of
- * it so far.
+ * Open sessions of a manually driven cluster: programs, terminals and API exchanges, each with its output so
+ * far.
  */
 import { deepClone } from '../../lib/base';
 import type { Exported } from '../../sim/loop';
 import type { ApiHandlers, XrayEvent } from '../cluster-host';
 
-/** A command line that ran, or runs, on a node. Times are virtual microseconds. */
+/** A running or finished command line on a node. Times are virtual microseconds. */
 export interface ExecRun {
   readonly exec: string;
   readonly node: string;
   readonly startedAt: number;
   stdout: string;
   stderr: string;
-  /** Pieces in the order in which they came, with their times. */
+  /** Output chunks in arrival order, with timestamps. */
   readonly pieces: { readonly at: number; readonly stream: 'stdout' | 'stderr'; data: string }[];
   /** Undefined while it runs. */
   exitCode: number | undefined;
@@ -28,9 +28,9 @@ export interface TypedTerminal {
   closed: boolean;
 }
 
-/** X-ray events that nobody took are forgotten beyond this. */
+/** Unconsumed X-ray events beyond this limit are dropped. */
 const MAX_XRAY = 10_000;
-/** Of programs that have ended only the last are remembered. */
+/** Only this many recently finished programs are kept. */
 const MAX_EXECS = 1_000;
 
 export class Sessions {
@@ -45,7 +45,7 @@ export class Sessions {
     return taken;
   }
 
-  /** Programs and terminals as they are now; the handlers of exchanges stay behind. */
+  /** Copies programs and terminals, but not the handlers of API exchanges. */
   clone(): Sessions {
     const copy = new Sessions();
     const { execs, terminals } = this;
@@ -54,7 +54,7 @@ export class Sessions {
     return copy;
   }
 
-  /** Takes one output of the cluster. */
+  /** Handles one output from the cluster. */
   deliver({ at, node, output }: Exported): void {
     switch (output.kind) {
       case 'terminal': {

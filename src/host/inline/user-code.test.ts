@@ -1,10 +1,10 @@
-/** Programs of learners: Python and Node's JavaScript, served over the simulated network, and stopped. */
+/** Learners' programs in Python and Node.js: serving over the simulated network, and being stopped. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster } from './inline-cluster';
 
-/** Recorded from CPython 3.11; what its errors say is the same in 3.10 for these. */
+/** Recorded from CPython 3.11; for these cases, 3.10 prints the same errors. */
 interface Case {
   readonly code: string;
   readonly stdout: string;
@@ -68,7 +68,7 @@ describe('python', () => {
     expect(answer.exitCode).toBe(exit);
   });
 
-  test('what is not there says so', () => {
+  test('unsupported features report that they are not simulated', () => {
     for (const code of ['import ctypes', 'import curses', 'import os; os.mknod("/f")']) {
       const answer = run(cluster, `docker exec py python -c ${shellWord(code)}`);
       expect(answer.stderr).toContain('python: not simulated: ');
@@ -77,7 +77,7 @@ describe('python', () => {
   });
 });
 
-describe('a server of flask', () => {
+describe('a Flask server', () => {
   const cluster = machine();
   beforeAll(() => {
     run(
@@ -90,12 +90,12 @@ describe('a server of flask', () => {
     cluster.runFor(2 * SECOND_US);
   });
 
-  test('asks redis, and answers', () => {
+  test('queries redis and responds', () => {
     expect(run(cluster, 'curl -s localhost:8000').stdout).toBe('seen 1 times');
     expect(run(cluster, 'curl -s localhost:8000').stdout).toBe('seen 2 times');
   });
 
-  test('runs the commands of a transaction together, as redis-server 7 answers', () => {
+  test("runs a transaction's commands atomically, with the replies of redis-server 7", () => {
     const refused = 'MULTI\\nGET\\nEXEC\\n';
     const script = `printf 'MULTI\\nSET a 1\\nINCR a\\nLPUSH a x\\nEXEC\\nEXEC\\n${refused}' | redis-cli`;
     expect(run(cluster, `docker exec db sh -c ${shellWord(script)}`).stdout).toBe(
@@ -122,7 +122,7 @@ describe('a server of flask', () => {
     expect(stderr).toContain('ZeroDivisionError: division by zero\n');
   });
 
-  test('goes on alike when the machine is copied in the middle of a request', () => {
+  test('continues identically when the node is cloned mid-request', () => {
     const terminal = cluster.openTerminal('node1');
     cluster.type(terminal, 'curl -s localhost:8000/slow > out\r');
     cluster.runFor(SECOND_US / 2);
@@ -145,7 +145,7 @@ class Handler(BaseHTTPRequestHandler):
     def log_message(self, *args): pass
 ThreadingHTTPServer(('', 8000), Handler).serve_forever()`;
 
-test('a thread answers while another waits, also in a copy', () => {
+test('one thread responds while another waits, in a clone too', () => {
   const cluster = machine();
   run(cluster, `docker run -d -p 80:8000 ${IMAGE} python -c ${shellWord(THREADED)}`);
   cluster.runFor(SECOND_US);
@@ -162,28 +162,28 @@ test('a thread answers while another waits, also in a copy', () => {
 describe('runaway code', () => {
   const cluster = machine();
 
-  test('is killed', () => {
+  test('can be killed', () => {
     run(cluster, `docker run -d --name loop ${IMAGE} python -c 'while True: pass'`);
     cluster.runFor(SECOND_US);
     run(cluster, 'docker kill loop');
     expect(run(cluster, "docker inspect -f '{{.State.ExitCode}}' loop").stdout).toBe('137\n');
   });
 
-  test('that takes all memory ends by the limit', () => {
+  test('is killed at the memory limit when it keeps allocating', () => {
     const code = shellWord('a = []\nwhile True: a.append("x" * 100000)');
     const answer = run(cluster, `docker run --name big --memory 50m ${IMAGE} python -c ${code}`);
     expect(answer.exitCode).toBe(137);
     expect(run(cluster, "docker inspect -f '{{.State.OOMKilled}}' big").stdout).toBe('true\n');
   });
 
-  test('that takes it in one piece does, too', () => {
+  test('is killed at the memory limit by a single allocation too', () => {
     for (const code of ["'x' * 10**8", '[0] * 10**8', 'b"x" * 30_000_000']) {
       const line = `docker run --rm --memory 20m ${IMAGE} python -c ${shellWord(code)}`;
       expect([code, run(cluster, line).exitCode]).toEqual([code, 137]);
     }
   });
 
-  test('takes ^C', () => {
+  test('can be interrupted with ^C', () => {
     const terminal = cluster.openTerminal('node1');
     cluster.type(terminal, `docker run -it --rm ${IMAGE} python -c 'while True: pass'\r`);
     cluster.runFor(2 * SECOND_US);
@@ -234,7 +234,7 @@ describe('node', () => {
     expect(stderr).toContain('added 81 packages, and audited 82 packages in ');
   });
 
-  test('serves with express, asks redis, and goes on alike in a copy', () => {
+  test('serves with express, queries redis, and continues identically in a clone', () => {
     run(cluster, 'docker run -d --name web --network net -p 8080:3000 web');
     cluster.runFor(2 * SECOND_US);
     expect(run(cluster, 'curl -s localhost:8080').stdout).toBe('visit 1');
@@ -247,13 +247,13 @@ describe('node', () => {
     }
   });
 
-  test('ends in good order', () => {
+  test('shuts down gracefully', () => {
     run(cluster, 'docker stop web');
     expect(run(cluster, 'docker logs web').stdout).toBe('listening\nclosed\n');
     expect(run(cluster, "docker inspect -f '{{.State.ExitCode}}' web").stdout).toBe('0\n');
   });
 
-  test('is stopped in a loop, by ^C and by kill, and by the limit of its memory', () => {
+  test('can be stopped in a loop by ^C, by kill and by its memory limit', () => {
     const terminal = cluster.openTerminal('node1');
     cluster.type(terminal, "docker run -it --rm --init node:20-alpine node -e 'while (true);'\r");
     cluster.runFor(2 * SECOND_US);

@@ -1,4 +1,4 @@
-/** What machines on this thread ask of their host, in Node. */
+/** Host jobs for simulated nodes on this thread, under Node.js. */
 import { readFileSync } from 'node:fs';
 import type { PacksJob } from '../../api';
 import { hashHere } from '../../sim/node';
@@ -8,7 +8,7 @@ import { PAGE } from './page-folder';
 
 provideAll();
 
-/** Does what a machine asks of its host, on this thread and at once. */
+/** Runs a node's host job synchronously on this thread. */
 export function computeHere(job: unknown): unknown {
   if ('load' in (job as object)) return true;
   if (!('packs' in (job as object))) return hashHere(job);

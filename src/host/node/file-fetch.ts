@@ -1,4 +1,4 @@
-/** `fetch` of files, which a browser's worker has by the address of its script and Node does not. */
+/** `fetch` for files under Node. A browser worker can load them relative to its script URL, but Node can't. */
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { PAGE } from './page-folder';
@@ -9,13 +9,13 @@ export function fetchFiles(): void {
     what instanceof URL && what.protocol === 'file:' ? answer(what) : fetchOthers(what, options);
 }
 
-/** A script that is no built file has its packs where the page has them. */
+/** An unbundled script uses the packs in the page's directory. */
 async function answer(file: URL): Promise<Response> {
   for (const place of [file, new URL(`packs/${basename(file.pathname)}`, PAGE)]) {
     try {
       return new Response(new Uint8Array(await readFile(place)));
     } catch {
-      // It is not there.
+      // Not found here.
     }
   }
   return new Response(null, { status: 404 });

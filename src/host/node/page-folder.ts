@@ -1,4 +1,7 @@
-/** What a browser finds beside the page, for Node; built programs lie beside a built page. */
+/**
+ * The directory of the files served next to the page, for Node. Built programs are located next to a built
+ * page.
+ */
 import { TODAYS, UNRELEASED } from '../machines';
 
 export const PAGE = new URL(

@@ -1,13 +1,10 @@
-/**
- * The first file of a worker thread: makes the globals that a browser's worker has, then runs the entry
- * file that the worker was made for.
- */
+/** Worker thread bootstrap: defines the globals of a browser worker, then runs the worker's entry file. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { installWorkers } from './worker-threads';
 
 const port = parentPort!;
 let handler: ((event: { data: unknown }) => void) | null = null;
-// Messages that come before the entry file has been loaded.
+// Messages that arrive before the entry file has loaded.
 const early: unknown[] = [];
 
 port.on('message', (data: unknown) => {
@@ -23,7 +20,7 @@ Object.defineProperty(globalThis, 'onmessage', {
   get: () => handler,
   set: (value: typeof handler) => {
     handler = value;
-    // A handler may put another in its place, as in a browser.
+    // A handler may replace itself, as in a browser.
     for (const data of early.splice(0)) handler?.({ data });
   },
 });

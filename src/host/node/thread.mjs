@@ -1,4 +1,4 @@
-/** Makes a worker thread able to load TypeScript, then goes on there. */
+/** Enables TypeScript loading in a worker thread, then continues in TypeScript. */
 import { register } from 'tsx/esm/api';
 
 register();

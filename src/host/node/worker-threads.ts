@@ -1,17 +1,17 @@
 /**
- * Web Workers for Node, as much as the hosts use: the same entry files run in worker threads. Tests and
- * headless programs call `installWorkers` once; then `new Worker(url)` works as in a browser, also
- * within workers.
+ * A minimal Web Worker implementation for Node, so that the same entry files run in worker threads. Tests and
+ * headless programs call `installWorkers` once; after that, `new Worker(url)` works as in a browser,
+ * including inside workers.
  */
 import { Worker as Thread } from 'node:worker_threads';
 import { fetchFiles } from './file-fetch';
 import type { WorkerLike } from '../worker-fleet';
 import { PAGE } from './page-folder';
 
-/** Where built files lie that threads load instead of the sources, if there are any. */
+/** Location of the built files that threads load instead of the sources, if any. */
 let built: URL | undefined;
 
-/** The first file of a thread, and the one that it was made for. */
+/** Returns a thread's bootstrap file and its entry file. */
 function filesOf(entry: URL | string): readonly [first: URL, entry: URL] {
   const source = new URL(entry, PAGE);
   if (!built) return [new URL('./thread.mjs', import.meta.url), source];
@@ -43,8 +43,8 @@ class NodeWorker implements WorkerLike {
 }
 
 /**
- * Gives this thread the `Worker` of browsers, and their `fetch` of files beside the page. `folder` has what workers
- * load, built; without it they read the sources.
+ * Installs the browser's `Worker` on this thread, along with a `fetch` for files next to the page. `folder`
+ * holds the built worker files; without it, workers load the sources.
  */
 export function installWorkers(folder?: URL): void {
   built = folder;

@@ -1,4 +1,4 @@
-/** Reaches a cluster of the machines of an earlier release: their built files lie beside the page. */
+/** Connection to a cluster on an earlier release's simulator build, whose files are served next to the page. */
 import { NoMachines } from '../machines';
 import type { Connect } from '../message-host';
 import { connectWorker } from '../worker-connection';
@@ -7,9 +7,9 @@ import { inTodaysWords } from './messages';
 
 interface Kept {
   readonly commit: string;
-  /** The file of every worker. */
+  /** The entry file of every worker. */
   readonly entry: string;
-  /** Which form their messages have: `MESSAGES` of that commit. */
+  /** The build's message format version: `MESSAGES` at that commit. */
   readonly messages: number;
 }
 

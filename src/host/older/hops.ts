@@ -1,9 +1,9 @@
-/** What 752ef0b said of a connection's hop, taken apart: its machines told the page sentences. */
+/** Parser for the connection hops of release 752ef0b, which sent them to the page as sentences. */
 import type { HopStep } from '../../api';
 
 type Read = (parts: Readonly<Record<string, string>>, container: string | undefined) => HopStep;
 
-/** One for each sentence that there was. */
+/** One entry for each sentence that the release could send. */
 const SENTENCES: readonly (readonly [RegExp, Read])[] = [
   [
     /^(?<in>.+) asks (?<server>\S+) for (?<name>.+): (?<found>.+)$/,
@@ -78,7 +78,7 @@ const SENTENCES: readonly (readonly [RegExp, Read])[] = [
 
 const addressesOf = (found: string) => (found === 'no record' ? [] : found.split(', '));
 
-/** The sentence of a hop as a record of today; undefined if there was no such sentence. */
+/** Converts a hop's sentence to the current record format; undefined if the sentence is unknown. */
 export function hopStep(text: string, container: string | undefined): HopStep | undefined {
   for (const [sentence, read] of SENTENCES) {
     const found = sentence.exec(text);

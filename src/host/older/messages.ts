@@ -1,6 +1,6 @@
 /**
- * Messages of older machines to the page, in today's words. Each form that was released has its step and its
- * types here, and nowhere else. What a form has not changed goes by untouched.
+ * Translation of messages from older simulator builds to the current format. Each released format has its
+ * conversion step and its types here, and nowhere else. Messages that haven't changed pass through untouched.
  */
 import { decodeUtf8, encodeUtf8, wordTable } from '../../lib/base';
 import type { DemoLine, LookAnswer, MessageKind, Objection, PlacementXray } from '../../api';
@@ -12,12 +12,12 @@ import { parseRun } from '../../sim/loop';
 import { hopStep } from './hops';
 import { withPrintedEdits } from './printed-edit';
 
-/** A connection to machines whose messages have that form. */
+/** Wraps a connection to a build that uses this message format. */
 export function inTodaysWords(connect: Connect, form: number): Connect {
   return form < 2 ? fromFirst(connect) : connect;
 }
 
-// --- form 1, of 752ef0b: what the page needed to know apart stood in texts
+// --- format 1 (752ef0b): data that the page needs as separate fields was embedded in text
 
 interface FirstUpdate extends Omit<RawUpdate, 'nodes' | 'flights' | 'inputs' | 'xray'> {
   readonly nodes: readonly (Omit<NodeState, 'faults'> & {
@@ -63,13 +63,13 @@ function fromFirst(connect: Connect): Connect {
     return {
       ...connection,
       control: controlOfFirst(connection.control, sizes),
-      // Whatever comes is an input there, so what it does not know would be one too.
+      // That build treats every message as an input, including kinds that it doesn't know.
       post: (batch) => connection.post(batch.filter(({ kind }) => FIRST_HEARS.has(kind))),
     };
   };
 }
 
-/** Of the terminals of the run that was loaded last. */
+/** Terminal sizes of the most recently loaded run. */
 interface Sizes {
   known: ReadonlyMap<string, TerminalSize>;
 }
@@ -147,7 +147,7 @@ function demoLine(line: string): DemoLine {
   return { kind: 'typed', node: typed[2]!, text, until: typed[1] ? comment : '' };
 }
 
-/** comlink's object answers to any name, so it is asked rather than copied. */
+/** comlink's proxy responds to any property name, so delegate to it instead of copying it. */
 function controlOfFirst(control: Connection['control'], sizes: Sizes): Connection['control'] {
   const look: typeof control.look = async (node, request) => {
     const answer = await control.look(node, request);

@@ -36,17 +36,17 @@ const HOPS: readonly HopStep[] = [
   { step: 'answer', in: 'node1', to: '127.0.0.1', port: 80 },
 ];
 
-test.each(HOPS)('a sentence of 752ef0b about a connection is taken apart: %o', (hop) => {
+test.each(HOPS)('parses a 752ef0b sentence about a connection: %o', (hop) => {
   const container = 'container' in hop ? hop.container : undefined;
   expect(hopStep(hopText(hop), container)).toEqual(hop);
 });
 
-test('a sentence that does not say where it was seen leaves that open', () => {
+test('leaves the location unset if the sentence does not name one', () => {
   const hop: HopStep = { step: 'timeout', in: 'node1', to: '10.0.0.9', port: 80 };
   expect(hopStep(hopText(hop), undefined)).toEqual({ ...hop, in: '' });
 });
 
-test('what 752ef0b prints to have a file edited becomes a message, and nothing else does', () => {
+test('converts only the edit escape sequence of 752ef0b to a message', () => {
   const data =
     'a\x1b]7717;edit;/root/a b\x07\x1b]7717;chaos;crash node1\x07\x1b]7717;edit;/b\x1b\\\x1b]7717;edit;c\x07';
   const message = { kind: 'terminal', terminal: 'node1.1', data } as const;

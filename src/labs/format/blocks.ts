@@ -1,4 +1,4 @@
-/** The blocks of a lab, each with the machine that it is for. */
+/** Parser for a lab's blocks, each with its target node. */
 import { parseCheck, plainSentence, similarSentence } from '../check';
 import type { Check, LabAct, LabCommand, LabFile } from '../lab';
 import { commandCheck } from '../script';
@@ -10,20 +10,20 @@ import { shellOf } from './shell';
 
 export interface Reading {
   readonly problems: Problems;
-  /** Texts by their paths in the lab's folder. */
+  /** File contents by path in the lab's folder. */
   readonly beside: ReadonlyMap<string, string>;
-  /** Machines of the lab. */
+  /** Number of nodes in the lab. */
   readonly nodes: number;
 }
 
-/** The machine that stands first, and the rest. With one machine nobody has to name it. */
+/** Splits off the leading node name. The name is optional in a single-node lab. */
 function placeOf({ rest }: Block, { nodes }: Reading): { node: string; words: string } | undefined {
   const [, name, words = ''] = /^(node\d+|manager\d+|worker\d+)\b\s*([^]*)$/i.exec(rest) ?? [];
   if (name !== undefined) return { node: name.toLowerCase(), words };
   return nodes === 1 ? { node: 'node1', words: rest } : undefined;
 }
 
-/** Where the lines of a block name nodes. Commands and files may mention any name. */
+/** Patterns that find node names in a block's lines. Commands and files may mention any name. */
 const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
   check: /(?<=^[^"]{0,200})\bnode(\d+)\b/gi,
   chaos: /(?<=^[^#]{0,200})\bnode(\d+)\b/gi,
@@ -32,7 +32,7 @@ const NODE_NAMES: Partial<Record<Block['block'], RegExp>> = {
   predict: /^\s*=\s*node(\d+)\$/gi,
 };
 
-/** Only advice: a learner can add nodes, and the page's address can ask for more. */
+/** Only a warning: a learner can add nodes, and the page's URL can request more. */
 export function adviseOnNodes({ block, line, rest, lines }: Block, reading: Reading): void {
   const { nodes, problems } = reading;
   const look = (text: string, pattern: RegExp, at: number) => {
@@ -70,7 +70,7 @@ export function readCommand(block: Block, reading: Reading): LabCommand | undefi
 
 function adviseOnScript({ line, lines }: Block, problems: Problems): void {
   adviseOnLetters(lines, line + 1, problems);
-  // Further down, such a line may be the text of a here-document.
+  // Check only the first command: further down, such a line may be here-document text.
   const first = lines.findIndex((text) => text.trim() !== '' && !text.trimStart().startsWith('#'));
   const prompt = /^\s*((?:node\d+)?\$) /.exec(lines[first] ?? '')?.[1];
   if (prompt !== undefined)
@@ -101,7 +101,7 @@ export function readFile(block: Block, reading: Reading): LabFile | undefined {
 /** Finding a similar sentence is slow, and nobody reads more messages than these. */
 const SUGGESTIONS_MAX = 100;
 
-/** Sentences, or, after a machine's name, a script that ends well once it is so. */
+/** Reads check sentences or, if a node is named, a script that exits with code 0 once the check holds. */
 export function readChecks(block: Block, reading: Reading): Check[] {
   const { problems } = reading;
   if (block.rest !== '') {

@@ -1,4 +1,4 @@
-/** The settings at the top of a lab, between two lines `---`. None of them has to be there. */
+/** A lab's front matter: the settings between two `---` lines at the top. All are optional. */
 import { versionNamed } from '../../api/versions';
 import type { LabSettings } from '../lab';
 import { nearest } from './near';
@@ -34,7 +34,7 @@ interface Value {
   readonly line: number;
 }
 
-/** `length` is the number of lines that the settings take. */
+/** `length` is the number of lines in the front matter. */
 export function readSettings(lines: readonly string[], problems: Problems) {
   const { values, length } = valuesOf(lines, problems);
   const word = (name: Field) => values.get(name)?.text;
@@ -81,7 +81,7 @@ function valuesOf(lines: readonly string[], problems: Problems) {
   const values = new Map<Field, Value>();
   const start = firstContent(lines);
   if (!MARK.test(lines[start] ?? '')) return { values, length: 0 };
-  // Further down, the line may also be a rule above the text.
+  // Further down, the line may instead be a horizontal rule above the text.
   const first = lines.slice(start + 1).find((line) => !isBlank(line) || line.startsWith('## '));
   if (start > 0 && !SETTING.test(first ?? '')) return { values, length: 0 };
   const end = lines.findIndex((line, i) => i > start && MARK.test(line));

@@ -1,4 +1,4 @@
-/** Keys by their names (`^C`, `Tab`, `"some text"`), as the bytes that a terminal sends. */
+/** Conversion of key names (`^C`, `Tab`, `"some text"`) to the bytes that a terminal sends. */
 import { wordTable } from '../../lib/base';
 
 const NAMED: Readonly<Record<string, string>> = wordTable({
@@ -18,7 +18,7 @@ const NAMED: Readonly<Record<string, string>> = wordTable({
   PageDown: '\u001b[6~',
 });
 
-/** The bytes of `Tab`, `^C`, `q` or `"typed text"`; undefined for a key that there is not. */
+/** The bytes for `Tab`, `^C`, `q` or `"typed text"`; undefined for an unknown key. */
 function bytesOfKey(key: string): string | undefined {
   if (NAMED[key] !== undefined) return NAMED[key];
   if (/^\^[@-_a-z?]$/.test(key))
@@ -28,7 +28,7 @@ function bytesOfKey(key: string): string | undefined {
   return [...key].length === 1 ? key : undefined;
 }
 
-/** Names of keys, and texts in quotes; undefined if one of them is neither. */
+/** Parses key names and quoted strings; returns undefined if an item is neither. */
 export function keysOf(text: string): string[] | undefined {
   const keys = (text.match(/"(?:[^"\\]|\\.)*"|\S+/g) ?? []).map(bytesOfKey);
   return keys.includes(undefined) ? undefined : (keys as string[]);

@@ -1,4 +1,4 @@
-/** Markdown as HTML. Comments are hidden, and all other raw HTML stays text. */
+/** Markdown to HTML rendering. Comments are hidden, and all other raw HTML stays text. */
 import { isComment, MarkdownLimit, parser } from './markdown-parser';
 
 const { escapeHtml } = parser.utils;
@@ -9,7 +9,7 @@ rules['comment'] = (tokens, i) => {
   const rest = parser.renderInline(tokens[i]!.content);
   return rest.trim() === '' ? '' : `<p>${rest}</p>\n`;
 };
-/** Relative addresses, and schemes that run no code. */
+/** Allow relative URLs and schemes that run no code. */
 parser.validateLink = (address) =>
   !/^[^/?#]*:/.test(address) || /^(https?|ircs?|mailto|xmpp):/i.test(address);
 

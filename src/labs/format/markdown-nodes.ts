@@ -1,13 +1,16 @@
-/** A Markdown text as a flat list of its blocks, with advice wherever the author probably meant something else. */
+/**
+ * Markdown parsed into a flat list of blocks, with warnings wherever the author probably meant something
+ * else.
+ */
 import type { Token } from 'markdown-it';
 import { blockTokens, isComment, MarkdownLimit, parser } from './markdown-parser';
 import type { Problems } from './problems';
 
 interface Located {
-  /** Indexes of its first line, and of the line after its last. */
+  /** Indexes of the block's first line and of the line after its last. */
   readonly start: number;
   readonly end: number;
-  /** The list, list item or quote that it is in. */
+  /** The enclosing list, list item or blockquote. */
   readonly parent: Container | undefined;
 }
 export interface Container extends Located {
@@ -17,13 +20,13 @@ export interface Heading extends Located {
   readonly kind: 'heading';
   readonly level: number;
   readonly text: string;
-  /** Written with `===` or `---` below it, and not with `#`. */
+  /** A setext heading: underlined with `===` or `---` rather than prefixed with `#`. */
   readonly isUnderlined: boolean;
 }
 export interface Fence extends Located {
   readonly kind: 'fence';
   readonly mark: string;
-  /** The first word after the mark, and what follows it. */
+  /** The first word after the opening fence, and the rest of that line. */
   readonly word: string;
   readonly rest: string;
   /** Without the indentation and `>` marks of its containers. */
@@ -32,7 +35,7 @@ export interface Fence extends Located {
 }
 interface Leaf extends Located {
   readonly kind: 'paragraph' | 'code' | 'rule' | 'comment';
-  /** Of a comment: what follows it on its last line. */
+  /** For a comment: the text after it on its last line. */
   readonly text: string;
 }
 export type MarkdownNode = Container | Heading | Fence | Leaf;
@@ -57,7 +60,10 @@ const masked = (line: string): string =>
   line.replace(TITLED, (_, head: string, title: string) => head + title.replaceAll('`', '\r'));
 const unmasked = (text: string): string => text.replaceAll('\r', '`');
 
-/** In the order of the text, containers before their contents. Past a limit there is an error and no node. */
+/**
+ * Returns nodes in document order, containers before their contents. If a limit is exceeded, reports an error
+ * and returns no nodes.
+ */
 export function markdownNodes(lines: readonly string[], problems: Problems): MarkdownNode[] {
   let tokens: Token[];
   try {
@@ -124,7 +130,7 @@ function withoutComments(text: string, start: number, problems: Problems): strin
 const FENCE_LINE = /^[ \t>]*(?:`{3,}|~{3,})[ \t]*([a-z]+)/i;
 
 /**
- * Reports blocks that never end, and blocks that Markdown reads as text. `isLive` tells whether a word names a
+ * Reports unclosed blocks and blocks that Markdown parses as text. `isLive` returns whether a word names a
  * block that does something. Returns false for a block whose text cannot be trusted.
  */
 export function checkFences(

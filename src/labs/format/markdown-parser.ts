@@ -5,11 +5,11 @@
 import MarkdownIt, { type Env, type StateBlock, type Token } from 'markdown-it';
 
 const NESTING_MAX = 20;
-/** Quotes whose lines lack their `>` make the parser look at the same lines again and again. */
+/** Blockquote lines without their `>` make the parser rescan the same lines repeatedly. */
 const STEPS_MAX = 3_000_000;
 const TOKENS_MAX = 300_000;
 
-/** The text is past a limit. `line` counts from 0, as all lines in this file do. */
+/** The text exceeds a limit. `line` is zero-based, like all line numbers in this file. */
 export class MarkdownLimit extends Error {
   constructor(
     readonly line: number,
@@ -21,7 +21,10 @@ export class MarkdownLimit extends Error {
 
 interface Parsing extends Env {
   steps?: number;
-  /** The last search for `-->`, from and found: comments without an end must not each search the whole text. */
+  /**
+   * Caches the last search for `-->` (start and result), so that unclosed comments don't each scan the whole
+   * text.
+   */
   search?: readonly [number, number];
   advise?: (line: number, text: string) => void;
 }
@@ -32,7 +35,7 @@ parser.block.ruler.before('code', 'limits', limits, INTERRUPTS);
 parser.block.ruler.before('fence', 'align_fence', alignFence);
 parser.block.ruler.at('html_block', comment, INTERRUPTS);
 
-/** The block structure of a text with LF line ends. Throws `MarkdownLimit`. */
+/** Parses the block structure of a text with LF line endings. Throws `MarkdownLimit`. */
 export function blockTokens(text: string, advise: (line: number, text: string) => void): Token[] {
   const tokens: Token[] = [];
   parser.block.parse(text, parser, { advise }, tokens);
@@ -52,7 +55,7 @@ function count(state: StateBlock, line: number): void {
     throw new MarkdownLimit(line, 'the text has too many paragraphs, list items or quotes');
 }
 
-/** Past `maxNesting` the library drops text without a word. */
+/** Past `maxNesting`, the library silently drops text. */
 function limits(state: StateBlock, line: number, _end: number, isProbe: boolean): boolean {
   count(state, line);
   if (!isProbe && state.level > NESTING_MAX)

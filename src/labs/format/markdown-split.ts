@@ -1,4 +1,7 @@
-/** Cuts a Markdown text at some of its blocks. The prose between them is Markdown that stands by itself. */
+/**
+ * Splitting of a Markdown text at selected blocks. Each piece of prose between them is self-contained
+ * Markdown.
+ */
 import type { Container, MarkdownNode } from './markdown-nodes';
 
 export interface Prose {
@@ -6,7 +9,7 @@ export interface Prose {
   readonly markdown: string;
 }
 
-/** `cut` says what takes a block's place; undefined leaves the block in the prose. Comments are dropped. */
+/** `cut` returns a block's replacement, or undefined to leave the block in the prose. Comments are dropped. */
 export function splitMarkdown<Piece>(
   source: readonly string[],
   nodes: readonly MarkdownNode[],
@@ -73,7 +76,7 @@ function outdent(lines: (string | undefined)[], { kind, start, end, parent }: Ma
   return quotes;
 }
 
-/** Without blank lines around it. Indented code keeps its indentation. */
+/** Strips leading and trailing blank lines. Indented code keeps its indentation. */
 function trimmed(lines: readonly string[]): string {
   const hasText = (line: string) => /[^\s>]/.test(line);
   const text = lines.slice(lines.findIndex(hasText), lines.findLastIndex(hasText) + 1).join('\n');

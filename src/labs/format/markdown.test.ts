@@ -10,7 +10,7 @@ const problemsOf = (text: string) =>
   readLab('x', text).problems.map(
     ({ line, text: message, isError }) => `${isError ? 'error' : 'advice'} ${line}: ${message}`,
   );
-/** Prose, commands and files of the only step, as their texts. */
+/** The text of the prose, commands and files in the lab's only step. */
 function partsOf(body: string): string[] {
   const { steps } = parseLab('x', `${ONE}## A\n${body}`);
   expect(steps).toHaveLength(1);
@@ -67,7 +67,7 @@ test.each([
   [`1. a\n   ${F}file x\nk:\n  v\n   ${F}`, ['1. a', 'k:\n  v\n'], 7],
   [`1. a\n   ${F}run\n   ls\n${F}`, ['1. a', '$ ls'], 8],
   [`${F}run\nls\n    ${F}\n${F}run\npwd\n${F}`, ['$ ls', '$ pwd'], 7],
-])('uneven indentation is read as it was meant, with advice: %j', (body, parts, line) => {
+])('uneven indentation is parsed as intended, with a warning: %j', (body, parts, line) => {
   expect(partsOf(body)).toEqual(parts);
   expect(problemsOf(`${ONE}## A\n${body}`)).toEqual([
     expect.stringContaining(`advice ${line}: indent this line like`),
@@ -90,7 +90,7 @@ test.each(['\n', ' \n\t\n', '\ufeff\r\n', '<!--\nLicense\n-->\n'])('settings aft
   expect([lab?.nodes, lab?.engine, lab?.intro, problems]).toEqual([1, '20.10', '', []]);
 });
 
-test('a rule below a blank line starts no settings', () => {
+test('a horizontal rule after a blank line does not start front matter', () => {
   expect(parseLab('x', '\n---\n## A\nNote: a\n\n---\n## B').steps).toHaveLength(2);
 });
 
@@ -119,7 +119,7 @@ test.each([
   expect(problems).toMatchObject(Array(advice).fill({ line: 2, isError: false }));
 });
 
-test('other settings take quotes and comments without advice', () => {
+test('other settings accept quotes and comments without a warning', () => {
   const text =
     '---\nmachines: 1 # 1 is enough\n  # note\nengine: "20.10" # old\nseed: 4 #4\n---\n## A';
   expect(readLab('x', text)).toMatchObject({
@@ -165,7 +165,7 @@ test('a setting that is set twice', () => {
   ]);
 });
 
-test('texts past a limit are refused', () => {
+test('texts that exceed a limit are rejected', () => {
   expect(problemsOf('a'.repeat(5_000_001))).toEqual([expect.stringContaining('5 million')]);
   // The library alone takes quadratic time for this.
   expect(problemsOf('> # a\nb\n'.repeat(20_000))).toEqual([expect.stringContaining('too many')]);
@@ -180,7 +180,7 @@ test('files next to the lab are found however their paths are spelled', () => {
   });
 });
 
-test('a catalogue is Markdown too', () => {
+test('a catalog is Markdown too', () => {
   const text = '# All\r<!--\r- [Old](old.md)\r-->\r## Week\r1. [A](<a b.md>): one\r   more';
   expect(readCollection(text)).toEqual({
     title: 'All',
@@ -203,7 +203,7 @@ test('HTML stays text, comments are hidden, and no link runs code', () => {
   expect(markdownHtml('[a](b/c:d) [e](https://f)').match(/href/g)).toHaveLength(2);
 });
 
-test('fuzz: no command is lost without a message, and line ends do not matter', () => {
+test('fuzz: no command is lost without a message, and line endings do not matter', () => {
   const parts = [
     ...['\n', '\n', '\n\n', ' ', '    ', '\t', '> ', '- ', '1.  ', '## ', '# ', 'a', '---\n', '='],
     ...[F, `\n${F}\n`, `${F}run\n`, `${F}check node1 \`a\``, '~~~', '<!--', '<div>', '[a]: ', '"'],

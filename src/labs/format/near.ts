@@ -1,6 +1,6 @@
-/** The word that was meant, for messages about one that is not known. */
+/** Spelling suggestions for error messages about unknown words. */
 
-/** The nearest of `words`, if it is near enough for a slip of the finger. */
+/** The closest of `words`, if it is close enough to be a typo. */
 export function nearest(typed: string, words: Iterable<string>): string | undefined {
   const limit = typed.length >= 5 ? 2 : 1;
   let best: string | undefined;
@@ -13,7 +13,7 @@ export function nearest(typed: string, words: Iterable<string>): string | undefi
   return best;
 }
 
-/** Letters that are to be changed, added, taken away or swapped with their neighbour. */
+/** Edit distance: counts substitutions, insertions, deletions and swaps of adjacent characters. */
 export function distance(a: string, b: string): number {
   let older: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);

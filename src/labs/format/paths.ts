@@ -1,4 +1,4 @@
-/** Paths as labs write them: without a first slash they are below the home, where terminals begin. */
+/** Paths in labs. A path without a leading slash is relative to the home directory, where terminals start. */
 import { cleanPath } from '../../lib/go-compat';
 
 const HOME = '/root';
@@ -6,10 +6,13 @@ const HOME = '/root';
 export const absolute = (path: string): string =>
   path.startsWith('/') ? path : `${HOME}/${path.replace(/^~\//, '')}`;
 
-/** A relative path as a folder listing has it: forward slashes, and no `./`. */
+/** Normalizes a relative path to match a folder listing: forward slashes and no `./`. */
 export const plainPath = (path: string): string => cleanPath(path.replaceAll('\\', '/'));
 
-/** The text of a file that a lab names, however it spells the path. Windows and macOS also ignore letter case. */
+/**
+ * The contents of a file that a lab references, however the path is spelled. Case is ignored too, as on
+ * Windows and macOS.
+ */
 export function fileNamed(files: ReadonlyMap<string, string>, name: string): string | undefined {
   const path = plainPath(name).replace(/^\//, '');
   const text = files.get(name) ?? files.get(path);

@@ -3,7 +3,7 @@ import { readLab } from './read-lab';
 
 const read = (text: string) => readLab('x', `## One\n\`\`\`picture\n${text}\n\`\`\`\n`);
 
-test('a picture is rows of boxes, with arrows or without', () => {
+test('a picture is rows of boxes, with or without arrows', () => {
   const { lab, problems } = read(
     'my-app -> web (nginx:1.25): a, b\r\n\nnode1:80 -select 1-> db | <b>',
   );
@@ -20,7 +20,7 @@ test('a picture is rows of boxes, with arrows or without', () => {
   ]);
 });
 
-test('what is no picture is told with its line', () => {
+test('an invalid picture is reported with its line number', () => {
   const told = (text: string) =>
     read(text).problems.map(({ line, text: words }) => `${line}: ${words}`);
   expect(told('a\nb -> (c')).toEqual([

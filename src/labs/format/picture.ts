@@ -1,4 +1,7 @@
-/** A picture in words: a line is a row of boxes, `name (note): this, that`, with ` | `, ` -> ` or ` -word-> ` between them. */
+/**
+ * Text syntax for pictures. Each line is a row of boxes, `name (note): this, that`, separated by ` | `, ` ->
+ * ` or ` -word-> `.
+ */
 import type { PictureBox } from '../lab';
 import type { Block } from './pieces';
 import type { Problems } from './problems';

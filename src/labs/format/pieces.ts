@@ -1,6 +1,6 @@
 /**
- * A lab's Markdown in pieces: headings of steps, prose, and fenced blocks that have a meaning for labs. Blocks of
- * any other language are prose.
+ * A lab's Markdown split into pieces: step headings, prose, and fenced blocks with a lab-specific meaning.
+ * Blocks in any other language are prose.
  */
 import { checkFences, type Heading, type MarkdownNode } from './markdown-nodes';
 import { splitMarkdown, type Prose } from './markdown-split';
@@ -30,20 +30,23 @@ interface Step {
 
 export interface Block {
   readonly kind: 'block';
-  /** Line of its fence; its text begins on the next one. */
+  /** Line number of the opening fence; the content starts on the next line. */
   readonly line: number;
   readonly block: BlockKind;
-  /** What follows the kind: "node1 app.py". */
+  /** The text after the block kind: "node1 app.py". */
   readonly rest: string;
   readonly lines: readonly string[];
 }
 
-/** Near to a block's name, and yet meant. */
+/** Language names that resemble a block kind but are not typos. */
 const LANGUAGES = new Set(['text', 'txt', 'sh', 'make', 'rust', 'ruby', 'tree']);
 
 export const isBlock = (word: string): word is BlockKind => BLOCKS.some((each) => each === word);
 
-/** `title` is the `#` heading above the first step. The page shows it by itself, so a leading one is no prose. */
+/**
+ * `title` is the `#` heading above the first step. The page shows it separately, so a leading title is not
+ * part of the prose.
+ */
 export function piecesOf(
   lines: readonly string[],
   nodes: readonly MarkdownNode[],
@@ -51,7 +54,7 @@ export function piecesOf(
 ): { title: string | undefined; pieces: (Step | Block | Prose)[] } {
   const headings = nodes.filter((node): node is Heading => node.kind === 'heading' && !node.parent);
   const second = headings.filter(({ level }) => level === 2);
-  // Next to `##` headings, a line `---` below a paragraph is more often meant as a rule.
+  // If the text has `##` headings, a `---` line below a paragraph is more likely meant as a horizontal rule.
   const marked = second.filter(({ isUnderlined }) => !isUnderlined);
   const steps = marked.length > 0 ? marked : second;
   const isStep = new Set<MarkdownNode>(steps);
@@ -80,7 +83,7 @@ export function piecesOf(
   return { title: title?.text, pieces };
 }
 
-/** For what looks like the heading of a step, and is none. */
+/** Warns about text that looks like a step heading but isn't one. */
 function adviseOnHeading(node: MarkdownNode, lines: readonly string[], problems: Problems): void {
   if (node.kind === 'heading' && node.level === 2 && node.parent?.kind !== 'quote') {
     const advice = node.isUnderlined

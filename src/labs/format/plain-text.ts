@@ -1,14 +1,14 @@
 /**
- * Files as editors and word processors leave them: other line ends, marks at the beginning, letters that only
- * look like those that a shell wants.
+ * Cleanup of files from editors and word processors: other line endings, byte order marks, and lookalikes of
+ * characters that a shell expects.
  */
 import type { Problems } from './problems';
 
 const REPLACED = '\ufffd';
-/** Leaves room for an imported lesson at its own limit. */
+/** Large enough for an imported lesson of maximum size. */
 const TEXT_MAX = 5_000_000;
 
-/** The text with plain line ends. What cannot be mended is told. */
+/** Returns the text with normalized line endings, and reports problems that can't be fixed. */
 export function plainText(source: string, problems: Problems): string {
   if (source.length > TEXT_MAX) {
     problems.error(1, 'this file is too long: the limit is 5 million characters');
@@ -24,11 +24,14 @@ export function plainText(source: string, problems: Problems): string {
   return text;
 }
 
-/** Quotes that a word processor has curled, straight again. */
+/** Converts a word processor's curly quotes to straight quotes. */
 export const straightQuotes = (text: string): string =>
   text.replace(/[\u201c-\u201f\u00ab\u00bb]/g, '"').replace(/[\u2018-\u201b]/g, "'");
 
-/** A shell takes curled quotes and long dashes for ordinary letters; whoever pastes a command seldom means that. */
+/**
+ * A shell treats curly quotes and long dashes as ordinary characters, which is rarely intended in a pasted
+ * command.
+ */
 export function adviseOnLetters(lines: readonly string[], first: number, problems: Problems): void {
   for (const [i, line] of lines.entries()) {
     if (/[\u2018-\u201f]/.test(line))

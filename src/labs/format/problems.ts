@@ -1,16 +1,16 @@
-/** What is wrong with a lab's text, told in plain words with the line that one has to look at. */
+/** Errors and warnings about a lab's text, in plain language and with line numbers. */
 
 export interface LabProblem {
-  /** 'lab.md' or 'solution.txt'; of a lab in one file the first. */
+  /** 'lab.md' or 'solution.txt'; always the former for a single-file lab. */
   readonly file: string;
   /** From 1. */
   readonly line: number;
   readonly text: string;
-  /** The lab cannot be used like this; otherwise it is only advice. */
+  /** True if the problem makes the lab unusable; otherwise it is only a warning. */
   readonly isError: boolean;
 }
 
-/** A lab that cannot be read; the text names the line. */
+/** Error for a lab that can't be parsed. The message includes the line number. */
 export class LabError extends Error {
   override readonly name = 'LabError';
 }
@@ -18,7 +18,7 @@ export class LabError extends Error {
 export const LAB_FILE = 'lab.md';
 export const SOLUTION_FILE = 'solution.txt';
 
-/** Collects them while a text is read, so that an author sees all at once. */
+/** Collects problems during parsing, so that an author sees them all at once. */
 export class Problems {
   readonly all: LabProblem[] = [];
 
@@ -33,7 +33,7 @@ export class Problems {
   }
 }
 
-/** "first-steps:12: ..."; the solution's own file is named where it is meant. */
+/** Formats a problem as "first-steps:12: ...", naming the solution file if the problem is there. */
 export function problemText(id: string, { file, line, text }: LabProblem): string {
   return `${id}${file === SOLUTION_FILE ? `/${file}` : ''}:${line}: ${text}`;
 }

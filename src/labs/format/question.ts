@@ -1,6 +1,6 @@
 /**
- * Questions to the learner: choices as Markdown's own task list, or answers that one types. A prediction is the
- * same, asked before the command below it, and answered by what that shows.
+ * Questions for the learner: multiple choice, written as a Markdown task list, or typed answers. A prediction
+ * is a question asked before the command below it and answered by that command's output.
  */
 import { plainAnswer } from '../answers';
 import type { LabQuestion } from '../lab';

@@ -57,11 +57,11 @@ test('a lab in one file', () => {
     { kind: 'chaos', line: 'heal' },
     { kind: 'pause', seconds: 3 },
   ]);
-  // Without a solution, it is what the step shows.
+  // Without an explicit solution, the solution is whatever the step shows.
   expect(own!.solution).toEqual([{ kind: 'write', path: '/root/a.txt', step: 'Do it yourself' }]);
 });
 
-test('answers are compared as people write them', () => {
+test('answer comparison tolerates how people type', () => {
   const parts = parseLab('x', LAB).steps[0]!.parts;
   const [prediction, question] = parts.flatMap((part) => ('question' in part ? part.question : []));
   expect([' THREE. ', '3', '4', ''].map((typed) => isRightAnswer(question!, typed))).toEqual([
@@ -72,7 +72,7 @@ test('answers are compared as people write them', () => {
   expect(areRightChoices(prediction!, new Set([0, 1]))).toBe(false);
 });
 
-test('files as other systems and word processors leave them', () => {
+test('accepts files saved by other systems and word processors', () => {
   const plain = parseLab('x', LAB);
   const windows = `\ufeff${LAB.replaceAll('\n', '\r\n')}`;
   expect(JSON.stringify(parseLab('x', windows))).toBe(JSON.stringify(plain));
@@ -110,11 +110,11 @@ test.each([
     '## One\n```check\nservice web runs 3 tasks\n```',
     '3: this check is not understood: service web runs 3 tasks. One that is: service web has 5 running tasks',
   ],
-])('%j is told in plain words', (text, told) => {
+])('%j is reported in plain language', (text, told) => {
   expect(problemsOf(text)[0]).toContain(told);
 });
 
-test('a solution in a file of its own', () => {
+test('a solution in a separate file', () => {
   const text = '## One\n## Two\n';
   const solution = (source: string) => new Map([['solution.txt', source]]);
   expect(problemsOf(text, solution('# One\nnode1$ ls\n# Two\nnode2$ ls\n'))).toEqual([]);
@@ -124,7 +124,7 @@ test('a solution in a file of its own', () => {
   ]);
 });
 
-test('further shells are named behind a colon, and a file of several states is written in each', () => {
+test('extra shells are named after a colon, and a file with several versions is written once per version', () => {
   const [file, fence] = ['```file a', '```'];
   const text = `## A\n${file}\n1\n${fence}\n\`\`\`run node1:2\nls\n${fence}\n${file}\n2\n${fence}\n`;
   const [step] = parseLab('x', `---\nmachines: 1\n---\n${text}`).steps;

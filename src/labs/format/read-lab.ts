@@ -1,6 +1,7 @@
 /**
- * Reads a lab: a Markdown text, alone or in a folder with others. All that is wrong with it is told at once, with
- * the line; a lab comes out of it wherever there is one step, so that a preview can show what is there.
+ * The lab parser. A lab is a Markdown file, alone or in a folder with other files. All problems are reported
+ * at once, with line numbers. A lab is returned as long as there is at least one step, so that a preview can
+ * show what exists.
  */
 import type { Check, Lab, LabAct, LabPart, LabStep, SolutionLine } from '../lab';
 import { adviseOnNodes, readAct, readChecks, readCommand, readFile, type Reading } from './blocks';
@@ -21,7 +22,7 @@ import {
 import { readQuestion } from './question';
 import { readSolution, type Placed } from './solution';
 
-/** Texts by their paths in the lab's folder. */
+/** File contents by path in the lab's folder. */
 export type LabFiles = ReadonlyMap<string, string>;
 
 export interface LabReading {
@@ -55,7 +56,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
   const start = draftOf('', 0);
   const steps: Draft[] = [];
   for (const piece of pieces) {
-    // A saved run brings its own nodes.
+    // A saved run defines its own nodes.
     if (piece.kind === 'block' && settings.start === undefined) adviseOnNodes(piece, reading);
     if (piece.kind === 'heading') steps.push(draftOf(piece.text, piece.line));
     else if (piece.kind === 'prose')
@@ -85,7 +86,7 @@ export function readLab(id: string, source: string, beside: LabFiles = new Map()
   return { lab: steps.length > 0 ? lab : undefined, problems: [...sorted, ...own.all] };
 }
 
-/** Reads a lab that has to be right. Throws `LabError` with the first thing that is wrong. */
+/** Parses a lab that must be valid. Throws `LabError` for the first error. */
 export function parseLab(id: string, source: string, beside?: LabFiles): Lab {
   const { lab, problems } = readLab(id, source, beside);
   const wrong = problems.find(({ isError }) => isError);
@@ -98,7 +99,7 @@ function append<T>(list: T[], more: readonly T[]): void {
   for (const each of more) list.push(each);
 }
 
-/** Before the first step there is only what the machines begin with. */
+/** Before the first step, only blocks that set up the nodes are allowed. */
 function takeStart(start: Draft, block: Block, reading: Reading): void {
   if (block.block === 'setup' || block.block === 'chaos')
     append(start.setup, readAct(block, reading));
@@ -146,7 +147,7 @@ function takeBlock(step: Draft, block: Block, reading: Reading): void {
   }
 }
 
-/** The solutions of all steps in a text of their own, below headings that are those of the steps. */
+/** Reads a separate solution file, whose headings match the step titles. */
 function takeSolutionFile(steps: Draft[], source: string | undefined, problems: Problems): void {
   if (source === undefined) return;
   const lines = plainText(source, problems).split('\n');
@@ -187,7 +188,7 @@ function withWritesCounted(lines: readonly SolutionLine[]): SolutionLine[] {
   });
 }
 
-/** Where nothing else is said, one solves a step by doing all that it shows. */
+/** The default solution of a step: do everything that it shows. */
 function shownSolution({ title, parts }: Pick<LabStep, 'title' | 'parts'>): SolutionLine[] {
   return parts.flatMap((part): SolutionLine[] => {
     if (part.kind === 'command') return [{ kind: 'command', command: part.command }];

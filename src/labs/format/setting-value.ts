@@ -1,8 +1,8 @@
 /** The value of a `name: text` line. It is always a string, with optional quotes and an optional comment. */
 
-/** `#3` and `C#` start no comment: the sign has a space on both sides. */
+/** `#3` and `C#` don't start a comment: the hash sign needs a space on both sides. */
 const COMMENT = /[ \t]#[ \t]+(?=[^\s\d])/;
-/** After a closing quote or a number nothing else can be meant. */
+/** After a closing quote or a number, a hash sign can only start a comment. */
 const TAIL = String.raw`(?:[ \t]+#.*)?$`;
 const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
   [new RegExp(`^"([^"]*)"${TAIL}`), (inside) => inside],
@@ -18,7 +18,7 @@ const QUOTED: readonly (readonly [RegExp, (inside: string) => string])[] = [
 /** Longer values would overflow the stack of the patterns above. */
 const VALUE_MAX = 100_000;
 
-/** In a sentence any `#` may be meant literally, in a name only that of "Week #3", in a word none. */
+/** In a sentence, any `#` may be literal; in a name, only one like that in "Week #3"; in a word, none. */
 export type ValueKind = 'sentence' | 'name' | 'word';
 
 export function settingValue(
@@ -32,7 +32,7 @@ export function settingValue(
     if (inside !== undefined) return unescape(inside);
   }
   if (/^"[^"]*$/.test(value)) advise('this quote is never closed, so it is part of the value');
-  // Code spans and quotations in the text protect their signs.
+  // Hash signs inside code spans and quotes don't start a comment.
   const bare = ` ${value}`.replace(/`[^`]*`|"[^"]*"/g, (span) => 'x'.repeat(span.length));
   const at = bare.search(kind === 'word' ? /[ \t]#/ : COMMENT);
   if (at >= 0 && kind === 'sentence')
@@ -42,7 +42,7 @@ export function settingValue(
   return at < 0 ? value : value.slice(0, at).trimEnd();
 }
 
-/** The reverse: a text as the value of a setting. */
+/** The inverse: formats a string as a setting value. */
 export function settingText(text: string): string {
   const line = text.replace(/[\r\n\u2028\u2029]+/g, ' ').trim();
   return /(^|\s)#|^"[^"]*$/.test(line) ? `'${line.replaceAll("'", "''")}'` : line;

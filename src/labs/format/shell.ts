@@ -1,7 +1,7 @@
-/** Further shells of a machine, as commands and solutions name them. */
+/** Names for a node's additional shells, as used in commands and solutions. */
 import type { LabShell } from '../lab';
 
-/** `number`: what stands behind the colon of `node1:2`, if anything does. */
+/** `number`: the part after the colon in `node1:2`, if any. */
 export function shellOf(node: string, number: string | undefined): LabShell {
   const slot = Number(number ?? 1) - 1;
   return { node: node.toLowerCase(), ...(slot > 0 ? { slot } : {}) };

@@ -1,4 +1,7 @@
-/** What one types to get through a lab, line by line, as in a conversation (docs/transcript-tests.md). */
+/**
+ * Lab solutions: the input that completes a lab, line by line, in transcript test syntax
+ * (docs/conversations.md).
+ */
 import { parseCheck, plainSentence } from '../check';
 import type { SolutionLine, Typed } from '../lab';
 import { keysOf, KEY_NAMES } from './keys';
@@ -14,7 +17,7 @@ export interface Placed {
   readonly value: SolutionLine;
 }
 
-/** `step`: the title of the step whose solution it is; headings in the text go on from there. */
+/** `step`: the title of the step that the solution starts in; headings in the text move on from there. */
 export function readSolution(
   lines: readonly string[],
   first: number,
@@ -25,7 +28,7 @@ export function readSolution(
   let title = step;
   for (const [i, text] of lines.entries()) {
     const line = first + i;
-    // What a command goes on with on its next lines, such as a text up to EOF.
+    // Continuation lines of a command, such as a here-document up to EOF.
     const more = /^> ?(.*)$/.exec(text);
     const last = placed.at(-1);
     if (more && last?.value.kind === 'command') {
@@ -45,7 +48,7 @@ export function readSolution(
   return placed;
 }
 
-/** A string tells what is wrong with it. */
+/** A string result is an error message. */
 function readLine(text: string, step: string): SolutionLine | string | undefined {
   if (text === '') return undefined;
   if (/^#+ /.test(text)) return { kind: 'step', title: text.replace(/^#+ /, '').trim() };

@@ -1,17 +1,18 @@
 /**
- * What the prose of a lesson leaves to the reader's hands: to leave a shell, to answer a program, to put an id in
- * the place of a word. It becomes part of the solution, so that the blocks after it meet what their author met.
+ * Manual steps that a lesson's prose leaves to the reader: exiting a shell, answering a prompt, or
+ * substituting an ID for a placeholder. They become part of the solution, so that later blocks run in the
+ * state their author had.
  */
 
 import { leavesPrompt, promptAfter, type Prompt } from '../prompts';
 import { enclosed } from './enclosed';
 
-/** Anybody's name does, and any password: the simulated Hub takes them. */
+/** Any name and password work, because the simulated Hub accepts them. */
 const READER = 'sailor';
 const BUILDS_HERE = /\bdocker (image )?build (?!.*(-f|--file)\b).*(?<= )\.\s*$/m;
 const DETACHES = /\b(Control|Ctrl)\W{1,3}P\b.{0,8}\b(Control|Ctrl)\W{1,3}Q\b/i;
 const ASKS_PASSWORD = /\b(mysql|mariadb)\b.* (-p|--password)( +[\w-]+)*\s*$/;
-/** The container may not have started, and then it is the machine's own shell. */
+/** The container may have failed to start, in which case this is still the node's own shell. */
 const LEAVE: Readonly<Record<Prompt, string>> = {
   shell: '> test ! -e /.dockerenv || exit',
   interpreter: '^ ^D',
@@ -22,22 +23,22 @@ const IDS: readonly (readonly [RegExp, string])[] = [
   [/<?IMAGE_ID>?/g, '$(docker images -qf dangling=true | head -1)'],
 ];
 
-/** Follows a lesson, and answers lines of its solution. */
+/** Follows a lesson and produces lines for its solution. */
 export class Hands {
   private node = 'node1';
-  /** The command that may be asking for something. */
+  /** The last command, which may be prompting for input. */
   private last = '';
-  /** Shells whose terminal is in a container. */
+  /** Shells that are currently inside a container. */
   private readonly inside = new Map<string, Prompt>();
-  /** What the lesson has given a database's administrator. */
+  /** The database admin password that the lesson set. */
   private password: string | undefined;
 
-  /** Folder of the Dockerfile that was written last, until the lesson or the reader goes somewhere. */
+  /** Directory of the most recently written Dockerfile, until the lesson or the reader changes directory. */
   private project: string | undefined;
   private hasMoved = false;
-  /** The Dockerfile that the prose has shown last, without asking for it in words that are understood. */
+  /** The last Dockerfile that the prose showed without a recognized instruction to create it. */
   private shown: string | undefined;
-  /** Name and password that the lesson has given a registry. */
+  /** The registry username and password that the lesson set up. */
   private account: readonly string[] = [READER, 'harbour'];
 
   isInside(node: string): boolean {
@@ -49,7 +50,7 @@ export class Hands {
     this.project = /^(\/(?!root\/Dockerfile).+)\/Dockerfile$/.exec(path)?.[1];
   }
 
-  /** For prose, with the blocks that are only shown. */
+  /** Handles prose, including display-only blocks. */
   read(text: string): string[] {
     const { node } = this;
     const lines = answersTo(this.last, text, this.account).map((answer) => `${node}> ${answer}`);
@@ -70,7 +71,7 @@ export class Hands {
       const command = IDS.reduce((own, [word, id]) => own.replace(word, () => id), line);
       lines.push(...this.meet(node, command), `${node}$ ${command}`);
     }
-    // A machine's name does for its id.
+    // A node's name works in place of its ID.
     for (const found of text.matchAll(/^docker node .*\byournodeid\b.*/gm)) {
       const meant = text
         .slice(0, found.index)
@@ -81,7 +82,7 @@ export class Hands {
     return lines;
   }
 
-  /** What has to be done before a command: `docker` is not typed in a container. */
+  /** Returns the lines needed before a command, because `docker` is not typed inside a container. */
   meet(node: string, command: string): string[] {
     [this.node, this.last] = [node, command];
     const left = /^\s*(sudo )?docker(-compose)? /.test(command) ? this.inside.get(node) : undefined;
@@ -106,7 +107,7 @@ export class Hands {
     return [typed(node, `test -s Dockerfile || ${heredoc('Dockerfile', shown)}`)];
   }
 
-  /** "Change /root/app/Dockerfile, and build `.`" means: there. */
+  /** "Change /root/app/Dockerfile, and build `.`" implies building in that directory. */
   private goToProject(node: string, command: string): string[] {
     this.hasMoved ||= /(^|[\s;])cd /.test(command);
     if (this.hasMoved || this.project === undefined || !BUILDS_HERE.test(command)) return [];
@@ -115,14 +116,17 @@ export class Hands {
   }
 }
 
-/** As the lesson shows them given, where it does. */
+/** Answers to a command's prompts, taken from the lesson's sample output if it shows them. */
 function answersTo(command: string, shown: string, account: readonly string[]): readonly string[] {
   if (/^\s*docker login( [^\s-]\S*)?\s*$/.test(command)) return account;
   if (!/\bopenssl req\b/.test(command)) return [];
   return [...shown.matchAll(/^[A-Z].*\[[^\]\n]*\]:(.*)$/gm)].map(([, answer]) => answer!.trim());
 }
 
-/** Authors name containers and tasks by ids of their own machines; the list that they showed tells which was meant. */
+/**
+ * Authors refer to containers and tasks by IDs from their own hosts. The listing they showed earlier reveals
+ * which one they meant.
+ */
 export function withOwnIds(command: string, shownBefore: string): string {
   const named = command.replace(
     /(?<=\s)(([\w-]+)\.\d+)\.[a-z0-9]{25}\b/g,
@@ -141,10 +145,10 @@ export function withOwnIds(command: string, shownBefore: string): string {
   );
 }
 
-/** A command of a solution. */
+/** Formats a solution command. */
 export const typed = (shell: string, command: string): string =>
   `${shell}$ ${command.replaceAll('\n', '\n> ')}`;
 
-/** Typed, a tab would ask for a completion. */
+/** A typed tab would trigger completion. */
 export const heredoc = (path: string, text: string): string =>
   `cat > ${path} <<'END_OF_FILE'\n${text.replaceAll('\t', '    ')}\nEND_OF_FILE`;

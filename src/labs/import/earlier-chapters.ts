@@ -1,10 +1,13 @@
-/** A chapter of container.training goes on from those before it. Its commands tell what those have left. */
+/**
+ * Prerequisites of container.training chapters. Each chapter builds on earlier ones, and its commands reveal
+ * the state that they left behind.
+ */
 import type { LabText } from './lab-text';
 
 const COURSE = '~/container.training';
 const IN_SWARM = /\bdocker (service|stack|node|secret|config|swarm)\b|--driver overlay/;
 const REGISTRY = 'docker service create -q --name registry --publish 5000:5000 registry';
-/** Chapters count on an image of that tag to go back or on to. */
+/** Chapters expect images with these tags to roll back or update to. */
 const COINS = `cd ${COURSE}/stacks
 for tag in v0.1 latest; do
   TAG=$tag docker compose -f dockercoins.yml build -q
@@ -12,7 +15,7 @@ for tag in v0.1 latest; do
 done
 docker stack deploy -c dockercoins.yml dockercoins`;
 
-/** Answers the lines that bring the terminal to where the chapter before has left it. */
+/** Returns the lines that put the terminal in the state where the previous chapter left it. */
 export function takeEarlierChapters(lab: LabText, commands: string): string[] {
   const uses = (pattern: RegExp) => pattern.test(commands);
   const first = (script: string) => lab.block('setup node1', script);
@@ -28,7 +31,7 @@ export function takeEarlierChapters(lab: LabText, commands: string): string[] {
     first('git clone -q https://github.com/jpetazzo/container.training');
   if ((hasRegistry || uses(IN_SWARM)) && !uses(/\bswarm init\b/)) {
     first('docker swarm init --advertise-addr eth0');
-    // The second machine came as a worker, the third as a manager, and then the second was promoted.
+    // The second node joined as a worker and the third as a manager; then the second was promoted.
     const isThirdToCome = uses(/\bnode3 docker swarm join\b/);
     const token = isThirdToCome ? '{worker-token}' : '{manager-token}';
     for (const node of isThirdToCome ? ['node2'] : ['node2', 'node3'])

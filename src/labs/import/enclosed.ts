@@ -1,7 +1,7 @@
-/** Pieces of a text between two marks, found in one pass. */
+/** Single-pass search for text between two delimiters. */
 
 export interface Enclosed {
-  /** The groups of the opening. */
+  /** The match of the opening delimiter, with its groups. */
   readonly opening: RegExpExecArray;
   readonly inside: string;
   readonly start: number;
@@ -9,8 +9,8 @@ export interface Enclosed {
 }
 
 /**
- * What stands between each opening and the next closing; both have the flag `g`. One pattern for the whole would
- * search to the text's end again for every opening that is never closed.
+ * Yields the text between each opening delimiter and the next closing one. Both patterns need the `g` flag. A
+ * single combined pattern would rescan to the end of the text for every unclosed opening.
  */
 export function* enclosed(text: string, open: RegExp, close: RegExp): Generator<Enclosed> {
   const [opens, closes] = [new RegExp(open), new RegExp(close)];
@@ -24,7 +24,7 @@ export function* enclosed(text: string, open: RegExp, close: RegExp): Generator<
   }
 }
 
-/** Outside and inside by turns; it begins and ends outside. */
+/** Returns alternating outside and inside parts, starting and ending with an outside part. */
 export function splitEnclosed(text: string, open: RegExp, close: RegExp): string[] {
   const pieces: string[] = [];
   let at = 0;
@@ -35,7 +35,7 @@ export function splitEnclosed(text: string, open: RegExp, close: RegExp): string
   return [...pieces, text.slice(at)];
 }
 
-/** The text with each such piece, and its two marks, as `change` has it. */
+/** Replaces each enclosed piece, including its delimiters, with the result of `change`. */
 export function replaceEnclosed(
   text: string,
   open: RegExp,

@@ -1,16 +1,18 @@
-/** Follows the `cd` of a lesson, so that a file which it names lies where its reader stands. */
+/**
+ * Tracks a lesson's `cd` commands, so that the files it names resolve against the reader's working directory.
+ */
 import { cleanPath } from '../../lib/go-compat';
 import { absolute } from '../format/paths';
 
-/** Nobody goes that deep, and every file's path would grow with it. */
+/** No real lesson goes this deep, and every file path would grow with the depth. */
 const DEEPEST = 500;
 const CD = /(?:^|&&|;)\s*cd(?: +([^\s;&|]+))?\s*(?=$|&&|;)/gm;
 
-/** `name` as it is meant in `folder`. */
+/** Resolves `name` relative to `folder`. */
 export const pathIn = (folder: string, name: string): string =>
   cleanPath(/^[/~]/.test(name) ? absolute(name.replace(/^~$/, '~/')) : `${folder}/${name}`);
 
-/** Where one stands after a command. What only a shell can tell leaves one where one was. */
+/** The working directory after a command. It is unchanged if only a shell could determine the target. */
 export function folderAfter(folder: string, command: string): string {
   let now = folder;
   for (const [, written = '~'] of command.matchAll(CD)) {

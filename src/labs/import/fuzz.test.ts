@@ -40,7 +40,7 @@ const PIECES = [
 ];
 const INDEX = JSON.stringify({ details: { intro: { text: 'b.md' }, steps: [{ text: 'a.md' }] } });
 
-test('whatever a lesson holds, it becomes a lab without errors and sets nothing up by its prose', () => {
+test('any lesson becomes a lab without errors, and its prose never triggers setup', () => {
   for (let seed = 1; seed <= 1000; seed++) {
     const random = new RandomStream(seed, 'lesson');
     const some = () =>
@@ -64,7 +64,7 @@ test('whatever a lesson holds, it becomes a lab without errors and sets nothing 
   }
 });
 
-test('openings that are never closed may fill a lesson up to its limit', () => {
+test('handles a maximum-size lesson full of unclosed delimiters', () => {
   const openings = [`${F}bash`, `${F}key`, `${F}.term1`, '`cat <<E`{{exec}}', '{% raw %}', ' '];
   for (const line of openings.map((opening) => `${opening}\n`)) {
     const all = line.repeat(190_000 / line.length);

@@ -3,7 +3,7 @@ import { parseLab, readLab } from '../format/read-lab';
 import { importLab } from '.';
 
 const F = '```';
-/** Only what is of interest: kinds and texts in their order. */
+/** Only the relevant data: each part's kind and text, in order. */
 function partsOf(text: string) {
   const { problems } = readLab('x', text);
   expect(problems.filter(({ isError }) => isError)).toEqual([]);
@@ -68,7 +68,7 @@ const STEP2 = `<pre class="file" data-filename="app.js" data-target="replace">if
 ( ) that
 `;
 
-test('a scenario of Katacoda, with its misspellings', () => {
+test('a Katacoda scenario with misspellings', () => {
   const files = new Map(
     Object.entries({
       'index.json': `\ufeff${JSON.stringify(INDEX)}`,
@@ -111,7 +111,7 @@ test('a scenario of Katacoda, with its misspellings', () => {
   ]);
 });
 
-test('a post of Play with Docker', () => {
+test('a Play with Docker post', () => {
   const post = `---
 layout: post
 title: "Swarm mode"
@@ -156,7 +156,7 @@ ${F}
   ]);
 });
 
-test('a chapter of container.training', () => {
+test('a container.training chapter', () => {
   const slides = `# Our first containers
 
 - Words.
@@ -194,7 +194,7 @@ Notes of the speaker.
   expect(importLab(new Map([['a.md', '# Only words']]))).toBeUndefined();
 });
 
-test('what a lesson asks to create is a file, what it shows is none', () => {
+test('text that a lesson asks to create becomes a file, and text that it only shows does not', () => {
   const post = `---
 title: Files
 terms: 1
@@ -248,7 +248,7 @@ ${F}
 const solutionsOf = (text: string) =>
   [...text.matchAll(/```solution\n([^]*?)\n```/g)].map(([, lines]) => lines!.split('\n'));
 
-test("what a post leaves to the reader's hands is in the solution", () => {
+test('manual steps in a post become part of the solution', () => {
   const term = (text: string) => `\`\`\`.term1\n${text}\n\`\`\``;
   const post = [
     ...[
@@ -289,7 +289,7 @@ test("what a post leaves to the reader's hands is in the solution", () => {
   ]);
 });
 
-test("a scenario's keys are pressed, one of two ways is gone, and its machine has what Killercoda's have", () => {
+test("a scenario's keys are pressed, only one alternative is run, and its node is set up like Killercoda's", () => {
   const index = { details: { intro: { background: 'b.sh' }, steps: [{ text: 's.md' }] } };
   const step = [
     'Modify `/root/app/Dockerfile`:\n\n<br>\n\n```plain\n# syntax=x\nFROM bash\n```{{copy}}',
@@ -314,7 +314,7 @@ const dated = (date: string, ...commands: string[]) => {
     .text;
 };
 
-test('a post gets the images and the Docker of its day, and says so', () => {
+test('a post gets the images and Docker version of its date, with a note', () => {
   const commands = [
     'docker run --name golang -v $(pwd):/go/bin \\\n  golang go get example.org/a/b',
     'docker run golang:1.5 go version',
@@ -336,7 +336,7 @@ test('a post gets the images and the Docker of its day, and says so', () => {
   expect(parseLab('x', today).intro).toBe('');
 });
 
-test('one logs in as the user that the post has made', () => {
+test('the solution logs in as the user that the post created', () => {
   const text = dated(
     '2024-01-01',
     'htpasswd -Bbn moby gordon > users',
@@ -350,7 +350,7 @@ function scenario(details: object, files: Record<string, string>): string {
   return importLab(new Map(Object.entries(all)))!.text;
 }
 
-test("a scenario's files are built where they lie, and go on being the same files", () => {
+test("a scenario's files are built in their own directory and stay the same files across edits", () => {
   const text = scenario(
     { steps: [{ text: 'a.md' }, { text: 'b.md' }] },
     {
@@ -373,14 +373,14 @@ test("a scenario's files are built where they lie, and go on being the same file
   ]);
 });
 
-test('a scenario may have no steps, or begin at the prompt of an interpreter', () => {
+test('a scenario may have no steps, or start at an interpreter prompt', () => {
   expect(partsOf(scenario({ intro: { text: 'a.md' } }, { 'a.md': 'Words.' }))).toHaveLength(1);
   const files = { 'a.md': '`print(1)`{{exec}}', 'a.sh': 'python --version\npython\n' };
   const text = scenario({ steps: [{ text: 'a.md', foreground: 'a.sh' }] }, files);
   expect(partsOf(text)[0]!.parts.slice(1)).toEqual(['node1$ python', 'node1$ print(1)']);
 });
 
-test('a second terminal that only the settings name joins, and a machine is named for its id', () => {
+test('a second terminal declared only in the settings joins, and a node name replaces an ID placeholder', () => {
   const text = [
     '---\nterms: 2\n---\n## One',
     `${F}.term1\ndocker swarm init\ndocker swarm join-token manager\n${F}`,

@@ -1,6 +1,6 @@
 /**
- * Labs of other formats, rewritten as texts of ours: so they can be read, mended, linked and proved like any
- * other.
+ * Importers that convert labs from other formats to ours, so that they can be read, fixed, linked and
+ * verified like any other lab.
  */
 import { importKatacoda } from './katacoda';
 import type { Imported } from './lab-text';
@@ -12,8 +12,8 @@ export { INDEX_FILE, isScenarioIndex } from './katacoda-index';
 export type { Imported };
 
 /**
- * `files`: texts by their paths in the folder. Undefined for any other format. Throws a sentence for a lesson that
- * is too long or malformed.
+ * `files`: file contents by path in the folder. Returns undefined for any other format. Throws a readable
+ * message if the lesson is too long or malformed.
  */
 export function importLab(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = importKatacoda(files);

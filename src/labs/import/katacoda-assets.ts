@@ -1,4 +1,4 @@
-/** The files that a scenario's `index.json` has put on its machines: single ones, folders, patterns. */
+/** Assets that a scenario's `index.json` copies to its nodes: single files, directories and glob patterns. */
 import { matchPath } from '../../lib/go-compat';
 import { absolute, plainPath } from '../format/paths';
 import type { Asset } from './katacoda-index';
@@ -15,7 +15,7 @@ export function takeAssets(
   const node = host.endsWith('2') ? 'node2' : 'node1';
   for (const { file: written, target = '~/', chmod } of list) {
     const file = plainPath(written);
-    // Whoever fetches files one by one learns of it so.
+    // This lookup tells a caller that downloads files on demand that the file is needed.
     if (!file.includes('*')) files.get(FOLDER + file);
     const found = [...files].flatMap(([name, text]) => {
       const place = name.startsWith(FOLDER) ? placeOf(file, name.slice(FOLDER.length)) : undefined;
@@ -37,16 +37,19 @@ export function takeAssets(
   }
 }
 
-/** Below the target. A pattern keeps the whole path of what it finds; a file or folder only its own name. */
+/**
+ * The path below the target. A glob keeps the full path of each match; a file or directory keeps only its own
+ * name.
+ */
 function placeOf(file: string, name: string): string | undefined {
   if (file.includes('*')) return matches(file.split('/'), name.split('/')) ? name : undefined;
   const isMeant = name === file || name.startsWith(`${file}/`);
   return isMeant ? name.slice(file.lastIndexOf('/') + 1) : undefined;
 }
 
-/** A folder that matches brings all that is in it. */
+/** A matching directory includes all of its contents. */
 function matches(pattern: readonly string[], name: readonly string[]): boolean {
-  // How many parts of the name the pattern may have used up so far.
+  // The possible numbers of path components that the pattern has consumed so far.
   let used = new Set([0]);
   for (const part of pattern) {
     const least = Math.min(...used);

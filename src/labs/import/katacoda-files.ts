@@ -1,9 +1,9 @@
-/** The ways in which a scenario gives its reader a file: for the editor to take, or to be copied. */
+/** The ways a scenario gives its reader a file: by sending it to the editor or by offering it to copy. */
 import { pathIn } from './folders';
 import type { LabText } from './lab-text';
 import { fileAskedFor, suits, usualName } from './shown-file';
 
-/** `<pre class="file" ...>`. False where it is only for the clipboard. */
+/** Handles `<pre class="file" ...>`. Returns false if the text is only for the clipboard. */
 export function takeForEditor(lab: LabText, tag: string, text: string, folder: string): boolean {
   const said = (name: string) => new RegExp(`data-${name}=(["'])(.*?)\\1`).exec(tag)?.[2];
   const [name, target] = [said('filename'), said('target')];
@@ -25,7 +25,10 @@ export function takeForEditor(lab: LabText, tag: string, text: string, folder: s
   return true;
 }
 
-/** Of a block without a command's mark, below the prose `asked`. Undefined where it is only to be read. */
+/**
+ * The file for a block that has no command marker and follows the prose `asked`. Returns undefined if the
+ * block is display-only.
+ */
 export function fileOfBlock(
   lab: LabText,
   asked: string,
@@ -40,7 +43,7 @@ export function fileOfBlock(
     return { path: begun, text };
   if (!isToCopy) return undefined;
   const name = fileAskedFor(asked, text, true);
-  // Without the words one cannot tell a piece of a file from the whole.
+  // Without clear instructions, a fragment of a file can't be distinguished from the whole file.
   if (name !== undefined && (usual !== undefined || !lab.files.has(lab.pathOf(name))))
     return { path: sameFile(lab, name) ?? lab.pathOf(name), text };
   if (usual === undefined) return undefined;
@@ -52,14 +55,14 @@ export function fileOfBlock(
 function namedFile(lab: LabText, named: string, text: string, asked: string) {
   const sentence = asked.slice(asked.lastIndexOf(named)).split('\n')[0]!;
   const start = asked.slice(0, asked.lastIndexOf(named)).split('\n').at(-1)!;
-  // One can only change a file that is there: a text that goes on with one may slip in its folder.
+  // Only an existing file can be changed, and a lesson that edits one may get its directory wrong.
   const isChanged = /\b(add|modify|change|edit)\b/i.test(start);
   const path = (isChanged ? sameFile(lab, named) : undefined) ?? lab.pathOf(named);
   const isAnnotated = /\bremove\b.*\bcomments\b/i.test(sentence);
   return { path, text: isAnnotated ? text.replace(/(?<=\S) +# .*/g, '') : text };
 }
 
-/** The one file of that name that is there, where the text names a folder that has none. */
+/** Finds the only existing file with that name when the directory named in the text doesn't have one. */
 function sameFile(lab: LabText, named: string): string | undefined {
   if (!named.includes('/') || lab.files.has(lab.pathOf(named))) return undefined;
   const ending = (end: string) => [...lab.files.keys()].filter((path) => path.endsWith(end));

@@ -25,7 +25,7 @@ test.each([
   ['{"details":{"steps":[{"text":["a"]}]}}', 'index.json: details.steps[0].text must be a string'],
   ['{"details":{"steps":[],"assets":{"a":[{}]}}}', 'details.assets.a[0] must have a "file"'],
   ['{"title":"a"}', 'index.json: details must have "steps" or an "intro"'],
-])('the fault of %j is named', (index, message) => {
+])('reports the error in %j', (index, message) => {
   expect(() => importOf({ 'index.json': index, 'a.md': '' })).toThrow(message);
   expect(importOf({ 'index.json': index, 'lab.md': '## A' })).toBeUndefined();
 });
@@ -39,7 +39,7 @@ test.each(['./s/a.md', 's\\a.md', '.\\s\\a.md', '/s/a.md', 's//a.md', 't/../s/a.
   },
 );
 
-test('every file that is named and missing is listed', () => {
+test('every referenced file that is missing is listed', () => {
   const details = {
     intro: { text: 'a', courseData: 'b', code: 'c' },
     steps: [{ text: 'd', verify: 'e', answer: 'f', background: 'g', foreground: 'h' }],
@@ -55,7 +55,7 @@ test.each(["It's a # b", '"Open', 'a #b'])('the title %j is kept', (title) => {
   expect(parseLab('x', importOf({ 'index.json': indexOf({}, { title }) })!.text).title).toBe(title);
 });
 
-test('commands in comments are not imported, and an open comment hides none', () => {
+test('commands in comments are not imported, and an unclosed comment hides none', () => {
   const page = '<!--\n`rm a`{{exec}}\n-->\n`ls`{{exec}}\n\n<!-- open\n\n`pwd`{{exec}}';
   const index = JSON.stringify({ details: { steps: [{ text: 'a.md' }, { text: 'b.md' }] } });
   expect(commandsOf({ 'index.json': index, 'a.md': page, 'b.md': 'a --> b' })).toEqual([

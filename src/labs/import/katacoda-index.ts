@@ -30,10 +30,13 @@ interface Scenario {
   readonly backend: { readonly imageid?: string };
 }
 
-/** Tells a scenario's index from other files of that name, such as that of a course, even if it is malformed. */
+/**
+ * Distinguishes a scenario's index, even a malformed one, from other files with that name, such as a course
+ * index.
+ */
 export const isScenarioIndex = (text: string): boolean => /\bdetails["']?\s*:|"details"/.test(text);
 
-/** Undefined if the files are no scenario. Throws a sentence that names the fault. */
+/** Returns undefined if the files are not a scenario. Throws a readable message that describes the error. */
 export function readIndex(files: ReadonlyMap<string, string>): Scenario | undefined {
   const text = fileNamed(files, INDEX_FILE);
   if (text === undefined) return undefined;
@@ -88,7 +91,7 @@ function assetAt(value: unknown, path: string): Asset {
   return { file, ...rest };
 }
 
-/** Templates leave `""` and `[]` where there is nothing. */
+/** Templates leave `""` and `[]` for unset values. */
 const isEmpty = (value: unknown): boolean => !value || (Array.isArray(value) && value.length === 0);
 
 function objectAt(value: unknown, path: string): Readonly<Record<string, unknown>> {

@@ -1,10 +1,12 @@
-/** What the machines of Katacoda and Killercoda have and scenarios count on: each only where the text uses it. */
+/**
+ * Features of Katacoda and Killercoda hosts that scenarios rely on. Each is set up only if the text uses it.
+ */
 import { PYTHON, type LabText } from './lab-text';
 
 const HOME = '/home/scrapbook/tutorial';
 export const PAIRS = /2nodes/;
 
-/** Scripts edit the first one line by line, so its lines matter. */
+/** Scripts edit the first file line by line, so its line layout matters. */
 const FILES = [
   [
     '/etc/docker/daemon.json',
@@ -13,7 +15,10 @@ const FILES = [
   ['/etc/killercoda/host', 'http://node1:PORT'],
 ] as const;
 
-/** It has a network of its own, so its containers take no address that a text expects of Docker's. */
+/**
+ * Podman gets its own network, so that its containers don't take addresses that a lesson expects Docker's to
+ * have.
+ */
 const PODMAN = String.raw`docker network create --subnet 10.88.0.0/16 podman
 cat > /usr/local/bin/podman <<'END'
 #!/bin/sh
@@ -24,14 +29,14 @@ exec docker run --network podman "$@"
 END
 chmod +x /usr/local/bin/podman`;
 
-/** Katacoda's first engine listened there, and second machines asked it for the token. */
+/** Katacoda's first engine listened on this port, and the second host asked it for the join token. */
 const OPEN_ENGINE = `mkdir -p /etc/docker
 echo '{"hosts": ["unix:///var/run/docker.sock", "tcp://0.0.0.0:2345"]}' > /etc/docker/daemon.json
 systemctl restart docker`;
 
 const begins = (programs: string) => new RegExp(`(^|\`|&& )(sudo )?(${programs}) `, 'm');
 
-/** `pages`: the texts of its steps; `all`: those and every other file. */
+/** `pages`: the text of the steps; `all`: those plus every other file. */
 export function takeMachine(
   lab: LabText,
   pages: string,
@@ -43,7 +48,7 @@ export function takeMachine(
   const each = (script: string) => {
     for (let i = 1; i <= nodes; i++) lab.block(`setup node${i}`, script);
   };
-  // Terminals began there, as they do in /root here.
+  // Terminals started in that directory, as they start in /root here.
   if (all.includes(HOME)) first(`mkdir -p /home/scrapbook && ln -s /root ${HOME}`);
   if (/\bhost0[12]\b/.test(all))
     each("printf '192.168.0.11 host01\\n192.168.0.12 host02\\n' >> /etc/hosts");

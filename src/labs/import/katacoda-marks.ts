@@ -1,6 +1,6 @@
 /**
- * The marks of Katacoda and Killercoda in a step's Markdown: commands to click, files, answers to choose, places
- * of ports. People misspell them, close fences behind the last word, and give a text line by line.
+ * Katacoda and Killercoda markers in a step's Markdown: clickable commands, files, quiz choices and port
+ * URLs. Authors misspell them, close fences right after the last word, and mark a text line by line.
  */
 import { nearest } from '../format/near';
 import { enclosed, splitEnclosed } from './enclosed';
@@ -8,10 +8,10 @@ import { pathIn } from './folders';
 import { fileOfBlock, takeForEditor } from './katacoda-files';
 import { withoutTags, type LabText } from './lab-text';
 
-/** What the scenario says of its page and of the step. */
+/** The scenario's settings for its page and for the step. */
 export interface Layout {
   readonly editorFolder: string;
-  /** Its second terminal is that of the second machine. */
+  /** The second terminal belongs to the second node. */
   readonly isSecondHost: boolean;
   readonly hasCheck: boolean;
 }
@@ -19,18 +19,18 @@ export interface Layout {
 const MARKS = ['execute', 'exec', 'copy', 'open'];
 const MARK = /\{\{\s*([a-z]+)\b([^{}]*)\}\}/i;
 const INLINE = /`{1,3}([^`\n]+)`{1,3}\s*\{\{\s*([a-z]+)\b([^{}]*)\}\}/gi;
-/** Lines above a block that may ask for it as a file. */
+/** Number of lines above a block that are searched for an instruction to save it as a file. */
 const IN_MIND = 20;
 const PLAIN = /^[\w./~-]+$/;
 const FILE = /<pre\b([^<>]*class="file"[^<>]*)>/gi;
 const PRE_END = /<\/pre>/gi;
 
-/** Undefined for what is no mark: a Go template has the same braces. */
+/** Returns undefined if the word is not a marker; Go templates use the same braces. */
 const markOf = (word: string): string | undefined => {
   const name = word.toLowerCase();
   return MARKS.includes(name) ? name : name.length > 4 ? nearest(name, MARKS) : undefined;
 };
-/** What is given to be copied is a command too, unless the reader has to fill something in. */
+/** Text offered for copying is also a command, unless the reader has to fill something in. */
 const COMMAND = /^\s*(sudo )?(docker(-compose)?|cd|mkdir|touch|ls|cat|curl|git|tar|echo) /;
 const BLANK = /<[^<>\n]+>|\[[A-Z_ -]+\]|YOUR_/;
 const runs = (word: string, text: string): boolean =>
@@ -49,7 +49,7 @@ const SUMMARY = /^\s*<summary\b[^<>]*>(.*?)<\/summary>/i;
 const HELPS = /\b(solu[tcç]|tips?\b|hint|answer|lösung|respuesta|resposta)|解答|ヒント|정답/i;
 
 export function takeMarkdown(lab: LabText, source: string, layout: Layout): void {
-  // Marks in a plain `<pre>` are shown, and do nothing.
+  // Markers in a plain `<pre>` are displayed and have no effect.
   const text = splitEnclosed(withPlaces(source), /^<pre>\n?/gm, /\n?<\/pre>$/gm)
     .map((piece, i) => (i % 2 === 1 ? shownOnly(unescaped(piece)) : piece))
     .join('');
@@ -85,7 +85,7 @@ const unescaped = (html: string): string =>
     .replace(/&quot;/g, '"')
     .replace(/&amp;/g, '&');
 
-/** Where a port of the machine was shown, its address in the room stands. */
+/** Replaces placeholders for a host's port with its URL in the cluster. */
 function withPlaces(text: string): string {
   return text
     .replace(
@@ -138,7 +138,7 @@ function takeLines(lab: LabText, text: string, layout: Layout): void {
   flush();
 }
 
-/** `rest`: what the mark says besides. Keys cannot be clicked here, so the reader is asked for them. */
+/** `rest`: the marker's remaining options. Keys can't be clicked here, so the reader is asked to press them. */
 function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): void {
   const node = shellOf(rest, layout);
   const press = (words: string, keys: string) => {
@@ -157,7 +157,7 @@ function takeCommand(lab: LabText, text: string, rest: string, layout: Layout): 
   lab.block(`run ${node}`, today);
 }
 
-/** The line of a closing fence, with what stands on it around the fence. */
+/** Finds the line of a closing fence, and the text around the fence on that line. */
 function endOf(lines: readonly string[], from: number, fence: string) {
   for (let line = from + 1; line < lines.length; line++) {
     const at = lines[line]!.lastIndexOf(fence);
@@ -173,7 +173,7 @@ function unindented(lines: readonly string[]): string {
   return lines.map((line) => line.slice(least)).join('\n');
 }
 
-/** Commands within a sentence follow it; one of several lines may have a mark on each. */
+/** Inline commands are placed after their sentence. A multiline command may have a marker on each line. */
 function takeLine(
   lab: LabText,
   lines: readonly string[],
@@ -212,7 +212,10 @@ function takeLine(
   return last;
 }
 
-/** `>>Question<<`, then `(*) right`, `( ) wrong`, or `=== typed`. Answers the last line of it. */
+/**
+ * Parses `>>Question<<`, followed by `(*) right`, `( ) wrong`, or `=== typed`. Returns the index of the
+ * quiz's last line.
+ */
 function takeQuiz(lab: LabText, lines: readonly string[], from: number): number {
   const asked = lines[from]!.replace(/^\s*>>(?:Q\d*:?)?\s*|\s*<<.*$/g, '');
   const answers: string[] = [];

@@ -30,13 +30,13 @@ test.each([
   ['**/*.json', ['/to/top.json', '/to/app/lib/b.json']],
   ['a*p/*/*.json', ['/to/app/lib/b.json']],
   ['*', ['/to/top.json', '/to/app/a.js', '/to/app/lib/b.json']],
-])('the assets %s keep their folders', (file, paths) => {
+])('the assets %s keep their directories', (file, paths) => {
   const files = { 'assets/top.json': '1', 'assets/app/a.js': '2', 'assets/app/lib/b.json': '3' };
   const { brought, left } = scenario('', { assets: { host01: [{ file, target: '/to' }] } }, files);
   expect([brought, left]).toEqual([paths, []]);
 });
 
-test('a text to copy is the file that was just begun, where the reader stands, in any language', () => {
+test('text to copy goes into the file just created in the working directory, in any language', () => {
   const { offered } = scenario(
     [
       '`mkdir app && cd app`{{exec}}',
@@ -59,7 +59,7 @@ test('a text to copy is the file that was just begun, where the reader stands, i
   ]);
 });
 
-test('marks on three backticks, on each line of one command, to copy and to open', () => {
+test('supports markers on triple backticks, on each line of a command, and for copy and open', () => {
   const { offered, solution } = scenario(
     [
       `${F}docker ps${F}{{execute T3}}`,
@@ -78,7 +78,7 @@ test('marks on three backticks, on each line of one command, to copy and to open
   expect(solution).toHaveLength(3);
 });
 
-test("a database's password is typed, and its prompt is left before the next docker", () => {
+test('a database password is typed, and its prompt is exited before the next docker command', () => {
   const { solution } = scenario(
     ['docker run -d --name db -e MYSQL_ROOT_PASSWORD="pw" mysql', 'docker exec -it db mysql -p']
       .concat('show databases;', 'docker ps')
@@ -93,14 +93,14 @@ test("a database's password is typed, and its prompt is left before the next doc
   ]);
 });
 
-test('the machine gets pip and Node where the text takes them for granted', () => {
+test('the node gets pip and Node when the text assumes them', () => {
   expect(scenario('`pip install flask`{{exec}} `npm i`{{exec}}').brought).toEqual([
     'apt-get install -y python3-pip nodejs npm',
   ]);
   expect(scenario('`apt install -y python3-pip`{{exec}} `pip list`{{exec}}').brought).toEqual([]);
 });
 
-test('texts past the limits are refused by a sentence', () => {
+test('texts that exceed the limits are rejected with a readable message', () => {
   expect(() => scenario('a'.repeat(4001))).toThrow('a line of its text has more than 4,000');
   expect(() => scenario('a\n'.repeat(100_001))).toThrow('its text has more than 200,000');
   const more = `<pre class="file" data-filename="a" data-target="append">${'a'.repeat(99)}</pre>\n`;
@@ -108,7 +108,7 @@ test('texts past the limits are refused by a sentence', () => {
   expect(scenario(`![](data:image/png;base64,${'A'.repeat(500_000)})`).offered).toEqual([]);
 });
 
-test('a Dockerfile that is only shown is the one that is built, where there is none', () => {
+test('a display-only Dockerfile is built when there is no other', () => {
   const { solution } = scenario(`เฉลย\n${F}\nFROM bash\nCMD ls\n${F}\n\`docker build .\`{{exec}}`);
   expect(solution.map((line) => 'command' in line && line.command.text)).toEqual([
     "test -s Dockerfile || cat > Dockerfile <<'END_OF_FILE'\nFROM bash\nCMD ls\nEND_OF_FILE",
@@ -116,7 +116,7 @@ test('a Dockerfile that is only shown is the one that is built, where there is n
   ]);
 });
 
-test('a script saved on Windows leaves its variables to the terminal, but not its prompt', () => {
+test('a script saved on Windows passes its variables to the terminal, but not its prompt', () => {
   const files = { 'a.sh': '\ufeffexport A=1\r\nexport PS1="$ "\r\n' };
   expect(scenario('', { intro: { foreground: 'a.sh' } }, files).offered).toEqual([
     'node1$ export A=1',

@@ -1,4 +1,7 @@
-/** Scenarios of Katacoda and Killercoda: a folder with an `index.json` and a Markdown file for each step. */
+/**
+ * Importer for Katacoda and Killercoda scenarios: a folder with an `index.json` and one Markdown file per
+ * step.
+ */
 import { absolute, fileNamed } from '../format/paths';
 import { folderAfter } from './folders';
 import { takeAssets } from './katacoda-assets';
@@ -12,10 +15,10 @@ const SWARMS = /swarm/;
 const KILLERCODAS_ADDRESS = '172.30.1.2';
 const DOCKERS = /^(docker|ubuntu|debian|swarm|alpine|dind)/;
 
-/** The text of a file that the index names. One that is missing is listed as left out. */
+/** Returns the contents of a file that the index references. A missing file is listed as omitted. */
 type TextOf = (name: string | undefined) => string | undefined;
 
-/** Throws a sentence for an index that cannot be read. */
+/** Throws a readable message if the index can't be parsed. */
 export function importKatacoda(files: ReadonlyMap<string, string>): Imported | undefined {
   const scenario = readIndex(files);
   if (!scenario) return undefined;
@@ -78,24 +81,24 @@ export function importKatacoda(files: ReadonlyMap<string, string>): Imported | u
 }
 
 /**
- * What ran before the learner came, or while they read. Answers the lines that bring a terminal to where those
- * which ran in the learner's own have left it.
+ * Imports the scripts that ran before the learner arrived or while they were reading. Returns the lines that
+ * reproduce the state that foreground scripts left in the learner's terminal.
  */
 function takeScripts(lab: LabText, page: Page, textOf: TextOf): string[] {
   const lines: string[] = [];
   const seen = [page.code, page.foreground];
-  // What runs in the foreground often waits for what the other has made.
+  // Foreground scripts often wait for the results of background scripts.
   for (const name of new Set([page.courseData, page.background, ...seen])) {
     const text = textOf(name);
     if (text === undefined) continue;
     const [last = '', program] = /(?:^|\n)(python3?|node)\s*$/.exec(text) ?? [];
     const rest = text.slice(0, text.length - last.length);
-    // Nobody looked at how it ended, and many end by removing what is not there.
+    // Their exit codes were ignored, and many end by removing something that doesn't exist.
     if (rest.trim() !== '') lab.block('setup node1', `${rest.trimEnd()}\n\ntrue`);
     if (!seen.includes(name)) continue;
     const folder = folderAfter(lab.pathOf('.'), rest);
     if (folder !== lab.pathOf('.')) lines.push(`cd ${folder}`);
-    // Not the prompt: the page knows by it when a command has ended.
+    // Skip the prompt variable: the page uses the prompt to detect when a command has finished.
     lines.push(...(rest.match(/^(export (?!PS1=)\w+|alias [\w-]+)=.*[^\\\n]$/gm) ?? []));
     if (program !== undefined) lines.push(program);
   }

@@ -1,4 +1,4 @@
-/** Writes a lab's text, piece by piece. */
+/** Incremental builder for a lab's text. */
 
 import { absolute } from '../format/paths';
 import { Problems } from '../format/problems';
@@ -11,19 +11,19 @@ import { asProse, fenceFor } from './markdown';
 
 export interface Imported {
   readonly text: string;
-  /** What was there and cannot be taken over, in plain words. */
+  /** Plain-language descriptions of the content that couldn't be imported. */
   readonly left: readonly string[];
 }
 
-/** Lessons of their time say python where machines have python3. */
+/** Older lessons use python, but nodes have python3. */
 export const PYTHON = 'command -v python || ln -s /usr/bin/python3 /usr/local/bin/python';
 
-/** What the machines are prepared with. */
+/** Blocks that prepare the nodes. */
 const BEFORE_STEPS = /^(setup|file|chaos)\b/;
 
 const BEGINS_FILE = /(?:^|&&|;|\n)\s*(?:sudo )?(?:touch|vim?|nano) +([\w./~-]+)$/;
 
-/** Its fence is longer than any in it. */
+/** Uses a fence that is longer than any fence in the text. */
 function fenced(head: string, text: string): string[] {
   const fence = fenceFor(text);
   return [fence + head, text, fence, ''];
@@ -31,33 +31,35 @@ function fenced(head: string, text: string): string[] {
 
 export class LabText {
   private readonly lines: string[] = [];
-  /** What cannot be taken over, in plain words. */
+  /** Plain-language descriptions of the content that can't be imported. */
   readonly left = new Set<string>();
-  /** What reads otherwise here than where it comes from. */
+  /** Descriptions of the changes made to the original. */
   readonly changes = new Set<string>();
-  /** Files that are there or were offered so far, by their whole paths, with their last texts. */
+  /** The latest contents of the files that exist or were offered so far, by absolute path. */
   readonly files = new Map<string, string>();
   steps = 0;
   private letters = 0;
   private readonly hands = new Hands();
-  /** The prose ended with "or": the next command is another way, which the solution does not go as well. */
+  /** The prose ended with "or", so the next command is an alternative that the solution skips. */
   private isOtherWay = false;
-  /** Of the present step. It is written down only where it is more than doing what the step shows. */
+  /** The current step's solution. It is written out only if it goes beyond what the step shows. */
   private solution: string[] = [];
   private isByHand = false;
-  /** Pieces of a hint that is being written. */
+  /** Pieces of the hint being written. */
   private folded: string[] | undefined;
-  /** Where the first shell of the first machine stands. */
+  /** Working directory of the first node's first shell. */
   private folder = '/root';
-  /** The file that the last command has made empty or opened in an editor. */
+  /** The file that the last command created empty or opened in an editor. */
   begun: string | undefined;
 
-  /** Of a file that the text names now. */
+  /** Resolves a file name against the current working directory. */
   pathOf(name: string): string {
     return pathIn(this.folder, name);
   }
 
-  /** What `write` brings is told only to those who ask; its commands are the solution's. */
+  /**
+   * Puts the output of `write` in a hint, which is shown only on request. Its commands go into the solution.
+   */
   hint(write: () => void): void {
     const pieces: string[] = (this.folded = []);
     write();
@@ -65,13 +67,13 @@ export class LabText {
     if (pieces.join('').trim() !== '') this.block('hint', pieces.join('\n'));
   }
 
-  /** Lines that bring the terminal to where the text takes it to be. */
+  /** Adds lines that put the terminal in the state that the text assumes. */
   typeFirst(lines: readonly string[]): void {
     if (lines.length > 0) this.prose('First this, to get to where the text begins:');
     for (const line of lines) this.block('run node1', line);
   }
 
-  /** One that lacks its words or its answer is only shown. */
+  /** A question without its text or its answer is only displayed. */
   question(text: string): void {
     const problems = new Problems('');
     const lines = text.split('\n');
@@ -80,7 +82,7 @@ export class LabText {
     else this.prose(text);
   }
 
-  /** A command that helps the reader, and that no solution needs. */
+  /** Adds a command that helps the reader but is not part of the solution. */
   offer(command: string): void {
     if (this.folded !== undefined || this.steps === 0) return;
     this.lines.push(...fenced('run node1', command));
@@ -93,9 +95,9 @@ export class LabText {
     this.lines.push('', `## ${title.replace(/\s+/g, ' ').trim() || `Step ${this.steps}`}`, '');
   }
 
-  /** Headings in it are below those of steps. */
+  /** Adds prose. Its headings rank below step headings. */
   prose(text: string): void {
-    // A command may be waiting for its answers, whether words follow it or not.
+    // A command may be waiting for input, whether or not prose follows it.
     if (text.trim() === '') return this.byHand(this.hands.read(''));
     (this.folded ?? this.lines).push(asProse(text), '');
     this.isOtherWay = /(^|\n)\W*or\W*$/i.test(text.trimEnd().slice(-20));
@@ -137,7 +139,7 @@ export class LabText {
     this.begun = begun === undefined ? undefined : this.pathOf(begun);
   }
 
-  /** Lines of the solution that no block shows. */
+  /** Adds solution lines that no block shows. */
   byHand(lines: readonly string[]): void {
     if (lines.length === 0 || this.steps === 0) return;
     this.solution.push(...lines);
@@ -164,7 +166,7 @@ export class LabText {
   }
 }
 
-/** HTML that tutorials have between their Markdown; its text stays. */
+/** Strips the HTML tags that tutorials mix into their Markdown, keeping the text. */
 export function withoutTags(text: string): string {
   return text
     .replace(/<br\s*\/?>/gi, '\n')

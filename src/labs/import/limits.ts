@@ -1,7 +1,9 @@
-/** How much is imported. Play with Docker's longest post has 42,000 letters, its longest line 1,400. */
+/**
+ * Import size limits. Play with Docker's longest post has 42,000 characters, and its longest line has 1,400.
+ */
 const TEXT_MAX = 200_000;
 const LINE_MAX = 4_000;
-/** With its files, each in every state that it is offered in. */
+/** Includes the lab's files, counting every version that is offered. */
 export const LAB_MAX = 4_000_000;
 
 const count = (letters: number): string => letters.toLocaleString('en');
@@ -9,7 +11,7 @@ const count = (letters: number): string => letters.toLocaleString('en');
 export const tooLong = (what: string, most: number): Error =>
   new Error(`${what} more than ${count(most)} letters, which is the most that is imported`);
 
-/** The pages of one lesson, with plain line ends and without pictures written into them. Throws a sentence. */
+/** Normalizes the line endings of a lesson's pages and removes inline images. Throws a readable message. */
 export function plainPages(pages: readonly string[]): string[] {
   let letters = 0;
   return pages.map((page) => {

@@ -1,8 +1,8 @@
-/** Markdown of others, made fit to stand between the blocks of a lab. */
+/** Sanitizing of third-party Markdown, so that it can go between a lab's blocks. */
 import { markdownNodes, type MarkdownNode } from '../format/markdown-nodes';
 import { Problems } from '../format/problems';
 
-/** Throws a sentence for a text that is past the parser's limits. */
+/** Throws a readable message if the text exceeds the parser's limits. */
 function nodesOf(lines: readonly string[]): MarkdownNode[] {
   const problems = new Problems('');
   const nodes = markdownNodes(lines, problems);
@@ -80,10 +80,10 @@ interface Fenced {
   readonly inside: string;
 }
 
-/** Blocks as people write them: indented at will, and closed at the end of any line. */
+/** Finds fenced blocks as authors write them: with any indentation, and closed at the end of any line. */
 export function* fencesOf(text: string): Generator<Fenced> {
   const openings = /^( *)(`{3,}|~{3,})([^\n`]*)\n/gm;
-  // To look for their ends again would read the rest of the text once for each.
+  // Fences known to be unclosed. Searching again for each would rescan the rest of the text.
   const unclosed = new Set<string>();
   for (let found = openings.exec(text); found; found = openings.exec(text)) {
     const [, indent = '', mark = '', info = ''] = found;

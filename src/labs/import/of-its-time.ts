@@ -1,21 +1,27 @@
-/** A post is written for the images and the Docker of its day. Where today's would break it, it gets those. */
+/**
+ * Compatibility fixes for old posts. A post was written for the images and Docker version of its date, and
+ * gets those wherever current ones would break it.
+ */
 import { withStartedImages } from '../started-image';
 
-/** An image whose `latest` could do something until that day, and a tag that still can. */
+/** Images whose `latest` supported a feature until the given date, each with a tag that still does. */
 const IMAGES: readonly (readonly [name: string, until: string, uses: RegExp, tag: string])[] = [
   ['golang', '2021-02-16', /\bgo get\b/, '1.15'],
   ['registry', '2020-06-17', /--entrypoint[ =]htpasswd\b/, '2.6'],
   ['mysql', '2022-07-05', /\bdocker exec\b.*\bapt(-get)? /, '5.7-debian'],
 ];
-/** Since 17.10 the command waits until the tasks run, which those that only print something never do. */
+/**
+ * Since 17.10, the command waits until the tasks are running, which never happens for tasks that only print
+ * something.
+ */
 const WAITS_SINCE = '2017-10-17';
 const NEVER_RUNS = /\bdocker service create(?!.* (?:-d|--detach)\b)(?=.* (?:cat|echo) )/g;
 
 export class ItsTime {
-  /** What was changed, in plain words. */
+  /** Plain-language descriptions of the changes. */
   readonly changes = new Set<string>();
 
-  /** `day`: `2017-02-23`; undefined where the post does not tell. */
+  /** `day`: `2017-02-23`; undefined if the post has no date. */
   constructor(
     private readonly day: string | undefined,
     private readonly post: string,

@@ -1,11 +1,11 @@
-/** Posts of Play with Docker: one Markdown file, whose fences name a terminal. */
+/** Importer for Play with Docker posts: one Markdown file whose fences name a terminal. */
 import { withOwnIds } from './by-hand';
 import { LabText, PYTHON, withoutTags, type Imported } from './lab-text';
 import { byHeadings, fencesOf, withoutComments } from './markdown';
 import { ItsTime } from './of-its-time';
 import { fileAskedFor } from './shown-file';
 
-/** How far back a command's ids are looked for. */
+/** How far back to search for the IDs that a command uses. */
 const IN_MIND = 20_000;
 const COMMANDS = /^ *(```+|~~~+) *\{?\.term\d[^]*?\1/gm;
 
@@ -20,7 +20,7 @@ export function importPlayWithDocker(source: string): Imported {
     .replace(/\{%-?\s*(end)?raw\s*-?%\}/g, '')
     .replace(/\{\{-?\s*"([^"]*)"\s*-?\}\}/g, '$1')
     .replace(/\{%[^%]*%\}/g, '')
-    // Where its machines had their own network.
+    // Play with Docker's hosts had their own network on eth1.
     .replace(/\beth1\b/g, 'eth0')
     .replace(/\[([^[\]]*)\]\([^()]*\)((?:\{:[^{}]*\})+)/g, (_, words: string, marks: string) => {
       const port = /data-port="?(\d+)/.exec(marks)?.[1];
@@ -44,13 +44,13 @@ export function importPlayWithDocker(source: string): Imported {
     lab.step(plain(/^#+ (.*)/.exec(part)![1]!));
     takeFences(lab, part.replace(/^.*\n?/, ''), nodeOfTerm);
   }
-  // A post without headings and commands only leads elsewhere.
+  // A post without headings or commands only links elsewhere.
   if (lab.steps === 0) lab.step('Read on');
   const title = /^title:\s*["']?(.*?)["']?\s*$/m.exec(head)?.[1] ?? 'A lesson';
   return { text: lab.whole({ title, machines }), left: [...lab.left] };
 }
 
-/** Its machines were Alpine's. Packages of the same name come from Debian. */
+/** Play with Docker's hosts ran Alpine. This installs Debian packages of the same name. */
 const APK = String.raw`cat > /usr/local/bin/apk <<'END'
 #!/bin/sh
 test "$1" = add || exec apt-get "$@"
@@ -60,7 +60,7 @@ exec apt-get install -y $(printf '%s\n' "$@" | sed '/^-/d; s/^bridge$/bridge-uti
 END
 chmod +x /usr/local/bin/apk`;
 
-/** BusyBox's `adduser -D` asks nothing; Debian's does not know it. */
+/** BusyBox's `adduser -D` doesn't prompt; Debian's adduser doesn't support the flag. */
 const ADDUSER = `cat > /usr/local/bin/adduser <<'END'
 #!/bin/sh
 test "$1" = -D || exec /usr/sbin/adduser "$@"
@@ -69,7 +69,7 @@ exec useradd -m "$@"
 END
 chmod +x /usr/local/bin/adduser`;
 
-/** "Copy the join command" is a command of the other machines. */
+/** Turns "Copy the join command" into a command on each of the other nodes. */
 function withJoins(text: string, machines: number): string {
   if (machines === 1 || /^ *```\.term\d\n\s*docker swarm join /m.test(text)) return text;
   const role = /^[ \t]*docker swarm join-token manager\b/m.test(text) ? 'manager' : 'worker';
@@ -89,7 +89,7 @@ const nodeOfTerm = (info: string): string | undefined => {
   return term === undefined ? undefined : `node${term}`;
 };
 
-/** `nodeOf` says for which machine a fence is a command; undefined where it is only shown. */
+/** `nodeOf` returns the node that a fence's command runs on, or undefined if the fence is display-only. */
 export function takeFences(
   lab: LabText,
   text: string,
@@ -114,7 +114,7 @@ export function takeFences(
   takeProse(lab, text.slice(at));
 }
 
-/** With the questions that Play with Docker marks by `{:.quiz}`. */
+/** Imports prose, including the questions that Play with Docker marks with `{:.quiz}`. */
 function takeProse(lab: LabText, text: string): void {
   const quiz = /^\{:\s*\.quiz\s*\}\n([^]*?)(?:\n\s*\n(?!\s*[-*] [[(])|$(?![^]))/gm;
   let at = 0;

@@ -1,11 +1,14 @@
-/** Lessons show a file's text and ask to create it: by their words one knows its name. */
+/**
+ * Detection of files that a lesson shows and asks the reader to create. The file name is inferred from the
+ * prose.
+ */
 import { withoutTags } from './lab-text';
 
 const ASKS =
   /\b(creat|defin|cop(y|ies)|typ(e|ing)|past|sav|writ|put|add|edit|chang|updat|replac|modif|content)/i;
 const NAMES =
   /(?<![\w/.:-])\/?(?:[\w-]+\/)*(?:[\w.-]*Dockerfile(?:[.-]\w[\w.-]*)?|Makefile|Caddyfile|\.dockerignore|\.env|[\w-]+(?:\.[\w-]+)*\.(?:ya?ml|json|js|ts|py|go|rb|php|html|css|sh|txt|conf|cfg|ini|toml|sql|xml|env))(?![\w/])/g;
-/** What a terminal showed is no file. */
+/** Terminal output is not a file. */
 const SHOWN =
   /^\s*(\$ |# |> |CONTAINER ID|REPOSITORY|NETWORK ID|NAME |ID {2,}|Status: |Unable to find|PING |total \d)/;
 const DOCKERFILE = /^\s*((#|ARG ).*\n\s*)*FROM \S+/i;
@@ -14,8 +17,8 @@ const ASKED_MAX = 2000;
 const COMPOSE = /^services:/m;
 
 /**
- * `before` is the prose above the block. Undefined where the block is only to be read. `isToCopy`: a mark asks for
- * it, in whatever language the words are.
+ * `before` is the prose above the block. Returns undefined if the block is display-only. `isToCopy`: a marker
+ * asks for the block to be copied, whatever language the prose is in.
  */
 export function fileAskedFor(before: string, text: string, isToCopy = false): string | undefined {
   if (isOnlyShown(text)) return undefined;
@@ -34,6 +37,6 @@ const isOnlyShown = (text: string): boolean =>
 export const suits = (name: string, text: string): boolean =>
   /Dockerfile/i.test(name) === DOCKERFILE.test(text);
 
-/** The name that a text has by its kind alone. It is a whole file then, and no piece of one. */
+/** The conventional file name implied by the type of content. Such content is a whole file, not a fragment. */
 export const usualName = (text: string): string | undefined =>
   DOCKERFILE.test(text) ? 'Dockerfile' : COMPOSE.test(text) ? 'docker-compose.yml' : undefined;

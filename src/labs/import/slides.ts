@@ -1,6 +1,6 @@
 /**
- * Chapters of container.training: slides whose exercises stand in `.lab[ ]`. Comments there tell a presenter's
- * machine what to press and type; that becomes the solution.
+ * Importer for container.training chapters: slides with exercises in `.lab[ ]`. Comments there script the
+ * keystrokes on a presenter's machine, and become the solution.
  */
 import { takeEarlierChapters } from './earlier-chapters';
 import { enclosed, replaceEnclosed, splitEnclosed } from './enclosed';
@@ -8,7 +8,7 @@ import { LabText, type Imported } from './lab-text';
 import { plain, takeFences } from './posts';
 
 const DIRECTIONS = 'keys?|wait|longwait|open|hide|tmux|copypaste|copy|meta|check';
-/** Older chapters have them outside of comments. */
+/** Older chapters have these directives outside comments. */
 const BARE_DIRECTION = new RegExp(`^ *\`\`\`(?:${DIRECTIONS})\\n`, 'gm');
 const DIRECTION = /```(\w+)\s/g;
 const COMMAND = /^ *```(?:bash|sh)\n/gm;
@@ -78,7 +78,7 @@ function takeExercise(lab: LabText, text: string): void {
         follow(lab, opening[1]!, inside.trim());
       continue;
     }
-    // Backticks in their commands only highlight.
+    // Backticks in their commands are only for highlighting.
     const bare = replaceEnclosed(
       piece,
       COMMAND,

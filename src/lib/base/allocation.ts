@@ -15,7 +15,7 @@ const ENTRIES_MAX = 2 ** 22;
 export class OverLimit extends Error {
   constructor(
     limit: string,
-    /** What the real program would allocate, which decides whether it is OOM-killed instead. */
+    /** The size that the real program would allocate, which determines whether it is OOM-killed instead. */
     readonly bytes: number,
   ) {
     super(limit);
@@ -54,7 +54,7 @@ export class TextParts {
   readonly list: string[] = [];
   private length = 0;
 
-  /** `separatorLength` is what will go between two parts. */
+  /** `separatorLength` is the length of the separator between two parts. */
   constructor(private readonly separatorLength = 1) {}
 
   push(part: string): void {
@@ -71,7 +71,7 @@ export function countIn(text: string, part: string): number {
   return count;
 }
 
-/** To call before every `from` in `text` is replaced with `to`. */
+/** Call this before replacing every `from` in `text` with `to`. */
 export function checkReplace(text: string, from: string, to: string): void {
   if ((text.length + 1) * (to.length + 1) <= ENTRIES_MAX) return;
   const count = countIn(text, from);

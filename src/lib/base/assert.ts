@@ -1,6 +1,6 @@
 /**
- * Assertions that stay on in production: a failed one is our own mistake, never the user's. It ends
- * the program, the request or the machine that it happened in (faults.ts).
+ * Assertions that stay enabled in production. A failure is always our bug, never the user's. It terminates
+ * the program, request or node in which it occurred (faults.ts).
  */
 
 /** Thrown by `assert`. */

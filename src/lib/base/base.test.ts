@@ -18,7 +18,7 @@ import {
 } from '.';
 
 describe('bytes', () => {
-  test('UTF-8 is what the platform says', () => {
+  test("UTF-8 matches the platform's implementation", () => {
     fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         const bytes = new TextEncoder().encode(text);
@@ -35,7 +35,7 @@ describe('bytes', () => {
     );
   });
 
-  test('base64 goes round', () => {
+  test('base64 round-trips', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(toBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
@@ -76,7 +76,7 @@ class Replayed {
 }
 
 describe('clones', () => {
-  test('keep identity, prototypes and cycles, and go apart', () => {
+  test('preserve identity, prototypes and cycles, and are independent', () => {
     const runtime = new Runtime(1, 'm');
     const a = new Counter();
     a.peer = new Counter();
@@ -99,7 +99,7 @@ describe('clones', () => {
     expect(runtime.random('r').uint32()).toBe(copy.runtime.random('r').uint32());
   });
 
-  test('share what is frozen and survive long lists', () => {
+  test('share frozen objects and handle long lists', () => {
     const frozen = deepFreeze({ deep: [{ x: 1 }] });
     expect(deepClone({ frozen }).frozen).toBe(frozen);
     interface Link {
@@ -114,7 +114,7 @@ describe('clones', () => {
 });
 
 describe('the runtime', () => {
-  test('fires in order, carries the cause, forgets what was cancelled', () => {
+  test('fires timers in order, propagates the cause, and drops canceled timers', () => {
     const runtime = new Runtime(1, 'm');
     const counter = new Counter();
     runtime.cause = 3;
@@ -129,7 +129,7 @@ describe('the runtime', () => {
     expect([counter.count, runtime.cause, runtime.nextAt()]).toEqual([1, 3, Infinity]);
   });
 
-  test('streams are repeatable and independent', () => {
+  test('streams are deterministic and independent', () => {
     const draw = (name: string) => new RandomStream(4, name).uint32();
     expect(draw('a')).toBe(draw('a'));
     expect(draw('a')).not.toBe(draw('b'));
@@ -141,7 +141,7 @@ describe('the runtime', () => {
   });
 });
 
-test('fingerprints see every difference', () => {
+test('fingerprints detect every difference', () => {
   const of = (value: unknown) => new Fingerprint().data(value).digest();
   expect(of({ a: 1, b: [2] })).toBe(of({ a: 1, b: [2] }));
   expect(of({ a: 1, b: [2] })).not.toBe(of({ b: [2], a: 1 }));
@@ -150,7 +150,7 @@ test('fingerprints see every difference', () => {
   expect(of('ab')).not.toBe(of(['a', 'b']));
 });
 
-test('a table has only the names written in it', () => {
+test('a table has no inherited keys', () => {
   const table: Readonly<Record<string, number>> = wordTable({ one: 1 });
   expect(table['one']).toBe(1);
   for (const name of ['constructor', 'hasOwnProperty', '__proto__', 'toString'])

@@ -1,10 +1,10 @@
 /**
- * The size limit of integers in guest programs. Firefox and Safari refuse a BigInt of more than 2^20 bits and V8
- * does not, so every engine gets the same limit, a little below that.
+ * The size limit for integers in guest programs. Firefox and Safari reject a BigInt of more than 2^20 bits
+ * and V8 does not, so every JavaScript engine gets the same limit, slightly below that.
  */
 export const INTEGER_BITS_MAX = 1_000_000;
 
-/** Completes "not simulated: ". */
+/** The text that follows "not simulated: ". */
 export const HUGE_INTEGERS = 'integers of more than a million bits';
 
 class IntegerTooLarge extends RangeError {
@@ -13,7 +13,7 @@ class IntegerTooLarge extends RangeError {
   }
 }
 
-/** True for the limit here and for the engine's own, so that it makes no difference which one is hit first. */
+/** True for both our limit and the JavaScript engine's own, so that it doesn't matter which is hit first. */
 export const isIntegerTooLarge = (error: unknown): boolean =>
   error instanceof IntegerTooLarge ||
   (error instanceof Error && /BigInt.* (?:too (?:big|large)|size exceeded)/.test(error.message));
@@ -39,7 +39,7 @@ export function expectBits(count: number | bigint): void {
 export const bitLength = (n: bigint): number =>
   n === 0n ? 0 : (n < 0n ? -n : n).toString(2).length;
 
-/** `base ** exponent`, for an exponent that is not negative. */
+/** `base ** exponent`, for a nonnegative exponent. */
 export function integerPower(base: bigint, exponent: bigint): bigint {
   if (exponent === 0n) return 1n;
   if (base >= -1n && base <= 1n) return exponent % 2n === 0n ? base * base : base;
@@ -54,7 +54,10 @@ export function shiftLeft(n: bigint, count: bigint): bigint {
   return boundedInteger(n << count);
 }
 
-/** Throws before the engine converts a text with too many digits, which each refuses in another way. */
+/**
+ * Throws before the JavaScript engine converts a string with too many digits, since each engine rejects that
+ * differently.
+ */
 export function expectDigits(text: string): void {
   const [, prefix = '', digits = ''] = /^\s*[+-]?(0[box])?0*(\w*)/i.exec(text) ?? [];
   const bitsPerDigit = { '0b': 1, '0o': 3, '0x': 4 }[prefix.toLowerCase()] ?? 3.32;

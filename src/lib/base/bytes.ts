@@ -1,14 +1,14 @@
 /**
- * Bytes and text. The pure part has no TextEncoder (that is a DOM and Node type), so UTF-8 is done
- * here. Rule of the house: a Uint8Array is a value; once handed out nobody writes into it, so clones
- * of a machine may share it.
+ * Conversion between bytes and text. The pure code has no TextEncoder (a DOM and Node type), so UTF-8 is
+ * implemented here. By convention, a Uint8Array is an immutable value: once shared, it is never written to,
+ * so clones of a node can share it.
  */
 
 export const NO_BYTES: Uint8Array = new Uint8Array(0);
 
-/** UTF-8 bytes of a text; a lone surrogate becomes U+FFFD, as in the encoding standard. */
+/** Encodes a string as UTF-8. A lone surrogate becomes U+FFFD, as in the Encoding Standard. */
 export function encodeUtf8(text: string): Uint8Array {
-  // Nearly all texts are plain ASCII, and need neither more room nor a copy.
+  // Fast path: nearly all strings are ASCII and need neither a larger buffer nor a copy.
   const plain = new Uint8Array(text.length);
   let n = 0;
   for (; n < text.length; n++) {
@@ -48,7 +48,7 @@ export function encodeUtf8(text: string): Uint8Array {
   return out.slice(0, n);
 }
 
-/** How many bytes the sequence that starts with this byte has; 0 if none starts with it. */
+/** Length of the UTF-8 sequence that starts with this byte; 0 if it is not a valid lead byte. */
 function sequenceLength(first: number): number {
   if (first < 0x80) return 1;
   if (first >= 0xc2 && first < 0xe0) return 2;
@@ -57,10 +57,10 @@ function sequenceLength(first: number): number {
   return 0;
 }
 
-/** Letters that are made in one call: every one is an argument. */
+/** Maximum characters converted per call, since each one is an argument. */
 const RUN_MAX = 4096;
 
-/** Bytes as a text of one character each, for whoever must not mind what they mean. */
+/** Converts bytes to a binary string with one character per byte, without decoding them. */
 export function textOfBytes(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += RUN_MAX) {
@@ -77,7 +77,7 @@ export function bytesOfText(text: string): Uint8Array {
   return bytes;
 }
 
-/** Text of UTF-8 bytes; what is no UTF-8 becomes U+FFFD, one for each maximal wrong part. */
+/** Decodes UTF-8. Each maximal invalid subsequence becomes one U+FFFD. */
 export function decodeUtf8(bytes: Uint8Array): string {
   let text = '';
   let i = 0;
@@ -108,7 +108,6 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return text;
 }
 
-/** One array out of many. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array {
   if (parts.length === 1) return parts[0]!;
   let length = 0;
@@ -130,7 +129,7 @@ export function repeatStart(bytes: Uint8Array, length: number): void {
 
 const HEX = '0123456789abcdef';
 
-/** Lower-case hexadecimal digits. */
+/** Encodes bytes as lowercase hex. */
 export function toHex(bytes: Uint8Array): string {
   const codes = new Uint8Array(2 * bytes.length);
   for (let i = 0; i < bytes.length; i++) {
@@ -159,11 +158,11 @@ export function toBase64(bytes: Uint8Array): string {
     codes[n++] = i + 1 < bytes.length ? BASE64_CODES[((b & 15) << 2) | (c >> 6)]! : PADDING_CODE;
     codes[n++] = i + 2 < bytes.length ? BASE64_CODES[c & 63]! : PADDING_CODE;
   }
-  // A text that grows letter by letter would leave gigabytes behind where the bytes are megabytes.
+  // Building the string one character at a time would create gigabytes of garbage for megabytes of input.
   return textOfBytes(codes);
 }
 
-/** Bytes of base64 text (standard or URL alphabet, padding optional), or undefined if it is none. */
+/** Decodes base64 (standard or URL alphabet, padding optional); undefined for invalid input. */
 export function fromBase64(text: string): Uint8Array | undefined {
   const clean = text
     .replace(/[\r\n]/g, '')
@@ -189,7 +188,7 @@ export function fromBase64(text: string): Uint8Array | undefined {
   return out;
 }
 
-/** How many line feeds there are. */
+/** Counts line feeds. */
 export function countLines(bytes: Uint8Array): number {
   let lines = 0;
   for (let i = 0; i < bytes.length; i++) if (bytes[i] === 10) lines++;

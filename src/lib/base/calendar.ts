@@ -1,4 +1,4 @@
-/** Names of months and days as the C library, browsers and mail headers have them in English. */
+/** English month and day names, as used by the C library, browsers and mail headers. */
 export const MONTHS: readonly string[] =
   'January February March April May June July August September October November December'.split(
     ' ',

@@ -1,21 +1,21 @@
 /**
- * Deep copies of a running machine. Everything a machine holds is plain data or instances of classes
- * without closures, so one generic walk can copy it all, keeping identity and prototypes.
+ * Deep cloning of a running node. A node holds only plain data and class instances without closures, so one
+ * generic traversal can copy everything, preserving identity and prototypes.
  *
- * What is shared instead of copied: functions and symbols (they must be free of state, that is, of
- * module level), frozen objects, and Uint8Arrays (values by rule of the house, see bytes.ts).
- * What cannot be walked (a generator) lives in a class with its own `[CLONE]`.
+ * These are shared rather than copied: functions and symbols (which must be stateless, that is,
+ * module-level), frozen objects, and Uint8Arrays (immutable by convention; see bytes.ts). Anything that can't
+ * be traversed (a generator) lives in a class with its own `[CLONE]`.
  */
 import { assert } from './assert';
 
-/** A class with this method copies itself; `copy` clones what it holds. */
+/** A class with this method clones itself, using `copy` to clone its fields. */
 export const CLONE: unique symbol = Symbol('clone');
 
-/** Clones one value within the copy that is under way. */
+/** Clones one value as part of the current deep clone. */
 export type CopyValue = <T>(value: T) => T;
 
 interface Cloneable {
-  /** Must call `remember(copy)` before it copies what may point back to itself. */
+  /** Must call `remember(copy)` before copying anything that may refer back to the object. */
   [CLONE](copy: CopyValue, remember: (copy: unknown) => void): unknown;
 }
 
@@ -23,10 +23,10 @@ function hasOwnClone(value: object): value is Cloneable {
   return typeof (value as Partial<Cloneable>)[CLONE] === 'function';
 }
 
-/** A copy of the graph below `root` that shares nothing that can change. */
+/** Copies the object graph under `root`. The copy shares no mutable state. */
 export function deepClone<T>(root: T): T {
   const seen = new Map<object, unknown>();
-  // Objects found but not yet filled: an explicit stack, so that long lists cannot overflow ours.
+  // Objects found but not yet filled in. An explicit stack keeps long lists from overflowing the call stack.
   const pending: (() => void)[] = [];
 
   function copyValue<V>(value: V): V {
@@ -93,7 +93,7 @@ export function deepClone<T>(root: T): T {
   return result;
 }
 
-/** Freezes plain data all the way down, which marks it as shared between clones. */
+/** Recursively freezes plain data, which marks it as shared between clones. */
 export function deepFreeze<T>(value: T): T {
   const pending: unknown[] = [value];
   while (pending.length > 0) {

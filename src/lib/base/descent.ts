@@ -1,6 +1,6 @@
 /**
- * Recursion over what people make as deep as they like. The host's stack ends at another depth in every browser, so
- * a function that goes down yields the call of the next level instead of making it.
+ * Stack-safe recursion (trampolining) for user input of arbitrary depth. Each browser overflows its stack at
+ * a different depth, so a recursive function yields its recursive call instead of making it.
  *
  *     function* sizeOf(node: Node): Descent<number> {
  *       let size = node.size;
@@ -9,21 +9,21 @@
  *     }
  *     descend(sizeOf(root));
  *
- * Programs of a machine, which yield system calls besides, do the same with `linux/kernel/deep-stack.ts`.
+ * Programs on a node, which also yield system calls, do the same with `linux/kernel/deep-stack.ts`.
  */
 export type Descent<R> = Generator<never, R, unknown>;
 
-/** What is yielded for the call of the next level. */
+/** The value yielded for a recursive call. */
 class Below {
   constructor(readonly call: Generator<unknown, unknown, unknown>) {}
 }
 
-/** The next level: its answer is the value of `yield*`. */
+/** Makes a recursive call; its result is the value of `yield*`. */
 export function* down<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N> {
   return (yield new Below(call as Generator<unknown, unknown, unknown>) as Y) as unknown as R;
 }
 
-/** A call and all below it, with those that wait in a list. Whatever else they yield goes through. */
+/** Runs a call and its recursive calls on an explicit stack. Anything else that they yield passes through. */
 export function* flattened<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N> {
   const waiting: Generator<unknown, unknown, unknown>[] = [];
   let current = call as Generator<unknown, unknown, unknown>;
@@ -61,7 +61,7 @@ export function* flattened<Y, R, N>(call: Generator<Y, R, N>): Generator<Y, R, N
   }
 }
 
-/** Makes a call that yields nothing but those of the next level. */
+/** Runs a call that yields only recursive calls. */
 export function descend<R>(call: Descent<R>): R {
   return flattened(call).next().value as R;
 }

@@ -1,13 +1,13 @@
 /**
- * Elementary functions out of plain arithmetic, for awk, jq and Python: those of JavaScript may differ in the
- * last digit from browser to browser, and a run must not.
+ * Deterministic elementary functions built from basic arithmetic, for awk, jq and Python. JavaScript's own
+ * can differ in the last digit between browsers, and a run must not.
  */
 const LN2 = 0.6931471805599453;
 const HALF_PI = 1.5707963267948966;
 
 export function squareRoot(x: number): number {
   if (!(x > 0) || x === Infinity) return x === 0 || x === Infinity ? x : NaN;
-  // Brought near 1 by powers of four, where Newton's steps converge fast.
+  // Scale by powers of four to near 1, where Newton's method converges quickly.
   let scale = 1;
   let y = x;
   while (y >= 4) {
@@ -20,7 +20,7 @@ export function squareRoot(x: number): number {
   }
   let root = (1 + y) / 2;
   for (let i = 0; i < 6; i++) root = (root + y / root) / 2;
-  // Once more with the exact square, so that the last digit is right.
+  // One more step with the exact square, so that the last digit is correct.
   const split = 134_217_729 * root;
   const high = split - (split - root);
   const low = root - high;
@@ -109,7 +109,7 @@ export function sine(x: number): number {
 
 export const cosine = (x: number): number => sine(x + HALF_PI);
 
-/** Taylor's series of the sine (from 1) or the cosine (from 0) near zero. */
+/** Taylor series of sine (from 1) or cosine (from 0) near zero. */
 function series(r: number, from: 0 | 1): number {
   let term = from === 1 ? r : 1;
   let sum = term;
@@ -125,7 +125,7 @@ export function arcTangent(y: number, x: number): number {
   if (x === 0) return y > 0 ? HALF_PI : -HALF_PI;
   const steep = Math.abs(y) > Math.abs(x);
   const ratio = steep ? Math.abs(x / y) : Math.abs(y / x);
-  // Halved twice, so that the series needs few terms.
+  // Halve the angle twice, so that the series needs few terms.
   let t = ratio;
   for (let i = 0; i < 2; i++) t /= 1 + squareRoot(1 + t * t);
   let term = t;

@@ -10,7 +10,7 @@ import { LinearRegExp } from './regexp';
 const RUNS = { seed: 1, numRuns: 2000 };
 const radixes = fc.integer({ min: 2, max: 36 });
 
-test('numbers have the digits that Node gives them', () => {
+test('numbers are formatted with the same digits as in Node', () => {
   expect(toRadix(0.123456789, 36)).toBe('0.4fzzzxjylrx');
   const numbers = fc.oneof(fc.double(), fc.double({ min: 1e-3, max: 1e30 }));
   fc.assert(
@@ -47,7 +47,7 @@ test.each([
   expect(new Date(parseDate(text)).toJSON()).toBe(iso);
 });
 
-test('integers end at a million bits', () => {
+test('integers are limited to a million bits', () => {
   expect(integerPower(2n, 999_999n) % 1000n).toBe(688n);
   expect(integerPower(-1n, (1n << 80n) + 1n)).toBe(-1n);
   const tooLarge = [
@@ -60,14 +60,14 @@ test('integers end at a million bits', () => {
   for (const work of tooLarge) expect(work).toThrow(expect.toSatisfy(isIntegerTooLarge));
 });
 
-test("a fault does not show the engine's words", () => {
+test("a fault does not expose the JavaScript engine's error message", () => {
   expect(faultMessage(new TypeError('x is undefined'))).toBe('TypeError');
   const firefox = Object.assign(new Error('too much recursion'), { name: 'InternalError' });
   expect(faultMessage(firefox)).toBe('nested too deeply');
   expect(faultMessage(new Error('our own words'))).toBe('our own words');
 });
 
-test('patterns that only newer engines accept are refused before the engine sees them', () => {
+test('patterns that only newer engines accept are rejected before the engine sees them', () => {
   for (const source of ['(?i:a)', '(?-s:.)', '(?<a>x)|(?<a>y)'])
     expect(() => new LinearRegExp(source)).toThrow(`/${source}/: Invalid group`);
   expect(new LinearRegExp('[(?i:]\\(?i:').test('?i:')).toBe(true);

@@ -1,14 +1,17 @@
 /**
- * Faults of our own code that were contained: one program, one request or one machine ended, and the rest
- * went on. None of them is hidden. The page gets a record, and whoever runs clusters in this process
- * (tests, recordings, fuzzers) can ask for all of them here and has to fail if there are any.
+ * Contained faults in our own code: one program, request or node was terminated, and the rest kept running.
+ * No fault is hidden. The page gets a record, and code that runs clusters in this process (tests, recordings,
+ * fuzzers) can collect all faults here and must fail if there are any.
  */
 import type { Runtime } from './runtime';
 
-/** What ended, the smallest part that the fault could reach. */
+/** The unit that was terminated: the smallest one that contained the fault. */
 export type FaultScope = 'program' | 'request' | 'machine' | 'view';
 
-/** For the X-ray, so it is part of the run and has to be the same in every browser: no stack. */
+/**
+ * A record for the X-ray views. It is part of the run and must be the same in every browser, so it has no
+ * stack trace.
+ */
 export interface FaultRecord {
   readonly kind: 'fault';
   readonly scope: FaultScope;
@@ -21,12 +24,12 @@ export interface ContainedFault extends FaultRecord {
   readonly stack: string;
 }
 
-/** Kept for those who ask; the count goes on. */
+/** Maximum number of faults kept; later ones are only counted. */
 const KEPT = 100;
 let kept: ContainedFault[] = [];
 let count = 0;
 
-/** Each engine words its own errors differently. A run must not, so it shows only their names. */
+/** Each JavaScript engine words its errors differently. To stay deterministic, a run shows only their names. */
 export function faultMessage(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
   if (!/^(?:Type|Range|Syntax|Reference|URI|Internal)Error$/.test(thrown.name))
@@ -34,13 +37,13 @@ export function faultMessage(thrown: unknown): string {
   return /call stack|recursion/i.test(thrown.message) ? 'nested too deeply' : thrown.name;
 }
 
-/** The engine's own words, for tests and fuzzers. */
+/** The JavaScript engine's own message, for tests and fuzzers. */
 function fullMessage(thrown: unknown): string {
   if (!(thrown instanceof Error)) return String(thrown);
   return thrown.cause instanceof Error ? fullMessage(thrown.cause) : thrown.message;
 }
 
-/** Writes down a fault that was contained. Without a runtime no page learns of it. */
+/** Records a contained fault. Without a runtime, no page is notified. */
 export function noteFault(
   runtime: Runtime | undefined,
   scope: FaultScope,
@@ -55,7 +58,7 @@ export function noteFault(
   return record;
 }
 
-/** All faults that were contained in this process since the last call, and how many there were. */
+/** Returns the faults contained in this process since the last call, and their count. */
 export function takeFaults(): {
   readonly count: number;
   readonly faults: readonly ContainedFault[];

@@ -1,6 +1,6 @@
 /**
- * The bytes of floating-point numbers. The sign and payload of a NaN depend on the engine and the processor, so
- * every NaN is written as the same quiet NaN.
+ * Byte encoding of floating-point numbers. The sign and payload of a NaN depend on the JavaScript engine and
+ * the CPU, so every NaN is written as the same quiet NaN.
  */
 /* oxlint-disable no-restricted-properties -- these are the replacements */
 

@@ -1,9 +1,9 @@
 /**
- * A quick 64-bit fingerprint (two 32-bit FNV-1a style lanes) for trace hashes, map keys and names of
- * random streams. Not for content: content digests are SHA-256 (engine/).
+ * A fast 64-bit fingerprint (two 32-bit FNV-1a style lanes) for trace hashes, map keys and names of random
+ * streams. Not for content: content digests are SHA-256 (engine/).
  */
 
-/** Beyond so many names of fields, those that are maps' keys have filled the memory of names. */
+/** Size limit of the field name cache. Reaching it means that map keys have filled the cache. */
 const MAX_KEYS = 4096;
 const keyWords = new Map<string, number>();
 
@@ -11,7 +11,7 @@ export class Fingerprint {
   private a = 0x811c9dc5;
   private b = 0x01000193;
 
-  /** Adds a text. */
+  /** Adds a string. */
   text(value: string): this {
     let { a, b } = this;
     for (let i = 0; i < value.length; i++) {
@@ -32,10 +32,10 @@ export class Fingerprint {
     return this.word(Math.floor(value / 4294967296) | 0);
   }
 
-  /** Adds bytes, four in a word, since archives have millions. */
+  /** Adds bytes, four per word, since archives have millions. */
   bytes(value: Uint8Array): this {
     let { a, b } = this;
-    // Beyond the end there are zeros; the length says which of them counted.
+    // Bytes past the end read as zero; the length distinguishes them from real zeros.
     for (let i = 0; i < value.length; i += 4) {
       const word = value[i]! | (value[i + 1]! << 8) | (value[i + 2]! << 16) | (value[i + 3]! << 24);
       a = Math.imul(a ^ word, 0x01000193);
@@ -48,7 +48,7 @@ export class Fingerprint {
     return this.word(0x20000 + value.length);
   }
 
-  /** Adds any plain data. The order of the keys counts, as it does in JSON. */
+  /** Adds any plain data. Key order matters, as it does in JSON. */
   data(value: unknown): this {
     switch (typeof value) {
       case 'undefined':
@@ -74,7 +74,7 @@ export class Fingerprint {
     }
     if (value instanceof Uint8Array) return this.word(7).bytes(value);
     this.word(9);
-    // Plain data inherits nothing that is enumerable.
+    // Plain data has no inherited enumerable properties.
     for (const key in value) {
       this.word(wordOfKey(key)).data((value as Record<string, unknown>)[key]);
     }
@@ -101,7 +101,7 @@ export class Fingerprint {
   }
 }
 
-/** A word that stands for the name of a field; there are few names, so each is read once. */
+/** Hashes a field name to one word. There are few names, so the results are cached. */
 function wordOfKey(key: string): number {
   const known = keyWords.get(key);
   if (known !== undefined) return known;

@@ -1,18 +1,18 @@
 /**
- * The queue of things that are due at an instant: a binary heap ordered by time, and among equal
- * times by the order of insertion, so a run never depends on how the heap was filled. Times, numbers
- * and items lie in lists of their own, which spares an object for each entry and keeps comparing cheap.
+ * The event queue: a binary heap ordered by time, with ties broken by insertion order, so that a run never
+ * depends on the heap's layout. Times, sequence numbers and items are stored in parallel arrays, which avoids
+ * an object per entry and keeps comparisons cheap.
  */
 
 export interface Due<T> {
   /** Virtual time in microseconds. */
   readonly at: number;
-  /** Order of insertion; unique in one queue. */
+  /** Insertion order; unique within a queue. */
   readonly seq: number;
   readonly item: T;
 }
 
-/** Earliest first; first in, first out among equals. */
+/** A priority queue: earliest first, and FIFO for equal times. */
 export class TimeQueue<T> {
   private readonly times: number[] = [];
   private readonly seqs: number[] = [];
@@ -31,7 +31,7 @@ export class TimeQueue<T> {
   push(at: number, item: T): void {
     const { times, seqs, items } = this;
     let i = times.length;
-    // A new entry is the last among equals, so only an earlier time moves it up.
+    // A new entry sorts last among equal times, so only a strictly earlier time moves it up.
     while (i > 0) {
       const parent = (i - 1) >> 1;
       const above = times[parent]!;
@@ -46,12 +46,12 @@ export class TimeQueue<T> {
     items[i] = item;
   }
 
-  /** Whether any entry is such a one; looks at all of them. */
+  /** Whether any entry passes the test. Scans all entries. */
   some(test: (item: T) => boolean): boolean {
     return this.items.some(test);
   }
 
-  /** The earliest item, or undefined; spares the object that `peek` makes. */
+  /** The earliest item, or undefined. Avoids the object that `peek` allocates. */
   first(): T | undefined {
     return this.items[0];
   }
@@ -62,14 +62,14 @@ export class TimeQueue<T> {
     return { at: this.times[0]!, seq: this.seqs[0]!, item: this.items[0]! };
   }
 
-  /** Takes the earliest entry out. */
+  /** Removes and returns the earliest entry. */
   pop(): Due<T> | undefined {
     const top = this.peek();
     this.take();
     return top;
   }
 
-  /** Takes the earliest item out, for those who know its time from `nextAt`. */
+  /** Removes and returns the earliest item, for callers that have its time from `nextAt`. */
   take(): T | undefined {
     const first = this.items[0];
     const at = this.times.pop();
@@ -79,7 +79,7 @@ export class TimeQueue<T> {
     return first;
   }
 
-  /** Puts the entry that was last in the place of the first, and lets it down to where it belongs. */
+  /** Moves the last entry to the root and sifts it down. */
   private sink(at: number, seq: number, item: T): void {
     const { times, seqs, items } = this;
     const length = times.length;

@@ -1,4 +1,4 @@
-/** JSON of plain data with bytes in it, which stand as base64 under one reserved key. */
+/** JSON for plain data that contains bytes, which are encoded as base64 under a reserved key. */
 import { fromBase64, toBase64 } from './bytes';
 
 export function toJson(value: unknown): string {
@@ -12,7 +12,7 @@ export function toJson(value: unknown): string {
 /** Much deeper than any message or run. */
 const DEPTH_MAX = 200;
 
-/** Throws a SyntaxError where the text is no JSON, or none of ours. */
+/** Throws a SyntaxError if the text is not JSON or not in our format. */
 export function fromJson(text: string): unknown {
   return withBytes(JSON.parse(text), 0);
 }

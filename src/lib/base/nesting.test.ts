@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Nesting, refuseDeepTree } from './nesting';
 
-test('a recursion ends at the depth that it was given, and can begin anew', () => {
+test('recursion stops at the given depth and can start again', () => {
   const nesting = new Nesting(3, () => new Error('too deep'));
   const dive = (levels: number): number =>
     levels === 0 ? 0 : nesting.within(() => 1 + dive(levels - 1));
@@ -10,7 +10,7 @@ test('a recursion ends at the depth that it was given, and can begin anew', () =
   expect(dive(3)).toBe(3);
 });
 
-test('a tree is as deep as its values lie in each other, by fields or by lists in lists', () => {
+test("a tree's depth counts nested fields and lists within lists", () => {
   const refuse = (tree: object) => () => refuseDeepTree(tree, 2, () => new Error('too deep'));
   expect(refuse({ sum: { items: [{ a: 1 }, { a: 2 }] } })).not.toThrow();
   expect(refuse({ sum: { items: [{ a: {} }] } })).toThrow('too deep');

@@ -1,17 +1,17 @@
 /**
- * How deep something recursive has gone. The host's own stack ends at another depth in every browser, so
- * whatever recurses over what people type or send counts, and refuses at a fixed depth in its own words.
+ * Recursion depth limits. Each browser overflows its stack at a different depth, so code that recurses over
+ * user input counts its depth and fails at a fixed limit with its own error message.
  */
 export class Nesting {
   private depth = 0;
 
   constructor(
     private readonly limit: number,
-    /** What is thrown one level beyond the limit. */
+    /** Creates the error thrown when the limit is exceeded. */
     private readonly refusal: () => Error,
   ) {}
 
-  /** Does `work` one level deeper. */
+  /** Runs `work` one level deeper. */
   within<T>(work: () => T): T {
     this.enter();
     try {
@@ -21,7 +21,7 @@ export class Nesting {
     }
   }
 
-  /** For generators, which cannot be wrapped: `leave` belongs into a `finally`. */
+  /** For generators, which can't be wrapped. Call `leave` in a `finally`. */
   enter(): void {
     if (this.depth >= this.limit) throw this.refusal();
     this.depth++;
@@ -33,8 +33,9 @@ export class Nesting {
 }
 
 /**
- * Refuses values that lie in each other more than `limit` deep; a list that is a field does not count. A sum of
- * ten thousand terms hangs on its last sign: nothing called itself to read it, but all that follows would.
+ * Rejects values nested more than `limit` deep; a list held in a field doesn't count as a level. A sum of ten
+ * thousand terms is a deep tree rooted at its last operator: parsing it needs no recursion, but every later
+ * pass would.
  */
 export function refuseDeepTree(tree: object, limit: number, refusal: () => Error): void {
   let level: object[] = [tree];

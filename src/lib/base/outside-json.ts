@@ -1,7 +1,7 @@
-/** JSON that comes from outside: a value, or undefined for what is none. */
+/** Parser for untrusted JSON: returns the value, or undefined for invalid input. */
 import { refuseDeepTree } from './nesting';
 
-/** Much deeper than anything that has a meaning; whatever reads the value calls itself. */
+/** Much deeper than any meaningful input. The limit is needed because code that reads the value recurses. */
 const DEPTH_MAX = 400;
 
 export function decodeGoJson(text: string): unknown {

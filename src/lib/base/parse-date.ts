@@ -1,6 +1,6 @@
 /**
- * Date parsing. `Date.parse` is not used: each engine accepts other formats, and reads a time without a zone in
- * the reader's own time zone. Here such a time is UTC, as on every simulated node.
+ * Date parsing. `Date.parse` is not used, because each JavaScript engine accepts different formats and reads
+ * a time without a zone as the user's local time. Here such a time is UTC, as on every simulated node.
  */
 import { MONTH_NAMES } from './calendar';
 

@@ -1,6 +1,7 @@
 /**
- * Numbers in any radix. ECMA-262 lets each engine approximate `toString(radix)` and `parseInt` unless the radix is
- * 10 or a power of two, so these functions do the arithmetic themselves. They give the digits that Node gives.
+ * Numbers in any radix. ECMA-262 lets each engine approximate `toString(radix)` and `parseInt` unless the
+ * radix is 10 or a power of two, so these functions do the arithmetic themselves. They produce the same
+ * digits as Node.
  */
 const DIGITS = '0123456789abcdefghijklmnopqrstuvwxyz';
 
@@ -30,7 +31,10 @@ export function toRadix(value: number | bigint, radix: number): string {
   return `${value < 0 ? '-' : ''}${text}${fraction === '' ? '' : '.'}${fraction}`;
 }
 
-/** As many digits as tell the number from its neighbors. Rounding may carry into the integer part. */
+/**
+ * Generates just enough digits to distinguish the number from its neighbors. Rounding may carry into the
+ * integer part.
+ */
 function fractionDigits(size: number, radix: number): { digits: number[]; carry: number } {
   const digits: number[] = [];
   let margin = Math.max(spacing(size) / 2, Number.MIN_VALUE);

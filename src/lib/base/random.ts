@@ -1,12 +1,15 @@
 /**
- * Seeded randomness. Every part draws from a stream of its own name, so that one more draw in one
- * place changes nothing elsewhere. Never Math.random.
+ * Seeded randomness. Each component draws from its own named stream, so that an extra draw in one place
+ * changes nothing elsewhere. Never use Math.random.
  */
 import { xoroshiro128plus } from 'pure-rand/generator/xoroshiro128plus';
 import type { JumpableRandomGenerator } from 'pure-rand/types/JumpableRandomGenerator';
 import { Fingerprint } from './hash';
 
-/** One named stream of random numbers. Plain state: a clone continues alike and apart. */
+/**
+ * One named stream of random numbers. Its state is plain data, so a clone continues the same sequence
+ * independently.
+ */
 export class RandomStream {
   private readonly generator: JumpableRandomGenerator;
 
@@ -25,7 +28,7 @@ export class RandomStream {
     return Math.floor((this.uint32() / 4294967296) * bound);
   }
 
-  /** An integer in [low, high], both included. */
+  /** An integer in [low, high], inclusive. */
   between(low: number, high: number): number {
     return low + this.below(high - low + 1);
   }
@@ -42,12 +45,12 @@ export class RandomStream {
     return out;
   }
 
-  /** One element; the list is not empty. */
+  /** A random element of a nonempty list. */
   pick<T>(list: readonly T[]): T {
     return list[this.below(list.length)]!;
   }
 
-  /** A shuffled copy (Fisher and Yates). */
+  /** A shuffled copy (Fisher-Yates). */
   shuffle<T>(list: readonly T[]): T[] {
     const out = [...list];
     for (let i = out.length - 1; i > 0; i--) {
@@ -64,7 +67,7 @@ export class RandomSource {
 
   constructor(readonly seed: number) {}
 
-  /** The stream of that name, made at first use. */
+  /** Returns the stream with that name, creating it on first use. */
   stream(name: string): RandomStream {
     let stream = this.streams.get(name);
     if (!stream) {

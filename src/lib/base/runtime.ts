@@ -1,30 +1,33 @@
 /**
- * What every stateful part of a machine is given: the present instant, timers, random streams, the
- * cause of what is happening, and a place to report what an X-ray shows. Nothing in here knows a
- * domain word; the machine (node/) owns the one instance and sets `now` and `cause` at each step.
+ * The runtime given to every stateful component of a node: the current time, timers, random streams, the
+ * cause of the current activity, and a sink for X-ray records. It is domain-agnostic. The node (node/) owns
+ * the single instance and sets `now` and `cause` at each step.
  */
 import { TimeQueue } from './heap';
 import { RandomSource, type RandomStream } from './random';
 
-/** Microseconds in a second, for constants that the real system gives in seconds. */
+/** Microseconds per second, for constants that the real system specifies in seconds. */
 export const SECOND_US = 1_000_000;
 /** Microseconds in a millisecond. */
 export const MILLISECOND_US = 1_000;
 
-/** A part that timers can wake. Never a closure: parts are class instances, so clones stay apart. */
+/**
+ * A component that timers can wake. Always a class instance, never a closure, so that clones stay
+ * independent.
+ */
 export interface Wakeable {
-  /** `tag` says which timer it was; `data` is what was given with it. */
+  /** `tag` identifies the timer; `data` is the value it was set with. */
   wake(tag: string, data: unknown): void;
-  /** Its timers are nobody else's: a fault in them is not that of the request that led to them. */
+  /** The component owns its timers: a fault in them is not attributed to the request that led to them. */
   readonly answersForItself?: boolean;
 }
 
 /**
- * Who answers for a fault of our own code in what is being done: a request to the daemon, while it waits for
- * its answer. Where nobody does, the fault ends the machine.
+ * An error boundary for faults in our own code: a request to the daemon that is still waiting for its
+ * response. Without a guard, a fault terminates the node.
  */
 export interface Guard {
-  /** It has not been answered yet. */
+  /** True until the request gets its response. */
   readonly isOpen: boolean;
   fault(thrown: unknown): void;
 }
@@ -37,23 +40,23 @@ interface Timer extends TimerHandle {
   cancelled: boolean;
 }
 
-/** A timer as its owner keeps it, for `cancelTimer`. */
+/** The handle that a timer's owner keeps for `cancelTimer`. */
 export interface TimerHandle {
   readonly cause: number;
 }
 
-/** A record for the screen's X-ray views; `kind` names its shape (api/xray.ts). */
+/** A record for the X-ray views; `kind` identifies its shape (api/xray.ts). */
 export interface Report {
   readonly kind: string;
 }
 
-/** One per machine; lost and made anew when the machine loses power. */
+/** One per node; discarded and recreated when the node loses power. */
 export class Runtime {
   /** Virtual microseconds since the run began. */
   now = 0;
-  /** Id of the input that led here; 0 when nothing outside did. Outputs and timers inherit it. */
+  /** ID of the input that caused the current activity; 0 if there was none. Outputs and timers inherit it. */
   cause = 0;
-  /** Timers inherit it, as long as it is open. */
+  /** Timers inherit the guard as long as it is open. */
   private guard: Guard | undefined;
   private readonly timers = new TimeQueue<Timer>();
   private readonly randomSource: RandomSource;
@@ -63,7 +66,7 @@ export class Runtime {
     this.randomSource = new RandomSource(seed);
     this.name = name;
   }
-  /** Name of the machine; part of every stream's name. */
+  /** The node's name, which is part of every random stream's name. */
   readonly name: string;
 
   random(stream: string): RandomStream {
@@ -78,12 +81,12 @@ export class Runtime {
     return timer;
   }
 
-  /** A timer that has fired or was cancelled before is ignored. */
+  /** Ignores a timer that has already fired or been canceled. */
   cancelTimer(handle: TimerHandle | undefined): void {
     if (handle) (handle as Timer).cancelled = true;
   }
 
-  /** Power is lost: nothing that was waiting will wake. */
+  /** Drops all pending timers on power loss. */
   dropTimers(): void {
     this.timers.clear();
   }
@@ -94,7 +97,7 @@ export class Runtime {
     return this.timers.nextAt();
   }
 
-  /** Fires the earliest timer, which must be due at `now`; false if none is. */
+  /** Fires the earliest timer, which must be due at `now`; returns false if none is. */
   fireOne(): boolean {
     if (this.nextAt() > this.now) return false;
     const { cause, owner, tag, data, guard } = this.timers.take()!;
@@ -104,7 +107,7 @@ export class Runtime {
     return true;
   }
 
-  /** Does something for which `guard` answers, now and, if it `lasts`, in the timers that it sets. */
+  /** Runs work under `guard`. If `lasts` is set, the guard also covers the timers that the work sets. */
   guarded(guard: Guard, work: () => void, lasts = true): void {
     const before = this.guard;
     this.guard = lasts ? guard : undefined;

@@ -1,6 +1,6 @@
 /**
- * A table that is asked by what people type. It has the names written in it and no others: an ordinary object also
- * answers to `constructor` and `hasOwnProperty`.
+ * A lookup table that is safe to index with user input. It has only its own keys, whereas an ordinary object
+ * also has `constructor` and `hasOwnProperty`.
  */
 export const wordTable = <T extends object>(entries: T): T =>
   Object.setPrototypeOf(entries, null) as T;

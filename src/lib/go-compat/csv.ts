@@ -1,7 +1,7 @@
-/** One record of comma separated values, as Go's encoding/csv reads it. */
+/** Parser for one CSV record, matching Go's encoding/csv. */
 import { encodeUtf8 } from '../base';
 
-/** The fields; a text is what is wrong with it. */
+/** Returns the fields, or an error message as a string. */
 export function splitCsv(text: string): readonly string[] | string {
   if (text === '') return 'EOF';
   const fields: string[] = [];
@@ -23,7 +23,7 @@ export function splitCsv(text: string): readonly string[] | string {
   }
 }
 
-/** From behind its first quote; with where the field ends. */
+/** Parses a field from after its opening quote; returns it with its end position. */
 function quotedField(text: string, start: number): { field: string; at: number } | string {
   const reason = 'extraneous or missing " in quoted-field';
   let field = '';

@@ -1,6 +1,6 @@
 /**
- * Go's `time.Duration`: texts like `1m30s`. It is a number of nanoseconds, as in the API; above 2^53 ns
- * (104 days) the last digits are lost, which Docker's own values never need.
+ * Go's `time.Duration`, written like `1m30s`. Values are nanoseconds, as in the API. Above 2^53 ns (104 days)
+ * the last digits are lost, which never matters for Docker's own values.
  */
 import { wordTable } from '../base';
 import { goQuote } from './quote';
@@ -41,12 +41,12 @@ const UNIT_NS: Readonly<Record<string, number>> = wordTable({
 
 const LONG_UNIT_NS = { ...UNIT_NS, d: 86_400e9, w: 604_800e9 };
 
-/** As `parseDuration`, also with days and weeks (go-str2duration). */
+/** Like `parseDuration`, but also accepts days and weeks (go-str2duration). */
 export function parseLongDuration(text: string): number | { readonly error: string } {
   return parse(text, LONG_UNIT_NS);
 }
 
-/** Nanoseconds of a Go duration text, or the words of Go's error. */
+/** Parses a Go duration string to nanoseconds, or returns Go's error message. */
 export function parseDuration(text: string): number | { readonly error: string } {
   return parse(text, UNIT_NS);
 }

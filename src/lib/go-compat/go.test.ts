@@ -1,4 +1,7 @@
-/** Examples of Go's own documentation (pkg.go.dev: path, strconv, time, tabwriter) and what Go 1.19 was seen to do. */
+/**
+ * Examples from Go's documentation (pkg.go.dev: path, strconv, time, tabwriter) and observed behavior of Go
+ * 1.19.
+ */
 import { expect, test } from 'vitest';
 import {
   baseOf,
@@ -69,7 +72,7 @@ test('strconv.Unquote', () => {
   expect(goUnquote('"\\q"')).toBeUndefined();
 });
 
-test('strconv reads numbers and says what is wrong with others', () => {
+test('strconv parses numbers and reports errors for invalid ones', () => {
   expect(parseInteger('-354634382', 10, 32)).toBe(-354634382);
   expect(parseInteger('-3546343826724305832', 10)).toBe(Number(-3546343826724305832n));
   expect(parseInteger('0x1_F', 0)).toBe(31);
@@ -129,7 +132,7 @@ test('text/tabwriter', () => {
   expect(tabulate('a\tb\tc\naaa\tbbbb\tc\n', 0, 1)).toBe('a   b    c\naaa bbbb c\n');
 });
 
-test('unicode.IsSpace is not what JavaScript calls blank', () => {
+test("unicode.IsSpace differs from JavaScript's whitespace", () => {
   expect([isSpace('\u0085'), isSpace('\ufeff')]).toEqual([true, false]);
   expect(trimSpace(' \u0085\ufeffa \n')).toBe('\ufeffa');
 });

@@ -1,4 +1,7 @@
-/** The one door of go/: what Go's libraries print and read, for all that model programs written in Go. */
+/**
+ * The only public entry point of go-compat/: the output and parsing behavior of Go's libraries, for all code
+ * that models Go programs.
+ */
 export * from './csv';
 export * from './duration';
 export * from './instant';

@@ -1,7 +1,7 @@
 /**
- * The instants that `--since`, `--until` and the filter `until` take (moby `api/types/time`): a duration back
- * from now, a date in one of a few layouts of Go's, Unix seconds. Engine and client read them alike; what fits
- * no layout is refused in the words of Go's `time.Parse`.
+ * Parser for the times that `--since`, `--until` and the `until` filter accept (moby `api/types/time`): a
+ * duration before now, a date in one of a few Go layouts, or Unix seconds. The engine and the client parse
+ * them the same way. Input that fits no layout is rejected with the error message of Go's `time.Parse`.
  */
 import { parseDate, wordTable } from '../base';
 import { parseDuration } from './duration';
@@ -15,7 +15,7 @@ export interface Instant {
 
 export type InstantResult = Instant | { readonly message: string };
 
-/** `GetTimestamp`, and `ParseTimestamps` of what it gives. */
+/** `GetTimestamp`, followed by `ParseTimestamps` on its result. */
 export function parseInstant(text: string, nowSeconds: number): InstantResult {
   const duration = text === '0' ? undefined : parseDuration(text);
   if (typeof duration === 'number')
@@ -34,14 +34,14 @@ function layoutOf(text: string): string {
   if (text.includes('.')) return `2006-01-02T15:04:05.999999999${zone}`;
   if (!text.includes('T')) return `2006-01-02${zone}`;
   let colons = text.split(':').length - 1;
-  // Of a zone that is an offset, one is its own.
+  // A zone offset contains one of the colons.
   if (hasZone && !/[zZ]/.test(text) && colons > 0) colons--;
   return `2006-01-02T15${['', ':04'][colons] ?? ':04:05'}${zone}`;
 }
 
 type Field = 'year' | 'month' | 'day' | 'hour' | 'minute' | 'second' | 'fraction' | 'zone';
 
-/** What Go's layouts call the parts of a date. */
+/** The date components as spelled in Go's layouts. */
 const FIELDS: Readonly<Record<string, Field>> = wordTable({
   '2006': 'year',
   '01': 'month',
@@ -54,7 +54,7 @@ const FIELDS: Readonly<Record<string, Field>> = wordTable({
 });
 const PIECES = /2006|Z07:00|\.9+|0[1-5]|15|[-T:]/g;
 
-/** One of two digits may be missing where the layout has no zero before it. */
+/** A two-digit field may have one digit if the layout has no leading zero. */
 const DIGITS: Readonly<Partial<Record<Field, RegExp>>> = {
   year: /^\d{4}/,
   hour: /^\d\d?/,
@@ -69,7 +69,7 @@ const RANGES: Readonly<Partial<Record<Field, readonly [number, number]>>> = {
   second: [0, 59],
 };
 
-/** Go's `time.Parse`. A date without a zone is one of this machine, whose clock shows UTC. */
+/** Go's `time.Parse`. A date without a zone is in the node's time zone, which is UTC. */
 function parseLayout(text: string, layout: string): InstantResult {
   const quoted = goQuote(text);
   const found = new Map<Field, string>();
@@ -98,7 +98,7 @@ function instantOf(found: ReadonlyMap<Field, string>): Instant | undefined {
   const month = part('month');
   const day = `${part('year')}-${month}-${part('day')}`;
   const ms = parseDate(`${day}T${part('hour')}:${part('minute')}:${part('second')}Z`);
-  // The 31st of a short month would be read as one of the next.
+  // The 31st of a short month would roll over into the next month.
   if (Number.isNaN(ms) || new Date(ms).getUTCMonth() !== Number(month) - 1) return undefined;
   const [, sign, hours = 0, minutes = 0] =
     /^([+-])(\d\d):(\d\d)$/.exec(found.get('zone') ?? '') ?? [];

@@ -3,7 +3,7 @@ import { decodeWholeJson, isJsonFailure } from './json-scanner';
 
 const nested = (depth: number) => '['.repeat(depth) + ']'.repeat(depth);
 
-it('takes as many levels as Go does and no more', () => {
+it('accepts exactly as many nesting levels as Go', () => {
   expect(isJsonFailure(decodeWholeJson(nested(10_000)))).toBe(false);
   expect(decodeWholeJson(nested(10_001))).toEqual({
     failure: 'syntax',
@@ -16,12 +16,12 @@ it('takes as many levels as Go does and no more', () => {
   });
 });
 
-it('reads nested values, empty ones and what every object has', () => {
+it('parses nested values, empty values and keys that every object inherits', () => {
   const text = ' { "a": [1, {"b": []}, {}], "__proto__": {"c": null} } ';
   expect(decodeWholeJson(text)).toMatchObject({ value: JSON.parse(text) as unknown });
 });
 
-it('says where a value is wrong in the words of Go', () => {
+it("reports invalid values with Go's error messages", () => {
   const told = (text: string) => {
     const read = decodeWholeJson(text);
     return isJsonFailure(read) ? read.message : 'fine';

@@ -1,17 +1,17 @@
 /**
- * Go's `encoding/json` scanner: the first JSON value of a text, or the very error that Go would give.
- * dockerd answers these errors to clients letter for letter. Modelled on scanner.go and decode.go of
- * Go 1.19. Differs: integers above 2^53 lose their last digits, as in every JavaScript program.
+ * Go's `encoding/json` scanner: returns the first JSON value in a text, or the exact error that Go would
+ * return. dockerd passes these errors to clients verbatim. Modeled on scanner.go and decode.go of Go 1.19.
+ * Difference from Go: integers above 2^53 lose their last digits, as in every JavaScript program.
  */
 import { encodeUtf8 } from '../base';
 import { goQuoteRune } from './quote';
 
 export interface JsonParsed {
   readonly value: unknown;
-  /** Where the value ended. */
+  /** Offset of the end of the value. */
   readonly end: number;
 }
-/** `eof`: nothing at all; `short`: the text ended within the value. */
+/** `eof`: the input was empty; `short`: the input ended in the middle of the value. */
 export interface JsonFailure {
   readonly failure: 'eof' | 'short' | 'syntax';
   readonly message: string;
@@ -21,7 +21,7 @@ export function isJsonFailure(result: JsonParsed | JsonFailure): result is JsonF
   return 'failure' in result;
 }
 
-/** Reads one value, as `json.Decoder.Decode` does; what follows it is not looked at. */
+/** Parses one value, as `json.Decoder.Decode` does, and ignores what follows. */
 export function decodeFirstJson(text: string): JsonParsed | JsonFailure {
   const scanner = new Scanner(text);
   scanner.blank();
@@ -35,7 +35,7 @@ export function decodeFirstJson(text: string): JsonParsed | JsonFailure {
   }
 }
 
-/** Reads a whole text, as `json.Unmarshal` does. */
+/** Parses a whole text, as `json.Unmarshal` does. */
 export function decodeWholeJson(text: string): JsonParsed | JsonFailure {
   const result = decodeFirstJson(text);
   const short = { failure: 'short', message: 'unexpected end of JSON input' } as const;
@@ -54,7 +54,7 @@ class ScanError extends Error {
   }
 }
 
-/** Go's `quoteChar`: it looks at one byte, so of `ü` it names the first. */
+/** Go's `quoteChar`. It quotes a single byte, so for `ü` it shows the first one. */
 function quoteByte(ch: string): string {
   return goQuoteRune(encodeUtf8(ch)[0]!);
 }
@@ -63,7 +63,7 @@ function quoteByte(ch: string): string {
 const MAX_DEPTH = 10000;
 const OPENED = Symbol('opened');
 
-/** A list whose end has not been read. */
+/** An array that is still being parsed. */
 class OpenArray {
   readonly whole: unknown[] = [];
   readonly close = ']';
@@ -99,8 +99,8 @@ class Scanner {
   }
 
   /**
-   * One value. Its open lists and objects stand in a list of our own: as many levels as Go takes are
-   * more than the host's stack holds.
+   * Parses one value. Open arrays and objects go on an explicit stack, because Go allows more nesting than
+   * the host's call stack can hold.
    */
   value(): unknown {
     const open: Holder[] = [];
@@ -117,7 +117,7 @@ class Scanner {
     }
   }
 
-  /** A scalar or something empty; `OPENED` for what has more in it. */
+  /** Parses a scalar or an empty container; returns `OPENED` for a nonempty container. */
   private beginning(open: Holder[]): unknown {
     this.blank();
     const ch = this.peek();
@@ -144,7 +144,7 @@ class Scanner {
     return OPENED;
   }
 
-  /** Reads what follows an entry; false when it was the last one. */
+  /** Parses what follows an entry; returns false if it was the last one. */
   private goesOn(holder: Holder): boolean {
     this.blank();
     const ch = this.peek();

@@ -1,6 +1,6 @@
 /**
- * Go's `json.Unmarshal` of a value into a declared type, with its errors. What comes out has the exact field
- * names of the type (Go takes keys in any letter case); unknown fields are dropped.
+ * Go's `json.Unmarshal` of a value into a declared type, with its errors. The result has the type's exact
+ * field names (Go matches keys case-insensitively); unknown fields are dropped.
  */
 
 /** A Go type. `strings` is `strslice.StrSlice`: a list of strings, or one string. */
@@ -16,12 +16,12 @@ export type Shape =
   | 'strings'
   | 'any'
   | { readonly list: Shape }
-  /** `named`: Go's name of the map's own type. */
+  /** `named`: the Go name of the map type itself. */
   | { readonly map: Shape; readonly named?: string }
   | StructShape;
 
 export interface StructShape {
-  /** Go's name with its package: `container.HostConfig`. */
+  /** The package-qualified Go name: `container.HostConfig`. */
   readonly struct: string;
   readonly fields: Readonly<Record<string, Shape>>;
 }
@@ -30,7 +30,7 @@ export function isStruct(shape: Shape): shape is StructShape {
   return typeof shape === 'object' && 'struct' in shape;
 }
 
-/** A parsed value in the given shape, or Go's sentence for the first field that does not fit. */
+/** Converts a parsed value to the given shape, or returns Go's error message for the first mismatched field. */
 export function shapeValue(
   value: unknown,
   shape: Shape,
@@ -41,9 +41,9 @@ export function shapeValue(
 }
 
 interface Walk {
-  /** The first one counts; Go goes on with the other fields. */
+  /** The first mismatch is reported, but Go continues with the other fields. */
   mismatch: string | undefined;
-  /** Field names from the outermost struct; map keys and list indexes are not in it. */
+  /** Field names from the outermost struct down, excluding map keys and list indexes. */
   readonly path: string[];
   /** Name of the innermost struct, without its package. */
   holder: string;
@@ -98,7 +98,7 @@ function fit(value: unknown, shape: Shape, walk: Walk): unknown {
     const out: Record<string, unknown> = {};
     for (const [key, item] of Object.entries(value)) {
       const fitted = fit(item, shape.map, walk);
-      // Not an assignment: a label may be called `__proto__`.
+      // Avoid plain assignment, because a label may be named `__proto__`.
       const field = fitted === undefined ? zeroOf(shape.map) : fitted;
       Object.defineProperty(out, key, { ...FIELD, value: field });
     }
@@ -135,7 +135,7 @@ function findFolded(shape: StructShape, key: string): string | undefined {
 function fitScalar(value: unknown, shape: Shape & string, walk: Walk): unknown {
   if (shape === 'strings') {
     if (typeof value === 'string') return [value];
-    // What is no list of strings is tried as one string.
+    // Anything other than a list of strings is tried as a single string.
     const isList = Array.isArray(value) && value.every((i) => i === null || typeof i === 'string');
     return isList ? value.map((item) => item ?? '') : mismatch(value, 'string', walk);
   }

@@ -1,6 +1,6 @@
-/** Texts as Go's `encoding/json` writes them. Digests are taken over these very bytes. */
+/** JSON output that matches Go's `encoding/json`. Digests are computed over these exact bytes. */
 
-/** What JSON.stringify gives, with Go's longer escapes: it has no short ones for `\b` and `\f`. */
+/** Converts JSON.stringify output to Go's escapes: Go has no short forms for `\b` and `\f`. */
 function withGoEscapes(json: string): string {
   if (!/\\[bf]|[\u2028\u2029]/.test(json)) return json;
   return json.replace(/\\[^]|[\u2028\u2029]/g, (part) => {
@@ -10,17 +10,17 @@ function withGoEscapes(json: string): string {
   });
 }
 
-/** `<`, `>` and `&` as the encoder writes them unless told otherwise. */
+/** Escapes `<`, `>` and `&`, as the encoder does by default. */
 export function escapeHtml(text: string): string {
   return text.replace(/[<>&]/g, (ch) => `\\u00${ch.charCodeAt(0).toString(16)}`);
 }
 
-/** A string, by an encoder that was told to leave HTML alone. */
+/** Encodes a string with HTML escaping turned off. */
 export function goJsonString(text: string): string {
   return withGoEscapes(JSON.stringify(text));
 }
 
-/** `json.Marshal` of plain data, whose members stand in the order of Go's fields. */
+/** `json.Marshal` of plain data whose properties are already in Go's field order. */
 export function goJson(value: unknown): string {
   return escapeHtml(withGoEscapes(JSON.stringify(value)));
 }

@@ -1,14 +1,14 @@
-/** Patterns of names: `path.Match`. */
+/** Glob matching: `path.Match`. */
 
 type Piece = '*' | ((letter: string) => boolean);
 
-/** undefined for a pattern that is none. */
+/** Returns undefined for a malformed pattern. */
 export function matchPath(pattern: string, name: string): boolean | undefined {
   const pieces = piecesOf([...pattern]);
   if (!pieces) return undefined;
   const letters = [...name];
   let [at, from] = [0, 0];
-  // Where to go on from when a `*` has to take one letter more.
+  // The backtrack position for when a `*` has to consume one more character.
   let [starAt, starFrom] = [-1, 0];
   while (from < letters.length) {
     const piece = pieces[at];

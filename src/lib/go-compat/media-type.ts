@@ -1,4 +1,4 @@
-/** Go's `mime.ParseMediaType`: the type of a `Content-Type` header, or why it has none. */
+/** Go's `mime.ParseMediaType`: returns the media type of a `Content-Type` header, or an error. */
 
 const TOKEN = /^[!#$%&'*+\-.^_`|~0-9A-Za-z]+/;
 const PARAMETER =

@@ -1,10 +1,10 @@
 /**
- * Go's `strconv`: texts to numbers and back, with its errors. Integers are JavaScript's numbers, so above
- * 2^53 their last digits are lost; whether they fit is judged before that.
+ * Go's `strconv`: conversion between strings and numbers, with Go's errors. Integers are JavaScript numbers,
+ * so above 2^53 they lose their last digits; range checks happen before that.
  */
 import { goQuote } from './quote';
 
-/** What Go says of a text that is no such value. */
+/** Go's error for a string that is not a valid value. */
 export interface NumberFlaw {
   readonly message: string;
 }
@@ -13,11 +13,11 @@ function flaw(parser: string, text: string, why: 'invalid syntax' | 'value out o
   return { message: `strconv.${parser}: parsing ${goQuote(text)}: ${why}` };
 }
 
-/** Underscores stand between digits, or between a base's prefix and a digit. */
+/** Underscores may appear between digits, or between a base prefix and a digit. */
 const INTEGER =
   /^([+-]?)(0[xX](?:_?[\da-fA-F])+|0[bB](?:_?[01])+|0[oO]?(?:_?[0-7])+|0|[1-9](?:_?\d)*)$/;
 
-/** 0: the base is told by the prefix. */
+/** 0: the prefix determines the base. */
 export type Base = 0 | 10;
 
 function integer(parser: string, text: string, bits: number, base: Base): number | NumberFlaw {
@@ -64,7 +64,7 @@ export function parseBoolean(text: string): boolean | NumberFlaw {
   return FALSE.includes(text) ? false : flaw('ParseBool', text, 'invalid syntax');
 }
 
-/** `strconv.ParseFloat(text, 64)`, without hexadecimal ones. */
+/** `strconv.ParseFloat(text, 64)`, without hexadecimal floats. */
 export function parseFloat64(text: string): number | NumberFlaw {
   const special = /^([+-]?)(?:inf(?:inity)?|(nan))$/i.exec(text);
   if (special) return special[2] ? NaN : special[1] === '-' ? -Infinity : Infinity;
@@ -79,7 +79,10 @@ function goExponent(text: string): string {
   return `${mantissa}e${exponent[0]!}${exponent.slice(1).padStart(2, '0')}`;
 }
 
-/** `%v` of a float64: the fewest digits that tell it from its neighbours, with an exponent from `1e+06` on. */
+/**
+ * `%v` of a float64: the fewest digits that distinguish it from its neighbors, with an exponent from `1e+06`
+ * on.
+ */
 export function formatFloat(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';

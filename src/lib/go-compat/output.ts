@@ -1,4 +1,4 @@
-/** What Go's encoders are given: plain values, and mappings whose order is that of a struct's fields. */
+/** Input for Go's encoders: plain values, and mappings in struct field order. */
 import { compareText } from './strings';
 import { escapeHtml, goJsonString } from './json-text';
 import { GoDate, GoFloat } from './yaml/resolve';
@@ -14,7 +14,7 @@ export type GoOutput =
   | readonly GoOutput[]
   | ReadonlyMap<string, GoOutput>;
 
-/** A Go map as JSON has it: its keys in the order of their bytes. */
+/** A Go map as encoded in JSON, with its keys in byte order. */
 export function sortedByBytes(entries: Iterable<readonly [string, GoOutput]>) {
   return new Map([...entries].toSorted(([one], [other]) => compareText(one, other)));
 }
@@ -24,7 +24,7 @@ export function marshalJson(value: GoOutput, indent = ''): string {
   return write(value, indent === '' ? '' : '\n', indent);
 }
 
-/** `lead` is a line end and the indentation, or nothing. */
+/** `lead` is a newline plus the indentation, or empty. */
 function write(value: GoOutput, lead: string, indent: string): string {
   if (typeof value === 'string') return escapeHtml(goJsonString(value));
   if (value instanceof GoFloat) return String(value.value);

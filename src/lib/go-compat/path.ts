@@ -1,6 +1,6 @@
-/** Go's `path`, which on Linux is its `path/filepath`, too. */
+/** Go's `path`, which on Linux is equivalent to `path/filepath`. */
 
-/** `path.Clean`: the shortest path of the same meaning, by its text alone. */
+/** `path.Clean`: the shortest equivalent path, by purely lexical processing. */
 export function cleanPath(path: string): string {
   const rooted = path.startsWith('/');
   const parts: string[] = [];
@@ -14,7 +14,7 @@ export function cleanPath(path: string): string {
   return rooted ? `/${text}` : text === '' ? '.' : text;
 }
 
-/** `path.Join`: empty parts are left out. */
+/** `path.Join`: empty parts are ignored. */
 export function joinPath(...parts: readonly string[]): string {
   const filled = parts.filter((part) => part !== '');
   return filled.length === 0 ? '' : cleanPath(filled.join('/'));

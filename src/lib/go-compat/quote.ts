@@ -1,4 +1,4 @@
-/** `%q` of Go's `fmt`, which is `strconv.Quote`, and what a slice of strings prints as. */
+/** `%q` of Go's `fmt` (that is, `strconv.Quote`), and the formatting of string slices. */
 import { wordTable } from '../base';
 
 const SHORT: Readonly<Record<string, string>> = wordTable({
@@ -11,7 +11,10 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
   '\v': '\\v',
 });
 
-/** `strconv.IsPrint`: letters, marks, numbers, punctuation, symbols, and of all blanks the ASCII one. */
+/**
+ * `strconv.IsPrint`: the Unicode categories letter, mark, number, punctuation and symbol, plus the ASCII
+ * space.
+ */
 const PRINTED = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
 function escapeRune(ch: string, quote: string): string {
@@ -22,7 +25,7 @@ function escapeRune(ch: string, quote: string): string {
   const code = ch.codePointAt(0)!;
   const hex = (digits: number) => code.toString(16).padStart(digits, '0');
   if (code < 0x20 || code === 0x7f) return `\\x${hex(2)}`;
-  // Half a surrogate pair is no rune.
+  // A lone surrogate is not a valid rune.
   if (code >= 0xd800 && code < 0xe000) return '\uFFFD';
   return code < 0x10000 ? `\\u${hex(4)}` : `\\U${hex(8)}`;
 }
@@ -35,7 +38,7 @@ export function goQuote(text: string): string {
   return `${out}"`;
 }
 
-/** `%q` of a number: the character of that code. */
+/** `%q` of a number: the character with that code point. */
 export function goQuoteRune(code: number): string {
   const isRune = code >= 0 && code <= 0x10ffff;
   return `'${escapeRune(isRune ? String.fromCodePoint(code) : '\uFFFD', "'")}'`;
@@ -66,7 +69,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
 const ESCAPE =
   /\\(?:x([0-9a-fA-F]{2})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|([0-3][0-7]{2})|([^]?))/g;
 
-/** `strconv.Unquote` of a literal in quotes, in backticks or of one character; undefined for what is none. */
+/** `strconv.Unquote` of a quoted, backquoted or character literal; undefined for invalid input. */
 export function goUnquote(literal: string): string | undefined {
   const inner = literal.slice(1, -1);
   if (literal[0] === '`') return inner.replaceAll('\r', '');

@@ -1,11 +1,11 @@
-/** Of Go's `strings` and `unicode` what differs from JavaScript's. */
+/** The parts of Go's `strings` and `unicode` that differ from JavaScript. */
 
 const SPACE =
   '[\\t\\n\\v\\f\\r \\u0085\\u00a0\\u1680\\u2000-\\u200a\\u2028\\u2029\\u202f\\u205f\\u3000]';
 const ONE = new RegExp(`^${SPACE}$`);
 const LEADING = new RegExp(`^${SPACE}+`);
 
-/** `unicode.IsSpace`: unlike JavaScript it counts U+0085, but not U+FEFF. */
+/** `unicode.IsSpace`. Unlike JavaScript, it includes U+0085 and excludes U+FEFF. */
 export function isSpace(ch: string): boolean {
   return ONE.test(ch);
 }

@@ -1,14 +1,14 @@
 /**
- * Go's text/tabwriter with the settings of Docker's tables (minimal width 10, padding 3,
- * blanks): cells end with a tab; a column is a run of lines that have a cell there; the text
- * after the last tab is free.
+ * Go's text/tabwriter with the settings of Docker's tables (minimum width 10, padding 3, padded with spaces).
+ * Cells end with a tab, a column is a run of consecutive lines that have a cell there, and the text after the
+ * last tab is not aligned.
  */
 import { descend, down, type Descent } from '../base';
 
-/** Width as Go counts it: one for each code point. */
+/** Width as Go counts it: one per code point. */
 const widthOf = (text: string) => [...text].length;
 
-/** `tabWidth`: columns begin at its multiples and are reached by tabs, not by blanks. */
+/** `tabWidth`: if set, columns start at its multiples and are padded with tabs instead of spaces. */
 export function tabulate(text: string, minWidth = 10, padding = 3, tabWidth = 0): string {
   const padded = (cell: string, width: number) => {
     const free = Math.max(0, width - widthOf(cell));

@@ -1,9 +1,12 @@
-/** Fields of tar's blocks, read as Go's `archive/tar` does (strconv.go): texts, octal numbers, base 256. */
+/**
+ * Parsing of tar header fields as in Go's `archive/tar` (strconv.go): strings, octal numbers and base-256
+ * numbers.
+ */
 import { decodeUtf8 } from '../base';
 
 export const BLOCK = 512;
 
-/** What is wrong with an archive, in the words of who reads it. */
+/** Error for an invalid archive, with the message of the program that reads it. */
 export class ArchiveError extends Error {
   override readonly name = 'ArchiveError';
 }
@@ -11,7 +14,7 @@ export class ArchiveError extends Error {
 export const INVALID = 'archive/tar: invalid tar header';
 export const SHORT = 'unexpected EOF';
 
-/** Up to the first zero. Most are plain ASCII, which needs no decoder. */
+/** Reads a string up to the first NUL. Most are plain ASCII, which needs no decoder. */
 export function textOf(block: Uint8Array, at: number, length: number): string {
   let text = '';
   for (let i = at; i < at + length; i++) {
@@ -29,7 +32,7 @@ export function textOf(block: Uint8Array, at: number, length: number): string {
 
 export const SPACE = 32;
 
-/** Digits between blanks and zeros; undefined if there is anything else. */
+/** Parses octal digits padded with spaces and NULs; undefined if there is anything else. */
 export function octalOf(block: Uint8Array, at: number, length: number): number | undefined {
   let value = 0;
   let from = at;
@@ -54,7 +57,7 @@ export function numberOf(block: Uint8Array, at: number, length: number): number 
   return value;
 }
 
-/** A record's number, which may have a fraction. */
+/** Parses a number from a PAX record, which may have a fractional part. */
 export function decimal(text: string): number {
   const value = /^-?\d+(\.\d*)?$/.test(text) ? Math.floor(Number(text)) : NaN;
   if (!Number.isSafeInteger(value)) throw new ArchiveError(INVALID);

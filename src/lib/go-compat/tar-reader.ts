@@ -1,7 +1,7 @@
 /**
- * Reads tar archives as Go's `archive/tar` does (reader.go of Go 1.19): V7, ustar, PAX, GNU's long names and
- * sparse files, numbers in base 256, sizes checked against what is there. What it refuses it says in Go's
- * words. Contents are not copied, but for those of sparse files.
+ * Tar reader that matches Go's `archive/tar` (reader.go of Go 1.19): V7, ustar, PAX, GNU long names and
+ * sparse files, base-256 numbers, and sizes checked against the available data. Errors use Go's messages.
+ * File contents are not copied, except for sparse files.
  */
 import { NO_BYTES, decodeUtf8 } from '../base';
 import {
@@ -21,11 +21,14 @@ import { TYPE_FLAGS, type TarEntry, type TarType } from './tar-writer';
 export interface ReadEntry extends TarEntry {
   readonly data: Uint8Array;
   readonly linkname: string;
-  /** Its flag, where that is of no plain type: `S` of GNU's sparse files, `7` of contiguous ones, unknown ones. */
+  /**
+   * The type flag, if it is not a standard one: `S` for GNU sparse files, `7` for contiguous files, or an
+   * unknown flag.
+   */
   readonly unusual?: string;
 }
 
-/** Entries and header records beyond this are somebody's bad joke. */
+/** Limits on entries and header records; anything larger is not a legitimate archive. */
 const ENTRIES_MAX = 500_000;
 const RECORDS_BYTES_MAX = 1 << 20;
 
@@ -35,16 +38,16 @@ const TYPES = new Map(
 
 const NO_RECORDS: ReadonlyMap<string, string> = new Map();
 
-/** All entries; throws ArchiveError. */
+/** Reads all entries; throws ArchiveError. */
 export function readTar(archive: Uint8Array): ReadEntry[] {
   return new TarReader(archive).readAll();
 }
 
-/** For those who want what came before a flaw, too. */
+/** An incremental reader, for callers that also want the entries before an error. */
 export class TarReader {
   readonly entries: ReadEntry[] = [];
   private at = 0;
-  /** Of the next entry, from the headers before it. */
+  /** Records for the next entry, from the extension headers before it. */
   private records = NO_RECORDS;
   private longName = '';
   private longLink = '';
@@ -56,7 +59,7 @@ export class TarReader {
     return this.entries;
   }
 
-  /** False at the end. The padding of the last entry and the two empty blocks may be missing. */
+  /** Returns false at the end. The last entry's padding and the two empty blocks may be missing. */
   private readNext(): boolean {
     const { archive } = this;
     if (this.at >= archive.length) return false;
@@ -98,11 +101,11 @@ export class TarReader {
     const text = isExtension ? undefined : this.records.get('size');
     const size = text ? decimal(text) : numberOf(block, 124, 12);
     if (size < 0) throw new ArchiveError(INVALID);
-    // Only these have no data, whatever their header says.
+    // Only these types have no data, whatever their header says.
     return flag >= '1' && flag <= '6' ? 0 : size;
   }
 
-  /** True for a header that only tells of the next one. */
+  /** True for an extension header, which only describes the next entry. */
   private readExtension(flag: string, data: Uint8Array): boolean {
     if (flag === 'g') return true;
     if (flag !== 'x' && flag !== 'L' && flag !== 'K') return false;
@@ -128,7 +131,7 @@ export class TarReader {
       this.longName ||
       (sparse?.name ?? records.get('path')) ||
       (hasPrefix ? `${textOf(block, 345, 155)}/${short}` : short);
-    // An old archive marks a directory by the slash at its end.
+    // Old archives mark a directory with a trailing slash.
     const isOldDir = flag === '\0' && name.endsWith('/');
     const type = isOldDir ? 'dir' : flag === '\0' ? 'file' : TYPES.get(flag);
     const isDevice = type === 'char' || type === 'block';
@@ -160,7 +163,7 @@ function isEmpty(block: Uint8Array): boolean {
   return true;
 }
 
-/** True if it begins with the header of an entry. */
+/** True if the data starts with a valid entry header. */
 export function isTar(bytes: Uint8Array): boolean {
   return bytes.length >= BLOCK && !isEmpty(bytes.subarray(0, BLOCK)) && sumHolds(bytes);
 }
@@ -171,14 +174,14 @@ function sumHolds(block: Uint8Array): boolean {
   for (let i = 0; i < 148; i++) sum += block[i]!;
   for (let i = 156; i < BLOCK; i++) sum += block[i]!;
   if (field === sum) return true;
-  // Some old programs took bytes for signed.
+  // Some old programs summed the bytes as signed values.
   for (let i = 0; i < BLOCK; i++) if (block[i]! > 127 && (i < 148 || i >= 156)) sum -= 256;
   return field === sum;
 }
 
 const XATTR = 'SCHILY.xattr.';
 
-/** `LENGTH KEY=VALUE\n` each. */
+/** Parses PAX records, each of the form `LENGTH KEY=VALUE\n`. */
 function readRecords(data: Uint8Array): Map<string, string> {
   const records = new Map<string, string>();
   const sparse: string[] = [];
@@ -191,7 +194,7 @@ function readRecords(data: Uint8Array): Map<string, string> {
       throw new ArchiveError(INVALID);
     const key = decodeUtf8(data.subarray(space + 1, equals));
     const value = data.subarray(equals + 1, end - 1);
-    // The oldest kind of sparse file has two records for each of its parts.
+    // The oldest sparse format has two records for each fragment.
     if (key === 'GNU.sparse.offset' || key === 'GNU.sparse.numbytes') {
       if ((sparse.length % 2 === 0) !== (key === 'GNU.sparse.offset'))
         throw new ArchiveError(INVALID);

@@ -1,24 +1,30 @@
 /**
- * Sparse files in tar archives, whose holes are not stored: GNU's old format (flag `S`) and its three ways of
- * saying it in PAX records (0.0, 0.1 and 1.0). Models the sparse parts of Go's `archive/tar/reader.go`.
+ * Sparse files in tar archives, whose holes are not stored: GNU's old format (flag `S`) and its three PAX
+ * formats (0.0, 0.1 and 1.0). Models the sparse file handling in Go's `archive/tar/reader.go`.
  */
 import { ArchiveError, BLOCK, INVALID, SHORT, decimal, numberOf } from './tar-fields';
 
 export interface SparseFile {
-  /** Offset and length of each part that is stored, one after the other. */
+  /** Alternating offset and length of each stored fragment. */
   readonly map: readonly number[];
   readonly stored: Uint8Array;
   readonly size: number;
   readonly name: string | undefined;
 }
 
-/** A file of this size is held in memory, holes and all. */
+/** Size limit, because the whole file is held in memory, including its holes. */
 const SIZE_MAX = 1 << 28;
 
-/** Offset and length in octal, twelve bytes each; behind the last one a byte says whether a block of more follows. */
+/**
+ * Offset and length in octal, twelve bytes each. A byte after the last pair indicates whether an extension
+ * block follows.
+ */
 const PART_BYTES = 24;
 
-/** `nextBlock` gives what stands between header and data. What is stored comes after that. */
+/**
+ * `nextBlock` returns the extension blocks between the header and the data. The stored fragments come after
+ * them.
+ */
 export function oldSparse(
   header: Uint8Array,
   nextBlock: () => Uint8Array,
@@ -42,7 +48,7 @@ export function oldSparse(
   return { map, size: numberOf(header, 483, 12), name: undefined };
 }
 
-/** What the records say of a sparse file; undefined for any other. */
+/** Parses the sparse file records; returns undefined for a non-sparse file. */
 export function paxSparse(
   records: ReadonlyMap<string, string>,
   data: Uint8Array,
@@ -61,7 +67,7 @@ export function paxSparse(
   return { map, stored: data, size, name };
 }
 
-/** 1.0: the map is the first of the data, a number a line, filled up to a whole block. */
+/** In format 1.0, the data starts with the map: one number per line, padded to a whole block. */
 function mapInData(data: Uint8Array): Pick<SparseFile, 'map' | 'stored'> {
   let at = 0;
   const next = () => {
@@ -77,7 +83,7 @@ function mapInData(data: Uint8Array): Pick<SparseFile, 'map' | 'stored'> {
   return { map, stored: data.subarray(Math.ceil(at / BLOCK) * BLOCK) };
 }
 
-/** The file with its holes. */
+/** Expands the file, including its holes. */
 export function spread({ map, stored, size }: SparseFile): Uint8Array {
   if (size > SIZE_MAX) throw new ArchiveError(`not simulated: a sparse file of ${size} bytes`);
   const whole = new Uint8Array(size);

@@ -1,8 +1,8 @@
 /**
- * Tar bytes as Go's `archive/tar` writes them with `Format: PAX` (writer.go, strconv.go), which is what
- * Docker asks for: ustar blocks, with an extended header only for what does not fit. The diff id of a
- * layer is the SHA-256 of these very bytes. What GNU tar writes by itself is `Format: GNU`: long names are
- * entries of their own, and large numbers stand in base 256.
+ * Tar writer that matches Go's `archive/tar` with `Format: PAX` (writer.go, strconv.go), the format that
+ * Docker uses: ustar blocks, with an extended header only for values that don't fit. A layer's diff ID is the
+ * SHA-256 of these exact bytes. GNU tar's default is `Format: GNU`, in which long names are separate entries
+ * and large numbers use base 256.
  */
 import { concatBytes, encodeUtf8 } from '../base';
 import { compareText } from './strings';
@@ -11,10 +11,10 @@ import { BLOCK } from './tar-fields';
 export type TarType = 'file' | 'link' | 'symlink' | 'char' | 'block' | 'dir' | 'fifo';
 
 export interface TarEntry {
-  /** A directory's ends with a slash. */
+  /** A directory's name ends with a slash. */
   readonly name: string;
   readonly type: TarType;
-  /** With or without the bits of the file's type: as it stands in the header. */
+  /** Written to the header as is, with or without the file type bits. */
   readonly mode: number;
   readonly uid: number;
   readonly gid: number;
@@ -25,11 +25,11 @@ export interface TarEntry {
   readonly data?: Uint8Array;
   readonly major?: number;
   readonly minor?: number;
-  /** `SCHILY.xattr.` records; one byte a character. */
+  /** `SCHILY.xattr.` records, with one byte per character. */
   readonly xattrs?: ReadonlyMap<string, string>;
-  /** What programs that unpack pass over. */
+  /** A comment, which extractors ignore. */
   readonly comment?: string;
-  /** Records of LinuxKit, by their whole keys: where in a system's description the entry comes from. */
+  /** LinuxKit records by full key, which say what part of the system description the entry comes from. */
   readonly records?: ReadonlyMap<string, string>;
 }
 
@@ -49,7 +49,7 @@ export function writeTar(entries: Iterable<TarEntry>, format: TarFormat = 'pax')
   return concatBytes(tarParts(entries, format));
 }
 
-/** The whole archive in pieces, closed by two empty blocks; contents are not copied. */
+/** The whole archive in chunks, terminated by two empty blocks. Contents are not copied. */
 export function tarParts(entries: Iterable<TarEntry>, format: TarFormat = 'pax'): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (const entry of entries) {
@@ -71,7 +71,10 @@ function padding(size: number): Uint8Array {
   return ZEROS.subarray(0, (BLOCK - (size % BLOCK)) % BLOCK);
 }
 
-/** An image may have fifty thousand headers, and memory for one at a time takes longer than to fill it. */
+/**
+ * Headers come from slabs: an image may have fifty thousand, and allocating each one takes longer than
+ * filling it.
+ */
 const SLAB_BYTES = 128 * BLOCK;
 let slab = new Uint8Array(0);
 
@@ -99,12 +102,12 @@ function header(entry: TarEntry): Uint8Array {
   return sealed(block, 'ustar\u000000');
 }
 
-/** Magic, version and checksum. */
+/** Writes the magic, version and checksum. */
 function sealed(block: Uint8Array, magic: string): Uint8Array {
   putText(block, 257, 8, magic);
   block.fill(32, 148, 156);
   let sum = 0;
-  // By index: V8 takes ten times as long for an iterator over bytes.
+  // Use an index loop: iterating over bytes takes ten times as long in V8.
   for (let i = 0; i < BLOCK; i++) sum += block[i]!;
   putOctal(block, 148, 7, sum);
   return block;
@@ -120,7 +123,7 @@ function putText(block: Uint8Array, at: number, length: number, text: string): v
   }
 }
 
-/** What an octal field of so many bytes cannot hold any more. */
+/** The smallest value that doesn't fit in an octal field, by field length. */
 const LIMITS = { 7: 8 ** 6, 8: 8 ** 7, 12: 8 ** 11 } as const;
 type FieldLength = keyof typeof LIMITS;
 
@@ -128,7 +131,10 @@ function fits(value: number, length: FieldLength): boolean {
   return value >= 0 && value < LIMITS[length];
 }
 
-/** Zeros in front and a NUL behind; what does not fit is 0 and stands in the extended header. */
+/**
+ * Writes a zero-padded, NUL-terminated number. A value that doesn't fit is written as 0 and goes in the
+ * extended header.
+ */
 function putOctal(block: Uint8Array, at: number, length: FieldLength, value: number): void {
   let rest = fits(value, length) ? value : 0;
   for (let i = at + length - 2; i >= at; i--) {
@@ -139,7 +145,7 @@ function putOctal(block: Uint8Array, at: number, length: FieldLength, value: num
   block[at + length - 1] = 0;
 }
 
-/** GNU's own: raw bytes, and base 256 for what octal digits cannot hold. */
+/** A GNU header: raw bytes, and base 256 for numbers that don't fit in octal. */
 function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   const block = emptyBlock();
   const text = (at: number, length: number, value = '') =>
@@ -170,7 +176,7 @@ function gnuHeader(entry: TarEntry, flag = TYPE_FLAGS[entry.type]): Uint8Array {
   return sealed(block, 'ustar  \0');
 }
 
-/** Names of more than a hundred bytes come before their entry, the link's first. */
+/** Names over 100 bytes are written before their entry, with the link name first. */
 function longNames({ name, linkname = '' }: TarEntry): Uint8Array[] {
   const parts: Uint8Array[] = [];
   for (const [flag, text] of [
@@ -190,7 +196,7 @@ type Records = (readonly [string, Uint8Array])[];
 
 const NO_RECORDS: Records = [];
 
-/** Name, field of the entry, and room in the plain header. */
+/** The PAX key, the entry's field, and the space in the plain header. */
 const TEXTS = [
   ['path', 'name', 100],
   ['linkpath', 'linkname', 100],
@@ -209,7 +215,7 @@ function textFits(value: string, room: number): boolean {
   return true;
 }
 
-/** Nearly all entries, of which there may be many thousands. */
+/** Fast path: true for nearly all entries, of which there may be many thousands. */
 function isPlain(entry: TarEntry): boolean {
   const { name, linkname = '', uname = '', gname = '', uid, gid, mtimeSeconds } = entry;
   return (
@@ -227,7 +233,7 @@ function isPlain(entry: TarEntry): boolean {
   );
 }
 
-/** What the plain header cannot hold, sorted by key. */
+/** Records for the values that don't fit in the plain header, sorted by key. */
 function extendedRecords(entry: TarEntry): Records {
   if (isPlain(entry)) return NO_RECORDS;
   const records: Records = [];
@@ -270,7 +276,7 @@ function asciiOf(text: string): string {
   return [...text].filter((ch) => ch.codePointAt(0)! < 128).join('');
 }
 
-/** `LENGTH KEY=VALUE\n`, where the length counts itself. */
+/** `LENGTH KEY=VALUE\n`, where the length includes its own digits. */
 function record(key: string, value: Uint8Array): Uint8Array {
   const rest = encodeUtf8(` ${key}=`);
   const bare = rest.length + value.length + 1;

@@ -1,4 +1,4 @@
-/** Archives of GNU tar are read, and written byte for byte as it writes them. */
+/** Tests that GNU tar archives are read correctly and written byte for byte as GNU tar writes them. */
 import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { ArchiveError, TarReader, isTar, readTar, writeTar, type TarEntry } from '.';
@@ -21,7 +21,7 @@ const file = (name: string, text = ''): TarEntry => ({
 });
 
 test.each(['gnu', '0.0', '0.1', '1.0'] as const)(
-  'a sparse file of format %s has its holes',
+  'a sparse file in format %s keeps its holes',
   (name) => {
     const [entry, ...others] = readTar(archive(name));
     expect(others).toEqual([]);
@@ -33,9 +33,9 @@ test.each(['gnu', '0.0', '0.1', '1.0'] as const)(
   },
 );
 
-test('sparse files that claim what is not there are refused', () => {
+test('sparse files that reference missing data are rejected', () => {
   const bytes = archive('gnu');
-  // The first part's length, and the file's own size, in octal.
+  // Offsets of the first fragment's length and of the file size, both in octal.
   for (const at of [386 + 12, 483]) {
     const wrong = bytes.slice();
     wrong.set(encodeUtf8('77777777777'), at);
@@ -60,7 +60,7 @@ test('long names and links are read and written as GNU tar does', () => {
   expect(Buffer.compare(again, bytes.subarray(0, again.length))).toBe(0);
 });
 
-test('what the plain header cannot hold comes back in both formats', () => {
+test('values that do not fit the plain header round-trip in both formats', () => {
   const entry: TarEntry = {
     ...file(`${'ä'.repeat(80)}/ü`, 'text'),
     ...{ uid: 3_000_000, gid: 2 ** 31, uname: 'jürgen', mtimeSeconds: -5 },
@@ -81,7 +81,7 @@ test('an archive may end early, but not within an entry', () => {
   expect(reader.entries.map(({ data }) => decodeUtf8(data))).toEqual(['text']);
 });
 
-test('old headers: no magic, a directory by its slash, zeros before digits', () => {
+test('old headers: no magic, directories marked by a slash, and zeros before digits', () => {
   const bytes = writeTar([file('old/')]);
   bytes[156] = 0;
   bytes.fill(0, 257, 265);

@@ -1,4 +1,4 @@
-/** Instants as the Engine API writes them. All are Unix time in microseconds, UTC. */
+/** Timestamps in the Engine API's formats. All values are Unix microseconds, UTC. */
 import { SECOND_US, parseDate } from '../base';
 import { parseInteger } from './numbers';
 
@@ -11,7 +11,7 @@ function parts(unixUs: number): { readonly seconds: string; readonly nanos: stri
   return { seconds: text.slice(0, 19), nanos: `${micros.toString().padStart(6, '0')}000` };
 }
 
-/** RFC 3339 with nanoseconds, final zeros dropped; undefined is Go's zero time. */
+/** RFC 3339 with nanoseconds and trailing zeros dropped; undefined gives Go's zero time. */
 export function formatTime(unixUs: number | undefined): string {
   if (unixUs === undefined) return ZERO_TIME;
   const { seconds, nanos } = parts(unixUs);
@@ -19,13 +19,13 @@ export function formatTime(unixUs: number | undefined): string {
   return fraction === '' ? `${seconds}Z` : `${seconds}.${fraction}Z`;
 }
 
-/** With all nine digits, as log lines carry it. */
+/** RFC 3339 with all nine fractional digits, as in log lines. */
 export function formatFixedTime(unixUs: number): string {
   const { seconds, nanos } = parts(unixUs);
   return `${seconds}.${nanos}Z`;
 }
 
-/** Unix microseconds of an RFC 3339 text. */
+/** Parses an RFC 3339 string to Unix microseconds. */
 export function parseRfc3339(text: string): number | undefined {
   const match = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/.exec(text);
   if (!match) return undefined;

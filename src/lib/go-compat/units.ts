@@ -1,4 +1,4 @@
-/** Sizes and times for people, as docker/go-units writes and reads them. */
+/** Human-readable sizes and durations, formatted and parsed as in docker/go-units. */
 import { formatSignificant, parseFloat64 } from './numbers';
 
 const DECIMAL = ['B', 'kB', 'MB', 'GB', 'TB', 'PB', 'EB', 'ZB', 'YB'];
@@ -39,7 +39,7 @@ export function parseRamSize(text: string): number | undefined {
   return sizeOf(text, 1024);
 }
 
-/** As go-units 0.5 has it, which tells a wrong suffix from a wrong number. */
+/** The go-units 0.5 version, which distinguishes an invalid suffix from an invalid number. */
 export function readRamSize(text: string): number | { readonly message: string } {
   const invalid = { message: `invalid size: '${text}'` };
   const end = text.search(/[\d. ][^\d. ]*$/);
@@ -55,7 +55,7 @@ export function readRamSize(text: string): number | { readonly message: string }
   return Math.trunc(size * 1024 ** power);
 }
 
-/** The same with decimal units (`docker run --storage-opt`, build cache sizes). */
+/** Parses a size with decimal units (`docker run --storage-opt`, build cache sizes). */
 export function parseHumanSize(text: string): number | undefined {
   return sizeOf(text, 1000);
 }

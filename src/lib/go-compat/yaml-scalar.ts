@@ -1,10 +1,13 @@
 /**
- * What a plain scalar of YAML is to Go programs (go-yaml v2, resolve.go): YAML 1.1's words for truth and nothing,
- * numbers in the bases of Go. Dates stay texts, as go-yaml gives them to who asks for no type.
+ * Resolution of plain YAML scalars in Go programs (go-yaml v2, resolve.go): YAML 1.1 booleans and nulls, and
+ * numbers in Go's bases. Dates stay strings, as go-yaml returns them when no type is requested.
  */
 import { formatFloat, parseFloat64, parseInteger, parseUnsigned } from './numbers';
 
-/** A number, and what `%v` prints of it: a float of no fraction is more than its value. */
+/**
+ * A number and its `%v` text. The value alone isn't enough, since a float without a fraction differs from an
+ * integer.
+ */
 export interface YamlNumber {
   readonly value: number;
   readonly text: string;
@@ -44,7 +47,7 @@ export function resolveYaml(text: string): YamlScalar {
   return typeof value === 'number' ? { value, text: formatFloat(value) } : text;
 }
 
-/** All digits, also of what a double cannot hold. */
+/** Returns all digits, even beyond a double's precision. */
 function integerText(plain: string, value: number): string {
   if (Number.isSafeInteger(value)) return String(value);
   const digits = plain

@@ -1,4 +1,4 @@
-/** X.509 certificates and PKCS #10 requests (RFC 5280, RFC 2986): made, signed and read. */
+/** Creation, signing and parsing of X.509 certificates and PKCS #10 requests (RFC 5280, RFC 2986). */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { decodeUtf8, encodeUtf8, parseDate, wordTable } from '../base';
 import {
@@ -46,7 +46,7 @@ export function isAttribute(name: string): boolean {
   return Object.hasOwn(ATTRIBUTES, name);
 }
 
-/** `printable`: texts as Go writes them; OpenSSL writes UTF-8. */
+/** `printable`: encode strings as PrintableString, as Go does; OpenSSL uses UTF-8. */
 export function nameBytes(name: Name, printable = false): Uint8Array {
   const value = (key: string, text: string) =>
     der(
@@ -87,7 +87,7 @@ export interface Certificate {
   readonly serial: bigint;
   readonly issuer: Name;
   readonly subject: Name;
-  /** DER of the names, by which chains are linked. */
+  /** DER-encoded names, which link certificates into chains. */
   readonly issuerBytes: Uint8Array;
   readonly subjectBytes: Uint8Array;
   /** Unix time in milliseconds. */
@@ -97,7 +97,7 @@ export interface Certificate {
   readonly extensions: readonly Extension[];
   readonly algorithm: string;
   readonly signature: Uint8Array;
-  /** What the signature is over, and the whole. */
+  /** The signed part, and the whole certificate. */
   readonly body: Uint8Array;
   readonly bytes: Uint8Array;
 }
@@ -111,7 +111,7 @@ export interface CertificateRequest {
 
 export interface NewCertificate {
   readonly serial: bigint;
-  /** DER of a name. */
+  /** The issuer's DER-encoded name. */
   readonly issuer: Uint8Array;
   readonly subject: Uint8Array;
   readonly notBefore: number;
@@ -136,7 +136,7 @@ function readTime({ tag, content }: Element): number {
   return parseDate(`${year}-${month}-${day}T${hour}:${minute}:${second}Z`);
 }
 
-/** DER of a certificate that `signer` vouches for. */
+/** Creates a DER-encoded certificate signed by `signer`. */
 export function makeCertificate(made: NewCertificate, signer: PrivateKey): Uint8Array {
   const { extensions } = made;
   const algorithm = signatureAlgorithm(signer);
@@ -193,7 +193,7 @@ function readExtension(element: Element): Extension {
   return { id: oidText(id!.content), critical, value: rest.at(-1)!.content };
 }
 
-/** The certificates of a PEM text; what cannot be read is left out. */
+/** Parses the certificates in a PEM text, skipping invalid ones. */
 export function readCertificates(text: string): Certificate[] {
   return pemBlocks(text).flatMap(({ label, bytes }) => {
     if (label !== 'CERTIFICATE') return [];
@@ -229,7 +229,7 @@ export function readRequest(text: string): CertificateRequest | undefined {
 
 // --- extensions
 
-/** SHA-1 of the key's bits, by which certificates name keys. */
+/** SHA-1 of the key's bits, which certificates use as the key identifier. */
 export function keyId(key: PublicKey | PrivateKey): Uint8Array {
   const [, value] = parts(elements(publicInfo(key))[0]);
   return sha1(value!.content.subarray(1));
@@ -246,7 +246,7 @@ export function constraintsExtension(ca: boolean, critical: boolean): Extension 
   return { id: EXTENSION.constraints, critical, value };
 }
 
-/** From the highest bit on: digitalSignature, nonRepudiation, keyEncipherment, ... */
+/** Starting at the most significant bit: digitalSignature, nonRepudiation, keyEncipherment, ... */
 export const KEY_USAGES = [
   'digitalSignature',
   'nonRepudiation',
@@ -307,12 +307,12 @@ export function alternativeNames(certificate: Certificate): AlternativeName[] {
 
 export function isAuthority(certificate: Certificate): boolean {
   const value = extensionOf(certificate, EXTENSION.constraints);
-  // A certificate of version 1 knows no extensions.
+  // Version 1 certificates have no extensions.
   if (!value) return certificate.extensions.length === 0;
   return parts(elements(value)[0])[0]?.content[0] === 255;
 }
 
-/** Extended usages by name; undefined where it says nothing, which allows all. */
+/** Extended key usages by name; undefined if the extension is absent, which allows all. */
 export function extendedUsages(certificate: Certificate): readonly string[] | undefined {
   const value = extensionOf(certificate, EXTENSION.extendedUsage);
   if (!value) return undefined;

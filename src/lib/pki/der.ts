@@ -1,4 +1,4 @@
-/** DER, the encoding of ASN.1 that keys and certificates are written in (ITU-T X.690), and PEM around it. */
+/** DER, the ASN.1 encoding used for keys and certificates (ITU-T X.690), and its PEM wrapper. */
 import { concatBytes, fromBase64, toBase64 } from '../base';
 
 export const TAG = {
@@ -51,7 +51,7 @@ export function numberOf(bytes: Uint8Array): bigint {
   return BigInt(hex);
 }
 
-/** A number that is not negative. */
+/** Encodes a nonnegative integer. */
 export function integer(value: bigint): Uint8Array {
   const bytes = bytesOf(value);
   return der(TAG.integer, bytes[0]! >= 128 ? Uint8Array.of(0) : new Uint8Array(0), bytes);
@@ -72,17 +72,17 @@ export function bits(content: Uint8Array): Uint8Array {
   return der(TAG.bits, Uint8Array.of(0), content);
 }
 
-/** One element; `inner` are its parts where it is made of such. */
+/** One parsed DER element. */
 export interface Element {
   readonly tag: number;
   readonly content: Uint8Array;
-  /** With tag and length. */
+  /** The full encoding, including tag and length. */
   readonly whole: Uint8Array;
 }
 
 export class DerError extends Error {}
 
-/** The elements that stand one after the other. */
+/** Parses consecutive elements. */
 export function elements(bytes: Uint8Array): Element[] {
   const found: Element[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -104,7 +104,7 @@ export function elements(bytes: Uint8Array): Element[] {
   return found;
 }
 
-/** The parts of one element. */
+/** Parses an element's children. */
 export function parts(element: Element | undefined): Element[] {
   if (!element) throw new DerError('a part is missing');
   return elements(element.content);
@@ -133,7 +133,7 @@ export interface PemBlock {
   readonly bytes: Uint8Array;
 }
 
-/** All blocks of a text; what is none is skipped. */
+/** Returns all PEM blocks in a text, skipping everything else. */
 export function pemBlocks(text: string): PemBlock[] {
   const found: PemBlock[] = [];
   const pattern = /-----BEGIN ([A-Z0-9 ]+)-----([\s\S]*?)-----END \1-----/g;

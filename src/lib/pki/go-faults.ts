@@ -1,4 +1,4 @@
-/** Go's words for a TLS connection that does not come about: the command line's and the daemon's. */
+/** Go's error messages for failed TLS connections, used by the CLI and the daemon. */
 import { alternativeNames, type Certificate } from './certificate';
 import type { TlsFault } from './handshake';
 

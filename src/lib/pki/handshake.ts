@@ -1,8 +1,8 @@
 /**
- * The opening of a TLS connection as far as it decides whether there will be one: greeting, certificates
- * both ways, and alerts (RFC 8446, with one turn more). Records have their true frame; what is in them is
- * readable, keys are not exchanged, and what follows is not encrypted: on the simulated network one
- * may look into packets.
+ * The parts of the TLS handshake that decide whether a connection succeeds: hello, certificates in both
+ * directions, and alerts (RFC 8446, with one extra turn). Records use real framing, but their contents are
+ * readable, no keys are exchanged, and later traffic is not encrypted, so that packets on the simulated
+ * network can be inspected.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../base';
 import { readCertificates, type Certificate } from './certificate';
@@ -12,7 +12,7 @@ const ALERT = 21;
 const HANDSHAKE = 22;
 /** Type, version, length. */
 const HEAD_BYTES = 5;
-/** Ends a greeting, so that a server that expects HTTP sees the end of a request, which is none. */
+/** Terminates a hello, so that a server expecting HTTP sees the end of an (invalid) request. */
 const END = '\r\n\r\n';
 
 function record(type: number, text: string): Uint8Array {
@@ -21,7 +21,7 @@ function record(type: number, text: string): Uint8Array {
   return concatBytes([head, body]);
 }
 
-/** Takes records from a stream of bytes. */
+/** Splits a byte stream into records. */
 class Records {
   private pending: Uint8Array = NO_BYTES;
 
@@ -47,12 +47,12 @@ class Records {
   }
 }
 
-// --- the server's side
+// --- server side
 
 export interface ServerTls {
   /** PEM. */
   readonly certificate: string;
-  /** Set where clients must show a certificate of one of these. */
+  /** If set, clients must present a certificate issued by one of these CAs. */
   readonly clientRoots: readonly Certificate[] | undefined;
 }
 
@@ -62,7 +62,7 @@ export const PLAIN_HTTP_ANSWER =
 export interface ServerStep {
   readonly send: Uint8Array;
   readonly state: 'more' | 'open' | 'closed';
-  /** Bytes behind the handshake. */
+  /** Bytes received after the handshake. */
   readonly rest: Uint8Array;
 }
 
@@ -97,30 +97,30 @@ export class TlsServer {
   }
 }
 
-// --- the client's side
+// --- client side
 
 export interface ClientTls {
-  /** What the certificate must be for. */
+  /** The host that the certificate must be valid for. */
   readonly host: string;
   readonly roots: readonly Certificate[];
-  /** Certificate that is shown if the server wants one; '' for none. */
+  /** The client certificate to present if the server requests one; '' for none. */
   readonly certificate: string;
   readonly skipVerify: boolean;
-  /** Programs with OpenSSL take the common name where there are no alternative ones. */
+  /** Programs that use OpenSSL fall back to the common name if there are no subject alternative names. */
   readonly takesCommonName?: boolean;
 }
 
 export type TlsFault =
   | { readonly kind: ChainFault | 'wrong name'; readonly server: Certificate }
   | { readonly kind: 'alert'; readonly text: string }
-  /** It answered in plain HTTP. */
+  /** The server responded with plain HTTP. */
   | { readonly kind: 'no tls' }
   | { readonly kind: 'closed' };
 
 export interface ClientStep {
   readonly send: Uint8Array;
   readonly fault?: TlsFault;
-  /** The connection stands; the server's certificate. */
+  /** The server's certificate, set once the connection is established. */
   readonly open?: Certificate | undefined;
 }
 
@@ -134,7 +134,7 @@ export class TlsClient {
     return record(HANDSHAKE, `hello ${this.options.host}${END}`);
   }
 
-  /** An empty piece says that the server has closed. */
+  /** An empty chunk means that the server closed the connection. */
   receive(bytes: Uint8Array, nowMs: number): ClientStep {
     const { records } = this;
     if (bytes.length === 0) return { send: NO_BYTES, fault: { kind: 'closed' } };
@@ -158,7 +158,7 @@ export class TlsClient {
     return { send: record(HANDSHAKE, this.options.certificate) };
   }
 
-  /** In the order of Go's `Certificate.Verify`: time, name, chain. */
+  /** Verifies in the order of Go's `Certificate.Verify`: time, name, chain. */
   private judge(
     chain: readonly Certificate[],
     server: Certificate,

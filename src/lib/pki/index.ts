@@ -1,4 +1,4 @@
-/** Keys and certificates, with true signatures that OpenSSL accepts. */
+/** Keys and certificates, with real signatures that OpenSSL accepts. */
 export * from './certificate';
 export * from './der';
 export * from './go-faults';

@@ -1,7 +1,6 @@
 /**
- * Key pairs as files have them: RSA and P-256, in PKCS #8, PKCS #1 and SEC 1, and signatures with them. An
- * encrypted key (PKCS #8 with a passphrase) is masked with a digest of the passphrase, not encrypted
- * as PBES2 would.
+ * Key files and signatures: RSA and P-256 key pairs in PKCS #8, PKCS #1 and SEC 1. An encrypted key (PKCS #8
+ * with a passphrase) is only masked with a digest of the passphrase, not encrypted with PBES2.
  */
 import { p256 } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -25,7 +24,7 @@ import {
 } from './der';
 import { byteLength, newRsaKey, rsaSign, rsaVerify, type RsaPrivate, type RsaPublic } from './rsa';
 
-/** Smaller tables than the library's: they are made at the first use, and few keys follow. */
+/** Use smaller tables than the library's default: they are computed on first use, and few keys are needed. */
 p256.Point.BASE.precompute(4);
 
 export const OID = {
@@ -48,7 +47,7 @@ export type PrivateKey =
 export function newKey(random: RandomStream, type: 'ec' | number): PrivateKey {
   if (type !== 'ec') return { kind: 'rsa', ...newRsaKey(random, type) };
   const secret = random.bytes(32);
-  // Below the order of the curve.
+  // Keep the secret below the order of the curve.
   secret[0] = secret[0]! & 0x7f;
   return { kind: 'ec', secret, point: p256.getPublicKey(secret, false) };
 }
@@ -144,7 +143,7 @@ function masked(bytes: Uint8Array, passphrase: string): Uint8Array {
 
 export function encryptedPem(key: PrivateKey, passphrase: string): string {
   const plain = pkcs8(key);
-  // As long as PBES2's parameters, and the digest by which a wrong passphrase is noticed.
+  // Has the length of real PBES2 parameters, and holds the digest that detects a wrong passphrase.
   const parameters = sequence(oid(OID.pbes2), der(TAG.octets, sha256(plain), new Uint8Array(39)));
   const body = der(TAG.octets, masked(plain, passphrase));
   return pem('ENCRYPTED PRIVATE KEY', sequence(parameters, body));
@@ -178,7 +177,7 @@ export function readPrivateKey(text: string, passphrase?: string): ReadKey {
   try {
     return readBlock(block, passphrase);
   } catch {
-    // What is no key of these kinds, or no DER at all.
+    // Not a supported key type, or not DER at all.
     return 'none';
   }
 }

@@ -1,4 +1,4 @@
-/** Certificates of the real OpenSSL are understood, and ours hold by the same rules. */
+/** Tests that certificates from real OpenSSL are parsed, and that ours verify under the same rules. */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../base';
 import {
@@ -47,7 +47,7 @@ AwEHoUQDQgAEvTFmuSiqbIwAYCflaktLw69VaeEK5kHz/hQvbg+66ZV9a5JCUAot
 `;
 const NOW = Date.UTC(2027, 0, 1);
 
-test('a chain made by OpenSSL holds', () => {
+test('a chain created by OpenSSL verifies', () => {
   const [authority] = readCertificates(AUTHORITY);
   const [server] = readCertificates(SERVER);
   const key = readPrivateKey(SERVER_KEY);
@@ -62,7 +62,7 @@ test('a chain made by OpenSSL holds', () => {
   ]);
 });
 
-test.each(['ec', 2048] as const)('%s: only the authority itself can sign', (type) => {
+test.each(['ec', 2048] as const)('%s: only the CA itself can sign', (type) => {
   const random = new RandomStream(7, 'pki');
   const [right, wrong] = [newKey(random, type), newKey(random, type)];
   const name = nameBytes([['CN', 'ca']]);

@@ -1,8 +1,8 @@
 /**
- * RSA (RFC 8017): keys, PKCS #1 v1.5 signatures. Differs from OpenSSL in one thing: a modulus is the product
- * of primes of 256 bits, which takes milliseconds to find, instead of two primes of half its length, which
- * takes seconds. The two factors that a key file names are products too; all arithmetic holds all the
- * same. Such keys protect nothing, and there is nothing here to protect.
+ * RSA (RFC 8017): keys and PKCS #1 v1.5 signatures. It differs from OpenSSL in one respect: a modulus is a
+ * product of 256-bit primes, which take milliseconds to find, instead of two primes of half its length, which
+ * take seconds. The two factors in a key file are therefore composite, but all the arithmetic still works.
+ * Such keys are insecure, but there is nothing here to protect.
  */
 import type { RandomStream } from '../base';
 import { numberOf } from './der';
@@ -48,7 +48,7 @@ const SMALL: readonly bigint[] = (() => {
   return Object.freeze(found.map(BigInt));
 })();
 
-/** Miller and Rabin with the bases 2 and 3, beyond doubt enough for random numbers of this size. */
+/** Miller-Rabin with bases 2 and 3, which is ample for random numbers of this size. */
 function isPrime(n: bigint): boolean {
   if (SMALL.some((prime) => n % prime === 0n)) return false;
   let odd = n - 1n;
@@ -68,7 +68,7 @@ function isPrime(n: bigint): boolean {
   });
 }
 
-/** A prime not below `low` and below `high`, with which the exponent can be inverted. */
+/** A prime that is at least `low` and less than `high`, and for which the exponent is invertible. */
 function primeBetween(random: RandomStream, low: bigint, high: bigint): bigint {
   for (;;) {
     const offset = numberOf(random.bytes(PRIME_BITS / 8 + 8)) % (high - low);
@@ -78,7 +78,7 @@ function primeBetween(random: RandomStream, low: bigint, high: bigint): bigint {
   }
 }
 
-/** Primes whose product has exactly `size` bits, its two highest ones set. */
+/** Primes whose product has exactly `size` bits, with the top two bits set. */
 function factors(random: RandomStream, size: number): bigint[] {
   const found: bigint[] = [];
   const one = 1n << BigInt(PRIME_BITS);
@@ -93,7 +93,7 @@ function factors(random: RandomStream, size: number): bigint[] {
 }
 
 const productOf = (primes: readonly bigint[]) => primes.reduce((a, b) => a * b, 1n);
-/** Euler's function of a product of different primes. */
+/** Euler's totient of a product of distinct primes. */
 const totient = (primes: readonly bigint[]) => productOf(primes.map((prime) => prime - 1n));
 
 /** `size` in bits, a multiple of 1024. */
@@ -107,7 +107,7 @@ export function newRsaKey(random: RandomStream, size: number): RsaPrivate {
   return { n: p * q, e: EXPONENT, d, p, q, dp, dq, qInverse: inverse(q, p) };
 }
 
-/** DigestInfo of SHA-256 before the digest. */
+/** The SHA-256 DigestInfo prefix that precedes the digest. */
 const SHA256_INFO = numberOf(
   Uint8Array.from([
     ...[0x30, 0x31, 0x30, 0x0d, 0x06, 0x09, 0x60, 0x86, 0x48, 0x01, 0x65, 0x03, 0x04, 0x02, 0x01],

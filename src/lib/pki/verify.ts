@@ -1,4 +1,4 @@
-/** Chains of certificates, and whether one is good for a name (RFC 5280 section 6, RFC 6125). */
+/** Certificate chain and hostname verification (RFC 5280 section 6, RFC 6125). */
 import { alternativeNames, extendedUsages, isAuthority, type Certificate } from './certificate';
 import { verifySignature } from './keys';
 
@@ -15,7 +15,10 @@ export function isIssuedBy(certificate: Certificate, issuer: Certificate): boole
   );
 }
 
-/** What is wrong with the first of `chain`, whose other members may lead to one of `roots`. */
+/**
+ * Verifies the first certificate in `chain`, using the others as intermediates that lead to one of `roots`.
+ * Returns the error, if any.
+ */
 export function checkChain(
   chain: readonly Certificate[],
   roots: readonly Certificate[],
@@ -44,8 +47,8 @@ export function checkChain(
 }
 
 /**
- * Is it for that host name or address? One without alternative names is for none, as Go sees it; OpenSSL then
- * takes the common name (`takesCommon`).
+ * Whether the certificate is valid for this hostname or address. Without subject alternative names, Go
+ * accepts it for no host, while OpenSSL falls back to the common name (`takesCommon`).
  */
 export function isFor(certificate: Certificate, host: string, takesCommon = false): boolean {
   const common = takesCommon ? onlyName(certificate) : undefined;
@@ -56,7 +59,7 @@ export function isFor(certificate: Certificate, host: string, takesCommon = fals
   );
 }
 
-/** The common name of a certificate that has no alternative ones. */
+/** The common name of a certificate that has no subject alternative names. */
 export function onlyName(certificate: Certificate): string | undefined {
   const hasOthers = alternativeNames(certificate).some(
     ({ kind }) => kind === 'DNS' || kind === 'IP',
@@ -66,7 +69,7 @@ export function onlyName(certificate: Certificate): string | undefined {
     : certificate.subject.findLast(([attribute]) => attribute === 'CN')?.[1];
 }
 
-/** `*.shop.test` stands for one part more. */
+/** A wildcard such as `*.shop.test` matches one additional label. */
 function isNameOf(host: string, name: string): boolean {
   const [wanted, given] = [host.toLowerCase(), name.toLowerCase()];
   if (!given.startsWith('*.')) return wanted === given;

@@ -1,6 +1,6 @@
 /**
- * A connection to the daemon's socket, as its client holds it: reading gives the answer's body,
- * writing feeds a hijacked or streaming call. Models the unix socket /var/run/docker.sock.
+ * The client end of a connection to the daemon's socket. Reads return the response body; writes feed a
+ * hijacked or streaming call. Models the Unix socket /var/run/docker.sock.
  */
 import type { ApiCall, ApiHead, ApiSink } from '../../api';
 import { NO_BYTES } from '../../lib/base';
@@ -13,7 +13,7 @@ export class ApiFile implements OpenFile, ApiSink {
   readonly waitQueue = new WaitQueue();
   answer: ApiHead | undefined;
   ended = false;
-  /** The head was given to the program: only the body makes the file ready from now on. */
+  /** Set once the program has the response headers. From then on, only body data makes the file ready. */
   isOpened = false;
   private readonly bytes = new ByteQueue();
   private call: ApiCall | undefined;
@@ -21,7 +21,7 @@ export class ApiFile implements OpenFile, ApiSink {
 
   constructor(private readonly ino: number) {}
 
-  /** The exchange under way. */
+  /** Attaches the API call in progress. */
   attach(call: ApiCall): void {
     this.call = call;
   }
@@ -76,7 +76,7 @@ export class ApiFile implements OpenFile, ApiSink {
     if (!this.ended) this.call?.hangUp();
   }
 
-  /** The process that waited for the head was killed. */
+  /** Called when the process waiting for the response headers is killed. */
   cancel(): void {
     this.close();
   }

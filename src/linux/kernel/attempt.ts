@@ -1,7 +1,9 @@
-/** Calls of the machine's own file system, which the daemon makes without being a program. */
+/**
+ * Error handling for calls to the node's filesystem that the daemon makes directly rather than as a program.
+ */
 import { SysError } from './syscalls';
 
-/** What `work` gives, or the system's refusal as a value. Anything else that is thrown goes on. */
+/** Returns the result of `work`, or its system error as a value. Other exceptions propagate. */
 export function attempt<T>(work: () => T): T | SysError {
   try {
     return work();

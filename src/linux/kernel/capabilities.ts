@@ -1,11 +1,11 @@
 /**
- * Capabilities: the parts of which root's power is made (`include/uapi/linux/capability.h`). Only the
- * bounding set is kept: root has all of it, anybody else none. File capabilities are not modelled.
+ * Linux capabilities, the units of root's privileges (`include/uapi/linux/capability.h`). Only the bounding
+ * set is stored: root has all of it, and other users have none. File capabilities are not modeled.
  */
 import type { Credentials } from './process';
 import { SysError } from './syscalls';
 
-/** By bit. */
+/** Indexed by bit number. */
 export const CAPABILITIES = Object.freeze([
   'CHOWN',
   'DAC_OVERRIDE',
@@ -60,7 +60,7 @@ export function requireCapability(who: Credentials, capability: Capability): voi
   if (!capable(who, capability)) throw new SysError('EPERM');
 }
 
-/** As /proc/PID/status has a set: 16 hexadecimal digits. */
+/** Formats a set as in /proc/PID/status: 16 hex digits. */
 export function capabilityMask(set: readonly Capability[]): string {
   let mask = 0;
   for (const capability of set) mask += 2 ** CAPABILITIES.indexOf(capability);

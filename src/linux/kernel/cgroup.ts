@@ -1,18 +1,18 @@
 /**
- * Control groups as one tree (version 1 shows it once for each controller): membership,
- * limits of memory, processor and processes, freezing, and the counters behind `docker stats`.
+ * Cgroups as a single tree (cgroup v1 shows it once per controller): membership; memory, CPU and process
+ * limits; freezing; and the counters behind `docker stats`.
  */
 import type { Process } from './process';
 
 export interface CgroupLimits {
   readonly memoryBytes?: number;
-  /** With swap. */
+  /** Limit on memory plus swap. */
   readonly memorySwapBytes?: number;
-  /** Below this nothing is reclaimed (soft limit). */
+  /** Soft limit, below which no memory is reclaimed. */
   readonly memoryReservationBytes?: number;
-  /** Processor microseconds in each period. */
+  /** CPU time per period, in microseconds. */
   readonly cpuQuotaUs?: number;
-  /** `CPU_PERIOD_US` if not given. */
+  /** Defaults to `CPU_PERIOD_US`. */
   readonly cpuPeriodUs?: number;
   readonly cpuShares?: number;
   /** "0-1,3" */
@@ -20,16 +20,16 @@ export interface CgroupLimits {
   readonly pids?: number;
 }
 
-/** cpu.cfs_period_us as Docker leaves it. */
+/** Docker's default cpu.cfs_period_us. */
 export const CPU_PERIOD_US = 100_000;
 
 export class Cgroup {
   readonly children = new Map<string, Cgroup>();
-  /** Living members of this very group. */
+  /** Live processes directly in this cgroup. */
   readonly members = new Set<Process>();
   limits: CgroupLimits = {};
   frozen = false;
-  /** Processor time of all that ever ran in it and below. */
+  /** Total CPU time of all processes that ever ran in this cgroup or its descendants. */
   cpuUs = 0;
   oomKills = 0;
   private periodStart = 0;
@@ -56,12 +56,12 @@ export class Cgroup {
     return child;
   }
 
-  /** Removes it from the tree; its members stay until they end. */
+  /** Removes the cgroup from the tree. Its members remain until they exit. */
   remove(): void {
     this.parent?.children.delete(this.name);
   }
 
-  /** Frozen itself or below a frozen one. */
+  /** Whether this cgroup or an ancestor is frozen. */
   get isFrozen(): boolean {
     return this.frozen || (this.parent?.isFrozen ?? false);
   }
@@ -79,7 +79,7 @@ export class Cgroup {
     return bytes;
   }
 
-  /** True if one more process would break a limit of this group or of one above. */
+  /** True if one more process would exceed the limit of this cgroup or an ancestor. */
   refusesProcess(): boolean {
     const { pids } = this.limits;
     if (pids !== undefined && pids > 0 && this.processCount >= pids) return true;
@@ -87,8 +87,8 @@ export class Cgroup {
   }
 
   /**
-   * Counts `costUs` of processor time at `at` and answers when it may be over: later than
-   * `at + costUs` where a quota is used up, which holds it until the next period.
+   * Charges `costUs` of CPU time at `at` and returns the earliest completion time. That is later than `at +
+   * costUs` if a quota is exhausted, which throttles the work until the next period.
    */
   charge(at: number, costUs: number): number {
     this.cpuUs += costUs;
@@ -101,7 +101,8 @@ export class Cgroup {
     if (quota === undefined || quota <= 0) return at + costUs;
     if (at >= this.periodStart + period) {
       const start = at - (at % period);
-      // What was taken in advance counts against the periods since: several processes share the quota.
+      // CPU time used in advance is charged to the periods since then, because several processes share the
+      // quota.
       const paidUs = ((start - this.periodStart) / period) * quota;
       this.usedInPeriodUs = Math.max(0, this.usedInPeriodUs - Math.ceil(paidUs));
       this.periodStart = start;

@@ -8,7 +8,7 @@ interface Count {
   readonly seen: string[];
 }
 
-/** Like a shell: keeps its state by checkpoints, runs a child each turn. */
+/** Behaves like a shell: checkpoints its state and runs a child on each iteration. */
 function* looper(start: ProcessStart): Sys<number> {
   const state = (start.resume as Count | undefined) ?? { turn: 0, seen: [] };
   while (state.turn < 5) {
@@ -23,7 +23,7 @@ function* looper(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** Like a command that draws until something is done: a beginning, two loops, and an end. */
+/** Behaves like a command that redraws until something finishes: a start, two loops, and an end. */
 function* turner(): Sys<number> {
   const first = yield* sys.random(1);
   let state = { turns: 0, sum: first[0]! };
@@ -48,7 +48,7 @@ function* nap(): Sys<number> {
   return bytes[1]! % 10;
 }
 
-/** Two sides of a pipe: a slow writer, a reader that waits. */
+/** Two ends of a pipe: a slow writer and a blocked reader. */
 function* talk(): Sys<number> {
   const [read, write] = yield* sys.pipe();
   const env = {};
@@ -88,7 +88,7 @@ function* relay(): Sys<number> {
   }
 }
 
-/** Changes the plain data that it was started with; a copy must not see that. */
+/** Mutates the plain data that it was started with; a clone must not see the change. */
 function* changer(start: ProcessStart): Sys<number> {
   const image = start.image as { words: string[] };
   for (let i = 0; i < 4; i++) {
@@ -140,12 +140,12 @@ function result(bench: Bench): unknown {
   };
 }
 
-describe('a clone of a kernel in mid-command', () => {
+describe('a kernel cloned mid-command', () => {
   const whole = start();
   whole.run();
   const expected = result(whole);
 
-  it('ends as the original does, at whatever instant it was made', () => {
+  it('finishes like the original, whenever it was cloned', () => {
     for (let at = 0; at < 14_000; at += 613) {
       const original = start();
       original.run(at);
@@ -160,7 +160,7 @@ describe('a clone of a kernel in mid-command', () => {
     }
   });
 
-  it('goes its own way after another input', () => {
+  it('diverges after different input', () => {
     const original = start();
     original.run(4000);
     const copy = original.clone();

@@ -1,8 +1,8 @@
-/** Computations of the host that a part of the machine waits for, not a process. */
+/** Host computations that a node component, rather than a process, waits for. */
 import type { Kernel } from './kernel';
 import type { Waiter } from './wait-queue';
 
-/** Told of the result, at the very instant at which it was asked for. */
+/** Receives the result at the same virtual time as the request. */
 export interface Computed {
   computed(result: unknown): void;
 }

@@ -1,25 +1,25 @@
 /**
- * What a process and its children are held to besides control groups and namespaces: resource limits
- * (`kernel/sys.c: prlimit`), seccomp, no_new_privs, and its place in the queue of the OOM killer.
+ * Restrictions on a process and its children other than cgroups and namespaces: resource limits
+ * (`kernel/sys.c: prlimit`), seccomp, no_new_privs, and the OOM score adjustment.
  */
 import type { Errno, Syscall } from './syscalls';
 
-/** Name as `ulimit` and Docker have it. */
+/** The resource name used by `ulimit` and Docker. */
 export type ResourceName = keyof typeof RESOURCES;
 
-/** Soft and hard; Infinity is "unlimited". */
+/** Soft and hard limit; Infinity is "unlimited". */
 export type ResourceLimit = readonly [number, number];
 
-/** The error that a call gets, or the end of who makes it. */
+/** For each blocked system call, the errno it returns, or whether the caller is killed. */
 export type Refusals = Readonly<Partial<Record<Syscall['call'], Errno | 'KILL'>>>;
 
 export interface Confinement {
-  /** What differs from the machine's own limits. */
+  /** Overrides of the node's default limits. */
   readonly limits: Readonly<Partial<Record<ResourceName, ResourceLimit>>>;
   readonly noNewPrivileges: boolean;
   /** A seccomp filter is installed. */
   readonly filtered: boolean;
-  /** What it refuses besides. */
+  /** Additional system calls that the filter blocks. */
   readonly refused?: Refusals;
   readonly oomScoreAdjust: number;
 }
@@ -31,7 +31,10 @@ export const UNCONFINED: Confinement = Object.freeze({
   oomScoreAdjust: 0,
 });
 
-/** In the order of /proc/PID/limits: its name there, unit, and what who logs in has. */
+/**
+ * In the order of /proc/PID/limits: each resource's name there, its unit, and its default for a login
+ * session.
+ */
 const RESOURCES = Object.freeze({
   cpu: ['Max cpu time', 'seconds', Infinity, Infinity],
   fsize: ['Max file size', 'bytes', Infinity, Infinity],

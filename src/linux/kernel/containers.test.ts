@@ -42,7 +42,7 @@ function* busy(): Sys<number> {
   for (;;) yield* sys.getpid();
 }
 
-/** As nginx's image does: the log file is a link to /dev/stdout. */
+/** As in the nginx image, the log file is a symlink to /dev/stdout. */
 function* logger(): Sys<number> {
   const fd = yield* sys.open('/tmp/access.log', { append: true, create: true });
   yield* sys.write(fd, 'to the log\n');
@@ -96,7 +96,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   forks,
 };
 
-/** Starts a program as process 1 of a pid namespace and a control group of its own. */
+/** Starts a program as PID 1 in its own PID namespace and cgroup. */
 function contain(bench: Bench, name: string, more: Partial<StartOptions> = {}): number {
   const { kernel } = bench;
   const namespaces = { ...kernel.namespaces, pid: kernel.newPidNamespace() };
@@ -104,8 +104,8 @@ function contain(bench: Bench, name: string, more: Partial<StartOptions> = {}): 
   return bench.start(name, [], { namespaces, cgroup, ...more });
 }
 
-describe('process 1 of a container', () => {
-  it('ignores what it does not catch, but not KILL from outside', () => {
+describe('PID 1 of a container', () => {
+  it('ignores signals it has no handler for, except KILL from outside', () => {
     const bench = new Bench(PROGRAMS);
     const pid = contain(bench, 'sleeper');
     bench.run(10_000);
@@ -117,7 +117,7 @@ describe('process 1 of a container', () => {
     expect(bench.exitOf(pid)).toEqual({ termSignal: 'KILL' });
   });
 
-  it('ends by itself at a signal that it catches', () => {
+  it('exits on its own after a signal that it handles', () => {
     const bench = new Bench(PROGRAMS);
     const pid = contain(bench, 'server');
     bench.run(10_000);
@@ -136,7 +136,7 @@ describe('process 1 of a container', () => {
     expect(bench.exitOf(pid)).toEqual({ exitCode: 5 });
   });
 
-  it('takes all others with it', () => {
+  it('kills all other processes when it exits', () => {
     const bench = new Bench(PROGRAMS);
     contain(bench, 'family');
     bench.run(8_000);
@@ -147,7 +147,7 @@ describe('process 1 of a container', () => {
   });
 });
 
-describe('control groups', () => {
+describe('cgroups', () => {
   it('freeze and thaw', () => {
     const bench = new Bench(PROGRAMS);
     const pid = contain(bench, 'sleeper');
@@ -167,7 +167,7 @@ describe('control groups', () => {
     expect(bench.runtime.nextAt()).toBe(Infinity);
   });
 
-  it('hold processor time to a quota, and count it', () => {
+  it('limit CPU time to a quota, and account for it', () => {
     const bench = new Bench(PROGRAMS);
     contain(bench, 'busy');
     const cgroup = bench.kernel.rootCgroup.child('docker').child('busy');
@@ -186,7 +186,7 @@ describe('control groups', () => {
     expect(bench.kernel.rootCgroup.child('docker').processCount).toBe(0);
   });
 
-  it('share the processors among more work than there is room', () => {
+  it('share the CPUs when there is more work than capacity', () => {
     const bench = new Bench(PROGRAMS, 1);
     const first = bench.start('busy');
     const second = bench.start('busy');
@@ -210,7 +210,7 @@ describe('output of a container', () => {
   });
 });
 
-/** A daemon that answers at once, later, or talks on a hijacked connection. */
+/** A daemon that responds immediately, responds later, or communicates over a hijacked connection. */
 class Daemon extends Outside {
   call: ApiCall | undefined;
   received = '';
@@ -239,17 +239,17 @@ class Daemon extends Outside {
   }
 }
 
-describe('the world outside', () => {
+describe('the outside world', () => {
   it('has no daemon', () => {
     expect(new Bench(PROGRAMS).output('client')).toBe('ECONNREFUSED\n');
   });
 
-  it('answers calls of the Engine API', () => {
+  it('responds to Engine API calls', () => {
     const bench = new Bench(PROGRAMS, 4, new Daemon('now'));
     expect(bench.output('client')).toBe('200 false\n{"ok":true}\n');
   });
 
-  it('talks on hijacked connections', () => {
+  it('communicates over hijacked connections', () => {
     const daemon = new Daemon('hijack');
     const bench = new Bench(PROGRAMS, 4, daemon);
     bench.start('client', ['talk']);
@@ -258,7 +258,7 @@ describe('the world outside', () => {
     expect(daemon.received).toBe('ping');
   });
 
-  it('answers chaos, and forgets who is gone', () => {
+  it('responds to chaos commands, and drops callers that are gone', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('asker');
     const gone = bench.start('asker');

@@ -1,9 +1,9 @@
 /**
- * A program in mid-run that can be copied. The generator itself cannot be copied, so every result
- * it received is kept in a journal; a copy starts the program anew and feeds it the journal when
- * it is next resumed. `checkpoint` empties the journal: then the program starts from the state it
- * gave. `turn` does the same for a loop inside a program: the journal ends at the loop's first
- * turn, with the state of its last.
+ * A running program that can be cloned. A generator can't be copied, so every result it receives is recorded
+ * in a journal; a clone restarts the program and replays the journal when it is next resumed. `checkpoint`
+ * clears the journal, after which the program restarts from the state that it provided. `turn` does the same
+ * for a loop inside a program: the journal ends at the loop's first iteration, with the state of its latest
+ * one.
  */
 import { CLONE, assert, deepClone, type CopyValue } from '../../lib/base';
 import {
@@ -16,23 +16,23 @@ import {
 } from './syscalls';
 
 interface JournalEntry {
-  /** The call that this answers: a replay must make the same ones. */
+  /** The call that this result belongs to. A replay must make the same calls. */
   readonly call: Syscall['call'];
   readonly value: unknown;
   readonly errno?: Errno;
   readonly signal?: Signal | undefined;
-  /** Of a `turn`: the name of its loop; `value` is our copy of the state. */
+  /** For a `turn`: the name of its loop. `value` is then our copy of the state. */
   readonly loop?: string | undefined;
-  /** While replays are rehearsed: the call's plain arguments. */
+  /** The call's plain arguments, recorded only while replays are rehearsed. */
   readonly asked?: string | undefined;
 }
 
 let rehearses = false;
 
 /**
- * For tests: a program that has kept a state is replayed, as for a copy, whenever its journal is
- * cut, and at its end. What it holds outside that state then shows at once, and not only in a copy
- * that is made at an unlucky instant.
+ * For tests: replays a program that has saved state, as a clone would, whenever its journal is truncated and
+ * when it exits. Any state that it holds elsewhere then shows up immediately, rather than only in a clone
+ * made at an unlucky time.
  */
 export function rehearseReplays(): void {
   rehearses = true;
@@ -44,14 +44,14 @@ export interface Image {
   readonly image: unknown;
 }
 
-/** What a program did next: one more call, or its end. */
+/** A program's next action: another system call, or its exit. */
 export type Step = IteratorResult<Syscall, number>;
 
 export class Continuation {
   private generator: Sys<number> | undefined;
   private journal: JournalEntry[] = [];
   private resumeState: unknown = undefined;
-  /** The call that the next result answers; undefined before the first. */
+  /** The call awaiting a result; undefined before the first call. */
   private pending: Syscall['call'] | undefined;
   /** The loop of a pending `turn`. */
   private loop: string | undefined;
@@ -66,12 +66,12 @@ export class Continuation {
     return this.journal.length;
   }
 
-  /** Runs to the first call. */
+  /** Runs up to the first system call. */
   start(): Step {
     return this.note(this.revive());
   }
 
-  /** Forgets the past; the next result is that of the `checkpoint` call. */
+  /** Clears the journal. The next result is that of the `checkpoint` call. */
   checkpoint(state: unknown, program = this.program): void {
     this.rehearse();
     this.program = program;
@@ -79,7 +79,7 @@ export class Continuation {
     this.resumeState = { state: deepClone(state) };
   }
 
-  /** Forgets what was noted since this loop's first turn; the next result is that of the call. */
+  /** Drops the journal entries since this loop's first iteration. The next result is that of this call. */
   turn(loop: string): void {
     const first = this.journal.findIndex((entry) => entry.loop === loop);
     if (first >= 0) {
@@ -139,7 +139,7 @@ export class Continuation {
     return step;
   }
 
-  /** A new generator, fed with all of the journal. */
+  /** Creates a new generator and feeds it the whole journal. */
   private replay(): { readonly generator: Sys<number>; readonly step: Step } {
     const held = this.resumeState as { readonly state: unknown } | undefined;
     const generator = this.program({
@@ -176,7 +176,7 @@ export class Continuation {
     const made = new Continuation(this.program, this.image);
     remember(made);
     made.journal = [...this.journal];
-    // Never changed: a replay works on a copy of it.
+    // Safe to share: the state is never mutated, because a replay works on a copy.
     made.resumeState = this.resumeState;
     made.pending = this.pending;
     made.loop = this.loop;

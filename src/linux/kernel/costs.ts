@@ -1,30 +1,31 @@
 /**
- * What system calls and program starts cost in processor time, in microseconds. Orders of magnitude
- * of Linux on a small virtual machine; no call is free, so an endless loop of calls makes time
- * pass.
+ * CPU time costs of system calls and program starts, in microseconds. The orders of magnitude match Linux on
+ * a small VM. No call is free, so an infinite loop of calls still advances time.
  */
 import { countLines } from '../../lib/base';
 import type { ProcessStart, Program, ProgramSize, Syscall } from './syscalls';
 
-/** The least that any call costs. */
+/** Minimum cost of any system call. */
 export const CALL_US = 1;
-/** fork(2) of a small process, to the parent. */
+/** Cost of fork(2) for a small process, charged to the parent. */
 export const FORK_US = 150;
-/** Until a forked child that executes nothing gets its first turn. */
+/** Delay until a forked child that doesn't exec first runs. */
 export const SUBSHELL_US = 150;
-/** execve(2) and the dynamic loader, to the child. */
+/** Cost of execve(2) and the dynamic loader, charged to the child. */
 export const EXEC_US = 850;
-/** Bytes that one microsecond copies to or from memory (about 4 GB/s). */
+/** Bytes copied to or from memory per microsecond (about 4 GB/s). */
 const COPIED_PER_US = 4096;
-/** Bytes that one microsecond brings to a terminal (2 MB/s, as over ssh). */
+/** Bytes written to a terminal per microsecond (2 MB/s, as over ssh). */
 const TERMINAL_PER_US = 2;
-/** Bytes that a terminal takes at once (N_TTY_BUF_SIZE): ^C comes between two pieces of a long write. */
+/**
+ * Bytes that a terminal accepts at once (N_TTY_BUF_SIZE). ^C takes effect between two chunks of a long write.
+ */
 export const TERMINAL_PIECE = 4096;
-/** Bytes that one microsecond brings to a file: page cache and disk together (400 MB/s). */
+/** Bytes written to a file per microsecond, page cache and disk combined (400 MB/s). */
 const FILE_PER_US = 400;
-/** Bytes that one microsecond brings through a pipe to who reads it (200 MB/s). */
+/** Bytes delivered through a pipe per microsecond (200 MB/s). */
 const PIPE_PER_US = 200;
-/** What the daemon takes to log one line of a container (dockerd's json-file driver: 200,000 lines/s). */
+/** Time for the daemon to log one line of container output (dockerd's json-file driver: 200,000 lines/s). */
 const LOGGED_LINE_US = 5;
 
 /** Memory of a small program in bytes (resident set size). */
@@ -56,10 +57,10 @@ const FILE_US: Partial<Record<Syscall['call'], number>> = {
   spawn: FORK_US,
 };
 
-/** Who takes what is written, where it is slower than memory. */
+/** The destination of a write, if it is slower than memory. */
 export type SlowReader = 'terminal' | 'daemon' | 'disk' | 'pipe';
 
-/** Cost of a call before it is done. */
+/** Cost of a call, charged before it runs. */
 export function callCost(request: Syscall, reader: SlowReader | undefined): number {
   if (request.call === 'write') {
     const { parts, us = 0 } = request;
@@ -69,25 +70,25 @@ export function callCost(request: Syscall, reader: SlowReader | undefined): numb
       us,
     );
   }
-  // What an interpreter counted wrongly (NaN) must not stop the clock.
+  // An interpreter's miscalculation (NaN) must not stop the clock.
   if (request.call === 'work') return request.us > CALL_US ? request.us : CALL_US;
   if (request.call === 'turn') return CALL_US + request.us;
   return FILE_US[request.call] ?? CALL_US;
 }
 
-/** What so many blocks cost of which each is written by a call. */
+/** Cost of writing the data in blocks, with one call per block. */
 export function blocksCost(data: Uint8Array, size: number, reader: SlowReader | undefined): number {
   const calls = data.length / size;
-  // Lines are counted over all of them.
+  // Lines are counted across all blocks.
   if (reader === 'daemon') return calls * CALL_US + writeCost(data, reader);
   return calls * (CALL_US + writeCost(data.subarray(0, size), reader));
 }
 
-/** What the next piece of so many bytes takes a terminal. */
+/** Time that a terminal needs for the next chunk of a write of this size. */
 export const terminalTime = (bytes: number): number =>
   Math.floor(Math.min(bytes, TERMINAL_PIECE) / TERMINAL_PER_US);
 
-/** The reader's time counts as the writer's: a full pipe or terminal would hold it up. */
+/** The reader's time is charged to the writer, since a full pipe or terminal would block it. */
 function writeCost(data: Uint8Array, reader: SlowReader | undefined): number {
   if (reader === 'terminal') return Math.floor(data.length / TERMINAL_PER_US);
   if (reader === 'pipe') return Math.floor(data.length / PIPE_PER_US);
@@ -102,7 +103,7 @@ export function startCost({ size }: Program, executes: boolean): number {
   return executes ? (size?.startUs ?? EXEC_US) : SUBSHELL_US;
 }
 
-/** For the table of programs: the same program, which is larger than most. */
+/** For the program table: gives a larger-than-usual program its size. */
 export function sized(program: Program, size: ProgramSize): Program {
   return Object.freeze(Object.assign((start: ProcessStart) => program(start), { size }));
 }

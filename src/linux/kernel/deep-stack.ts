@@ -1,17 +1,17 @@
 /**
- * Programs whose calls nest as deeply as what people type: the recursion of `lib/base/descent.ts`, through which system
- * calls pass.
+ * Stack-safe recursion for programs whose call depth depends on user input. This is the recursion of
+ * `lib/base/descent.ts`, with system calls passing through.
  */
 import { down, flattened } from '../../lib/base';
 import type { Sys } from './syscalls';
 
-/** Goes on with `work` on a new stack. Only for what runs within `onDeepStack`. */
+/** Continues with `work` on a new stack. Only valid inside `onDeepStack`. */
 export const deeper: <R>(work: Sys<R>) => Sys<R> = down;
 
-/** Calls within calls that are made on one stack. */
+/** Number of nested calls made on one stack. */
 const STRIDE = 24;
 
-/** The same for work that is `depth` calls deep: each so many of them there is a new stack. */
+/** Runs work that is `depth` calls deep, switching to a new stack at regular depth intervals. */
 export function atDepth<R>(depth: number, work: Sys<R>): Sys<R> {
   return depth % STRIDE === 0 ? deeper(work) : work;
 }

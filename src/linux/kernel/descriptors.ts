@@ -1,14 +1,14 @@
-/** The descriptor table of a process, and open file descriptions (`struct files_struct`). */
+/** A process's file descriptor table, and open file descriptions (`struct files_struct`). */
 import type { OpenFile } from './open-file';
 import { SysError } from './syscalls';
 
-/** RLIMIT_NOFILE as Docker and login sessions have it. */
+/** RLIMIT_NOFILE for Docker and login sessions. */
 export const DESCRIPTORS_MAX = 1024;
 
-/** One open file with the count of descriptors that share it, over all processes. */
+/** An open file description, with the count of descriptors that share it across all processes. */
 export class Description {
   references = 0;
-  /** Set while it holds a lock. */
+  /** Set while the description holds a lock. */
   locks: { release(description: Description): void } | undefined;
   constructor(
     readonly file: OpenFile,
@@ -37,7 +37,7 @@ export class DescriptorTable {
     return this.table.get(fd);
   }
 
-  /** The numbers in use, ascending. */
+  /** The descriptor numbers in use, ascending. */
   numbers(): number[] {
     return [...this.table.keys()].sort((a, b) => a - b);
   }
@@ -49,14 +49,14 @@ export class DescriptorTable {
     return fd;
   }
 
-  /** Puts it at the lowest free number. */
+  /** Installs a description at the lowest free descriptor. */
   add(description: Description, min = 0): number {
     const fd = this.lowestFree(min);
     this.set(fd, description);
     return fd;
   }
 
-  /** Puts it at a number; what was there is closed. */
+  /** Installs a description at the given descriptor, closing the previous one. */
   set(fd: number, description: Description): void {
     if (fd < 0 || fd >= DESCRIPTORS_MAX) throw new SysError('EBADF');
     description.references++;
@@ -71,7 +71,7 @@ export class DescriptorTable {
     description.release();
   }
 
-  /** Out of the table without closing it: it becomes part of something else. */
+  /** Removes a descriptor without closing it, transferring ownership to the caller. */
   take(fd: number): Description {
     const description = this.get(fd);
     this.table.delete(fd);

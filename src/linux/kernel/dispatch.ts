@@ -1,6 +1,6 @@
 /**
- * The system call table. A handler answers the call's result, `BLOCKED` when its process has to
- * wait (then it is called again when woken), or throws `SysError`.
+ * The system call table. A handler returns the call's result, returns `BLOCKED` if the process has to wait
+ * (it is then called again on wakeup), or throws `SysError`.
  */
 import { unreachable } from '../../lib/base';
 import * as files from './file-calls';
@@ -126,7 +126,7 @@ export function dispatch(kernel: Kernel, process: Process, request: Syscall): un
   return handler(kernel, process, request as never);
 }
 
-/** A seccomp filter stands before the call. */
+/** Applies a seccomp filter's action to a blocked call. */
 function refuse(kernel: Kernel, process: Process, refusal: Errno | 'KILL'): void {
   if (refusal !== 'KILL') throw new SysError(refusal);
   kernel.signalling.send(process, 'SYS');

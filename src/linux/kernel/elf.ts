@@ -1,17 +1,17 @@
 /**
- * Machine code in images that came from outside (`fs/binfmt_elf.c`). It cannot be run here; a
- * program that is known by name stands in for it: busybox for busybox, whatever its links are
- * called, `python3` for `python3.11`. A stand-in may also name its program inside the file.
+ * Machine code in imported images (`fs/binfmt_elf.c`). It can't run here, so a simulated program with the
+ * same name runs instead: busybox for busybox, whatever its links are called, and `python3` for `python3.11`.
+ * A placeholder file can also name its program in its contents.
  */
 
 const MAGIC = [0x7f, 0x45, 0x4c, 0x46];
 const CLASS_64 = 2;
 /** e_machine of x86-64. */
 const X86_64 = 0x3e;
-/** Where the file header ends; a stand-in has its `#!drydock` line there. */
+/** End of the ELF header, where a placeholder file has its `#!drydock` line. */
 export const ELF_HEADER_BYTES = 64;
 
-/** other: no ELF; foreign: for another processor. */
+/** other: not an ELF file; foreign: built for another architecture. */
 export function elfKind(head: Uint8Array): 'native' | 'foreign' | 'other' {
   if (head.length < 20 || MAGIC.some((byte, i) => head[i] !== byte)) return 'other';
   return head[4] === CLASS_64 && head[18] === X86_64 ? 'native' : 'foreign';
@@ -26,7 +26,7 @@ export function elfHeader(): Uint8Array {
   return head;
 }
 
-/** Names under which a file's program may be known, best first. */
+/** Candidate program names for a file, best first. */
 export function programNames(file: string): string[] {
   const name = file.slice(file.lastIndexOf('/') + 1).replace(/\.static$/, '');
   const names = [name];

@@ -1,4 +1,4 @@
-/** What strerror(3) of glibc says for each errno. */
+/** The glibc strerror(3) message for each errno. */
 import type { Errno } from './syscalls';
 
 const TEXT: Readonly<Record<Errno, string>> = Object.freeze({

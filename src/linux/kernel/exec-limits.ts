@@ -1,4 +1,7 @@
-/** How much execve(2) takes: Linux' `MAX_ARG_STRLEN`, and a quarter of a stack of 8 MiB for all together. */
+/**
+ * Argument size limits of execve(2): Linux's `MAX_ARG_STRLEN` for each string, and a quarter of an 8 MiB
+ * stack in total.
+ */
 import { SysError } from './syscalls';
 
 const STRING_MAX = 131_072;
@@ -12,7 +15,7 @@ export function checkArguments(
 ): void {
   let total = 0;
   const take = (text: string) => {
-    // Counted in UTF-16 units: what is longer in UTF-8 is so rare that no long text is encoded for it.
+    // Counts UTF-16 code units. Strings that are longer in UTF-8 are too rare to justify encoding long text.
     const bytes = text.length + 1;
     total += bytes + POINTER_BYTES;
     if (bytes > STRING_MAX || total > TOTAL_MAX) throw new SysError('E2BIG');

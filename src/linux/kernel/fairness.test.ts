@@ -1,4 +1,4 @@
-/** Processes that would starve others: long calls, and turns without end at one instant. */
+/** Processes that could starve others: long calls, and infinite loops that don't advance time. */
 import { expect, test } from 'vitest';
 import { NO_BYTES, takeFaults, type Wakeable } from '../../lib/base';
 import { Bench } from './harness';
@@ -9,7 +9,7 @@ import { WaitQueue } from './wait-queue';
 
 const LONG_US = 100_000;
 
-/** Keeps a processor busy with one long call after the other. */
+/** Keeps a CPU busy with back-to-back long calls. */
 function* hog(): Sys<number> {
   for (;;) yield* sys.turn('hog', yield* sys.work(LONG_US, 0));
 }
@@ -25,7 +25,7 @@ function* reader(): Sys<number> {
   return 0;
 }
 
-test('short calls do not wait for the long ones of others', () => {
+test("short calls do not wait for other processes' long calls", () => {
   const bench = new Bench({ hog, quick }, 2);
   for (let i = 0; i < 50; i++) bench.start('hog');
   bench.run(10 * LONG_US);
@@ -35,7 +35,7 @@ test('short calls do not wait for the long ones of others', () => {
   expect(Number(bench.recorder.text)).toBeGreaterThan(begun);
 });
 
-test('all who work get equal shares of the processors', () => {
+test('all busy processes get equal shares of the CPUs', () => {
   const bench = new Bench({ hog }, 2);
   const pids = Array.from({ length: 8 }, () => bench.start('hog'));
   bench.run(100 * LONG_US);
@@ -46,7 +46,7 @@ test('all who work get equal shares of the processors', () => {
   expect(used.reduce((sum, calls) => sum + calls)).toBeLessThan(220);
 });
 
-/** Never has anything, and wakes whoever waits for it at once. */
+/** A file that never has data and immediately wakes any waiter. */
 class RestlessFile implements OpenFile, Wakeable {
   readonly waitQueue = new WaitQueue();
 
@@ -73,7 +73,7 @@ class RestlessFile implements OpenFile, Wakeable {
   close(): void {}
 }
 
-test('a process that lets no time pass ends by a fault, and the others go on', () => {
+test('a process that never lets time advance is terminated by a fault, and the others keep running', () => {
   const bench = new Bench({ reader, quick });
   const [, out, error] = bench.stdio();
   const pid = bench.start('reader', [], { stdio: [new RestlessFile(bench), out, error] });

@@ -1,6 +1,5 @@
 /**
- * System calls on descriptors: open, read, write, close and their like (`fs/open.c`,
- * `read_write.c`).
+ * System calls on file descriptors: open, read, write, close and related calls (`fs/open.c`, `read_write.c`).
  */
 import { NO_BYTES } from '../../lib/base';
 import { TERMINAL_PIECE, terminalTime } from './costs';
@@ -21,7 +20,7 @@ import { BLOCKED, waitOn } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-/** Largest single read (MAX_RW_COUNT would be 2 GiB; programs here read pieces). */
+/** Largest single read (MAX_RW_COUNT would be 2 GiB; programs here read in chunks). */
 const READ_BYTES_MAX = 1 << 20;
 
 export function open(kernel: Kernel, process: Process, call: Call<'open'>): unknown {
@@ -35,7 +34,7 @@ export function open(kernel: Kernel, process: Process, call: Call<'open'>): unkn
   return file === BLOCKED ? BLOCKED : addTo(process, file, flags);
 }
 
-/** Neither read nor write asked for: reading, as O_RDONLY is 0. */
+/** If neither read nor write is requested, opens for reading, since O_RDONLY is 0. */
 function access(flags: OpenFlags): OpenFlags {
   if (flags.read === true || flags.write === true || flags.append === true) return flags;
   return { ...flags, read: true };
@@ -55,7 +54,10 @@ function addTo(process: Process, file: OpenFile, flags: OpenFlags): number {
   }
 }
 
-/** Through /proc/PID/fd: a new file of the same thing or, of pipes to the daemon, a dup. */
+/**
+ * Opening through /proc/PID/fd: creates a new open file for the same object, or a dup for pipes to the
+ * daemon.
+ */
 function reopen(process: Process, held: Description, flags: OpenFlags): number {
   const { file } = held;
   if (file.reopen) return addTo(process, file.reopen(), flags);
@@ -77,7 +79,7 @@ function createFile(process: Process, walked: Walked, flags: OpenFlags, mode: nu
   return regularFile(process, place, flags, walked);
 }
 
-/** EROFS on read-only mounts. */
+/** Throws EROFS on read-only mounts. */
 export function requireWritable(place: VfsPath): void {
   if (place.mount.readOnly) throw new SysError('EROFS');
 }
@@ -116,7 +118,7 @@ function openVfsPath(
   }
 }
 
-/** The terminals that a /dev/pts/N node stands for. */
+/** The terminal registry that a /dev/pts/N node refers to. */
 function registryFor(kernel: Kernel, process: Process, fs: unknown): TerminalRegistry {
   if (fs instanceof DevPts) return fs.registry;
   return process.session.terminal?.registry ?? kernel.terminals;
@@ -141,7 +143,7 @@ function regularFile(
   return new RegularFile(place, data, flags.append === true, openedAt);
 }
 
-/** A FIFO opens when both sides are there; opening for both never waits. */
+/** Opening a FIFO blocks until both ends are open. Opening it for both reading and writing never blocks. */
 function openFifo(
   kernel: Kernel,
   process: Process,
@@ -170,7 +172,7 @@ function openFifo(
   }
 }
 
-/** An end of a FIFO that waits for the other one. */
+/** One end of a FIFO, waiting for the other. */
 class FifoOpening {
   private readonly seen: number;
   private taken = false;
@@ -213,14 +215,14 @@ export function read(_kernel: Kernel, process: Process, call: Call<'read'>): unk
   return description.file.read(max, process) ?? waitOn(process, description.file.waitQueue);
 }
 
-/** Writes all, waiting as often as needed. */
+/** Writes all the data, blocking as often as needed. */
 export function write(kernel: Kernel, process: Process, call: Call<'write'>): unknown {
   const { file, writable } = process.descriptors.get(call.fd);
   if (!writable) throw new SysError('EBADF');
   const { data } = call;
   let done = process.progress.written ?? 0;
-  // What is typed is echoed while time stands still; who has caught a signal gets no half write. Of parts, each is
-  // short and has been paid.
+  // Terminal writes are paced, except that typed input is echoed while time is paused, and a process that
+  // caught a signal gets no partial write. In a multipart write, each part is short and already charged.
   const isPaced = file.terminal && !call.parts && process.graceCalls === 0 && !process.interrupt;
   const most = isPaced ? TERMINAL_PIECE : Infinity;
   try {

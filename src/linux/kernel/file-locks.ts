@@ -1,6 +1,6 @@
 /**
- * flock(2): who holds a file. A lock belongs to an open file, so all descriptors that share it hold it, and the
- * last one's end gives it back.
+ * flock(2) locks. A lock belongs to an open file description, so all descriptors that share it hold the lock,
+ * and closing the last one releases it.
  */
 import type { Description } from './descriptors';
 import { WaitQueue } from './wait-queue';
@@ -8,9 +8,9 @@ import { WaitQueue } from './wait-queue';
 export type LockKind = 'shared' | 'exclusive';
 
 export class FileLocks {
-  /** By file, then by open file. */
+  /** Keyed by file, then by open file description. */
   private readonly held = new Map<string, Map<Description, LockKind>>();
-  /** Woken whenever somebody lets go. */
+  /** Woken whenever a lock is released. */
   readonly waitQueue = new WaitQueue();
 
   private keyOf(description: Description): string {
@@ -18,7 +18,7 @@ export class FileLocks {
     return `${dev}:${ino}`;
   }
 
-  /** False where others are in the way. A lock of one's own is changed. */
+  /** Returns false if another lock conflicts. An existing lock of the same description is converted. */
   take(description: Description, kind: LockKind): boolean {
     const key = this.keyOf(description);
     const holders = this.held.get(key) ?? new Map<Description, LockKind>();

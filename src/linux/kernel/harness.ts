@@ -1,4 +1,4 @@
-/** A kernel with a clock to run it by, for the tests of this folder. */
+/** Test harness for this folder: a kernel and a clock to drive it. */
 import { Runtime, decodeUtf8, deepClone, encodeUtf8 } from '../../lib/base';
 import type { ApiCall, ApiRequest, ApiSink } from '../../api';
 import type { OutputListener } from './files/outside-pipe';
@@ -9,7 +9,7 @@ import type { ExitStatus, ProcessListener } from './process';
 import type { Program, ServiceRequest, Signal } from './syscalls';
 import type { Terminal, TerminalListener } from './terminal/terminal';
 
-/** Collects what processes write and how they end. */
+/** Records the output and exit status of processes. */
 export class Recorder implements OutputListener, TerminalListener, ProcessListener {
   text = '';
   screen = '';
@@ -33,7 +33,7 @@ export class Recorder implements OutputListener, TerminalListener, ProcessListen
   }
 }
 
-/** A world without a daemon; what is asked of it is kept. */
+/** A stub environment with no daemon; it records the requests it gets. */
 export class Outside implements KernelOutside {
   readonly asked: { readonly what: string; readonly token: number }[] = [];
 
@@ -63,7 +63,7 @@ export class Bench {
     programs: Readonly<Record<string, Program>>,
     cpus = 4,
     readonly outside = new Outside(),
-    /** With a network of its own, whose wire leads nowhere. */
+    /** Gives the kernel its own network stack, connected to nothing. */
     isNetworked = false,
   ) {
     const network = isNetworked ? this.makeNetwork() : undefined;
@@ -134,7 +134,7 @@ export class Bench {
     return { pid, terminal };
   }
 
-  /** Runs until nothing is left to do, or until `untilUs`. */
+  /** Runs until idle, or until `untilUs`. */
   run(untilUs = Infinity): void {
     for (;;) {
       const at = this.runtime.nextAt();
@@ -145,7 +145,7 @@ export class Bench {
     if (untilUs !== Infinity) this.runtime.now = Math.max(this.runtime.now, untilUs);
   }
 
-  /** Runs one program to its end and answers what it wrote. */
+  /** Runs one program to completion and returns its output. */
   output(name: string, ...args: readonly string[]): string {
     const before = this.recorder.text.length;
     this.start(name, args);

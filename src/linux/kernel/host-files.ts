@@ -1,4 +1,4 @@
-/** What a machine mounts at its boot (/proc, /sys, /dev), and making directories as root. */
+/** Filesystems a node mounts at boot (/proc, /sys, /dev), and helpers to create directories as root. */
 import type { Cgroup } from './cgroup';
 import { DEVICE_LINKS, DEVICE_NODES, MACHINE_DEVICES } from './files/devices';
 import { DevPts } from './files/devpts';
@@ -19,7 +19,7 @@ function directoryAt(kernel: Kernel, path: string): Inode {
   return inode;
 }
 
-/** mkdir -p; the mode counts for the last directory, if it is made. */
+/** mkdir -p. The mode applies only to the last directory, if it is created. */
 export function makeDirectories(kernel: Kernel, path: string, mode = 0o755): void {
   const parts = path.split('/').filter((part) => part !== '');
   let at = '';
@@ -33,7 +33,7 @@ export function makeDirectories(kernel: Kernel, path: string, mode = 0o755): voi
   });
 }
 
-/** Listens on a named socket as a daemon of the group `gid`; a stale one in its place goes. */
+/** Listens on a Unix socket as a daemon in group `gid`, replacing any stale socket file. */
 export function listenUnix(kernel: Kernel, path: string, mode: number, gid: number): UnixListener {
   const slash = path.lastIndexOf('/');
   const name = path.slice(slash + 1);
@@ -45,7 +45,7 @@ export function listenUnix(kernel: Kernel, path: string, mode: number, gid: numb
   return listener;
 }
 
-/** The listener closes, and its name goes. */
+/** Closes the listener and unlinks its socket file. */
 export function closeUnix(kernel: Kernel, path: string): void {
   const slash = path.lastIndexOf('/');
   const name = path.slice(slash + 1);
@@ -57,7 +57,7 @@ export function closeUnix(kernel: Kernel, path: string): void {
   dir.fs.unlink(dir, name);
 }
 
-/** A /dev with the nodes and links that it has on all machines. */
+/** Creates a /dev with the standard device nodes and symlinks. */
 function newDev(kernel: Kernel): MemoryFileSystem {
   const { wallClock: clock } = kernel;
   const fs = new MemoryFileSystem({ type: 'tmpfs', dev: kernel.nextDevice(), clock });
@@ -71,7 +71,7 @@ function newDev(kernel: Kernel): MemoryFileSystem {
   return fs;
 }
 
-/** A hierarchy a controller on /sys/fs/cgroup; a container sees its own group at the top. */
+/** Mounts one hierarchy per controller under /sys/fs/cgroup. A container sees its own cgroup as the root. */
 export function mountCgroups(kernel: Kernel, namespace: MountNamespace, group: Cgroup): void {
   const readOnly = group.parent !== undefined;
   const folder = '/sys/fs/cgroup';
@@ -90,7 +90,7 @@ export function mountCgroups(kernel: Kernel, namespace: MountNamespace, group: C
   kernel.find(folder, namespace).mount.readOnly = readOnly;
 }
 
-/** At boot. */
+/** Sets up the node's mounts at boot. */
 export function mountMachine(kernel: Kernel): void {
   const { mnt, pid } = kernel.namespaces;
   const nodev = 'nosuid,nodev,noexec,relatime';

@@ -1,7 +1,7 @@
 /**
- * An Engine API exchange over a connection that its process has made (tcp, a unix socket): writes the
- * request, reads the answer's head, and from then on gives the body as an `ApiFile` does. Models the
- * client side of Go's `net/http`; it is here so that a program sees one kind of exchange.
+ * An Engine API exchange over a connection the process opened (TCP or a Unix socket). It writes the request,
+ * reads the response head, then yields the body as an `ApiFile` does. Models the client side of Go's
+ * `net/http`; it lives here so that programs see only one kind of exchange.
  */
 import { HttpReader, type ApiHead, type ApiRequest } from '../../api';
 import { NO_BYTES, concatBytes, encodeUtf8 } from '../../lib/base';
@@ -11,12 +11,12 @@ import type { Process } from './process';
 import type { FileStat } from './syscalls';
 import type { WaitQueue } from './wait-queue';
 
-/** Headers whose names Go would have written with capitals. */
+/** Capitalizes a header name the way Go does. */
 function canonical(name: string): string {
   return name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase());
 }
 
-/** The request as it stands on the wire. */
+/** Serializes the request to its wire format. */
 function requestBytes(request: ApiRequest, upgrades: boolean): Uint8Array {
   const { method, path, headers, body } = request;
   const named = { host: 'docker', ...headers };
@@ -55,7 +55,10 @@ export class HttpFile implements OpenFile {
     this.reader = new HttpReader(request.method === 'HEAD' ? 'no body' : 'answer');
   }
 
-  /** Sends what is left of the request; true when the head of the answer is there, or nothing more. */
+  /**
+   * Sends the rest of the request. Returns true once the response head has arrived or the connection has
+   * ended.
+   */
   advance(caller: Process): boolean {
     while (this.outgoing.length > 0) {
       const taken = this.socket.write(this.outgoing, caller);
@@ -66,7 +69,7 @@ export class HttpFile implements OpenFile {
     return true;
   }
 
-  /** Takes bytes from the connection; false when there are none now. */
+  /** Reads from the connection. Returns false if no bytes are available yet. */
   private pull(max: number, caller: Process): boolean {
     const bytes = this.socket.read(max, caller);
     if (bytes === undefined) return false;
@@ -109,7 +112,7 @@ export class HttpFile implements OpenFile {
     this.socket.close();
   }
 
-  /** The process that waited for the head was killed. */
+  /** Called when the process waiting for the response head is killed. */
   cancel(): void {
     this.close();
   }

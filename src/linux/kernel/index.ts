@@ -1,4 +1,4 @@
-/** The one door of the kernel. What a machine holds is `Kernel`; programs use `sys`. */
+/** The kernel's only entry point. A node holds a `Kernel`; programs use `sys`. */
 export * as sys from './sys';
 export { attempt } from './attempt';
 export { sized } from './costs';

@@ -1,4 +1,4 @@
-/** Process 1 of a machine (systemd in the real one): waits for orphans, for ever. */
+/** A node's PID 1 (systemd on a real host): reaps orphans forever. */
 import * as sys from './sys';
 import { SysError, type ProcessStart, type Sys } from './syscalls';
 
@@ -7,7 +7,7 @@ export const INIT_ARGV: readonly string[] = ['/sbin/init'];
 export function* initProgram(start: ProcessStart): Sys<number> {
   const resumed = start.resume !== undefined;
   if (!resumed) yield* sys.sigaction('CHLD', 'catch');
-  // A copy goes on behind the checkpoint.
+  // A clone resumes just after the checkpoint.
   for (let first = resumed; ; first = false) {
     if (!first) yield* sys.checkpoint('waiting');
     const error = yield* sys.attempt(sys.waitpid(-1));
@@ -18,7 +18,7 @@ export function* initProgram(start: ProcessStart): Sys<number> {
   }
 }
 
-/** Until a signal comes: the next child that ends. */
+/** Blocks until a signal arrives, which means the next child has exited. */
 function* pause(): Sys<void> {
   yield* sys.attempt(sys.poll([]), 'EINTR');
 }

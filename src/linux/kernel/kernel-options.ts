@@ -1,4 +1,7 @@
-/** What a kernel is made with, what it asks of the world outside, and how processes are started. */
+/**
+ * Kernel construction options, the kernel's interface to the outside world, and options for starting
+ * processes.
+ */
 import type { ApiCall, ApiRequest, ApiSink } from '../../api';
 import type { Capability } from './capabilities';
 import type { Cgroup } from './cgroup';
@@ -10,69 +13,72 @@ import type { OpenFile } from './open-file';
 import type { ProcessListener } from './process';
 import type { ProgramTable, ServiceRequest } from './syscalls';
 
-/** What stands outside Linux: the daemon, the conductor's faults, the host's computations. */
+/** Everything outside Linux: the daemon, the simulation loop's fault injection, host computations. */
 export interface KernelOutside {
-  /** Undefined: no daemon listens (ECONNREFUSED). The sink may be used before this returns. */
+  /** Returns undefined if no daemon is listening (ECONNREFUSED). The sink may be called before this returns. */
   openApi(request: ApiRequest, sink: ApiSink): ApiCall | undefined;
-  /** A `chaos` command line; `Kernel.answer(token, { text, exitCode })` follows. */
+  /** Runs a `chaos` command line. The reply comes through `Kernel.answer(token, { text, exitCode })`. */
   chaos(line: string, token: number): void;
-  /** A file is to be opened in the editor beside that terminal, by the terminal's tag. */
+  /** Opens a file in the editor next to the terminal with this tag. */
   edit?(terminal: string, path: string): void;
-  /** The service manager; `Kernel.answer(token, ServiceState)` follows. */
+  /** Sends a request to the service manager. The reply comes through `Kernel.answer(token, ServiceState)`. */
   service(request: ServiceRequest, token: number): void;
-  /** A bounded computation of the host; `Kernel.answer(token, result)` follows. */
+  /** Runs a bounded computation on the host. The reply comes through `Kernel.answer(token, result)`. */
   compute(job: unknown, token: number): void;
 }
 
 export interface KernelOptions {
   readonly hostname: string;
-  /** Unix time in microseconds of virtual time 0. */
+  /** Unix time at virtual time 0, in microseconds. */
   readonly epochUs: number;
   readonly cpus: number;
   readonly memoryBytes: number;
-  /** Size of the disk; 40 GiB if not given. */
+  /** Disk size. Defaults to 40 GiB. */
   readonly diskBytes?: number;
   readonly programs: ProgramTable;
   readonly outside: KernelOutside;
-  /** The network stack and the machine's first network namespace. */
+  /** The network stack and the node's initial network namespace. */
   readonly network?: NetworkCalls;
   readonly networkNamespace?: NetworkNamespace;
-  /** Kept over a loss of power: the root filesystem of before. Made empty if not given. */
+  /** The previous root filesystem, which survives a power loss. Defaults to an empty one. */
   readonly rootFs?: FileSystem;
 }
 
-/** A process that is started from outside: a terminal's shell, an exec, a container. */
+/** Options for a process started from outside: a terminal's shell, an exec, a container. */
 export interface StartOptions {
   /** Executable file in the new process's own mount namespace ... */
   readonly path?: string;
-  /** ... or a program of the table, with plain data for it. */
+  /** ... or a program from the program table, with plain data to pass to it. */
   readonly program?: string;
   readonly image?: unknown;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** '/' if not given. ENOENT and ENOTDIR are thrown. */
+  /** Defaults to '/'. Throws ENOENT or ENOTDIR. */
   readonly cwd?: string;
   readonly uid?: number;
   readonly gid?: number;
-  /** Supplementary groups, in rising order. */
+  /** Supplementary groups, in ascending order. */
   readonly groups?: readonly number[];
-  /** All if not given. */
+  /** Defaults to all capabilities. */
   readonly capabilities?: readonly Capability[];
   readonly confinement?: Confinement;
-  /** The machine's own if not given. Give a container's for `docker exec`. */
+  /** Defaults to the node's own namespaces. Pass a container's for `docker exec`. */
   readonly namespaces?: Namespaces;
   /**
-   * Descriptors 0, 1 and 2. They belong to the process from now on and are closed with it; the same
-   * object may stand more than once. A terminal at 0 becomes the controlling one.
+   * Descriptors 0, 1 and 2. The process takes ownership and closes them on exit; the same object may appear
+   * more than once. A terminal on descriptor 0 becomes the controlling terminal.
    */
   readonly stdio: readonly [OpenFile, OpenFile, OpenFile];
   readonly cgroup?: Cgroup;
   readonly listener?: ProcessListener;
-  /** Shown as its parent (containerd-shim, dockerd); with a listener it need not wait for it. */
+  /**
+   * The PID shown as its parent (containerd-shim, dockerd). With a listener, that parent need not wait for
+   * it.
+   */
   readonly parentPid?: number;
 }
 
-/** A line of `docker top` and the process views. Numbers of the machine's first pid namespace. */
+/** One row of `docker top` and the process views. PIDs are those of the node's root PID namespace. */
 export interface ProcessInfo {
   readonly pid: number;
   readonly ppid: number;
@@ -86,13 +92,13 @@ export interface ProcessInfo {
   /** R, S, D, T, Z. */
   readonly state: string;
   readonly cpuUs: number;
-  /** Virtual time. */
+  /** Start time, in virtual time. */
   readonly startedAt: number;
   readonly memoryBytes: number;
-  /** "pts/0", or "?" without one. */
+  /** "pts/0", or "?" if there is no terminal. */
   readonly tty: string;
   readonly cgroup: string;
-  /** Number in its own pid namespace. */
+  /** PID in its own PID namespace. */
   readonly innerPid: number;
   readonly namespaces: Readonly<Record<keyof Namespaces, number>>;
 }

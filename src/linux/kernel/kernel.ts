@@ -1,7 +1,7 @@
 /**
- * The Linux kernel of one machine: owns its processes, mounts, terminals and namespaces, and is
- * what node/ and engine/ hold. The work is done by the parts: scheduler.ts runs processes,
- * lifecycle.ts makes and ends them, signalling.ts, and the calls in *-calls.ts.
+ * The Linux kernel of one node. It owns the processes, mounts, terminals and namespaces, and is the object
+ * that node/ and engine/ hold. The work is delegated: scheduler.ts runs processes, lifecycle.ts creates and
+ * terminates them, signalling.ts delivers signals, and *-calls.ts implement the system calls.
  */
 import { assert, encodeUtf8, toHex, type OverLimit, type Runtime } from '../../lib/base';
 import { attempt } from './attempt';
@@ -53,15 +53,15 @@ import { WallClock } from './wall-clock';
 import type { UnixListener } from './unix-socket';
 import { WaitQueue } from './wait-queue';
 
-/** 40 GiB: what small virtual machines get. */
+/** 40 GiB, typical for a small VM. */
 const DISK_BYTES = 40 * 2 ** 30;
-/** The simulator's own limit on the data of all programs of a node: a browser tab has little memory. */
+/** The simulator's own limit on the data of all programs on a node, since a browser tab has little memory. */
 const HOST_BYTES_MAX = 512 * 2 ** 20;
-/** Where the numbers of anonymous inodes (pipes, sockets) and new namespaces begin. */
+/** First inode numbers for anonymous inodes (pipes, sockets) and new namespaces. */
 const FIRST_ANONYMOUS_INODE = 16_000;
 const FIRST_NEW_NAMESPACE = 4_026_532_180;
 
-/** Waits for `answer`. */
+/** A pending request, waiting for `answer`. */
 interface Question {
   readonly waitQueue: WaitQueue;
   answered: boolean;
@@ -81,20 +81,20 @@ export class Kernel {
   readonly lifecycle: Lifecycle;
   readonly signalling: Signalling;
   readonly rootCgroup = new Cgroup('', undefined);
-  /** The machine's own namespaces. */
+  /** The node's own namespaces. */
   readonly namespaces: Namespaces;
   readonly rootFs: FileSystem;
-  /** Terminals of the machine's own /dev/pts. */
+  /** Terminals in the node's own /dev/pts. */
   readonly terminals = new TerminalRegistry();
   readonly mountIds = new MountIds();
-  /** FIFOs that are open. */
+  /** Open FIFOs. */
   readonly fifos = new Map<Inode, Pipe>();
-  /** Named sockets that somebody listens on. */
+  /** Unix sockets that have a listener. */
   readonly unixListeners = new Map<Inode, UnixListener>();
   readonly bootedAt: number;
-  /** Processes ever made, for /proc/stat and loadavg. */
+  /** Total processes created, for /proc/stat and loadavg. */
   forks = 0;
-  /** The whole tree of control groups as a filesystem. */
+  /** The whole cgroup tree as a filesystem. */
   readonly cgroupFs: CgroupFileSystem;
   /** /proc/sys/kernel/random/boot_id */
   readonly bootId: string;
@@ -141,7 +141,7 @@ export class Kernel {
     this.startInit();
   }
 
-  /** Process 1, which reaps orphans. */
+  /** Starts PID 1, which reaps orphans. */
   private startInit(): void {
     const process = this.lifecycle.create(this.birth({ argv: [], env: {}, stdio: this.noStdio() }));
     const loaded = { program: initProgram, name: 'systemd', comm: 'systemd', exe: INIT_ARGV[0]! };
@@ -157,8 +157,8 @@ export class Kernel {
   // --- processes
 
   /**
-   * Starts a process from outside and answers its number in the machine's first pid namespace.
-   * Throws `SysError` with what exec or chdir would fail with. Its session is its own.
+   * Starts a process from outside, in a new session, and returns its PID in the node's root PID namespace.
+   * Throws `SysError` with the error that exec or chdir would fail with.
    */
   startProcess(options: StartOptions): number {
     const birth = this.birth(options);
@@ -222,7 +222,7 @@ export class Kernel {
     return this.namespaces.pid.processes.size;
   }
 
-  /** By number in the machine's first pid namespace. */
+  /** Looks up a process by its PID in the node's root PID namespace. */
   process(pid: number): Process | undefined {
     return this.namespaces.pid.processes.get(pid);
   }
@@ -232,7 +232,7 @@ export class Kernel {
     return found?.pid === pid ? found : undefined;
   }
 
-  /** By the number that `viewer` sees; throws ESRCH. 0 is the viewer itself. */
+  /** Looks up a process by the PID that `viewer` sees; 0 is the viewer itself. Throws ESRCH. */
   visibleProcess(viewer: Process, pid: number): Process {
     if (pid === 0) return viewer;
     const found = viewer.pid.namespace.processes.get(pid);
@@ -240,7 +240,7 @@ export class Kernel {
     return found;
   }
 
-  /** True while a process group or a session of that number exists, so that it is not given out. */
+  /** True while a process group or session has this ID, so that it is not reused as a PID. */
   isGroupNumber(namespace: PidNamespace, number: number): boolean {
     for (const process of namespace.processes.values()) {
       if (process.group.id.in(namespace) === number) return true;
@@ -249,23 +249,23 @@ export class Kernel {
     return false;
   }
 
-  /** Of all namespaces, or of one and those below it. */
+  /** Lists the processes of all namespaces, or of one namespace and its descendants. */
   processes(namespace: PidNamespace = this.namespaces.pid): ProcessInfo[] {
     return [...namespace.processes.values()].map(processInfo);
   }
 
-  /** Sends a signal from outside: it comes from above all of the machine's pid namespaces. */
+  /** Sends a signal from outside, as if from an ancestor of all the node's PID namespaces. */
   signal(pid: number, signal: Signal): void {
     const process = this.process(pid);
     if (process) this.signalling.send(process, signal);
   }
 
-  /** A process was reaped. */
+  /** Called when a process has been reaped. */
   forget(process: Process): void {
     this.dropPending(process);
   }
 
-  // --- control groups
+  // --- cgroups
 
   freeze(cgroup: Cgroup): void {
     cgroup.frozen = true;
@@ -277,7 +277,10 @@ export class Kernel {
       if (process.isAlive && isWithin(process.cgroup, cgroup)) this.scheduler.release(process);
   }
 
-  /** After a process grew: kills where a cgroup, the node or the simulator has too little memory. */
+  /**
+   * Called after a process grows. Runs the OOM killer if a cgroup, the node or the simulator is out of
+   * memory.
+   */
   checkMemory(process: Process): void {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
       const limit = at.limits.memoryBytes ?? (at.parent ? undefined : this.memoryBytes);
@@ -297,7 +300,7 @@ export class Kernel {
     this.oomKill(victim);
   }
 
-  /** Ends a process that asked for a value larger than the simulator can hold. */
+  /** Terminates a process that tried to allocate a value larger than the simulator can hold. */
   refuseAllocation(process: Process, { bytes, message }: OverLimit): void {
     for (let at: Cgroup | undefined = process.cgroup; at; at = at.parent) {
       const limit = at.limits.memoryBytes ?? 0;
@@ -325,7 +328,7 @@ export class Kernel {
     this.signalling.send(victim, 'KILL');
   }
 
-  /** Kills all members of a control group for want of memory, biggest first (OOM). */
+  /** OOM-kills all members of a cgroup, largest first. */
   killForMemory(cgroup: Cgroup): void {
     cgroup.oomKills++;
     const members = [...cgroup.members].sort((a, b) => b.memoryBytes - a.memoryBytes);
@@ -341,12 +344,12 @@ export class Kernel {
     return new Terminal(this, options);
   }
 
-  /** A pipe that a process writes and the daemon collects. */
+  /** Opens a pipe that a process writes to and the daemon reads. */
   openOutput(listener: OutputListener, tag: string): OutputPipe {
     return new OutputPipe(this.nextInode(), listener, tag);
   }
 
-  /** A pipe that the daemon feeds and a process reads. */
+  /** Opens a pipe that the daemon writes to and a process reads. */
   openInput(): InputPipe {
     return new InputPipe(this.nextInode());
   }
@@ -376,10 +379,7 @@ export class Kernel {
     return namespace.mount(place, fs, { ...options, path: where });
   }
 
-  /**
-   * Bind mount of a place, which may be of another namespace, be it a directory or a file. `from` is its
-   * path there.
-   */
+  /** Bind-mounts a directory or file, possibly from another namespace. `from` is its path in that namespace. */
   bindMount(
     namespace: MountNamespace,
     place: VfsPath,
@@ -397,43 +397,43 @@ export class Kernel {
     });
   }
 
-  /** Path of a place as a process would say it; '' where it cannot be reached from its root. */
+  /** Path of a location as the process sees it; '' if it is unreachable from the process's root. */
   pathFor(process: Process, place: VfsPath): string {
     return pathOf(process.namespaces.mnt, process.root, place) ?? '';
   }
 
-  /** Path of a name in a directory. */
+  /** Path of a directory entry. */
   pathIn(process: Process, dir: VfsPath, name: string): string {
     const folder = this.pathFor(process, dir);
     return folder === '/' ? `/${name}` : `${folder}/${name}`;
   }
 
-  /** A group's directory in the hierarchy of a controller. */
+  /** A cgroup's directory in a controller's hierarchy. */
   cgroupDirectory(controller: string, cgroup: Cgroup): Inode {
     const { cgroupFs } = this;
     const dir = cgroup.parent ? this.cgroupDirectory(controller, cgroup.parent) : cgroupFs.root;
     return cgroupFs.lookup(dir, cgroup.parent ? cgroup.name : controller) ?? cgroupFs.root;
   }
 
-  /** Walks paths of a namespace as root. */
+  /** Returns a path resolver for a namespace, with root's credentials. */
   walker(namespace: MountNamespace = this.namespaces.mnt): Walker {
     const root = namespace.enter(namespace.root.rootVfsPath);
     return { namespace, root, cwd: root, credentials: { uid: 0, gid: 0 } };
   }
 
-  /** The place of a path; throws ENOENT and the like. */
+  /** Resolves a path. Throws ENOENT and similar errors. */
   find(path: string, namespace: MountNamespace = this.namespaces.mnt): VfsPath {
     return find(this.walker(namespace), path);
   }
 
-  /** An empty tmpfs; half of the memory, if its size is not given. */
+  /** Creates an empty tmpfs. Its size defaults to half the node's memory. */
   newTmpfs(rootMode = 0o1777, bytes = this.memoryBytes / 2): MemoryFileSystem {
     const { wallClock: clock } = this;
     const disk = new Disk(bytes);
     return new MemoryFileSystem({ type: 'tmpfs', dev: this.nextDevice(), clock, rootMode, disk });
   }
 
-  /** A filesystem on the machine's disk (a volume, the writable layer of a container). */
+  /** Creates a filesystem on the node's disk (a volume, a container's writable layer). */
   newDiskFileSystem(type = 'ext4'): MemoryFileSystem {
     const { wallClock: clock, disk } = this;
     return new MemoryFileSystem({ type, dev: this.nextDevice(), clock, disk });
@@ -447,7 +447,7 @@ export class Kernel {
     return newProcFileSystem(this, namespace, this.nextDevice());
   }
 
-  // --- files of the machine, for who fills its disk
+  // --- the node's files, for code that populates its disk
 
   /** mkdir -p as root. */
   makeDirectories(path: string, mode = 0o755): void {
@@ -492,9 +492,9 @@ export class Kernel {
     return this.lastDevice++;
   }
 
-  // --- questions to the outside
+  // --- requests to the outside
 
-  /** A question whose answer comes with `answer`. */
+  /** Registers a request whose reply is delivered through `answer`. */
   ask(): { readonly token: number; readonly question: Question } {
     this.lastToken++;
     const question: Question = {
@@ -512,14 +512,14 @@ export class Kernel {
     return question;
   }
 
-  /** The answer to a question that a part of the machine asked, not a process. */
+  /** Takes the reply to a request made by a component of the node rather than by a process. */
   takeAnswer(token: number): unknown {
     const { result } = this.question(token);
     this.questions.delete(token);
     return result;
   }
 
-  /** The answer to a question. One whose process is gone is ignored. */
+  /** Delivers the reply to a request. Ignored if the process that asked is gone. */
   answer(token: number, result: unknown): void {
     const question = this.questions.get(token);
     if (!question) return;
@@ -528,7 +528,7 @@ export class Kernel {
     question.waitQueue.wakeAll();
   }
 
-  /** The call of a process is over: what it had under way is cancelled. */
+  /** Cancels any operation still pending when a process's system call ends. */
   dropPending(process: Process): void {
     const { pending } = process.progress;
     if (pending === undefined) return;
@@ -537,7 +537,7 @@ export class Kernel {
     else if (isPendingCall(pending)) pending.cancel();
   }
 
-  /** Writes to standard error of a process, as far as that takes it. */
+  /** Best-effort write to a process's stderr. */
   complain(process: Process, text: string): void {
     attempt(() => process.descriptors.find(2)?.file.write(encodeUtf8(text), process));
   }
@@ -547,7 +547,10 @@ function isPendingCall(value: unknown): value is PendingCall<unknown> {
   return typeof value === 'object' && value !== null && 'cancel' in value;
 }
 
-/** Every cgroup above the victim counts the kill: the daemon reads it from the container's. */
+/**
+ * Every cgroup above the victim counts the kill, because the daemon reads the count from the container's
+ * cgroup.
+ */
 function countOomKill(victim: Process): void {
   victim.oomKilled = true;
   for (let at: Cgroup | undefined = victim.cgroup; at?.parent; at = at.parent) at.oomKills++;
@@ -558,7 +561,7 @@ function isWithin(cgroup: Cgroup, above: Cgroup): boolean {
   return false;
 }
 
-/** A random (version 4) UUID of 16 bytes. */
+/** Builds a random (version 4) UUID from 16 bytes. */
 function uuidOf(bytes: Uint8Array): string {
   const hex = toHex(bytes);
   const parts = [hex.slice(0, 8), hex.slice(8, 12), `4${hex.slice(13, 16)}`];

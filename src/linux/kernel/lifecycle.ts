@@ -1,6 +1,6 @@
 /**
- * Birth and death of processes: fork and exec as one, exec in place, exit, orphans, reaping. Models
- * `kernel/fork.c`, `fs/exec.c`, `kernel/exit.c`.
+ * Process lifecycle: combined fork and exec, exec in place, exit, orphans, reaping. Models `kernel/fork.c`,
+ * `fs/exec.c`, `kernel/exit.c`.
  */
 import { assert, decodeUtf8, deepClone } from '../../lib/base';
 import { limitOf } from './confinement';
@@ -26,7 +26,7 @@ import {
 import { SysError, type Program, type Signal, type SpawnOptions } from './syscalls';
 import { unknownProgram } from './unknown-program';
 
-/** What `spawn` of a process and `startProcess` from outside have in common. */
+/** Parameters shared by `spawn` (called by a process) and `startProcess` (called from outside). */
 export interface Birth {
   readonly parent: Process | undefined;
   readonly namespaces: Namespaces;
@@ -36,13 +36,13 @@ export interface Birth {
   readonly cwd: VfsPath;
   readonly umask: number;
   readonly cgroup: Process['cgroup'];
-  /** Undefined: a session of its own. */
+  /** Undefined starts a new session. */
   readonly session: Session | undefined;
   readonly group: ProcessGroup | undefined;
   readonly listener: ProcessListener | undefined;
 }
 
-/** A program found and ready to be started. */
+/** A resolved program, ready to start. */
 export interface Loaded {
   readonly program: Program;
   readonly name: string;
@@ -54,24 +54,24 @@ export interface Loaded {
 }
 
 const SET_UID = 0o4000;
-/** `#!` lines may nest this deep (BINPRM's limit). */
+/** Maximum nesting of `#!` interpreters (BINPRM's limit). */
 const INTERPRETERS_MAX = 4;
-/** Bytes of a file that exec looks at (BINPRM_BUF_SIZE). */
+/** Number of leading bytes that exec inspects (BINPRM_BUF_SIZE). */
 const HEAD_BYTES = 256;
-/** Length of a name in /proc/PID/comm (TASK_COMM_LEN without its zero). */
+/** Maximum name length in /proc/PID/comm (TASK_COMM_LEN without the terminating NUL). */
 const COMM_LENGTH = 15;
-/** Processes of a machine, so that a fork bomb has an end (RLIMIT_NPROC's part). */
+/** Maximum processes per node, to stop fork bombs (the role of RLIMIT_NPROC). */
 const PROCESSES_MAX = 4096;
 /**
- * Processes above one another that are copies of a program in mid-run, as in `f() { $(f); }; f`. Each holds what all
- * above it held, so that memory grows by the square; Linux shares their pages.
+ * Maximum depth of nested forks without exec, as in `f() { $(f); }; f`. Each copy holds all of its ancestors'
+ * data, so memory grows quadratically; Linux shares the pages instead.
  */
 const COPIES_MAX = 256;
 
 export class Lifecycle {
   constructor(private readonly kernel: Kernel) {}
 
-  /** spawn(2), so to speak: answers the child. Throws what fork or exec would fail with. */
+  /** A hypothetical spawn(2). Returns the child, or throws the error that fork or exec would fail with. */
   spawn(parent: Process, options: SpawnOptions): Process {
     const descriptors = options.fds.map(
       ([to, from]) => [to, parent.descriptors.get(from)] as const,
@@ -114,7 +114,7 @@ export class Lifecycle {
     return this.findGroup(parent, options.pgid);
   }
 
-  /** A group of the caller's session by the number that the caller sees. */
+  /** Finds a process group in the caller's session by the ID the caller sees. */
   findGroup(caller: Process, pgid: number): ProcessGroup {
     const namespace = caller.pid.namespace;
     for (const group of caller.session.groups)
@@ -140,7 +140,7 @@ export class Lifecycle {
     return { program, name, comm, exe: '', argv: options.argv };
   }
 
-  /** Finds what an executable file runs, through `#!` lines. */
+  /** Resolves an executable file to the program it runs, following `#!` lines. */
   load(walker: ReturnType<typeof walkerOf>, path: string, argv: readonly string[]): Loaded {
     let file = path;
     let args = argv;
@@ -168,7 +168,7 @@ export class Lifecycle {
     return inode.fs.stat(inode);
   }
 
-  /** What follows `#!` in the first line of an executable; undefined where there is no `#!`. */
+  /** The text after `#!` on an executable's first line; undefined if there is no `#!`. */
   private firstLine(walker: ReturnType<typeof walkerOf>, path: string): string | undefined {
     const { inode } = find(walker, path);
     const stat = inode.fs.stat(inode);
@@ -186,14 +186,14 @@ export class Lifecycle {
     return head.slice(2, end < 0 ? undefined : end).replace(/^[ \t]+|[ \t]+$/g, '');
   }
 
-  /** The line that an executable of machine code would have if it were one of ours. */
+  /** The shebang line that a native binary would have if it were a simulated program. */
   private nativeLine(walker: ReturnType<typeof walkerOf>, path: string): string {
     const file = behindLinks(walker, path);
     const names = programNames(file);
     return `drydock ${names.find((name) => this.kernel.programs.has(name)) ?? names[0]!}`;
   }
 
-  /** RLIMIT_NPROC: of all processes of a user, wherever; the superuser may have any number. */
+  /** Checks RLIMIT_NPROC, which counts a user's processes across all namespaces. Root is exempt. */
   private hasTooMany({ credentials, confinement }: Birth): boolean {
     const [limit] = limitOf(confinement, 'nproc');
     if (credentials.uid === 0 || limit === Infinity) return false;
@@ -203,7 +203,7 @@ export class Lifecycle {
     return count >= limit;
   }
 
-  /** A process that has all but a program and descriptors. */
+  /** Creates a process, complete except for its program and descriptors. */
   create(birth: Birth, childPidNamespace?: PidNamespace): Process {
     if (
       this.kernel.processCount >= PROCESSES_MAX ||
@@ -251,7 +251,7 @@ export class Lifecycle {
     return new PidNumbers(namespace, numbers);
   }
 
-  /** Gives a process a program, at its birth or by exec. */
+  /** Installs a program in a process, at creation or on exec. */
   dress(
     process: Process,
     loaded: Loaded,
@@ -277,7 +277,7 @@ export class Lifecycle {
     });
   }
 
-  /** execve(2): the process goes on as another program; caught signals become default ones. */
+  /** execve(2): replaces the process's program and resets caught signals to their default action. */
   exec(
     process: Process,
     path: string,
@@ -298,7 +298,7 @@ export class Lifecycle {
     this.kernel.scheduler.begin(process, startCost(loaded.program, true));
   }
 
-  /** Ends a process. Its number stays until the parent has waited for it. */
+  /** Terminates a process. Its PID stays in use until the parent waits for it. */
   exit(process: Process, status: ExitStatus): void {
     if (!process.isAlive) return;
     const { session } = process;
@@ -328,7 +328,7 @@ export class Lifecycle {
     } else {
       this.kernel.signalling.tellParent(process);
     }
-    // Last, because the listener may start the next process.
+    // Do this last, because the listener may start another process.
     try {
       listener?.onExit(process.globalPid, status);
     } catch (thrown) {
@@ -336,13 +336,13 @@ export class Lifecycle {
     }
   }
 
-  /** Process 1 of a namespace ended: all others in it are killed (zap_pid_ns_processes). */
+  /** When a namespace's PID 1 exits, kills every other process in it (zap_pid_ns_processes). */
   private killNamespace(init: Process): void {
     const others = [...init.pid.namespace.processes.values()].filter((other) => other !== init);
     for (const other of others) this.exit(other, { termSignal: 'KILL' });
   }
 
-  /** Children go to process 1 of the namespace; what nobody can wait for is reaped. */
+  /** Reparents children to the namespace's PID 1 and reaps those that nothing can wait for. */
   private leaveChildren(process: Process): void {
     const init = process.pid.namespace.init;
     const heir = init && init !== process && init.isAlive ? init : undefined;
@@ -356,7 +356,7 @@ export class Lifecycle {
     process.children.clear();
   }
 
-  /** Groups that lose with this process the last parent who could continue them. */
+  /** Process groups that this process's exit would orphan, leaving no parent to continue them. */
   private groupsThatWouldBeOrphaned(process: Process): ProcessGroup[] {
     const groups = new Set<ProcessGroup>();
     for (const child of process.children)
@@ -365,7 +365,7 @@ export class Lifecycle {
     return [...groups].filter((group) => !this.kernel.signalling.isOrphaned(group));
   }
 
-  /** A group that became orphaned with stopped members gets HUP and CONT. */
+  /** Sends HUP and CONT to a newly orphaned group that has stopped members. */
   private wakeOrphans(group: ProcessGroup): void {
     const { signalling } = this.kernel;
     if (!signalling.isOrphaned(group)) return;
@@ -374,7 +374,7 @@ export class Lifecycle {
     signalling.toGroup(group, 'CONT');
   }
 
-  /** The session leader is gone: HUP to the foreground, and the terminal belongs to nobody. */
+  /** When the session leader exits, sends HUP to the foreground group and releases the terminal. */
   private endSession(session: Session): void {
     const { terminal } = session;
     if (!terminal) return;
@@ -385,7 +385,7 @@ export class Lifecycle {
       for (const signal of signals) this.kernel.signalling.toGroup(foreground, signal);
   }
 
-  /** Frees the number of a zombie. */
+  /** Frees a zombie's PID. */
   reap(process: Process): void {
     process.phase = 'dead';
     // A zombie still holds its group, so that later processes of a pipeline can join it.
@@ -412,7 +412,7 @@ function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Interpreter and, as one word, all that follows it. */
+/** Splits a shebang line into the interpreter and the rest as a single argument. */
 function splitLine(line: string): [string, string | undefined] {
   const mark = line.search(/[ \t]/);
   if (mark < 0) return [line, undefined];

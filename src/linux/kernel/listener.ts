@@ -1,6 +1,6 @@
 /**
- * A socket that listens: connections that have arrived wait in its backlog until `accept(2)` takes them.
- * What kind of connections they are, and where they come from, is for those that extend it.
+ * Base class for listening sockets. Incoming connections wait in the backlog until `accept(2)` takes them.
+ * Subclasses define the type of connection and where it comes from.
  */
 import type { OpenFile, Readiness } from './open-file';
 import { SysError, type FileStat } from './syscalls';

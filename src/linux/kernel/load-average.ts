@@ -1,10 +1,10 @@
-/** The load average: how many processes wanted the processor, decaying over 1, 5 and 15 minutes. */
+/** The load average: the number of runnable processes, decayed over 1, 5 and 15 minutes. */
 
-/** Sampled every 5 seconds with these factors of 2048 (include/linux/sched/loadavg.h). */
+/** Sampled every 5 seconds, with decay factors in units of 1/2048 (include/linux/sched/loadavg.h). */
 const SAMPLE_US = 5_000_000;
 const FIXED = 2048;
 const DECAY: readonly number[] = [1884, 2014, 2037];
-/** After this many idle samples the load is nothing anyway. */
+/** After this many idle samples the load has decayed to zero anyway. */
 const SAMPLES_MAX = 2000;
 
 export class LoadAverage {
@@ -12,7 +12,7 @@ export class LoadAverage {
   private busyUs = 0;
   private readonly load: number[] = [0, 0, 0];
 
-  /** Processor time was used at `now`. */
+  /** Records CPU time used at `now`. */
   add(now: number, costUs: number): void {
     if (now >= this.sampledAt + SAMPLE_US) this.sample(now);
     this.busyUs += costUs;

@@ -1,4 +1,4 @@
-/** Calls that stand for a loop of small ones: they bring and cost the same, in far fewer turns. */
+/** Tests for batched system calls: same result and cost as a loop of small calls, in far fewer turns. */
 import { expect, test } from 'vitest';
 import { concatBytes, decodeUtf8 } from '../../lib/base';
 import { Bench } from './harness';
@@ -8,7 +8,7 @@ import type { ProcessStart, Sys } from './syscalls';
 const SIZE = 100;
 const TEXT = Array.from({ length: 6000 }, (_, i) => `line ${i}\n`).join('');
 
-/** Opens the file, and a FIFO whose reader is slower than whoever writes it. */
+/** Opens the file, and a FIFO whose reader is slower than its writer. */
 function* ends(): Sys<readonly [number, number]> {
   const output = yield* sys.open('/tmp/fifo', { write: true });
   return [yield* sys.open('/tmp/text', { read: true }), output];
@@ -76,7 +76,7 @@ const PROGRAMS = {
   lineAtOnce: linesBy(lineAtOnce),
 };
 
-/** Both at work: what came through, when it was over, and how many calls that took. */
+/** Runs a writer and a reader. Returns the data transferred, the finish time and the number of calls. */
 function run(writer: keyof typeof PROGRAMS, reader: keyof typeof PROGRAMS) {
   const bench = new Bench(PROGRAMS);
   bench.put('/tmp/text', TEXT);
@@ -89,7 +89,7 @@ function run(writer: keyof typeof PROGRAMS, reader: keyof typeof PROGRAMS) {
   return { text, endUs: bench.runtime.now, calls: bench.kernel.scheduler.callsDone - before };
 }
 
-test('a copy by small blocks, and lines read byte by byte, take few calls and the same time', () => {
+test('a small-block copy and byte-by-byte line reads take few calls and the same virtual time', () => {
   const plain = run('byCalls', 'lineByBytes');
   const joined = run('byCopy', 'lineAtOnce');
   expect(joined.text).toBe(TEXT);
@@ -99,7 +99,7 @@ test('a copy by small blocks, and lines read byte by byte, take few calls and th
   expect(joined.calls).toBeLessThan(plain.calls / 4);
 });
 
-test('a copy that is cloned in the middle goes on like the original', () => {
+test('a copy cloned midway continues like the original', () => {
   const bench = new Bench(PROGRAMS);
   bench.put('/tmp/text', TEXT);
   bench.output('mkfifo');

@@ -1,7 +1,8 @@
 /**
- * Loops of small calls, made in one. A program that copies by blocks of a hundred bytes, or reads a line byte by
- * byte, makes thousands of calls for what one large call brings. Each piece still passes through the files as if
- * it had been called for, and its time is paid; what is spared is the way to the program and back.
+ * Batched system calls: one call replaces a loop of small ones. A program that copies in 100-byte blocks, or
+ * reads a line byte by byte, makes thousands of calls for what one large call would transfer. Each piece
+ * still goes through the files as if requested separately, and its time is charged; only the round trips to
+ * the program are saved.
  */
 import { CALL_US, blocksCost } from './costs';
 import { read, write } from './file-calls';
@@ -13,27 +14,30 @@ import { BLOCKED } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-/** The longest that others see the pieces before their time. */
+/** Upper bound on how early other processes can see the pieces. */
 const SLICE_US = 500;
-/** What is there at one instant may be taken together; a pipe that is ready has room for it (PIPE_BUF). */
+/**
+ * Data available at one instant may be transferred together; a writable pipe has room for this much
+ * (PIPE_BUF).
+ */
 const TOGETHER_BYTES = 4096;
 
-/** A copy that waits for room. */
+/** State of a copy that is blocked on a full output. */
 interface Copying {
   readonly blocks: number;
   readonly workUs: number;
-  /** Read, and not all written. */
+  /** Data that was read but is not yet fully written. */
   readonly got: Uint8Array;
 }
 
-/** `turn`, `read` and `write`, again and again while neither would wait. */
+/** Repeats `turn`, `read` and `write` as long as neither side would block. */
 export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unknown {
   const { from, to, size, count } = call;
   const { progress, descriptors } = process;
   const input = descriptors.get(from).file;
   const output = descriptors.get(to).file;
   const reader = slowReader(process, to);
-  // Of blocks for a file the last may find no room, which is told of each.
+  // Write to files one block at a time: the disk may fill up, and that error is reported per block.
   const together = output.seek ? 1 : Math.max(1, Math.floor(TOGETHER_BYTES / size));
   const held = progress.pending as Copying | undefined;
   let { blocks, workUs } = held ?? { blocks: 0, workUs: 0 };
@@ -62,7 +66,7 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
     }
     progress.written = 0;
     const rest = got.length === 0 || data.length < got.length;
-    // The call itself has paid the first `turn` and `read`.
+    // The call itself was already charged for the first `turn` and `read`.
     const reads = whole + (rest ? 1 : 0) - (blocks === 0 ? 1 : 0);
     workUs += 2 * CALL_US * reads + blocksCost(data, size, reader);
     blocks += whole;
@@ -73,7 +77,9 @@ export function copy(kernel: Kernel, process: Process, call: Call<'copy'>): unkn
   return end();
 }
 
-/** Byte by byte up to `last`, as who shares its input with others has to read; less where no more is there. */
+/**
+ * Reads byte by byte up to `last`, as a process sharing its input must. Returns less if no more is available.
+ */
 export function readto(kernel: Kernel, process: Process, call: Call<'readto'>): unknown {
   const { fd, last } = call;
   const there = process.descriptors.get(fd).file.lengthTo?.(last, SLICE_US / CALL_US) ?? 1;

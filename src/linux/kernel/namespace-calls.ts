@@ -1,4 +1,4 @@
-/** unshare, setns, and what a child gets anew: changes of the namespaces of a process. */
+/** System calls that change a process's namespaces: unshare, setns, and new namespaces for a child. */
 import { requireCapability } from './capabilities';
 import type { Mount, VfsPath } from './files/mounts';
 import type { Kernel } from './kernel';
@@ -8,19 +8,19 @@ import { type NamespaceKind, type Syscall } from './syscalls';
 
 export interface NewNamespaces {
   readonly namespaces: Namespaces;
-  /** Where children are numbered from now on. */
+  /** The PID namespace for future children. */
   readonly childPidNamespace: PidNamespace | undefined;
-  /** Carries a place over into the new mount namespace; undefined if there is none. */
+  /** Maps a location into the new mount namespace; undefined if the mount namespace is unchanged. */
   readonly places: ((place: VfsPath) => VfsPath) | undefined;
 }
 
-/** The namespaces of a process with these kinds made anew (`create_new_namespaces`). */
+/** A process's namespaces, with new ones of the given kinds (`create_new_namespaces`). */
 export function newNamespaces(
   kernel: Kernel,
   process: Process,
   kinds: readonly NamespaceKind[],
 ): NewNamespaces {
-  // Docker's seccomp filter lets clone and unshare make namespaces only with CAP_SYS_ADMIN.
+  // Docker's seccomp filter lets clone and unshare create namespaces only with CAP_SYS_ADMIN.
   const free = kinds.includes('user') && !process.confinement.filtered;
   if (kinds.length > 0 && !free) requireCapability(process.credentials, 'SYS_ADMIN');
   const old = process.namespaces;
@@ -72,7 +72,7 @@ export function unshare(
   }
 }
 
-/** Joins the namespaces of another process (nsenter). A pid namespace counts for children only. */
+/** Joins the namespaces of another process (nsenter). A PID namespace applies only to children. */
 export function setns(
   kernel: Kernel,
   process: Process,

@@ -1,8 +1,8 @@
 /**
- * Namespaces as data: what /proc/PID/ns, lsns, unshare and nsenter show. Inode numbers are those of
- * Linux 5.x for the machine's first ones; new ones are counted up from 4026532000 on.
+ * Namespaces as data, as seen by /proc/PID/ns, lsns, unshare and nsenter. A node's initial namespaces have
+ * the inode numbers of Linux 5.x; new ones count up from 4026532000.
  *
- * The mount namespace is in files/mounts.ts, the network namespace belongs to net/.
+ * The mount namespace is in files/mounts.ts; the network namespace is in net/.
  */
 import { assert } from '../../lib/base';
 import type { Cgroup } from './cgroup';
@@ -12,7 +12,7 @@ import type { NetworkNamespace } from './network-calls';
 import type { Process } from './process';
 import type { NamespaceKind } from './syscalls';
 
-/** Inode numbers of the namespaces that a machine boots with (include/linux/proc_ns.h). */
+/** Inode numbers of a node's initial namespaces (include/linux/proc_ns.h). */
 export const FIRST_NAMESPACE: Readonly<Record<NamespaceKind, number>> = Object.freeze({
   ipc: 4026531839,
   uts: 4026531838,
@@ -23,9 +23,9 @@ export const FIRST_NAMESPACE: Readonly<Record<NamespaceKind, number>> = Object.f
   net: 4026531992,
 });
 
-/** pid_max of a 64-bit machine with few processors. */
+/** pid_max on a 64-bit host with few CPUs. */
 const PID_MAX = 32768;
-/** Where numbering restarts after pid_max (RESERVED_PIDS). */
+/** PIDs wrap around to this value after pid_max (RESERVED_PIDS). */
 const PID_RESTART = 300;
 
 export class UtsNamespace {
@@ -37,9 +37,9 @@ export class UtsNamespace {
 }
 
 export class IpcNamespace {
-  /** What was set in /proc/sys for it: "kernel/msgmax" to its value. */
+  /** The namespace's /proc/sys values, keyed by path such as "kernel/msgmax". */
   readonly settings = new Map<string, string>();
-  /** What its members have at /dev/shm. */
+  /** The /dev/shm that the namespace's processes share. */
   sharedMemory: MemoryFileSystem | undefined;
   constructor(readonly id: number) {}
 }
@@ -51,15 +51,15 @@ export class UserNamespace {
 export class CgroupNamespace {
   constructor(
     readonly id: number,
-    /** What its members see as '/'. */
+    /** The cgroup that the namespace's processes see as '/'. */
     readonly root: Cgroup,
   ) {}
 }
 
-/** Numbers processes; a process has a number in its own namespace and in all above. */
+/** Allocates PIDs. A process has one PID in its own namespace and one in each ancestor. */
 export class PidNamespace {
   readonly level: number;
-  /** Number to process, zombies included. */
+  /** Processes by PID, including zombies. */
   readonly processes = new Map<number, Process>();
   private last = 0;
 
@@ -75,12 +75,12 @@ export class PidNamespace {
     return this.last;
   }
 
-  /** Process 1: adopts orphans; when it ends, all others are killed. */
+  /** PID 1. It adopts orphans, and when it exits all other processes are killed. */
   get init(): Process | undefined {
     return this.processes.get(1);
   }
 
-  /** The next free number (alloc_pid). */
+  /** Allocates the next free PID (alloc_pid). */
   allocate(isReserved: (number: number) => boolean): number {
     for (let tries = 0; tries <= PID_MAX; tries++) {
       this.last = this.last + 1 >= PID_MAX ? PID_RESTART : this.last + 1;
@@ -89,22 +89,22 @@ export class PidNamespace {
     assert(false, 'no free process number');
   }
 
-  /** Lets the numbering go on above `pid` (a machine that has booted has used some). */
+  /** Continues PID allocation above `pid` (a booted host has already used some). */
   skipTo(pid: number): void {
     if (pid > this.last) this.last = pid;
   }
 }
 
-/** A process number in each namespace that sees it (`struct pid`). */
+/** A process's PID in each namespace that can see it (`struct pid`). */
 export class PidNumbers {
   constructor(
     /** Innermost namespace. */
     readonly namespace: PidNamespace,
-    /** By level, the machine's first namespace first. */
+    /** PIDs by namespace level, starting with the node's root namespace. */
     readonly numbers: readonly number[],
   ) {}
 
-  /** Number of it in a namespace; 0 where it cannot be seen. */
+  /** The PID in a namespace; 0 if the process is not visible there. */
   in(namespace: PidNamespace): number {
     let at: PidNamespace | undefined = this.namespace;
     while (at && at.level > namespace.level) at = at.parent;

@@ -1,30 +1,33 @@
 /**
- * What the process side of the kernel needs of the network stack (net/). Each call is made in the
- * network namespace of the calling process. What takes time answers a `PendingCall`.
+ * The interface between the kernel's process side and the network stack (net/). Each call runs in the calling
+ * process's network namespace. Calls that take time return a `PendingCall`.
  */
 import type { OpenFile } from './open-file';
 import type { NetInfo } from './syscalls';
 import type { WaitQueue } from './wait-queue';
 
-/** A network namespace; the stack knows more of it than its inode number. */
+/** A handle to a network namespace. The stack holds the rest of its state. */
 export interface NetworkNamespace {
   /** Inode number as in /proc/PID/ns/net. */
   readonly id: number;
-  /** What was set in /proc/sys/net for it: "net/ipv4/ip_forward" to its value. */
+  /** The namespace's /proc/sys/net values, keyed by path such as "net/ipv4/ip_forward". */
   readonly settings: Map<string, string>;
 }
 
-/** Something under way that a process waits for. */
+/** An operation in progress that a process is waiting for. */
 export interface PendingCall<R> {
-  /** Woken when `result` has something to say. */
+  /** Woken when `result` is ready. */
   readonly waitQueue: WaitQueue;
-  /** Undefined while it is under way; throws `SysError` when it failed. */
+  /** Returns undefined while in progress. Throws `SysError` on failure. */
   result(): R | undefined;
-  /** The process was killed or interrupted: nobody will ask for the result. */
+  /** Called when the process is killed or interrupted and will never ask for the result. */
   cancel(): void;
 }
 
-/** Who makes a socket, for `ss -p` and the X-ray. Numbers of the machine's first pid namespace. */
+/**
+ * The process that created a socket, for `ss -p` and the X-ray. PIDs are those of the node's root PID
+ * namespace.
+ */
 export interface SocketOwner {
   readonly pid: number;
   readonly program: string;
@@ -34,15 +37,15 @@ export interface ConnectRequest {
   readonly address: string;
   readonly port: number;
   readonly protocol: 'tcp' | 'udp';
-  /** Undefined: as long as TCP tries. */
+  /** Undefined waits as long as TCP keeps retrying. */
   readonly timeoutUs: number | undefined;
 }
 
 export interface ResolveRequest {
   readonly name: string;
-  /** `host`: what a program is to connect to (getaddrinfo), with IPv6 first where it is spoken. */
+  /** `host` returns the addresses a program should connect to (getaddrinfo), IPv6 first if available. */
   readonly type: 'A' | 'AAAA' | 'PTR' | 'host';
-  /** Text of the caller's /etc/hosts and /etc/resolv.conf; '' where there is none. */
+  /** Contents of the caller's /etc/hosts and /etc/resolv.conf; '' if the file is missing. */
   readonly hostsFile: string;
   readonly resolvConf: string;
 }
@@ -57,7 +60,7 @@ export interface PingRequest {
 export interface NetworkCalls {
   /** An empty namespace: a loopback device that is down, no routes. */
   newNamespace(id: number): NetworkNamespace;
-  /** The result is a connected socket. ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH, ENETUNREACH. */
+  /** The result is a connected socket. Fails with ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH or ENETUNREACH. */
   connect(
     namespace: NetworkNamespace,
     request: ConnectRequest,
@@ -81,6 +84,6 @@ export interface NetworkCalls {
     request: PingRequest,
   ): PendingCall<{ readonly roundTripUs: number; readonly ttl: number; readonly from: string }>;
   netinfo(namespace: NetworkNamespace): NetInfo;
-  /** Takes a link up or down; false if there is none of that name. */
+  /** Brings a link up or down. Returns false if there is no link with that name. */
   setLink(namespace: NetworkNamespace, name: string, up: boolean | undefined): boolean;
 }

@@ -1,9 +1,9 @@
 /**
- * What a descriptor points at. Models `struct file` with its `file_operations`: regular files, pipe
- * ends, terminals, devices, sockets (net/) and Engine API exchanges all look alike from here.
+ * The open file behind a descriptor. Models `struct file` and its `file_operations`: regular files, pipe
+ * ends, terminals, devices, sockets (net/) and Engine API exchanges all share this interface.
  *
- * Calls never block: where the real ones would, they answer "not now" and the caller waits on
- * `waitQueue` and calls again. Errors are thrown as `SysError`.
+ * Calls never block. Where the real ones would, they return "not now", and the caller waits on `waitQueue`
+ * and retries. Errors are thrown as `SysError`.
  */
 import type { Process } from './process';
 import type { FileStat, SocketAddress } from './syscalls';
@@ -11,32 +11,41 @@ import type { Terminal } from './terminal/terminal';
 import type { WaitQueue } from './wait-queue';
 
 export interface OpenFile {
-  /** Woken whenever reading, writing or accepting may have become possible, also by hang-up. */
+  /** Woken whenever reading, writing or accepting may have become possible, including on hang-up. */
   readonly waitQueue: WaitQueue;
-  /** Up to `max` bytes; empty at the end; undefined when there is nothing yet. */
+  /** Reads up to `max` bytes. Returns an empty array at EOF, or undefined if no data is available yet. */
   read(max: number, caller: Process): Uint8Array | undefined;
-  /** Bytes that are there up to the byte `last`, it included, at most `max`. Absent: read one at a time. */
+  /**
+   * Number of available bytes up to and including the byte `last`, at most `max`. If absent, read one byte at
+   * a time.
+   */
   lengthTo?(last: number, max: number): number;
-  /** How many bytes were taken; 0 (of more than 0) when there is no room yet. */
+  /** Returns the number of bytes written; 0 for non-empty data means the buffer is full. */
   write(data: Uint8Array, caller: Process): number;
-  /** What would not block now. The end of input and a hang-up count as readable. */
+  /** The operations that would not block now. EOF and hang-up count as readable. */
   readiness(): Readiness;
   stat(): FileStat;
   /** Target of its link in /proc/PID/fd: a path, "pipe:[123]", "socket:[124]". */
   describe(): string;
-  /** The last descriptor was closed. Called once. */
+  /** Called once, when the last descriptor is closed. */
   close(): void;
-  /** The new offset. Absent: ESPIPE. */
+  /** Returns the new offset. If absent, seeking fails with ESPIPE. */
   seek?(offset: number, whence: 'set' | 'cur' | 'end'): number;
-  /** Absent: EINVAL. */
+  /** If absent, truncating fails with EINVAL. */
   truncate?(size: number): void;
-  /** Opens the same thing anew through /proc/PID/fd; absent: the new descriptor is a dup. */
+  /** Reopens the file through /proc/PID/fd. If absent, the new descriptor is a dup. */
   reopen?(): OpenFile;
-  /** Listening sockets: the next connection, undefined when there is none yet. Absent: EINVAL. */
+  /**
+   * For listening sockets: the next connection, or undefined if none is waiting. If absent, fails with
+   * EINVAL.
+   */
   accept?(): AcceptedFile | undefined;
-  /** Connected sockets and API exchanges: closes the sending side. Absent: ENOTSOCK's stand-in. */
+  /**
+   * For connected sockets and API exchanges: closes the sending side. If absent, fails with a substitute for
+   * ENOTSOCK.
+   */
   shutdown?(): void;
-  /** Set where this is a terminal. */
+  /** Set if this file is a terminal. */
   readonly terminal?: Terminal;
 }
 

@@ -1,6 +1,4 @@
-/**
- * Calls that leave Linux: the Engine API, `chaos`, `edit`, the service manager, checkpoints.
- */
+/** System calls that reach outside Linux: the Engine API, `chaos`, `edit`, the service manager, checkpoints. */
 import type { ApiRequest } from '../../api';
 import { ApiFile } from './api-file';
 import { Description } from './descriptors';
@@ -29,7 +27,7 @@ export function api(kernel: Kernel, process: Process, call: Call<'api'>): unknow
   return opened(process, file);
 }
 
-/** The head of an exchange that was opened without waiting for it. */
+/** Returns the response head of an exchange that was opened without waiting for it. */
 export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>): unknown {
   const { file } = process.descriptors.get(call.fd);
   if (!(file instanceof ApiFile)) throw new SysError('EINVAL');
@@ -40,11 +38,11 @@ export function apihead(_kernel: Kernel, process: Process, call: Call<'apihead'>
   return { fd: call.fd, status, headers, hijacked } satisfies ApiOpened;
 }
 
-/** Exchanges that one call has under way together. */
+/** Concurrent exchanges started by one call. */
 class Exchanges {
   constructor(readonly files: readonly ApiFile[]) {}
 
-  /** The process that waited for them was killed. */
+  /** Called when the process waiting for the exchanges is killed. */
   cancel(): void {
     for (const file of this.files) file.cancel();
   }
@@ -72,7 +70,9 @@ function opened(process: Process, file: ApiFile | HttpFile): ApiOpened {
   return { fd, status, headers, hijacked };
 }
 
-/** The same over a connection of the process; the exchange takes the connection's descriptor. */
+/**
+ * Runs an API call over a connection the process opened. The exchange takes over the connection's descriptor.
+ */
 function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
   const held = process.progress.pending as HttpFile | undefined;
   const file = held ?? new HttpFile(process.descriptors.take(over).file, call.request, call.stream);
@@ -84,7 +84,7 @@ function apiOver(process: Process, call: Call<'api'>, over: number): unknown {
 
 const SOCKET = '/var/run/docker.sock';
 
-/** A container reaches the daemon only where the machine's socket was mounted into it. */
+/** A container can reach the daemon only if the node's socket is mounted into it. */
 function seesSocket(kernel: Kernel, process: Process): boolean {
   if (process.namespaces.mnt === kernel.namespaces.mnt) return true;
   const place = attempt(() => find(walkerOf(process), SOCKET));
@@ -114,7 +114,7 @@ export function compute(kernel: Kernel, process: Process, call: Call<'compute'>)
   return answerTo(kernel, process, (token) => kernel.outside.compute(call.job, token));
 }
 
-/** The terminals of containers have no tag: their files are not the machine's. */
+/** Container terminals have no tag, because their files are not the node's. */
 export function edit(kernel: Kernel, process: Process, call: Call<'edit'>): boolean {
   const tag = process.descriptors.get(1).file.terminal?.tag ?? '';
   if (tag === '' || !kernel.outside.edit) return false;
@@ -126,7 +126,7 @@ export function service(kernel: Kernel, process: Process, call: Call<'service'>)
   return answerTo(kernel, process, (token) => kernel.outside.service(call.request, token));
 }
 
-/** Asks at the first try, then waits for the answer. */
+/** Sends the request on the first attempt, then waits for the reply. */
 function answerTo(kernel: Kernel, process: Process, ask: (token: number) => void): unknown {
   if (process.progress.pending === undefined) {
     const { token } = kernel.ask();

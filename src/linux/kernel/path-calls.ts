@@ -36,7 +36,7 @@ export function readdir(_kernel: Kernel, process: Process, call: Call<'readdir'>
   return place.inode.fs.entries(place.inode);
 }
 
-/** Directory and name for something new; EEXIST if it is there. */
+/** Resolves the directory and name for a new entry. Throws EEXIST if it already exists. */
 function newName(process: Process, path: string): Walked {
   const walked = walk(walkerOf(process), path, false);
   if (walked.place) throw new SysError('EEXIST');
@@ -76,7 +76,7 @@ export function symlink(_kernel: Kernel, process: Process, call: Call<'symlink'>
   make(process, call.path, 'symlink', 0o777, { target: call.target });
 }
 
-/** A name that is there and may be taken away. */
+/** Resolves an existing entry that the process may remove. */
 function oldName(process: Process, path: string): Walked & { readonly place: VfsPath } {
   const walked = walk(walkerOf(process), path, false);
   const { place, parent } = walked;
@@ -87,7 +87,7 @@ function oldName(process: Process, path: string): Walked & { readonly place: Vfs
   return { ...walked, place };
 }
 
-/** In a directory like /tmp only the owner may take a file's name away. */
+/** In a sticky directory such as /tmp, only a file's owner may unlink it. */
 function requireNotSticky(process: Process, parent: VfsPath, place: VfsPath): void {
   const { uid } = process.credentials;
   if (capable(process.credentials, 'FOWNER')) return;
@@ -96,7 +96,7 @@ function requireNotSticky(process: Process, parent: VfsPath, place: VfsPath): vo
   if (place.inode.fs.stat(place.inode).uid !== uid) throw new SysError('EPERM');
 }
 
-/** EBUSY for what something is mounted on. */
+/** Throws EBUSY for a mount point. */
 function requireNoMount(process: Process, parent: VfsPath, place: VfsPath): void {
   if (place.mount !== parent.mount) throw new SysError('EBUSY');
   if (sameVfsPath(place, process.root)) throw new SysError('EBUSY');
@@ -124,7 +124,7 @@ export function unlink(kernel: Kernel, process: Process, call: Call<'unlink'>): 
 }
 
 export function rename(_kernel: Kernel, process: Process, call: Call<'rename'>): void {
-  // Both parents are walked to before either name is looked up.
+  // Both parent directories are resolved before either name is looked up.
   walk(walkerOf(process), call.from, false);
   const to = walk(walkerOf(process), call.to, false);
   const from = oldName(process, call.from);
@@ -154,7 +154,7 @@ export function readlink(_kernel: Kernel, process: Process, call: Call<'readlink
   return inode.fs.readlink(inode);
 }
 
-/** Only the owner and root change attributes. */
+/** Only the owner and root may change attributes. */
 function ownedVfsPath(process: Process, path: string, follow: boolean): VfsPath {
   const place = find(walkerOf(process), path, follow);
   const { uid } = process.credentials;
@@ -188,7 +188,7 @@ export function chown(_kernel: Kernel, process: Process, call: Call<'chown'>): v
   });
 }
 
-/** ATTR_KILL_SUID and ATTR_KILL_SGID: a new owner, even by root, ends set-id. */
+/** ATTR_KILL_SUID and ATTR_KILL_SGID: changing the owner clears the set-ID bits, even when root does it. */
 function withoutSetId(mode: number): number {
   return (mode & 0o010) === 0 ? mode & ~0o4000 : mode & ~0o6000;
 }
@@ -240,7 +240,7 @@ export function umask(_kernel: Kernel, process: Process, call: Call<'umask'>): n
   return before;
 }
 
-/** mount(2) for what a person would try: bind, remount, tmpfs, proc. */
+/** mount(2), for the cases a user is likely to try: bind, remount, tmpfs, proc. */
 export function mount(kernel: Kernel, process: Process, call: Call<'mount'>): void {
   requireCapability(process.credentials, 'SYS_ADMIN');
   const options = call.options.split(',');

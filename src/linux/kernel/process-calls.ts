@@ -1,7 +1,4 @@
-/**
- * System calls on processes: numbers, groups, waiting, signals (`kernel/sys.c`, `exit.c`,
- * `signal.c`).
- */
+/** System calls on processes: PIDs, groups, waiting, signals (`kernel/sys.c`, `exit.c`, `signal.c`). */
 import { requireCapability } from './capabilities';
 import { type ResourceLimit, limitOf } from './confinement';
 import type { Kernel } from './kernel';
@@ -16,7 +13,7 @@ export function getpid(_kernel: Kernel, process: Process): number {
   return process.pid.in(process.pid.namespace);
 }
 
-/** Pages that a program asked for and wrote to (`mm/mmap.c`, `mm/oom_kill.c`). */
+/** Accounts for pages that a program has allocated and written to (`mm/mmap.c`, `mm/oom_kill.c`). */
 export function memory(kernel: Kernel, process: Process, call: Call<'memory'>): void {
   process.heldBytes = Math.max(0, call.bytes);
   process.hostBytes = call.hostBytes;
@@ -37,7 +34,7 @@ export function getuid(_kernel: Kernel, process: Process): Identity {
   return { uid, gid, groups, ...(realUid === undefined ? {} : { realUid }) };
 }
 
-/** setgroups, setgid and setuid in one, as who gives up root does. */
+/** setgroups, setgid and setuid in one call, as used to drop root privileges. */
 export function setuid(_kernel: Kernel, process: Process, call: Call<'setuid'>): void {
   const { uid, gid, groups } = call.identity;
   const { realUid: _left, ...credentials } = process.credentials;
@@ -48,7 +45,7 @@ export function setuid(_kernel: Kernel, process: Process, call: Call<'setuid'>):
   process.credentials = Object.freeze({ ...credentials, uid, gid, groups });
 }
 
-/** `fs.nr_open`: more open files are given to nobody. */
+/** `fs.nr_open`: the ceiling on any process's open file limit. */
 const FILES_MAX = 1_048_576;
 
 export function prlimit(_kernel: Kernel, process: Process, call: Call<'prlimit'>): ResourceLimit {
@@ -131,7 +128,7 @@ export function waitpid(kernel: Kernel, process: Process, call: Call<'waitpid'>)
   return call.nohang ? undefined : BLOCKED;
 }
 
-/** -1 any, 0 the caller's group, below that a group, else one process. */
+/** Matches waitpid's pid: -1 is any child, 0 the caller's group, below -1 that group, otherwise one process. */
 function isAwaited(process: Process, child: Process, pid: number): boolean {
   const namespace = process.pid.namespace;
   if (pid === -1) return true;
@@ -166,7 +163,7 @@ export function exit(kernel: Kernel, process: Process, call: Call<'exit'>): void
   kernel.lifecycle.exit(process, { exitCode: call.code & 255 });
 }
 
-/** Longest host name (HOST_NAME_MAX). */
+/** Maximum hostname length (HOST_NAME_MAX). */
 const HOSTNAME_MAX = 64;
 
 export function sethostname(_kernel: Kernel, process: Process, call: Call<'sethostname'>): void {

@@ -1,4 +1,4 @@
-/** What listings show of a process. */
+/** Process details for listings. */
 import type { ProcessInfo } from './kernel-options';
 import type { Process } from './process';
 

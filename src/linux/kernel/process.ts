@@ -1,6 +1,6 @@
 /**
- * A process: `task_struct`, with what hangs on it. Data and small questions only; what happens to
- * processes is in scheduler.ts (running), lifecycle.ts (birth and death), signalling.ts.
+ * A process: `task_struct` and its related structures. Only data and simple queries are here. The behavior is
+ * in scheduler.ts (running), lifecycle.ts (creation and exit) and signalling.ts.
  */
 import { faultMessage, type TimerHandle } from '../../lib/base';
 import type { Capability } from './capabilities';
@@ -16,7 +16,7 @@ import type { Terminal } from './terminal/terminal';
 import type { Tracing } from './tracing';
 import type { Waiter, WaitQueue } from './wait-queue';
 
-/** Thrown where whoever was told of a process failed, and not the process: its machine is broken. */
+/** Thrown when a process's listener fails, rather than the process itself. The node is then broken. */
 export class ListenerFault extends Error {
   override readonly name = 'ListenerFault';
   constructor(thrown: unknown) {
@@ -25,21 +25,21 @@ export class ListenerFault extends Error {
   }
 }
 
-/** Told of the end of a process that was started from outside (startProcess). */
+/** Notified when a process started from outside (startProcess) exits. */
 export interface ProcessListener {
-  /** `pid` is the number in the machine's first namespace. */
+  /** `pid` is the PID in the node's root namespace. */
   onExit(pid: number, status: ExitStatus): void;
 }
 
-/** How it ended. Exactly one is set. */
+/** How a process ended. Exactly one of exit code and signal is set. */
 export interface ExitStatus {
   readonly exitCode?: number;
   readonly termSignal?: Signal;
-  /** Beside the signal: a fault of our own code ended it, nothing that it did. */
+  /** Set along with the signal when a simulator bug, not the program's behavior, ended the process. */
   readonly isFault?: boolean;
 }
 
-/** Members get terminal signals together. */
+/** A process group. Its members receive terminal signals together. */
 export class ProcessGroup {
   readonly members = new Set<Process>();
   constructor(
@@ -56,31 +56,30 @@ export class Session {
 }
 
 /**
- * starting: waits for its first turn; charged: its call costs time before it is done; blocked:
- * waits in queues or for a time; woken: will try its call again at once; zombie: ended, not yet
- * waited for.
+ * starting: waiting for its first turn; charged: spending its system call's CPU time before the call runs;
+ * blocked: waiting on queues or a timer; woken: about to retry its call; zombie: exited but not yet reaped.
  */
 export type Phase = 'starting' | 'charged' | 'blocked' | 'woken' | 'zombie' | 'dead';
 
-/** What a call that blocks keeps between its tries. */
+/** State that a blocking call keeps between retries. */
 export interface Progress {
   deadline?: number;
-  /** Bytes of a write that are done. */
+  /** Bytes written so far. */
   written?: number;
-  /** Something of the call's own: a lookup under way, a connection being made, a token. */
+  /** Call-specific state: a pending lookup, a connection attempt, a token. */
   pending?: unknown;
-  /** What it has asked of a remote filesystem; no caught signal ends that waiting. */
+  /** The call's requests to a remote filesystem. Caught signals do not interrupt this wait. */
   asked?: Map<string, unknown>;
 }
 
 export interface Credentials {
   readonly uid: number;
   readonly gid: number;
-  /** Who started a set-uid program; `uid` is then whose power it has. */
+  /** The real UID, set while running a set-uid program; `uid` is then the effective UID. */
   readonly realUid?: number;
-  /** Supplementary groups, in rising order. */
+  /** Supplementary groups, in ascending order. */
   readonly groups?: readonly number[];
-  /** The bounding set; all if not given. */
+  /** The bounding set. Defaults to all capabilities. */
   readonly capabilities?: readonly Capability[];
 }
 
@@ -90,31 +89,31 @@ export class Process implements Waiter {
   readonly children = new Set<Process>();
   group!: ProcessGroup;
   listener: ProcessListener | undefined;
-  /** Name of the program in the table. */
+  /** The program's name in the program table. */
   program = '';
-  /** As `ps` shows it in brackets or /proc/PID/comm: at most 15 characters. */
+  /** The name in /proc/PID/comm, which `ps` shows in brackets. At most 15 characters. */
   comm = '';
   argv: readonly string[] = [];
   env: Readonly<Record<string, string>> = {};
-  /** Path of what was executed. */
+  /** Path of the executable. */
   exe = '';
   continuation!: Continuation;
-  /** How many above it, and itself, were forked without executing anything. */
+  /** Depth of nested forks without exec, counting this process and its ancestors. */
   copies = 0;
-  /** The call it is in. */
+  /** The system call in progress. */
   request: Syscall | undefined;
   progress: Progress = {};
-  /** Queues it waits in. */
+  /** The wait queues the process is on. */
   private readonly queues: WaitQueue[] = [];
-  /** Its next turn, or the deadline of what it waits for. */
+  /** Timer for its next turn, or for the deadline of its blocked call. */
   timer: TimerHandle | undefined;
   /** When its SIGALRM is due. */
   alarm: { readonly at: number; readonly timer: TimerHandle } | undefined;
-  /** Whom it woke by writing, and who may still wait for it to pause. */
+  /** Readers it woke by writing, which may still be waiting for it to pause. */
   readers: Process[] = [];
-  /** Calls that may be done without time passing, because a person just typed. */
+  /** Number of calls it may make without virtual time passing, because the user just typed. */
   graceCalls = 0;
-  /** Its last turn, and how many it had at that instant. */
+  /** Time of its last turn, and the number of turns it had at that instant. */
   turnAt = -1;
   turnsAtInstant = 0;
 
@@ -125,46 +124,46 @@ export class Process implements Waiter {
   root!: VfsPath;
   descriptors!: DescriptorTable;
   namespaces!: Namespaces;
-  /** Where its children are numbered, after unshare or setns of the pid namespace. */
+  /** The PID namespace for its children, after an unshare or setns of the PID namespace. */
   childPidNamespace: PidNamespace | undefined;
   cgroup!: Cgroup;
-  /** Out-of-memory killing hit it (docker says OOMKilled). */
+  /** True if the OOM killer killed it (Docker's OOMKilled). */
   oomKilled = false;
 
   readonly actions = new Map<Signal, 'ignore' | 'catch'>();
-  /** Ignored since its start, so that its children ignore them too. */
+  /** Signals it was started ignoring, which its children ignore too. */
   readonly inheritedIgnores = new Set<Signal>();
-  /** Caught and not yet taken. */
+  /** Caught signals that the program has not yet consumed. */
   caught: Signal[] = [];
   /** A caught signal that has not yet interrupted anything. */
   interrupt: Signal | undefined;
-  /** Arrived while it was stopped. */
+  /** Signals that arrived while it was stopped. */
   heldSignals: Signal[] = [];
-  /** By job control. */
+  /** Stopped by job control. */
   stopped = false;
   stopSignal: Signal | undefined;
   /** Its turn came while it was stopped or frozen. */
   turnHeld = false;
-  /** For waitpid: stopped or continued and not yet told. */
+  /** A stop or continue that waitpid has not yet reported. */
   report: WaitStatus | undefined;
   exitStatus: ExitStatus | undefined;
-  /** Of those whom it has seized. */
+  /** Its ptrace state as a tracer: the processes it has seized. */
   tracing: Tracing | undefined;
   tracedBy: Tracing | undefined;
-  /** Its tracer has not yet let it go on. */
+  /** True until its tracer resumes it. */
   isTraceStopped = false;
 
-  /** Its nodes in the procfs mounts that were looked into. */
+  /** Its nodes in the procfs mounts that have been accessed. */
   readonly procNodes = new Map<string, unknown>();
 
-  /** Virtual time of its start. */
+  /** Start time, in virtual time. */
   readonly startedAt: number;
   cpuUs = 0;
-  /** Of its program as such. */
+  /** Base memory of the program itself. */
   programBytes = 0;
-  /** What it asked for on top of that. */
+  /** Memory allocated on top of the base. */
   heldBytes = 0;
-  /** An estimate of what its data takes in the simulator's own memory. */
+  /** Estimated size of its data in the simulator's own memory. */
   hostBytes = 0;
 
   constructor(
@@ -174,7 +173,7 @@ export class Process implements Waiter {
     this.startedAt = kernel.runtime.now;
   }
 
-  /** Number in the machine's first pid namespace. */
+  /** PID in the node's root PID namespace. */
   get globalPid(): number {
     return this.pid.numbers[0]!;
   }
@@ -195,7 +194,7 @@ export class Process implements Waiter {
     return this.phase !== 'zombie' && this.phase !== 'dead';
   }
 
-  /** Process 1 of its pid namespace. */
+  /** True for PID 1 of its PID namespace. */
   get isInit(): boolean {
     return this.pid.numbers[this.pid.namespace.level] === 1;
   }

@@ -55,7 +55,7 @@ function* pipeline(): Sys<number> {
   return 0;
 }
 
-/** As `f() { $(f); }; f` does: a copy of itself in each copy. */
+/** Forks recursively, like `f() { $(f); }; f`. */
 function* nest(): Sys<number> {
   const made = yield* sys.attempt(
     sys.spawn({ program: 'nest', argv: ['nest'], env: {}, fds: [[1, 1]] }),
@@ -153,7 +153,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
 };
 
 describe('processes', () => {
-  it('run in virtual time and tell their exit code', () => {
+  it('run in virtual time and report their exit code', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('sleeper');
     bench.run();
@@ -164,15 +164,15 @@ describe('processes', () => {
     expect(bench.kernel.processCount).toBe(1);
   });
 
-  it('are joined by pipes', () => {
+  it('are connected by pipes', () => {
     expect(new Bench(PROGRAMS).output('pipeline')).toBe('hello\n0 0\n');
   });
 
-  it('die of SIGPIPE when nobody reads', () => {
+  it('die of SIGPIPE when there is no reader', () => {
     expect(new Bench(PROGRAMS).output('yesOne')).toBe('y\nPIPE\n');
   });
 
-  it('advance time in an endless loop and can be killed', () => {
+  it('advance time in an infinite loop and can be killed', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('endless');
     bench.run(50_000);
@@ -193,7 +193,7 @@ describe('processes', () => {
     expect(bench.exitOf(pid)).toEqual({ exitCode: 7 });
   });
 
-  it('end with the text of an error that they do not catch', () => {
+  it('exit with the message of an uncaught error', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('careless');
     bench.run();
@@ -201,7 +201,7 @@ describe('processes', () => {
     expect(bench.exitOf(pid)).toEqual({ exitCode: 1 });
   });
 
-  it('are adopted and reaped by process 1', () => {
+  it('are adopted and reaped by PID 1', () => {
     const bench = new Bench(PROGRAMS);
     bench.start('orphaner');
     bench.run(100_000);
@@ -212,13 +212,13 @@ describe('processes', () => {
     expect(bench.kernel.processCount).toBe(1);
   });
 
-  it('have numbers and host names of their own namespaces', () => {
+  it('have the PIDs and hostnames of their own namespaces', () => {
     const bench = new Bench(PROGRAMS);
     expect(bench.output('unsharer')).toBe('1 0\nother\n');
     expect(bench.kernel.namespaces.uts.hostname).toBe('node1');
   });
 
-  it('say that a program is not simulated', () => {
+  it('report that a program is not simulated', () => {
     const bench = new Bench(PROGRAMS);
     bench.put('/bin/gcc', '#!drydock gcc\n', 0o755);
     const pid = bench.start('gcc');
@@ -227,7 +227,7 @@ describe('processes', () => {
     expect(bench.exitOf(pid)).toEqual({ exitCode: 125 });
   });
 
-  it('run scripts through their interpreter, and refuse what is none', () => {
+  it('run scripts through their interpreter and reject non-scripts', () => {
     const bench = new Bench(PROGRAMS);
     bench.put('/bin/script', '#!/bin/echo -x\n', 0o755);
     bench.put('/bin/noexec', 'hello', 0o755);
@@ -238,14 +238,14 @@ describe('processes', () => {
     expect(() => bench.start('missing')).toThrow('ENOENT');
   });
 
-  it('copy themselves within copies up to a depth', () => {
+  it('fork recursively up to a depth limit', () => {
     const bench = new Bench(PROGRAMS);
     const before = bench.kernel.forks;
     expect(bench.output('nest')).toBe('EAGAIN\n');
     expect(bench.kernel.forks - before).toBe(1 + 256);
   });
 
-  it('show in /proc', () => {
+  it('appear in /proc', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('sleeper', ['5']);
     bench.run(10_000);

@@ -1,12 +1,10 @@
 /**
- * Runs processes in virtual time. A call costs processor time first and is done when that is over;
- * where it must wait it leaves queues and timer behind and is tried again when woken. With more
- * processes at work than processors, each gets an equal share, so that nobody waits for another's long
- * call to end.
+ * Runs processes in virtual time. A system call is first charged its CPU time and executes when that has
+ * elapsed. A call that must block registers on wait queues or a timer and is retried when woken. With more
+ * runnable processes than CPUs, each gets an equal share, so none waits for another's long call to finish.
  *
- * Differs from Linux's scheduler in that the share is fixed when a call begins, and that a person's key
- * strokes get their answer without time passing (see `beginTyping`), so that a paused machine can
- * be typed into.
+ * Differences from the Linux scheduler: the share is fixed when a call starts, and keystrokes are handled
+ * without time passing (see `beginTyping`), so you can type into a paused node.
  */
 import { SECOND_US, OverLimit, assert, noteFault, type Wakeable } from '../../lib/base';
 import type { ResourceLimit } from './confinement';
@@ -22,17 +20,20 @@ import { slowReader } from './slow-reader';
 import { SysError, type Syscall } from './syscalls';
 import { BLOCKED } from './waiting';
 
-/** Calls that are done without time passing after one key stroke, over all processes. */
+/** Budget of calls that run without time passing after one keystroke, shared by all processes. */
 const TYPED_CALLS = 2000;
-/** A process that has more turns without time passing hangs: it is woken for nothing, again and again. */
+/** A process that gets more turns than this at one instant is livelocked by spurious wakeups. */
 const TURNS_AT_ONE_INSTANT = 50_000;
 /**
- * Who is woken by a write runs when the writer waits or ends, or after so long: else each of many small
- * pieces would be read by itself. Waking takes a real processor about that long.
+ * A reader woken by a write runs when the writer blocks or exits, or after this delay. Otherwise many small
+ * writes would each be read separately. A wakeup takes about this long on a real CPU.
  */
 const WAKING_US = 100;
 const WRITES: ReadonlySet<string> = new Set(['write', 'copy']);
-/** Calls that wait for time or for the world, or that start something: they end that. */
+/**
+ * Calls that wait for time or the outside world, or that start something. They end a keystroke's zero-time
+ * handling.
+ */
 const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
   'spawn',
   'exec',
@@ -53,17 +54,17 @@ const NOT_TYPED: ReadonlySet<Syscall['call']> = new Set<Syscall['call']>([
 export class Scheduler implements Wakeable {
   /** A process may outlive the request that started it. */
   readonly answersForItself = true;
-  /** Those whose call, or start, is taking processor time. */
+  /** Processes currently using CPU time for a call or for startup. */
   private readonly running = new Set<Process>();
-  /** Woken by a key stroke that is being worked on. */
+  /** Processes woken by the keystroke being handled. */
   private typed: Process[] = [];
   private isTyping = false;
   private typedCallsLeft = 0;
-  /** The process whose call is being done. */
+  /** The process whose call is executing. */
   current: Process | undefined;
-  /** The same, while it writes. */
+  /** The current process, while its call is a write. */
   private writer: Process | undefined;
-  /** Processor time of all since boot. */
+  /** Total CPU time of all processes since boot. */
   busyUs = 0;
   callsDone = 0;
   readonly load = new LoadAverage();
@@ -84,7 +85,7 @@ export class Scheduler implements Wakeable {
     else this.turn(process);
   }
 
-  /** Gives a new process its first turn after `delayUs` of processor time. */
+  /** Gives a new process its first turn after `delayUs` of CPU time. */
   begin(process: Process, costUs: number): void {
     process.phase = 'starting';
     process.timer = this.kernel.runtime.setTimer(
@@ -95,7 +96,7 @@ export class Scheduler implements Wakeable {
     );
   }
 
-  /** RLIMIT_CPU: a signal with each second beyond the soft limit, the end at the hard one. */
+  /** RLIMIT_CPU: signals the process for each second past the soft limit and kills it at the hard limit. */
   private checkCpuTime(process: Process, [soft, hard]: ResourceLimit, us: number): void {
     const { cpuUs } = process;
     const second = Math.floor((cpuUs + us) / SECOND_US);
@@ -103,7 +104,7 @@ export class Scheduler implements Wakeable {
     this.kernel.signalling.send(process, second >= hard ? 'KILL' : 'XCPU');
   }
 
-  /** Takes processor time; answers when it is over. */
+  /** Charges CPU time and returns the time at which it will have elapsed. */
   private charge(process: Process, costUs: number): number {
     const { now } = this.kernel.runtime;
     this.running.add(process);
@@ -132,7 +133,7 @@ export class Scheduler implements Wakeable {
     process.timer = this.kernel.runtime.setTimer(writer ? WAKING_US : 0, this, 'turn', process);
   }
 
-  /** It writes no more for now: whom it woke need not wait. */
+  /** Runs the readers that a writer woke, now that it has stopped writing. */
   private letReadersRun(writer: Process): void {
     const { readers } = writer;
     if (readers.length === 0) return;
@@ -144,13 +145,13 @@ export class Scheduler implements Wakeable {
     }
   }
 
-  /** A deadline for the call that the process is blocked in. */
+  /** Sets a deadline for the call the process is blocked in. */
   setDeadline(process: Process, at: number): void {
     const { runtime } = this.kernel;
     process.timer = runtime.setTimer(at - runtime.now, this, 'deadline', process);
   }
 
-  /** It may run again after being stopped or frozen. */
+  /** Lets a process run again after being stopped or frozen. */
   release(process: Process): void {
     if (process.isHeld || !process.isAlive) return;
     if (process.turnHeld) {
@@ -161,7 +162,7 @@ export class Scheduler implements Wakeable {
     }
   }
 
-  /** It will never run again. */
+  /** Removes a process that will never run again. */
   retire(process: Process): void {
     this.running.delete(process);
     process.leaveQueues();
@@ -172,8 +173,8 @@ export class Scheduler implements Wakeable {
   }
 
   /**
-   * From here on, who is woken belongs to a key stroke, and `endTyping` runs them. False, and
-   * nothing to end, within the turn of a process: then all goes its ordinary way.
+   * Starts handling a keystroke: processes woken from now on are collected, and `endTyping` runs them. During
+   * a process's turn it returns false instead; scheduling then proceeds normally and there is nothing to end.
    */
   beginTyping(): boolean {
     if (this.isTyping || this.current) return false;
@@ -195,7 +196,7 @@ export class Scheduler implements Wakeable {
     process.graceCalls = 0;
   }
 
-  /** Its processor time is over, or it was woken: does the call and all that follows at once. */
+  /** Runs a process whose CPU time has elapsed or that was woken: its call, and any that follow immediately. */
   private turn(process: Process): void {
     this.running.delete(process);
     if (!process.isAlive) return;
@@ -222,7 +223,7 @@ export class Scheduler implements Wakeable {
     assert(++process.turnsAtInstant < TURNS_AT_ONE_INSTANT, 'it lets no time pass');
   }
 
-  /** One call of it; true if it may make the next one at once. */
+  /** Executes one call. Returns true if the process may make the next one immediately. */
   private callOnce(process: Process): boolean {
     const { request } = process;
     if (!request) {
@@ -231,7 +232,7 @@ export class Scheduler implements Wakeable {
       this.callsDone++;
       let value: unknown;
       let error: SysError | undefined;
-      this.kernel.disk.takeWork(); // Of the daemon, which pays in its own way.
+      this.kernel.disk.takeWork(); // Discard the daemon's disk work, which it accounts for separately.
       try {
         this.writer = WRITES.has(request.call) ? process : undefined;
         value = dispatch(this.kernel, process, request);
@@ -242,7 +243,7 @@ export class Scheduler implements Wakeable {
       } finally {
         this.writer = undefined;
       }
-      // It may have killed or replaced itself.
+      // The process may have killed or replaced itself.
       if (!process.isAlive || process.request !== request) {
         if (request.call === 'exec') process.tracedBy?.done(process, request, 0);
         return false;
@@ -261,7 +262,7 @@ export class Scheduler implements Wakeable {
     return process.isAlive && process.phase === 'charged' && process.timer === undefined;
   }
 
-  /** Leaves it waiting; true if a caught signal interrupts it at once. */
+  /** Blocks the process. Returns true if a caught signal interrupts it immediately. */
   private block(process: Process): boolean {
     if (process.interrupt && !process.progress.asked) {
       process.leaveQueues();
@@ -274,7 +275,7 @@ export class Scheduler implements Wakeable {
     return false;
   }
 
-  /** A caught signal arrived: a call that is waiting ends with EINTR. */
+  /** Fails a blocked call with EINTR when a caught signal arrives. */
   interrupt(process: Process): void {
     if (process.phase === 'blocked') this.wakeProcess(process);
   }
@@ -313,8 +314,9 @@ export class Scheduler implements Wakeable {
   }
 
   /**
-   * Our own code failed in a program or in a call of it: it ends as a crashed process does, and the machine
-   * goes on. Without process 1 it could not, nor after the end of a process that its listener made nothing of.
+   * Handles a simulator bug in a program or one of its calls: the process dies as if it had crashed, and the
+   * node keeps running. The error is rethrown if the node cannot continue: the process is PID 1, or its exit
+   * listener failed.
    */
   private endByFault(process: Process, thrown: unknown): void {
     const isFirst = process === this.kernel.namespaces.pid.init;
@@ -326,7 +328,10 @@ export class Scheduler implements Wakeable {
     this.kernel.lifecycle.exit(process, { termSignal: 'ABRT', isFault: true });
   }
 
-  /** A program did not catch an error of a call: the real one would have printed it and left. */
+  /**
+   * Handles a system call error that the program did not catch. The real program would have printed it and
+   * exited.
+   */
   private endByError(process: Process, thrown: unknown): void {
     if (thrown instanceof OverLimit) return this.kernel.refuseAllocation(process, thrown);
     if (!(thrown instanceof SysError)) throw thrown;

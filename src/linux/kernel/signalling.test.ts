@@ -24,14 +24,14 @@ function* say(start: ProcessStart): Sys<number> {
   return 0;
 }
 
-/** Sends itself a signal and tells that it is still there. */
+/** Sends itself a signal, then reports that it is still alive. */
 function* raiser(start: ProcessStart): Sys<number> {
   yield* sys.kill(yield* sys.getpid(), (start.argv[1] ?? 'HUP') as 'HUP');
   yield* sys.write(1, 'still here\n');
   return 0;
 }
 
-/** nohup: what it was told to ignore stays ignored in the grandchild. */
+/** Like nohup: ignored signals stay ignored in the grandchild. */
 function* nohup(): Sys<number> {
   yield* sys.sigaction('INT', 'ignore');
   yield* sys.spawn(child('middle', { ignore: ['HUP'] }));
@@ -46,7 +46,7 @@ function* middle(): Sys<number> {
   return 0;
 }
 
-/** The first process of a pipeline may be over before the second joins its group. */
+/** The first process of a pipeline may exit before the second joins its group. */
 function* late(): Sys<number> {
   const first = yield* sys.spawn(child('say', { pgid: 0 }));
   yield* sys.sleep(20_000);
@@ -72,7 +72,7 @@ function* automatic(): Sys<number> {
   return 0;
 }
 
-/** Leaves a stopped job behind: HUP and CONT end it. */
+/** Leaves a stopped job behind, which HUP and CONT then terminate. */
 function* leaver(): Sys<number> {
   const pid = yield* sys.spawn(child('nap', { pgid: 0 }));
   yield* sys.kill(pid, 'STOP');
@@ -104,7 +104,7 @@ function* group(): Sys<number> {
   return 0;
 }
 
-/** A namespace within a namespace, and a join from outside. */
+/** Creates nested namespaces and joins one from outside. */
 function* nested(): Sys<number> {
   if ((yield* sys.getpid()) === 1) {
     yield* sys.write(1, `inside ${yield* sys.getppid()}\n`);
@@ -140,19 +140,19 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
 };
 
 describe('signals', () => {
-  it('that a process was started ignoring stay ignored, those that it set are not passed on', () => {
+  it('ignored at startup stay ignored in children, but dispositions a process sets are not inherited', () => {
     expect(new Bench(PROGRAMS).output('nohup')).toBe('still here\nINT\n');
   });
 
-  it('reach whole groups', () => {
+  it('reach whole process groups', () => {
     expect(new Bench(PROGRAMS).output('group')).toBe('TERM TERM TERM ESRCH ESRCH ESRCH ');
   });
 
-  it('of children may be ignored, which reaps them', () => {
+  it('from children can be ignored, which reaps the children', () => {
     expect(new Bench(PROGRAMS).output('automatic')).toBe('ECHILD\n');
   });
 
-  it('end stopped jobs that nobody could continue', () => {
+  it('terminate stopped jobs in orphaned groups', () => {
     const bench = new Bench(PROGRAMS);
     expect(bench.output('session')).toBe('STOP\n');
     expect(bench.kernel.processCount).toBe(1);
@@ -160,7 +160,7 @@ describe('signals', () => {
 });
 
 describe('process groups', () => {
-  it('live as long as a zombie of theirs', () => {
+  it('exist as long as they have a zombie member', () => {
     const bench = new Bench(PROGRAMS);
     const pid = bench.start('late');
     bench.run();

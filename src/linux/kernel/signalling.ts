@@ -1,7 +1,7 @@
 /**
- * Signals: who gets them and what they do. Models `kernel/signal.c`. Instead of running a handler
- * in the middle of a program, a caught signal ends the call that waits (EINTR) and is kept until
- * the program takes it with `sigpending`.
+ * Signal delivery and actions. Models `kernel/signal.c`. Instead of running a handler in the middle of a
+ * program, a caught signal interrupts the blocked call (EINTR) and stays pending until the program consumes
+ * it with `sigpending`.
  */
 import { capable } from './capabilities';
 import type { Kernel } from './kernel';
@@ -12,14 +12,14 @@ import { SysError, type Signal } from './syscalls';
 export class Signalling {
   constructor(private readonly kernel: Kernel) {}
 
-  /** To a whole process group, as the terminal does. */
+  /** Signals a whole process group, as the terminal does. */
   toGroup(group: ProcessGroup, signal: Signal): void {
     for (const member of [...group.members]) this.send(member, signal);
   }
 
   /**
-   * `sender` undefined: from the kernel or from outside the machine's processes. Process 1 of a pid
-   * namespace ignores what it has no handler for; only KILL and STOP from above reach it.
+   * An undefined `sender` means the kernel or something outside the node's processes. PID 1 of a namespace
+   * ignores signals it has no handler for; only KILL and STOP from an ancestor namespace reach it.
    */
   send(process: Process, signal: Signal, sender?: Process): void {
     if (!process.isAlive) return;
@@ -53,12 +53,12 @@ export class Signalling {
         this.stop(process, signal);
         return;
       default:
-        // A stopped process dies of KILL at once, of anything else when it is continued.
+        // KILL terminates a stopped process immediately; other fatal signals wait until it is continued.
         if (process.stopped && signal !== 'KILL') {
           if (!process.heldSignals.includes(signal)) process.heldSignals.push(signal);
           return;
         }
-        // One in a frozen cgroup dies when it is thawed; KILL of cgroup v2 kills even there.
+        // A process in a frozen cgroup dies when thawed; under cgroup v2, KILL works even while frozen.
         this.kernel.lifecycle.exit(process, { termSignal: signal });
     }
   }
@@ -83,7 +83,7 @@ export class Signalling {
     this.kernel.scheduler.release(process);
   }
 
-  /** A child changed: SIGCHLD, and waitpid looks again. */
+  /** Notifies the parent of a child's state change: sends SIGCHLD and wakes waitpid. */
   tellParent(process: Process): void {
     const { parent } = process;
     if (!parent || !parent.isAlive) return;
@@ -91,7 +91,10 @@ export class Signalling {
     if (parent.request?.call === 'waitpid') this.kernel.scheduler.wakeProcess(parent);
   }
 
-  /** No member has a parent in another group of the same session: nobody could continue it. */
+  /**
+   * A group is orphaned if no member has a parent in another group of the same session, so nothing could
+   * continue it.
+   */
   isOrphaned(group: ProcessGroup): boolean {
     for (const member of group.members) {
       const { parent } = member;
@@ -106,7 +109,10 @@ export class Signalling {
     return leader?.isAlive && leader.session === session ? leader : undefined;
   }
 
-  /** kill(2): positive a process, 0 the own group, -1 all but oneself and 1, else a group. */
+  /**
+   * kill(2): a positive target is a process, 0 the sender's group, -1 all but the sender and PID 1, otherwise
+   * a group.
+   */
   kill(sender: Process, target: number, signal: Signal | 0): void {
     const targets = this.targets(sender, target);
     if (targets.length === 0) throw new SysError('ESRCH');
@@ -140,7 +146,7 @@ function mayKill(sender: Process, target: Process): boolean {
   return capable(sender.credentials, 'KILL');
 }
 
-/** True if the sender is outside the namespace whose process 1 the target is. */
+/** True if the sender is outside the namespace in which the target is PID 1. */
 function comesFromAbove(target: Process, sender: Process | undefined): boolean {
   if (!target.pid.namespace.parent) return false;
   return !sender || sender.pid.in(target.pid.namespace) === 0;

@@ -1,4 +1,4 @@
-/** Signals of Linux on x86-64: numbers, names and what they do by default (signal(7)). */
+/** Linux signals on x86-64: numbers, names and default actions (signal(7)). */
 import type { Signal } from './syscalls';
 
 /** Signals by number; index 0 is no signal. */
@@ -37,18 +37,18 @@ export const SIGNALS: readonly (Signal | '')[] = [
   'SYS',
 ];
 
-/** 9 for KILL. */
+/** A signal's number: 9 for KILL. */
 export function signalNumber(signal: Signal): number {
   return SIGNALS.indexOf(signal);
 }
 
-/** KILL for 9; undefined for a number that is no signal. */
+/** The signal with this number (KILL for 9); undefined if there is none. */
 export function signalOfNumber(number: number): Signal | undefined {
   const name = SIGNALS[number];
   return name === '' ? undefined : name;
 }
 
-/** KILL for "KILL", "kill", "SIGKILL" and "9". */
+/** Parses a signal name: "KILL", "kill", "SIGKILL" and "9" all give KILL. */
 export function signalByName(text: string): Signal | undefined {
   if (/^[0-9]+$/.test(text)) return signalOfNumber(Number(text));
   const name = text.toUpperCase().replace(/^SIG/, '');

@@ -1,4 +1,4 @@
-/** Who takes what a process writes, where that is slower than memory. */
+/** Classifies a write's destination when it is slower than memory: terminal, disk, pipe or daemon. */
 import type { SlowReader } from './costs';
 import { OutputPipe } from './files/outside-pipe';
 import { PipeEnd } from './files/pipe';

@@ -1,4 +1,4 @@
-/** System calls of the network: each goes to the stack with the caller's namespace. */
+/** Network system calls. Each is passed to the stack along with the caller's namespace. */
 import { decodeUtf8 } from '../../lib/base';
 import { attempt } from './attempt';
 import { requireCapability } from './capabilities';
@@ -15,7 +15,7 @@ import { waitOn } from './waiting';
 
 type Call<K extends Syscall['call']> = Extract<Syscall, { call: K }>;
 
-/** Largest of the files that resolve reads. */
+/** Maximum size of a file that the resolver reads. */
 const FILE_BYTES_MAX = 65536;
 
 function stackOf(kernel: Kernel, process: Process): [NetworkCalls, NetworkNamespace] {
@@ -32,7 +32,7 @@ function addSocket(process: Process, file: OpenFile): number {
   return process.descriptors.add(new Description(file, true, true));
 }
 
-/** Waits for what the first try began. */
+/** Starts an operation on the first attempt, then waits for its result. */
 function awaitResult<R>(process: Process, begin: () => PendingCall<R>): { done: R } | symbol {
   process.progress.pending ??= begin();
   const pending = process.progress.pending as PendingCall<R>;
@@ -97,7 +97,7 @@ export function resolve(kernel: Kernel, process: Process, call: Call<'resolve'>)
   return typeof state === 'symbol' ? state : state.done;
 }
 
-/** Text of a file, '' if there is none. */
+/** A file's text, or '' if it does not exist. */
 function textOf(process: Process, path: string): string {
   const text = attempt(() => {
     const { inode } = find(walkerOf(process), path);
@@ -109,7 +109,7 @@ function textOf(process: Process, path: string): string {
 }
 
 export function ping(kernel: Kernel, process: Process, call: Call<'ping'>): unknown {
-  // Others than root may by `ping_group_range`, which Docker opens.
+  // Non-root users may ping through `ping_group_range`, which Docker opens up.
   if (process.credentials.uid === 0) requireCapability(process.credentials, 'NET_RAW');
   const [stack, namespace] = stackOf(kernel, process);
   const { address, bytes, ttl, timeoutUs } = call;
@@ -123,7 +123,7 @@ export function netinfo(kernel: Kernel, process: Process): NetInfo {
   return stack.netinfo(namespace);
 }
 
-/** ioctl(SIOCSIFFLAGS), for IFF_UP alone. */
+/** ioctl(SIOCSIFFLAGS), for IFF_UP only. */
 export function setlink(kernel: Kernel, process: Process, call: Call<'setlink'>): void {
   requireCapability(process.credentials, 'NET_ADMIN');
   const [stack, namespace] = stackOf(kernel, process);

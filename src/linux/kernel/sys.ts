@@ -13,12 +13,12 @@ function* call<R>(request: T.Syscall): T.Sys<R> {
   return (yield request) as R;
 }
 
-/** One call, or a generator function that makes several; the first that fails ends it. */
+/** One call, or a generator function that makes several and stops at the first failure. */
 type Work<R> = T.Sys<R> | (() => T.Sys<R>);
 
 /**
- * Makes a call that may fail: its result, or the `SysError` as a value. With `only`, other errors are thrown as
- * ever. What else is thrown, a fault of our own for instance, passes through.
+ * Makes a call that may fail, and returns its result or the `SysError` as a value. With `only`, other errnos
+ * are still thrown. Any other exception, such as a simulator bug, propagates.
  *
  *     const stat = yield* sys.attempt(sys.stat(path));
  *     if (stat instanceof SysError) return yield* tool.warn(errnoText(stat.errno));
@@ -33,7 +33,7 @@ export function* attempt<R>(work: Work<R>, ...only: readonly T.Errno[]): T.Sys<R
     return error;
   }
 }
-/** Like `attempt`, but these errors are thrown: an EINTR, say, where a signal has to end the program. */
+/** Like `attempt`, but the listed errors are thrown: EINTR, for example, when a signal must end the program. */
 export function* attemptExcept<R>(
   work: Work<R>,
   ...thrown: readonly T.Errno[]
@@ -51,37 +51,36 @@ const begin = <R>(work: Work<R>) => (typeof work === 'function' ? work() : work)
 export const open = (path: string, flags: T.OpenFlags, mode = 0o666) =>
   call<number>({ call: 'open', path, flags, mode });
 export const close = (fd: number) => call<void>({ call: 'close', fd });
-/** Empty at the end of the file; blocks until there is something. */
+/** Blocks until data is available. Returns an empty array at EOF. */
 export const read = (fd: number, max = 65536) => call<Uint8Array>({ call: 'read', fd, max });
-/** Writes all of it, blocking while a pipe is full. */
+/** Writes all the data, blocking while a pipe is full. */
 export const write = (fd: number, data: string | Uint8Array) =>
   call<number>({ call: 'write', fd, data: typeof data === 'string' ? encodeUtf8(data) : data });
 /**
- * A loop of `read` and `write`: at most `count` blocks of `size` bytes. It may end before at any time; no blocks and
- * an empty rest are the end of the input.
+ * A batched loop of `read` and `write`: at most `count` blocks of `size` bytes. It may return early at any
+ * point; zero blocks with an empty remainder means EOF.
  */
 export const copy = (from: number, to: number, size: number, count: number) =>
   call<T.Copied>({ call: 'copy', from, to, size, count });
 /**
- * A loop of `read` by single bytes, so that nothing is taken from others who read there: up to the byte `last`, or
- * less. Empty at the end of the file.
+ * A batched loop of single-byte `read` calls, so it never consumes input meant for other readers. Reads up to
+ * the byte `last`, or less. Returns an empty array at EOF.
  */
 export const readTo = (fd: number, last: number) => call<Uint8Array>({ call: 'readto', fd, last });
-/** A loop of `write`, in which the program itself takes `us` of processor time. */
+/** A batched loop of `write` calls, during which the program itself uses `us` of CPU time. */
 export const writeParts = (fd: number, parts: readonly Uint8Array[], us = 0) =>
   call<number>({ call: 'write', fd, data: concatBytes(parts), parts, us });
 export const lseek = (fd: number, offset: number, whence: 'set' | 'cur' | 'end') =>
   call<number>({ call: 'lseek', fd, offset, whence });
 export const ftruncate = (fd: number, size: number) => call<void>({ call: 'ftruncate', fd, size });
-/** [read end, write end] */
-/** Without a kind the lock is given back. EAGAIN where it would have to wait and may not. */
+/** Without a kind, releases the lock. Throws EAGAIN if a nonblocking call would have to wait. */
 export const flock = (fd: number, kind?: 'shared' | 'exclusive', nonblocking = false) =>
   call<void>({ call: 'flock', fd, nonblocking, ...(kind ? { kind } : {}) });
 export const pipe = () => call<readonly [number, number]>({ call: 'pipe' });
-/** Two ends of one connection. */
+/** Returns the two ends of one connection. */
 export const socketpair = () => call<readonly [number, number]>({ call: 'socketpair' });
 export const dup2 = (from: number, to: number) => call<number>({ call: 'dup2', from, to });
-/** Lowest free descriptor not below `min`. */
+/** Duplicates onto the lowest free descriptor at or above `min`. */
 export const dup = (from: number, min = 0) => call<number>({ call: 'dup', from, min });
 export const stat = (path: string) => call<T.FileStat>({ call: 'stat', path, follow: true });
 export const lstat = (path: string) => call<T.FileStat>({ call: 'stat', path, follow: false });
@@ -104,7 +103,7 @@ export const symlink = (target: string, path: string) =>
 export const readlink = (path: string) => call<string>({ call: 'readlink', path });
 export const mkfifo = (path: string, mode = 0o666) =>
   call<void>({ call: 'mknod', path, type: 'fifo', mode });
-/** A character device. */
+/** Creates a character device. */
 export const mkchar = (path: string, rdev: number, mode = 0o666) =>
   call<void>({ call: 'mknod', path, type: 'char', mode, rdev });
 export const chmod = (path: string, mode: number) => call<void>({ call: 'chmod', path, mode });
@@ -118,11 +117,11 @@ export const access = (
 ) => call<void>({ call: 'access', path, ...want });
 export const chdir = (path: string) => call<void>({ call: 'chdir', path });
 export const getcwd = () => call<string>({ call: 'getcwd' });
-/** Sets the mask and returns the one before. */
+/** Sets the mask and returns the previous one. */
 export const umask = (mask: number) => call<number>({ call: 'umask', mask });
 /**
- * Memory that the program holds beyond its own size (brk and mmap in one). Where that is more
- * than its control group or the machine has, somebody is killed for it, maybe the caller.
+ * Declares the memory the program holds beyond its base size (brk and mmap in one). If that exceeds the
+ * cgroup's or the node's memory, a process is OOM-killed, possibly the caller.
  */
 export const memory = (bytes: number, hostBytes = bytes) =>
   call<void>({ call: 'memory', bytes, hostBytes });
@@ -133,10 +132,10 @@ export const chroot = (path: string) => call<void>({ call: 'chroot', path });
 /** The open descriptors of the process. */
 export const fds = () => call<readonly number[]>({ call: 'fds' });
 
-/** How often somebody who gathers input tells the kernel of it. */
+/** A program that buffers input reports its memory use to the kernel in steps of this size. */
 const HELD_STEP_BYTES = 2 ** 20;
 
-/** All that remains to be read. */
+/** Reads until EOF. */
 export function* readAll(fd: number): T.Sys<Uint8Array> {
   const parts: Uint8Array[] = [];
   let held = 0;
@@ -151,7 +150,7 @@ export function* readAll(fd: number): T.Sys<Uint8Array> {
     yield* memory(held);
   }
 }
-/** A whole file. */
+/** Reads a whole file. */
 export function* readFile(path: string): T.Sys<Uint8Array> {
   const fd = yield* open(path, { read: true });
   try {
@@ -163,11 +162,11 @@ export function* readFile(path: string): T.Sys<Uint8Array> {
 export function* readText(path: string): T.Sys<string> {
   return decodeUtf8(yield* readFile(path));
 }
-/** Whether anything has that name; a link that leads nowhere does only if links are not followed. */
+/** True if the path exists. A dangling symlink counts only if links are not followed. */
 export function* exists(path: string, follow = true): T.Sys<boolean> {
   return !((yield* attempt(follow ? stat(path) : lstat(path))) instanceof SysError);
 }
-/** Replaces or makes a file. */
+/** Creates or overwrites a file. */
 /** `mkdir -p`: creates a directory and its missing parents. */
 export function* makeDirectories(path: string, mode = 0o777): T.Sys<void> {
   if (path === '') return;
@@ -210,7 +209,7 @@ export const openpty = (cols: number, rows: number) =>
   call<readonly [number, number]>({ call: 'openpty', cols, rows });
 export const resizepty = (master: number, cols: number, rows: number) =>
   call<void>({ call: 'resizepty', fd: master, cols, rows });
-/** Makes it the controlling terminal of the session. */
+/** Makes a terminal the session's controlling terminal. */
 export const setctty = (fd: number) => call<void>({ call: 'setctty', fd });
 export const tcgetpgrp = (fd: number) => call<number>({ call: 'tcgetpgrp', fd });
 export const tcsetpgrp = (fd: number, pgid: number) => call<void>({ call: 'tcsetpgrp', fd, pgid });
@@ -218,9 +217,9 @@ export const tcsetpgrp = (fd: number, pgid: number) => call<void>({ call: 'tcset
 // --- processes
 export const getpid = () => call<number>({ call: 'getpid' });
 export const getppid = () => call<number>({ call: 'getppid' });
-/** What `ps` shows in place of the command line. */
+/** Sets the title that `ps` shows in place of the command line. */
 export const settitle = (title: string) => call<void>({ call: 'settitle', title });
-/** Soft and hard limit of before; sets them if new ones are given. */
+/** Returns the previous soft and hard limits, and sets new ones if given. */
 export const prlimit = (resource: ResourceName, limit?: ResourceLimit) =>
   call<ResourceLimit>({ call: 'prlimit', resource, limit });
 export const getuid = () => call<T.Identity>({ call: 'getuid' });
@@ -228,7 +227,7 @@ export const setuid = (identity: T.Identity) => call<void>({ call: 'setuid', ide
 export const getpgid = (pid = 0) => call<number>({ call: 'getpgid', pid });
 export const setpgid = (pid: number, pgid: number) => call<void>({ call: 'setpgid', pid, pgid });
 export const setsid = () => call<number>({ call: 'setsid' });
-/** Fork and exec in one; answers the child's pid, or throws what exec would have failed with. */
+/** Fork and exec in one call. Returns the child's PID, or throws the error that exec would fail with. */
 export const spawn = (options: T.SpawnOptions) => call<number>({ call: 'spawn', options });
 export const exec = (
   path: string,
@@ -243,7 +242,7 @@ export const kill = (pid: number, signal: T.Signal | 0) =>
   call<void>({ call: 'kill', pid, signal });
 export const sigaction = (signal: T.Signal, action: 'default' | 'ignore' | 'catch') =>
   call<'default' | 'ignore' | 'catch'>({ call: 'sigaction', signal, action });
-/** Takes the caught signals that have arrived, oldest first. */
+/** Consumes the pending caught signals, oldest first. */
 export const sigpending = () => call<readonly T.Signal[]>({ call: 'sigpending' });
 export const exit = (code: number) => call<never>({ call: 'exit', code });
 export const setns = (pid: number, kinds: readonly T.NamespaceKind[]) =>
@@ -251,34 +250,34 @@ export const setns = (pid: number, kinds: readonly T.NamespaceKind[]) =>
 export const unshare = (kinds: readonly T.NamespaceKind[]) =>
   call<void>({ call: 'unshare', kinds });
 export const sethostname = (name: string) => call<void>({ call: 'sethostname', name });
-/** Seizes a process, and with `follows` the children that it will have. */
+/** Seizes a process and, with `follows`, its future children. */
 export const ptrace = (pid: number, follows: boolean) =>
   call<void>({ call: 'ptrace', pid, follows });
-/** Lets those who were seized go on until there is something to tell. ECHILD when none is left. */
+/** Resumes the tracees until there are events to report. Throws ECHILD when none are left. */
 export const traced = () => call<readonly TraceEvent[]>({ call: 'traced' });
 export const uname = () =>
   call<{ sysname: string; nodename: string; release: string; version: string; machine: string }>({
     call: 'uname',
   });
 
-// --- time and chance
+// --- time and randomness
 /** Unix time and time since boot, both in microseconds. */
 export const clock = () =>
   call<{ unixUs: number; monotonicUs: number; cpuUs: number }>({ call: 'clock' });
 export const sleep = (us: number) => call<void>({ call: 'sleep', us });
-/** Sleeps no longer than until one of these files has more or less than was read of it (inotify). */
+/** Sleeps, waking early if the size of one of these files differs from its read offset (inotify). */
 export const awaitChange = (fds: readonly number[], us: number) =>
   call<void>({ call: 'awaitchange', fds, us });
-/** SIGALRM after so long, or never where that is 0; answers what was left of the one before. */
+/** Schedules SIGALRM after `us`, or cancels it if that is 0. Returns the time left on the previous alarm. */
 export const alarm = (us: number) => call<number>({ call: 'alarm', us });
 /**
- * Processor time of an interpreter that ran so long, and the memory that it holds by now. True when
- * caught signals have arrived. Beyond the limit of its control group it is killed.
+ * Charges an interpreter's CPU time and declares its current memory use. Returns true if caught signals are
+ * pending. The process is killed if it exceeds its cgroup's limit.
  */
 export const work = (us: number, memoryBytes: number, hostBytes = 0) =>
   call<boolean>({ call: 'work', us, memoryBytes, hostBytes });
 export const random = (bytes: number) => call<Uint8Array>({ call: 'random', bytes });
-/** Descriptors that are ready; empty when the time is over. */
+/** Returns the descriptors that are ready; empty on timeout. */
 export const poll = (entries: readonly T.PollEntry[], timeoutUs?: number) =>
   call<readonly T.PollEntry[]>({ call: 'poll', entries, timeoutUs });
 
@@ -297,10 +296,10 @@ export const listen = (address: string, port: number, protocol: 'tcp' | 'udp' = 
 export const accept = (fd: number) => call<T.Accepted>({ call: 'accept', fd });
 /** Closes the sending side. */
 export const shutdown = (fd: number) => call<void>({ call: 'shutdown', fd });
-/** Addresses of a name through /etc/hosts and the resolver of the namespace. Throws ENOTFOUND. */
+/** Resolves a name through /etc/hosts and the namespace's resolver. Throws ENOTFOUND. */
 export const resolve = (name: string, type: 'A' | 'AAAA' | 'PTR' | 'host' = 'host') =>
   call<{ addresses: readonly string[]; server: string }>({ call: 'resolve', name, type });
-/** Round trip of one echo request in microseconds. Throws ETIMEDOUT, EHOSTUNREACH. */
+/** Round-trip time of one echo request in microseconds. Throws ETIMEDOUT, EHOSTUNREACH. */
 export const ping = (address: string, bytes: number, ttl: number, timeoutUs: number) =>
   call<{ roundTripUs: number; ttl: number; from: string }>({
     call: 'ping',
@@ -309,50 +308,57 @@ export const ping = (address: string, bytes: number, ttl: number, timeoutUs: num
     ttl,
     timeoutUs,
   });
-/** Connects to a stream socket of the filesystem. ENOENT, ECONNREFUSED. */
+/** Connects to a Unix stream socket. Throws ENOENT, ECONNREFUSED. */
 export const connectUnix = (path: string) =>
   call<number>({ call: 'connect', address: path, port: 0, protocol: 'unix' });
-/** Interfaces, routes, listeners, neighbours and NAT rules of the network namespace. */
+/** Brings a link in the caller's network namespace up or down. */
 export const setLink = (name: string, up: boolean | undefined) =>
   call<void>({ call: 'setlink', name, up });
 export const netinfo = () => call<T.NetInfo>({ call: 'netinfo' });
 
-// --- what stands outside Linux
+// --- outside Linux
 /**
- * Opens an Engine API exchange over /var/run/docker.sock and waits for the head. With `stream` the
- * sending side stays open after the request's body. Throws ECONNREFUSED when no daemon runs. `over` is
- * a connection to an engine that is used instead; the answer's descriptor takes its place.
+ * Opens an Engine API exchange over /var/run/docker.sock and waits for the response head. With `stream`, the
+ * sending side stays open after the request body. Throws ECONNREFUSED if no daemon is running. `over` is an
+ * engine connection to use instead; the response's descriptor replaces it.
  */
 export const api = (request: ApiRequest, stream = false, over?: number) =>
   call<T.ApiOpened>({ call: 'api', request, stream, ...(over === undefined ? {} : { over }) });
 /**
- * The same without waiting: `status` is 0 where the head is not there yet. The descriptor is ready for reading as soon
- * as it is, and `apiHead` gives it.
+ * Opens an exchange without waiting: `status` is 0 if the response head has not arrived. The descriptor
+ * becomes readable once it has, and `apiHead` returns it.
  */
 export const apiSoon = (request: ApiRequest, stream = false) =>
   call<T.ApiOpened>({ call: 'api', request, stream, soon: true });
-/** The head of an answer to `apiSoon`; waits for it. */
+/** Waits for and returns the response head of an `apiSoon` call. */
 export const apiHead = (fd: number) => call<T.ApiOpened>({ call: 'apihead', fd });
-/** Several exchanges at the same time, as threads of one client make them; answers when all have a head. */
+/**
+ * Opens several exchanges concurrently, as a multithreaded client would. Returns when all have a response
+ * head.
+ */
 export const apis = (requests: readonly ApiRequest[]) =>
   call<readonly T.ApiOpened[]>({ call: 'apis', requests });
 export const chaos = (line: string) =>
   call<{ text: string; exitCode: number; more?: boolean }>({ call: 'chaos', line });
-/** Has the host do something (api/machine.ts says what there is); no time passes. */
+/** Runs a job on the host (api/machine.ts lists the jobs). No virtual time passes. */
 export const compute = <T>(job: unknown) => call<T>({ call: 'compute', job });
-/** Asks the page around the terminal at descriptor 1 for its editor; false if that is no page's. */
+/**
+ * Opens a file in the editor of the page hosting the terminal on descriptor 1. Returns false if no page hosts
+ * it.
+ */
 export const edit = (path: string) => call<boolean>({ call: 'edit', path });
 export const service = (request: T.ServiceRequest) =>
   call<T.ServiceState>({ call: 'service', request });
 /**
- * Forgets the journal: a clone starts the program with `start.resume = state`. Plain data. A server that other
- * programs lead to names `program`, a function of module level, which clones start from then on.
+ * Clears the journal: a clone restarts the program with `start.resume = state`, which must be plain data. A
+ * server started through another program passes `program`, a module-level function that clones start from
+ * then on.
  */
 export const checkpoint = (state: unknown, program?: T.Program) =>
   call<void>({ call: 'checkpoint', state, program });
 /**
- * One more turn of a long loop: forgets the journal since its first turn and answers the state to
- * go on with. `state` holds all that changes in the loop; `key` names the loop, differently each
- * time that a program comes to it. `us` is processor time that the program itself took for its rounds.
+ * Marks one iteration of a long loop: discards the journal since the loop's first iteration and returns the
+ * state to continue with. `state` holds everything the loop changes. `key` identifies the loop and must
+ * differ each time the program enters it. `us` is the CPU time the program itself spent on the iterations.
  */
 export const turn = <T>(key: string, state: T, us = 0) => call<T>({ call: 'turn', key, state, us });

@@ -1,42 +1,42 @@
 /**
- * System calls: all that a simulated program can do. A program is a generator that yields one of
- * these and is resumed with its result, or with a thrown `SysError`. The names and errors are
- * those of Linux; where a call stands for several (fork and exec as `spawn`), its comment says so.
+ * System calls: everything a simulated program can do. A program is a generator that yields one of these and
+ * is resumed with the result, or with a thrown `SysError`. Names and errors follow Linux; where one call
+ * combines several (fork and exec as `spawn`), its comment says so.
  *
- * Rules for programs: they hold no references into the machine, only what calls returned (plain
- * data, never changed in place). So a clone of a process is its program started again and fed the
- * journal of results. A long-running program calls `checkpoint(state)` in its main loop, which
- * empties the journal; after a clone it is started with `start.resume = state`. A loop somewhere
- * below calls `turn(key, state)` instead, which forgets what was noted since the loop began.
+ * Rules for programs: they hold no references into the node, only what calls returned (plain data, never
+ * mutated). A process is therefore cloned by restarting its program and replaying the journal of results. A
+ * long-running program calls `checkpoint(state)` in its main loop, which clears the journal; a clone is then
+ * started with `start.resume = state`. A loop deeper in the call stack calls `turn(key, state)` instead,
+ * which discards what was recorded since the loop started.
  */
 import type { ApiRequest } from '../../api';
 import type { ResourceLimit, ResourceName } from './confinement';
 
-/** What a program is started with. */
+/** A program's startup parameters. */
 export interface ProcessStart {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** What the last `checkpoint` kept, in a clone; undefined at a first start. */
+  /** In a clone, the state saved by the last `checkpoint`; undefined on a first start. */
   readonly resume: unknown;
   /** Plain data from the parent instead of a file to execute (a subshell's state). */
   readonly image: unknown;
 }
 
-/** A part of a program: yields calls, returns T. */
+/** A subroutine of a program: yields system calls, returns T. */
 export type Sys<T> = Generator<Syscall, T, SyscallResult>;
-/** A whole program; it returns its exit code. Lives at module level: it is shared by all clones. */
+/** A whole program, returning its exit code. It is defined at module level because all clones share it. */
 export interface Program {
   (start: ProcessStart): Sys<number>;
   readonly size?: ProgramSize;
 }
-/** In what a program differs from small ones like `ls`. */
+/** Resource costs of a program that is heavier than small ones like `ls`. */
 export interface ProgramSize {
-  /** Until it makes its first call. */
+  /** Startup time before its first call. */
   readonly startUs?: number;
-  /** Its resident set. */
+  /** Resident set size. */
   readonly memoryBytes?: number;
 }
-/** Programs by name. The name is what an executable file names in its `#!drydock NAME` line. */
+/** Programs by name. An executable file selects one with its `#!drydock NAME` line. */
 export type ProgramTable = ReadonlyMap<string, Program>;
 
 export type Errno =
@@ -88,22 +88,23 @@ export type Errno =
   | 'ENOTFOUND'
   | 'EAI_AGAIN';
 
-/** Whether it is a name that did not become an address. */
+/** True if the errno means that name resolution failed. */
 export const isUnresolved = (errno: Errno): boolean =>
   errno === 'ENOTFOUND' || errno === 'EAI_AGAIN';
 
 /**
- * A failed system call, thrown into the program. ENOTFOUND is a name that DNS does not know, EAI_AGAIN one that
- * nobody could be asked for.
+ * A failed system call, thrown into the program. ENOTFOUND means DNS does not know the name; EAI_AGAIN means
+ * no DNS server could be reached.
  */
 export class SysError extends Error {
   override readonly name = 'SysError';
   constructor(
     readonly errno: Errno,
-    /** For EINTR: the signal that interrupted. */
+    /** For EINTR: the signal that interrupted the call. */
     readonly signal?: Signal,
   ) {
-    // It is an answer and no fault: nobody reads where it was made, which V8 takes long to write down.
+    // This is a normal result, not a bug, so skip the stack trace: nobody reads it and V8 is slow to capture
+    // it.
     const engine = Error as { stackTraceLimit?: number | undefined };
     const { stackTraceLimit } = engine;
     engine.stackTraceLimit = 0;
@@ -148,9 +149,9 @@ export type Signal =
 export interface Identity {
   readonly uid: number;
   readonly gid: number;
-  /** Supplementary groups, in rising order. */
+  /** Supplementary groups, in ascending order. */
   readonly groups: readonly number[];
-  /** Who started the set-uid program that asks. */
+  /** The real UID, if the caller is a set-uid program. */
   readonly realUid?: number;
 }
 
@@ -186,26 +187,26 @@ export interface OpenFlags {
 }
 /** Terminal settings that matter here (termios). */
 export interface Termios {
-  /** Line by line with erase and kill. */
+  /** Canonical mode: line-buffered input with erase and kill. */
   readonly icanon: boolean;
   readonly echo: boolean;
-  /** ^C, ^Z, ^\ make signals. */
+  /** ^C, ^Z and ^\ generate signals. */
   readonly isig: boolean;
   /** CR from the keyboard becomes LF. */
   readonly icrnl: boolean;
-  /** LF of programs becomes CR LF on the screen. */
+  /** LF in program output becomes CR LF on the screen. */
   readonly opost: boolean;
 }
-/** What a loop of reads and writes came to. */
+/** The result of a batched read and write loop. */
 export interface Copied {
   /** Whole blocks that were read and written. */
   readonly blocks: number;
-  /** A shorter one behind them, which is read and not written; empty at the end of the input. */
+  /** A trailing partial block that was read but not written; empty at EOF. */
   readonly rest?: Uint8Array;
-  /** Why the last one could not be written. */
+  /** The error that stopped the last block from being written. */
   readonly errno?: Errno;
 }
-/** How a child gets its descriptors: [child fd, parent fd] pairs; all others are closed. */
+/** A child's descriptors as [child fd, parent fd] pairs; all others are closed. */
 export type FdMap = readonly (readonly [number, number])[];
 export interface SpawnOptions {
   /** Executable file (already looked up in PATH), or a program name with plain data for `image`. */
@@ -216,17 +217,20 @@ export interface SpawnOptions {
   readonly env: Readonly<Record<string, string>>;
   readonly cwd?: string;
   readonly fds: FdMap;
-  /** Process group: 0 makes a new one led by the child, a number joins that; omitted inherits. */
+  /**
+   * Process group: 0 creates a new one led by the child, another number joins that group. Inherited by
+   * default.
+   */
   readonly pgid?: number;
-  /** New session and, with it, no controlling terminal. */
+  /** Starts a new session, which has no controlling terminal. */
   readonly setsid?: boolean;
   /**
-   * Signals that the child ignores (nohup, background jobs without job control), besides those that
-   * the parent was itself started ignoring. What the parent set by `sigaction` is not passed on: a
-   * shell undoes that between fork and exec.
+   * Signals for the child to ignore (nohup, background jobs without job control), in addition to those the
+   * parent was started ignoring. Dispositions the parent set with `sigaction` are not inherited, since a
+   * shell resets them between fork and exec.
    */
   readonly ignore?: readonly Signal[];
-  /** Namespaces that the child gets anew (`unshare`). */
+  /** Namespaces to create for the child (`unshare`). */
   readonly unshare?: readonly NamespaceKind[];
 }
 export type NamespaceKind = 'pid' | 'mnt' | 'net' | 'uts' | 'ipc' | 'user' | 'cgroup';
@@ -243,7 +247,7 @@ export interface PollEntry {
   readonly read?: boolean;
   readonly write?: boolean;
 }
-/** Answer head of an Engine API call; read(fd) gives the body, write(fd) feeds a hijacked one. */
+/** Response head of an Engine API call. read(fd) returns the body; write(fd) feeds a hijacked connection. */
 export interface ApiOpened {
   readonly fd: number;
   readonly status: number;
@@ -265,7 +269,7 @@ export type Syscall =
   | { call: 'open'; path: string; flags: OpenFlags; mode: number }
   | { call: 'close'; fd: number }
   | { call: 'read'; fd: number; max: number }
-  /** With `parts`: as many calls, and processor time of the program between them. */
+  /** With `parts`, counts as one call per part, with the program's CPU time in between. */
   | { call: 'write'; fd: number; data: Uint8Array; parts?: readonly Uint8Array[]; us?: number }
   | { call: 'copy'; from: number; to: number; size: number; count: number }
   | { call: 'readto'; fd: number; last: number }
@@ -295,7 +299,7 @@ export type Syscall =
   | { call: 'chdir'; path: string }
   | { call: 'getcwd' }
   | { call: 'umask'; mask: number }
-  /** Sets the limit if one is given; answers that of before. */
+  /** Sets the limit if one is given, and returns the previous one. */
   | { call: 'prlimit'; resource: ResourceName; limit: ResourceLimit | undefined }
   | { call: 'memory'; bytes: number; hostBytes: number }
   | { call: 'mount'; source: string; target: string; type: string; options: string }
@@ -323,10 +327,13 @@ export type Syscall =
   | { call: 'setsid' }
   | { call: 'spawn'; options: SpawnOptions }
   | { call: 'exec'; path: string; argv: readonly string[]; env: Readonly<Record<string, string>> }
-  /** pid -1: any child; blocks unless `nohang`, which answers undefined when none has changed. */
+  /**
+   * pid -1 means any child. Blocks unless `nohang` is set, which returns undefined if no child has changed
+   * state.
+   */
   | { call: 'waitpid'; pid: number; nohang: boolean; untraced: boolean }
   | { call: 'kill'; pid: number; signal: Signal | 0 }
-  /** 'catch': the signal interrupts blocking calls (EINTR) and is taken with `sigpending`. */
+  /** With 'catch', the signal interrupts blocking calls (EINTR) and is consumed with `sigpending`. */
   | { call: 'sigaction'; signal: Signal; action: 'default' | 'ignore' | 'catch' }
   | { call: 'sigpending' }
   | { call: 'exit'; code: number }
@@ -336,11 +343,11 @@ export type Syscall =
   | { call: 'uname' }
   | { call: 'ptrace'; pid: number; follows: boolean }
   | { call: 'traced' }
-  // time and chance
+  // time and randomness
   | { call: 'clock' }
   | { call: 'sleep'; us: number }
   | { call: 'awaitchange'; fds: readonly number[]; us: number }
-  /** SIGALRM after so long; 0 takes it back. */
+  /** Schedules SIGALRM after this delay; 0 cancels it. */
   | { call: 'alarm'; us: number }
   | { call: 'work'; us: number; memoryBytes: number; hostBytes: number }
   | { call: 'random'; bytes: number }
@@ -348,7 +355,7 @@ export type Syscall =
   // network
   | {
       call: 'connect';
-      /** With `unix` a path. */
+      /** A socket path if the protocol is `unix`. */
       address: string;
       port: number;
       protocol: 'tcp' | 'udp' | 'unix';
@@ -360,10 +367,10 @@ export type Syscall =
   | { call: 'resolve'; name: string; type: 'A' | 'AAAA' | 'PTR' | 'host' }
   | { call: 'ping'; address: string; bytes: number; ttl: number; timeoutUs: number }
   | { call: 'netinfo' }
-  /** Asks for CAP_NET_ADMIN; ENXIO where there is no such interface. */
+  /** Requires CAP_NET_ADMIN. Fails with ENXIO if there is no such interface. */
   | { call: 'setlink'; name: string; up: boolean | undefined }
-  // what stands outside Linux
-  /** With `soon` it does not wait for the head: `status` is 0 until `apihead` tells it. */
+  // outside Linux
+  /** With `soon`, does not wait for the response head: `status` is 0 until `apihead` returns it. */
   | { call: 'api'; request: ApiRequest; stream: boolean; over?: number; soon?: boolean }
   | { call: 'apihead'; fd: number }
   | { call: 'apis'; requests: readonly ApiRequest[] }
@@ -375,8 +382,8 @@ export type Syscall =
   | { call: 'turn'; key: string; state: unknown; us: number };
 
 /**
- * What is asked of the machine's service manager about its one unit, docker.service. `run` starts the
- * daemon by hand with these arguments, `wait` answers when it has ended.
+ * A request to the node's service manager about its only unit, docker.service. `run` starts the daemon
+ * manually with these arguments; `wait` returns when it has exited.
  */
 export type ServiceRequest =
   | { readonly action: 'start' | 'stop' | 'restart' | 'reload-files' | 'show' | 'wait' }
@@ -387,16 +394,16 @@ export type ServiceRequest =
       readonly version: string;
     };
 
-/** The state after it. */
+/** The unit's state after a request. */
 export interface ServiceState {
-  /** False where the action has failed. */
+  /** False if the action failed. */
   readonly done: boolean;
   readonly active: 'active' | 'inactive' | 'failed';
   /** Unix time in microseconds. */
   readonly sinceUs: number;
-  /** The installed engine's. */
+  /** Version of the installed engine. */
   readonly version: string;
-  /** Unit files were changed and not read again. */
+  /** True if unit files have changed and have not been reloaded. */
   readonly stale: boolean;
   readonly journal: readonly JournalLine[];
 }
@@ -407,10 +414,10 @@ export interface JournalLine {
   readonly text: string;
 }
 
-/** What a call may resume with; the helpers in sys.ts know which. */
+/** The result of any system call. The helpers in sys.ts supply the specific type. */
 export type SyscallResult = unknown;
 
-/** What `ip`, `ss`, `iptables` and the like show of a network namespace. */
+/** A network namespace's state as shown by `ip`, `ss`, `iptables` and similar tools. */
 export interface NetRoute {
   readonly destination: string;
   readonly gateway?: string;
@@ -426,9 +433,9 @@ export interface NetInfo {
     readonly mac: string;
     readonly mtu: number;
     readonly up: boolean;
-    /** Bridge that it is a port of. */
+    /** The bridge this interface is a port of. */
     readonly master?: string;
-    /** Index of the other end of a veth pair, and the namespace id that it is in. */
+    /** Interface index and namespace ID of the veth peer. */
     readonly peerIndex?: number;
     readonly peerNamespace?: number;
     /** CIDR notation. */

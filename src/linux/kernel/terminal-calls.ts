@@ -38,7 +38,7 @@ export function winsize(_kernel: Kernel, process: Process, call: Call<'winsize'>
   return { cols, rows };
 }
 
-/** In the devpts that the process sees. */
+/** Opens a pseudo-terminal in the devpts that the process sees. */
 export function openpty(kernel: Kernel, process: Process, call: Call<'openpty'>): unknown {
   const { fs } = find(walkerOf(process), '/dev/pts').inode;
   const registry = fs instanceof DevPts ? fs.registry : kernel.terminals;
@@ -69,7 +69,7 @@ export function tcsetpgrp(kernel: Kernel, process: Process, call: Call<'tcsetpgr
   if (terminal.session !== process.session) throw new SysError('ENOTTY');
   if (!terminal.mayUse(process, 'TTOU')) return waitOn(process, terminal.waitQueue);
   terminal.foreground = kernel.lifecycle.findGroup(process, call.pgid);
-  // Whoever was refused as a background process may now be in front.
+  // A process that blocked because it was in the background may now be in the foreground.
   terminal.waitQueue.wakeAll();
   return undefined;
 }

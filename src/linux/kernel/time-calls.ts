@@ -75,7 +75,7 @@ export function poll(kernel: Kernel, process: Process, call: Call<'poll'>): unkn
   const ready: PollEntry[] = [];
   for (const { fd, read, write } of call.entries) {
     const file = process.descriptors.find(fd)?.file;
-    // A closed descriptor is ready at once, as POLLNVAL is: the call that follows says EBADF.
+    // A closed descriptor is ready immediately, as with POLLNVAL; the next call on it fails with EBADF.
     const state = file ? file.readiness() : { read: true, write: true };
     const canRead = read === true && state.read;
     const canWrite = write === true && state.write;

@@ -1,8 +1,9 @@
 /**
- * ptrace(2) as far as strace needs it: a tracer is told of each system call of the processes that it has
- * seized, and they stand still until it asks for more. Models `kernel/ptrace.c` with PTRACE_SEIZE.
+ * The subset of ptrace(2) that strace needs. A tracer is notified of each system call of the processes it has
+ * seized, and they stay stopped until it asks for more. Models `kernel/ptrace.c` with PTRACE_SEIZE.
  *
- * Knowingly different: a tracer only looks, and a call that need not wait is told once, when it is done.
+ * Known differences: a tracer can only observe, and a call that does not block is reported once, on
+ * completion.
  */
 import { capable } from './capabilities';
 import type { Kernel } from './kernel';
@@ -24,10 +25,10 @@ type Happening =
   | { readonly kind: 'signal'; readonly signal: Signal }
   | { readonly kind: 'ended'; readonly status: ExitStatus };
 
-/** `pid` is the number that the tracer sees; `cpuUs` what the process has used so far. */
+/** `pid` is the PID as the tracer sees it; `cpuUs` is the process's CPU time so far. */
 export type TraceEvent = Happening & { readonly pid: number; readonly cpuUs: number };
 
-/** Calls that keep the simulation's own books: Linux has nothing like them. */
+/** The simulator's own bookkeeping calls, which have no Linux equivalent. */
 const UNSEEN: ReadonlySet<Syscall['call']> = new Set([
   'checkpoint',
   'turn',
@@ -41,12 +42,12 @@ export class Tracing {
   readonly waitQueue = new WaitQueue();
   readonly tracees = new Set<Process>();
   private events: TraceEvent[] = [];
-  /** Whose waiting has been told. */
+  /** Tracees whose blocked call has already been reported. */
   private readonly waiting = new Set<Process>();
 
   constructor(
     private readonly tracer: Process,
-    /** Children are seized at their birth. */
+    /** Whether children are seized as they are created. */
     readonly follows: boolean,
   ) {}
 
@@ -86,7 +87,7 @@ export class Tracing {
     this.waitQueue.wakeAll();
   }
 
-  /** What has happened since it was last asked; where nothing has, all go on. */
+  /** Returns the events since the last call. If there are none, resumes all tracees. */
   take(): readonly TraceEvent[] {
     const { events } = this;
     this.events = [];
@@ -94,7 +95,7 @@ export class Tracing {
     return events;
   }
 
-  /** The tracer has ended. */
+  /** Called when the tracer exits. */
   detach(): void {
     for (const tracee of this.tracees) tracee.tracedBy = undefined;
     this.letRun();
@@ -114,7 +115,7 @@ export function ptrace(kernel: Kernel, process: Process, call: Call<'ptrace'>): 
   const target = kernel.visibleProcess(process, call.pid);
   const isOwn = target.credentials.uid === process.credentials.uid;
   const isAllowed = isOwn || capable(process.credentials, 'SYS_PTRACE');
-  // Who traces is not traced: two of them would wait for each other.
+  // A tracer cannot be traced, because two tracers could deadlock on each other.
   const isTaken = target.tracedBy !== undefined || target.tracing !== undefined;
   if (!isAllowed || isTaken || target === process || !target.isAlive) throw new SysError('EPERM');
   process.tracing ??= new Tracing(process, call.follows);

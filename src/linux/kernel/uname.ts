@@ -1,4 +1,4 @@
-/** What uname(2) says of every machine, but for its name: Debian 12's kernel. */
+/** The uname(2) values shared by all nodes (everything but the hostname): Debian 12's kernel. */
 export const UNAME = Object.freeze({
   sysname: 'Linux',
   release: '6.1.0-37-amd64',

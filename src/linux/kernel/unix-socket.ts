@@ -1,7 +1,7 @@
 /**
- * Stream sockets with a name in the filesystem (`net/unix/af_unix.c`): the daemon's /var/run/docker.sock.
- * Who connects is found by the socket's inode, so a socket that is mounted into a container works
- * there too.
+ * Unix domain stream sockets bound to a path (`net/unix/af_unix.c`), such as the daemon's
+ * /var/run/docker.sock. A connection finds its listener by the socket's inode, so a socket mounted into a
+ * container works there too.
  */
 import { NO_BYTES } from '../../lib/base';
 import { ByteQueue, PIPE_BYTES } from './files/pipe';
@@ -22,7 +22,7 @@ export class UnixSocket implements OpenFile {
   readonly waitQueue = new WaitQueue();
   private readonly inbox = new ByteQueue();
   private other: UnixSocket | undefined;
-  /** The other end sends no more. */
+  /** True once the peer has stopped sending. */
   private ended = false;
   private sendingOver = false;
 
@@ -84,9 +84,9 @@ export class UnixSocket implements OpenFile {
   }
 }
 
-/** A bound socket that listens. */
+/** A bound, listening socket. */
 export class UnixListener extends Listener<UnixSocket> {
-  /** The client's end of a new connection. */
+  /** Creates a connection and returns the client's end. */
   connect(ino: number): UnixSocket {
     if (this.closed) throw new SysError('ECONNREFUSED');
     const [client, server] = UnixSocket.pair(ino);

@@ -1,8 +1,8 @@
-/** What runs when an executable names a program that the table does not have. */
+/** The fallback for an executable that names a program missing from the program table. */
 import * as sys from './sys';
 import type { ProcessStart, Sys } from './syscalls';
 
-/** Exit status of what is not simulated. */
+/** Exit code for anything that is not simulated. */
 const NOT_SIMULATED = 125;
 
 export function* unknownProgram(start: ProcessStart): Sys<number> {

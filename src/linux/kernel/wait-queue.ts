@@ -1,12 +1,12 @@
 /**
- * Who waits for something to change: a pipe's two ends, a socket, a terminal, a lookup under way.
- * Models the kernel's `wait_queue_head_t`. A woken waiter leaves all queues and tries its call
- * again, so a queue never needs to know what each waiter waits for.
+ * Wait queues, for processes blocked on a pipe end, socket, terminal or pending lookup. Models the kernel's
+ * `wait_queue_head_t`. A woken waiter leaves all queues and retries its call, so a queue never needs to know
+ * what each waiter is waiting for.
  */
 
-/** A process, or a part of the kernel, that blocked. */
+/** A blocked process or kernel component. */
 export interface Waiter {
-  /** Something may have changed. Must not run programs at once: it only schedules. */
+  /** Called when something may have changed. Must only schedule work, never run programs synchronously. */
   wakeUp(): void;
 }
 
@@ -25,7 +25,7 @@ export class WaitQueue {
     this.waiters.delete(waiter);
   }
 
-  /** Wakes all, in the order in which they came. */
+  /** Wakes all waiters in FIFO order. */
   wakeAll(): void {
     if (this.waiters.size === 0) return;
     const woken = [...this.waiters];

@@ -1,4 +1,4 @@
-/** Whom a write wakes: when the writer pauses, not for each piece. */
+/** Tests for reader wakeups: a reader runs when the writer pauses, not after every write. */
 import { expect, test } from 'vitest';
 import { Bench } from './harness';
 import * as sys from './sys';
@@ -6,7 +6,7 @@ import type { ProcessStart, Sys } from './syscalls';
 
 const PIECES = 2000;
 
-/** Starts itself in another role, with its standard streams as given. */
+/** Spawns itself in another role with the given standard streams. */
 function* start(role: string, input: number, output: number): Sys<number> {
   const fds = [
     [0, input],
@@ -56,13 +56,13 @@ function* roles({ argv }: ProcessStart): Sys<number> {
   return 0;
 }
 
-test('many small pieces are read together', () => {
+test('many small writes are read together', () => {
   const text = new Bench({ roles }).output('roles', 'pieces');
   const reads = Number(/^(\d+) reads$/.exec(text)![1]);
   expect(reads).toBeGreaterThan(1);
   expect(reads).toBeLessThan(PIECES / 10);
 });
 
-test('a question is answered at once', () => {
+test('a request gets an immediate reply', () => {
   expect(new Bench({ roles }).output('roles', 'questions')).toBe('at once');
 });

@@ -1,6 +1,4 @@
-/**
- * The clock of a machine as its programs see it: epoch plus virtual time plus the skew of a fault.
- */
+/** A node's wall clock as its programs see it: epoch plus virtual time plus any injected clock skew. */
 import type { Runtime } from '../../lib/base';
 
 export class WallClock {
@@ -9,7 +7,7 @@ export class WallClock {
 
   constructor(
     private readonly runtime: Runtime,
-    /** Unix time in microseconds of virtual time 0. */
+    /** Unix time at virtual time 0, in microseconds. */
     readonly epochUs: number,
   ) {}
 

@@ -1,4 +1,4 @@
-/** Where bash, dash and BusyBox's ash differ: one script, three answers, as the real ones give them. */
+/** Differences between bash, dash and BusyBox ash: each script with the results of the three real shells. */
 import { expect, test } from 'vitest';
 import { runShell } from './testdata/machine';
 
@@ -7,7 +7,7 @@ function run(shell: 'bash' | 'dash' | 'ash', script: string): string {
   return text + (exit ? `[${exit}]` : '');
 }
 
-/** Script, then what bash, dash and ash write (both outputs) and end with. */
+/** A script, then the output (stdout and stderr) and exit code of bash, dash and ash. */
 const CASES: readonly (readonly [string, string, string, string])[] = [
   ['x=1; x+=2; echo $x', '12\n', 's: 1: x+=2: not found\n1\n', 's: line 1: x+=2: not found\n1\n'],
   ['echo $((1 || (x=5))) $x', '1\n', '1\n', '1 5\n'],
@@ -51,7 +51,7 @@ const CASES: readonly (readonly [string, string, string, string])[] = [
   ],
 ];
 
-test('a function that calls itself for ever ends its shell, not the machine', () => {
+test('infinite recursion kills the shell, not the node', () => {
   const forever = 'f() { if :; then f; fi; }; f';
   expect(run('dash', forever)).toBe('s: 1: Maximum function recursion depth (1000) reached\n[2]');
   const outer = `bash -c '${forever}'; echo $?`;
@@ -65,7 +65,7 @@ test.each(CASES)('%s', (script, bash, dash, ash) => {
   expect(ordered(run('ash', script))).toBe(ordered(ash));
 });
 
-test('functions are printed as bash lays them out', () => {
+test("functions are printed in bash's format", () => {
   const text = run(
     'bash',
     'f() { if a; then (b; c); fi; while x; do y; done; { d; }; }; declare -f f',
@@ -76,25 +76,25 @@ test('functions are printed as bash lays them out', () => {
   );
 });
 
-test('a killed timeout, a trap on exit and lastpipe', () => {
+test('timeout with KILL, the EXIT trap and lastpipe work as in bash', () => {
   expect(run('bash', 'timeout -s KILL 0.1 sleep 5; echo $?')).toMatch(/Killed +timeout.*\n137\n$/);
   expect(run('bash', "trap 'echo ex' EXIT; kill -TERM $$; sleep 1")).toBe('ex\n');
   expect(run('bash', 'shopt -s lastpipe; echo a | read v; echo "[$v]"')).toBe('[a]\n');
 });
 
-test('numbers are rounded from all their digits', () => {
+test('numbers are rounded from their exact value', () => {
   expect(run('bash', "printf '%.2f %.0f\\n' 2.005 2.5")).toBe('2.01 2\n');
   expect(run('dash', "printf '%.2f %.0f\\n' 2.005 2.5")).toBe('2.00 2\n');
 });
 
-test('tools refuse what BusyBox refuses', () => {
+test('tools reject what BusyBox rejects', () => {
   expect(run('ash', "printf 'a\\n' | sed -n '1~2p'")).toContain('sed: unsupported command ~');
   expect(run('bash', "printf 'a\\nb\\n' | sed -n '1~2p'")).toBe('a\n');
   expect(run('bash', "echo aab | grep -oE 'a+?'")).toBe('aa\n');
   expect(run('bash', 'TZ=UTC-2 date -d @0 +%H%z')).toBe('02+0200\n');
 });
 
-test('who called whom, from which file', () => {
+test('the call stack reports each caller and its file', () => {
   const files = {
     '/tmp/lib': 'g() {\n  echo ${BASH_SOURCE[*]} ${FUNCNAME[*]} ${BASH_LINENO[*]}; caller 0\n}\ng',
     '/tmp/s': 'echo $BASH_SOURCE\n. ./lib\nh() { g; }\nh',
@@ -113,12 +113,12 @@ test('an exported function keeps its text until it is unset', () => {
   expect(run('bash', script)).toBe('a\n    b\nbash: line 1: f: command not found\n[127]');
 });
 
-test('awk counts bits of any number', () => {
+test("awk's bitwise functions accept any number", () => {
   const script = "awk 'BEGIN { print int(exp(1000)), and(log(0), 1), or(1e300, 2), lshift(1, 4) }'";
   expect(run('ash', script)).toBe('inf 0 2 16\n');
 });
 
-/** Scripts of bash alone, and what it writes. */
+/** bash-only scripts and their output. */
 const BASH: readonly (readonly [string, string])[] = [
   ['coproc tr a-z A-Z; echo ${#COPROC[@]} ${COPROC[@]}', '2 63 60\n'],
   [

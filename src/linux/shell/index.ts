@@ -1,4 +1,4 @@
-/** The one door of the shells; tools/ builds on it. */
+/** The only entry point of the shells; tools/ builds on it. */
 export { shellProgram } from './exec/session';
 export { normalizePath } from './builtins/directory';
 export { echoText } from './builtins/echo';

@@ -1,9 +1,9 @@
 /**
- * Lists as long as what people give. JavaScript takes only so many arguments in one call (`push(...list)`,
- * `Math.max(...list)`), and how many depends on the browser.
+ * Helpers for user-supplied lists of any length. JavaScript limits the number of arguments in one call
+ * (`push(...list)`, `Math.max(...list)`), and the limit depends on the browser.
  */
 
-/** The largest number, or `least` where all are smaller. */
+/** The largest number, or `least` if all are smaller. */
 export function largest(numbers: Iterable<number>, least = 0): number {
   let found = least;
   for (const number of numbers) if (number > found) found = number;

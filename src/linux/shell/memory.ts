@@ -1,20 +1,20 @@
 /**
- * What one text of a program may take. Real programs stop when `malloc` fails; JavaScript's own texts end at
- * another length in every browser, so that has to come first.
+ * Size limits for a program's strings. Real programs stop when `malloc` fails. JavaScript's maximum string
+ * length differs between browsers, so this limit must be hit first.
  */
 const TEXT_MAX = 1 << 26;
 
-/** The real program finds no room for so many bytes, and says so in its way. */
+/** An allocation the real program could not make. Each program reports it in its own words. */
 export class MemoryExhausted extends Error {
   constructor(readonly bytes: number) {
     super('memory exhausted');
   }
 }
 
-/** Elements of one array of the shell, awk or jq. */
+/** Maximum elements in one shell, awk or jq array. */
 const ELEMENTS_MAX = 1 << 21;
 
-/** Returns `count` if an array may have so many elements. */
+/** Returns `count` if an array may have that many elements. */
 export function roomForElements(count: number): number {
   if (!(count <= ELEMENTS_MAX)) throw new MemoryExhausted(count * 8);
   return count;
@@ -33,7 +33,7 @@ export function withinMemoryLimit<A extends unknown[]>(
   };
 }
 
-/** Answers `length` if a text may be so long. */
+/** Returns `length` if a string may be that long. */
 export function room(length: number): number {
   if (!(length <= TEXT_MAX)) throw new MemoryExhausted(length);
   return length;

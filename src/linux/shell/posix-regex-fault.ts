@@ -1,4 +1,4 @@
-/** What is wrong with a regular expression, by the names of `regcomp`'s return values. */
+/** Regular expression errors, named after the return values of `regcomp`. */
 const GLIBC_TEXTS = {
   BADRPT: 'Invalid preceding regular expression',
   BADBR: 'Invalid content of \\{\\}',
@@ -17,7 +17,7 @@ const GLIBC_TEXTS = {
 
 type RegexError = keyof typeof GLIBC_TEXTS;
 
-/** BusyBox stands on musl, which has other words. */
+/** BusyBox uses musl, which has different messages. */
 const MUSL_TEXTS: Readonly<Record<RegexError, string>> = {
   BADRPT: 'Repetition not preceded by valid expression',
   BADBR: 'Invalid contents of {}',

@@ -1,28 +1,28 @@
 /**
- * POSIX regular expressions as JavaScript's. Models the parsers of glibc's `regcomp.c` and gnulib's `dfa.c`,
- * and musl's for BusyBox; they disagree on operators that have nothing to work on.
+ * Translates POSIX regular expressions to JavaScript. Models the parsers in glibc's `regcomp.c` and gnulib's
+ * `dfa.c`, and musl's for BusyBox. They disagree on operators that have no operand.
  */
 import { LinearRegExp, wordTable } from '../../lib/base';
 import { CLASSES } from './exec/pattern';
 import { RegexFault } from './posix-regex-fault';
 
 interface Rules {
-  /** Operators that stand bare, and those that need a backslash. */
+  /** Operators written bare, and operators that need a backslash. */
   readonly bare: string;
   readonly escaped: string;
-  /** An operator with nothing to repeat: is itself, is nothing, or is wrong. */
+  /** Handling of an operator with nothing to repeat: literal, ignored, or an error. */
   readonly alone: 'itself' | 'nothing' | 'wrong';
-  /** Brackets that are themselves where they match nothing. */
+  /** Brackets that are literal when unmatched. */
   readonly plain: string;
-  /** `\n` and `\t` are what they are in C. */
+  /** `\n` and `\t` have their C meanings. */
   readonly controls?: boolean;
-  /** An alternative without anything in it is wrong. */
+  /** An empty alternative is an error. */
   readonly needsMore?: boolean;
-  /** Says so where `[:space:]` stands without its second brackets. */
+  /** Reports `[:space:]` used without its outer brackets. */
   readonly hints?: boolean;
-  /** `\w`, `\<` and their like are plain letters, and a backslash escapes within brackets, too. */
+  /** `\w`, `\<` and similar escapes are literal characters, and a backslash also escapes inside brackets. */
   readonly noWords?: boolean;
-  /** `{,3}` is wrong. */
+  /** `{,3}` is an error. */
   readonly needsLeast?: boolean;
 }
 
@@ -30,7 +30,7 @@ const BASIC = { bare: '', escaped: '()|+?{', alone: 'itself', plain: '' } as con
 const EXTENDED = { bare: '()|+?{', escaped: '', alone: 'wrong', plain: ')' } as const;
 const MUSL = { controls: true, needsLeast: true };
 
-/** By the programs that read them. */
+/** Regex dialects, keyed by the program that uses them. */
 const DIALECTS = {
   grep: { ...BASIC, hints: true },
   'grep -E': { ...EXTENDED, alone: 'nothing', plain: '){', hints: true },
@@ -38,7 +38,7 @@ const DIALECTS = {
   'sed -E': { ...EXTENDED, plain: '', controls: true, hints: true },
   bash: EXTENDED,
   find: { ...BASIC, bare: '+?', escaped: '()|' },
-  // Debian's mawk knows no intervals.
+  // Debian's mawk does not support intervals.
   mawk: { ...EXTENDED, bare: '()|+?', controls: true, needsMore: true, noWords: true },
   busybox: { ...BASIC, ...MUSL },
   'busybox -E': { ...EXTENDED, ...MUSL },
@@ -47,15 +47,15 @@ const DIALECTS = {
 export type Dialect = keyof typeof DIALECTS;
 
 const REPEATS_MAX = 32_767;
-/** Groups within groups. */
+/** Maximum nesting of groups. */
 const DEPTH_MAX = 200;
 
-/** Compiles; what matches is the longest of those that begin first. */
+/** Compiles a regex with leftmost-longest matching. */
 export function compileRegex(source: string, dialect: Dialect, flags = ''): LinearRegExp {
   return linearRegex(translateRegex(source, dialect), flags);
 }
 
-/** The same for the translation, with something around it. */
+/** Compiles an already translated regex, which the caller may have wrapped. */
 export function linearRegex(translated: string, flags: string): LinearRegExp {
   try {
     return new LinearRegExp(translated, `u${flags}`, true);
@@ -64,7 +64,7 @@ export function linearRegex(translated: string, flags: string): LinearRegExp {
   }
 }
 
-/** `warn` hears of operators that have nothing to repeat, where that is not wrong. */
+/** `warn` is called for operators with nothing to repeat, in dialects where that is not an error. */
 export function translateRegex(
   source: string,
   dialect: Dialect,
@@ -76,10 +76,10 @@ export function translateRegex(
 class Translator {
   private at = 0;
   private out = '';
-  /** Where the atom begins that an operator would repeat; undefined where there is none. */
+  /** Start of the atom that an operator would repeat; undefined if there is none. */
   private atom: number | undefined;
   private repeated = false;
-  /** Repetitions of repetitions. */
+  /** Number of stacked repetition operators. */
   private wrapped = 0;
   private readonly open: number[] = [];
   private closed = 0;
@@ -93,7 +93,7 @@ class Translator {
   whole(): string {
     while (this.at < this.source.length) this.next();
     if (this.open.length > 0) throw new RegexFault('EPAREN');
-    // Within groups mawk does not mind.
+    // mawk allows empty alternatives inside groups.
     if (this.rules.needsMore && /^$|^\||^\(\)$|\|$/.test(this.out) && this.source !== '')
       throw new RegexFault('BADRPT');
     return this.out;
@@ -122,7 +122,7 @@ class Translator {
   }
 
   private anchor(ch: string): void {
-    // In basic ones they are anchors only at the ends of the whole, of a group or of an alternative.
+    // In basic regexes these are anchors only at the ends of the pattern, a group or an alternative.
     const isBasic = this.rules.escaped.includes('(');
     const rest = this.source.slice(this.at);
     const isAnchor = ch === '^' ? this.isAtStart : /^(?:$|\\[)|])/.test(rest);
@@ -130,7 +130,7 @@ class Translator {
     this.edge(ch);
   }
 
-  /** Nothing that only looks can be repeated: `^*` is a `*` at the start. */
+  /** A zero-width assertion cannot be repeated: `^*` is a literal `*` at the start. */
   private edge(source: string): void {
     this.out += source;
     this.atom = undefined;
@@ -190,7 +190,7 @@ class Translator {
       if (this.isAtStart) this.warn?.(operator);
       return;
     }
-    // `a+?` repeats what `a+` matches; in JavaScript it would mean: as few as can be.
+    // In POSIX, `a+?` applies to all of `a+`; in JavaScript it would be a lazy quantifier.
     if (this.repeated && ++this.wrapped > DEPTH_MAX) throw new RegexFault('ESIZE');
     if (this.repeated) this.out = `${this.out.slice(0, this.atom)}(?:${this.out.slice(this.atom)})`;
     this.out += operator;
@@ -236,7 +236,7 @@ class Translator {
     return `${out}]`;
   }
 
-  /** One character of a bracket expression, or the ranges of a class, which are longer. */
+  /** Reads one character of a bracket expression, or a class, which returns a longer string of ranges. */
   private element(): string {
     const { source } = this;
     const kind = source[this.at + 1];
@@ -253,7 +253,7 @@ class Translator {
     }
     const ch = String.fromCodePoint(source.codePointAt(this.at)!);
     this.at += ch.length;
-    // sed and awk have made control characters of these before.
+    // sed and awk convert these escapes to control characters beforehand.
     const next = source[this.at];
     if (ch !== '\\' || !this.rules.controls || next === undefined) return ch;
     const control = { n: '\n', t: '\t' }[next];
@@ -276,7 +276,7 @@ function literal(ch: string): string {
   return /[\\^$.*+?()[\]{}|/]/.test(ch) ? `\\${ch}` : ch === '-' ? '\\x2d' : ch;
 }
 
-/** The index behind a bracket expression that begins at `at`, as delimiters do not count in it. */
+/** The index just past the bracket expression that starts at `at`. Delimiters inside it do not count. */
 export function behindBracket(source: string, at: number, escapes = false): number | undefined {
   const found = escapes
     ? /\[\^?\]?(?:\[([:.=])[^]*?\1\]|\\[^]|[^\]\\])*\]/y

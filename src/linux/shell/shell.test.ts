@@ -1,4 +1,4 @@
-/** Scripts on the real kernel: what they print, and how they end. */
+/** Runs scripts on the actual simulated kernel and checks their output and exit codes. */
 import { expect, test } from 'vitest';
 import { runShell } from './testdata/machine';
 
@@ -20,7 +20,7 @@ test('pipelines are processes and have a status', () => {
   check('bash', 'set -o pipefail; false | true; echo $?', '1\n');
 });
 
-test('a reader that leaves ends an endless writer', () => {
+test('a reader that exits terminates an endless writer', () => {
   check('dash', 'yes | head -n 2', 'y\ny\n');
 });
 
@@ -34,16 +34,16 @@ test('background jobs and traps', () => {
   check('dash', '(exit 3) & wait $!; echo $?', '3\n');
 });
 
-test('an endless loop costs time and can be killed', () => {
+test('an infinite loop uses virtual time and can be killed', () => {
   check('bash', 'timeout 0.01 bash -c "while :; do :; done"; echo $?', '124\n');
 });
 
-test('a sleep without end outlasts any other', () => {
+test('an infinite sleep outlasts any finite one', () => {
   const script = 'sleep infinity & sleep 5e9; kill $!; wait $!; echo $?';
   check('dash', script, 'Terminated\n143\n');
 });
 
-test('errors have the words of their shell', () => {
+test("error messages use each shell's wording", () => {
   check('bash', 'nosuch', 'bash: line 1: nosuch: command not found\n', 127);
   check('dash', 'nosuch', 'dash: 1: nosuch: not found\n', 127);
   check('bash', 'if', 'bash: -c: line 2: syntax error: unexpected end of file\n', 2);
@@ -54,7 +54,7 @@ test('text tools', () => {
   check('bash', 'echo one > f; find . -name f | xargs grep -c o', '1\n');
 });
 
-test('the larger tools work in pipes', () => {
+test('the larger tools work in pipelines', () => {
   const check = (script: string, text: string) =>
     expect(runShell('bash', ['-c', script]).text).toBe(text);
   check(`printf 'a 1\\nb 2\\n' | awk '{ s += $2 } END { print s, NR }'`, '3 2\n');
@@ -66,7 +66,7 @@ test('the larger tools work in pipes', () => {
   check(`printf abc | od -An -tx1; expr 3 \\* 4`, ' 61 62 63\n12\n');
 });
 
-test('regular expressions are those of POSIX, and end', () => {
+test('regular expressions follow POSIX and always terminate', () => {
   const evil = 'aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaab';
   check('bash', `[[ ${evil} =~ (a+)+$ ]]; echo $? $(expr ${evil} : '\\(a*\\)*$')`, '1\n');
   check('bash', `echo ${evil} | tee >(awk '/(a|a)*$b/') | sed -E 's/(a+)+$//' | wc -c`, '43\n');
@@ -80,13 +80,13 @@ test('regular expressions are those of POSIX, and end', () => {
   );
 });
 
-test('tools name what they found as the real ones do', () => {
+test('tools print paths as the real tools do', () => {
   const files = 'mkdir d; cd d; echo one > f; ln -s no link;';
   check('bash', `${files} grep -r one .; grep -r one; ls link`, './f:one\nf:one\nlink\n');
   check('bash', 'rm -rf / 2>&1 | head -n 1', "rm: it is dangerous to operate recursively on '/'\n");
 });
 
-test('sed prints a line before the next one comes', () => {
+test('sed prints each line before the next arrives', () => {
   const lines = '(echo a; sleep 9; echo b)';
   check(
     'bash',

@@ -1,8 +1,8 @@
-/** strftime(3) in the C locale, in UTC or at a fixed distance from it. */
+/** strftime(3) in the C locale, in UTC or at a fixed offset from it. */
 import { DAYS, MONTHS, wordTable } from '../../lib/base';
 import { room } from './memory';
 
-/** A zone at one instant: its name, and how far east of UTC it is. */
+/** A time zone at one instant: its name and its offset east of UTC. */
 export interface Zone {
   readonly name: string;
   readonly seconds: number;
@@ -23,10 +23,10 @@ export interface TimeFields {
   readonly yearDay: number;
 }
 
-/** The first and last second that a date can be made of here, some 270,000 years off. */
+/** The limit of representable dates in seconds, about 270,000 years in either direction. */
 const SECONDS_MAX = 8.64e12;
 
-/** Whether there are fields for that time. */
+/** True if the time can be represented as a date. */
 export const isTime = (unixUs: number): boolean => Math.abs(unixUs) <= SECONDS_MAX * 1e6;
 
 export function timeFields(unixUs: number): TimeFields {
@@ -63,13 +63,13 @@ const again =
   (_, us, zone) =>
     formatTime(format, us, zone);
 
-/** `+0200`, with colons between its parts on demand. */
+/** Formats a UTC offset such as `+0200`, optionally with colons. */
 function distance(zone: Zone, colon: string): string {
   const minutes = Math.floor(Math.abs(zone.seconds) / 60);
   return `${zone.seconds < 0 ? '-' : '+'}${two(Math.floor(minutes / 60))}${colon}${two(minutes % 60)}`;
 }
 
-/** What each letter stands for. */
+/** The conversion for each format letter. */
 const FIELDS: Readonly<Record<string, FieldOf>> = wordTable({
   Y: (t) => String(t.year),
   C: (t) => two(Math.floor(t.year / 100)),

@@ -1,4 +1,7 @@
-/** What real tools and shells answered to odd arguments: one line, and all that came, both outputs together. */
+/**
+ * Recorded output of real tools and shells for unusual arguments: one command line each, with stdout and
+ * stderr combined.
+ */
 import { expect, test } from 'vitest';
 import { runShell } from '../shell/testdata/machine';
 

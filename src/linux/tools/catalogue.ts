@@ -1,4 +1,4 @@
-/** The tools of the simulated machines, by family. */
+/** The tools on simulated nodes, by family. */
 import { BUSYBOX_ACCOUNT_TOOLS } from './system/accounts/busybox';
 import { ADDUSER_TOOLS } from './system/accounts/debian';
 import { SHADOW_TOOLS } from './system/accounts/shadow';
@@ -95,7 +95,7 @@ export const TOOLS: readonly Tool[] = [
   ...MERGE_TOOLS,
   tree,
   ...GZIP_TOOLS,
-  // Debian has them in packages.
+  // Debian ships these in separate packages.
   ...PACKERS.map((tool): Tool => ({ ...tool, only: 'busybox' })),
   ...TAR_TOOLS,
   head,

@@ -1,24 +1,24 @@
 /**
- * Loops of programs that are written in a tool's own language (awk, sed, jq). They may never end and call
- * nothing, so they pay for their processor time now and then: then ^C reaches them and others get a turn.
+ * CPU accounting for loops in a tool's own language (awk, sed, jq). Such loops may never end or make a system
+ * call, so they are charged CPU time periodically. That lets ^C reach them and other processes run.
  */
 import { sys, type Sys } from '../kernel';
 
-/** What a step takes; an order of magnitude. */
+/** Rough cost of one step (an order of magnitude). */
 const STEP_US = 1;
 const FIRST_SLICE = 500;
-/** Each call stays in the process's journal, so those that run long make fewer. */
+/** Every call is stored in the process's journal, so long-running programs make fewer of them. */
 const LAST_SLICE = 20_000;
-/** Steps between two measurements of a large program. */
+/** Maximum steps between two memory measurements of a large program. */
 const UNMEASURED_MAX = 1_000_000;
-/** Resident memory without what the program holds. */
+/** Base resident memory, excluding the program's data. */
 const OWN_BYTES = 900 << 10;
 
 export class Effort {
   private slice = FIRST_SLICE;
   private left = FIRST_SLICE;
   private heldBytes = 0;
-  /** Steps until the memory is measured again: that takes as long as there is much of it. */
+  /** Steps until memory is measured again. Measuring takes time proportional to the memory used. */
   private untilMeasured = 0;
 
   constructor(
@@ -26,13 +26,16 @@ export class Effort {
     private readonly stepUs = STEP_US,
   ) {}
 
-  /** Counts steps; when it answers true, `pay` is due. */
+  /** Counts steps. If it returns true, the caller must call `pay`. */
   step(steps = 1): boolean {
     this.left -= steps;
     return this.left <= 0;
   }
 
-  /** A long string was stored: the next step pays and measures if enough of them were. */
+  /**
+   * Records that a long string was stored. After enough of them, the next step charges time and measures
+   * memory.
+   */
   allocate(bytes: number): void {
     this.untilMeasured -= bytes / 32;
     if (this.untilMeasured <= 0) this.left = Math.min(this.left, 0);

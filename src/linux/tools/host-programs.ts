@@ -1,6 +1,6 @@
 /**
- * Programs that a person tries on a machine and that containers do not have. Those that are not simulated
- * say what is not simulated and, where there is one, the way to go instead.
+ * Programs that users try on a node and that containers lack. Those that are not simulated say so, and
+ * suggest an alternative if there is one.
  */
 import { wordTable } from '../../lib/base';
 import type { Sys } from '../kernel';
@@ -22,7 +22,7 @@ import { type Context, type Tool } from './tool';
 
 const CAPTURING = 'capturing packets; the page shows them on the links of the topology';
 
-/** With what to do instead: programs that are not simulated. */
+/** Programs that are not simulated, each with a suggested alternative. */
 export const ABSENT: Readonly<Record<string, string>> = wordTable({
   man: "manual pages; try 'docker COMMAND --help'",
   htop: "its windows; try 'top' or 'docker stats'",

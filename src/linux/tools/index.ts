@@ -1,4 +1,4 @@
-/** The tools of the machines, and every program that a shell brings. */
+/** The tools on a node, and every program that comes with a shell. */
 export * from './programs';
 export { relay } from './net/relay';
 export {

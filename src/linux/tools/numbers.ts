@@ -1,10 +1,10 @@
-/** Whole numbers that options take. Models gnulib `xdectoint.c` and BusyBox `xatonum.c`. */
+/** Parsing of integer option values. Models gnulib `xdectoint.c` and BusyBox `xatonum.c`. */
 import type { Sys } from '../kernel';
 import type { Context } from './tool';
 
 const LARGEST = 2 ** 63;
 
-/** A number not below `least`; what else is given ends the tool, in its family's words. */
+/** Parses an integer of at least `least`. Anything else exits with the tool family's error message. */
 export function* wholeNumber(
   tool: Context,
   text: string,

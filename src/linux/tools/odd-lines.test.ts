@@ -1,4 +1,4 @@
-/** Whatever is typed, it ends a program at most, and never by a fault of ours. */
+/** Fuzz tests: any input may at worst end a program, and never through a simulator bug. */
 import { expect, test } from 'vitest';
 import { takeFaults } from '../../lib/base';
 import { runShell } from '../shell/testdata/machine';
@@ -6,7 +6,7 @@ import { OddTexts } from './testdata/texts';
 
 const LINES = 12;
 
-/** Each line is a script of its own: one that is wrong ends only itself. */
+/** Each line runs as its own script, so an invalid one ends only itself. */
 function faultsOf(seed: number, shell: 'bash' | 'dash' | 'ash'): readonly string[] {
   const texts = new OddTexts(seed);
   const lines = Array.from({ length: LINES }, () => texts.line());
@@ -17,7 +17,7 @@ function faultsOf(seed: number, shell: 'bash' | 'dash' | 'ash'): readonly string
   return takeFaults().faults.map((fault) => `${fault.where}: ${fault.message}\n${fault.stack}`);
 }
 
-test('odd lines are no fault of ours', () => {
+test('odd command lines never trigger a simulator bug', () => {
   expect(faultsOf(1, 'bash')).toEqual([]);
   expect(faultsOf(2, 'dash')).toEqual([]);
   expect(faultsOf(3, 'ash')).toEqual([]);
@@ -27,7 +27,7 @@ const shown = (script: string, shell: 'bash' | 'ash' = 'bash') =>
   runShell(shell, ['-c', script]).text;
 const many = (text: string, count = 5000) => text.repeat(count);
 
-test('numbers that no loop can take are refused', () => {
+test('numbers that a loop cannot handle are rejected', () => {
   expect(shown('echo a | xargs -L 0 2>&1 | head -n 1')).toBe(
     'xargs: value 0 for -L option should be >= 1\n',
   );
@@ -44,12 +44,12 @@ test('numbers that no loop can take are refused', () => {
   );
 });
 
-test('what never ends can be interrupted', () => {
+test('commands that never end can be interrupted', () => {
   for (const endless of ["awk 'BEGIN { while (1); }'", "sed ':a;ba'", "jq 'repeat(.)|empty'"])
     expect(shown(`echo 1 | timeout 0.1 ${endless}; echo $?`)).toBe('124\n');
 });
 
-test('what is nested too deeply ends in words of the program', () => {
+test("excessive nesting fails with the program's own error message", () => {
   const near = "syntax error near unexpected token `('";
   expect(shown(`echo ${many('$(', 1000)}`)).toContain(near);
   expect(shown(`echo ${many('$((', 1000)}1${many('))', 1000)}`)).toContain(near);
@@ -63,7 +63,7 @@ test('what is nested too deeply ends in words of the program', () => {
   expect(shown(`x=x; echo $((x))`)).toContain('x: expression recursion level exceeded');
 });
 
-test('functions call themselves as deeply as in the real shells', () => {
+test('functions recurse as deeply as in the real shells', () => {
   expect(shown('f() { [ $1 = 0 ] || f $(($1 - 1)); }; f 900; echo $?')).toBe('0\n');
   expect(shown('awk "function f(x) { return x ? 1 + f(x - 1) : 0 } BEGIN { print f(3000) }"')).toBe(
     '3000\n',

@@ -1,4 +1,4 @@
-/** Programs that are there only where their package was installed. */
+/** Programs that exist only if their package is installed. */
 import { AMUSEMENTS } from './text/amusements';
 import { brctl } from './net/brctl';
 import { capsh } from './system/capsh';
@@ -26,6 +26,6 @@ export const PACKAGED_TOOLS: readonly Tool[] = [
   ...[drill, host],
   ...[sftpServer, sshd, sshpass],
   ...[ab, brctl, capsh, cpio, cron, envsubst, figlet, file, httping, perl],
-  // Debian's base has none.
+  // Not in Debian's base image.
   { ...patch, only: 'gnu' },
 ];

@@ -1,6 +1,6 @@
 /**
- * The shells and tools of the simulated machines as programs of the kernel. `shellPrograms` goes into
- * the kernel's table; `debianTools` and `busyboxApplets` say which files name them in a root.
+ * The simulated nodes' shells and tools as kernel programs. `shellPrograms` goes into the kernel's program
+ * table; `debianTools` and `busyboxApplets` list the files that refer to them in a root filesystem.
  */
 import { sys, type Program, type ProgramTable } from '../kernel';
 import { shellProgram, describeSignal } from '../shell';
@@ -17,7 +17,7 @@ const ash = shellProgram('ash');
 
 const bash = shellProgram('bash');
 
-/** What people type into zsh is mostly right in bash too. */
+/** Most commands that people type into zsh also work in bash. */
 const zsh: Program = function* (start) {
   if (start.resume === undefined && start.image === undefined)
     yield* sys.write(2, 'zsh: not simulated: the syntax of zsh; bash stands in for it\n');
@@ -31,7 +31,7 @@ const applets: ReadonlyMap<string, Tool> = new Map(
 
 export { describeSignal };
 
-/** Every program by its name. `sh` is dash, as in Debian; `busybox` looks at its own name. */
+/** Every program by name. `sh` is dash, as in Debian; `busybox` dispatches on the name it was invoked as. */
 export const shellPrograms: ProgramTable = new Map<string, Program>([
   ['bash', bash],
   ['zsh', zsh],
@@ -45,7 +45,7 @@ export const shellPrograms: ProgramTable = new Map<string, Program>([
   ...gnu.map((tool): [string, Program] => [tool.name, toolProgram(tool)]),
 ]);
 
-/** Names that are links to /bin/busybox in a root of BusyBox. */
+/** Names that are links to /bin/busybox in a BusyBox root filesystem. */
 export const busyboxApplets: readonly string[] = [...applets.keys(), 'sh', 'ash'].sort();
 
 const folderOf = ({ folder }: Tool) => `/usr/${folder ?? 'bin'}`;
@@ -56,12 +56,12 @@ export interface ToolFile {
   readonly program: string;
 }
 
-/** Files of a Debian-like root; /bin and /sbin are links into /usr there. */
+/** Files of a Debian-like root filesystem, where /bin and /sbin are links into /usr. */
 export const debianTools: readonly ToolFile[] = [
   { path: '/usr/bin/bash', program: 'bash' },
   { path: '/usr/bin/dash', program: 'dash' },
   { path: '/usr/bin/sh', program: 'sh' },
-  // `time` is a word of bash; Debian's images lack the program.
+  // `time` is a bash keyword; Debian's images lack the program.
   ...gnu
     .filter((tool) => tool.name !== 'time')
     .map((tool) => ({
@@ -70,7 +70,7 @@ export const debianTools: readonly ToolFile[] = [
     })),
 ];
 
-/** Besides, on a machine of the cluster; images of containers do not have these. */
+/** Additional tools on cluster nodes, which container images do not have. */
 export const hostOnlyTools: readonly ToolFile[] = HOST_TOOLS.map((tool) => ({
   path: `${folderOf(tool)}/${tool.name}`,
   program: tool.name,

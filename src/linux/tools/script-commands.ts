@@ -1,14 +1,14 @@
-/** The commands that a script has, found without running it: for who wants to know what it will need. */
+/** Lists a script's commands without running it, to find out what it will need. */
 import { Lexer, Parser, SyntaxFault, parseNested, type Node, type SimpleNode } from '../shell';
 
 export interface ScriptCommand {
-  /** Undefined for a word that is only known when it runs. */
+  /** Undefined for a word that is known only at run time. */
   readonly words: readonly (string | undefined)[];
-  /** Of the script, from 1. */
+  /** 1-based line number in the script. */
   readonly line: number;
 }
 
-/** Up to where the text is no shell's any more. */
+/** Collects commands up to the first text that is not valid shell syntax. */
 export function commandsOfScript(text: string): ScriptCommand[] {
   const lexer = new Lexer(text, 'bash', 0, 1, new Map(), parseNested, true);
   const found: ScriptCommand[] = [];

@@ -1,6 +1,6 @@
 /**
- * What a tool is: one implementation that speaks as the GNU program or as the BusyBox applet. The
- * frame catches its exceptions, as exit codes and error texts are alike in all tools of a family.
+ * The tool framework: one implementation acts as either the GNU program or the BusyBox applet. The framework
+ * catches its exceptions, because all tools in a family share exit codes and error messages.
  */
 import { concatBytes, EndlessMatch } from '../../lib/base';
 import {
@@ -14,61 +14,61 @@ import {
 } from '../kernel';
 import { append, asksForUtf8, bytesOf, inBytes, MemoryExhausted, readBytes } from '../shell';
 
-/** What a program prints behind a complaint about its options. */
+/** The usage text a program prints after an option error. */
 interface GnuUsage {
   readonly status: number;
   readonly text: string;
-  /** `--help` says the same. */
+  /** `--help` prints the same text. */
   readonly isHelp?: true;
 }
 
-/** One tool with all that is known of it. */
+/** A tool's implementation and metadata. */
 export interface Tool {
   readonly name: string;
   run(tool: Context): Sys<number>;
-  /** It minds no locale. */
+  /** The tool ignores the locale. */
   readonly byBytes?: true;
-  /** Only one of the families has it. */
+  /** The tool exists in only one family. */
   readonly only?: 'gnu' | 'busybox';
-  /** Where Debian has it, if not in /usr/bin. */
+  /** The directory where Debian installs it, if not /usr/bin. */
   readonly folder?: 'sbin';
 
   // --- the GNU program
-  /** The authors that `--version` of a program of coreutils names. */
+  /** The authors listed by `--version` for a coreutils program. */
   readonly authors?: string;
-  /** Of programs besides coreutils: procps, iproute2, net-tools, wget. */
+  /** Usage text for programs outside coreutils: procps, iproute2, net-tools, wget. */
   readonly gnuUsage?: GnuUsage;
-  /** A line behind a complaint about an option. */
+  /** A line printed after an option error. */
   readonly usageLine?: string;
-  /** The same, instead of the hint at --help. */
+  /** Text printed after an option error in place of the --help hint. */
   readonly usageText?: string;
-  /** Status for wrong usage; 1 if not given. */
+  /** Exit code for usage errors; defaults to 1. */
   readonly usageStatus?: number;
-  /** It complains under its own name, however it was called. */
+  /** Error messages use the tool's own name, however it was invoked. */
   readonly fixedName?: true;
 
   // --- the BusyBox applet
-  /** Its help behind "Usage: ", also for wrong options. */
+  /** The help text after "Usage: ", also printed for invalid options. */
   readonly usage?: string;
-  /** The same in Debian's build, where that is another program. */
+  /** The help text in Debian's build, where the applet is a different program. */
   readonly debianUsage?: string;
-  /** Status for wrong usage; 1 if not given. */
+  /** Exit code for usage errors; defaults to 1. */
   readonly busyboxStatus?: number;
-  /** It knows long options at all. */
+  /** The applet supports long options. */
   readonly longNames?: true;
-  /** It reads its options by getopt(3), to which a long one is the letter `-`. */
+  /** The applet parses options with getopt(3), which reads a long option as the option `-`. */
   readonly onlyLetters?: true;
-  /** To it `--help` is a word like any other. */
+  /** The applet treats `--help` as an ordinary argument. */
   readonly plainHelp?: true;
-  /** It reads its words by itself, and would call `--help` unknown, which the real one does not. */
+  /** The applet parses its own arguments and would reject `--help` as unknown, which real BusyBox does not. */
   readonly readsOwnWords?: true;
-  /** It opens files by fopen(3), which leads to other words than open(2). */
+  /** The applet opens files with fopen(3), which gives different error messages than open(2). */
   readonly byFopen?: true;
-  /** What it says when it is to read a directory, `%` for the name; '': nothing. */
+  /** The error message for reading a directory, with `%` for the name; '' prints nothing. */
   readonly directoryText?: string;
 }
 
-/** Ends a tool at once. */
+/** Thrown to exit a tool immediately. */
 export class ToolExit extends Error {
   constructor(readonly status: number) {
     super('tool exit');
@@ -78,7 +78,7 @@ export class ToolExit extends Error {
 export const BUSYBOX_BANNER = 'BusyBox v1.35.0 (2022-11-10 19:29:49 UTC) multi-call binary.';
 const DEBIAN_BANNER = 'BusyBox v1.35.0 (Debian 1:1.35.0-4+deb12u1+b1) multi-call binary.';
 
-/** What options were given. Repeated values are in order. */
+/** Parsed options. Repeated values keep their order. */
 export interface Options {
   readonly flags: ReadonlySet<string>;
   readonly values: ReadonlyMap<string, string>;
@@ -87,9 +87,9 @@ export interface Options {
 }
 
 export interface OptionSpec {
-  /** As for getopt(3): letters, a colon behind those with a value. */
+  /** Short options as for getopt(3): a colon follows each one that takes a value. */
   readonly short: string;
-  /** Long names: the letter or name they stand for, `=` in front for one with a value, `?` optional. */
+  /** Maps long options to a short option or name; prefix `=` means a required value, `?` an optional one. */
   readonly long?: Readonly<Record<string, string>>;
   /** Stop at the first operand (env, nohup, timeout). */
   readonly posix?: boolean;
@@ -107,16 +107,16 @@ export class Context {
     readonly env: Readonly<Record<string, string>>,
     readonly busybox: boolean,
     readonly start: ProcessStart,
-    /** BusyBox as Debian builds it: some applets say less. */
+    /** Debian's build of BusyBox, in which some applets print less. */
     readonly debianBuild = false,
   ) {}
 
-  /** A character is a byte: no locale asks for more, or the program does not listen. */
+  /** Whether characters are single bytes: no multibyte locale is set, or the program ignores the locale. */
   get countsBytes(): boolean {
     return this.busybox || this.tool.byBytes === true || !asksForUtf8((name) => this.env[name]);
   }
 
-  /** The text with one character for each that the program sees; printing makes it whole again. */
+  /** The text with one string character per unit that the program sees; printing reassembles it. */
   units(text: string): string {
     return this.countsBytes ? inBytes(text) : text;
   }
@@ -125,7 +125,7 @@ export class Context {
     return this.argv.slice(1);
   }
 
-  /** Collects output; it leaves when there is much of it, at `flush`, and at the end. */
+  /** Buffers output. It is written when the buffer is full, on `flush`, and at exit. */
   *print(text: string | Uint8Array): Sys<void> {
     const bytes = typeof text === 'string' ? bytesOf(text) : text;
     this.out.push(bytes);
@@ -141,13 +141,13 @@ export class Context {
     yield* sys.write(1, all);
   }
 
-  /** Writes to the standard error, if there is one. */
+  /** Writes to stderr, if it is open. */
   *say(text: string): Sys<void> {
     const error = yield* sys.attempt(sys.write(2, bytesOf(text)), 'EBADF');
     if (error instanceof SysError) this.status = Math.max(this.status, 1);
   }
 
-  /** A complaint `name: text`. */
+  /** Prints the error message `name: text`. */
   *warn(text: string): Sys<void> {
     yield* this.flush();
     yield* this.say(`${this.name}: ${text}\n`);
@@ -168,7 +168,7 @@ export class Context {
     );
   }
 
-  /** The answer to wrong usage. */
+  /** Reports a usage error. */
   *usage(
     text?: string,
     status = this.busybox ? (this.tool.busyboxStatus ?? 1) : (this.tool.usageStatus ?? 1),
@@ -181,7 +181,7 @@ export class Context {
       const first = text === undefined ? '' : `${this.name}: ${text}\n`;
       const { usageLine } = this.tool;
       const line = text === undefined || usageLine === undefined ? '' : `${usageLine}\n`;
-      // Those of diffutils put their name in front of this, too.
+      // The diffutils programs prefix the hint with their name too.
       const speaker = /^(diff|cmp)$/.test(this.tool.name) ? `${this.name}: ` : '';
       const hint = `${line}${speaker}Try '${this.name} --help' for more information.\n`;
       const known = this.tool.gnuUsage;
@@ -204,7 +204,7 @@ export class Context {
       : `${BUSYBOX_BANNER}\n\nUsage: ${usage}\n`;
   }
 
-  /** Reads options as getopt_long does, operands in between allowed unless `posix`. */
+  /** Parses options like getopt_long; operands may appear between options unless `posix` is set. */
   *options(spec: OptionSpec, args: readonly string[] = this.args): Sys<Options> {
     const flags = new Set<string>();
     const values = new Map<string, string>();
@@ -247,7 +247,7 @@ export class Context {
       const letter = arg[k]!;
       const place = letter === ':' ? -1 : spec.short.indexOf(letter);
       if (place < 0) {
-        // musl's words; Debian's build has glibc's.
+        // The wording is musl's; Debian's build uses glibc's.
         if (this.debianBuild) yield* this.usage(`invalid option -- '${letter}'`);
         if (this.busybox) yield* this.usage(`unrecognized option: ${letter}`);
         yield* this.usage(`invalid option -- '${letter}'`);
@@ -323,7 +323,7 @@ export class Context {
     return at;
   }
 
-  /** What `--version` of a program of coreutils says. */
+  /** Prints the `--version` output of a coreutils program. */
   private *version(): Sys<void> {
     const text = versionText(this.tool);
     if (text === undefined) return;
@@ -337,7 +337,7 @@ export class Context {
     throw new ToolExit(125);
   }
 
-  /** A whole input: a file, or the standard input for `-`. Undefined after a complaint. */
+  /** Reads a whole file, or stdin for `-`. Returns undefined after printing an error. */
   *input(path: string): Sys<Uint8Array | undefined> {
     const bytes = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
     if (!(bytes instanceof SysError)) return bytes;
@@ -355,7 +355,7 @@ export class Context {
   }
 }
 
-/** What `--version` says of a program of coreutils 9.1 in Debian 12. */
+/** The `--version` output of a coreutils 9.1 program in Debian 12. */
 export function versionText({ name, authors }: Tool): string | undefined {
   if (authors === undefined) return undefined;
   return (
@@ -366,7 +366,7 @@ export function versionText({ name, authors }: Tool): string | undefined {
   );
 }
 
-/** Lines without their ends; the last may lack one. */
+/** Splits text into lines without terminators; the last line may be unterminated. */
 export function linesOf(text: string): string[] {
   if (text === '') return [];
   const lines = text.split('\n');
@@ -418,7 +418,7 @@ export function toolProgram(tool: Tool): Program {
   return (start) => runTool(tool, start, start.argv, false);
 }
 
-/** BusyBox: the applet is the name it was called by, or its first argument. */
+/** BusyBox: selects the applet by the name it was invoked with, or by its first argument. */
 export function busyboxProgram(
   applets: ReadonlyMap<string, Tool>,
   shell: Program,
@@ -441,7 +441,7 @@ export function busyboxProgram(
     }
     const tool = applets.get(name);
     if (!tool) {
-      // Only what the real one has is there under a name of its own.
+      // Only applets that real BusyBox has are installed under their own names.
       const isReal = argv === start.argv;
       yield* sys.write(
         2,

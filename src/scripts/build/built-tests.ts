@@ -1,7 +1,8 @@
 /**
- * Unit tests that run built, with `DRYDOCK_BUILT=1` as `npm test` sets it. Vitest translates each file when it is
- * first asked for, and lets every use of an import go through a getter: that is a third of the time of all
- * tests. Built, each file is a module of Node's own under its old name, and vitest sees only the line that loads it.
+ * Prebuilt unit tests, enabled by `DRYDOCK_BUILT=1`, which `npm test` sets. Vitest transforms each file on
+ * first import and routes every use of an import through a getter, which costs a third of the total test
+ * time. When prebuilt, each file is a native Node module under its original name, and Vitest sees only the
+ * line that loads it.
  */
 import { readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -12,7 +13,7 @@ const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = join(ROOT, '.cache/built-tests');
 const TEST = /\.test\.tsx?$/;
 
-/** A module finds the files that lie beside its source. */
+/** Lets a built module find the files next to its source. */
 const keepSources: Plugin = {
   name: 'drydock-keep-sources',
   enforce: 'pre',
@@ -30,9 +31,9 @@ const keepSources: Plugin = {
 };
 
 interface Options {
-  /** Runs before each test file, and has to see the same modules. */
+  /** The setup file. It runs before each test file and must see the same module instances. */
   readonly setup: string;
-  /** Tests that stay as they are. */
+  /** Tests that are not prebuilt. */
   readonly unbuilt: readonly string[];
   readonly define: Readonly<Record<string, string>>;
 }
@@ -51,14 +52,14 @@ export function builtTests({ setup, unbuilt, define }: Options): Plugin {
       if (!entries.has(id)) return undefined;
       await (built ??= buildAll([...entries], define));
       const file = join(FOLDER, relative(ROOT, id).replace(/\.tsx?$/, '.js'));
-      // The setup has to run again for each file of a worker; what it imports is there once.
+      // The setup must rerun for each file in a worker; its imports are loaded only once.
       const again = id === idOf(setup) ? " + '?' + crypto.randomUUID()" : '';
       return `await import(/* @vite-ignore */ ${JSON.stringify(pathToFileURL(file).href)}${again});`;
     },
   };
 }
 
-/** What vitest has to leave to Node. */
+/** Files that Vitest must let Node load natively. */
 export const BUILT_FILES = /\/\.cache\/built-tests\//;
 
 function buildAll(input: string[], define: Options['define']): Promise<unknown> {

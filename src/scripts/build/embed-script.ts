@@ -1,4 +1,7 @@
-/** Builds `embed.js`, the plain script by which other pages embed clusters, with its types beside it. */
+/**
+ * Builds `embed.js`, the classic script that other pages use to embed clusters, along with its type
+ * declarations.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
@@ -18,7 +21,8 @@ export const embedScript = (): Plugin => ({
     const script = bundle[SCRIPT];
     if (script?.type !== 'chunk') this.error(`${SCRIPT} was not built`);
     if (script.imports.length > 0) this.error(`${SCRIPT} has to stand alone`);
-    // Other sites could load a module only with the leave of this one's server; its names stay within.
+    // Other sites could load a module only if this server allowed it with CORS. The wrapper keeps the
+    // script's names private.
     script.code = `(() => {${script.code}})();\n`;
   },
 });

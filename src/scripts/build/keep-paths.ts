@@ -1,15 +1,18 @@
-/** For bundles that run in Node: a program still finds the files that lie beside its source, and starts built ones. */
+/**
+ * Plugin for Node bundles: a program still finds the files next to its source, and starts the built versions
+ * of scripts.
+ */
 import { basename, join, relative } from 'node:path';
 import { normalizePath, type Plugin } from 'vite';
 
 const ROOT = join(import.meta.dirname, '../../..');
-/** All that it does is to make a thread able to load TypeScript. */
+/** The bootstrap file only lets a thread load TypeScript, so bundles skip it. */
 const READIES = { from: 'src/host/node/thread.mjs', to: 'src/host/node/thread-entry.ts' };
 const SCRIPT = /new URL\('([^']+\.(?:ts|mjs))', import\.meta\.url\)/g;
 
 export const nameOf = (file: string) => basename(file, '.ts');
 
-/** `started`: files that are started by their address, for a bundle in `folder`. */
+/** `started` lists the files that are started by URL; `folder` is the bundle's directory. */
 export const keepPaths = (started: readonly string[], folder: string): Plugin => ({
   name: 'drydock-keep-places',
   enforce: 'pre',
@@ -24,7 +27,7 @@ export const keepPaths = (started: readonly string[], folder: string): Plugin =>
             this.error(`${relative(ROOT, id)} starts ${script}, which is not built`);
           return `new URL('./${nameOf(script)}.js', BUILT_FILE)`;
         })
-        // A worker that starts others like itself.
+        // A worker that starts more workers from its own file.
         .replaceAll('new Worker(import.meta.url', 'new Worker(BUILT_FILE')
         .replaceAll(
           'import.meta.url',

@@ -1,7 +1,8 @@
 /**
- * The labs of `src/labs/content` as a list: what their settings say. The page has it before it has their texts, so a
- * new lab needs nothing but its folder. A build's configuration loads no module of the page, so the settings are read
- * here once more, in their plain form; a test holds the list against the labs (labs/lab.test.ts).
+ * The catalog of the labs in `src/labs/content`, built from their settings. The page gets it before the lab
+ * texts, so a new lab needs only its folder. The build configuration cannot load the page's modules, so the
+ * settings are parsed again here in their plain form; a test compares the catalog with the labs
+ * (labs/lab.test.ts).
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,12 +1,12 @@
 /**
- * Writes the licences of everything that a build contains into one file beside it. Packages are found by the
- * modules and files that really got in, those of workers too.
+ * Writes the licenses of everything in a build to one file next to it. Packages are identified from the
+ * modules and files that were actually bundled, including those of workers.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 
-/** In the folder of the built page. */
+/** File name within the built page's folder. */
 export const NOTICES = 'notices.txt';
 const LICENCE = /^(licen[cs]e|copying|notice|ofl)/i;
 const RULE = '-'.repeat(80);
@@ -14,7 +14,7 @@ const RULE = '-'.repeat(80);
 export interface Notices {
   /** Writes the file. */
   readonly write: () => Plugin;
-  /** For bundles that the build makes within itself. */
+  /** Collects packages from nested builds. */
   readonly collect: () => Plugin;
 }
 
@@ -48,7 +48,7 @@ export function notices(): Notices {
   };
 }
 
-/** Folder of the package that a module belongs to; undefined for the project's own. */
+/** Folder of the package that a module belongs to; undefined for the project's own modules. */
 function packageOf(module: string): string | undefined {
   const path = module.replace(/^\0/, '').replace(/[?].*/, '');
   const found = /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/'))?.[0];

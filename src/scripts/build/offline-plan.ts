@@ -1,14 +1,17 @@
-/** Builds the script that keeps the page in the browser, `sw.js`, and tells it what there is to keep. */
+/**
+ * Builds the service worker, `sw.js`, which caches the page in the browser, and gives it the list of files to
+ * cache.
+ */
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 
 const SCRIPT = 'sw.js';
-/** Kept once they are asked for: machines of older releases, packages, and the cluster on the page's own thread. */
+/** Cached on first request: older simulator builds, packages, and the cluster that runs on the main thread. */
 const ON_DEMAND = /^(\.vite|machines|packs)\/|^assets\/inline-connection-/;
 
-/** Scripts that only something else loads that is kept on demand. */
+/** Scripts that are reachable only through files cached on demand. */
 function seldomLoaded(bundle: Rolldown.OutputBundle): ReadonlySet<string> {
   const chunks = Object.values(bundle).filter((each) => each.type === 'chunk');
   const usual = new Set(chunks.filter(({ isEntry }) => isEntry).map(({ fileName }) => fileName));
@@ -57,7 +60,7 @@ export function offlinePlan(): Plugin {
           (file) =>
             file !== SCRIPT && file !== 'index.html' && !ON_DEMAND.test(file) && !seldom.has(file),
         );
-        // A script that fails to install takes its own files away, never those of another.
+        // A service worker that fails to install deletes its own files, never those of another version.
         const hash = createHash('sha256').update(script.code);
         for (const file of ['index.html', ...files.toSorted()]) {
           hash.update(file).update(contents.get(file)!);

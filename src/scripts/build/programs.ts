@@ -1,6 +1,6 @@
 /**
- * `vite build -c src/scripts/build/programs.ts`: bundles what runs in Node into `programs/`, so that the
- * installed package needs neither the sources nor their packages.
+ * `vite build -c src/scripts/build/programs.ts`: bundles the Node programs into `programs/`, so that the
+ * installed package needs neither the sources nor their dependencies.
  */
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
@@ -12,7 +12,7 @@ import { notices } from './notices.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const FOLDER = 'programs';
-/** Files that are started by their address. */
+/** Files that are started by URL. */
 const STARTED = [
   'src/bin/drydock.ts',
   'src/bin/testing.ts',

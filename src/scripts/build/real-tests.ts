@@ -1,4 +1,6 @@
-/** Bundles the proofs that run in the emulated host (`testing/real/kernel.sh`), and the backend for them. */
+/**
+ * Bundles the integration tests that run in the emulated host (`testing/real/kernel.sh`), and their backend.
+ */
 import { join } from 'node:path';
 import { defineConfig } from 'vite';
 import { keepPaths, nameOf } from './keep-paths.ts';
@@ -9,7 +11,7 @@ const STARTED = [
   ...['seed', 'kernel', 'isolation', 'power-cut'].map((name) => `src/testing/real/${name}.ts`),
   'src/backend/main.ts',
 ];
-/** Named by the page's client, but not started by one of real engines. */
+/** Files that the page's client references but never starts with real engines. */
 const NAMED = ['src/host/node/thread-entry.ts', 'workers/cluster.ts', 'workers/hash.ts'];
 
 export default defineConfig({

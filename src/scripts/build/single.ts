@@ -1,7 +1,7 @@
 /**
- * `vite build -c src/scripts/build/single.ts`: the whole page in one HTML file, which also opens without a server.
- * Browsers let a page of a file load no modules and start no module workers, so everything stands within it, and
- * workers are classic scripts out of its memory.
+ * `vite build -c src/scripts/build/single.ts`: builds the whole page as one HTML file that also opens without
+ * a server. Browsers do not let a local file load modules or start module workers, so everything is inlined,
+ * and workers are classic scripts loaded from memory.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,7 +24,7 @@ const { write: writeNotices, collect: collectNotices } = notices();
 const WORKER = /new URL\('([^']*\/)?(\w+)\.ts', import\.meta\.url\)/g;
 const PACKED = 'virtual:packed-worker/';
 
-/** Has the addresses of workers lead to scripts that the file holds, packed small. */
+/** Redirects worker URLs to compressed scripts embedded in the file. */
 const holdWorkers = (): Plugin => ({
   name: 'drydock-hold-workers',
   enforce: 'pre',
@@ -53,7 +53,7 @@ const holdWorkers = (): Plugin => ({
   },
 });
 
-/** There is nothing to fetch before a part can be loaded. */
+/** Disables preloading: lazy chunks are inlined, so there is nothing to download. */
 const loadAtOnce: Plugin = {
   name: 'drydock-load-at-once',
   enforce: 'pre',
@@ -63,7 +63,7 @@ const loadAtOnce: Plugin = {
   },
 };
 
-/** Packages that most projects need lie within the page, where others have them beside it. */
+/** Embeds the packages that most projects need, which other builds serve as separate files. */
 const holdPacks: Plugin = {
   name: 'drydock-hold-packs',
   enforce: 'pre',
@@ -79,7 +79,10 @@ const packs = () =>
     ),
   );
 
-/** Such a worker may not read the page's memory, so one that starts others gives them its own text. */
+/**
+ * An inlined worker cannot read the page's memory, so one that starts other workers passes them its own
+ * source.
+ */
 async function buildWorker(name: string): Promise<string> {
   const result = await build({
     root: ROOT,
@@ -107,14 +110,16 @@ async function buildWorker(name: string): Promise<string> {
   })()`;
 }
 
-/** Older machines lie beside a page on a server; the file has its own only. */
+/** Older simulator builds are served next to a hosted page; the single file contains only the current one. */
 const leaveOlderMachines: Plugin = {
   name: 'drydock-leave-older-machines',
   enforce: 'pre',
   load: { filter: { id: /\/host\/older\/kept\.json$/ }, handler: () => '{}' },
 };
 
-/** A cluster on the page's own thread would bring all machines a second time, and pages of files share no worker. */
+/**
+ * A cluster on the main thread would bundle the simulator twice, and local files cannot use a shared worker.
+ */
 const stayInWorkers: Plugin = {
   name: 'drydock-stay-in-workers',
   enforce: 'pre',
@@ -130,7 +135,7 @@ const stayInWorkers: Plugin = {
 const icon = readFileSync(join(ROOT, 'public/icon.svg')).toString('base64');
 const ICON = `data:image/svg+xml;base64,${icon}`;
 
-/** What ends a script, or hides its end, when a page is read. */
+/** Escapes sequences that would end a script element, or hide its end, when the HTML is parsed. */
 const harmless = (code: string) => code.replace(/<(?=\/script|!--)/gi, '\\x3C');
 
 const putTogether: Plugin = {

@@ -1,4 +1,7 @@
-/** Makes every generated file that is missing or out of date, before builds and checks that run in parallel. */
+/**
+ * Regenerates every generated file that is missing or out of date, before builds and checks that run in
+ * parallel.
+ */
 import { makeMissingPacks } from './packs.ts';
 import { generateSources } from './sources.ts';
 

@@ -1,11 +1,11 @@
-/** Real interpreters can read the library sources of the guest languages. */
+/** Tests that real interpreters can parse the library sources of the guest languages. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { parse } from 'acorn';
 import { expect, test } from 'vitest';
 import { filesOf, pathOf } from './guest-texts';
 
-test('every .js is JavaScript', () => {
+test('every .js file is valid JavaScript', () => {
   for (const file of filesOf('javascript')) {
     const text = readFileSync(pathOf('javascript', file), 'utf8');
     const read = () => parse(text, { ecmaVersion: 2023, allowReturnOutsideFunction: true });
@@ -16,7 +16,10 @@ test('every .js is JavaScript', () => {
 const COMPILE = `import sys
 for name in sys.argv[1:]: compile(open(name, encoding='utf-8').read(), name, 'exec')`;
 
-test.skipIf(spawnSync('python3', ['--version']).status !== 0)('every .py is Python', () => {
-  const files = filesOf('python').map((file) => pathOf('python', file));
-  expect(execFileSync('python3', ['-c', COMPILE, ...files], { encoding: 'utf8' })).toBe('');
-});
+test.skipIf(spawnSync('python3', ['--version']).status !== 0)(
+  'every .py file is valid Python',
+  () => {
+    const files = filesOf('python').map((file) => pathOf('python', file));
+    expect(execFileSync('python3', ['-c', COMPILE, ...files], { encoding: 'utf8' })).toBe('');
+  },
+);

@@ -16,7 +16,7 @@ export const LANGUAGES = {
 } as const;
 export type Language = keyof typeof LANGUAGES;
 
-/** Paths below the language's folder, in order. */
+/** Sorted paths within the language's folder. */
 export function filesOf(language: Language): readonly string[] {
   const ending = LANGUAGES[language];
   const folders = language === 'php' || language === 'ruby' ? ['library'] : ['library', 'packages'];
@@ -31,7 +31,7 @@ export function filesOf(language: Language): readonly string[] {
 
 export const pathOf = (language: Language, file: string): string => join(GUESTS, language, file);
 
-/** The text as programs see it, without the header comment that is meant for us. */
+/** The source as guest programs see it, without the header comment for maintainers. */
 function guestText(language: Language, text: string): string {
   if (language === 'go' || language === 'php' || language === 'ruby') return text;
   if (language === 'javascript') return text.replace(/^\/\*\*[^]*?\*\//, '');

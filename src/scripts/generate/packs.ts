@@ -9,7 +9,10 @@ import { writeAtomically } from './write.ts';
 const fileOf = (pack: string) => join(PACKS, `${pack}.pack`);
 const isMissing = (pack: string) => !existsSync(fileOf(pack));
 
-/** Needs the npm registry if any is missing. A pack's name ends in its digest, so releases share equal ones. */
+/**
+ * Needs the npm registry if any pack is missing. A pack's name ends in its digest, so releases share
+ * identical packs.
+ */
 export function makeMissingPacks(): void {
   if (currentPacks().some(isMissing)) {
     console.error('Packing the packages that simulated npm installs ...');

@@ -1,4 +1,4 @@
-/** Generated files that the simulator needs and that take no network to make. Quick when they are current. */
+/** Generates the files that the simulator needs and that require no network. Fast when they are up to date. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { RELEASES, extract } from '../machines/archive.ts';

@@ -12,7 +12,7 @@ const SOURCES = fileURLToPath(new URL('../..', import.meta.url));
 
 const SUBJECTS = limits(SOURCES);
 
-test('terminals tell the list as it is', async () => {
+test('the list that terminals print is up to date', async () => {
   const text = terminalText(SUBJECTS);
   expect(text).not.toMatch(/`|\$\{/);
   const file = `/** What is not simulated. Generated from the source by \`npx vitest run scripts/limits -u\`. */
@@ -22,7 +22,7 @@ ${text.replaceAll('\\', '\\\\')}\`;
   await expect(file).toMatchFileSnapshot('../../sim/node/limits/list.ts');
 });
 
-test('the docs have the list as it is', async () => {
+test('the list in the docs is up to date', async () => {
   await expect(docsPage(SUBJECTS)).toMatchFileSnapshot('../../../docs/not-simulated.md');
 });
 
@@ -36,7 +36,7 @@ test('wording.ts rewords only messages that the source still has', () => {
   expect(stale).toEqual([]);
 });
 
-test('nothing of the list is empty', () => {
+test('no part of the list is empty', () => {
   expect(SUBJECTS.length).toBeGreaterThan(20);
   expect(SUBJECTS.filter(({ items }) => items.length === 0)).toEqual([]);
 });

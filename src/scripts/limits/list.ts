@@ -1,4 +1,7 @@
-/** The one list of what is not simulated, by subjects: made of the sources' refusals and of tables. */
+/**
+ * The single list of what is not simulated, grouped by subject. Generated from tables and from the refusals
+ * in the source.
+ */
 import { images, nginxDirectives, pythonModules, sqlNames } from './tables';
 import { refusalsOf, type Refusal } from './refusals';
 
@@ -7,7 +10,10 @@ export interface Subject {
   readonly items: readonly string[];
 }
 
-/** Whose refusals those of a file are; '' for words that only go around others. The first that fits counts. */
+/**
+ * Maps files to the subject of their refusals; '' for text that only wraps other refusals. The first match
+ * wins.
+ */
 const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^(api|linux\/kernel|docker\/hub|sim\/node|bin|testing|scripts)\//, ''],
   [/^guests\/servers\/(unsimulated-server|greeters|packages|wordpress|voting|coins)/, ''],
@@ -36,7 +42,7 @@ const SUBJECTS: readonly (readonly [file: RegExp, subject: string])[] = [
   [/^linux\/tools\//, 'tools'],
 ];
 
-/** Programs of files that are not called like them. */
+/** Program names for files that are not named after their program. */
 const PROGRAMS: Readonly<Record<string, string>> = {
   about: 'dpkg',
   amusements: 'cowsay',
@@ -62,7 +68,7 @@ function itemOf({ file, text }: Refusal, subject: string): string {
   return `${PROGRAMS[base] ?? (folder || base)}: ${text}`;
 }
 
-/** Of an owner with many of them, only how many there are. */
+/** Replaces the names with a count when one owner has many. */
 function grouped(names: readonly string[]): string[] {
   const ownerOf = (name: string) => name.slice(0, Math.max(0, name.lastIndexOf('/')));
   const counts = new Map<string, number>();

@@ -1,14 +1,14 @@
 /**
- * Reads from the sources what the simulator refuses as not simulated. Three ways of writing it count: a call of
- * `notSimulated`, a text that says "not simulated: ...", and a list or pattern below a comment that ends with "not
- * simulated".
+ * Extracts from the source what the simulator rejects as not simulated. Three forms count: a call to
+ * `notSimulated`, a string containing "not simulated: ...", and a list or pattern below a comment that ends
+ * with "not simulated".
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { normalizePath, parseSync } from 'vite';
 
 export interface Refusal {
-  /** Below `src`. */
+  /** Path relative to `src`. */
   readonly file: string;
   readonly text: string;
 }
@@ -36,12 +36,12 @@ function* childrenOf(node: AstNode): Generator<AstNode> {
       if (isNode(child)) yield child;
 }
 
-/** For what is only known when the program runs. */
+/** Placeholder for values that are known only at run time. */
 export const GAP = '...';
 
 type Numbers = ReadonlyMap<string, number>;
 
-/** A text as its reader sees it, undefined where the node is none. */
+/** The text of a string node as the user sees it; undefined for other nodes. */
 function textOf(node: unknown, numbers: Numbers): string | undefined {
   if (!isNode(node)) return undefined;
   if (node.type === 'Literal') return typeof node['value'] === 'string' ? node['value'] : undefined;
@@ -78,12 +78,12 @@ function wordsOf(node: AstNode): string[] {
 }
 
 const SENTENCE_MAX = 400;
-/** Said of what stands before the reader's eyes, and of no use without it. */
+/** Matches wording that refers to its context and is useless without it. */
 const POINTS = /^(that|this|such|so)\b|\b(of that|here|in that way)$/;
 
-/** What is refused, without the words around it; undefined where only the running program tells. */
+/** Extracts the rejected feature from a message; undefined if it is known only at run time. */
 function subjectIn(text: string): string | undefined {
-  // The source of a whole program, in which these are words of its own.
+  // Text this long is the source of a whole program, and the phrase is part of its code.
   if (text.length > SENTENCE_MAX) return undefined;
   const [, behind] = /not simulated: ([^\n]+)/i.exec(text) ?? [];
   const [, before] = /(?:^|[\n>])(?:ERR )?([^\n<>.]+?) (?:is|are) not simulated/i.exec(text) ?? [];

@@ -1,4 +1,7 @@
-/** What is not simulated, as far as tables tell: images, their programs, packages, directives, functions, modules. */
+/**
+ * Unsimulated features that can be read from tables: images, their programs, packages, directives, functions,
+ * modules.
+ */
 import { SOURCE_MODULES, NATIVE_MODULES } from '../../guests/python/importing';
 import '../../guests/python/modules';
 import { UNKNOWN_MODULES } from '../../guests/python/library-names';
@@ -19,7 +22,10 @@ import type { CatalogueImage } from '../../docker/hub/catalogue';
 import type { LayerNode } from '../../docker/content';
 import { limitOfProgram } from '../../sim/node/limits/programs';
 
-/** Of a module that is missing as a whole (`uwsgi_pass`, `uwsgi_param`, ...), only how its directives begin. */
+/**
+ * For a module that is missing entirely (`uwsgi_pass`, `uwsgi_param`, ...), lists only the prefix of its
+ * directives.
+ */
 export function nginxDirectives(): string[] {
   const familyOf = (name: string) => name.slice(0, name.indexOf('_') + 1);
   const known = [...KNOWN_DIRECTIVES.keys()];
@@ -33,7 +39,7 @@ export function nginxDirectives(): string[] {
 export const pythonModules = (): string[] =>
   [...UNKNOWN_MODULES].filter((name) => !NATIVE_MODULES.has(name) && !SOURCE_MODULES.has(name));
 
-/** Statements that nobody reads, in capitals, and functions that nobody has made. */
+/** Statements that the parser rejects, in uppercase, and unimplemented functions. */
 export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
   const statements = [...STATEMENTS[dialect]].map((word) => word.toUpperCase());
   const isRefused = (statement: string) => {
@@ -58,7 +64,7 @@ export function sqlNames(dialect: 'postgres' | 'mysql'): string[] {
 
 // --- images
 
-/** Programs of an image's executables by the names of their files. */
+/** Maps the file names of an image's executables to their programs. */
 function programsIn({ steps }: CatalogueImage): Map<string, string> {
   const found = new Map<string, string>();
   const visit = ({ children, data }: LayerNode, path: string): void => {
@@ -71,9 +77,9 @@ function programsIn({ steps }: CatalogueImage): Map<string, string> {
 }
 
 interface Images {
-  /** Those that start nothing real. */
+  /** Placeholder images, which start no simulated program. */
   readonly standIns: readonly string[];
-  /** Programs that images or packages bring, and that are not simulated. */
+  /** Programs that ship in images or packages but are not simulated. */
   readonly programs: readonly string[];
 }
 

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { readModules } from '../module-graph.mjs';
 import { isPart } from './name';
 
-/** All modules that the workers' file loads, at once or later. */
+/** All modules that the worker entry file imports, statically or dynamically. */
 function loadedByWorkers(): string[] {
   const modules = readModules(['src', 'workers']);
   const found = new Set(['workers/cluster.ts', 'workers/hash.ts']);
@@ -13,13 +13,13 @@ function loadedByWorkers(): string[] {
   return [...found];
 }
 
-test('whatever gets into the machines counts for their name', () => {
+test('every file in the simulator build affects its name', () => {
   const files = loadedByWorkers();
   expect(files.length).toBeGreaterThan(500);
   expect(files.filter((file) => !isPart(file))).toEqual([]);
 });
 
-test('what does not get into them leaves their name', () => {
+test('files outside the simulator build do not affect its name', () => {
   const root = join(import.meta.dirname, '../../..');
   const all = execFileSync('git', ['ls-files', 'src'], { cwd: root, encoding: 'utf8' }).split('\n');
   const others = all.filter((file) =>

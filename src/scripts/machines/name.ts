@@ -1,6 +1,6 @@
 /**
- * The name of a cluster's machines: a digest of all sources that they are built of. So nobody has to remember
- * to give one, equal machines have equal names, and any commit's name can be told without building it.
+ * The name of a simulator build: a digest of all its sources. Nobody has to remember to assign one, identical
+ * builds have identical names, and any commit's name can be computed without building it.
  */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -8,20 +8,20 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { LAYERS, SIMULATOR_GROUPS } from '../layers.ts';
 
-/** Folders of `src` that don't get into the simulator build. The last three are those of earlier commits. */
+/** Folders of `src` that are not part of the simulator build. The last three exist only in earlier commits. */
 const OTHERS = [
   ...LAYERS.flat().filter((group) => !SIMULATOR_GROUPS.includes(group)),
   ...['experiments', 'headless', 'tidy'],
 ];
-/** Those of the cluster; others serve the page. */
+/** The cluster's workers; the others serve the page. */
 const WORKERS = ['cluster.ts', 'hash.ts'];
 const LETTERS = 12;
 /** Files outside those folders that still decide what the build contains. */
 const BUILD_INPUTS = ['package-lock.json', 'src/scripts/generate/guest-texts.ts'];
-/** Made of other parts. Early commits contain them, and their names count them. */
+/** Generated from other sources. Early commits contain these files, and their names include them. */
 const GENERATED = /^src\/guests\/.*\/texts\.json$/;
 
-/** Whether a file, named from the project's root on, is a part of the machines. */
+/** Whether a file, given by its path from the project root, is part of the simulator build. */
 export function isPart(path: string): boolean {
   if (BUILD_INPUTS.includes(path)) return true;
   // Such as the Finder's .DS_Store.
@@ -33,7 +33,7 @@ export function isPart(path: string): boolean {
   return top === 'src' && file !== undefined && !OTHERS.includes(folder!);
 }
 
-/** Of the files as they lie there, committed or not. */
+/** The build name of the working tree, including uncommitted changes. */
 export function nameOfFiles(root: string): string {
   const parts = ['workers', 'src']
     .flatMap((folder) =>
@@ -47,7 +47,7 @@ export function nameOfFiles(root: string): string {
   return digest(parts.map((path) => [path, blobHash(readFileSync(join(root, path)))]));
 }
 
-/** Of a commit. */
+/** The build name of a commit. */
 export function nameOfCommit(root: string, commit: string): string {
   const args = ['ls-tree', '-r', '-z', commit, 'workers', 'src', 'package-lock.json'];
   const listing = execFileSync('git', args, { cwd: root, encoding: 'utf8', maxBuffer: 1 << 28 });
@@ -60,7 +60,7 @@ export function nameOfCommit(root: string, commit: string): string {
   );
 }
 
-/** As git names a file's contents. */
+/** The Git blob hash of a file's contents. */
 function blobHash(bytes: Uint8Array): string {
   return createHash('sha1').update(`blob ${bytes.length}\0`).update(bytes).digest('hex');
 }

@@ -1,22 +1,24 @@
-/** What the history of docker-library/official-images says of a family: its versions, their days and tags. */
+/**
+ * The history of an image family in docker-library/official-images: its versions, their dates and their tags.
+ */
 import { execFileSync } from 'node:child_process';
 
 export interface Version {
   readonly name: string;
   /** Seconds since 1970. */
   readonly since: number;
-  /** Endings of its tags, an image a set. */
+  /** Tag suffixes, one set per image. */
   readonly images: readonly ReadonlySet<string>[];
 }
 
 export interface Family {
   /** Oldest version first. */
   readonly versions: readonly Version[];
-  /** Versions that a word such as `lts` stood for. */
+  /** The versions that an alias such as `lts` has pointed to. */
   readonly words: ReadonlyMap<string, ReadonlySet<string>>;
-  /** All tags that there ever were. */
+  /** Every tag that has ever existed. */
   readonly tags: ReadonlySet<string>;
-  /** Whether its numbers are also written as `v2.10`. */
+  /** Whether versions are also written as `v2.10`. */
   readonly hasV: boolean;
 }
 
@@ -29,7 +31,7 @@ const NUMBERED = /^(\d+(?:u\d+)?(?:\.\d+)*(?:_\d+(?:\.\d+)*)?(?:-b\d+)?)(?:-(.*)
 const DATED = /^([a-z]+-20\d{6})(?:-(.*))?$/;
 const EARLY = /\d(a|b|rc|RC|beta|alpha|ea)\d|-(rc|ea|beta|m)\d*\b|^(rc|beta)\b|_rc/;
 
-/** The version of a tag, and what follows it. */
+/** Splits a tag into its version and its suffix. */
 function split(tag: string): readonly [version: string, ending: string] | undefined {
   const found = DATED.exec(tag) ?? NUMBERED.exec(tag);
   return found ? [found[1]!, found[2] ?? ''] : undefined;
@@ -86,7 +88,7 @@ function filesOf(clone: string, path: string, until: string): { time: number; te
   });
 }
 
-/** The tags of each image for Linux on amd64. Until 2016 there was a line a tag. */
+/** The tags of each image for Linux on amd64. Until 2016 the file had one line per tag. */
 function imagesIn(text: string): string[][] {
   const images: string[][] = [];
   const bySource = new Map<string, string[]>();
@@ -108,7 +110,7 @@ function imagesIn(text: string): string[][] {
   return [...images, ...bySource.values()];
 }
 
-/** The whole number, and the name by day where there is one. */
+/** The full version number, and the date-based version if there is one. */
 function versionsIn(tags: readonly string[]): string[] {
   const all = tags.flatMap((tag) => split(tag)?.[0] ?? []);
   const numbers = all.filter((version) => !isDated(version));
@@ -124,7 +126,7 @@ function endingsOf(version: string, tags: readonly string[]): string[] {
 export const longestFirst = (a: string, b: string): number =>
   b.length - a.length || (a < b ? -1 : Number(a > b));
 
-/** An ending has gone from the image that had it before. */
+/** A suffix is removed from the image that had it before. */
 function addImage({ images }: Draft, endings: readonly string[]): void {
   for (const others of images.values()) for (const ending of endings) others.delete(ending);
   const name = endings[0]!;

@@ -1,4 +1,4 @@
-/** A family's history in the lines that `src/docker/hub/official/table.ts` reads. */
+/** Formats an image family's history as the lines that `src/docker/hub/official/table.ts` reads. */
 import { isDated, longestFirst, type Family, type Version } from './history';
 
 interface Run {
@@ -46,7 +46,7 @@ function follows({ head, last }: Run, version: Version): boolean {
   return version.name === last.name.replace(/\d+$/, (part) => String(Number(part) + 1));
 }
 
-/** `18.12.0..18.20.8`: neighbours among the versions. */
+/** Collapses consecutive versions into ranges such as `18.12.0..18.20.8`. */
 function rangesOf(names: readonly string[], own: ReadonlySet<string>): string[] {
   const ranges: string[][] = [];
   for (const [i, name] of names.entries()) {

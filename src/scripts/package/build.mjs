@@ -1,4 +1,7 @@
-/** `npm run package`: builds the page, the programs, the page in one file, and the types of the tests' module. */
+/**
+ * `npm run package`: builds the page, the programs, the single-file page, and the types for the testing
+ * module.
+ */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { installPackages, root } from '../install.mjs';
@@ -25,7 +28,10 @@ installPackages();
 // Both lanes read the generated files, so those have to be complete first.
 await build(['tsx/dist/cli.mjs', 'src/scripts/generate/all.ts']);
 
-/** Two at a time: each leaves a processor idle now and then. The page in one file lies in the programs' folder. */
+/**
+ * Two builds run at a time, since each leaves a core idle now and then. The single-file page goes in the
+ * programs' folder.
+ */
 const built = await Promise.allSettled([
   build(vite()),
   build(vite('-c', 'src/scripts/build/programs.ts'))

@@ -1,9 +1,12 @@
-/** The page in one file holds whatever its packages need, in the versions that simulated npm chooses. */
+/**
+ * Tests that the single-file page embeds all dependencies of its packages, in the versions that simulated npm
+ * chooses.
+ */
 import { expect, test } from 'vitest';
 import { choose } from '../../guests/javascript/npm/registry';
 import { heldPacks } from './paths';
 
-test('a page in one file can install what it holds', () => {
+test('the single-file page can install its embedded packages', () => {
   const held = new Set(heldPacks());
   const missing: string[] = [];
   const seen = new Set<string>();

@@ -1,8 +1,8 @@
 /**
- * `npm run gen:packs`: packs the npm packages that `src/scripts/packs/npm/package.json` pins into files that simulated machines
- * fetch when `npm install` asks for them, and writes the list of what is in them. The packages are as their makers
- * published them, with their licences. Each lies with the first package of the list that needs it, so that one
- * installation fetches few files.
+ * `npm run gen:packs`: packs the npm packages pinned in `src/scripts/packs/npm/package.json` into files that
+ * simulated nodes download on `npm install`, and writes an index of their contents. The packages are exactly
+ * as published, with their licenses. Each dependency is packed with the first listed package that needs it,
+ * so one install downloads few files.
  */
 import { execSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -23,7 +23,7 @@ import { compareVersions, satisfies } from '../../guests/javascript/npm/ranges';
 import { writeAtomically } from '../generate/write';
 import { LIST, PACKS, PINNED, heldFirst, titleOf } from './paths';
 
-/** What npm's lock file says of a package. */
+/** A package's entry in npm's lock file. */
 interface Locked {
   readonly version: string;
   readonly name?: string;
@@ -45,7 +45,7 @@ const sorted = <T>(entries: Iterable<readonly [string, T]>) =>
   [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 const nameAt = (path: string, { name }: Locked) => name ?? path.replace(/^.*node_modules\//, '');
 
-/** Where Node would find a package that is named at a path of the lock. */
+/** Resolves a package name from a path in the lock file, as Node would. */
 function resolve(lock: Lock, from: string, name: string): string | undefined {
   for (let at = from; ; at = at.replace(/(^|\/)node_modules\/(@[^/]+\/)?[^/]+$/, '')) {
     const path = `${at === '' ? '' : `${at}/`}node_modules/${name}`;
@@ -54,7 +54,7 @@ function resolve(lock: Lock, from: string, name: string): string | undefined {
   }
 }
 
-/** The newest of a range: what simulated npm installs, wherever the lock has it. */
+/** The newest version in a range, anywhere in the lock file. This is what simulated npm installs. */
 function newestOf(lock: Lock, name: string, range: string): string | undefined {
   const fitting = Object.entries(lock).filter(
     ([path, locked]) =>
@@ -64,7 +64,7 @@ function newestOf(lock: Lock, name: string, range: string): string | undefined {
   return sorted.at(-1)?.[0];
 }
 
-/** All that a package needs, itself first; what is only for some systems stays out. */
+/** A package followed by all its dependencies, except platform-specific ones. */
 function needsOf(lock: Lock, first: string): Set<string> {
   const found = new Set([first]);
   for (const path of found) {
@@ -77,7 +77,7 @@ function needsOf(lock: Lock, first: string): Set<string> {
   return found;
 }
 
-/** The files of a package, without packages that npm has put into it. */
+/** The files of a package, without the nested packages that npm installed in it. */
 function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generator<TarEntry> {
   const programs = new Set(Object.values(bin).map((path) => path.replace(/^\.\//, '')));
   const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -97,14 +97,14 @@ function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generato
     };
 }
 
-/** It says what one may do with it, in a file of its own or in package.json. */
+/** Checks that the package declares a license, in its own file or in package.json. */
 function checkLicence(folder: string): void {
   const about = readFileSync(join(folder, 'package.json'), 'utf8');
   const hasFile = readdirSync(folder).some((file) => /^(licen[cs]e|copying)/i.test(file));
   if (!hasFile && !/"licen[cs]es?"/.test(about)) throw new Error(`${folder} has no licence`);
 }
 
-/** What npm has to know of a package before it is fetched. */
+/** The metadata that npm needs before it downloads a package. */
 function about(locked: Locked, pack: string) {
   const { license, deprecated, funding, bin, engines, dependencies } = locked;
   const { optionalDependencies, peerDependencies, peerDependenciesMeta = {} } = locked;
@@ -176,8 +176,8 @@ function npm(folder: string, args: string): string {
 }
 
 /**
- * The lock file names no registry. With the address of each archive written in, npm need not ask for the list of
- * all versions of every package, which takes most of its time.
+ * The lock file names no registry. Adding each tarball's URL saves npm from requesting the version list of
+ * every package, which takes most of its time.
  */
 function writeAddresses(folder: string): void {
   const registry = npm(folder, 'config get registry').trim().replace(/\/*$/, '/');
@@ -192,7 +192,7 @@ function writeAddresses(folder: string): void {
   writeFileSync(file, JSON.stringify(lock));
 }
 
-/** Installs what is pinned into a folder that is gone afterwards. */
+/** Installs the pinned packages into a temporary folder. */
 function make(): void {
   const folder = mkdtempSync(join(tmpdir(), 'drydock-packs-'));
   try {

@@ -1,16 +1,16 @@
-/** Where packages are pinned, packed and listed. */
+/** Paths of the package pins, the packs and the pack index. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(import.meta.dirname, '../../..');
 export const PINNED = join(ROOT, 'src/scripts/packs/npm');
-/** Beside the page. */
+/** The packs folder, served next to the page. */
 export const PACKS = join(ROOT, 'public/packs');
 export const LIST = join(ROOT, 'src/guests/javascript/packages/packed.json');
 
 /**
- * What the page in one file holds, with all that it needs. It is packed first: so these files hold nothing that
- * only others need.
+ * Packages that the single-file page embeds, with their dependencies. They are packed first, so their packs
+ * contain nothing that only other packages need.
  */
 const HELD: readonly string[] = [
   ...['express-4', 'express', 'body-parser-1', 'body-parser', 'cookie-parser', 'morgan', 'cors'],
@@ -21,7 +21,7 @@ export const heldFirst = (wanted: readonly string[]): readonly string[] => [
   ...new Set([...HELD, ...wanted]),
 ];
 
-/** What a file's name begins with; its digest follows. */
+/** The prefix of a pack's file name; the digest follows it. */
 export const titleOf = (wanted: string): string => wanted.replace(/^@/, '').replaceAll('/', '-');
 
 type List = Readonly<Record<string, Readonly<Record<string, { readonly pack: string }>>>>;
@@ -34,7 +34,7 @@ export function packsIn(text: string): readonly string[] {
 
 export const currentPacks = (): readonly string[] => packsIn(readFileSync(LIST, 'utf8'));
 
-/** Names of the files for the page in one file. */
+/** Names of the packs that the single-file page embeds. */
 export function heldPacks(): readonly string[] {
   const titles = new Set(HELD.map(titleOf));
   return currentPacks().filter((pack) => titles.has(pack.replace(/-[0-9a-f]{16}$/, '')));

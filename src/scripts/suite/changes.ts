@@ -1,4 +1,4 @@
-/** What git knows about the checkout: the files that changed, and the turn that its commit selects. */
+/** Git information about the checkout: the changed files, and the test shard that the commit selects. */
 import { execFileSync } from 'node:child_process';
 import { root } from '../install.mjs';
 
@@ -19,10 +19,10 @@ export function unpushedFiles(): string[] {
   return [...since(base), ...git('ls-files', '-z', '--others', '--exclude-standard')];
 }
 
-/** The same, and the last commit. */
+/** The unpushed files, plus those changed by the last commit. */
 export const changedFiles = (): string[] => [...new Set([...unpushedFiles(), ...since('HEAD~1')])];
 
-/** The same commit always plays the same tests. */
+/** The same commit always runs the same tests. */
 export function turnOfCommit(): number {
   const [hash = '0'] = git('rev-parse', 'HEAD');
   return parseInt(hash.slice(0, 5), 16);

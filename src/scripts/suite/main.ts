@@ -1,7 +1,8 @@
 /**
- * The test driver. `npm test` runs the static checks, the short tests and a sample of the long ones (sample.ts);
- * `--full` plays everything but a share of the long browser tests and statistical runs; `--fast` (`npm run check`)
- * runs the checks and the unit tests that a change touches. The last line is `N passed, N failed`.
+ * The test driver. `npm test` runs the static checks, the short tests and a sample of the long ones
+ * (sample.ts); `--full` runs everything, except that it still samples the long browser tests and statistical
+ * runs; `--fast` (`npm run check`) runs the checks and the unit tests that a change affects. The last line is
+ * `N passed, N failed`.
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,7 +23,7 @@ const LANES = 2;
 type Check = readonly [name: string, args: readonly string[]];
 
 const outcomes: Outcome[] = [];
-/** Holds the runners' reports, and what they and sample.ts tell each other. */
+/** Holds the runners' reports, and the files they exchange with sample.ts. */
 let folder = '';
 
 async function check(...[name, args]: Check): Promise<void> {
@@ -52,7 +53,7 @@ function vitest(name: string, args: readonly string[], env = {}): Promise<void> 
 }
 
 async function staticChecks(toLint: readonly string[]): Promise<void> {
-  // More threads would each check again what the parts have in common.
+  // With more threads, each would recheck the shared code.
   const types = (part: string) =>
     tool('tsc', '--singleThreaded', '-p', `src/tsconfig.${part}.json`);
   const rest: Check[] = [

@@ -42,7 +42,9 @@ export function playwrightOutcome(json: string): Outcome {
   };
 }
 
-/** One line for each group that was not played completely. Workers that load the same file repeat its record. */
+/**
+ * One line for each group that did not run completely. Workers that load the same file duplicate its record.
+ */
 export function sampledLines(records: string): string[] {
   return [...new Set(records.split('\n').filter(Boolean))]
     .map((line) => JSON.parse(line) as SampleRecord)

@@ -5,7 +5,7 @@
 import { readModules } from '../module-graph.mjs';
 
 const TEST = /[.]test[.]tsx?$/;
-/** Whatever imports these runs whole nodes. */
+/** A test that imports one of these runs whole nodes. */
 const WHOLE = new Set([
   'src/sim/node/index.ts',
   'src/sim/node/machine.ts',

@@ -1,16 +1,16 @@
 /**
- * Gossip among more members than a room has machines: how a rumour spreads beat by beat, and what members
- * that are too busy to listen do to the others, with and without Lifeguard.
+ * Gossip experiments with more members than a cluster has nodes: how a rumor spreads round by round, and how
+ * overloaded members affect the others, with and without Lifeguard.
  */
 import { RandomStream, SECOND_US } from '../../lib/base';
 import { Crowd, LAN_CONFIG, PLAIN_SWIM, predictSpread } from '../../cluster/gossip';
 
 export interface Rumor {
-  /** For each member the beat at which it had heard; 0 is where it began, undefined never. */
+  /** For each member, the round in which it heard the rumor: 0 for the origin, undefined for never. */
   readonly heardAt: readonly (number | undefined)[];
-  /** Who told it; -1 for where it began. */
+  /** For each member, the member it heard the rumor from; -1 for the origin. */
   readonly toldBy: readonly number[];
-  /** Share of the members that theory expects to know after each beat. */
+  /** The fraction of members that theory predicts will know after each round. */
   readonly predicted: readonly number[];
 }
 
@@ -19,7 +19,7 @@ const BEATS_MAX = 24;
 export function spreadRumor(members: number, seed: number): Rumor {
   const crowd = new Crowd({ members, seed });
   const beat = LAN_CONFIG.gossipIntervalUs;
-  // Between two beats, so that each round is one.
+  // Start between two gossip ticks, so that each round contains exactly one.
   crowd.run(3 * beat + beat / 2);
   const origin = new RandomStream(seed, 'origin').below(members);
   const number = crowd.startRumor(origin);
@@ -50,16 +50,16 @@ export interface BusyRun {
   readonly members: number;
   readonly busy: number;
   readonly seconds: number;
-  /** Members that were well and were called dead, each time once. */
+  /** False positives: healthy members that were declared dead, counted once per incident. */
   readonly falseDeaths: readonly FalseDeath[];
 }
 
-/** Busy members listen for so long, then do not for so long. */
+/** Busy members alternate between listening and not listening for these durations. */
 const [LISTENS_US, BUSY_US] = [4 * SECOND_US, 8 * SECOND_US];
-/** Reports of one death that come later than this are of another one. */
+/** Death reports further apart than this count as separate deaths. */
 const SAME_DEATH_US = 5 * SECOND_US;
 
-/** The first `busy` members stop to read and write their sockets again and again; the others are well. */
+/** The first `busy` members repeatedly stop reading and writing their sockets; the others are healthy. */
 export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
   const [members, busy, rounds] = [24, 3, 25];
   const crowd = new Crowd({ members, seed, config: lifeguard ? LAN_CONFIG : PLAIN_SWIM });
@@ -73,7 +73,7 @@ export function watchBusyMembers(lifeguard: boolean, seed: number): BusyRun {
   const falseDeaths: FalseDeath[] = [];
   for (const { at, by, what, about } of crowd.events) {
     const [member, witness] = [Number(about.slice(1)), Number(by.slice(1))];
-    // What the busy ones believe in silence harms nobody.
+    // Busy members' verdicts are harmless as long as they do not spread.
     if (what !== 'failed' || member < busy || witness < busy) continue;
     const before = latest.get(member) ?? -Infinity;
     latest.set(member, at);

@@ -1,12 +1,12 @@
-/** The shape of the Raft paper's Figure 16, from few trials. */
+/** Reproduces the shape of the Raft paper's Figure 16 with a few trials. */
 import { expect, test } from 'vitest';
 import { GIVEN_UP_MS, SCALES, SPREADS, timeElections } from './elections';
 
 const median = (times: readonly number[]) => times[times.length >> 1]!;
 
-test('a little chance in the timeouts is enough, and short ones elect sooner', () => {
+test('a little randomness in the timeouts is enough, and short timeouts elect a leader sooner', () => {
   const [none, , little, , , much] = SPREADS;
-  // All stand at the same instant, again and again.
+  // All servers become candidates at the same instant, over and over.
   expect(median(timeElections(none!, 9))).toBe(GIVEN_UP_MS);
   const five = timeElections(little!, 150);
   expect(median(five)).toBeLessThan(300);

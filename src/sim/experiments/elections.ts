@@ -1,8 +1,8 @@
 /**
- * How long a cluster is without a leader after a crash: the experiment of the Raft paper (Ongaro and
- * Ousterhout 2014, extended version, Figure 16) on our Raft core and the simulated LAN. Five servers, a
- * broadcast takes about 15 ms, the leader dies somewhere between two heartbeats, and the logs are of
- * different lengths, so that not everybody can win.
+ * Time without a leader after a crash: the experiment from the Raft paper (Ongaro and Ousterhout 2014,
+ * extended version, Figure 16) on our Raft core and the simulated LAN. There are five servers, a broadcast
+ * takes about 15 ms, the leader dies between two heartbeats, and the logs differ in length, so not every
+ * server can win.
  */
 import { RandomStream, TimeQueue } from '../../lib/base';
 import { EMPTY_SNAPSHOT, RaftNode, type Entry, type RaftMessage } from '../../cluster/raft';
@@ -14,19 +14,19 @@ export interface TimeoutRange {
   readonly toMs: number;
 }
 
-/** Those of the paper's upper graph: the same least timeout, more and more chance. */
+/** The ranges in the paper's upper graph: the same minimum timeout with increasing randomness. */
 export const SPREADS: readonly TimeoutRange[] = [150, 151, 155, 175, 200, 300].map((toMs) => {
   return { fromMs: 150, toMs };
 });
-/** Those of its lower graph: the same share of chance, shorter and shorter. */
+/** The ranges in the lower graph: increasingly short timeouts with the same proportion of randomness. */
 export const SCALES: readonly TimeoutRange[] = [12, 25, 50, 100, 150].map((fromMs) => {
   return { fromMs, toMs: 2 * fromMs };
 });
 
-/** Fine enough for a range of one millisecond. */
+/** Enough resolution for a range of one millisecond. */
 const TICK_US = 100;
 const TICKS_PER_MS = 10;
-/** A vote is on disk before it is told; that is most of a broadcast's 15 ms. */
+/** A vote is persisted before it is sent, which accounts for most of a broadcast's 15 ms. */
 const DISK_US = [12_000, 16_000] as const;
 /** The paper's graph ends here too. */
 export const GIVEN_UP_MS = 10_000;
@@ -83,7 +83,7 @@ class Trial {
   /** Milliseconds without a leader. */
   run(): number {
     const heartbeatUs = (this.range.fromMs * 1000) / 2;
-    // The last heartbeat went to all at once; the leader died before the next.
+    // The last heartbeat went to all followers at once; the leader died before the next one.
     const crashedAt = new RandomStream(this.seed, 'crash').below(heartbeatUs);
     for (const to of SURVIVORS) this.send(heartbeat(to));
     const end = crashedAt + GIVEN_UP_MS * 1000;
@@ -99,7 +99,7 @@ class Trial {
     return GIVEN_UP_MS;
   }
 
-  /** Lets the clocks go on until then, or until somebody stands for election. */
+  /** Advances the clocks to the given time, or until a server starts an election. */
   private tickUntil(at: number): void {
     let ticks = Math.max(1, Math.ceil((at - this.now) / TICK_US));
     for (const { core } of this.members.values())
@@ -111,7 +111,7 @@ class Trial {
     this.now += ticks * TICK_US;
   }
 
-  /** Sends what it has to say; true when it leads. */
+  /** Sends the member's pending messages; returns true if it is the leader. */
   private settle(member: RaftNode): boolean {
     while (member.hasReady()) {
       for (const message of member.ready().messages) this.send(message);
@@ -146,14 +146,17 @@ function heartbeat(to: string): RaftMessage {
   };
 }
 
-/** All of SPREADS; without any chance, where hardly a trial ends by itself, a tenth of the trials. */
+/**
+ * Times all of SPREADS. The range without randomness gets a tenth of the trials, since hardly any of them
+ * finish.
+ */
 export function timeSpreads(trials: number): number[][] {
   return SPREADS.map((range) =>
     timeElections(range, range.fromMs === range.toMs ? Math.ceil(trials / 10) : trials),
   );
 }
 
-/** Milliseconds without a leader of each trial, shortest first; GIVEN_UP_MS where there was none by then. */
+/** Milliseconds without a leader for each trial, shortest first; GIVEN_UP_MS if none was elected by then. */
 export function timeElections(range: TimeoutRange, trials: number, seed = 1): number[] {
   const times: number[] = [];
   for (let i = 0; i < trials; i++) times.push(new Trial(range, seed + i).run());

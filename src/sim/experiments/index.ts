@@ -1,11 +1,11 @@
 /**
- * Experiments without machines around them: many small runs of the protocol cores for a curve, and small models of
- * what Drydock has no whole of, such as other orchestrators.
+ * Experiments that need no simulated nodes: many small runs of the protocol cores to plot a curve, and small
+ * models of systems that Drydock does not fully simulate, such as other orchestrators.
  */
 import { spreadRumor, watchBusyMembers } from './crowds';
 import { timeSpreads } from './elections';
 
-/** What the page can ask for; it runs in a worker of its own. */
+/** The experiments that the page can request; they run in a dedicated worker. */
 export const laboratory = { spreadRumor, watchBusyMembers, timeSpreads };
 export type Laboratory = typeof laboratory;
 

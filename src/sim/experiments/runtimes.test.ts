@@ -4,18 +4,21 @@ import { stepsOf, type WayName } from './runtimes';
 const WEB = { name: 'web', id: 'abc', image: 'nginx', command: ['nginx', '-g', 'daemon off;'] };
 const WAYS: readonly WayName[] = ['docker', 'containerd', 'crio'];
 
-test.each(WAYS)('by %s, nobody acts before being asked, and no process lacks its parent', (way) => {
-  const steps = stepsOf(way, WEB);
-  const asked = new Set([steps[0]!.from]);
-  for (const { from, to, processes } of steps) {
-    expect(asked).toContain(from);
-    asked.add(to);
-    const keys = [undefined, ...processes.map(({ key }) => key)];
-    for (const { parent } of processes) expect(keys).toContain(parent);
-  }
-});
+test.each(WAYS)(
+  'with %s, no component acts before it is called, and every process has its parent',
+  (way) => {
+    const steps = stepsOf(way, WEB);
+    const asked = new Set([steps[0]!.from]);
+    for (const { from, to, processes } of steps) {
+      expect(asked).toContain(from);
+      asked.add(to);
+      const keys = [undefined, ...processes.map(({ key }) => key)];
+      for (const { parent } of processes) expect(keys).toContain(parent);
+    }
+  },
+);
 
-test('all ways give runc the same orders, and leave the program below its keeper without a runc', () => {
+test('all paths give runc the same commands and leave the program under its supervisor, with no runc running', () => {
   const ways = WAYS.map((way) => stepsOf(way, WEB));
   const orders = ways.map((steps) =>
     steps.flatMap(({ to, message }) => (to === 'runc' ? message : [])),

@@ -1,8 +1,8 @@
 /**
- * The way of one container from who asks for it down to runc, as steps: through Docker, and through a kubelet with
- * containerd or with CRI-O. It follows the interfaces' own definitions (Kubernetes' cri-api, containerd's runtime v2,
- * conmon, the OCI runtime specification). Differs: calls that only read or wait are left out, and a pod's `pause`
- * container is one step, though it goes the same way as any other.
+ * The steps from a request for a container down to runc: through Docker, and through a kubelet with
+ * containerd or CRI-O. Follows the interface definitions (Kubernetes' cri-api, containerd's runtime v2,
+ * conmon, the OCI runtime specification). Differs: calls that only read or wait are omitted, and a pod's
+ * `pause` container is one step, although it takes the same path as any other.
  */
 
 export type Station =
@@ -18,7 +18,7 @@ export type Station =
   | 'program';
 export type WayName = 'docker' | 'containerd' | 'crio';
 
-/** What is to run. */
+/** The container to run. */
 export interface Wanted {
   readonly name: string;
   readonly id: string;
@@ -27,28 +27,28 @@ export interface Wanted {
 }
 
 export interface RuntimeProcess {
-  /** The same through an exec. */
+  /** Identifies the process; unchanged by an exec. */
   readonly key: string;
   readonly command: string;
-  /** Key of its parent; undefined: process 1. */
+  /** Key of the parent process; undefined means PID 1. */
   readonly parent?: string | undefined;
-  /** It is in namespaces of its own. */
+  /** The process runs in its own namespaces. */
   readonly isWalled?: boolean;
 }
 
 export interface RuntimeStep {
   readonly from: Station;
   readonly to: Station;
-  /** What the two speak. */
+  /** The protocol between the two components. */
   readonly by: string;
   readonly message: string;
   readonly text: string;
-  /** What runs on the machine once it is done. */
+  /** The processes running on the host after this step. */
   readonly processes: readonly RuntimeProcess[];
 }
 
 interface Move extends Omit<RuntimeStep, 'processes'> {
-  /** Processes that begin, or that are something else from now on. */
+  /** Processes that start in this step, or that exec a different program. */
   readonly starts?: readonly RuntimeProcess[];
   readonly ends?: string;
 }

@@ -1,7 +1,7 @@
 /**
- * What is going to happen besides the machines' own timers: messages on their way, and inputs from
- * outside with their log. Nothing here depends on the order in which it was told: deliveries are
- * ordered by what they are, so the cut of a run into windows never shows.
+ * Pending events other than the nodes' own timers: messages in flight, and external inputs with their log.
+ * Nothing here depends on insertion order. Deliveries are sorted by their own fields, so splitting a run into
+ * windows never affects the result.
  */
 import { TimeQueue } from '../../lib/base';
 import type { Input } from '../../api';
@@ -11,32 +11,32 @@ import type { OutsideAction, OutsideInput } from './scenario';
 export interface Delivery {
   readonly at: number;
   readonly sentAt: number;
-  /** Sender's position and its output's number: unique together with `copy`. */
+  /** The sender's index and its output's sequence number; unique together with `copy`. */
   readonly from: number;
   readonly seq: number;
   readonly copy: number;
   readonly to: number;
   readonly input: Input;
   readonly cause: number;
-  /** Number of the message in the picture, by which it can be lost on its way; 0 for none. */
+  /** The message's ID in the visualization, which can be used to drop it in flight; 0 for none. */
   readonly flight: number;
 }
 
-/** Earliest first; among equals by sending time, sender and number. */
+/** Earliest first; ties are broken by send time, sender and sequence number. */
 function compareDeliveries(a: Delivery, b: Delivery): number {
   return a.at - b.at || a.sentAt - b.sentAt || a.from - b.from || a.seq - b.seq || a.copy - b.copy;
 }
 
 export class Deliveries {
   private readonly queue = new TimeQueue<Delivery>();
-  /** Messages that were taken off the wire; they are forgotten when they would have arrived. */
+  /** Dropped messages; each is forgotten at the time it would have arrived. */
   private readonly lost = new Set<number>();
 
   add(delivery: Delivery): void {
     this.queue.push(delivery.at, delivery);
   }
 
-  /** Takes a message off the wire, or puts it back. */
+  /** Drops a message in flight, or restores it. */
   lose(flight: number, lost: boolean): void {
     if (lost) this.lost.add(flight);
     else this.lost.delete(flight);
@@ -50,7 +50,7 @@ export class Deliveries {
     return this.queue.nextAt();
   }
 
-  /** Takes all that arrives before `until`, in order. */
+  /** Removes and returns, in order, all deliveries that arrive before `until`. */
   takeBefore(until: number): Delivery[] {
     const taken: Delivery[] = [];
     while (this.queue.nextAt() < until) {
@@ -60,7 +60,7 @@ export class Deliveries {
     return taken.length > 1 ? taken.sort(compareDeliveries) : taken;
   }
 
-  /** Takes the first one only. */
+  /** Removes and returns only the first delivery. */
   takeOne(): Delivery | undefined {
     const [first, ...rest] = this.takeBefore(this.nextAt() + 1);
     for (const delivery of rest) this.add(delivery);
@@ -68,20 +68,20 @@ export class Deliveries {
   }
 }
 
-/** Beyond all ids of real inputs. */
+/** Greater than the ID of any real input. */
 const FIRST_DERIVED = 1_000_000_000;
 
 export class InputLog {
   private readonly taken: OutsideInput[] = [];
   private readonly pending = new TimeQueue<OutsideInput>();
-  /** Answers in the run that is repeated, by their instants: machines may ask before it is their turn. */
+  /** Host answers in the run being replayed, by time: nodes may ask for one before it is dequeued. */
   private readonly answers = new Map<number, readonly OutsideInput[]>();
   private lastId = 0;
   private lastDerived = 0;
 
   /**
-   * Writes down what a demonstration does at this instant, so that it can be told as a cause. A replay
-   * does it again by itself; the numbers are of their own, so that they come out alike.
+   * Records a demo's action at this instant, so it can be reported as a cause. A replay repeats the action by
+   * itself; these IDs use a separate counter to stay deterministic.
    */
   derive(at: number, by: number, action: OutsideAction): number {
     const id = FIRST_DERIVED + ++this.lastDerived;
@@ -89,25 +89,25 @@ export class InputLog {
     return id;
   }
 
-  /** Writes an input into the agenda and gives it its id. */
+  /** Schedules an input and returns its new ID. */
   add(at: number, action: OutsideAction): number {
     const id = ++this.lastId;
     this.pending.push(at, { id, at, action });
     return id;
   }
 
-  /** Writes down what has just come about by itself. */
+  /** Records an event that just happened without being scheduled. */
   note(at: number, action: OutsideAction): void {
     this.taken.push({ id: ++this.lastId, at, action });
   }
 
-  /** What hosts told their machines at this instant, in the run that is repeated. */
+  /** The answers that hosts gave their nodes at this instant in the run being replayed. */
   toldAt(at: number): readonly (Told & { readonly node: string })[] {
     const inputs = this.answers.get(at) ?? [];
     return inputs.flatMap(({ action }) => (action.kind === 'answer' ? [{ at, ...action }] : []));
   }
 
-  /** Puts the inputs of a saved run into the agenda, ids included. */
+  /** Schedules the inputs of a saved run, keeping their IDs. */
   load(inputs: readonly OutsideInput[]): void {
     for (const input of inputs) {
       this.lastId = Math.max(this.lastId, input.id);
@@ -117,14 +117,14 @@ export class InputLog {
     }
   }
 
-  /** What is still to come, earliest first: after a return to the past, the rest of the run as it was. */
+  /** Pending inputs, earliest first. After seeking back, these are the rest of the original run. */
   ahead(): readonly OutsideInput[] {
     const inputs = this.takeAhead(Infinity);
     this.load(inputs);
     return inputs;
   }
 
-  /** Takes out what is still to come and was given before the input `lastId`, or is that. */
+  /** Removes and returns the pending inputs with IDs up to and including `lastId`. */
   takeAhead(lastId: number): OutsideInput[] {
     const all: OutsideInput[] = [];
     for (let next = this.pending.take(); next; next = this.pending.take()) {
@@ -136,12 +136,12 @@ export class InputLog {
     return all.filter((input) => input.id <= lastId);
   }
 
-  /** Number of the newest input; those given later have greater ones. */
+  /** ID of the newest input; later inputs get greater IDs. */
   newestId(): number {
     return this.lastId;
   }
 
-  /** Later inputs get greater numbers than this one, too. */
+  /** Ensures that later inputs also get IDs greater than this one. */
   numberBeyond(id: number): void {
     this.lastId = Math.max(this.lastId, id);
   }
@@ -156,13 +156,13 @@ export class InputLog {
     return input;
   }
 
-  /** What has happened so far, oldest first. */
+  /** The inputs applied so far, oldest first. */
   history(): readonly OutsideInput[] {
     return this.taken;
   }
 }
 
-/** A few words for a log line. */
+/** A short description of an action for a log line. */
 export function describeAction(action: OutsideAction): string {
   if (action.kind === 'chaos') return `chaos ${action.line}`;
   if (action.kind === 'add-node') return `add node${action.number}`;

@@ -1,6 +1,6 @@
 /**
- * What each chaos verb does: usage, one line of help, and the changes it makes. A change is plain data
- * and knows its own opposite, so that every verb can be undone in one way.
+ * The chaos verbs: each has a usage string, a line of help, and the changes it makes. A change is plain data
+ * with a known inverse, so every verb is undone the same way.
  */
 import type { Input } from '../../api';
 import { ChaosError, formatDelay, formatRate, formatShare } from './chaos-words';
@@ -8,13 +8,13 @@ import { parseDelay, parseRate, parseShare, type Words } from './chaos-words';
 import { DEFAULT_DISK_DELAY_US } from './disk';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 
-/** Faults of one machine that last until they are taken back. */
+/** Faults on one node that last until they are undone. */
 export interface Condition {
   readonly diskDelayUs: number;
   readonly diskFull: boolean;
   readonly skewUs: number;
   readonly registryDown: boolean;
-  /** The Hub refuses who has not logged in. */
+  /** Docker Hub rejects clients that are not logged in. */
   readonly registryLimited: boolean;
 }
 
@@ -28,7 +28,7 @@ export const HEALTHY: Condition = Object.freeze({
 
 export type PowerAction = 'crash' | 'boot' | 'shutdown' | 'freeze' | 'thaw';
 
-/** One change to the room. */
+/** One change to the cluster. */
 export type Change =
   | {
       readonly kind: 'link';
@@ -42,7 +42,7 @@ export type Change =
       readonly to: string;
       readonly count: number;
     }
-  /** One message that is on its way now, by its number in the picture. */
+  /** A message currently in flight, identified by its ID in the visualization. */
   | { readonly kind: 'message'; readonly flight: number; readonly lost: boolean }
   | { readonly kind: 'power'; readonly node: string; readonly action: PowerAction }
   | {
@@ -54,11 +54,11 @@ export type Change =
       readonly kind: 'input';
       readonly node: string;
       readonly input: Input;
-      /** What takes it back; nothing can if there is none. */
+      /** The input that undoes the change; without one, it cannot be undone. */
       readonly undo?: Input;
     };
 
-/** What a verb may look at. */
+/** The cluster state that a verb can read. */
 export interface ClusterView {
   readonly names: readonly string[];
   power(node: string): 'on' | 'off';
@@ -69,7 +69,7 @@ export interface ClusterView {
 export interface Verb {
   readonly usage: string;
   readonly summary: string;
-  /** The changes and what to say about them. */
+  /** Returns the changes and a message that describes them. */
   run(words: Words, cluster: ClusterView): { readonly changes: Change[]; readonly text: string };
 }
 
@@ -109,7 +109,7 @@ const mustRun = (cluster: ClusterView, node: string) =>
       : undefined;
 
 function arrow(pairs: readonly [string, string][]): string {
-  // A machine that is alone has no links.
+  // A lone node has no links.
   if (pairs.length === 0 || pairs.length > 2) return 'all links';
   const [from, to] = pairs[0]!;
   return pairs.length === 1 ? `${from} -> ${to}` : `${from} <-> ${to}`;

@@ -1,21 +1,21 @@
 /**
- * The words of a chaos line: nodes, directions, times, shares. Every wrong word gets a sentence that
- * names it and says what would be right.
+ * Argument parsing for chaos commands: nodes, directions, durations, percentages. Each invalid argument gets
+ * an error message that names it and says what is expected.
  */
 
-/** A line that cannot be carried out; the text goes to the user. */
+/** A chaos command that cannot be run; the message is shown to the user. */
 export class ChaosError extends Error {
   override readonly name = 'ChaosError';
   constructor(
     message: string,
-    /** 2 for a line that makes no sense, 1 for one that is impossible now. */
+    /** 2 for an invalid command, 1 for one that is impossible right now. */
     readonly exitCode: 1 | 2 = 2,
   ) {
     super(message);
   }
 }
 
-/** Words of a line; `->`, `<->` and `|` are words of their own even without blanks. */
+/** Splits a line into tokens; `->`, `<->` and `|` are separate tokens even without spaces. */
 export function splitWords(line: string): string[] {
   return line
     .replace(/<->|->|\||=>/g, (sign) => ` ${sign} `)
@@ -23,7 +23,7 @@ export function splitWords(line: string): string[] {
     .filter((word) => word !== '');
 }
 
-/** Microseconds of "200ms", "1.5s", "300us", "2m"; undefined if it is none of these. */
+/** Parses "200ms", "1.5s", "300us" or "2m" into microseconds; undefined if invalid. */
 export function parseDelay(word: string): number | undefined {
   const match = /^([+-]?)(\d+(?:\.\d+)?)(us|ms|s|m|h)$/.exec(word);
   if (!match) return undefined;
@@ -41,7 +41,7 @@ export function formatDelay(us: number): string {
   return `${sign}${size}us`;
 }
 
-/** Thousandths of "10%", "2.5%", "0.1%"; undefined if it is no share. */
+/** Parses "10%", "2.5%" or "0.1%" into thousandths; undefined if invalid. */
 export function parseShare(word: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)%?$/.exec(word);
   if (!match) return undefined;
@@ -54,7 +54,7 @@ export function formatShare(permille: number): string {
   return `${permille / 10}%`;
 }
 
-/** Bytes per second of "10mbit", "1gbit", "500kbit"; undefined if it is no rate. */
+/** Parses "10mbit", "1gbit" or "500kbit" into bytes per second; undefined if invalid. */
 export function parseRate(word: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)(k|m|g)bit$/.exec(word);
   if (!match) return undefined;
@@ -71,7 +71,7 @@ export function formatRate(bytesPerSecond: number): string {
   return `${bits / 1_000}kbit`;
 }
 
-/** The words of one line after its verb, taken one after the other. */
+/** The arguments after a command's verb, consumed in order. */
 export class Words {
   private next = 0;
 
@@ -81,7 +81,7 @@ export class Words {
     private readonly usage: string,
   ) {}
 
-  /** The next word, without taking it. */
+  /** The next argument, without consuming it. */
   peek(): string | undefined {
     return this.words[this.next];
   }
@@ -92,7 +92,7 @@ export class Words {
     return word;
   }
 
-  /** Takes the word if it is one of these. */
+  /** Consumes the next argument if it is one of these. */
   skip(...signs: readonly string[]): boolean {
     const word = this.peek();
     if (word === undefined || !signs.includes(word)) return false;
@@ -109,7 +109,7 @@ export class Words {
     return this.known(this.take('a node'));
   }
 
-  /** "node1,node2" and "node1 node2", up to a sign or the end. */
+  /** Parses "node1,node2" or "node1 node2", up to an operator or the end. */
   nodes(): string[] {
     const found: string[] = [];
     for (let word = this.peek(); word !== undefined && !isSign(word); word = this.peek()) {
@@ -120,7 +120,7 @@ export class Words {
     return [...new Set(found)];
   }
 
-  /** "A B" is both ways, "A -> B" and "A to B" one way, "all" every link. */
+  /** "A B" means both directions, "A -> B" and "A to B" one direction, "all" every link. */
   direction(): [string, string][] {
     if (this.skip('all')) return this.everyPair();
     const from = this.node();

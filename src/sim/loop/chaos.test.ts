@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_SCENARIO, LocalCluster } from '.';
 import { createToyMachine, type ToyMachine } from './testdata/toy-machine';
 
-/** Runs lines one after the other in a room of four; answers what the last one said. */
+/** Runs the commands in order on a four-node cluster; returns the last one's output. */
 function check(...lines: string[]): { text: string; exitCode: number; room: LocalCluster } {
   const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 4 }, createToyMachine);
   cluster.runUntil(1_000);
@@ -15,7 +15,7 @@ function check(...lines: string[]): { text: string; exitCode: number; room: Loca
   return { text: answer.text, exitCode: answer.exitCode, room: cluster };
 }
 
-describe('chaos says what it did', () => {
+describe('chaos reports what it did', () => {
   it.each([
     ['crash node2', 'crash node2\n'],
     ['crash node2,node3', 'crash node2 node3\n'],
@@ -46,7 +46,7 @@ describe('chaos says what it did', () => {
   });
 });
 
-describe('chaos says what is wrong', () => {
+describe('chaos reports errors', () => {
   it.each([
     ['explode', 'chaos: "explode" is not a chaos command; see "chaos help"\n', 2],
     ['crash', 'chaos: missing a node\nusage: chaos crash NODE...\n', 2],
@@ -84,24 +84,24 @@ describe('chaos undo', () => {
     'skew node1 5m',
     'registry down',
     'power-cut',
-  ])('takes back: %s', (line) => {
+  ])('undoes: %s', (line) => {
     expect(check(line, 'list').text).not.toBe('nothing is broken\n');
     expect(check(line, 'undo').text).toMatch(/^undone: /);
     expect(check(line, 'undo', 'list').text).toBe('nothing is broken\n');
   });
 
-  it('refuses what nothing can take back', () => {
+  it('refuses a step that cannot be undone', () => {
     expect(check('restart node1', 'undo').exitCode).toBe(1);
   });
 
-  it('goes back to what was before, not to the usual', () => {
+  it('restores the previous value, not the default', () => {
     const { text } = check('delay node1 to node2 1s', 'delay node1 to node2 2s', 'undo', 'list');
     expect(text).toBe('node1 -> node2: delay 1s\n');
   });
 });
 
 describe('chaos list and help', () => {
-  it('lists in words', () => {
+  it('describes the faults in words', () => {
     const { text } = check('crash node3', 'loss node1 to node2 10%', 'skew node1 30s', 'list');
     expect(text).toBe('node1: the clock is off by 30s\nnode3 is down\nnode1 -> node2: loss 10%\n');
   });
@@ -115,14 +115,14 @@ describe('chaos list and help', () => {
   });
 });
 
-it('can break all links of a machine that has none', () => {
+it('can break all links of a node that has none', () => {
   const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 1 }, createToyMachine);
   cluster.loop.giveChaos('loss all 10%');
   cluster.runUntil(1_000);
   expect(cluster.loop.takeAnswers()[0]!.text).toBe('loss of 10% on all links\n');
 });
 
-it('loses a message that is on its way, and none that has arrived', () => {
+it('drops a message in flight, but not one that has arrived', () => {
   const cluster = new LocalCluster({ ...DEFAULT_SCENARIO, nodes: 2 }, createToyMachine);
   const { loop } = cluster;
   const say = (line: string) => {

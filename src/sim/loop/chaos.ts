@@ -1,6 +1,6 @@
 /**
- * Breaking things by a line of text: `chaos crash node2` in a terminal, a click on the picture, a step
- * of a lab. Keeps what is broken (for `list`) and how to take each step back (for `undo`).
+ * Fault injection by command: `chaos crash node2` in a terminal, a click in the visualization, or a lab step.
+ * Tracks the active faults (for `list`) and the inverse of each step (for `undo`).
  */
 import { assert } from '../../lib/base';
 import type { Input } from '../../api';
@@ -12,7 +12,7 @@ import { Stage } from './demos/stage';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import type { Network } from './network';
 
-/** What a line does: words for the user, and what happens to nodes at once. */
+/** The result of a command: output for the user, and immediate inputs for nodes. */
 export interface ChaosEffect {
   readonly text: string;
   readonly exitCode: number;
@@ -21,20 +21,20 @@ export interface ChaosEffect {
     readonly input?: Input;
     readonly control?: Control;
   }[];
-  /** A demonstration goes on: more text will follow. */
+  /** A demo is still running, so more output will follow. */
   readonly more?: boolean;
 }
 
-/** What chaos has to know of a machine, simulated or real. */
+/** The state that chaos needs from a node, simulated or real. */
 export interface ChaosNode {
   readonly config: { readonly name: string };
   readonly power: 'on' | 'off';
   readonly frozen: boolean;
 }
 
-/** A fault that lasts, and the line that ends it. */
+/** A persistent fault, and the command that clears it. */
 export interface Fault {
-  /** What is broken. */
+  /** The broken component. */
   readonly of: 'disk' | 'clock' | 'registry' | 'engine';
   readonly text: string;
   readonly mend: string;
@@ -45,13 +45,13 @@ interface UndoRecord {
   readonly changes: readonly Change[];
 }
 
-/** All that it knows, as plain data: what is broken, and how to take each step back. */
+/** The full chaos state as plain data: the active faults and the inverse of each step. */
 export interface ChaosMemory {
   readonly conditions: readonly (readonly [string, Condition])[];
   readonly steps: readonly UndoRecord[];
 }
 
-/** `undo` goes back so many steps at most. */
+/** Maximum number of steps that `undo` can revert. */
 const MAX_UNDO = 100;
 
 export class Chaos {
@@ -66,7 +66,7 @@ export class Chaos {
     private readonly nodes: readonly ChaosNode[],
   ) {}
 
-  /** Carries out one line, which `cause` brought; never throws for what the user wrote. */
+  /** Runs one command, triggered by `cause`. Never throws on bad user input. */
   apply(line: string, cause: number): ChaosEffect {
     const [verb = 'help', ...rest] = splitWords(line);
     try {
@@ -88,13 +88,13 @@ export class Chaos {
     return { conditions: [...this.conditions], steps: [...this.undoStack] };
   }
 
-  /** Goes on from what another one knew. */
+  /** Restores the state saved by another instance. */
   recall({ conditions, steps }: ChaosMemory): void {
     for (const [node, condition] of conditions) this.conditions.set(node, condition);
     this.undoStack.push(...steps);
   }
 
-  /** What a machine that joins the room finds: a registry that is down is down for all. */
+  /** The faults that apply to a node joining the cluster: a registry outage affects all nodes. */
   welcome(name: string): ChaosEffect['entries'] {
     const others = this.names().filter((other) => other !== name);
     const all = (field: 'registryDown' | 'registryLimited') =>
@@ -103,7 +103,7 @@ export class Chaos {
     return all('registryLimited') ? this.setCondition(name, { registryLimited: true }) : [];
   }
 
-  /** A machine that was taken away. */
+  /** Forgets a removed node. */
   forget(name: string): void {
     this.conditions.delete(name);
   }
@@ -118,7 +118,7 @@ export class Chaos {
       frozen: (node) => this.node(node).frozen,
       isUnderWay: (flight) => this.deliveries.isUnderWay(flight),
     });
-    // A step of which one part cannot be taken back cannot be taken back at all.
+    // If one change in a step cannot be undone, the whole step cannot be undone.
     const undo: Change[] = [];
     for (const change of changes) {
       const opposite = this.opposite(change);
@@ -167,7 +167,7 @@ export class Chaos {
         if (action === 'freeze' || action === 'thaw') return [{ node, control: { kind: action } }];
         if (action === 'crash') return [{ node, input: { kind: 'power-off' } }];
         if (action === 'shutdown') return [{ node, input: { kind: action } }];
-        // What was wrong with it before is still wrong.
+        // The node's earlier faults still apply.
         return [{ node, input: { kind: action } }, ...this.impose(node, this.ills(node))];
       }
     }
@@ -198,7 +198,7 @@ export class Chaos {
     return entries;
   }
 
-  /** The change that takes this one back, seen from the present state; undefined if none can. */
+  /** The inverse of a change, given the current state; undefined if it cannot be undone. */
   private opposite(change: Change): Change | undefined {
     switch (change.kind) {
       case 'link': {
@@ -225,7 +225,7 @@ export class Chaos {
     }
   }
 
-  /** What is wrong with a machine until it is mended. */
+  /** A node's faults that last until they are fixed. */
   faults(node: string): readonly Fault[] {
     return faultsOf(node, this.condition(node));
   }
@@ -241,7 +241,7 @@ export class Chaos {
     };
   }
 
-  /** Lines that make everything whole that is broken now. */
+  /** Chaos commands that fix all current faults. */
   mends(): string[] {
     const lines = this.network.changed().length > 0 ? ['heal'] : [];
     for (const { config, power, frozen } of this.nodes) {
@@ -270,7 +270,7 @@ export class Chaos {
     return lines.length === 0 ? 'nothing is broken\n' : `${lines.join('\n')}\n`;
   }
 
-  /** Where its condition is not the usual one. */
+  /** The fields of a node's condition that differ from a healthy node's. */
   private ills(node: string): Partial<Condition> {
     const ill = Object.entries(this.condition(node)).filter(
       ([key, value]) => value !== HEALTHY[key as keyof Condition],

@@ -1,13 +1,13 @@
 /**
- * The disk of a node: a write is durable after a delay, and writes finish in order, as fsync calls on
- * one device do. A crash forgets what was not answered yet. Models an SSD with a journalling file
- * system (about 1 ms for an fsync); the slow-disk fault raises that.
+ * A node's disk: a write is durable after a delay, and writes finish in order, like fsync calls on one
+ * device. A crash loses unacknowledged writes. Models an SSD with a journaling file system (about 1 ms per
+ * fsync); the slow-disk fault increases that.
  */
 import { RandomStream, TimeQueue } from '../../lib/base';
 
-/** Time of a small synchronous write. */
+/** Latency of a small synchronous write. */
 export const DEFAULT_DISK_DELAY_US = 1_000;
-/** 200 MB/s of sequential writing. */
+/** Sequential write speed: 200 MB/s. */
 const BYTES_PER_US = 200;
 
 export interface PendingWrite {
@@ -19,7 +19,7 @@ export class Disk {
   delayUs = DEFAULT_DISK_DELAY_US;
   private readonly random: RandomStream;
   private readonly pending = new TimeQueue<PendingWrite>();
-  /** When the last accepted write is done; no later write is done before it. */
+  /** When the last accepted write finishes; no later write finishes before it. */
   private busyUntil = 0;
 
   constructor(seed: number, node: string) {
@@ -43,7 +43,7 @@ export class Disk {
     return this.pending.take();
   }
 
-  /** Power loss: what was not durable is gone. */
+  /** Power loss: writes that were not yet durable are lost. */
   lose(): void {
     this.pending.clear();
     this.busyUntil = 0;

@@ -1,20 +1,20 @@
 /**
- * What the conductor and the nodes hand to each other. All of it is plain data, because with the
- * worker hosts it crosses a MessagePort.
+ * The data exchanged between the simulation loop and the nodes. It is all plain data, because with worker
+ * hosts it crosses a MessagePort.
  */
 import type { Input, KeptAnswer, Output } from '../../api';
 
-/** Faults that act on a machine from outside, without the machine knowing. */
+/** External faults that act on a node without its knowledge. */
 export type Control =
-  /** SIGSTOP to all it runs: inputs and timers wait. */
+  /** Like SIGSTOP to all of the node's processes: inputs and timers wait. */
   | { readonly kind: 'freeze' }
   | { readonly kind: 'thaw' }
   | { readonly kind: 'disk'; readonly delayUs: number };
 
-/** One thing that happens to a node at an instant. */
+/** One event on a node at a given instant. */
 export interface Entry {
   readonly at: number;
-  /** Outside input that led to it; 0 if none did. */
+  /** ID of the external input that caused it; 0 if none did. */
   readonly cause: number;
   readonly input?: Input;
   readonly control?: Control;
@@ -28,36 +28,36 @@ export interface ResetOutput {
   readonly cause: number;
 }
 
-/** What leaves a node: persist and compute are served within it. */
+/** Output that leaves a node; persist and compute requests are handled inside it. */
 export type NodeOutput = Exclude<Output, { kind: 'persist' | 'compute' | 'power' }> | ResetOutput;
 
 export interface TimedOutput {
   readonly at: number;
-  /** Order among all outputs of this node, from the beginning of the run. */
+  /** Sequence number among all of this node's outputs since the run started. */
   readonly seq: number;
   readonly output: NodeOutput;
 }
 
-/** What the host answered to a computation at that instant, where it could have been something else. */
+/** The host's answer to a nondeterministic computation at that instant. */
 export interface Told {
   readonly at: number;
   readonly computation: number;
   readonly answer: KeptAnswer;
 }
 
-/** The share of one node in a window. */
+/** One node's work in a window. */
 export interface NodeWork {
-  /** Position of the node in the cluster; never used twice. */
+  /** Index of the node in the cluster; never reused. */
   readonly node: number;
-  /** Inputs of the instant at which the window begins, before anything else. */
+  /** Inputs at the start of the window, processed before anything else. */
   readonly immediate: readonly Entry[];
   /** Deliveries of the window, in order. */
   readonly entries: readonly Entry[];
-  /** Everything that is due before this instant is done. */
+  /** Everything due before this instant is processed. */
   readonly until: number;
-  /** At most so many steps (single events); Infinity otherwise. */
+  /** Maximum number of steps when single-stepping; otherwise Infinity. */
   readonly maxSteps: number;
-  /** Answers of a run that is repeated, of the instant at which the window begins. */
+  /** During a replay, the recorded host answers for the start of the window. */
   readonly told?: readonly Told[];
 }
 
@@ -70,11 +70,11 @@ export interface NodeResult {
   readonly outputs: readonly TimedOutput[];
   /** Steps taken so far, over the whole run. */
   readonly steps: number;
-  /** New answers, which the run has to keep. */
+  /** New host answers, which must be recorded in the run. */
   readonly told?: readonly Told[];
 }
 
-/** An output that concerns the world outside: terminals, API, programs, X-ray. */
+/** An output for the outside world: terminals, API, programs, X-ray. */
 export interface Exported {
   readonly at: number;
   readonly node: string;

@@ -1,7 +1,4 @@
-/**
- * Who has which address, and what happens to a message between sending and arrival. Addresses that
- * nobody has are silent, as an ARP request that nobody answers is.
- */
+/** LAN addressing and message delivery. Unassigned addresses are silent, like an unanswered ARP request. */
 import { MILLISECOND_US } from '../../lib/base';
 import type { Channel, Input, MessageKind } from '../../api';
 import { Deliveries } from './agenda';
@@ -12,7 +9,7 @@ import { Traffic } from './traffic';
 /** A TCP RST with its Ethernet frame. */
 const RESET_BYTES = 60;
 
-/** To the world outside and back. */
+/** Round-trip time to the outside world. */
 const OUTSIDE_US = 60 * MILLISECOND_US;
 
 /** Where an output came from and when. */
@@ -26,7 +23,7 @@ export interface Origin {
 interface Wire {
   readonly channel: Channel;
   readonly bytes: number;
-  /** Undefined for what the picture does not show. */
+  /** Undefined for messages that are not visualized. */
   readonly label: string | undefined;
   readonly kind?: MessageKind | undefined;
 }
@@ -48,12 +45,12 @@ export class Lan {
     this.network.add(node.config.name);
   }
 
-  /** One more address of a machine. */
+  /** Assigns an additional address to a node. */
   addAddress(address: string, node: NodeEntry): void {
     this.byAddress.set(address, node);
   }
 
-  /** Its own address stays with it. */
+  /** A node's primary address is never removed. */
   removeAddress(address: string, node: NodeEntry): void {
     if (this.byAddress.get(address) === node && address !== node.config.address)
       this.byAddress.delete(address);
@@ -76,7 +73,7 @@ export class Lan {
     if (target) this.transmit(origin, target, input, wire);
   }
 
-  /** RST to one address, or to everybody else. */
+  /** Sends an RST to one address, or to all other nodes. */
   reset(origin: Origin, to: string): void {
     const input: Input = { kind: 'reset', from: origin.node.config.address };
     const wire: Wire = { channel: 'control', bytes: RESET_BYTES, label: undefined };
@@ -89,7 +86,7 @@ export class Lan {
     }
   }
 
-  /** What the world outside tells every machine; links of the room have no part in it. */
+  /** Broadcasts a record from the outside world to every node, bypassing the cluster's links. */
   publish(origin: Origin, record: unknown): void {
     const { node, at, seq, cause } = origin;
     const arrivesAt = at + Math.max(OUTSIDE_US, this.network.minDelayUs());

@@ -1,7 +1,7 @@
 /**
- * One direction between two machines. Models an Ethernet switch port with Linux `tc netem` on it:
- * delay, jitter, loss, duplication, reordering and a rate. Differs from it in one thing: jitter alone
- * never reorders messages of one channel, since most of them travel on one TCP connection.
+ * A one-way link between two nodes. Models an Ethernet switch port with Linux `tc netem`: delay, jitter,
+ * loss, duplication, reordering and rate limiting. One difference: jitter alone never reorders messages on a
+ * channel, since most of them travel on one TCP connection.
  */
 import { RandomStream } from '../../lib/base';
 import type { Channel } from '../../api';
@@ -9,7 +9,7 @@ import type { Channel } from '../../api';
 export interface LinkSettings {
   readonly cut: boolean;
   readonly delayUs: number;
-  /** Added to the delay, uniformly from 0 to this. */
+  /** A random amount, uniform from 0 to this value, is added to the delay. */
   readonly jitterUs: number;
   readonly lossPermille: number;
   readonly duplicatePermille: number;
@@ -17,7 +17,7 @@ export interface LinkSettings {
   readonly bytesPerSecond: number;
 }
 
-/** A quiet LAN in one room, 1 Gbit/s. */
+/** A quiet 1 Gbit/s LAN. */
 export const DEFAULT_LINK: LinkSettings = Object.freeze({
   cut: false,
   delayUs: 200,
@@ -28,14 +28,14 @@ export const DEFAULT_LINK: LinkSettings = Object.freeze({
   bytesPerSecond: 125_000_000,
 });
 
-/** No link is quicker than this, whatever it is set to. */
+/** The minimum delay of any link, regardless of its settings. */
 export const MIN_DELAY_US = 50;
-/** A reordered message is late by one to so many times the link's delay. */
+/** A reordered message is late by between one and this many times the link's delay. */
 const REORDER_FACTOR = 10;
 
 export class Link {
   settings: LinkSettings = DEFAULT_LINK;
-  /** So many of the next messages are dropped. */
+  /** Number of upcoming messages to drop. */
   dropNext = 0;
   /** When the sender's port is free again. */
   private busyUntil = 0;
@@ -47,7 +47,7 @@ export class Link {
     private readonly name: string,
   ) {}
 
-  /** Instants at which copies of a message sent at `now` arrive; none if it is lost. */
+  /** Arrival times of the copies of a message sent at `now`; empty if it is lost. */
   transmit(now: number, bytes: number, channel: Channel): number[] {
     const { settings } = this;
     if (this.dropNext > 0) {

@@ -1,6 +1,6 @@
 /**
- * A whole cluster on one thread: the conductor and its nodes, stepped synchronously. The inline host,
- * tests and the headless programs stand on it.
+ * A whole cluster on one thread: the simulation loop and its nodes, stepped synchronously. The inline host,
+ * tests and the headless programs are built on it.
  */
 import { assert, deepClone } from '../../lib/base';
 import type { Machine, MachineConfig, NodeScreen } from '../../api';
@@ -11,7 +11,7 @@ import type { Scenario } from './scenario';
 
 export type MachineFactory = (config: MachineConfig) => Machine;
 
-/** Carries out at once what a machine asked for; the result depends on nothing but the job. */
+/** Runs a node's computation synchronously; the result depends only on the job. */
 export type Computer = (job: unknown) => unknown;
 
 export class LocalCluster {
@@ -30,7 +30,7 @@ export class LocalCluster {
     return this.loop.now;
   }
 
-  /** Does one plan towards `limit`; false when all before `limit` is done. */
+  /** Runs one plan toward `limit`; returns false once everything before `limit` is done. */
   advance(limit: number): boolean {
     const plan = this.loop.plan(limit);
     if (plan) this.carryOut(plan);
@@ -41,7 +41,7 @@ export class LocalCluster {
     while (this.advance(limit));
   }
 
-  /** One event; false if nothing will ever happen by itself. */
+  /** Runs one event; returns false if nothing will ever happen without input. */
   stepEvent(): boolean {
     const plan = this.loop.planSingle();
     if (plan) this.carryOut(plan);
@@ -62,7 +62,7 @@ export class LocalCluster {
     return this.loop.traceHash(digests);
   }
 
-  /** A cluster that goes on alike and apart. */
+  /** An independent copy of the cluster that continues identically. */
   clone(): LocalCluster {
     const copy = new LocalCluster(this.loop.scenario, this.makeMachine, this.compute);
     Object.assign(copy, { loop: deepClone(this.loop) });

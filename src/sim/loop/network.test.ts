@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DEFAULT_LINK, type LinkSettings } from './link';
 import { Network } from './network';
 
-/** Arrivals of messages sent one after the other on one link. */
+/** Arrival times of messages sent in sequence on one link. */
 function check(
   change: Partial<LinkSettings>,
   count: number,
@@ -19,7 +19,7 @@ function check(
 }
 
 describe('a link', () => {
-  it('delays by its delay and at most its jitter, in order', () => {
+  it('delivers in order, after its delay plus at most its jitter', () => {
     const arrivals = check({}, 1000, 10).flat();
     expect(arrivals.length).toBe(1000);
     expect(arrivals).toEqual([...arrivals].sort((a, b) => a - b));
@@ -27,7 +27,7 @@ describe('a link', () => {
     expect(Math.max(...arrivals.map((at, i) => at - 10 * i))).toBeLessThanOrEqual(260);
   });
 
-  it('loses, doubles and reorders about as many as it is told', () => {
+  it('drops, duplicates and reorders at about the configured rates', () => {
     expect(
       check({ lossPermille: 100 }, 5000, 1000).filter((list) => list.length === 0).length / 5000,
     ).toBeCloseTo(0.1, 1);
@@ -37,17 +37,17 @@ describe('a link', () => {
     expect(overtaken.length).toBeGreaterThan(300);
   });
 
-  it('takes its time for bytes, one message after the other', () => {
+  it('takes time to transmit bytes, one message at a time', () => {
     const arrivals = check({ bytesPerSecond: 1_000_000, jitterUs: 0 }, 3, 0, 1000).flat();
     expect(arrivals).toEqual([1200, 2200, 3200]);
   });
 
-  it('is never quicker than 50 us, and silent when it is cut', () => {
+  it('is never faster than 50 us, and delivers nothing when cut', () => {
     expect(check({ delayUs: 0, jitterUs: 0 }, 1, 0)).toEqual([[50]]);
     expect(check({ cut: true }, 2, 0)).toEqual([[], []]);
   });
 
-  it('draws nothing for a fault that it does not have', () => {
+  it('draws no random numbers for a fault that is not set', () => {
     const quiet = check({}, 50, 1000);
     const lossy = check({ lossPermille: 1 }, 50, 1000);
     expect(lossy).toEqual(quiet);
@@ -55,7 +55,7 @@ describe('a link', () => {
 });
 
 describe('the network', () => {
-  it('knows its smallest delay', () => {
+  it('tracks its smallest delay', () => {
     const network = new Network(1);
     for (const name of ['a', 'b', 'c']) network.add(name);
     expect(network.minDelayUs()).toBe(DEFAULT_LINK.delayUs);

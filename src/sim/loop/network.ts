@@ -1,12 +1,12 @@
 /**
- * The LAN: a full mesh of one-way links. It knows machines by name only; who has which address is the
- * conductor's business.
+ * The LAN: a full mesh of one-way links. It identifies nodes only by their names; the simulation loop manages
+ * addresses.
  */
 import type { Channel } from '../../api';
 import { DEFAULT_LINK, Link, MIN_DELAY_US, type LinkSettings } from './link';
 
 export class Network {
-  /** Counts changes of the links and of who is there. */
+  /** Incremented when links or membership change. */
   version = 0;
   private readonly links = new Map<string, Link>();
   private readonly names: string[] = [];
@@ -28,12 +28,12 @@ export class Network {
     this.refresh();
   }
 
-  /** Nobody can affect anybody else sooner than this. */
+  /** No node can affect another sooner than this. */
   minDelayUs(): number {
     return this.minDelay;
   }
 
-  /** Arrivals of a message; a machine's messages to itself take the shortest way. */
+  /** Arrival times of a message; a node's messages to itself get the minimum delay. */
   transmit(from: string, to: string, now: number, bytes: number, channel: Channel): number[] {
     if (from === to) return [now + this.minDelay];
     return this.link(from, to).transmit(now, bytes, channel);
@@ -49,7 +49,7 @@ export class Network {
     this.refresh();
   }
 
-  /** Drops so many more of the next messages from one machine to another; fewer if negative. */
+  /** Adds to the number of upcoming messages to drop from one node to another; a negative count subtracts. */
   dropNext(from: string, to: string, count: number): void {
     const link = this.link(from, to);
     link.dropNext = Math.max(0, link.dropNext + count);
@@ -59,7 +59,7 @@ export class Network {
     return this.links.get(`${from}>${to}`)?.dropNext ?? 0;
   }
 
-  /** All links whose settings are not the usual ones, in the order in which they were first used. */
+  /** All links with nondefault settings, in order of first use. */
   changed(): { from: string; to: string; settings: LinkSettings }[] {
     const found: { from: string; to: string; settings: LinkSettings }[] = [];
     for (const [key, { settings }] of this.links) {
@@ -70,7 +70,7 @@ export class Network {
     return found;
   }
 
-  /** All ordered pairs of machines. */
+  /** All ordered pairs of nodes. */
   pairs(): [string, string][] {
     const pairs: [string, string][] = [];
     for (const from of this.names) {
@@ -91,7 +91,7 @@ export class Network {
 
   private refresh(): void {
     this.version++;
-    // A link that nobody has used yet is as links are.
+    // A link that has not been used yet has the default settings.
     const unused = this.links.size < this.names.length * (this.names.length - 1);
     let min = unused ? DEFAULT_LINK.delayUs : Infinity;
     for (const { settings } of this.links.values()) min = Math.min(min, settings.delayUs);

@@ -1,20 +1,23 @@
 /**
- * One node as the conductor sees it: the machine, its disk, its power switch and its freezer. It lives
- * where the machine lives (on the conductor's thread or in a worker) and runs it through one window at
- * a time, in a fixed order: deliveries, finished disk writes, own timers.
+ * One node as the simulation loop sees it: the machine, its disk, its power switch and its freeze state. It
+ * lives with the machine (on the simulation loop's thread or in a worker) and runs it one window at a time,
+ * in a fixed order: deliveries, finished disk writes, the node's own timers.
  *
- * A host whose daemon is gone answers connections with RST; so does a node here, both to whoever
- * still writes to it and to all its peers at the moment of the crash.
+ * A real host whose daemon has died answers connections with RST. A node does the same, both to any later
+ * sender and to all its peers at the moment of the crash.
  */
 import { Fingerprint, assert, deepClone, deepFreeze, noteFault } from '../../lib/base';
 import type { Input, KeptAnswer, Machine, Output } from '../../api';
 import { Disk } from './disk';
 import type { Control, Entry, NodeOutput, NodeResult, NodeWork, TimedOutput, Told } from './entry';
 
-/** More steps than this without time passing is a machine that hangs: as calls of programs they take about 3 s. */
+/**
+ * A node that takes more steps than this without time passing is hung. This many calls by programs take about
+ * 3 s.
+ */
 const MAX_STEPS_AT_ONE_INSTANT = 1_000_000;
 
-/** A computation that the host owes to the machine before the node can go on. */
+/** A computation that the host must finish before the node can continue. */
 export interface Computation {
   readonly computation: number;
   readonly job: unknown;
@@ -26,7 +29,7 @@ export class NodeRunner {
   frozen = false;
   private readonly fingerprint = new Fingerprint();
   private readonly disk: Disk;
-  /** Deliveries to be stepped, oldest first; grows only while frozen. */
+  /** Deliveries to process, oldest first; grows only while the node is frozen. */
   private inbox: Entry[] = [];
   /** Time of the last step; a thawed node catches up at the instant of the thaw. */
   private clock = 0;
@@ -47,7 +50,7 @@ export class NodeRunner {
     this.disk = new Disk(machine.config.seed, machine.config.name);
   }
 
-  /** Begins a window. Undefined means that the machine waits for `computation()`. */
+  /** Starts a window. Undefined means that the node is waiting for `computation()`. */
   run(work: NodeWork): NodeResult | undefined {
     assert(this.work === undefined, 'a window begins after the one before has ended');
     this.work = work;
@@ -57,12 +60,12 @@ export class NodeRunner {
     return this.proceed();
   }
 
-  /** What the host has to compute now. */
+  /** The computation that the host must run now. */
   computation(): Computation | undefined {
     return this.computations[0];
   }
 
-  /** The result of `computation()`, at the same virtual instant; goes on with the window. */
+  /** Supplies the result of `computation()` at the same virtual instant, and continues the window. */
   resume(result: unknown): NodeResult | undefined {
     const { computation } = this.answer(result);
     if (isKept(result)) this.told.push({ at: this.clock, computation, answer: result });
@@ -77,7 +80,7 @@ export class NodeRunner {
     return computation;
   }
 
-  /** Whether the run that is repeated tells what the host said to the next computation. */
+  /** Answers the next computation from the run being replayed; returns false if no answer was recorded. */
   private answerAgain(): boolean {
     const computation = this.computations[0]?.computation;
     const told = this.work!.told?.find(
@@ -87,12 +90,12 @@ export class NodeRunner {
     return told !== undefined;
   }
 
-  /** Hash over all that went in and out so far. */
+  /** Hash of all inputs and outputs so far. */
   digest(): string {
     return this.fingerprint.digest();
   }
 
-  /** A node that goes on alike and apart. */
+  /** An independent copy of the node that continues identically. */
   clone(): NodeRunner {
     const copy = new NodeRunner(this.node, this.machine.clone(), this.freezePayloads);
     const { machine: _, ...state } = this;
@@ -126,7 +129,7 @@ export class NodeRunner {
     };
   }
 
-  /** Does the earliest thing that is due before `until`; false if nothing is. */
+  /** Processes the earliest event due before `until`; returns false if there is none. */
   private stepNext(until: number): boolean {
     const inboxAt = this.inbox.length > 0 ? this.inbox[0]!.at : Infinity;
     const diskAt = this.disk.nextAt();
@@ -142,7 +145,7 @@ export class NodeRunner {
     return true;
   }
 
-  /** While frozen only what comes from outside the machine acts. False if nothing does. */
+  /** While the node is frozen, only external controls take effect. Returns false if there are none. */
   private releaseControl(): boolean {
     const index = this.inbox.findIndex((entry) => actsOnFrozen(entry));
     if (index < 0) return false;
@@ -190,7 +193,7 @@ export class NodeRunner {
     this.computations = [];
   }
 
-  /** A fault of our own ends this machine as a loss of power would; the others go on. */
+  /** An internal simulator error stops this node like a power loss; the other nodes continue. */
   private crash(now: number, thrown: unknown, cause: number): void {
     this.forgetWork();
     const record = noteFault(undefined, 'machine', this.name, thrown);
@@ -236,7 +239,7 @@ export class NodeRunner {
   }
 
   private takeOutput(now: number, output: Output): void {
-    // A job may have a hundred megabytes, and follows from what went in before.
+    // The job is not hashed: it can be a hundred megabytes, and earlier inputs determine it.
     if (output.kind === 'compute') this.fingerprint.number(output.computation);
     else this.fingerprint.data(output);
     switch (output.kind) {
@@ -265,7 +268,7 @@ export class NodeRunner {
     this.outputs.push({ at, seq: this.nextSeq++, output });
   }
 
-  /** The payload of a message was hashed where it was sent. */
+  /** A message's payload was already hashed by its sender. */
   private hashInput(now: number, input: Input | undefined): void {
     this.fingerprint.number(now);
     if (input?.kind === 'message') this.fingerprint.text(input.from).text(input.channel);

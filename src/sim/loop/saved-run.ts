@@ -1,6 +1,6 @@
 /**
- * A run as text. It may come from anywhere (a link, a file), so what is read is held against what a run
- * can be: a room of a sensible size, inputs in order, and of each input the fields that machines rely on.
+ * Serialization of saved runs. The text is untrusted (a link, a file), so it is validated: a cluster of
+ * reasonable size, inputs in order, and the fields of each input that nodes rely on.
  */
 import { fromJson, toJson } from '../../lib/base';
 import type { Input } from '../../api';
@@ -8,18 +8,18 @@ import type { OutsideInput, SavedRun, Scenario } from './scenario';
 
 const MAX_NODES = 1000;
 
-/** JSON text of a run; bytes are base64 under one reserved key. */
+/** Serializes a run to JSON; bytes are stored as base64 under one reserved key. */
 export function serialiseRun(run: SavedRun): string {
   return toJson(run);
 }
 
-/** The run in a text that `serialiseRun` made; undefined if it is none. */
+/** Parses the output of `serialiseRun`; undefined if the text is not a valid run. */
 export function parseRun(text: string): SavedRun | undefined {
   const run = judgeRun(text);
   return typeof run === 'string' ? undefined : run;
 }
 
-/** The same, or why there is none: a later format, or no run at all. */
+/** Parses a run, or returns why it cannot: a newer format, or not a run at all. */
 export function judgeRun(text: string): SavedRun | 'newer' | 'none' {
   let run: Partial<SavedRun> | null;
   try {
@@ -54,7 +54,7 @@ const isRecord: Test = (value) => typeof value === 'object' && value !== null;
 const isTexts: Test = (value) => isRecord(value) && Object.values(value as object).every(isText);
 const isRequest: Test = (value) =>
   fits(value, { method: isText, path: isText, headers: isTexts, body: isBytes });
-/** It is part of an address, so it has nothing in it that leads elsewhere. */
+/** The name becomes part of a URL, so it must not contain characters that change the target. */
 const isName: Test = (value) =>
   value === undefined || (isText(value) && /^\w{1,40}$/.test(value as string));
 const isMarks: Test = (value) =>
@@ -83,7 +83,7 @@ function isScenario(value: unknown): value is Scenario {
   return fits(value, fields) && (value as Scenario).nodes <= MAX_NODES;
 }
 
-/** What the world outside may give to a machine; the rest comes from the conductor. */
+/** The inputs that a node may receive from outside; all others come from the simulation loop. */
 const INPUTS: Partial<Record<Input['kind'], Readonly<Record<string, Test>>>> = {
   'terminal-open': { terminal: isText, cols: isSide, rows: isSide },
   'terminal-data': { terminal: isText, data: isText },

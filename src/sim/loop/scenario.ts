@@ -1,7 +1,6 @@
 /**
- * What a run is made of besides its inputs: the seed and the room of machines. Together with the log
- * of inputs it repeats the run to the last bit, so it is also the form in which a run is saved
- * (saved-run.ts).
+ * The scenario of a run: its seed and its cluster of nodes. Together with the input log it replays the run
+ * deterministically, so runs are also saved in this form (saved-run.ts).
  */
 import { USUAL_VERSION } from '../../api/versions';
 import type { Input, KeptAnswer, MachineConfig } from '../../api';
@@ -12,7 +11,7 @@ export interface Scenario {
   readonly hub: 'real' | 'stand-in';
   readonly cpus: number;
   readonly memoryBytes: number;
-  /** Unix time in microseconds that virtual time 0 stands for. */
+  /** Unix time, in microseconds, at virtual time 0. */
   readonly epochUs: number;
   readonly engineVersion: string;
 }
@@ -28,14 +27,14 @@ export const DEFAULT_SCENARIO: Scenario = Object.freeze({
   engineVersion: USUAL_VERSION,
 });
 
-/** What somebody outside the cluster can do to it. */
+/** An external action on the cluster. */
 export type OutsideAction =
   | { readonly kind: 'input'; readonly node: string; readonly input: Input }
   | { readonly kind: 'chaos'; readonly line: string }
-  /** With the room's engine where it says no other. */
+  /** The engine version defaults to the cluster's. */
   | { readonly kind: 'add-node'; readonly number: number; readonly engineVersion?: string }
   | { readonly kind: 'remove-node'; readonly node: string }
-  /** What a machine's host told it, at the very instant. */
+  /** A host's answer to a node's computation, recorded at the instant it was given. */
   | {
       readonly kind: 'answer';
       readonly node: string;
@@ -44,41 +43,41 @@ export type OutsideAction =
     };
 
 export interface OutsideInput {
-  /** From 1 on; it is the cause of all that follows from it. */
+  /** Starts at 1; recorded as the cause of all resulting events. */
   readonly id: number;
   readonly at: number;
-  /** Input that asked for the demonstration of which this is a step. */
+  /** For a demo step, the ID of the input that requested the demo. */
   readonly by?: number;
   readonly action: OutsideAction;
 }
 
-/** A whole run, to the instant `until`. */
+/** A whole run, up to the instant `until`. */
 export interface SavedRun {
   readonly version: 1;
-  /** Name of the machines that it was made with; a run without one is of 752ef0b's. */
+  /** Name of the simulator build that made the run; a run without one uses the build of 752ef0b. */
   readonly machines?: string;
   readonly scenario: Scenario;
   readonly inputs: readonly OutsideInput[];
   readonly until: number;
-  /** What the terminals had shown, every few commands. */
+  /** Checksums of the terminal output, taken every few commands. */
   readonly marks?: readonly RunMark[];
 }
 
-/** An instant, and the checksum of all that terminals had printed before it. */
+/** An instant, and the checksum of all terminal output before it. */
 export type RunMark = readonly [at: number, sum: string];
 
-/** Host name of the machine with that number, from 1 on. */
+/** Hostname of the node with that number, starting at 1. */
 export function nodeName(number: number): string {
   return `node${number}`;
 }
 
-/** 192.168.0.11 for node1, and so on; the third byte counts on where the fourth is full. */
+/** 192.168.0.11 for node1, and so on; the fourth byte overflows into the third. */
 export function nodeAddress(number: number): string {
   const index = 9 + number;
   return `192.168.${Math.floor(index / 254)}.${(index % 254) + 1}`;
 }
 
-/** What the machine with that number is told at its making. */
+/** The initial configuration of the node with that number. */
 export function machineConfig(
   scenario: Scenario,
   number: number,

@@ -13,7 +13,7 @@ function toy(view: LocalCluster, node: string): ToyMachine {
 const SECOND = 1_000_000;
 
 describe('a run', () => {
-  it('repeats for the same seed and differs for another', () => {
+  it('is deterministic for one seed and differs for another', () => {
     const hashes = [1, 1, 2].map((seed) => {
       const view = cluster({ seed });
       view.runUntil(SECOND);
@@ -23,7 +23,7 @@ describe('a run', () => {
     expect(hashes[0]).not.toBe(hashes[2]);
   });
 
-  it('does not depend on how it is cut into windows', () => {
+  it('does not depend on how it is split into windows', () => {
     const whole = cluster();
     whole.runUntil(SECOND);
     const pieces = cluster();
@@ -36,7 +36,7 @@ describe('a run', () => {
     expect(single.traceHash()).toBe(whole.traceHash());
   });
 
-  it('goes on alike from a clone, and apart from it', () => {
+  it('continues identically and independently in a clone', () => {
     const view = cluster();
     view.runUntil(300_000);
     view.loop.giveChaos('freeze node2');
@@ -54,7 +54,7 @@ describe('a run', () => {
     expect(copy.traceHash()).not.toBe(view.traceHash());
   });
 
-  it('is saved as seed, scenario and inputs, and runs again from them', () => {
+  it('is saved as seed, scenario and inputs, and replays from them', () => {
     const view = cluster({ seed: 9 });
     view.runUntil(100_000);
     view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'wait', stdin: '' });
@@ -84,7 +84,7 @@ describe('a run', () => {
 });
 
 describe('inputs', () => {
-  it('are stepped at the paused instant', () => {
+  it('are processed at the paused instant', () => {
     const view = cluster();
     view.runUntil(123_456);
     view.loop.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });
@@ -104,7 +104,7 @@ describe('inputs', () => {
     });
   });
 
-  it('get computations answered at the same instant', () => {
+  it('get computation results at the same instant', () => {
     const view = cluster();
     view.runUntil(1_000);
     view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'compute', stdin: '' });
@@ -113,7 +113,7 @@ describe('inputs', () => {
     expect(output).toMatchObject({ at: 1_000, output: { data: '1000! at 1000\n' } });
   });
 
-  it('carry their id as the cause of what follows', () => {
+  it('carry their ID as the cause of later events', () => {
     const view = cluster({ nodes: 2 });
     view.runUntil(1_000);
     const id = view.loop.give('node1', { kind: 'exec', exec: 'x1', command: 'w', stdin: '' });
@@ -146,7 +146,7 @@ describe('faults', () => {
     expect(seen).toContain('300000 message');
   });
 
-  it('a crash resets all peers and whoever writes later; a cut link is silent', () => {
+  it('a crash resets all peers and any later sender; a cut link is silent', () => {
     const view = cluster();
     view.runUntil(100_000);
     run(view, 'cut node2 node3');
@@ -162,7 +162,7 @@ describe('faults', () => {
     expect(toy(view, 'node2').power).toBe('on');
   });
 
-  it('an orderly stop resets peers when the daemon has gone', () => {
+  it('a graceful stop resets peers once the daemon has exited', () => {
     const view = cluster();
     run(view, 'stop node1');
     view.runUntil(1_000);
@@ -170,7 +170,7 @@ describe('faults', () => {
     expect(view.loop.node('node1')!.power).toBe('off');
   });
 
-  it('a crash forgets writes that were not answered', () => {
+  it('a crash loses unacknowledged writes', () => {
     const view = cluster();
     run(view, 'slow-disk node1 100ms');
     view.runUntil(90_000);
@@ -179,7 +179,7 @@ describe('faults', () => {
     expect(toy(view, 'node1').seen.some((line) => line.endsWith('persisted'))).toBe(false);
   });
 
-  it('lookahead follows the links', () => {
+  it('lookahead follows the link delays', () => {
     const view = cluster();
     run(view, 'delay all 10us');
     expect(view.loop.lan.network.minDelayUs()).toBe(50);
@@ -189,7 +189,7 @@ describe('faults', () => {
     expect(toy(view, 'node1').greetings).toBeGreaterThan(10);
   });
 
-  it('chaos typed in a terminal is answered there', () => {
+  it('a chaos command typed in a terminal prints its output there', () => {
     const view = cluster();
     view.runUntil(5_000);
     view.loop.give('node1', { kind: 'terminal-open', terminal: 't1', cols: 80, rows: 24 });

@@ -1,11 +1,11 @@
 /**
- * The conductor owns virtual time and the network. It cuts a run into windows: all nodes may run up to
- * the horizon, which is the earliest pending event plus the smallest delay of any link, because nobody
- * can affect anybody sooner. It is a pure state machine too: `plan` says what is to be done next, a
- * host has the nodes do it wherever they live, `commit` takes what came out.
+ * The simulation loop, which owns virtual time and the network. It splits a run into windows: all nodes may
+ * run up to the horizon, which is the earliest pending event plus the smallest link delay, because no node
+ * can affect another sooner. It is a pure state machine too: `plan` returns the next work, a host runs it on
+ * the nodes wherever they live, and `commit` takes the results.
  *
- * Inputs from outside, and faults, take effect at a window's edge, one after the other. An input that
- * has the time T comes before everything else that happens at T.
+ * External inputs and faults take effect one at a time, at window boundaries. An input at time T comes before
+ * everything else that happens at T.
  */
 import { Fingerprint, TimeQueue, assert } from '../../lib/base';
 import type { Input, MachineConfig } from '../../api';
@@ -16,9 +16,9 @@ import { Lan } from './lan';
 import { machineConfig, nodeAddress, nodeName } from './scenario';
 import type { OutsideAction, OutsideInput, SavedRun, Scenario } from './scenario';
 
-/** A node as the conductor knows it. */
+/** The simulation loop's record of a node. */
 export interface NodeEntry {
-  /** Position; never used again after a removal. */
+  /** The node's index; never reused after removal. */
   readonly index: number;
   readonly config: MachineConfig;
   nextAt: number;
@@ -28,27 +28,27 @@ export interface NodeEntry {
   steps: number;
 }
 
-/** What the host has to do next; `work` goes to the nodes, their results to `commit`. */
+/** The host's next task: `work` goes to the nodes, and their results go to `commit`. */
 export interface Plan {
   readonly work: readonly NodeWork[];
-  /** Everything before this instant is done when the work is done. */
+  /** Once the work is done, everything before this instant has been processed. */
   readonly until: number;
   /** One event only. */
   readonly single: boolean;
-  /** A machine to be made first. */
+  /** A node to create first. */
   readonly add?: { readonly index: number; readonly config: MachineConfig };
-  /** A machine to be thrown away afterwards; its digest goes to `keepDigest`. */
+  /** A node to discard afterward; its digest goes to `keepDigest`. */
   readonly remove?: number;
 }
 
-/** Answer to a chaos line that came from outside. */
+/** The response to an external chaos command. */
 export interface ChaosAnswer {
   readonly id: number;
   readonly text: string;
   readonly exitCode: number;
 }
 
-/** A chaos line typed in a terminal, on its way to the conductor. */
+/** A chaos command typed in a terminal, on its way to the simulation loop. */
 interface TypedChaos {
   readonly node: number;
   readonly chaos: number;
@@ -56,31 +56,31 @@ interface TypedChaos {
   readonly cause: number;
 }
 
-/** What happens to one node at the present instant. */
+/** The inputs for one node at the current instant. */
 interface NowTarget {
   readonly node: number;
   readonly entry: Omit<Entry, 'at' | 'cause'>;
 }
 
 export class SimulationLoop {
-  /** All that is due before this instant has been done, and nothing later. */
+  /** Everything due before this instant has been processed, and nothing later. */
   now = 0;
   readonly nodes: NodeEntry[] = [];
   readonly lan: Lan;
   readonly log = new InputLog();
   private readonly chaos: Chaos;
-  /** What the world outside knows, for machines that come later. */
+  /** Records published to the outside world, kept for nodes that are added later. */
   private readonly published: unknown[] = [];
   private readonly typed = new TimeQueue<TypedChaos>();
-  /** Numbers of the machines of the scenario that do not exist yet. */
+  /** Numbers of the scenario's nodes that have not been created yet. */
   private readonly toAdd: number[] = [];
   private readonly digestsOfRemoved: string[] = [];
   private nextNumber: number;
   private exported: Exported[] = [];
   private answers: ChaosAnswer[] = [];
-  /** After a single event some of what is due at `now` may be done, some not. */
+  /** After a single step, the events due at `now` may be only partly processed. */
   private midInstant = false;
-  /** Instant at which the last typed chaos line took effect; inputs given then come after it. */
+  /** When the last typed chaos command took effect; inputs given at that instant come after it. */
   private typedDoneAt = -1;
 
   constructor(readonly scenario: Scenario) {
@@ -92,17 +92,17 @@ export class SimulationLoop {
 
   // --- inputs
 
-  /** An input for a node, at the present instant; its id is the cause of what follows. */
+  /** Queues an input for a node at the current instant; its ID is the cause of the resulting events. */
   give(node: string, input: Input): number {
     return this.log.add(this.edge(), { kind: 'input', node, input });
   }
 
-  /** A chaos line; the answer comes out of `takeAnswers`. */
+  /** Queues a chaos command; `takeAnswers` returns the response. */
   giveChaos(line: string): number {
     return this.log.add(this.edge(), { kind: 'chaos', line });
   }
 
-  /** A new machine, switched on; answers its name. */
+  /** Adds a node and powers it on; returns its name. */
   addNode(): string {
     const number = this.nextNumber++;
     this.log.add(this.edge(), { kind: 'add-node', number });
@@ -113,12 +113,12 @@ export class SimulationLoop {
     this.log.add(this.edge(), { kind: 'remove-node', node });
   }
 
-  /** Takes the inputs of a saved run; they happen at their times. */
+  /** Loads the inputs of a saved run, to be applied at their recorded times. */
   load(run: SavedRun): void {
     this.log.load(run.inputs);
   }
 
-  /** The instant that an input given now gets. */
+  /** The timestamp that an input given now would get. */
   edge(): number {
     return this.midInstant || this.typedDoneAt === this.now ? this.now + 1 : this.now;
   }
@@ -132,8 +132,8 @@ export class SimulationLoop {
   }
 
   /**
-   * What is to be done next so that all that is due before `limit` gets done, and the inputs of the
-   * instant `limit` itself; undefined when that holds, with the clock at `limit` (if finite).
+   * Plans the next work toward processing everything due before `limit`, plus the inputs at `limit` itself.
+   * Returns undefined once that is done, with the clock at `limit` (if finite).
    */
   plan(limit: number): Plan | undefined {
     for (;;) {
@@ -157,7 +157,7 @@ export class SimulationLoop {
     }
   }
 
-  /** One event: the earliest thing that happens to any node. Undefined if nothing ever will. */
+  /** Plans a single event: the earliest on any node. Undefined if nothing will ever happen. */
   planSingle(): Plan | undefined {
     if (this.toAdd.length > 0) return this.plan(this.now + 1);
     for (;;) {
@@ -169,7 +169,7 @@ export class SimulationLoop {
       const node = delivery
         ? this.lan.node(delivery.to)
         : this.nodes.find((entry) => entry.nextAt === at);
-      // A message to a machine that was taken away is no event.
+      // A message to a removed node does not count as an event.
       if (!node) continue;
       const entries = delivery ? [entryOf(delivery)] : [];
       const until = at + 1;
@@ -178,7 +178,7 @@ export class SimulationLoop {
     }
   }
 
-  /** Takes the results of a plan's nodes. */
+  /** Applies the nodes' results for a plan. */
   commit(plan: Plan, results: readonly NodeResult[]): void {
     const outputs: { node: NodeEntry; timed: TimedOutput }[] = [];
     const told: { at: number; action: OutsideAction }[] = [];
@@ -207,9 +207,9 @@ export class SimulationLoop {
     if (plan.remove !== undefined) this.forget(plan.remove);
   }
 
-  // --- what came out
+  // --- results
 
-  /** What terminals, API clients, programs and the X-ray got since the last call. */
+  /** Output for terminals, API clients, programs and the X-ray since the last call. */
   takeExported(): Exported[] {
     const told = this.chaos.stage.takeNews();
     if (told) {
@@ -229,17 +229,17 @@ export class SimulationLoop {
     return taken;
   }
 
-  /** The inputs that have happened, oldest first. */
+  /** The inputs applied so far, oldest first. */
   inputs(): readonly OutsideInput[] {
     return this.log.history();
   }
 
-  /** Those that a repeat needs: what a demonstration did it does again by itself. */
+  /** The inputs that a replay needs; a demo repeats its own actions. */
   given(): readonly OutsideInput[] {
     return this.log.history().filter(({ by }) => by === undefined);
   }
 
-  /** The run so far, with what is known to follow after a return to the past. */
+  /** The run so far, including the inputs still pending after seeking back. */
   save(): SavedRun {
     const { scenario } = this;
     const ahead = this.log.ahead();
@@ -247,7 +247,7 @@ export class SimulationLoop {
     return { version: 1, scenario, inputs: [...this.given(), ...ahead], until };
   }
 
-  /** The hash of the run so far, out of what each node has hashed (by position). */
+  /** The hash of the run so far, combined from the nodes' digests (by index). */
   traceHash(digests: ReadonlyMap<number, string>): string {
     const hash = new Fingerprint();
     for (const digest of this.digestsOfRemoved) hash.text(digest);
@@ -255,12 +255,12 @@ export class SimulationLoop {
     return hash.digest();
   }
 
-  /** Remembers the digest of a node that is thrown away. */
+  /** Remembers the digest of a discarded node. */
   keepDigest(digest: string): void {
     this.digestsOfRemoved.push(digest);
   }
 
-  /** What is wrong with a machine until it is mended. */
+  /** A node's faults that last until they are fixed. */
   faults(name: string): readonly Fault[] {
     return this.chaos.faults(name);
   }
@@ -271,7 +271,7 @@ export class SimulationLoop {
 
   // --- within
 
-  /** When the next chaos line takes effect that was typed, or the next step of a demonstration. */
+  /** When the next typed chaos command or demo step takes effect. */
   private typedAt(): number {
     return Math.min(this.typed.nextAt(), this.chaos.stage.dueAt);
   }
@@ -282,7 +282,7 @@ export class SimulationLoop {
     return at;
   }
 
-  /** Who has something to do before `until`. */
+  /** The work for each node that has events before `until`. */
   private share(until: number): readonly NodeWork[] {
     const byNode = new Map<number, Entry[]>();
     for (const delivery of this.lan.deliveries.takeBefore(until)) {
@@ -300,7 +300,7 @@ export class SimulationLoop {
     return this.withTold(work, this.now);
   }
 
-  /** Answers of that instant go along; no window goes beyond the next ones. */
+  /** Attaches the recorded host answers for this instant; no window extends past the next ones. */
   private withTold(work: readonly NodeWork[], at: number): readonly NodeWork[] {
     const told = this.log.toldAt(at);
     if (told.length === 0) return work;
@@ -338,7 +338,7 @@ export class SimulationLoop {
     return { ...this.runNow(targets, cause), add: { index, config } };
   }
 
-  /** The first pending input; undefined where nothing is left to do for it. */
+  /** Applies the first pending input; undefined if it needs no further work. */
   private applyOutside(): Plan | undefined {
     const { id, action } = this.log.take()!;
     if (action.kind === 'add-node') return this.planAdd(action.number, id, action.engineVersion);
@@ -379,7 +379,7 @@ export class SimulationLoop {
     return this.runNow(targets, cause);
   }
 
-  /** The next step of the demonstration that is under way. */
+  /** Plans the next step of the running demo. */
   private playOn(): Plan {
     const { stage } = this.chaos;
     const machines = this.nodes.map(({ config: { name, address } }) => ({ name, address }));
@@ -413,7 +413,7 @@ export class SimulationLoop {
     return effect.entries.map(({ node, ...entry }) => ({ node: this.node(node)!.index, entry }));
   }
 
-  /** Steps nodes at this very instant, ahead of what else is due at it. */
+  /** Steps nodes at the current instant, before anything else that is due then. */
   private runNow(targets: readonly NowTarget[], cause: number): Plan {
     const work = new Map<number, NodeWork & { readonly immediate: Entry[] }>();
     for (const { node, entry } of targets) {
@@ -466,7 +466,7 @@ function entryOf({ at, cause, input }: Delivery): Entry {
   return { at, cause, input };
 }
 
-/** The order in which the network sees what was sent: time, node, sequence. */
+/** The order in which the network sees outputs: time, node, sequence number. */
 function compareOutputs(
   a: { node: NodeEntry; timed: TimedOutput },
   b: { node: NodeEntry; timed: TimedOutput },

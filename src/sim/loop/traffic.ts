@@ -1,10 +1,10 @@
 /**
- * What the picture shows of the LAN: messages in flight and how many there were. It is bounded, and
- * nothing in the simulation depends on it but the numbers by which messages can be lost.
+ * LAN traffic for the visualization: messages in flight and message counts. It is bounded, and the simulation
+ * depends only on its message IDs, which are used to drop messages.
  */
 import type { Channel, MessageKind } from '../../api';
 
-/** A message on the LAN, for the picture. */
+/** A message on the LAN, for the visualization. */
 export interface Flight {
   readonly id: number;
   readonly from: string;
@@ -20,7 +20,7 @@ export interface Flight {
 
 export type ChannelCounts = Record<Channel, number>;
 
-/** The page draws no more than so many between two updates. */
+/** Maximum number of messages that the page draws between two updates. */
 const MAX_FLIGHTS = 300;
 
 const NO_TRAFFIC: Readonly<ChannelCounts> = Object.freeze({
@@ -37,7 +37,7 @@ export class Traffic {
   private totals: ChannelCounts = { ...NO_TRAFFIC };
   private nextId = 1;
 
-  /** Answers the number of the message in the picture. */
+  /** Returns the message's ID in the visualization. */
   record(flight: Omit<Flight, 'id'>): number {
     this.counts[flight.channel]++;
     this.totals[flight.channel]++;
@@ -47,7 +47,7 @@ export class Traffic {
     return id;
   }
 
-  /** What was sent since the last call. */
+  /** The messages sent since the last call. */
   take(): { flights: Flight[]; counts: ChannelCounts } {
     const taken = { flights: this.flights.slice(-MAX_FLIGHTS), counts: this.counts };
     this.flights = [];
@@ -55,7 +55,7 @@ export class Traffic {
     return taken;
   }
 
-  /** Messages since the run began. */
+  /** Message counts since the run started. */
   total(): Readonly<ChannelCounts> {
     return this.totals;
   }

@@ -1,6 +1,6 @@
 /**
- * Random faults at random instants: the hash is the same however a run is cut into windows, from a
- * clone, and from its saved inputs. `FUZZ_SEED` repeats one seed.
+ * Fuzz test with random faults at random times: the hash is the same however a run is split into windows, in
+ * a clone, and in a replay of its saved inputs. `FUZZ_SEED` reruns one seed.
  */
 import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/base';

@@ -1,12 +1,12 @@
 /**
- * Engine API exchanges that come from outside the machine (the page, `serve`): each is an `ApiCall` whose
- * answer goes out piece by piece.
+ * Engine API requests from outside the node (the page, `serve`). Each is an `ApiCall` whose response is
+ * streamed.
  */
 import { ApiCall, type ApiHead, type ApiRequest, type ApiSink } from '../../api';
 import { encodeUtf8 } from '../../lib/base';
 import type { Outbox } from './outbox';
 
-/** Answers what no daemon is there to answer, as a client's library would report it. */
+/** The response when no daemon is running, as a client library would report it. */
 const NO_DAEMON: ApiHead = Object.freeze({
   status: 503,
   headers: Object.freeze({ 'Content-Type': 'application/json' }),
@@ -32,7 +32,7 @@ class OutsideSink implements ApiSink {
   }
 }
 
-/** Who answers calls: the daemon of this machine, while it runs. */
+/** The handler of API calls: this node's daemon, while it runs. */
 export interface Daemon {
   /** False when no daemon listens. */
   accept(call: ApiCall): boolean;
@@ -72,7 +72,7 @@ export class ApiCalls {
     this.calls.delete(id);
   }
 
-  /** The daemon is gone: connections close. */
+  /** Closes all connections when the daemon is gone. */
   lose(): void {
     for (const id of [...this.calls.keys()]) {
       this.outbox.put({ kind: 'api-end', call: id });

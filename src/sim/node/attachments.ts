@@ -1,8 +1,8 @@
 /**
- * Plain containers on attachable networks of the swarm (moby `daemon/cluster/networks.go`
- * AttachNetwork and `daemon/cluster/executor/container/attachment.go`): the engine asks before a
- * start, the leader makes a task for it, and when the agent gets that task the container has its
- * address.
+ * Standalone containers on attachable swarm networks (moby `daemon/cluster/networks.go` AttachNetwork and
+ * `daemon/cluster/executor/container/attachment.go`). The engine requests an attachment before starting the
+ * container, the leader creates a task for it, and the container gets its address when the agent receives
+ * that task.
  */
 import { SECOND_US, type Runtime, type TimerHandle, type Wakeable } from '../../lib/base';
 import type { ApiError } from '../../api';
@@ -12,13 +12,13 @@ import type { Failure, RpcReply, StoredTask, SwarmNode } from '../../cluster/swa
 /** moby `swarmRequestTimeout`. */
 const TIMEOUT_US = 20 * SECOND_US;
 
-/** A start that waits for an address. */
+/** A container start that is waiting for an address. */
 interface Waiting {
   readonly containerId: string;
   readonly target: string;
   readonly completion: Completion;
   timer: TimerHandle | undefined;
-  /** The leader's task for it, once it has answered. */
+  /** The attachment task's ID, once the leader has responded. */
   taskId: string;
 }
 
@@ -31,7 +31,10 @@ export class ContainerAttachments implements Wakeable {
     private readonly swarm: SwarmNode,
   ) {}
 
-  /** Asks the leader; `completion` is told when the address is known, or why there is none. */
+  /**
+   * Requests an attachment from the leader; `completion` is called once the address is known, or with the
+   * error.
+   */
   attach(target: string, containerId: string, address: string, completion: Completion): void {
     const waiting: Waiting = { containerId, target, completion, timer: undefined, taskId: '' };
     waiting.timer = this.runtime.setTimer(TIMEOUT_US, this, 'timeout', waiting);
@@ -45,7 +48,7 @@ export class ContainerAttachments implements Wakeable {
     this.swarm.agentCall({ method: 'network.detach', params: { taskId } }, NOBODY);
   }
 
-  /** The agent has the task: the address that it carries is the container's. */
+  /** Called when the agent receives the task, which carries the container's address. */
   arrived(task: StoredTask): void {
     const containerId = task.Spec.NetworkAttachmentSpec?.ContainerID ?? '';
     const [attachment] = task.NetworksAttachments ?? [];
@@ -71,7 +74,7 @@ export class ContainerAttachments implements Wakeable {
       'attaching to network failed, make sure your network options are correct and check ' +
       'manager logs: context deadline exceeded';
     const waiting = data as Waiting;
-    // Or it would hold its address, if one comes free.
+    // Otherwise the task would take an address as soon as one became free.
     if (waiting.taskId !== '') this.detach(waiting.taskId);
     this.end(waiting, { status: 500, message });
   }
@@ -83,7 +86,7 @@ class AttachReply implements RpcReply {
     private readonly waiting: Waiting,
   ) {}
 
-  /** The agent will get the task. */
+  /** The task will arrive through the agent. */
   answered(value: unknown): void {
     this.waiting.taskId = (value as { readonly ID: string }).ID;
   }

@@ -1,7 +1,7 @@
 /**
- * What the kernel knows of one container, for the Container lens: its processes with their numbers inside
- * and outside, namespaces beside the machine's own, control group, mounts, interfaces with their other
- * ends. On a real machine: /proc/PID/{ns,mountinfo}, /sys/fs/cgroup, `ip link`.
+ * The kernel's data on one container, for the Container view: its processes with their PIDs inside and
+ * outside, its namespaces next to the host's, its cgroup, mounts, and interfaces with their peers. On a real
+ * host: /proc/PID/{ns,mountinfo}, /sys/fs/cgroup, `ip link`.
  */
 import { isApiError, type ContainerXray, type NamespaceIds, type XrayInterface } from '../../api';
 import { CPU_PERIOD_US, type Namespaces } from '../../linux/kernel';

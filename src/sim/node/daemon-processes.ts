@@ -1,7 +1,7 @@
 /**
- * dockerd and containerd in the process table of a machine, as systemd starts them. Who kills dockerd
- * stops the engine; systemd starts it again. Differs: a killed dockerd takes its containers along in good
- * order, and containerd alone cannot be missed.
+ * dockerd and containerd in a node's process table, as systemd starts them. Killing dockerd stops the engine,
+ * and systemd restarts it. Differs: a killed dockerd stops its containers gracefully, and losing containerd
+ * alone has no effect.
  */
 import { SECOND_US, type Wakeable } from '../../lib/base';
 import { endBackground, startBackground, type ProxyProcesses } from '../../docker/engine';
@@ -17,14 +17,14 @@ export class DaemonProcesses implements ProcessListener, ProxyProcesses, Wakeabl
 
   constructor(private readonly service: DockerService) {}
 
-  /** `args`: what stands behind dockerd on its command line. */
+  /** `args` are dockerd's command-line arguments. */
   start(args: readonly string[]): void {
     const { kernel } = this.service.system;
     this.containerd ??= startBackground(kernel, ['/usr/bin/containerd'], 1);
     this.dockerd = startBackground(kernel, ['/usr/sbin/dockerd', ...args], 1, this);
   }
 
-  /** The daemon has ended by itself. */
+  /** Called when the daemon has exited on its own. */
   stop(): void {
     const { dockerd } = this;
     this.dockerd = undefined;

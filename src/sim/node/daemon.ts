@@ -1,6 +1,6 @@
 /**
- * The docker daemon of one machine: engine and swarm behind one API, with the seams between them. Lives
- * from boot to shutdown or loss of power; what it knows for longer is on the disk.
+ * A node's Docker daemon: the engine and swarm behind one API, and the glue between them. It lives from boot
+ * to shutdown or power loss; persistent state is on the disk.
  */
 import { releaseOf } from '../../api/versions';
 import { MILLISECOND_US, type Wakeable } from '../../lib/base';
@@ -42,7 +42,7 @@ import { Metrics } from './socket/metrics';
 import type { System } from './system';
 import type { Writer } from './writes';
 
-/** From the last container's end until the process of the daemon is gone. */
+/** Time from the last container's exit until the daemon process exits. */
 const EXIT_US = 1_500 * MILLISECOND_US;
 
 const HOST_RESOLV_CONF = 'nameserver 192.168.0.100\n';
@@ -54,7 +54,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   private readonly host: MachineForSwarm;
   private readonly networks: NetworkController;
   private readonly consensus: RaftConsensusFactory;
-  /** What the leader said of the swarm, while a `GET /info` is being answered with it. */
+  /** The swarm status from the leader, held while it is used to answer a `GET /info`. */
   private askedStatus: SwarmStatus | undefined;
 
   constructor(
@@ -124,7 +124,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm.boot();
   }
 
-  /** Orderly stop: the swarm part goes silent, containers are stopped, then `completion` is told. */
+  /** Graceful shutdown: the swarm component goes silent, containers stop, then `completion` is called. */
   stop(completion: Completion): void {
     this.swarm.shutdown();
     this.host.stop();
@@ -132,19 +132,19 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.engine.shutdown(new Stopped(this.system, this.networks, completion));
   }
 
-  /** Power is gone. */
+  /** Handles a power loss. */
   lose(): void {
     this.swarm.powerOff();
   }
 
-  /** For all machines: the world outside keeps it. */
+  /** Publishes a record to all nodes; the outside world stores it. */
   publish(record: unknown): void {
     this.system.outbox.put({ kind: 'publish', record });
   }
 
   // --- API
 
-  /** What is told at `metrics-addr`. */
+  /** The metrics served at `metrics-addr`. */
   metrics(): Metrics {
     return new Metrics(this.engineVersion, this.engine);
   }
@@ -167,7 +167,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
       this.swarm.requestStatus(new InfoRequest(this, call));
       return;
     }
-    // What the swarm does later it does for itself: a tick of Raft belongs to no request.
+    // The swarm's later work is not tied to this call: a Raft tick belongs to no request.
     let taken = false;
     this.system.runtime.guarded(guard, () => (taken = this.swarm.handle(call)), false);
     if (taken || call.ended || this.engine.handle(call)) return;
@@ -186,7 +186,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     return this.askedStatus ?? this.swarm.statusNow();
   }
 
-  // --- what comes in
+  // --- incoming messages
 
   receive(from: string, channel: string, payload: unknown): void {
     if (channel === 'gossip') this.gossip.receive(from, payload);
@@ -206,7 +206,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
     this.swarm.onExecutor(event);
   }
 
-  // --- for the log
+  // --- ports for the Raft log
 
   send(address: string, label: string, bytes: number, payload: unknown): void {
     this.system.lan.post(address, 'raft', label, bytes, payload);
@@ -221,7 +221,7 @@ export class Daemon implements ConsensusPorts, ExecutorListener, SwarmFace, Writ
   }
 }
 
-/** A `GET /info` that waits for what the leader knows. */
+/** A `GET /info` that is waiting for the leader's status. */
 class InfoRequest implements StatusReceiver {
   constructor(
     private readonly daemon: Daemon,
@@ -233,7 +233,7 @@ class InfoRequest implements StatusReceiver {
   }
 }
 
-/** The last container has stopped: the networks' devices go, and the daemon with them. */
+/** Runs after the last container stops: removes the network devices, and the daemon exits. */
 class Stopped implements Completion, Wakeable {
   constructor(
     private readonly system: System,

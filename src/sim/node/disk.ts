@@ -1,6 +1,6 @@
 /**
- * What of a machine survives a loss of power: its files, the engine's images, containers and volumes, the
- * swarm's identity and its raft log.
+ * The node state that survives a power loss: its files, the engine's images, containers and volumes, and the
+ * swarm's identity and Raft log.
  */
 import type { MachineConfig } from '../../api';
 import { EngineDisk } from '../../docker/engine';
@@ -14,12 +14,12 @@ export class Disk {
   readonly engine = new EngineDisk();
   readonly swarm = new SwarmDisk();
   readonly raft = new RaftDisk();
-  /** What the engine wrote of its swarm when it stopped in order; undefined while it runs, and after a crash. */
+  /** The swarm state that the engine wrote on graceful shutdown; undefined while it runs and after a crash. */
   leftSwarm: Uint8Array | undefined;
-  /** Network cards that were put in later, with their addresses in CIDR notation. */
+  /** Network interfaces that were added later, with their addresses in CIDR notation. */
   readonly interfaces: { readonly name: string; readonly address: string }[] = [];
 
-  /** Of the installed package; the daemon that runs may be an older one. */
+  /** Version of the installed package; the running daemon may be older. */
   engineVersion: string;
 
   constructor(readonly config: MachineConfig) {

@@ -1,7 +1,7 @@
 /**
- * The unit docker.service of the machine's systemd: starts the daemon with what its files say, stops it
- * in good order, and keeps its journal. Models systemd as far as an administrator of this one unit meets
- * it (`src/core/service.c`). Differs: there are no other units, and the journal ends with the power.
+ * The node's docker.service systemd unit: starts the daemon as its files specify, stops it gracefully, and
+ * keeps its journal. Models as much of systemd as an administrator of this one unit sees
+ * (`src/core/service.c`). Differs: there are no other units, and the journal is lost on power-off.
  */
 import { formatTime, readHostFile, type Completion } from '../../docker/engine';
 import {
@@ -37,43 +37,43 @@ interface Waiting {
 }
 
 export class DockerService implements Completion {
-  /** Undefined while the daemon does not run. */
+  /** Undefined while the daemon is not running. */
   daemon: Daemon | undefined;
-  /** dockerd and its like in the process table. */
+  /** dockerd and related daemons in the process table. */
   readonly processes = new DaemonProcesses(this);
   private listeners: ApiListeners | undefined;
   private metrics: ApiListeners | undefined;
   private active: ServiceState['active'] = 'inactive';
   private sinceUs = 0;
   private stopping = false;
-  /** It was asked to start while it was still stopping. */
+  /** A start was requested while the unit was still stopping. */
   private startAgain = false;
   private readonly journal: JournalLine[] = [];
-  /** The command line as the unit's files had it when they were last read. */
+  /** The command line from the unit files when they were last read. */
   private command = '';
   private waiting: Waiting[] = [];
 
   constructor(readonly system: System) {}
 
-  /** Does the client find a daemon at /var/run/docker.sock? */
+  /** Whether a daemon is listening on /var/run/docker.sock. */
   get isLocal(): boolean {
     return this.listeners?.isLocal ?? false;
   }
 
-  /** The machine boots. */
+  /** Called when the node boots. */
   boot(): void {
     this.command = this.readCommand();
     this.start(this.unitArguments());
   }
 
-  /** `systemctl start`; a daemon that is still stopping comes back when it has stopped. */
+  /** `systemctl start`; a daemon that is still stopping restarts once it has stopped. */
   startUnit(): boolean {
     if (!this.daemon) return this.start(this.unitArguments());
     this.startAgain = this.stopping;
     return true;
   }
 
-  /** Answers whether the daemon runs now. */
+  /** Returns whether the daemon is now running. */
   private start(args: readonly string[]): boolean {
     this.log('systemd', `Starting ${DESCRIPTION}...`);
     const config = this.configure(args);
@@ -132,7 +132,7 @@ export class DockerService implements Completion {
     return false;
   }
 
-  /** SIGTERM to dockerd: containers stop, the managers are told nothing (TIMING rule 2). */
+  /** SIGTERM to dockerd: containers stop, and the managers are not notified (TIMING rule 2). */
   stop(): void {
     if (!this.daemon || this.stopping) return;
     this.stopping = true;
@@ -141,7 +141,7 @@ export class DockerService implements Completion {
     this.daemon.stop(this);
   }
 
-  /** The daemon has stopped all containers and is gone. */
+  /** Called when the daemon has stopped all containers and exited. */
   done(): void {
     this.daemon = undefined;
     this.processes.stop();
@@ -161,12 +161,12 @@ export class DockerService implements Completion {
       this.answer(token, action !== 'restart' || started);
   }
 
-  /** Power is gone. */
+  /** Handles a power loss. */
   lose(): void {
     this.daemon?.lose();
   }
 
-  // --- what `systemctl` and `dockerd` ask
+  // --- requests from `systemctl` and `dockerd`
 
   request(request: ServiceRequest, token: number): void {
     const { action } = request;
@@ -181,7 +181,7 @@ export class DockerService implements Completion {
     if (action !== 'wait') this.stop();
   }
 
-  /** `dockerd` typed by hand: its own lines are all that is answered of the journal. */
+  /** Runs `dockerd` by hand; the response contains only the journal lines from this run. */
   private run(args: readonly string[], token: number): void {
     const before = new Set(this.journal);
     let done = false;
@@ -195,7 +195,7 @@ export class DockerService implements Completion {
     this.answer(token, done, own);
   }
 
-  /** What the package's files are. A daemon that runs goes on as it is until it is started anew. */
+  /** Installs the package's files. A running daemon keeps its version until it is restarted. */
   private install(program: 'engine' | 'client', version: string, token: number): void {
     const { disk, kernel } = this.system;
     if (program === 'engine') disk.engineVersion = version;
@@ -217,7 +217,7 @@ export class DockerService implements Completion {
 
   // --- files
 
-  /** The last `ExecStart=` that counts: an empty one takes back those before it. */
+  /** The last effective `ExecStart=`; an empty one clears those before it. */
   private readCommand(): string {
     const { kernel } = this.system;
     const texts = [readHostFile(kernel, UNIT_FILE), ...this.dropIns()];
@@ -234,7 +234,7 @@ export class DockerService implements Completion {
     return names.sort().map((name) => readHostFile(kernel, `${DROP_INS}/${name}`));
   }
 
-  /** The command line's words with `$DOCKER_OPTS` and the like filled in. */
+  /** The command-line arguments, with variables such as `$DOCKER_OPTS` expanded. */
   private unitArguments(): readonly string[] {
     const variables = new Map<string, string>();
     const file = readHostFile(this.system.kernel, ENVIRONMENT_FILE);
@@ -256,7 +256,7 @@ export class DockerService implements Completion {
     this.sinceUs = this.system.kernel.wallClock.now();
   }
 
-  /** A line of the daemon's own log. */
+  /** Writes a line to the daemon's own log. */
   say(level: 'info' | 'warning' | 'error', message: string, more = ''): void {
     const time = formatTime(this.system.kernel.wallClock.now());
     const text = `time="${time}" level=${level} msg=${JSON.stringify(message)}`;
@@ -269,7 +269,7 @@ export class DockerService implements Completion {
   }
 }
 
-/** Names in a directory of the machine; none where there is no directory. */
+/** The entries of a directory on the host; empty if the directory does not exist. */
 function hostNames(kernel: Kernel, path: string): string[] {
   const found = attempt(() => kernel.find(path));
   if (found instanceof SysError || found.inode.type !== 'dir') return [];

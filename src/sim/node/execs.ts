@@ -1,7 +1,6 @@
 /**
- * Command lines that tests and programs run on a machine by `sh -c` in /root, as the oracle's
- * recorder did: without a terminal stdout and stderr are kept apart, with one they arrive
- * together.
+ * Commands that tests and programs run on a node with `sh -c` in /root, as the conformance suite's recorder
+ * did. Without a terminal, stdout and stderr stay separate; with one, they are merged.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable, wordTable } from '../../lib/base';
 import {
@@ -47,9 +46,7 @@ export interface ExecRequest {
   readonly tty?: { readonly cols: number; readonly rows: number };
 }
 
-/**
- * On a terminal lines are typed as the recorder did: each some time after the last, ^D at the end.
- */
+/** On a terminal, input is typed as the recorder typed it: a delay between lines, and ^D at the end. */
 const TYPING_US = 1_200 * MILLISECOND_US;
 const LAST_US = 1_500 * MILLISECOND_US;
 
@@ -121,7 +118,7 @@ class ExecRun implements OutputListener, ProcessListener, TerminalListener, Wake
     this.maybeDone();
   }
 
-  /** Done when the shell has ended and nobody holds its output open (background jobs do). */
+  /** Finishes once the shell has exited and no process holds its output open (background jobs do). */
   private maybeDone(): void {
     if (this.exitCode !== undefined && this.openPipes <= 0) this.owner.done(this.id, this.exitCode);
   }
@@ -145,7 +142,7 @@ export class Execs {
     }
   }
 
-  /** Kills what it runs, the whole process group. */
+  /** Kills the command's whole process group. */
   kill(id: string): void {
     const run = this.runs.get(id);
     const shell = run && this.kernel.process(run.pid);
@@ -163,7 +160,7 @@ export class Execs {
     if (this.runs.delete(exec)) this.outbox.put({ kind: 'exec-exit', exec, exitCode });
   }
 
-  /** Power is gone. */
+  /** Handles a power loss. */
   lose(): void {
     for (const exec of [...this.runs.keys()]) this.done(exec, 255);
   }

@@ -1,4 +1,7 @@
-/** Tasks on an engine: prepared, started, ended, stopped, with the events that the agent hears. */
+/**
+ * Tests of the task lifecycle on an engine (prepare, start, exit, stop) and the events that the agent
+ * receives.
+ */
 import { describe, expect, it } from 'vitest';
 import { TestMachine } from '../../docker/engine/testdata/test-machine';
 import { sys, type ProcessStart, type Sys } from '../../linux/kernel';
@@ -53,20 +56,20 @@ describe('tasks', () => {
     expect(machine.json('GET', '/containers/json?all=1').value).toEqual([]);
   });
 
-  it('are stopped also when they are told so while they start', () => {
+  it('stop even when the stop is requested during startup', () => {
     const { machine, executor, events } = lab();
     const web = task({ Image: 'nginx:1.12' });
     executor.prepare(web, FILES);
     machine.run(20_000_000);
     executor.start(web);
     executor.shutdown(web);
-    // Longer than the grace period: a process that has just begun does not hear SIGTERM yet.
+    // Longer than the grace period: a process that has just started does not handle SIGTERM yet.
     machine.run(12_000_000);
     expect(events.at(-1)).toMatchObject({ kind: 'stopped', taskId: web.ID });
     expect(machine.json('GET', '/containers/json').value).toEqual([]);
   });
 
-  it('say why they cannot run', () => {
+  it('report why they cannot run', () => {
     const { machine, executor, events } = lab();
     executor.prepare(task({ Image: 'nosuchimage:1' }), FILES);
     machine.run(5_000_000);
@@ -84,7 +87,7 @@ describe('tasks', () => {
     });
   });
 
-  it('end by themselves, and their logs can be followed', () => {
+  it('exit on their own, and their logs can be followed', () => {
     const { machine, executor, events } = lab();
     const hello = task({ Image: 'hello-world' });
     executor.prepare(hello, FILES);

@@ -1,7 +1,7 @@
 /**
- * Runs the swarm's tasks on this machine's engine: the seam `Executor` between swarm/ and engine/.
- * Models moby `daemon/cluster/executor/container` (controller.go, adapter.go, container.go). An answer
- * never comes before the command has returned.
+ * Runs swarm tasks on this node's engine; implements `Executor`, the interface between swarm/ and engine/.
+ * Models moby `daemon/cluster/executor/container` (controller.go, adapter.go, container.go). Results are
+ * never reported before the command has returned.
  */
 import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../lib/base';
 import {
@@ -38,10 +38,10 @@ import { isStandIn } from './swarm-networks';
 import { TaskLogs } from './task-logs';
 import { mountError, taskContainer, taskFiles, TASK_LABEL } from './task-container';
 
-/** Records and layer of a new container. */
+/** Time to create a new container's records and layer. */
 const CREATE_US = 60 * MILLISECOND_US;
 const SOON_US = MILLISECOND_US;
-/** `defaultGossipConvergeDelay`: after the DNS record is withdrawn, before SIGTERM. */
+/** `defaultGossipConvergeDelay`: the wait between withdrawing the DNS record and sending SIGTERM. */
 const CONVERGE_US = 2 * SECOND_US;
 const GRACE_NS = 10 * SECOND_US * 1000;
 const UNHEALTHY = 'dockerexec: unhealthy container';
@@ -51,17 +51,17 @@ interface TaskRun {
   task: StoredTask;
   readonly files: ExecutorFiles;
   containerId: string;
-  /** It was told to stop: its end is `stopped`, not `exited`. */
+  /** A stop was requested, so the task ends as `stopped`, not `exited`. */
   stopping: boolean;
   started: boolean;
-  /** Why it is being stopped although nobody asked. */
+  /** The reason the task is being stopped without a request. */
   cause: string;
 }
 
 export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListener {
-  /** The agent; told of everything. */
+  /** The agent, which receives all task events. */
   listener: ExecutorListener | undefined;
-  /** Tasks that are no more than an address for a container of somebody else. */
+  /** Attachment tasks, which only hold an address for a standalone container. */
   attachments: ContainerAttachments | undefined;
   private readonly runs = new Map<string, TaskRun>();
   private readonly logs = new TaskLogs(this);
@@ -69,7 +69,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   constructor(
     private readonly runtime: Runtime,
     readonly engine: Engine,
-    /** Host name of the machine, for templates. */
+    /** The node's hostname, for templates. */
     private readonly hostname: string,
   ) {
     engine.lifecycle.monitor.listener = this;
@@ -103,7 +103,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.engine.core.networks.addTaskNetworks(overlaysOf(task));
   }
 
-  /** The image is here, or it is not: create finds out. */
+  /** Called when the pull ends; the create step finds out whether the image is present. */
   pulled(taskId: string): void {
     this.runtime.setTimer(CREATE_US, this, 'create', taskId);
   }
@@ -116,7 +116,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     else if (tag === 'stop') this.stop(run);
   }
 
-  /** What to create, or what is wrong with it. */
+  /** The configuration of the container to create, or an error. */
   private containerFor({ task, files }: TaskRun) {
     const networks = task.NetworksAttachments ?? [];
     if (networks.length > 1 && networks.some(({ Network: { Spec } }) => Spec.Name === 'host'))
@@ -157,7 +157,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
 
   start(task: StoredTask): void {
     const taskId = task.ID;
-    // It may have been prepared before the daemon was restarted.
+    // The task may have been prepared before the daemon restarted.
     const run = this.runs.get(taskId) ?? this.adoptRun(task, false);
     if (run.task.Spec.NetworkAttachmentSpec) return this.startAttachment(run.task);
     const container = this.containerOf(taskId);
@@ -172,14 +172,15 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.emit({ kind: 'started', taskId: task.ID, containerId, pid: 0, ports: [] });
   }
 
-  /** The engine has started the container, or could not. */
+  /** Called when the engine has started the container or failed to. */
   startEnded(taskId: string, error: ApiError | undefined): void {
     const container = this.containerOf(taskId);
     const run = this.runs.get(taskId);
     if (!container || !run) return;
     if (run.stopping) return container.removing ? undefined : this.stop(run);
     if (error && isMissingNetwork(error)) {
-      // The last container that used it here went since: it is made once more (controller.go, Start).
+      // The network was removed with the last local container that used it, so recreate it (controller.go,
+      // Start).
       this.addNetworks(run.task);
       return this.engine.lifecycle.start(container, new TaskStart(this, taskId));
     }
@@ -216,7 +217,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     }
   }
 
-  // --- the end
+  // --- exit and stop
 
   containerExited(container: Container): void {
     container.exitWaiters.delete(this);
@@ -240,7 +241,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     if (run.stopping) return;
     run.stopping = true;
     const container = this.containerOf(task.ID);
-    // A start holds the container's lock: the stop comes when it has ended.
+    // A start holds the container's lock, so the stop waits until the start finishes.
     if (container?.starting) return;
     if (!container?.isRunning) return this.stopped(task.ID);
     this.engine.core.networks.deactivateService(container.id);
@@ -281,7 +282,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.emit({ kind: 'removed', taskId });
   }
 
-  // --- after a restart of the daemon
+  // --- after a daemon restart
 
   adopt(): { taskId: string; state: TaskState; exitCode: number }[] {
     const found: { taskId: string; state: TaskState; exitCode: number }[] = [];
@@ -314,7 +315,7 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
     this.logs.stop(subscription);
   }
 
-  // --- small things
+  // --- helpers
 
   containerOf(taskId: string): Container | undefined {
     const { containers } = this.engine.core.disk;
@@ -338,13 +339,13 @@ export class TaskExecutor implements Executor, Wakeable, ExitWaiter, HealthListe
   }
 }
 
-/** What the node has to make for a task; its own networks are there. */
+/** The networks that the node must create for a task; node-local networks already exist. */
 function overlaysOf(task: StoredTask): Network[] {
   const networks = (task.NetworksAttachments ?? []).map(({ Network: network }) => network);
   return networks.filter((network) => !isStandIn(network));
 }
 
-/** libnetwork's `ErrNoSuchNetwork`, also where Docker 28 has put its own words before it. */
+/** Matches libnetwork's `ErrNoSuchNetwork`, including with the prefix that Docker 28 adds. */
 function isMissingNetwork({ status, message }: ApiError): boolean {
   return status === 404 && /(^|: )network \S+ not found$/.test(message);
 }

@@ -1,4 +1,4 @@
-/** Three machines' network parts joined by real gossip: the mesh finds and loses tasks. */
+/** Tests of three nodes' network stacks connected by real gossip: the routing mesh adds and removes tasks. */
 import { expect, test } from 'vitest';
 import { Runtime, deepClone, type Wakeable } from '../../lib/base';
 import type { Channel, Envelope, Network } from '../../api';
@@ -136,7 +136,7 @@ class Lab implements Wakeable {
   }
 }
 
-test('gossip carries the mesh: tasks come, and go with their node', () => {
+test('gossip updates the routing mesh: tasks are added, and removed with their node', () => {
   const lab = new Lab();
   const [one, two, three] = lab.boxes as [Box, Box, Box];
   lab.pass(2_000_000);
@@ -150,7 +150,7 @@ test('gossip carries the mesh: tasks come, and go with their node', () => {
   lab.pass(500_000);
   expect([lab.ask(one), lab.ask(one)]).toEqual(['connected', 'connected']);
   three.on = false;
-  // One of two still works; the other waits until gossip has found the node dead.
+  // One of the two requests still works; the other hangs until gossip declares the node dead.
   const answers = [lab.ask(one), lab.ask(one)].sort();
   expect(answers).toEqual(['connected', 'pending']);
   lab.pass(8_000_000);

@@ -1,7 +1,7 @@
 /**
- * Gossip on one machine: connects networkdb (gossip/) to the LAN and to the engine's network part.
- * Models libnetwork's `agent.go`: a new 12-digit name at every start, tables joined network by
- * network, goodbye when the node leaves or its daemon is stopped.
+ * Gossip on one node: connects networkdb (gossip/) to the LAN and to the engine's networking. Models
+ * libnetwork's `agent.go`: a new 12-digit name on every start, tables joined per network, and a leave message
+ * when the node leaves or its daemon stops.
  */
 import type { Channel, GossipScreen, NoteRecord } from '../../api';
 import type { Runtime } from '../../lib/base';
@@ -14,7 +14,7 @@ import {
   type GossipTransport,
 } from '../../cluster/gossip';
 
-/** The LAN as this part needs it (sim/node/lan.ts). */
+/** The LAN interface that gossip needs (sim/node/lan.ts). */
 export interface GossipLan {
   post(to: string, channel: Channel, label: string, bytes: number, payload: unknown): void;
 }
@@ -28,11 +28,14 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     private readonly runtime: Runtime,
     private readonly lan: GossipLan,
     private readonly networks: NetworkController,
-    /** LAN address of this machine. */
+    /** LAN address of this node. */
     private readonly address: string,
   ) {}
 
-  /** The node is in a swarm. `remotes` are addresses of managers to join by, without ports. */
+  /**
+   * Starts gossip once the node is in a swarm. `remotes` are manager addresses to join through, without
+   * ports.
+   */
   start(remotes: readonly string[] = []): void {
     if (this.db) return this.join(remotes);
     let name = '';
@@ -45,24 +48,24 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     this.join(remotes);
   }
 
-  /** Managers to keep in touch with; tried each second until one has answered. */
+  /** Sets the managers to contact; they are retried every second until one responds. */
   join(remotes: readonly string[]): void {
     if (remotes.length > 0) this.db?.join(remotes);
   }
 
-  /** Goodbye: the others hear of it by gossip within a second. */
+  /** Leaves the gossip cluster; the other nodes find out within a second. */
   stop(): void {
     this.networks.connectTables(undefined);
     this.db?.leave();
     this.db = undefined;
   }
 
-  /** A message of channel `gossip`. */
+  /** Handles a message on channel `gossip`. */
   receive(from: string, payload: unknown): void {
     this.db?.receive(from, payload as GossipMessage);
   }
 
-  /** What the node has of networkdb; undefined while it is in no swarm. */
+  /** The node's copy of networkdb; undefined while it is not in a swarm. */
   get tables(): NetworkDb | undefined {
     return this.db;
   }
@@ -80,7 +83,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     };
   }
 
-  // --- what gossip asks for
+  // --- calls from gossip
 
   send(to: string, label: string, bytes: number, message: GossipMessage): void {
     this.lan.post(to, 'gossip', label, bytes, message);
@@ -99,7 +102,7 @@ export class GossipAgent implements GossipTransport, GossipListener, EndpointTab
     this.runtime.report(note);
   }
 
-  // --- what the network part asks for
+  // --- calls from the engine's networking
 
   joinNetwork(networkId: string): void {
     this.db?.joinNetwork(networkId);

@@ -1,6 +1,6 @@
 /**
- * What one engine believes of the others, for the Gossip lens. A real engine tells it in its debug log and
- * by its diagnostic server (libnetwork `diagnostic/server.go`).
+ * One engine's knowledge of the other nodes, for the Gossip view. A real engine exposes this in its debug log
+ * and through its diagnostic server (libnetwork `diagnostic/server.go`).
  */
 import type { GossipXray, XrayBelief } from '../../api';
 import { confirmationsNeeded, type Member, type NetworkDb } from '../../cluster/gossip';

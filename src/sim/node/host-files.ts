@@ -1,12 +1,12 @@
 /**
- * What the disk of a machine holds when it is new: a Debian 12 with Docker on it, as far as its files are
- * known by name. Executables are one line that names a simulated program.
+ * The initial contents of a node's disk: the well-known files of Debian 12 with Docker installed. An
+ * executable is a single line that names a simulated program.
  */
 import type { MachineConfig } from '../../api';
 import { encodeUtf8, NO_BYTES } from '../../lib/base';
 import { attempt, removeTree, SysError, type Inode, type Kernel } from '../../linux/kernel';
 
-/** Where an executable stands and which simulated program it is. */
+/** An executable's path and the simulated program it runs. */
 export interface ToolFile {
   readonly path: string;
   readonly program: string;
@@ -39,7 +39,7 @@ const DIRECTORIES: readonly (readonly [string, number])[] = [
   ['/var/tmp', 0o1777],
 ];
 
-/** Links into /usr, as in every Debian since 12. */
+/** Symlinks into /usr, as in every Debian release since 12. */
 const MERGED = ['bin', 'lib', 'sbin'];
 
 const OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
@@ -53,7 +53,7 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-/** Without `-H fd://`, so that daemon.json may name the hosts (Debian's own unit has it). */
+/** Omits `-H fd://`, so that daemon.json can set the hosts (Debian's own unit has it). */
 const DOCKER_UNIT = `[Unit]
 Description=Docker Application Container Engine
 Documentation=https://docs.docker.com
@@ -83,7 +83,7 @@ www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
 nobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin
 `;
 
-/** Debian's own, and what Docker adds. */
+/** Debian's default groups, plus those that Docker adds. */
 const GROUPS =
   'root:0 daemon:1 bin:2 sys:3 adm:4 tty:5 disk:6 lp:7 mail:8 man:12 cdrom:24 sudo:27 audio:29 www-data:33 ' +
   'shadow:42 utmp:43 video:44 plugdev:46 staff:50 users:100 docker:103 nogroup:65534';
@@ -91,10 +91,10 @@ const GROUP = GROUPS.split(' ')
   .map((group) => `${group.replace(':', ':x:')}:\n`)
   .join('');
 
-/** Nobody has a password at first. */
+/** No account has a password initially. */
 const SHADOW = PASSWD.replace(/:.*/g, ':*:20100:0:99999:7:::');
 
-/** Every machine of a cluster takes it from the others. */
+/** Every node in a cluster accepts this key from the others. */
 const SSH_KEY = `-----BEGIN OPENSSH PRIVATE KEY-----
 Drydock
 -----END OPENSSH PRIVATE KEY-----
@@ -108,7 +108,7 @@ root\tALL=(ALL:ALL) ALL
 @includedir /etc/sudoers.d
 `;
 
-/** The prompt shows the machine, the folder, and red after a command that failed. */
+/** The prompt shows the hostname and the directory, and turns red after a failed command. */
 const BASHRC = `PS1='\\[\\e[32m\\][\\h]\\[\\e[0m\\] \\w \\$ '
 HISTSIZE=2000
 alias ll='ls -l'
@@ -128,7 +128,7 @@ function hostsFile(config: MachineConfig): string {
   );
 }
 
-/** Fills the disk of a new machine. */
+/** Populates the disk of a new node. */
 export function installHostFiles(
   kernel: Kernel,
   config: MachineConfig,
@@ -151,7 +151,7 @@ export function installHostFiles(
   put('/etc/default/docker', DOCKER_DEFAULTS);
   put('/etc/ssh/ssh_host_ed25519_key', SSH_KEY, 0o600);
   put('/etc/sudoers', SUDOERS, 0o440);
-  // Whoever set the machine up has asked for the lists of packages.
+  // The package lists were downloaded when the node was set up.
   put('/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease', '');
   put('/usr/lib/systemd/system/docker.service', DOCKER_UNIT);
   put('/root/.bashrc', BASHRC);
@@ -159,10 +159,10 @@ export function installHostFiles(
   for (const tool of tools) installTool(kernel, tool);
 }
 
-/** Programs that have root's power, whoever starts them. */
+/** Setuid programs, which run as root whoever starts them. */
 const SET_UID = new Set(['su', 'sudo']);
 
-/** Puts an executable in its place, instead of what stood there. */
+/** Installs an executable, replacing any file at its path. */
 export function installTool(kernel: Kernel, { path, program }: ToolFile): void {
   const mode = SET_UID.has(program) ? 0o4755 : 0o755;
   writeHostFile(kernel, path, encodeUtf8(`#!drydock ${program}\n`), mode);
@@ -174,7 +174,7 @@ function link(kernel: Kernel, name: string, target: string): void {
   root.fs.create(root, name, { type: 'symlink', mode: 0o777, uid: 0, gid: 0, target });
 }
 
-/** Makes or replaces a file as root would, with its directories. */
+/** Creates or replaces a file as root, creating its parent directories. */
 export function writeHostFile(kernel: Kernel, path: string, data: Uint8Array, mode: number): void {
   const slash = path.lastIndexOf('/');
   const folder = path.slice(0, slash) || '/';
@@ -194,7 +194,10 @@ function fill(file: Inode, data: Uint8Array, mode: number): void {
   file.fs.setAttributes(file, { mode });
 }
 
-/** A file from outside, through links. Where a folder or the like is in the way, nothing is written. */
+/**
+ * Writes a file from outside the node, following symlinks. Writes nothing if a directory or similar is in the
+ * way.
+ */
 export function takeHostFile(kernel: Kernel, path: string, data: Uint8Array, mode: number): void {
   attempt(() => {
     const found = attempt(() => kernel.find(path).inode);
@@ -204,7 +207,7 @@ export function takeHostFile(kernel: Kernel, path: string, data: Uint8Array, mod
   });
 }
 
-/** A file's content; none where it is not. */
+/** A file's contents; empty if it does not exist. */
 export function readHostBytes(kernel: Kernel, path: string): Uint8Array {
   const bytes = attempt(() => {
     const { inode } = kernel.find(path);

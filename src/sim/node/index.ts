@@ -1,4 +1,4 @@
-/** The one door of a simulated node: what the hosts make machines with. */
+/** The single entry point of a simulated node, which hosts use to create machines. */
 export { createMachine } from './machine';
 export { programs } from './programs';
 export { loadPart, type PartName } from '../../guests';

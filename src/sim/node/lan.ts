@@ -1,6 +1,6 @@
 /**
- * The machine's place on the LAN: everything that it sends leaves here as an envelope, and what arrives
- * is sorted by channel. Payloads are plain data and are not changed after they were sent.
+ * A node's LAN connection: everything it sends leaves here as an envelope, and incoming messages are
+ * dispatched by channel. Payloads are plain data and are not modified after they are sent.
  */
 import type { Channel, Envelope } from '../../api';
 import type { LanPort } from '../../linux/kernel';
@@ -14,9 +14,9 @@ const MESSAGE_BYTES = 256;
 export class Lan implements LanPort, SwarmTransport {
   constructor(private readonly outbox: Outbox) {}
 
-  /** Traffic of connections (kernel/net). */
+  /** Sends connection traffic (kernel/net). */
   send(envelope: Envelope): void;
-  /** A message of the swarm parts. */
+  /** Sends a message between swarm components. */
   send(address: string, channel: 'dispatcher' | 'control', label: string, message: unknown): void;
   send(
     first: Envelope | string,

@@ -1,4 +1,4 @@
-/** How somebody is let in: the environment of a login, and what the end of their program comes to. */
+/** Login helpers: the environment of a login, and the exit code of its program. */
 import { wordTable } from '../../lib/base';
 import { signalNumber, type ExitStatus } from '../../linux/kernel';
 
@@ -15,6 +15,6 @@ export const LOGIN_ENVIRONMENT: Readonly<Record<string, string>> = Object.freeze
   }),
 );
 
-/** `$?` for whoever waited. */
+/** The value of `$?` for the waiting process. */
 export const signalExit = ({ exitCode, termSignal }: ExitStatus): number =>
   exitCode ?? (termSignal === undefined ? 128 : 128 + signalNumber(termSignal));

@@ -1,6 +1,6 @@
 /**
- * Reads of a machine from outside that leave no trace: GETs of the Engine API that are answered at once,
- * and what the kernel knows (`/xray/`). Nothing is logged, no event is published, no timer is set.
+ * Side-effect-free reads of a node from outside: Engine API GETs that are answered immediately, and kernel
+ * state (`/xray/`). Nothing is logged, no event is published, and no timer is set.
  */
 import { ApiCall, type ApiRequest, type LookAnswer } from '../../api';
 import { NO_BYTES } from '../../lib/base';
@@ -13,7 +13,7 @@ import { Collector, askNow, readNow } from './read-now';
 import { answerTree } from './shared-files';
 import type { System } from './system';
 
-/** What reads only and is answered before the handler returns. */
+/** Read-only routes that respond before the handler returns. */
 const READS: readonly RegExp[] = [
   /^\/images\/json$/,
   /^\/images\/.+\/(json|history|get)$/,
@@ -24,7 +24,7 @@ const READS: readonly RegExp[] = [
 ];
 
 const NOTHING: LookAnswer = Object.freeze({ status: 0, headers: {}, body: NO_BYTES });
-/** More of a file than this is nobody's to read in an editor. */
+/** Maximum file size that makes sense to open in an editor. */
 const FILE_MAX_BYTES = 4 << 20;
 
 export function lookAt(system: System | undefined, request: ApiRequest): LookAnswer {
@@ -39,11 +39,11 @@ export function lookAt(system: System | undefined, request: ApiRequest): LookAns
     READS.some((read) => read.test(call.path)) || (call.path === '/swarm' && isLeader(system));
   const answer = isRead ? askNow(system, request) : undefined;
   if (!answer) return NOTHING;
-  // An archive of images is tens of megabytes, put together for this answer alone.
+  // An image archive is tens of megabytes and is built only for this response.
   return /^\/images\/.*get$/.test(call.path) ? { ...answer, fresh: true } : answer;
 }
 
-/** Another manager would have to ask it. */
+/** Any other manager would have to ask the leader. */
 function isLeader({ daemon }: System): boolean {
   return daemon?.swarm.life?.manager?.raftScreen()?.role === 'leader';
 }
@@ -70,7 +70,7 @@ function answerXray(system: System, call: ApiCall): void {
   else call.fail({ status: 404, message: `not simulated: ${call.path}` });
 }
 
-/** What a Dockerfile of the machine will not do here, in the folder that it lies in. */
+/** Reports what will not work here in a Dockerfile on the node, using its folder as the context. */
 function answerLimits(system: System, call: ApiCall): void {
   const dockerfile = call.query.get('path') ?? '';
   const context = dockerfile.slice(0, dockerfile.lastIndexOf('/')) || '/';
@@ -80,7 +80,10 @@ function answerLimits(system: System, call: ApiCall): void {
   else call.fail({ status: 404, message: `${dockerfile}: nothing is known of it` });
 }
 
-/** A folder as a list, a file as its bytes; with `offset` as much of any file from there on. */
+/**
+ * Returns a directory listing or the bytes of a file. With `offset`, returns up to the size limit from that
+ * position, in a file of any size.
+ */
 function answerFile({ kernel }: System, call: ApiCall): void {
   const path = call.query.get('path') ?? '/';
   const failed = attempt(() => {

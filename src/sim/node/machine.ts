@@ -1,6 +1,6 @@
 /**
- * One simulated node, whole: kernel, engine and swarm installed on one disk and one network card, driven
- * by inputs and its own timers (`Machine` in api/machine.ts). Power loss throws away all but the disk.
+ * A complete simulated node: kernel, engine and swarm on one disk and one network interface, driven by inputs
+ * and its own timers (`Machine` in api/machine.ts). A power loss discards everything but the disk.
  */
 import type {
   ApiRequest,
@@ -24,7 +24,7 @@ export class NodeMachine implements Machine {
   private readonly disk: Disk;
   /** Undefined while the power is off. */
   private system: System | undefined;
-  /** What ended it, if that was a fault of our own. */
+  /** The internal simulator error that stopped the node, if any. */
   private crashed: string | undefined;
 
   constructor(readonly config: MachineConfig) {
@@ -86,7 +86,7 @@ export class NodeMachine implements Machine {
     try {
       this.system?.lose();
     } catch (thrown) {
-      // What broke may not even be switched off in order; then it goes dark as it stands.
+      // A broken node may also fail to power off cleanly; its state is then discarded as is.
       noteFault(undefined, 'machine', `${this.config.name}, going off`, thrown);
     }
     this.system = undefined;
@@ -94,7 +94,7 @@ export class NodeMachine implements Machine {
     return this.outbox.take();
   }
 
-  /** A machine without power answers nothing; who asks from outside is told that it is off. */
+  /** A powered-off node does not respond; outside callers get an error saying that it is off. */
   private refuse(input: Input): void {
     if (input.kind === 'exec') {
       this.outbox.put({ kind: 'exec-exit', exec: input.exec, exitCode: 255 });
@@ -115,7 +115,7 @@ export class NodeMachine implements Machine {
   look(request: ApiRequest, now: number): LookAnswer {
     const { runtime } = this;
     const before = runtime.now;
-    // For the time of the look only: how long a container is up does not wait for the next step.
+    // Advance the clock only for this read, so container uptime is current without waiting for the next step.
     runtime.now = Math.max(before, now);
     try {
       return lookAt(this.system, request);
@@ -129,7 +129,7 @@ export class NodeMachine implements Machine {
   }
 }
 
-/** Makes a machine that is off; the conductor boots it. */
+/** Creates a powered-off node; the simulation loop boots it. */
 export function createMachine(config: MachineConfig): Machine {
   return new NodeMachine(config);
 }

@@ -1,4 +1,4 @@
-/** What a message on the LAN is for, where the page treats it apart from others of its channel. */
+/** The purpose of a LAN message, for messages that the page treats differently from others on their channel. */
 import type { Channel, MessageKind } from '../../api';
 import type { RaftMessage } from '../../cluster/raft';
 import { isHeartbeat } from '../../cluster/swarm';

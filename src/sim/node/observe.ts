@@ -1,4 +1,4 @@
-/** What the page sees of a machine: a read of its present state that changes nothing. */
+/** The page's view of a node: a side-effect-free read of its current state. */
 import type { MachineConfig, NodeScreen } from '../../api';
 import type { System } from './system';
 

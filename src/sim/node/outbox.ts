@@ -1,6 +1,6 @@
 /**
- * Collects what a step of a machine puts out. Each output carries the cause that the runtime has at
- * that moment, so that the screen can follow it back to a keystroke.
+ * Collects the outputs of a node's step. Each output carries the runtime's current cause, so the page can
+ * trace it back to a keystroke.
  */
 import type { Output } from '../../api';
 import type { Runtime } from '../../lib/base';
@@ -16,7 +16,7 @@ export class Outbox {
     this.outputs.push({ ...output, cause: this.runtime.cause } as Output);
   }
 
-  /** Everything since the last call, with the reports for the X-ray at the end. */
+  /** All outputs since the last call, followed by the X-ray reports. */
   take(): Output[] {
     for (const record of this.runtime.takeReports()) {
       this.put({ kind: 'xray', record: record as never });

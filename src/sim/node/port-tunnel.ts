@@ -1,6 +1,6 @@
 /**
- * A connection from the computer that runs the cluster to a port of one of its machines: `serve` opens one for
- * each client of a published port. It comes as a request to the daemon, so a run repeats with it.
+ * A tunnel from the computer that runs the cluster to a port on one of its nodes; `serve` opens one for each
+ * client of a published port. It arrives as a request to the daemon, so it is part of a replay.
  */
 import type { ApiCall, ApiReceiver } from '../../api';
 import {
@@ -18,7 +18,7 @@ import { relay } from '../../linux/tools';
 export const PORT_TUNNEL = 'port-tunnel';
 const PATH = /^\/_drydock\/port\/(\d{1,5})$/;
 
-/** Copies both ways until the server has ended; a port that refuses ends it at once. */
+/** Copies data both ways until the server closes; a refused connection ends the tunnel immediately. */
 export function* portTunnel({ argv }: ProcessStart): Sys<number> {
   const failed = yield* sys.attempt(function* () {
     const fd = yield* sys.connect('127.0.0.1', Number(argv[1]));
@@ -69,7 +69,7 @@ class Tunnel implements ApiReceiver, OutputListener, ProcessListener {
   onExit(): void {}
 }
 
-/** False for any other request. */
+/** Returns false for any other request. */
 export function openPortTunnel(kernel: Kernel, call: ApiCall): boolean {
   const port = PATH.exec(call.path)?.[1];
   if (port === undefined || call.method !== 'POST') return false;

@@ -1,6 +1,6 @@
 /**
- * The programs that a machine knows by name, and where a node's own root filesystem has them. The table
- * is shared by all machines and their clones.
+ * The table of simulated programs by name, and their paths in a node's root filesystem. All nodes and their
+ * clones share it.
  */
 import { composeOf, dockerOf } from '../../docker/cli';
 import { BACKGROUND_PROGRAM, background } from '../../docker/engine';
@@ -12,10 +12,10 @@ import type { ToolFile } from './host-files';
 import { withLimits } from './limits/chaos-limits';
 import { PORT_TUNNEL, portTunnel } from './port-tunnel';
 
-/** The client of each release is a program of its own. */
+/** Each release's client is a separate program. */
 const clientOf = (release: Release) => (release === OLDEST ? 'docker' : `docker-${release}`);
 
-/** The plugin, which is a program by itself, too. */
+/** The Compose plugin, which is also a standalone program. */
 const COMPOSE = 'docker-compose';
 
 const table = new Map<string, Program>([
@@ -23,7 +23,7 @@ const table = new Map<string, Program>([
   [PORT_TUNNEL, portTunnel],
   ...guestPrograms,
   ...shellPrograms,
-  // 60 MB of Go.
+  // The client is a 60 MB Go binary.
   ...RELEASES.map((release): [string, Program] => [
     clientOf(release),
     sized(dockerOf(release), { startUs: 40_000, memoryBytes: 24 << 20 }),
@@ -42,13 +42,13 @@ export function clientTools(version: string): readonly ToolFile[] {
   return release === OLDEST ? [docker] : [docker, compose];
 }
 
-/** What is installed on a machine with an engine of that version. */
+/** The tools installed on a node with that engine version. */
 export const hostTools = (engineVersion: string): readonly ToolFile[] => [
   ...debianTools,
   ...hostOnlyTools,
   ...clientTools(engineVersion),
   { path: '/usr/bin/docker-init', program: 'docker-init' },
-  // Of packages that a machine for lessons has.
+  // From packages that a node for labs has installed.
   { path: '/usr/bin/python3', program: 'python3' },
   { path: '/usr/sbin/brctl', program: 'brctl' },
   { path: '/usr/sbin/capsh', program: 'capsh' },

@@ -1,4 +1,4 @@
-/** The machine's Compose projects for the page: their files beside what runs (cli/preview). */
+/** The node's Compose projects for the page: their files next to what is running (cli/preview). */
 import { isApiError, type ProjectLocation, type ProjectsXray } from '../../api';
 import { lookAtProjects, type Origins } from '../../docker/cli';
 import { SysError, attempt, find, pathOf } from '../../linux/kernel';
@@ -6,7 +6,7 @@ import { OLDEST, releaseOf } from '../../api/versions';
 import { readNow } from './read-now';
 import type { System } from './system';
 
-/** Commands of Compose that bring containers up. */
+/** Compose commands that start containers. */
 const STARTS = /^(up|start|restart|create|run|watch)$/;
 
 export function projectsXray(system: System, query: ReadonlyMap<string, string>): ProjectsXray {
@@ -23,7 +23,7 @@ export function projectsXray(system: System, query: ReadonlyMap<string, string>)
   );
 }
 
-/** Whether a command that starts the project is still there: typed in its folder, or with its name or file. */
+/** Whether a command that starts the project is still running, in its folder or with its name or file. */
 function isWorkedOn({ kernel }: System, { name, folder, files }: ProjectLocation): boolean {
   const walker = kernel.walker();
   return kernel.processes().some(({ pid, argv }) => {

@@ -1,6 +1,6 @@
 /**
- * Runs a program that only reads from outside: all at once, without a process, and without a trace in the machine.
- * Whatever else it asks for fails, as on a disk that is read-only.
+ * Runs a read-only program from outside the node: synchronously, without a process, and with no side effects.
+ * Any other system call fails, as on a read-only disk.
  */
 import {
   ApiCall,
@@ -14,7 +14,7 @@ import { NO_BYTES, concatBytes } from '../../lib/base';
 import { SysError, find, type ApiOpened, type Sys, type Syscall } from '../../linux/kernel';
 import type { System } from './system';
 
-/** Takes an answer that is whole before the handler returns. */
+/** Collects a response that is complete before the handler returns. */
 export class Collector implements ApiSink {
   private status = 0;
   private headers: ApiHead['headers'] = {};
@@ -36,7 +36,7 @@ export class Collector implements ApiSink {
   }
 }
 
-/** What the daemon answers at once, without an event; undefined where it cannot. */
+/** The daemon's immediate response, with no event; undefined if it cannot respond that way. */
 export function askNow({ daemon, disk }: System, request: ApiRequest): LookAnswer | undefined {
   if (!daemon) return undefined;
   const sink = new Collector();
@@ -50,7 +50,7 @@ export function askNow({ daemon, disk }: System, request: ApiRequest): LookAnswe
   return sink.ended ? sink.answer() : undefined;
 }
 
-/** Standard input, output and errors come first. */
+/** stdin, stdout and stderr take the first descriptors. */
 const FIRST_FD = 3;
 
 class Reader {

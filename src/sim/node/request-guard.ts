@@ -1,6 +1,6 @@
 /**
- * Answers for a fault of our own in the handling of one Engine API request, as Go's HTTP server recovers from
- * a handler's panic: this client gets a 500, or its stream ends, and the daemon goes on.
+ * Recovers from an internal simulator error while handling one Engine API request, as Go's HTTP server
+ * recovers from a handler's panic: the client gets a 500 or its stream ends, and the daemon keeps running.
  */
 import type { ApiCall } from '../../api';
 import { noteFault, type Guard, type Runtime } from '../../lib/base';

@@ -1,7 +1,7 @@
 /**
- * Files that this machine shares with the computer that runs the cluster (api/shared-files.ts). What comes from
- * there is a request to the daemon, so a run repeats with it and without that computer. A file that is written
- * anew stays the same inode: containers that have it mounted or open see what is new.
+ * Files that this node shares with the computer that runs the cluster (api/shared-files.ts). Changes from
+ * that computer arrive as requests to the daemon, so a run replays without it. A rewritten file keeps its
+ * inode, so containers that have it mounted or open see the new contents.
  */
 import type { ApiCall, SharingRequest, TreeEntry } from '../../api';
 import { attempt, SysError, type FileStat, type Inode, type Kernel } from '../../linux/kernel';
@@ -12,7 +12,7 @@ interface Below {
   readonly inode: Inode;
 }
 
-/** A folder and all below it, or a file; pipes and the like are nobody's to share. */
+/** Walks a directory tree or a single file; pipes and other special files are not shared. */
 function* treeAt(kernel: Kernel, path: string): Generator<Below & { readonly stat: FileStat }> {
   const open: Below[] = [{ path, inode: kernel.find(path).inode }];
   for (let next = open.pop(); next; next = open.pop()) {
@@ -27,7 +27,7 @@ function* treeAt(kernel: Kernel, path: string): Generator<Below & { readonly sta
   }
 }
 
-/** What a folder holds does not count: that is told of by itself. */
+/** A directory's stamp ignores its contents, which are reported separately. */
 function stampOf({ type, mode, ino, size, ctimeUs }: FileStat): string {
   return type === 'dir' ? `dir ${mode}` : `${ino} ${ctimeUs} ${size}`;
 }
@@ -43,7 +43,7 @@ function entryOf({ path, inode, stat }: Below & { readonly stat: FileStat }): Tr
 export function answerTree(kernel: Kernel, call: ApiCall): void {
   const path = call.query.get('path') ?? '/';
   const failed = attempt(() => {
-    // Most looks find nothing new, so nothing is put into words before it is known to be.
+    // Most polls find no change, so compute a checksum before serializing anything.
     let [sum, count] = [0, 0];
     for (const { stat } of treeAt(kernel, path)) {
       const { ino, ctimeUs, size } = stat;
@@ -62,7 +62,7 @@ export function answerTree(kernel: Kernel, call: ApiCall): void {
 
 type Given = SharingRequest['files'][number];
 
-/** As root; answers the stamp that the file has now. */
+/** Writes a file as root and returns its new stamp. */
 function put(kernel: Kernel, given: Given, data: Uint8Array): string {
   const { path, type, mode, uid, gid, mtimeUs, target } = given;
   const slash = path.lastIndexOf('/');
@@ -96,7 +96,7 @@ function take(kernel: Kernel, { gone, files }: SharingRequest, body: Uint8Array)
   });
 }
 
-/** Undefined for a text that `serve` has not written: a saved run may come from anywhere. */
+/** Returns undefined for text that `serve` did not write, since saved runs are untrusted. */
 function sharingOf(text: string): SharingRequest | undefined {
   try {
     const { gone, files } = JSON.parse(text) as SharingRequest;
@@ -113,7 +113,9 @@ function sharingOf(text: string): SharingRequest | undefined {
   }
 }
 
-/** False for any other request. Answers a stamp for each file, '' for one that could not be written. */
+/**
+ * Returns false for any other request. Responds with a stamp for each file, or '' if it could not be written.
+ */
 export function takeSharedFiles(kernel: Kernel, call: ApiCall): boolean {
   if (call.path !== '/_drydock/files' || call.method !== 'PUT') return false;
   const request = sharingOf(call.headers['x-files'] ?? '');

@@ -1,6 +1,6 @@
 /**
- * The ssh server of a machine: who connects to port 22 gets a shell, or one command. Models what OpenSSH's `sshd`
- * does for its clients; it is no process of its own.
+ * A node's SSH server: a client that connects to port 22 gets a shell or runs one command. Models OpenSSH's
+ * `sshd` as its clients see it; it is not a separate process.
  */
 import {
   concatBytes,
@@ -45,7 +45,7 @@ import {
 } from '../../linux/tools';
 import { LOGIN_ENVIRONMENT, signalExit } from './login';
 
-/** So much may wait for a slow client before the program has to. */
+/** Bytes buffered for a slow client before the program blocks. */
 const WAITING_MAX = 65_536;
 
 export class SshServer implements Waiter, Wakeable {
@@ -80,7 +80,7 @@ export class SshServer implements Waiter, Wakeable {
   }
 }
 
-/** The end of a pipe that a program writes; it waits where the client is slow. */
+/** The write end of a program's output pipe; it blocks if the client is slow. */
 class OutputEnd implements OpenFile {
   readonly waitQueue = new WaitQueue();
 
@@ -205,7 +205,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     });
   }
 
-  /** As on machines of a cloud, there are no passwords until somebody has set the server up. */
+  /** As on cloud hosts, password login is off until someone configures the server. */
   private get config(): string {
     return readHostFile(this.server.kernel, SSHD_CONFIG) || 'PasswordAuthentication no';
   }
@@ -240,7 +240,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     return this.waitingBytes < WAITING_MAX;
   }
 
-  /** Takes as much as there is room for. */
+  /** Accepts as many bytes as fit in the buffer. */
   tell(kind: 'out' | 'err', data: Uint8Array): number {
     if (this.isOver) throw new SysError('EPIPE');
     if (!this.hasRoom) return 0;
@@ -271,14 +271,14 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     this.maybeDone();
   }
 
-  /** Who was left in the background may still write. */
+  /** Background processes may still write. */
   private maybeDone(): void {
     if (this.exitCode === undefined || this.openOutputs > 0 || this.isOver) return;
     this.put('exit', String(this.exitCode));
     this.finish();
   }
 
-  /** Nothing more is sent than what waits. */
+  /** Nothing more is sent after the buffered data. */
   private finish(): void {
     this.isLast = true;
   }
@@ -295,7 +295,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
     if (this.isLast) this.hangUp();
   }
 
-  /** The client is gone, or has all that there was. */
+  /** Called when the client has disconnected or has received all output. */
   private hangUp(): void {
     if (this.isOver) return;
     this.isOver = true;
@@ -307,7 +307,7 @@ class Session implements Waiter, Wakeable, TerminalListener, ProcessListener {
   }
 }
 
-/** root gets its shell at once, others by su. */
+/** root gets a shell directly; other users go through su. */
 function loginOf({ user, command }: SshRequest): string[] {
   const rest = command === undefined ? [] : ['-c', command];
   if (user === 'root') return command === undefined ? ['-bash'] : ['bash', ...rest];

@@ -1,8 +1,8 @@
 /**
- * What a stopped engine leaves of its swarm below /var/lib/docker/swarm, so that it can be taken away and
- * brought back, also to another machine (moby `daemon/cluster`, swarmkit `manager/state/raft/storage`). Differs:
- * the running engine holds all of it in memory, so a copy taken then has the certificates only; one packed file
- * stands for those of the real one, which are encrypted.
+ * The swarm state that a stopped engine leaves in /var/lib/docker/swarm, so it can be backed up and restored,
+ * even on another node (moby `daemon/cluster`, swarmkit `manager/state/raft/storage`). Differs: a running
+ * engine holds all of it in memory, so a copy taken then contains only the certificates; one compressed file
+ * replaces real Docker's encrypted files.
  */
 import { deflateSync, inflateSync } from 'fflate';
 import { decodeUtf8, encodeUtf8, fromJson, NO_BYTES, toJson } from '../../lib/base';
@@ -21,19 +21,21 @@ interface Kept {
   readonly log: StoredLog | undefined;
 }
 
-/** The engine has stopped. */
+/** Writes the swarm folder after the engine has stopped. */
 export function leaveSwarmFolder(kernel: Kernel, disk: Disk): void {
   const { identity } = disk.swarm;
   disk.leftSwarm = NO_BYTES;
   if (!identity) return;
   const kept: Kept = { identity, tasks: disk.swarm.load(), log: disk.raft.stored };
   const bytes = deflateSync(encodeUtf8(toJson(kept)));
-  // On a full disk the machine still has what it holds beside its files.
+  // If the disk is full, the node still has the state that it keeps outside its files.
   const written = attempt(() => writeHostFile(kernel, FILE, bytes, 0o600));
   disk.leftSwarm = written instanceof SysError ? undefined : bytes;
 }
 
-/** The engine starts. Where it did not stop in order, it has what it had. */
+/**
+ * Reads the swarm folder when the engine starts. After an unclean stop, the engine keeps its previous state.
+ */
 export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
   const { leftSwarm } = disk;
   disk.leftSwarm = undefined;
@@ -52,7 +54,7 @@ export function takeSwarmFolder(kernel: Kernel, disk: Disk): void {
 const isSame = (a: Uint8Array, b: Uint8Array) =>
   a.length === b.length && a.every((byte, i) => byte === b[i]);
 
-/** Undefined if nothing is there, or somebody has written something else. */
+/** Returns undefined if the file is missing or holds something else. */
 function unpack(bytes: Uint8Array): Kept | undefined {
   if (bytes.length === 0) return undefined;
   try {

@@ -1,7 +1,4 @@
-/**
- * What the swarm part of a machine asks of the machine (moby `daemon/cluster/executor`,
- * `Backend`).
- */
+/** The services that the swarm component needs from its node (moby `daemon/cluster/executor`, `Backend`). */
 import { LOG_DRIVERS, releaseOf, valueIn, INGRESS_SECONDS } from '../../api/versions';
 import { encodeUtf8, SECOND_US, type TimerHandle, type Wakeable } from '../../lib/base';
 import type { Network, NodeDescription } from '../../api';
@@ -27,7 +24,7 @@ const PLUGINS: readonly (readonly [string, readonly string[]])[] = [
 ];
 
 export class MachineForSwarm implements SwarmHost, Wakeable {
-  /** What the node is attached to, as far as it has been told. */
+  /** The node's network attachments, as last reported to it. */
   private attachments: readonly NodeAttachment[] = [];
   private ingressStands = false;
   private ingressTimer: TimerHandle | undefined;
@@ -40,8 +37,8 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
   ) {}
 
   /**
-   * Until ingress-sbox stands on docker_gwbridge: dockerd makes namespaces, bridges and rules for it in the
-   * background (moby `daemon/network.go`, setupIngress).
+   * Time until ingress-sbox is attached to docker_gwbridge: dockerd creates its namespaces, bridges and rules
+   * in the background (moby `daemon/network.go`, setupIngress).
    */
   private get ingressUs(): number {
     const release = releaseOf(this.system.disk.engineVersion);
@@ -109,7 +106,7 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
     const { kernel } = this.system;
     for (const [name, text] of Object.entries(files)) {
       const mode = name.endsWith('.key') ? 0o600 : 0o644;
-      // A full disk: the node goes on with what it holds in memory.
+      // If the disk is full, the node continues with its in-memory state.
       attempt(() =>
         writeHostFile(kernel, `${SWARM_FOLDER}/certificates/${name}`, encodeUtf8(text), mode),
       );
@@ -123,7 +120,7 @@ export class MachineForSwarm implements SwarmHost, Wakeable {
     this.networks.leaveSwarm();
   }
 
-  /** The daemon goes: nothing may be made any more on networks that are being taken down. */
+  /** Called when the daemon stops: nothing more may be created on networks that are being torn down. */
   stop(): void {
     this.system.runtime.cancelTimer(this.ingressTimer);
     this.ingressTimer = undefined;

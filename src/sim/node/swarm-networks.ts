@@ -1,6 +1,6 @@
 /**
- * The swarm's side of /networks on one machine (moby `daemon/cluster/networks.go`): overlay networks live in
- * the cluster's store, so their making and removal go to the leader.
+ * The swarm side of /networks on one node (moby `daemon/cluster/networks.go`). Overlay networks live in the
+ * cluster's store, so create and remove requests go to the leader.
  */
 import {
   decodePath,
@@ -16,7 +16,7 @@ import type { Completion, RemovalEnd, SwarmNetworks } from '../../docker/engine'
 import { toApiError, type Failure, type RpcReply, type SwarmNode } from '../../cluster/swarm';
 import type { ContainerAttachments } from './attachments';
 
-/** Stands for a network that every node has of its own (bridge, host); no list shows it. */
+/** Whether this is a placeholder for a node-local network (bridge, host); these are never listed. */
 export function isStandIn({ Spec }: Network): boolean {
   return Spec.Labels['com.docker.swarm.predefined'] !== undefined;
 }
@@ -38,7 +38,7 @@ interface CreateBody {
   } | null;
 }
 
-/** Answers a call about a network when the leader has. */
+/** Responds to a network call once the leader has replied. */
 class NetworkReply implements RpcReply {
   constructor(
     private readonly call: ApiCall,
@@ -81,7 +81,7 @@ export class ClusterNetworks implements SwarmNetworks {
 
   handle(call: ApiCall): void {
     if (call.method === 'POST') {
-      // As Go does, it reads the first value and minds nothing behind it.
+      // Like Go, decode the first value and ignore anything after it.
       const parsed = decodeFirstJson(call.bodyText());
       if (isJsonFailure(parsed)) return call.fail({ status: 400, message: parsed.message });
       const body = parsed.value as CreateBody;
@@ -115,7 +115,7 @@ export class ClusterNetworks implements SwarmNetworks {
   }
 }
 
-/** One network after the other (moby `daemon/prune.go` clusterNetworksPrune). */
+/** Removes networks one at a time (moby `daemon/prune.go` clusterNetworksPrune). */
 class Removals implements RpcReply {
   private readonly names: string[] = [];
 

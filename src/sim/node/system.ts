@@ -1,6 +1,6 @@
 /**
- * A machine with power: its kernel, its network stack, the daemon, and whoever uses it from outside. All
- * of it is gone when the power goes; what stays is on the `Disk`.
+ * A powered-on node: its kernel, its network stack, the daemon, and its outside clients. All of it is lost on
+ * power-off; persistent state is on the `Disk`.
  */
 import type { ApiCall, ApiRequest, ApiSink, Input, MachineFault } from '../../api';
 import { ApiCall as Call } from '../../api';
@@ -25,7 +25,7 @@ import { SshServer } from './ssh-server';
 import { Terminals } from './terminals';
 import { Writes } from './writes';
 
-/** The LAN's router and name server; no machine of the cluster. */
+/** The LAN's router and DNS server; not a node in the cluster. */
 const GATEWAY = '192.168.0.1';
 const NAME_SERVER = '192.168.0.100';
 
@@ -74,7 +74,7 @@ export class System implements KernelOutside, CallTaker {
       installHostFiles(this.kernel, config, hostTools(disk.engineVersion));
     }
     this.docker = new DockerService(this);
-    // Machines that were recorded ran none.
+    // The recorded hosts ran no SSH server.
     if (config.hub === 'real') new SshServer(this.kernel, this.stack).open();
     this.terminals = new Terminals(this.kernel, outbox);
     this.execs = new Execs(this.kernel, outbox);
@@ -89,7 +89,7 @@ export class System implements KernelOutside, CallTaker {
     return this.docker.daemon;
   }
 
-  /** The daemon is gone after an orderly stop. */
+  /** Called when the daemon has exited after a graceful stop. */
   stopped(): void {
     this.apiCalls.lose();
     this.outbox.put({ kind: 'power', on: false });
@@ -99,7 +99,7 @@ export class System implements KernelOutside, CallTaker {
     this.stack.addLanInterface(name, address);
   }
 
-  /** Power is gone. */
+  /** Handles a power loss. */
   lose(): void {
     this.docker.lose();
     this.terminals.lose();
@@ -187,7 +187,7 @@ export class System implements KernelOutside, CallTaker {
     }
   }
 
-  // --- what the kernel asks of the outside
+  // --- outbound calls from the kernel
 
   openApi(request: ApiRequest, sink: ApiSink): ApiCall | undefined {
     if (!this.daemon || !this.docker.isLocal) return undefined;

@@ -1,6 +1,6 @@
 /**
- * A task as a create request (moby `daemon/cluster/executor/container/container.go`, swarmkit
- * `template`): names, labels, mounts, ports and the placeholders of templates.
+ * Converts a task into a container create request (moby `daemon/cluster/executor/container/container.go`,
+ * swarmkit `template`): names, labels, mounts, ports and template placeholders.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, NO_BYTES } from '../../lib/base';
 import type { ContainerSpec, Labels, Mount } from '../../api';
@@ -79,7 +79,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
     ReadonlyRootfs: spec.ReadOnly ?? false,
     Mounts: (spec.Mounts ?? []).map((mount) => ({ ...mount })),
     PortBindings: hostPorts(task).bindings,
-    // swarmkit's executor hands over an empty list, not none.
+    // swarmkit's executor passes an empty list, not nil.
     Ulimits: (spec.Ulimits ?? []).map((limit) => ({ ...limit })),
     ...(spec.Init === undefined ? {} : { Init: spec.Init }),
     Isolation: spec.Isolation ?? '',
@@ -100,7 +100,7 @@ function taskHostConfig(task: StoredTask, spec: ContainerSpec): Partial<HostConf
   };
 }
 
-/** What the executor itself refuses (moby `executor/container/validate.go`), in its words. */
+/** The executor's own mount validation (moby `executor/container/validate.go`), with its error messages. */
 export function mountError(mounts: readonly Mount[]): string | undefined {
   for (const { Type: type, Source: source = '', Target: target = '' } of mounts) {
     const isAbsolute = source.startsWith('/');
@@ -114,7 +114,7 @@ export function mountError(mounts: readonly Mount[]): string | undefined {
   return undefined;
 }
 
-/** "IP HOST" of the spec becomes "HOST:IP". */
+/** "IP HOST" in the spec becomes "HOST:IP". */
 function extraHost(line: string): string {
   const [address = '', ...names] = line.split(/\s+/);
   return `${names[0] ?? ''}:${address}`;
@@ -157,7 +157,7 @@ function virtualIps(task: StoredTask): Record<string, string> {
   return addresses;
 }
 
-/** Secrets below /run/secrets and configs wherever they are wanted; throws a TemplateError. */
+/** Secrets under /run/secrets and configs at their target paths; can throw a TemplateError. */
 export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile[] {
   const spec = task.Spec.ContainerSpec ?? {};
   const contentOf = payloads(task, files);
@@ -166,7 +166,7 @@ export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile
     const data = contentOf('secret', id);
     if (!data || !file) continue;
     const target = file.Name.startsWith('/') ? file.Name : `/run/secrets/${file.Name}`;
-    // A secret is one file on the node, mounted under each name: the last reference says whose it is.
+    // A secret is one file on the node, mounted under each name, so the last reference determines its owner.
     const last = (spec.Secrets ?? []).findLast((other) => other.SecretID === id && other.File);
     out.push(containerFile(target, data, last?.File ?? file));
   }
@@ -179,7 +179,7 @@ export function taskFiles(task: StoredTask, files: ExecutorFiles): ContainerFile
   return out;
 }
 
-/** The content of secrets and configs by id; those with a template driver are filled in. */
+/** The contents of secrets and configs by ID; those with a template driver are expanded. */
 function payloads(task: StoredTask, files: ExecutorFiles) {
   const spec = task.Spec.ContainerSpec ?? {};
   const entryOf = (kind: 'secret' | 'config', id: string) =>

@@ -1,4 +1,7 @@
-/** Logs of tasks for the log broker: what was written before, then what comes (moby `controller.Logs`). */
+/**
+ * Task logs for the log broker: existing output first, then new output as it arrives (moby
+ * `controller.Logs`).
+ */
 import {
   formatFixedTime,
   selectEntries,
@@ -9,7 +12,7 @@ import {
 } from '../../docker/engine';
 import type { ExecutorEvent, LogLine, LogOptions } from '../../cluster/swarm';
 
-/** The executor, as far as logs go. */
+/** The part of the executor that task logs need. */
 interface TaskLogOwner {
   containerOf(taskId: string): Container | undefined;
   emit(event: ExecutorEvent): void;
@@ -55,7 +58,7 @@ export class TaskLogs {
     else if (!options.follow) this.end(subscription);
   }
 
-  /** A task that was subscribed to before it had a container. */
+  /** Starts the logs of a task that was subscribed to before it had a container. */
   containerStarted(taskId: string, container: Container): void {
     for (const follower of [...this.followers.values()])
       if (follower.taskId === taskId && !follower.container) this.attach(follower, container);

@@ -1,6 +1,6 @@
 /**
- * The terminals that the page opens on a machine: each a pseudo-terminal with a login shell, as ssh
- * would give it. A machine that is off has none; what is typed then is lost.
+ * The terminals that the page opens on a node: each is a pseudo-terminal with a login shell, as with ssh. A
+ * powered-off node has none, and anything typed is lost.
  */
 import { encodeUtf8 } from '../../lib/base';
 import type {
@@ -48,7 +48,7 @@ class HostTerminalLine implements TerminalListener, ProcessListener {
   }
 
   onExit(_pid: number, { isFault }: ExitStatus): void {
-    // Whoever sits here did nothing wrong, and gets a prompt again.
+    // An internal error is not the user's fault, so give them a new prompt.
     if (isFault === true) this.login();
     else this.owner.ended(this.id);
   }
@@ -75,7 +75,7 @@ export class Terminals {
     this.lines.get(id)?.terminal.resize(cols, rows);
   }
 
-  /** The pane is gone: the shell is hung up. */
+  /** Hangs up the shell when its pane is closed. */
   close(id: string): void {
     const line = this.lines.get(id);
     if (!line) return;
@@ -83,7 +83,7 @@ export class Terminals {
     line.terminal.hangUp();
   }
 
-  /** Power is gone: the panes stay, dark. */
+  /** Handles a power loss: the panes stay open but go dark. */
   lose(): void {
     for (const id of this.lines.keys()) {
       this.output(id, '\r\n\u001b[2mConnection to the machine is lost.\u001b[0m\r\n');

@@ -1,4 +1,4 @@
-/** UTF-8 that arrives in pieces: a character that is split over two of them waits for its rest. */
+/** Streaming UTF-8 decoder: a character that is split across two chunks is held until the rest arrives. */
 import { NO_BYTES, concatBytes, decodeUtf8 } from '../../lib/base';
 
 export class StreamDecoder {
@@ -12,7 +12,7 @@ export class StreamDecoder {
   }
 }
 
-/** How many bytes at the end begin a character that is not there yet. */
+/** Number of trailing bytes that belong to an incomplete character. */
 function incomplete(bytes: Uint8Array): number {
   for (let back = 1; back <= 3 && back <= bytes.length; back++) {
     const byte = bytes[bytes.length - back]!;

@@ -1,2 +1,2 @@
-/** A door of its own: whoever comes in by it loads all languages and servers with the machines. */
+/** A separate entry point that loads all guest languages and servers together with the simulator. */
 export { provideAll } from '../../guests/whole';

@@ -1,13 +1,15 @@
 /**
- * Writes that must be durable before something goes on: the machine asks the conductor, whose disk model
- * says when they are, and tells the asker. What was not answered before a power loss never happened.
+ * Writes that must be durable before work continues. The node asks the simulation loop, whose disk model
+ * decides when they finish, and then notifies the writer. A write that was not acknowledged before a power
+ * loss never happened.
  *
- * On a full disk writes wait until there is room. A real manager whose log cannot be written stops and is
- * started again and again; to the others both look alike, they hear nothing and elect another leader.
+ * On a full disk, writes wait until there is space. A real manager that cannot write its log crashes and
+ * restarts in a loop. The other managers cannot tell the difference: they hear nothing and elect a new
+ * leader.
  */
 import type { Outbox } from './outbox';
 
-/** Told that one of its writes is durable. */
+/** Notified when one of its writes is durable. */
 export interface Writer {
   persisted(token: number): void;
 }
@@ -20,7 +22,7 @@ export class Writes {
 
   constructor(private readonly outbox: Outbox) {}
 
-  /** The disk is full, or has room again. */
+  /** Marks the disk as full, or as having space again. */
   setFull(full: boolean): void {
     this.full = full;
     if (full) return;

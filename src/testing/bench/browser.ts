@@ -1,4 +1,4 @@
-/** The browser and the served production build that benchmarks of the page use. */
+/** The browser and the served production build that the page benchmarks use. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,10 +1,13 @@
-/** `docker build` with a context of 30 MB, 300 MB and 600 MB: the cost has to grow with the size, up to the limit. */
+/**
+ * Benchmark of `docker build` with contexts of 30 MB, 300 MB and 600 MB: the cost must be proportional to the
+ * size, up to the limit.
+ */
 import { InlineCluster } from '../../host/inline';
 import { cpuSeconds, effort, type Measurement, type Row } from './row';
 
 const [SMALL_MB, LARGE_MB] = [effort(30), effort(300, 2)];
 const BUILDERS = { BuildKit: '28.5.2', classic: '20.10.24' };
-/** Commands that put so many MB into `data`. */
+/** Commands that write the given number of MB to `data`. */
 const CONTENTS: Readonly<Record<string, (megabytes: number) => string>> = {
   'one file of zeros': (size) => `truncate -s ${size}M data/f`,
   'one file of text': (size) => `yes 'some text' | head -c ${size}M > data/f`,
@@ -26,7 +29,7 @@ function build(engineVersion: string, fill: string, expectedCode = 0): number {
 
 export const measureBuildContext: Measurement = () =>
   Object.entries(BUILDERS).flatMap(([builder, version]): Row[] => {
-    // Keeps the JIT's warm-up out of the first figure.
+    // Keeps JIT warm-up out of the first measurement.
     build(version, 'truncate -s 10M data/f');
     const rows = Object.entries(CONTENTS).map(([content, fill]) => {
       const [small, large] = [build(version, fill(SMALL_MB)), build(version, fill(LARGE_MB))];

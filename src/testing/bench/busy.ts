@@ -1,10 +1,13 @@
-/** Programs that write without end: what small pieces cost beside large ones, and how keys are answered then. */
+/**
+ * Benchmark of programs that write endlessly: the cost of small writes versus large ones, and keystroke
+ * latency meanwhile.
+ */
 import { InlineCluster } from '../../host/inline';
 import { keyRows } from './keys';
 import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
 const BYTES = effort(2_000_000, 20_000);
-/** Times that each pair of commands is measured. */
+/** Number of times each pair of commands is measured. */
 const PAIRS = effort(7);
 const PULL = 'docker pull -q alpine';
 const SECOND_US = 1_000_000;
@@ -15,7 +18,7 @@ function ratioRow(cluster: InlineCluster, what: string, small: string, large: st
       const { exitCode, stderr } = cluster.exec('node1', command);
       if (exitCode !== 0) throw new Error(`${command}: ${stderr}`);
     });
-  // The first time also has to make machine code of what runs.
+  // The first run includes JIT compilation.
   for (const command of [small, large]) secondsOf(command);
   const ratios = Array.from({ length: PAIRS }, () => secondsOf(small) / secondsOf(large));
   const value = `${median(ratios).toFixed(1)} times a large write`;
@@ -28,7 +31,7 @@ function ratioRows(): Row[] {
   cluster.exec('node1', PULL);
   const [lines, large] = [`yes | head -c ${BYTES}`, `head -c ${BYTES} /dev/zero`];
   const inContainer = (command: string) => `docker run --rm alpine sh -c '${command}' > /dev/null`;
-  // `yes` and `head` write large blocks; this one makes calls for each piece.
+  // `yes` and `head` write large blocks; this command makes system calls for each small one.
   const pieces = `dd bs=100 count=${BYTES / 100} 2>/dev/null`;
   const row = (what: string, small: string, one: string) => ratioRow(cluster, what, small, one);
   return [

@@ -1,6 +1,4 @@
-/**
- * How fast a whole cluster runs on one thread: 3 managers, 4 workers, 50 tasks, nothing else to do.
- */
+/** Benchmark of a whole cluster on one thread: 3 managers, 4 workers, 50 tasks, otherwise idle. */
 import { InlineCluster } from '../../host/inline';
 import { effort, cpuSeconds, type Measurement } from './row';
 

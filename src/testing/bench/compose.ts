@@ -1,4 +1,7 @@
-/** `docker compose config` over a file of 100 services, beside the real program where it is installed. */
+/**
+ * Benchmark of `docker compose config` on a file with 100 services, compared with real Compose if it is
+ * installed.
+ */
 import { find } from '../clients/found';
 import { runRealConfig } from '../compose/real-config';
 import { runConfig, type ConfigCase } from '../compose/run-config';
@@ -39,7 +42,10 @@ const STARTED = `services:
   cache: {image: "redis:7"}
 `;
 
-/** From Enter to the end of \`up -d\`, whose images are there: what it takes here, and what the clock of the machine shows. */
+/**
+ * Time from Enter until \`up -d\` finishes, with images already pulled: wall time, and time on the node's
+ * clock.
+ */
 function startProject(): { readonly wallMs: number; readonly virtualMs: number } {
   const cluster = new InlineCluster({ seed: 1, nodes: 1, hub: 'real' });
   cluster.runFor(1_000_000);

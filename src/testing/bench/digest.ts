@@ -1,7 +1,7 @@
 /**
- * Tar and SHA-256 of layers in a headless Chromium, as when a build or a commit makes them, against Node's own
- * crypto over as many bytes: in turns, and each at its best, since one uses one processor and the other two, of
- * which other programs may have one.
+ * Benchmark of tar and SHA-256 of layers in headless Chromium, as in a build or commit, against Node's crypto
+ * on the same number of bytes. The two alternate and the best run of each counts, because one uses one core
+ * and the other two, and other programs may occupy one of those.
  */
 import { createHash } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { effort, type Row } from './row';
 
 const ROUNDS = effort(25);
 const IMAGE_BYTES = 50_000_000;
-/** Megabytes of python:3.10's layers, which 50 MB are shared out by. */
+/** Layer sizes of python:3.10 in megabytes; the 50 MB are split in these proportions. */
 const PYTHON_LAYERS = [117, 48.4, 177, 587, 19.8, 54.8, 11.6];
 
 async function ratioOf(page: Page, shares: readonly number[]): Promise<string> {

@@ -1,6 +1,6 @@
 /**
- * The Raft paper's election experiment with its own numbers of trials, as two graphs: which share of the
- * crashes had a new leader after so many milliseconds.
+ * The Raft paper's election experiment with the paper's trial counts, as two graphs of the fraction of
+ * crashes that had a new leader after a given number of milliseconds.
  */
 import {
   GIVEN_UP_MS,
@@ -14,7 +14,7 @@ import { effort, type Measurement, type Row } from './row';
 
 const TRIALS = effort(1000, 3);
 const [WIDTH, HEIGHT] = [72, 11];
-/** The graphs' left edge; the right one is where a trial is given up. */
+/** The graphs' left edge; the right edge is the trial timeout. */
 const SHORTEST_MS = 10;
 const MARKS = 'abcdefgh';
 

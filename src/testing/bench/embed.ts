@@ -1,6 +1,6 @@
 /**
- * What the course page of docs/embed.md costs: the time until its three clusters have come to their start states,
- * all at once, and the heaps of the page and of the worker that they share.
+ * Benchmark of the course page in docs/embed.md: the time until its three clusters, started together, reach
+ * their initial states, and the heap sizes of the page and of their shared worker.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ const LOADS = effort(3);
 const TO_WARM_UP = effort(1, 0);
 const QUIET_MS = 1000;
 
-/** Milliseconds until all clusters of the page are ready, and bytes of the heaps then. */
+/** Milliseconds until all of the page's clusters are ready, and the heap size in bytes at that point. */
 async function load(
   context: BrowserContext,
   address: string,
@@ -33,7 +33,7 @@ async function load(
   return { ms, bytes };
 }
 
-/** Of all pages and workers, after collection. */
+/** Total heap size of all pages and workers, after garbage collection. */
 async function heapsOf(session: CDPSession): Promise<number> {
   const { targetInfos } = await session.send('Target.getTargets');
   let sum = 0;

@@ -1,4 +1,4 @@
-/** How soon the first `docker run node` of a visit answers: its image is pulled, and the language is fetched. */
+/** Benchmark of the first `docker run node` of a visit, which pulls the image and downloads the language. */
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { launchOptions, servePage } from './browser';
 import { effort, median, type Measurement } from './row';
@@ -15,7 +15,7 @@ const shows = (page: Page, pattern: RegExp) =>
     { polling: 20, timeout: 120_000 },
   );
 
-/** Milliseconds from Enter to what the line prints. */
+/** Milliseconds from Enter to the command's output. */
 async function typed(page: Page, line: string, answer: RegExp): Promise<number> {
   await page.keyboard.insertText(line);
   const began = performance.now();
@@ -24,7 +24,7 @@ async function typed(page: Page, line: string, answer: RegExp): Promise<number> 
   return performance.now() - began;
 }
 
-/** Of a browser that has kept nothing. A pull takes the time of a real one, so it is measured apart. */
+/** A visit with an empty browser cache. A pull takes as long as a real one, so it is measured separately. */
 async function visit(
   browser: Browser,
   address: string,

@@ -1,12 +1,12 @@
 /**
- * What gossip costs as a cluster grows: members that have nothing to tell, full exchanges included. One
- * queue of timers serves them all, which alone doubles the cost from ten to a thousand.
+ * Benchmark of gossip cost as a cluster grows: idle members, including full state syncs. They all share one
+ * timer queue, which by itself doubles the cost between ten and a thousand members.
  */
 import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';
 import { cpuSeconds, effort, type Measurement } from './row';
 
-/** Members, and virtual seconds that are long enough to be measured. */
+/** Member counts, each with enough virtual seconds to be measurable. */
 const SIZES = [
   [10, effort(20_000)],
   [100, effort(2_000)],

@@ -1,6 +1,6 @@
 /**
- * Images: their digests against Node's own SHA-256 over as many bytes, the lab's build, and what a lookup in a
- * stack costs by layers and by files.
+ * Image benchmarks: digests against Node's SHA-256 on the same number of bytes, the lab's build, and the cost
+ * of a lookup in a layer stack by number of layers and of files.
  */
 import { Runtime } from '../../lib/base';
 import { UnionFs } from '../../docker/engine';
@@ -12,7 +12,10 @@ import { effort, cpuSeconds, median, type Measurement, type Row } from './row';
 
 const ROUNDS = effort(3);
 const LOOKUPS = 200_000;
-/** A shell looks for the same names all along the PATH: few, so that no figure tells of memory's speed. */
+/**
+ * A shell looks up the same names all along the PATH. The list is short, so the results do not measure memory
+ * speed.
+ */
 const MISSING = Array.from({ length: 64 }, (_, i) => `missing${i}`);
 
 const DOCKERFILE = [
@@ -43,7 +46,7 @@ function labRow(): Row {
   return { ...what, value };
 }
 
-/** Seconds for a fixed number of lookups that find nothing in a fresh mount. */
+/** Seconds for a fixed number of failed lookups in a fresh mount. */
 function lookupSeconds(layers: number, files: number): number {
   const stack = Array.from({ length: layers }, () => treeOf(files, 0));
   const clock = new WallClock(new Runtime(1, 'bench'), 0);

@@ -1,6 +1,6 @@
 /**
- * Our interpreters beside real ones: JavaScript beside quickjs-ng, a small one in C that is compiled for the web,
- * and Python beside CPython. Six small loads on both in turns, by processor time.
+ * Benchmark of our interpreters against real ones: JavaScript against quickjs-ng, a small C engine compiled
+ * for the web, and Python against CPython. Six small workloads run on each in turn, measured in CPU time.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ const CORE = 'quickjs-emscripten-core';
 const ENGINE = '@jitl/quickjs-ng-wasmfile-release-asyncify';
 const STACK_MB = 64;
 
-/** "+NAME" before a load and "=NAME ANSWER" after it, each with the milliseconds of processor time by then. */
+/** "+NAME" before a workload and "=NAME ANSWER" after it, each with the CPU time so far in milliseconds. */
 type Mark = readonly [text: string, ms: number];
 
 class Listener extends Recorder {
@@ -66,7 +66,7 @@ async function runQuickJs(worker: Worker): Promise<readonly Mark[]> {
   return await answer;
 }
 
-/** Its marks, with the processor time that it says itself; undefined where there is no `python3`. */
+/** CPython's marks, with its self-reported CPU time; undefined if there is no `python3`. */
 function runCPython(): readonly Mark[] | undefined {
   const head = `import time
 def at(mark):
@@ -93,7 +93,7 @@ function timesOf(marks: readonly Mark[]): ReadonlyMap<string, number> {
   );
 }
 
-/** The middle of several rounds; all must have come to the same answers. */
+/** The median of several rounds; all rounds must give the same answers. */
 function middle(rounds: readonly ReadonlyMap<string, number>[], load: string): number {
   return median(
     rounds.map((times) => {
@@ -110,11 +110,11 @@ interface Pair {
   readonly aim: string;
   readonly runOurs: () => readonly Mark[];
   readonly runTheirs: () => Promise<readonly Mark[] | undefined>;
-  /** Why there is no other one. */
+  /** The reason that the reference interpreter is unavailable. */
   readonly missing: string;
 }
 
-/** Both in turns. */
+/** Runs both interpreters in turn. */
 async function compare(pair: Pair): Promise<readonly Row[]> {
   const { language, other, aim } = pair;
   const ours: ReadonlyMap<string, number>[] = [];

@@ -1,4 +1,4 @@
-/** How long a person waits for the answer to a key, and to ^C, while the cluster has much to do. */
+/** Benchmark of keystroke and ^C latency while the cluster is busy. */
 import { createHost } from '../../host/create';
 import { effort, median, type Row } from './row';
 
@@ -9,7 +9,7 @@ const KEY_EVERY_MS = 25;
 
 type Host = ReturnType<typeof createHost>;
 
-/** A person at node1. */
+/** A user typing on node1. */
 class Typist {
   private shown = '';
   private heard: (() => void) | undefined;
@@ -27,7 +27,7 @@ class Typist {
     while (!this.shown.includes(text)) await new Promise<void>((resolve) => (this.heard = resolve));
   }
 
-  /** Milliseconds from the instant at which a key is due, which a busy thread may miss, to its answer. */
+  /** Milliseconds from when a key is due, which a busy thread may miss, to its response. */
   async press(key: string, answer: string): Promise<number> {
     const due = performance.now() + KEY_EVERY_MS;
     await new Promise((resolve) => setTimeout(resolve, KEY_EVERY_MS));
@@ -37,7 +37,7 @@ class Typist {
     return performance.now() - due;
   }
 
-  /** The median and the longest wait for a letter, and the wait for the prompt after ^C. */
+  /** The median and maximum latency of a character, and the wait for the prompt after ^C. */
   async waits(): Promise<string> {
     const letters: number[] = [];
     for (let i = 0; i < KEYS; i++) letters.push(await this.press('x', 'x'));

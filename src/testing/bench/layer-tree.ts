@@ -1,4 +1,4 @@
-/** Trees of layers for measurements, of files that are all of one size. */
+/** Layer trees for benchmarks, with files all of the same size. */
 import { RandomStream } from '../../lib/base';
 import type { LayerNode } from '../../docker/engine';
 

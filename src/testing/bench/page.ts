@@ -1,7 +1,7 @@
 /**
- * How soon one can type: the production build in a headless Chromium, from the start of the navigation to
- * the first prompt in the terminal; and what has to be loaded for it. The browser has a profile on disk, as
- * people's have: only there does it keep compiled scripts, from the second visit on.
+ * Benchmark of time to first prompt: the production build in headless Chromium, from the start of navigation
+ * to the first prompt in the terminal, and the download size needed for it. The browser uses an on-disk
+ * profile, as users' browsers do, because only then does it cache compiled scripts, from the second visit on.
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -12,13 +12,13 @@ import { effort, median, type Measurement, type Row } from './row';
 
 const LOADS = effort(9);
 const QUIET_MS = 1000;
-/** Visits after which nothing is new to the browser. */
+/** Number of visits until the browser's caches are warm. */
 const TO_WARM_UP = effort(2, 0);
 
-/** Milliseconds to the first prompt, of a load in this context. */
+/** Milliseconds to the first prompt for one page load in this context. */
 async function load(context: BrowserContext, address: string): Promise<number> {
   const page = await context.newPage();
-  // The bare address shows newcomers a page without a terminal.
+  // The bare URL shows new visitors a page without a terminal.
   await page.goto(`${address}?nodes=3`, { waitUntil: 'commit' });
   const at = await page.waitForFunction(
     () => {
@@ -29,13 +29,13 @@ async function load(context: BrowserContext, address: string): Promise<number> {
     { polling: 'raf', timeout: 60_000 },
   );
   const ms = await at.jsonValue();
-  // It writes what it has compiled once the page is quiet.
+  // The browser writes its code cache once the page is idle.
   await page.waitForTimeout(QUIET_MS);
   await page.close();
   return ms;
 }
 
-/** What the size check counts; it is plain JavaScript, as it runs before there are packages. */
+/** The sizes from the size check, which is plain JavaScript because it runs before packages are installed. */
 async function firstLoad(dist: string): Promise<{ page: number; workers: number }> {
   const checker = new URL('../size.mjs', import.meta.url).href;
   const { firstLoad: count } = (await import(checker)) as {

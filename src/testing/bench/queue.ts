@@ -1,7 +1,7 @@
 /**
- * The kernel's queue against flatqueue, with so many events pending: each operation takes the earliest
- * out and puts one in later. The kernel's queue also keeps the order of equals, which flatqueue does
- * not.
+ * Benchmark of the kernel's queue against flatqueue with a given number of pending events: each operation
+ * pops the earliest event and pushes a later one. Unlike flatqueue, the kernel's queue is also stable for
+ * equal times.
  */
 import FlatQueue from 'flatqueue';
 import { RandomStream, TimeQueue } from '../../lib/base';
@@ -57,7 +57,7 @@ export const measureQueue: Measurement = () =>
   PENDING.map((pending): Row => {
     const ratios: number[] = [];
     for (let round = 0; round < ROUNDS; round++) {
-      // In turns, so that a busy machine slows both.
+      // The two alternate, so a busy computer slows both.
       const own = rate(kernelQueue(), pending);
       ratios.push(own / rate(flatQueue(), pending));
     }

@@ -1,6 +1,6 @@
 /**
- * Raft entries committed per CPU second: three members that hand each other messages in memory, 64 byte
- * entries, against a bare loop that keeps the same three logs without any protocol.
+ * Benchmark of Raft entries committed per CPU second: three members that exchange messages in memory, with
+ * 64-byte entries, against a bare loop that keeps the same three logs without any protocol.
  */
 import { RandomStream } from '../../lib/base';
 import { effort, median } from './row';
@@ -89,7 +89,7 @@ const NONE: readonly Entry[] = [];
 
 /**
  * The same three logs replicated without elections, terms, flow control or durability: append, send,
- * acknowledge, count, tell the commit index; messages go through a queue as above.
+ * acknowledge, count, announce the commit index. Messages go through a queue as above.
  */
 class BareLoop {
   private readonly logs: readonly Entry[][] = [[], [], []];
@@ -153,7 +153,7 @@ function entriesPerCpuSecond(subject: Trio | BareLoop, batch: number, total: num
 
 export interface RaftFigure {
   readonly batch: number;
-  /** Entries a CPU second. */
+  /** Entries per CPU second. */
   readonly raft: number;
   readonly ratio: number;
 }
@@ -161,8 +161,8 @@ export interface RaftFigure {
 const PAIRS = effort(9);
 
 /**
- * Batch 1 and 64. Each pair commits the same number of entries one after the other, so that what slows the
- * machine slows both; the first pair only warms up.
+ * Batch sizes 1 and 64. The two loops of a pair commit the same number of entries back to back, so system
+ * load slows both; the first pair is a warm-up.
  */
 export function benchRaft(): readonly RaftFigure[] {
   return [1, 64].map((batch) => {

@@ -1,4 +1,4 @@
-/** The Raft part against a bare replication loop, as rows of the table. */
+/** Benchmark of the Raft module against a bare replication loop, as table rows. */
 import { benchRaft } from './raft-loop';
 import type { Measurement } from './row';
 

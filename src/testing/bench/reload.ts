@@ -1,6 +1,7 @@
 /**
- * How soon a reloaded page goes on: an hour with a swarm of three, a service, and `watch docker service ps` open
- * for twenty minutes of it. The run is typed in Node, opened as a file and reloaded in a headless Chromium.
+ * Benchmark of resuming after a page reload: an hour with a three-node swarm and a service, with `watch
+ * docker service ps` open for twenty minutes of it. The run is typed in Node, opened as a file, and reloaded
+ * in headless Chromium.
  */
 import { chromium, type Page } from '@playwright/test';
 import { createHost } from '../../host/create';
@@ -53,7 +54,7 @@ async function recordHour(): Promise<string> {
   return run;
 }
 
-/** Until the run stands where it was; milliseconds since the navigation. */
+/** Waits until the run is back where it was; returns milliseconds since navigation. */
 async function arrival(page: Page): Promise<number> {
   const at = await page.waitForFunction(
     () => {

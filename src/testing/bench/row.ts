@@ -1,11 +1,11 @@
 /**
- * One line of the bench's table. A figure is a ratio within one run wherever it can be, since machines
- * differ and are never idle.
+ * One row of the benchmark table. Where possible a result is a ratio within one run, since computers differ
+ * and are never idle.
  */
 export interface Row {
   readonly what: string;
   readonly value: string;
-  /** What is aimed at, in the same unit; '' if nothing is. */
+  /** The target, in the same unit; '' if there is none. */
   readonly aim: string;
 }
 
@@ -20,14 +20,13 @@ export function cpuSeconds(work: () => void): number {
   return (user + system) / 1_000_000;
 }
 
-/** The middle one of several runs. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)]!;
 }
 
-/** `--quick` only shows that every benchmark still runs; its figures mean nothing. */
+/** `--quick` only checks that every benchmark still runs; its results are meaningless. */
 export const IS_QUICK = process.argv.includes('--quick');
 
-/** A number of rounds or a size, and what `--quick` takes instead. */
+/** A round count or size, and the value that `--quick` uses instead. */
 export const effort = (usual: number, quick = 1): number => (IS_QUICK ? quick : usual);

@@ -1,6 +1,6 @@
 /**
- * What a virtual second costs as a swarm grows: gossip by nodes, the leader's parts by tasks. Ten times as
- * many should cost no more than ten times as much.
+ * Benchmark of the cost of a virtual second as a swarm grows: gossip by node count, and the leader's
+ * components by task count. Ten times as many should cost no more than ten times as much.
  */
 import { SECOND_US } from '../../lib/base';
 import { Crowd } from '../../cluster/gossip';
@@ -9,18 +9,18 @@ import { effort, cpuSeconds, type Measurement, type Row } from './row';
 
 const NODES = [10, 100, 1000];
 const TASKS = [100, 1000, 10_000];
-/** In the largest swarm each node makes a full exchange every 180 s: after two, all is as it stays. */
+/** In the largest swarm each node does a full state sync every 180 s; two of them reach the steady state. */
 const WARM_UP_SECONDS = effort(360, 3);
-/** What runs beside a measurement only adds to it: of many short ones the best counts. */
+/** Background load only adds time, so the best of many short rounds counts. */
 const ROUNDS = effort(250);
 const ROUND_SECONDS = 3;
 const WORKERS = 10;
 const TASK_SECONDS = effort(30);
 
 /**
- * CPU milliseconds a virtual second of a swarm of each size whose nodes know each other and have no news.
- * There are always a thousand nodes: one swarm of them, ten or a hundred. A single small one would lie in
- * the processor's cache, and the figures would tell of that (`npm run bench -- gossip` does).
+ * CPU milliseconds per virtual second for each swarm size, with nodes that know each other and have no
+ * updates. There are always a thousand nodes in total, in one, ten or a hundred swarms. A single small swarm
+ * would fit in the CPU cache and skew the results (as in `npm run bench -- gossip`).
  */
 function gossipCosts(): number[] {
   const members = Math.max(...NODES);
@@ -38,7 +38,7 @@ function gossipCosts(): number[] {
   return best;
 }
 
-/** CPU milliseconds a virtual second: a service starts, and each second one of its tasks dies. */
+/** CPU milliseconds per virtual second while a service starts and one of its tasks dies every second. */
 function taskCost(tasks: number): number {
   const cluster = new FakeCluster(WORKERS);
   return (

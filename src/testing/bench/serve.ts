@@ -1,6 +1,7 @@
 /**
- * A served cluster beside a real `dockerd` on the same computer: the same requests to both, one after the other
- * and from 200 clients at once. Needs root and an installed Docker; without them only our own figures are told.
+ * Benchmark of a served cluster against a real `dockerd` on the same computer: the same requests to both,
+ * sequentially and from 200 concurrent clients. Needs root and Docker; without them only our own results are
+ * printed.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
@@ -18,12 +19,12 @@ const CONTAINERS = effort(100, 3);
 const LISTS = effort(100, 3);
 const SERVICES = effort(50, 3);
 const CLIENTS = effort(200, 3);
-/** At speed 1 a container takes as long to make as it was seen to take on a real machine. */
+/** At speed 1, creating a container takes as long as it was measured to take on a real host. */
 const FAST = 20;
 
 type Endpoint = { readonly socketPath: string } | { readonly host: string; readonly port: number };
 
-/** An archive with nothing in it is an image, too. */
+/** An empty archive is a valid image too. */
 const EMPTY_TAR = Buffer.alloc(1024);
 
 class Engine {
@@ -79,7 +80,7 @@ async function measure(engine: Engine): Promise<Readonly<Record<string, number>>
     Mode: { Replicated: { Replicas: 0 } },
   });
   const together = async () => {
-    // Each client has a connection of its own.
+    // Each client has its own connection.
     const agents = Array.from({ length: CLIENTS }, () => new Agent({ keepAlive: true }));
     const paths = ['/containers/json?all=1', '/services', '/info'];
     await Promise.all(

@@ -10,7 +10,7 @@ export interface Browser {
   readonly command: (profile: string) => readonly string[] | undefined;
   /** Debian's packages. */
   readonly packages: string;
-  /** A time zone that must not show in the run. */
+  /** A time zone that must not affect the run. */
   readonly timeZone: string;
 }
 
@@ -71,7 +71,7 @@ export const BROWSERS: ReadonlyMap<string, Browser> = new Map([
 ]);
 
 export interface Launched {
-  /** Resolves with the end of its error output when the browser exits. */
+  /** Resolves with the tail of the browser's stderr when it exits. */
   readonly exited: Promise<string>;
   readonly stop: () => Promise<void>;
 }

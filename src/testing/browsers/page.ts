@@ -1,4 +1,4 @@
-/** The page of `npm run test:browsers`. It replays the link in its address in a worker and posts the result. */
+/** The page for `npm run test:browsers`. It replays the link in its URL in a worker and posts the result. */
 import { readRun } from '../../ui/share/read-run';
 import { observe, type Observation } from './observe';
 

@@ -1,4 +1,4 @@
-/** The test page, built from today's sources and served on loopback. */
+/** The test page, built from the current sources and served on loopback. */
 import { EventEmitter, once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ export interface Site {
   readonly close: () => Promise<void>;
 }
 
-/** `link` starts with `#run=`, and `machines` is the name of today's simulator build. */
+/** `link` starts with `#run=`, and `machines` is the name of the current simulator build. */
 export async function serveLink(link: string, machines: string, outDir: string): Promise<Site> {
   const config = {
     root: import.meta.dirname,

@@ -1,4 +1,7 @@
-/** Where the clients work: a served cluster, a folder with something to build, and a home of their own. */
+/**
+ * The clients' test environment: a served cluster, a folder with a build context, and a separate home
+ * directory.
+ */
 import { spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -35,7 +38,7 @@ const FILES: Readonly<Record<string, string>> = {
 
 export interface Outcome {
   readonly step: string;
-  /** Undefined where all went well. */
+  /** The reason for the failure; undefined on success. */
   readonly why?: string | undefined;
 }
 
@@ -62,13 +65,13 @@ export class Bench {
     return rm(this.folder, { recursive: true, force: true });
   }
 
-  /** Makes buildx a plugin of the docker program. */
+  /** Installs buildx as a Docker CLI plugin. */
   plugIn(buildx: string): Promise<void> {
     const path = join(this.folder, 'home/.docker/cli-plugins/docker-buildx');
     return writeFile(path, pluginOf(buildx), { mode: 0o755 });
   }
 
-  /** `docker compose` is what others call: Testcontainers does. */
+  /** Installs the plugin for `docker compose`, which other tools such as Testcontainers call. */
   plugInCompose(compose: string): Promise<void> {
     return symlink(compose, join(this.folder, 'home/.docker/cli-plugins/docker-compose'));
   }
@@ -96,7 +99,7 @@ export class Bench {
     return { step: shown };
   }
 
-  /** Runs a program that reports `ok STEP` or `failed STEP: WHY`, a line each. */
+  /** Runs a program that prints one line per step: `ok STEP` or `failed STEP: WHY`. */
   async report(program: string, args: readonly string[], script: string, cwd: string) {
     const { exit, output } = await this.run(program, args, {}, this.fill(script), cwd);
     const outcomes = output.split('\n').flatMap((line): Outcome[] => {

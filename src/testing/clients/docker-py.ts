@@ -1,4 +1,4 @@
-/** What docker-py is made to do: a program of its own language, which reports a line a step. */
+/** The docker-py test: a Python program that prints one line per step. */
 export const DOCKER_PY = `
 import docker, io, socket, tarfile, threading, time
 client = docker.from_env()

@@ -1,6 +1,6 @@
 /**
- * Which Docker clients this computer has: on the PATH, or in the folder that the advice for a missing one
- * fills (`~/.cache/drydock-clients`, or what DRYDOCK_CLIENTS names).
+ * Finds the Docker clients on this computer: on the PATH, or in the folder that the installation advice uses
+ * (`~/.cache/drydock-clients`, or DRYDOCK_CLIENTS).
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -19,7 +19,7 @@ const PLACES = [
   '/usr/lib/docker/cli-plugins',
 ];
 
-/** How to get what is missing. */
+/** Installation instructions for missing clients. */
 export const ADVICE = {
   'docker 20.10': "apt-get install docker.io (Debian 12's)",
   'docker 28': 'https://download.docker.com/linux/static/stable/',
@@ -38,20 +38,23 @@ function said(program: string, args: readonly string[]): string {
   return status === 0 ? stdout : '';
 }
 
-/** A script that is the plugin buildx; conda-forge's does not know its own version, which compose asks for. */
+/**
+ * A wrapper script for the buildx plugin; conda-forge's build does not know its own version, which Compose
+ * asks for.
+ */
 export function pluginOf(buildx: string): string {
   const told = said(buildx, ['docker-cli-plugin-metadata']);
   const metadata = told.replace('v0.0.0+unknown', 'v0.17.0').replace(/\s+/g, ' ');
   return `#!/bin/sh\n[ "$1" = docker-cli-plugin-metadata ] && exec echo '${metadata}'\nexec '${buildx}' "$@"\n`;
 }
 
-/** The first program of that name whose version begins so. */
+/** The first program with that name whose version matches. */
 function versioned(name: string, args: readonly string[], version: RegExp): string | undefined {
   const programs = PLACES.map((place) => join(place, name)).filter((path) => existsSync(path));
   return programs.find((path) => version.test(said(path, args)));
 }
 
-/** The program to run; for a library of Node's, the folder that has it. */
+/** The program to run; for a Node library, the folder that contains it. */
 export function find(client: ClientName): string | undefined {
   switch (client) {
     case 'docker 20.10':
@@ -65,7 +68,7 @@ export function find(client: ClientName): string | undefined {
     case 'compose 2':
       return versioned('docker-compose', ['version', '--short'], /^v?2\./);
     case 'compose 5':
-      // conda-forge's does not know its own version.
+      // conda-forge's build does not know its own version.
       return versioned('docker-compose', ['version', '--short'], /^(v?5\.|dev$)/m);
     case 'docker-py': {
       const pythons = [join(FOLDER, 'python', 'bin', 'python'), 'python3'];

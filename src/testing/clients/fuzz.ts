@@ -1,6 +1,7 @@
 /**
- * Plausible command lines, typed by the real client at a served machine and by our own client at its twin. What
- * the real one answered can be kept: `e2e/recordings/typed` is played without it (`typed.ts`).
+ * Differential fuzzer: runs plausible commands with the real client against a served node, and with our own
+ * client on an identical node. The real client's output can be recorded: `e2e/recordings/typed` is replayed
+ * without it (`typed.ts`).
  */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,20 +17,20 @@ import { callClient, environmentIn, socketIn, writeFiles } from './real-client';
 import { FILES, NODE, type Ids, type SceneName } from './scene';
 import { compareRound, typedMachine, type TypedRound, type TypedStep } from './typed';
 
-/** Lines that are typed at one pair of machines. */
+/** Number of commands run on one pair of nodes. */
 const ROUND = 50;
-/** Between two lines, for what the first began to come to an end. */
+/** Pause between two commands, so that work started by the first can finish. */
 const PAUSE_US = 5_000_000;
-/** While one waits for its client to start, another goes on. */
+/** Concurrent rounds: one runs while another waits for its client to start. */
 const AT_ONCE = 4;
 
-/** Addresses: newer Go has its heap somewhere else each time. */
+/** Heap addresses, which newer Go versions randomize. */
 const HEAP = /\b0x[\da-f]{4,6}([\da-f]{6})\b/g;
 
 const shellWord = (text: string) =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
-/** There is no buildx beside the client. */
+/** The client has no buildx plugin. */
 const environmentOf = (words: readonly string[]): Readonly<Record<string, string>> =>
   words[0] === 'build' ? { DOCKER_BUILDKIT: '0' } : {};
 
@@ -38,7 +39,7 @@ function commandOf(words: readonly string[]): string {
   return [...settings, 'docker', ...words.map(shellWord)].join(' ');
 }
 
-/** The real client, in a folder that is its home, at one served machine. */
+/** The real client, with its own home folder, connected to one served node. */
 class RealClient {
   readonly folder = mkdtempSync(join(tmpdir(), 'drydock-typed-'));
 
@@ -47,7 +48,7 @@ class RealClient {
     private readonly ids: Ids,
   ) {
     writeFiles(this.folder, FILES);
-    // Help lists the programs beside it, which are asked for nothing else.
+    // The help text lists the plugins, which are used for nothing else.
     const plugins = join(this.folder, '.docker/cli-plugins');
     mkdirSync(plugins, { recursive: true });
     for (const { Name, ...about } of valueIn('28', CLIENT_PLUGINS)) {
@@ -66,7 +67,7 @@ class RealClient {
     const call = { program, words: words.map((word) => ids.fill(word)), folder, env };
     const { stdout, stderr, exit } = await callClient(call, at, lockstep);
     const cmd = commandOf(words);
-    // Ours is at home in /root.
+    // Our client's home directory is /root.
     const seen = (text: string) =>
       ids.blank(cmd, text.replaceAll(folder, '/root')).replace(HEAP, '0xc000$1');
     return { node: NODE, cmd, at, stdout: seen(stdout), stderr: seen(stderr), exit };
@@ -75,7 +76,7 @@ class RealClient {
 
 type Line = readonly string[];
 
-/** One after the other at a new machine. */
+/** Runs the commands in order against a new node. */
 export async function typeAtReal(
   program: string,
   scene: SceneName,
@@ -111,7 +112,7 @@ async function playRound(program: string, seed: number): Promise<TypedRound> {
 export interface FuzzOptions {
   readonly lines: number;
   readonly seed: number;
-  /** Folder for what the real client answered. */
+  /** Folder for recording the real client's output. */
   readonly write?: string;
 }
 interface Count {
@@ -119,12 +120,12 @@ interface Count {
   readonly failed: number;
 }
 
-/** Which client is typed at. */
+/** The client under test. */
 interface Typist {
-  /** Lines that are typed at one pair of machines. */
+  /** Number of commands run on one pair of nodes. */
   readonly round: number;
   readonly play: (program: string, seed: number) => Promise<TypedRound>;
-  /** Of the file with what it answered. */
+  /** Name prefix of the file that records its output. */
   readonly prefix: string;
 }
 export const TYPISTS = {
@@ -132,7 +133,7 @@ export const TYPISTS = {
   compose: { round: SESSION, play: playSession, prefix: 'compose-' },
 } as const satisfies Readonly<Record<string, Typist>>;
 
-/** Types the lines of a text: words between blanks, or in single quotes; `#` begins a comment. */
+/** Runs the commands in a text. Arguments are separated by spaces or single-quoted; `#` starts a comment. */
 export function readerOf(name: string, text: string): Typist & { readonly lines: number } {
   const lines = text
     .split('\n')
@@ -152,13 +153,13 @@ export function readerOf(name: string, text: string): Typist & { readonly lines:
   };
 }
 
-/** Help and errors repeat themselves all over the file, which a window as large as the file makes use of. */
+/** Help and error text repeats throughout the file, so the compression window covers the whole file. */
 function packed(text: string): Uint8Array {
   const { BROTLI_PARAM_LGWIN: window, BROTLI_PARAM_SIZE_HINT: size } = constants;
   return brotliCompressSync(text, { params: { [window]: 24, [size]: text.length } });
 }
 
-/** Answers how many lines were answered alike; a fault of our own that was contained is a line that was not. */
+/** Returns how many commands gave matching output; a contained internal error counts as a mismatch. */
 export async function compareTyped(
   { play, prefix, round: length }: Typist,
   program: string,
@@ -167,7 +168,9 @@ export async function compareTyped(
   let [passed, failed] = [0, 0];
   const kept = new Map<number, TypedRound>();
   const rounds = Array.from({ length: Math.ceil(lines / length) }, (_, i) => seed + i);
-  /** What differs, and the faults of our own that were contained meanwhile: they may be another round's. */
+  /**
+   * Returns the differences, and the internal errors contained meanwhile, which may come from another round.
+   */
   const typeRound = async (round: number) => {
     const real = await play(program, round);
     const said: string[] = [];
@@ -180,14 +183,14 @@ export async function compareTyped(
   const work = async () => {
     for (let round = rounds.shift(); round !== undefined; round = rounds.shift()) {
       let played = await typeRound(round);
-      // A client waits two seconds of the wall clock for its engine's version and then does without, which a busy
-      // computer can bring about. A true difference shows again.
+      // A client waits two wall-clock seconds for its engine's version and then continues without it, which
+      // can happen on a busy computer. A real difference shows up again on retry.
       if (played.count.failed > 0 && played.contained === 0) played = await typeRound(round);
       const { real, said, count, contained } = played;
       passed += count.passed;
       failed += count.failed + contained;
       if (said.length > 0) console.log(said.join('\n'));
-      // What a search finds is not kept: the simulated Hub gets new images.
+      // Search results are not recorded, because the simulated Hub gains new images.
       const typed = real.typed.filter(({ cmd }) => !cmd.startsWith('docker search '));
       if (write !== undefined) kept.set(round, { ...real, typed });
     }

@@ -1,6 +1,6 @@
 /**
- * The lab's docker commands, typed by the real docker client 20.10 against a served cluster, and by our own client on
- * a cluster of its own; both as transcripts, compared beyond ids and times.
+ * Runs the lab's docker commands with the real Docker 20.10 client against a served cluster, and with our own
+ * client on a separate cluster. The transcripts are compared, ignoring IDs and times.
  */
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import { listen } from '../../bin/serve/listen';
 
 const PORT = 23750;
 const NODES = 3;
-/** Wall time between two looks at the virtual clock. */
+/** Wall time between polls of the virtual clock. */
 const POLL_MS = 20;
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 
@@ -73,7 +73,7 @@ interface Result {
   readonly exit: number;
 }
 
-/** Runs the steps with one way of typing; answers a transcript. */
+/** Runs the steps with one client and returns a transcript. */
 async function type(
   run: (node: string, command: string) => Result | Promise<Result>,
   pass: (seconds: number) => void | Promise<void>,
@@ -92,7 +92,7 @@ async function type(
 
 function realClient(client: string, node: string, command: string): Promise<Result> {
   const port = PORT + Number(node.slice(4)) - 1;
-  // The words need no quoting: none holds a blank.
+  // No argument contains a space, so none needs quoting.
   const [, ...words] = command.split(' ');
   return new Promise((resolve) => {
     const env = {
@@ -147,7 +147,7 @@ function typedByOurs(): Promise<{ name: string; steps: object[] }> {
   );
 }
 
-/** How many commands say the same. */
+/** Counts the commands whose output matches. */
 export async function compareLab(
   client: string,
 ): Promise<{ readonly passed: number; readonly failed: number }> {

@@ -1,4 +1,4 @@
-/** What the libraries of Node are made to do: programs that report a line a step. */
+/** Tests of the Node client libraries: programs that print one line per step. */
 
 const STEP = `
 import { text } from 'node:stream/consumers';

@@ -1,24 +1,27 @@
 /**
- * Gives a served machine time only while a client waits for it, as `exec` does for our own: what is typed finds
- * the machine at the same instant on every run, and nobody waits for a clock.
+ * Advances a served node's clock only while a client waits for it, as `exec` does for our own client. Each
+ * command reaches the node at the same instant on every run, and nothing waits for the wall clock.
  */
 import type { Server, ServerResponse } from 'node:http';
 import type { SimulatedHost } from '../../host';
 
-/** What a machine may do before the client is looked at again. */
+/** Virtual time that a node may run before the client is checked again. */
 const WINDOW_US = 5_000;
-/** The client has answers to read, and may have more to ask: the machine then goes at 20 times the wall clock. */
+/**
+ * While the client has responses to read and may send more requests, the node runs at 20 times wall-clock
+ * speed.
+ */
 const BREATH_MS = 1;
 const BREATH_US = 20_000;
 
-/** Without a question for so long, a client sleeps: the machine goes on, as it would under a real one. */
+/** A client that sends no request for this long is sleeping, so the node keeps running, as a real one would. */
 const QUIET_MS = 80;
 const SLEEP_MS = 5;
 const SLEEP_US = 50_000;
-/** Whoever asks more often than that for one command waits for something, and sleeps between two looks. */
+/** A client that sends more requests than this for one command is polling, and sleeps between polls. */
 const MANY_QUESTIONS = 100;
 
-/** For what came over the network: a host that has work does not let go of the thread. */
+/** Yields so that network input is handled; a busy host never gives up the thread. */
 const turn = () => new Promise<void>((resolve) => setImmediate(resolve));
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
@@ -31,7 +34,7 @@ export class Lockstep {
   constructor(
     private readonly host: SimulatedHost,
     server: Server,
-    /** The client looks again and again, and sleeps in between. */
+    /** The client polls and sleeps between polls. */
     private readonly sleeps = false,
   ) {
     server.on('request', (_request, response: ServerResponse) => {
@@ -47,12 +50,12 @@ export class Lockstep {
     });
   }
 
-  /** Until the client asks something or ends. */
+  /** Waits until the client sends a request or exits. */
   private woken(): Promise<void> {
     return new Promise((resolve) => (this.wake = resolve));
   }
 
-  /** The same, or until it has slept for a while. */
+  /** Waits until the client sends a request, exits, or has slept for a while. */
   private async wokenOrAsleep(): Promise<void> {
     const asked = this.questions;
     for (let patience = QUIET_MS; ; patience = SLEEP_MS) {
@@ -64,7 +67,7 @@ export class Lockstep {
     }
   }
 
-  /** Until the client has come to its end, or that instant; tells which. */
+  /** Runs until the client exits or the given instant is reached; the result says which. */
   async drive(ended: Promise<unknown>, until: number): Promise<boolean> {
     let isOver = false;
     const before = this.questions;

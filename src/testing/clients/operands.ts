@@ -1,4 +1,4 @@
-/** What people put behind a command: names of what stands there, and of what does not. */
+/** Operands that people pass to commands: names of objects that exist, and of some that don't. */
 import type { RandomStream } from '../../lib/base';
 import type { Command } from '../../docker/cli';
 import { IDENTIFIED } from './scene';
@@ -22,13 +22,13 @@ const OPERANDS: Readonly<Record<string, readonly string[]>> = {
 const OTHERS = ['new1', 'a=b', 'web=3', 'web=x', 's.txt', 'nosuch', '2'];
 const IMAGES = ['busybox', 'busybox', 'busybox', 'busybox:latest', 'nosuch', 'busybox:nosuch'];
 
-/** People copy as much of an id as they like. */
+/** People copy ID prefixes of any length. */
 const idOf = (random: RandomStream, name: string) =>
   (IDENTIFIED as readonly string[]).includes(name)
     ? `@${name}/${random.pick([4, 6, 12, 12, 64])}@`
     : name;
 
-/** What a command lists or inspects, as the tables of formats and filters name it. */
+/** The kind of object that a command lists or inspects, as named in the format and filter tables. */
 export function subjectOf(name: string): { readonly formats: string; readonly filters: string } {
   const [group = '', verb = group] = name.split(' ');
   const same = (subject: string) => ({ formats: subject, filters: subject });
@@ -45,9 +45,9 @@ export function subjectOf(name: string): { readonly formats: string; readonly fi
 
 export interface Operands {
   readonly operands: readonly string[];
-  /** Flags without which the line would not end, or answer anything to compare. */
+  /** Flags that the command needs in order to finish and print something comparable. */
   readonly always?: readonly string[] | undefined;
-  /** Flags with which it would not. */
+  /** Flags that would keep the command from finishing or printing something comparable. */
   readonly never?: RegExp;
 }
 
@@ -83,7 +83,7 @@ const oneOf =
   (...choices: readonly string[]): Maker =>
   (random) => ({ operands: [random.pick(choices)] });
 
-/** Has to be told when to end. */
+/** This command streams forever unless a flag stops it. */
 const AT_ONCE: Maker = (random) => ({
   operands: [random.pick(['nosuch', 'c2'])],
   always: ['--no-stream', '--format', '{{.Name}}'],
@@ -118,7 +118,7 @@ const events: Maker = () => ({
   never: /^(since|until)$/,
 });
 
-/** Where the kind of the argument does not tell enough. */
+/** Operand generators for commands whose argument type is not specific enough. */
 const SPECIAL: Readonly<Record<string, Maker | undefined>> = {
   run: runs,
   'container run': runs,
@@ -149,7 +149,7 @@ const SPECIAL: Readonly<Record<string, Maker | undefined>> = {
   info: informs,
   version: informs,
   events,
-  // Go packs otherwise than we do, and the client tells how much it sends.
+  // Go compresses differently than we do, and the client prints how much it sends.
   build: (random) => ({
     operands: [random.pick(['ctx', 'ctx', 'ctx', 'nosuch', '.'])],
     never: /^compress$/,
@@ -207,9 +207,9 @@ export function operandsOf(random: RandomStream, name: string, command: Command)
     const kind = completes?.[i] ?? completes?.at(-1) ?? 'none';
     return random.pick(OPERANDS[kind] ?? OTHERS);
   });
-  // Nothing in the foreground waits for tasks.
+  // Detach, so that no command waits for tasks in the foreground.
   const always = flags.some((flag) => flag.name === 'detach') ? DETACHED : [];
-  // Two removals of one container are a race.
+  // Removing the same container twice is a race.
   const once = [...new Set(operands)];
   return {
     operands: once.map((name) => (random.chance(1, 6) ? idOf(random, name) : name)),

@@ -1,6 +1,6 @@
 /**
- * Command lines that people could type: each command with flags and operands that mostly make sense, what they
- * ask for help, and what they mistype.
+ * Generator of plausible command lines: commands with mostly sensible flags and operands, help requests, and
+ * typos.
  */
 import type { RandomStream } from '../../lib/base';
 import { commandsOf, type Command, type Flag, type Group } from '../../docker/cli';
@@ -8,7 +8,7 @@ import { operandsOf, subjectOf, type Operands } from './operands';
 import { FILTERS, FORMATS, NUMBERS, ODD_FILTERS, TIMES, USED, VALUES, WORDS } from './vocabulary';
 
 /**
- * They wait for somebody, are programs beside the client, ask registries themselves, or tell of DOCKER_HOST, which
+ * Commands that wait for the user, are plugins, contact registries themselves, or print DOCKER_HOST, which
  * only the real client is given.
  */
 const LEFT_OUT =
@@ -49,14 +49,14 @@ function valueOf(random: RandomStream, words: readonly string[], { name, type }:
 function flagWords(random: RandomStream, words: readonly string[], flag: Flag): readonly string[] {
   const { name, short, type } = flag;
   const way = short !== undefined && random.chance(1, 2) ? `-${short}` : `--${name}`;
-  // Never `=false`: without its guard, the client would ask a server of signatures.
+  // Never `=false`: with its guard turned off, the client would contact a signature server.
   if (type === 'bool') return [random.chance(1, 15) ? `${way}=x` : way];
   const value = valueOf(random, words, flag);
   if (!way.startsWith('--')) return random.chance(1, 8) ? [way + value] : [way, value];
   return random.chance(1, 3) ? [`${way}=${value}`] : [way, value];
 }
 
-/** A letter too few, too many, or at the wrong place. */
+/** Drops, adds or moves one character. */
 function mistyped(random: RandomStream, word: string): string {
   const at = 1 + random.below(Math.max(1, word.length - 1));
   const [before, after] = [word.slice(0, at), word.slice(at)];
@@ -81,7 +81,7 @@ function askedForHelp(random: RandomStream): readonly string[] {
   ]);
 }
 
-/** Those words with some of the flags, now and then wrongly; `always` are the flags that it needs. */
+/** Adds some of the flags to the command, occasionally incorrectly; `always` lists the required flags. */
 export function withFlags(
   random: RandomStream,
   words: readonly string[],
@@ -95,7 +95,7 @@ export function withFlags(
   const line = [...words, ...given, ...always, ...operands];
   if (random.chance(1, 40))
     return [...words, random.pick(['--nosuch', '-Z', '--help']), ...operands];
-  // The flag at the end lacks its value, or comes too late.
+  // A trailing flag lacks its value, or comes too late.
   if (random.chance(1, 60) && flags.length > 0)
     return [...words, ...always, ...operands, `--${random.pick(flags).name}`];
   const at = line.findIndex((word) => word.startsWith('--') && word.length > 4);
@@ -103,7 +103,7 @@ export function withFlags(
   return line;
 }
 
-/** Without `docker`; each word as the client gets it. */
+/** A command's arguments as the client receives them, without `docker`. */
 export function plausibleLine(random: RandomStream): readonly string[] {
   if (random.chance(1, 20)) return askedForHelp(random);
   const { words, command } = random.pick(random.chance(1, 2) ? OFTEN_USED : COMMANDS);

@@ -1,13 +1,13 @@
 /**
- * A real client, in a folder of this computer that is its home, at one served machine. It has no network: some
- * flags make clients ask registries themselves, and nothing but the engine's socket may be reached.
+ * A real client, with a home folder on this computer, connected to one served node. It has no network access:
+ * some flags make clients contact registries themselves, and only the engine's socket may be reached.
  */
 import { spawn } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lockstep } from './lockstep';
 
-/** A client that has not ended by then is ended, as `exec` ends ours. */
+/** A client that is still running after this long is killed, as `exec` kills ours. */
 const PATIENCE_US = 120_000_000;
 
 export interface Answer {
@@ -22,7 +22,7 @@ interface Call {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Scripts can be run. */
+/** Scripts are made executable. */
 export const modeOf = (text: string) => (text.startsWith('#!') ? 0o755 : 0o644);
 
 export function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
@@ -34,7 +34,7 @@ export function writeFiles(folder: string, files: Readonly<Record<string, string
 
 const ALONE = process.getuid?.() === 0 ? ['-n'] : ['-rn'];
 
-/** Where the machine listens for it, and how it is told. */
+/** The socket on which the node listens for the client, and the environment that points to it. */
 export const socketIn = (home: string) => join(home, 'engine.sock');
 export const environmentIn = (home: string) => ({
   PATH: '/usr/bin:/bin',
@@ -42,7 +42,9 @@ export const environmentIn = (home: string) => ({
   DOCKER_HOST: `unix://${socketIn(home)}`,
 });
 
-/** At that instant of the machine; the machine goes on while the client waits for it. */
+/**
+ * Runs the client at the given instant on the node's clock; the node advances while the client waits for it.
+ */
 export async function callClient(
   { program, words, folder, env }: Call,
   at: number,

@@ -1,4 +1,4 @@
-/** What stands on the machine when the lines are typed, and the files beside the client. */
+/** The node's initial state for the commands, and the client's local files. */
 import { encodeUtf8 } from '../../lib/base';
 import { joinPath } from '../../lib/go-compat';
 import type { SimulatedHost } from '../../host';
@@ -11,7 +11,7 @@ export const FILES: Readonly<Record<string, string>> = {
   'app.env': 'A=1\n# a comment\nB=two words\nHOME\n',
   'bad.env': 'a b=1\n',
   'labels.txt': 'tier=front\nowner\n',
-  // One service and one network: the real client makes several in an order that it draws by lot.
+  // Only one service and one network, because the real client creates several in random order.
   'stack.yml':
     'services:\n  web:\n    image: busybox\n    command: sleep 100000\n    deploy:\n      replicas: 2\n',
   'bad.yml': 'services:\n  web:\n    imag: busybox\n',
@@ -38,16 +38,16 @@ export const SCENES = {
     'docker secret create s1 s.txt; docker config create cfg1 s.txt',
   ],
   alone: ENGINE,
-  /** For Compose: one image lacks. */
+  /** For Compose: one image is missing. */
   images: ['busybox', 'nginx:alpine', 'redis:alpine'].map((image) => `docker pull -q ${image}`),
 } as const;
 export type SceneName = keyof typeof SCENES;
 
-/** A folder that both clients have under the same path, where that is told to the engine. */
+/** A folder that has the same path for both clients, for cases where the path is sent to the engine. */
 export interface SharedFolder {
   readonly home: string;
   readonly folder: string;
-  /** By their paths from `folder`. */
+  /** File contents by path relative to `folder`. */
   readonly files: Readonly<Record<string, string>>;
 }
 
@@ -65,12 +65,12 @@ export async function setUp(
   for (const command of SCENES[scene]) await host.exec({ node: NODE, command });
 }
 
-/** Has an id that lines may name. */
+/** Objects whose IDs commands can refer to. */
 export const IDENTIFIED = ['c1', 'c2', 'done', 'busybox', 'net1'] as const;
 
 /**
- * `@c1/4@` in a line stands for the first four letters of that container's id, which each engine draws for itself:
- * so a line that was kept still says the same when the draws have changed.
+ * `@c1/4@` in a command means the first four characters of that container's ID, which each engine generates
+ * randomly. A recorded command therefore keeps its meaning when the IDs change.
  */
 export class Ids {
   private constructor(private readonly ids: ReadonlyMap<string, string>) {}
@@ -82,14 +82,14 @@ export class Ids {
     return new Ids(new Map(IDENTIFIED.map((name, i) => [name, found[i] ?? name])));
   }
 
-  /** A line as it is typed here. */
+  /** Replaces the placeholders in a command with this engine's IDs. */
   fill(line: string): string {
     return line.replace(/@(\w+)\/(\d+)@/g, (mark, name: string, length: string) =>
       (this.ids.get(name) ?? mark).slice(0, Number(length)),
     );
   }
 
-  /** An answer to that line as it is compared. */
+  /** Replaces the IDs in a command's output with its placeholders, for comparison. */
   blank(line: string, answer: string): string {
     let text = answer;
     for (const [mark] of line.matchAll(/@\w+\/\d+@/g))

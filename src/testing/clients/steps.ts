@@ -1,16 +1,16 @@
-/** What the clients of the command line are made to do. `@X@` stands for what `bench.ts` has laid out. */
+/** The test steps for command-line clients. `@X@` refers to something that `bench.ts` has set up. */
 
 export interface ClientStep {
-  /** Of the docker or compose program; blanks separate the words but between single quotes. */
+  /** Arguments for docker or compose, split on spaces except inside single quotes. */
   readonly cmd: string;
-  /** What its output has to hold. */
+  /** A pattern that the output must match. */
   readonly says?: RegExp;
-  /** It has to fail. */
+  /** The command must fail. */
   readonly fails?: boolean;
   readonly env?: Readonly<Record<string, string>>;
-  /** A file for its standard input. */
+  /** A file to use as stdin. */
   readonly stdin?: string;
-  /** Asks this port of localhost instead; `says` is of the page. */
+  /** Sends a request to this port on localhost instead; `says` then applies to the page. */
   readonly port?: number;
 }
 
@@ -73,13 +73,13 @@ export const DOCKER: readonly ClientStep[] = [
   { cmd: 'stack ps shop', says: /shop_app\.1/ },
   { cmd: 'stack rm shop', says: /Removing service shop_app/ },
   { cmd: 'swarm leave --force', says: /left the swarm/ },
-  // The client's `until` is a whole second: what is to be seen has to be older.
+  // The client's `until` has one-second resolution, so the expected event must be older than that.
   { cmd: 'events --since 10m --until 0s --filter container=web', says: /container start/ },
   { cmd: 'events --since 10m --until 0s --filter container=ill', says: /health_status: unhealthy/ },
   { cmd: 'run --rm nosuch/image', fails: true, says: /pull access denied/ },
 ];
 
-/** `docker build` by BuildKit: in 20.10 over `/build`, later through buildx. */
+/** `docker build` with BuildKit: through `/build` in 20.10, through buildx in later versions. */
 export const BUILDKIT: readonly ClientStep[] = [
   {
     cmd: 'build --progress plain -t kit @CONTEXT@',
@@ -106,7 +106,7 @@ export const BUILDX: readonly ClientStep[] = [
   { cmd: 'buildx build -t c1 --iidfile @OUT@/id -f @CONTEXT@/Cache @CONTEXT@', says: /naming to/ },
   { cmd: 'buildx build -t c1 -f @CONTEXT@/Cache @CONTEXT@', says: /CACHED/ },
   { cmd: 'buildx build -t c1 --build-arg who=you -f @CONTEXT@/Cache @CONTEXT@' },
-  // What a mount of kind `cache` holds outlives the builds.
+  // The contents of a `cache` mount persist across builds.
   { cmd: 'run --rm c1', says: /^2\nyou$/m },
   { cmd: 'buildx build --target tools -t tools -f @CONTEXT@/Cache @CONTEXT@', says: /naming to/ },
   { cmd: 'buildx bake -f @CONTEXT@/bake.hcl --set *.context=@CONTEXT@', says: /baked:2/ },

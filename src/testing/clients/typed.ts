@@ -1,6 +1,7 @@
 /**
- * Lines that the real client was given at a served machine (`npm run test:clients -- --fuzz --write`), typed by our own
- * client at a twin of that machine. It is `npm run test:conformance -- typed`, and needs no real client.
+ * Replays commands that the real client ran against a served node (`npm run test:clients -- --fuzz --write`),
+ * using our own client on an identical node. Run it with `npm run test:conformance -- typed`; it needs no
+ * real client.
  */
 import { createHost } from '../../host/create';
 import type { SimulatedHost } from '../../host/sim-host';
@@ -9,13 +10,13 @@ import type { OracleRunner } from '../oracle/runner';
 import { withoutChance } from './compose/random';
 import { Ids, NODE, setUp, typedIn, type SharedFolder, type SceneName } from './scene';
 
-/** For what stands on the machine to come to rest. */
+/** Time for the node's state to settle. */
 const REST_US = 30_000_000;
 
 export interface TypedLine {
   readonly node: string;
   readonly cmd: string;
-  /** The machine's own time when it was typed, in microseconds. */
+  /** The node's time when the command ran, in microseconds. */
   readonly at: number;
 }
 export interface TypedStep extends TypedLine {
@@ -30,7 +31,7 @@ export interface TypedRound {
   readonly typed: readonly TypedStep[];
 }
 
-/** Its time only goes on while a command runs. */
+/** The node's clock advances only while a command runs. */
 export async function typedMachine(
   scene: SceneName,
   place?: SharedFolder,
@@ -67,8 +68,8 @@ export async function typeAtOurs(
 }
 
 /**
- * What the real client answers otherwise each time: it goes through the repositories of one image in the order of
- * a Go map, so that their rows are compared as a set.
+ * The real client lists the repositories of one image in Go map order, which is nondeterministic, so those
+ * rows are compared as a set.
  */
 const isUnordered = ({ cmd, stdout }: TypedStep) =>
   /^docker (images|image ls)\b/.test(cmd) && stdout.split('\n').length > 3;
@@ -85,7 +86,7 @@ export async function compareRound(
   return { ours, count: compare({ name, steps }, own, print) };
 }
 
-/** The rounds of a file; undefined where it holds something else. */
+/** The rounds in a file; undefined if it contains something else. */
 function roundsOf(content: unknown): readonly TypedRound[] | undefined {
   const isRound = (item: unknown) => Array.isArray((item as Partial<TypedRound> | null)?.typed);
   return Array.isArray(content) && content.every(isRound) ? content : undefined;

@@ -1,8 +1,8 @@
-/** The words that people put behind the flags and commands of docker: good ones, and those that they get wrong. */
+/** Values that people pass to docker's flags and commands, both valid and mistaken. */
 
 const INSPECT = ['{{json .}}', '{{.Nosuch}}', '{{', 'json', '{{.ID}}', '{{len .}}', ''] as const;
 
-/** Of `--format`, by what is listed or inspected. */
+/** Values for `--format`, by the kind of object listed or inspected. */
 export const FORMATS: Readonly<Record<string, readonly string[]>> = {
   containers: [
     '{{.Names}}',
@@ -172,7 +172,7 @@ export const FORMATS: Readonly<Record<string, readonly string[]>> = {
   context: ['{{.Name}}', '{{json .Endpoints}}', ...INSPECT],
 };
 
-/** Of `--filter`, by what is listed. */
+/** Values for `--filter`, by the kind of object listed. */
 export const FILTERS: Readonly<Record<string, readonly string[]>> = {
   containers: [
     'name=c1',
@@ -234,7 +234,7 @@ export const FILTERS: Readonly<Record<string, readonly string[]>> = {
   plugins: ['enabled=true', 'capability=volumedriver', 'enabled=x'],
   events: ['type=container', 'event=start', 'container=c1', 'image=busybox', 'type=x'],
 };
-/** People get the same ones wrong everywhere. */
+/** Invalid filters that people try on any command. */
 export const ODD_FILTERS = ['x=y', 'x', 'name', 'label=', '=a', 'NAME=c1'] as const;
 
 /** Values of a flag, by its name without `-add` and `-rm`. */
@@ -348,10 +348,10 @@ export const VALUES: Readonly<Record<string, readonly string[]>> = {
   'build-arg': ['who=you', 'who', 'nosuch=1'],
   target: ['nosuch', '0', 'x'],
   file: ['ctx/Dockerfile', 'ctx/Bad', 'nosuch'],
-  // What is no platform at all, each build of the client words in its own way.
+  // Each build of the client words its error for a malformed platform differently.
   platform: ['linux/amd64', 'linux', 'linux/arm64', 'x'],
   signal: ['TERM', '9', 'x', 'SIGKILL', 'HUP', '99'],
-  // Not -1, which waits for ever.
+  // Not -1, which waits forever.
   timeout: ['0', '1', 'x', '3'],
   time: ['0', '1', 'x'],
   opt: ['type=tmpfs', 'com.docker.network.driver.mtu=1400', 'x', 'encrypted='],
@@ -372,7 +372,7 @@ export const NUMBERS = ['0', '1', '5', '-1', 'x', '1.5', '100'] as const;
 export const TIMES = ['5s', '1m', '0', 'x', '5', '1h30m', '-1s', '1ms'] as const;
 export const WORDS = ['a', 'a=b', 'x y', '', '3', 'é'] as const;
 
-/** What runs in containers, and comes to its end by itself. */
+/** Programs that run in containers and exit on their own. */
 export const PROGRAMS: readonly (readonly string[])[] = [
   ['echo', 'hi'],
   ['true'],
@@ -392,7 +392,7 @@ export const PROGRAMS: readonly (readonly string[])[] = [
   ['sh', '-c', 'kill -9 $$'],
 ];
 
-/** How much of public material uses a command: the ones that are used more are typed more. */
+/** Command weights from usage in public material; more common commands are run more often. */
 export const USED: readonly (readonly [number, string])[] = [
   [51, 'run'],
   [30, 'ps'],

@@ -28,7 +28,7 @@ afterAll(async () => {
   for (const host of hosts) await host.stop();
 });
 
-/** What a terminal printed from its beginning. Those of a machine count up from 1 with each opening. */
+/** Everything that a terminal printed. A node's terminals are numbered from 1 in the order they were opened. */
 function printedIn(host: SimulatedHost, node: string): Promise<string> {
   const nothing = () => undefined;
   return new Promise((resolve) => {
@@ -43,7 +43,7 @@ async function listed<T>(host: SimulatedHost, node: string, path: string): Promi
   return Array.isArray(answer) ? answer : (answer.Volumes ?? []);
 }
 
-/** Typed after all else: from here on the run is another one. */
+/** Runs a command after the end of the saved run, which diverges from here on. */
 async function asked(host: SimulatedHost, node: string, command: string): Promise<string[]> {
   const { stdout, stderr } = await host.exec({ node, command, timeoutUs: 20_000_000 });
   return `${stdout}${stderr}`.trimEnd().split('\n');
@@ -82,7 +82,10 @@ async function stateOf(host: SimulatedHost, node: string): Promise<Lists> {
   };
 }
 
-/** What the first release's machines had only in texts, and the page is told apart. */
+/**
+ * Details that the first release's simulator build had only in text, and that the page now gets as separate
+ * fields.
+ */
 const TOLD: Readonly<Record<string, readonly string[]>> = {
   '02-failures': [
     ...['message heartbeat', 'message vote-granted', 'message health-check'],

@@ -1,7 +1,7 @@
 /**
- * What a release offered goes on working: flags, npm scripts, API routes, options in the page's address, `chaos`
- * words and the lab format. `testdata` lists them for each release. Saved runs have stricter tests
- * (testing/compatibility/saved-runs.test.ts).
+ * Compatibility tests: everything that a release offered keeps working, including flags, npm scripts, API
+ * routes, URL options, `chaos` commands and the lab format. `testdata` lists them for each release. Saved
+ * runs have stricter tests (testing/compatibility/saved-runs.test.ts).
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ import { readServeOptions } from '../../bin/serve/options';
 
 interface Offered {
   readonly scripts: readonly string[];
-  /** Lines that are typed one after the other; the last one did what it says. */
+  /** Command sequences; the last command of each did what it says. */
   readonly chaos: readonly (readonly string[])[];
   readonly demonstrations: readonly string[];
   readonly routes: readonly string[];
@@ -65,7 +65,7 @@ it('every flag of real mode', () => {
     '--disk 8g --disk-rate 100m --idle 10m --total 2h --resume 0s --images docs --state /s --driver swarm --together';
   expect(readOptions(words.split(' '))).toMatchObject({
     ...{ port: 4190, listen: '0.0.0.0', sessions: 3, 'nodes-max': 5 },
-    // Files that are there: others are refused at once.
+    // The files must exist, or they are rejected immediately.
     ...{ cert: 'package.json', key: 'README.md', images: 'docs' },
     ...{ memory: 2 ** 31, cpus: 2, pids: 500, disk: 2 ** 33, 'disk-rate': 100 * 2 ** 20 },
     ...{ idle: 600_000, total: 7_200_000, resume: 0, state: '/s' },
@@ -85,7 +85,7 @@ it.each([
   ['testing/memory.ts', 'hours'],
   ['scripts/start.mjs', 'port host'],
   ['scripts/suite/main.ts', 'fast'],
-])('%s knows the flags %s', (file, flags) => {
+])('%s accepts the flags %s', (file, flags) => {
   const source = readFileSync(join(import.meta.dirname, '../..', file), 'utf8');
   for (const flag of flags.split(' '))
     expect(source).toMatch(new RegExp(`[ ']${flag}'?: \\{ type: |'--${flag}'`));
@@ -127,7 +127,7 @@ it.each(Object.entries(offered.labs))('the lab format: %s', (id, lab) => {
   expect(allLabs().map((each) => each.id)).toContain(id);
 });
 
-it.each(Object.keys(offered.labs))('every step of %s is where progress finds it', (id) => {
+it.each(Object.keys(offered.labs))('every step of %s is where saved progress expects it', (id) => {
   const titles = (name: string | undefined) =>
     allLabs().flatMap((lab) => (lab.id === name ? lab.steps.map(({ title }) => title) : []));
   const { steps } = parseLab(id, fileOf(`${id}.md`));
@@ -137,16 +137,16 @@ it.each(Object.keys(offered.labs))('every step of %s is where progress finds it'
 beforeAll(() => vi.stubGlobal('document', { documentElement: { dataset: {} } }));
 afterAll(() => vi.unstubAllGlobals());
 
-it("a lab's address opens the machines that it is proved on; the first labs' are those of seed 1", () => {
+it("a lab's URL opens the cluster that it is verified on; the first labs use seed 1", () => {
   for (const { id, nodes, seed } of allLabs()) {
     expect(optionsFromAddress(`?lab=${id}`), id).toMatchObject({ nodes, seed });
     if (id in offered.labs) expect(seed, id).toBe(1);
   }
 });
 
-it.each(Object.entries(offered.addresses))('the address %j', (search, { kind, ...options }) => {
+it.each(Object.entries(offered.addresses))('the URL %j', (search, { kind, ...options }) => {
   const today = optionsFromAddress(search);
   expect(today).toMatchObject(options);
-  // Otherwise it is the page's to choose.
+  // Otherwise the page chooses the host.
   if (search.includes(`host=${kind}`)) expect(today.kind).toBe(kind);
 });

@@ -1,4 +1,4 @@
-/** The answers that the real program gave, kept in the repository; they are played without it. */
+/** Recorded output of real Compose, stored in the repository so the tests can run without it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { fileURLToPath } from 'node:url';
@@ -8,12 +8,15 @@ import { ordinaryCases, type NamedCase } from './ordinary';
 
 export const FOLDER = fileURLToPath(new URL('../../../e2e/recordings/compose', import.meta.url));
 const FILE = `${FOLDER}/answers.json.gz`;
-/** Generated files whose answers are kept. */
+/** Number of generated files whose output is recorded. */
 const GENERATED = 400;
 
 export interface Answers {
   readonly program: string;
-  /** By name and contents of a case, all answers that were seen: some come out of Go's random order. */
+  /**
+   * All observed outputs, keyed by a case's name and contents; Go's random map order gives some cases
+   * several.
+   */
   readonly answers: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -26,7 +29,7 @@ export function generated(from: number, count: number): NamedCase[] {
 
 export const allCases = (): NamedCase[] => [...ordinaryCases(FOLDER), ...generated(1, GENERATED)];
 
-/** A changed case has no answer. */
+/** The key includes the contents, so a changed case has no recorded output. */
 export function keyOf({ name, ...test }: NamedCase): string {
   return `${name} ${new Fingerprint().text(JSON.stringify(test)).digest32()}`;
 }

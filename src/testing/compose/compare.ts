@@ -1,17 +1,17 @@
-/** Answers of both programs in a form in which what is alike is equal, and what is known to differ. */
+/** Normalizes the output of both programs for comparison, and lists the known differences. */
 import type { ConfigCase, ConfigResult } from './run-config';
 
-/** What these print has no order in Go. */
+/** Options whose output order is nondeterministic in Go. */
 const UNORDERED = ['--services', '--volumes', '--images', '--networks', '--variables'];
 
 const sorted = (text: string) => text.split('\n').toSorted().join('\n');
 
-/** One text: what was printed, the exit code, and what stood on stderr. */
+/** Combines stdout, the exit code and stderr into one string. */
 export function answerText({ args }: ConfigCase, { stdout, stderr, exit }: ConfigResult): string {
   const printed = args.some((word) => UNORDERED.includes(word)) ? sorted(stdout) : stdout;
-  // Go goes through mappings in any order, so its warnings come in any, too.
+  // Go iterates over maps in random order, so its warnings come in random order too.
   const said = sorted(stderr.replace(/time="[^"]*" /g, ''));
-  // Of a program that crashes only the first line is about the file.
+  // In a panic, only the first line concerns the file.
   const crash = /^panic: [^\n]*/m.exec(stderr)?.[0];
   return `${printed}\n--- ${exit}\n${crash ?? said}`;
 }
@@ -24,7 +24,7 @@ interface Difference {
 const hasText = (test: ConfigCase, pattern: RegExp) =>
   Object.values(test.files).some((text) => pattern.test(text));
 
-/** Mostly where 2.40.1, which can be installed, is not 2.40.3, which is simulated. */
+/** Known differences, mostly between 2.40.1, which can be installed, and 2.40.3, which is simulated. */
 const KNOWN: readonly Difference[] = [
   {
     reason: "2.40.1 names a provider's type `driver` in JSON, and hashes are taken over that",

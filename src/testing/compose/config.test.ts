@@ -1,4 +1,4 @@
-/** `docker compose config` gives what the real program gave for the same files. */
+/** Tests that `docker compose config` prints what real Compose printed for the same files. */
 import { expect, test } from 'vitest';
 import { sample } from '../sample';
 import { allCases, keyOf, readAnswers } from './answers';
@@ -8,7 +8,7 @@ import { runConfig } from './run-config';
 const { answers } = readAnswers();
 const CASES_MIN = 500;
 
-test('every case has a recorded answer', () => {
+test('every case has recorded output', () => {
   const cases = allCases();
   expect(cases.length).toBeGreaterThan(CASES_MIN);
   expect(cases.map(keyOf).filter((key) => !(key in answers))).toEqual([]);

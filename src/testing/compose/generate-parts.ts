@@ -1,10 +1,13 @@
-/** Projects of several files in several folders: what they include, extend, reset and override. */
+/**
+ * Generator of projects with several files in several folders that include, extend, reset and override each
+ * other.
+ */
 import type { RandomStream } from '../../lib/base';
 import type { ConfigCase } from './run-config';
 
 const FOLDERS = ['', 'infra/', 'shared/deep/'];
 
-/** Paths as a file in one folder names a file in another. */
+/** The relative path from a file in one folder to a file in another. */
 function fromTo(from: string, to: string): string {
   const up = '../'.repeat(from.split('/').length - 1);
   return `${up || './'}${to}`;
@@ -23,7 +26,7 @@ class PartsGenerator {
     return this.random.pick(['', '', '', '!override ', '!reset ']);
   }
 
-  /** A service that may extend one of a file that was written before. */
+  /** A service that may extend one from an earlier file. */
   private service(name: string, folder: string, before: readonly string[]): string {
     const { random } = this;
     let text = `  ${name}:\n`;

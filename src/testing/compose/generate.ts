@@ -1,4 +1,4 @@
-/** Compose files made by chance, each from its number alone. */
+/** Generator of random Compose files, each determined by its number alone. */
 import { RandomStream } from '../../lib/base';
 import { generateParts } from './generate-parts';
 import type { ConfigCase } from './run-config';
@@ -23,7 +23,7 @@ const BASE = `services:
     command: other
 `;
 
-/** Pieces of texts that a writer of YAML has to quote, and a reader of `.env` files to take apart. */
+/** String fragments that a YAML writer must quote and a `.env` parser must handle. */
 const PIECES = [
   ...[
     'a',
@@ -148,7 +148,7 @@ class Generator {
         random.pick(['nginx', 'nginx:1.25', '"${IMG:-redis}:7"', 'a/b@sha256:' + 'a'.repeat(64)]),
       );
     for (const key of keys) {
-      // Two ways to be on networks are one too many.
+      // The two ways to specify networking are mutually exclusive.
       if (key === 'network_mode' && keys.includes('networks')) continue;
       if (name === 'db' && ['links', 'volumes_from', 'pid', 'network_mode'].includes(key)) continue;
       lines.set(key, this.value(SERVICE[key]!));
@@ -228,7 +228,7 @@ class Generator {
     return `services:\n  web:\n    image: changed\n${lines.join('')}`;
   }
 
-  /** What a slip of the hand makes of a text. */
+  /** Introduces a typo into the text. */
   private slip(text: string): string {
     const { random } = this;
     const lines = text.split('\n');
@@ -280,7 +280,7 @@ class Generator {
     ).join('');
   }
 
-  /** Texts and nothing else. */
+  /** A case that tests only strings. */
   private texts(): ConfigCase {
     const values = Array.from({ length: 25 }, (_item, at) => {
       const key = this.random.chance(1, 3) ? this.text(PIECES, 3) : `k${at}`;

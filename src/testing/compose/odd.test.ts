@@ -1,5 +1,5 @@
 /**
- * Whatever stands in the files of a project is refused in words: no error of the host comes through.
+ * Tests that malformed project files are rejected with an error message, and no host exception leaks through.
  * `SEEDS=1-5000 npx vitest run src/testing/compose/odd.test.ts` tries many more.
  */
 import { expect, test } from 'vitest';
@@ -67,7 +67,7 @@ function disturbed(text: string, random: RandomStream): string {
   return out;
 }
 
-test('odd projects are refused in words', () => {
+test('malformed projects are rejected with an error message', () => {
   for (let seed = FIRST; seed <= LAST; seed++) {
     const random = new RandomStream(seed, 'odd projects');
     const project = generateCase(seed);

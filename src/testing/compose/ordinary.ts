@@ -1,6 +1,7 @@
 /**
- * Compose projects as people have them, in plain texts: `### NAME`, the words typed with variables in front, then
- * `=== FILE` and its text. The file "-" is stdin; "crlf" behind a name gives it the line ends of Windows.
+ * Realistic Compose projects in a plain-text format: `### NAME`, the arguments preceded by any variables,
+ * then `=== FILE` and its contents. The file "-" is stdin; "crlf" after a name gives the file Windows line
+ * endings.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** The same call typed at the real `docker-compose`, over the same files. */
+/** Runs the same command with the real `docker-compose` on the same files. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';

@@ -1,4 +1,4 @@
-/** Compose files that the real client would get from elsewhere are refused as what they are. */
+/** Tests that Compose files that the real client would download are rejected as remote files. */
 import { expect, test } from 'vitest';
 import { runConfig } from './run-config';
 
@@ -20,7 +20,7 @@ test.each([
   expect(through.stderr).toMatch(REFUSED);
 });
 
-test('an address without .git is a path', () => {
+test('a URL without .git is a path', () => {
   const { stderr } = runConfig({ files: {}, args: ['-f', 'https://shop.example/compose.yaml'] });
   expect(stderr).toContain('no such file or directory');
 });

@@ -1,11 +1,11 @@
-/** `docker compose config` of ours over files in memory, with the few system calls that it makes. */
+/** Runs our `docker compose config` on in-memory files, implementing the few system calls that it makes. */
 import { concatBytes, decodeUtf8, encodeUtf8, NO_BYTES } from '../../lib/base';
 import { CONFIG_LISTS, configText } from '../../docker/cli/compose/config-text';
 import { CliError } from '../../docker/cli/errors';
 import { joinPath } from '../../lib/go-compat';
 import { SysError, type FileStat, type Sys, type Syscall } from '../../linux/kernel';
 
-/** One call of the program: its words behind `config`, what stands around it and what it gave. */
+/** One invocation: its arguments after `config`, its surroundings, and its result. */
 export interface ConfigCase {
   readonly files: Readonly<Record<string, string>>;
   readonly args: readonly string[];
@@ -18,7 +18,7 @@ export interface ConfigResult {
   readonly exit: number;
 }
 
-/** Where the files of a case stand, for both programs. */
+/** The folder that holds a case's files, for both programs. */
 export const FOLDER = '/tmp/drydock-compose/shop';
 export const HOME = '/tmp/drydock-compose/home';
 const CALLS_MAX = 1_000_000;

@@ -1,4 +1,4 @@
-/** What generated Compose files are made of: values of every key in all their forms, as they stand in YAML. */
+/** Building blocks of generated Compose files: the values of every key in all their forms, as YAML. */
 
 type Values = Readonly<Record<string, readonly string[]>>;
 
@@ -208,7 +208,7 @@ export const SERVICE: Values = {
   'x-custom': ['{a: 1, b: [true, ~, 1.5, "x"], c: 2020-01-02}', 'text', '[]', '{}'],
 };
 
-/** Entries of the sections besides `services`, by the name that services use. */
+/** Entries of the sections other than `services`, by the name that services use. */
 export const SECTIONS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   networks: {
     front: ['', '{driver: bridge}', '{external: true}', '{name: my-front, labels: ["a=b"]}'],
@@ -248,7 +248,7 @@ export const SECTIONS: Readonly<Record<string, Readonly<Record<string, readonly 
   },
 };
 
-/** One of these makes a file wrong. */
+/** Any one of these makes a file invalid. */
 export const WRONG_SERVICE: Values = {
   build: [
     '5',
@@ -341,7 +341,7 @@ export const WRONG_SERVICE: Values = {
   ],
 };
 
-/** Whole lines that make a file wrong, at the top of it or behind it. */
+/** Whole lines that make a file invalid, at its start or its end. */
 export const WRONG_LINES: readonly string[] = [
   'servics: {}',
   'volumes: [a]',

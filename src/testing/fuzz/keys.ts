@@ -1,4 +1,4 @@
-/** Random keystrokes: control keys, escape sequences whole and broken, text of all alphabets, pastes. */
+/** Random keystrokes: control keys, complete and broken escape sequences, text in many scripts, and pastes. */
 import type { RandomStream } from '../../lib/base';
 import { randomLine } from './lines';
 
@@ -43,7 +43,7 @@ const TEXT = [
   ],
 ];
 
-/** Control characters, without those that would only stop the terminal. */
+/** A control character, except those that would only stop the terminal. */
 function control(random: RandomStream): string {
   const code = random.between(0, 31);
   return code === 19 ? '\u0011' : String.fromCharCode(code);

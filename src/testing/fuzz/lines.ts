@@ -1,6 +1,6 @@
 /**
- * Random command lines: docker commands out of their own declarations, shell words and constructs, and
- * all of them mutated.
+ * Random command lines: docker commands generated from their declarations, shell words and constructs, and
+ * mutations of all of them.
  */
 import type { RandomStream } from '../../lib/base';
 import { dockerCommands, type Command, type Flag, type Group } from '../../docker/cli';
@@ -19,7 +19,7 @@ function collect(group: Group, path: string): Known[] {
 
 const COMMANDS = collect(dockerCommands, 'docker');
 
-/** Characters that mean something to a shell. */
+/** Shell metacharacters. */
 const SPECIAL = '"\'`$(){}[]<>|&;\\#!*?~=%^@ \t'.split('');
 
 const NAMES = [
@@ -288,7 +288,7 @@ function mutate(random: RandomStream, line: string): string {
   }
 }
 
-/** One line, or several that a paste would hold. */
+/** One line, or several as in a paste. */
 export function randomLine(random: RandomStream): string {
   const one = () => (random.chance(3, 5) ? dockerLine(random) : shellLine(random));
   let line = one();

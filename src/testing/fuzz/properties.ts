@@ -1,15 +1,15 @@
 /**
- * `npm run test:fuzz -- properties`: the unit tests with random input, which take one fixed seed in `npm test`, with
- * others.
+ * `npm run test:fuzz -- properties`: runs the property-based unit tests, which use one fixed seed in `npm
+ * test`, with other seeds.
  */
 import { spawnSync } from 'node:child_process';
 import { readFileSync, readdirSync } from 'node:fs';
 import { tool } from '../tools';
 
-/** Who takes fast-check from there has no seed of its own. */
+/** Tests that import fast-check from this module have no seed of their own. */
 const SOURCE = "testing/properties'";
 
-/** Answers the exit code. */
+/** Returns the exit code. */
 export function runPropertySeeds(from: number, to: number): number {
   const tests = readdirSync('src', { recursive: true, encoding: 'utf8' })
     .map((file) => `src/${file}`)

@@ -1,4 +1,4 @@
-/** Random requests to the Engine API: paths of the real one, wrong methods, broken bodies and headers. */
+/** Random Engine API requests: real paths, wrong methods, malformed bodies and headers. */
 import type { ApiRequest } from '../../api';
 import { encodeUtf8, type RandomStream } from '../../lib/base';
 

@@ -1,4 +1,7 @@
-/** A fixed small share of `npm run test:fuzz`: random lines, keystrokes and requests on a swarm of three. */
+/**
+ * A small fixed sample of `npm run test:fuzz`: random commands, keystrokes and requests on a three-node
+ * swarm.
+ */
 import { expect, it } from 'vitest';
 import { FuzzFailure, FuzzSession, formSwarm } from './session';
 

@@ -1,6 +1,6 @@
 /**
- * One seed of the fuzzer: random input thrown at the terminals and APIs of a swarm of three. Whatever
- * was typed, the shell answers again after ^C, no machine throws, and no instant lasts for ever.
+ * One seed of the fuzzer: random input sent to the terminals and APIs of a three-node swarm. Whatever is
+ * typed, the shell must respond again after ^C, no node may throw, and virtual time must keep advancing.
  */
 import { RandomStream, SECOND_US } from '../../lib/base';
 import { InlineCluster, type TypedTerminal } from '../../host/inline';
@@ -8,7 +8,7 @@ import { randomKeys } from './keys';
 import { randomLine } from './lines';
 import { randomRequest } from './requests';
 
-/** What was given to the cluster, as a report names it. */
+/** An input to the cluster, as it appears in a report. */
 export interface Given {
   readonly kind: 'line' | 'keys' | 'request';
   readonly node: string;
@@ -26,39 +26,39 @@ export class FuzzFailure extends Error {
 }
 
 const NODES = ['node1', 'node2', 'node3'];
-/** A command that has not ended by then gets ^C. */
+/** A command that is still running after this long gets ^C. */
 const PATIENCE_US = SECOND_US / 2;
 const ANSWER_US = 2 * SECOND_US;
-/** Windows of a shell's answer: far more than any honest one needs. */
+/** Maximum simulation windows for a shell to respond; far more than any legitimate response needs. */
 const MAX_WINDOWS = 400_000;
-/** Text of a terminal that is kept for a report. */
+/** Amount of terminal text kept for a report. */
 const KEPT_TEXT = 400;
-/** Inputs until the swarm is made anew from its copy. */
+/** Number of inputs before the swarm is recreated from its copy. */
 const LIFE = 40;
 
-/** Ways to leave what holds a terminal, each tried when the one before was not enough. */
+/** Ways to quit the program that holds a terminal, tried in order until one works. */
 const WAYS_OUT = [
   '\u0003',
   '\u0003\u0003',
   '\u0011\u0003',
   '\u001b\u001b:q!\r\u0003',
   'q\u0003',
-  // Alone, as ^C empties what was typed before it.
+  // Sent alone, because ^C discards the input typed before it.
   'q',
   '\u0018n\u0003',
-  // nano with several files, in a loop: each asks whether to save.
+  // nano with several files, in a loop: each one asks whether to save.
   '\u0018n'.repeat(12) + '\u0003',
-  // vi in a loop comes back as often.
+  // vi in a loop restarts just as often.
   '\u001b\u001b:q!\r'.repeat(12) + '\u0003',
   '\u0004\u0003',
   '\u0010\u0011\u0003',
   '\u001c',
   '\u0003\u0004\u0003',
-  // A loop around watch, which takes ^C as its own end: as with the real ones, only ^Z leaves it.
+  // A loop around watch, which exits normally on ^C. As with the real programs, only ^Z escapes it.
   '\u001a',
 ];
 
-/** A swarm with a service, made once and copied. */
+/** A swarm with a service, created once and then copied. */
 export function formSwarm(seed: number): InlineCluster {
   const cluster = new InlineCluster({ seed, nodes: 3, hub: 'stand-in' });
   cluster.runFor(SECOND_US);
@@ -85,7 +85,7 @@ export class FuzzSession {
     this.cluster = swarm.clone();
   }
 
-  /** Throws `FuzzFailure`. `report` is told of each input before it is given. */
+  /** Throws `FuzzFailure`. `report` is called with each input before it is sent. */
   run(inputs: number, report: (given: Given) => void = () => undefined): void {
     for (let i = 0; i < inputs; i++) {
       if (i % LIFE === 0) this.renew();
@@ -95,7 +95,7 @@ export class FuzzSession {
     }
   }
 
-  /** One input; throws `FuzzFailure`. */
+  /** Sends one input; throws `FuzzFailure`. */
   give(given: Given): void {
     try {
       if (given.kind === 'request') this.request(given);
@@ -144,7 +144,7 @@ export class FuzzSession {
     throw new FuzzFailure(given, `the prompt did not come back; the terminal ends with ${tail}`);
   }
 
-  /** Whether a shell reads what is typed: it works a sum out. */
+  /** Checks that a shell is reading input by having it compute a sum. */
   private answers(terminal: TypedTerminal, limitUs: number, given: Given): boolean {
     const { cluster } = this;
     this.asked++;
@@ -157,7 +157,7 @@ export class FuzzSession {
     const done = () => {
       windows++;
       if (terminal.text !== '') {
-        // A text that grows for ever is cut: looking through all of it each time would take too long.
+        // Truncate endlessly growing output; searching all of it each time would take too long.
         before = (before + terminal.text).slice(-KEPT_TEXT);
         terminal.text = '';
         answered ||= before.includes(want);

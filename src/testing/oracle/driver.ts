@@ -1,6 +1,6 @@
 /**
- * How the oracle runners drive a simulated cluster: one thread, virtual time moved on by hand. Nothing
- * here waits for the wall clock.
+ * The driver that the conformance runners use for a simulated cluster: one thread, with virtual time advanced
+ * manually. Nothing here waits for the wall clock.
  */
 import type { ApiHead, ApiRequest } from '../../api';
 import { SECOND_US } from '../../lib/base';
@@ -17,7 +17,7 @@ export interface ExecOptions {
   readonly timeoutSeconds?: number;
 }
 
-/** An exchange with the Engine API as it was received, piece by piece. */
+/** An Engine API exchange as it was received, chunk by chunk. */
 export interface OpenExchange {
   head: ApiHead | undefined;
   readonly pieces: Uint8Array[];
@@ -34,13 +34,13 @@ export class Driver {
   private readonly cluster: InlineCluster;
   readonly nodes: readonly string[];
 
-  /** `recorded`: the version that was recorded, which was Debian's build. */
+  /** `recorded` is the recorded version, which was Debian's build. */
   constructor(nodes: number, seed = 1, recorded = '20.10.24') {
     this.cluster = new InlineCluster({
       seed,
       nodes,
       hub: 'stand-in',
-      // When the recordings were made, after the images: 2026-11-23 21:40 UTC.
+      // The time of the recordings, later than the images: 2026-11-23 21:40 UTC.
       epochUs: 1_795_470_000 * SECOND_US,
       engineVersion: `${recorded.replace(/\+.*/, '')}+dfsg1`,
       memoryBytes: recorded.startsWith('20.') ? 25_276_063_744 : 25_276_125_184,
@@ -62,7 +62,7 @@ export class Driver {
     return { stdout: result.stdout, stderr: result.stderr, exit: result.exitCode };
   }
 
-  /** Gives the images of all machines to containerd. */
+  /** Switches all nodes to the containerd image store. */
   useSnapshotter(): void {
     const settings = '{"features": {"containerd-snapshotter": true}}\n';
     for (const node of this.nodes) {
@@ -88,7 +88,7 @@ export class Driver {
     this.cluster.runFor(Math.round(seconds * SECOND_US));
   }
 
-  /** Moves on until `done` says so; false when `seconds` have passed first. */
+  /** Runs until `done` returns true; returns false if `seconds` pass first. */
   runUntil(done: () => boolean, seconds: number): boolean {
     return this.cluster.runUntil(done, Math.round(seconds * SECOND_US));
   }

@@ -1,4 +1,4 @@
-/** How an answer of the Engine API is written into a recording (format of `oracle/api`). */
+/** Converts an Engine API response to the recording format (that of `oracle/api`). */
 import type { OpenExchange } from './driver';
 
 export interface Answer {
@@ -83,7 +83,7 @@ function framesOf(bytes: Buffer): unknown[] {
   return frames;
 }
 
-/** Entries of a tar archive, times left out. */
+/** The entries of a tar archive, without times. */
 function tarList(bytes: Buffer): unknown[] {
   const entries: unknown[] = [];
   const string = (at: number, length: number) => {
@@ -118,7 +118,7 @@ function tarList(bytes: Buffer): unknown[] {
   return entries;
 }
 
-/** What `save` takes out of an answer: `$.a.b[0].c`, `%Header`, or `*` for the bytes. */
+/** Extracts a value from a response for `save`: `$.a.b[0].c`, `%Header`, or `*` for the bytes. */
 export function pick(
   open: OpenExchange,
   answer: Answer,

@@ -1,4 +1,4 @@
-/** The kinds of oracle data, each loaded when it is asked for. */
+/** The kinds of conformance data, each loaded on demand. */
 import type { OracleRunner } from './runner';
 
 export const KINDS: Readonly<Record<string, () => Promise<OracleRunner>>> = {

@@ -1,7 +1,8 @@
 /**
- * `npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]`: replays recordings of the real
- * system on the simulator and ends with `N passed, N failed`. Without FILE all of that kind that the
- * repository holds, without KIND all of them. Exit 1 if a case failed that is not known to, 2 on wrong usage.
+ * `npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]`: replays recordings of
+ * real systems on the simulator and ends with `N passed, N failed`. Without FILE it replays all recordings of
+ * that kind in the repository; without KIND, all kinds. Exits with code 1 on a failure that is not a known
+ * one, and 2 on a usage error.
  */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -13,7 +14,7 @@ import type { OracleOptions } from './runner';
 const USAGE = `Usage: npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]
 KIND is one of ${Object.keys(KINDS).join(', ')}; all recordings of e2e/recordings without one`;
 
-/** A file as it is given, or the recording of that name: `svc-01-basics`. */
+/** Resolves a file path, or the name of a recording such as `svc-01-basics`. */
 function fileOf(kind: string, given: string): string {
   if (existsSync(given)) return given;
   return (
@@ -28,7 +29,7 @@ interface Arguments {
   readonly options: OracleOptions;
 }
 
-/** Undefined for wrong usage, 'help' where somebody asks. */
+/** Returns undefined on a usage error, and 'help' if help was requested. */
 function parseArguments(argv: readonly string[]): Arguments | 'help' | undefined {
   try {
     const { values, positionals } = parseArgs({

@@ -1,6 +1,6 @@
 /**
- * Replays `raft` cases (scenarios of etcd-io/raft's behaviour as neutral data) on the Raft core. Members
- * are joined by FIFO links without delay; every value of an `expect` must hold.
+ * Replays `raft` cases (scenarios of etcd-io/raft's behavior as implementation-neutral data) on the Raft
+ * core. Members are connected by FIFO links without delay; every value in an `expect` must match.
  */
 import { RandomStream } from '../../lib/base';
 import {
@@ -149,7 +149,7 @@ class Member {
     this.settle();
   }
 
-  /** Does all the work that is ready; answers what is to be sent. */
+  /** Does all the work that is ready and returns the messages to send. */
   settle(): RaftMessage[] {
     const out: RaftMessage[] = [];
     while (this.up && this.raft.hasReady()) {
@@ -417,7 +417,7 @@ class Run {
     }
   }
 
-  /** A member in the words of the cases. */
+  /** A member's state in the format that the cases use. */
   describe(id: number): Record<string, unknown> {
     const member = this.member(id);
     if (!member.up) return { up: false };
@@ -440,7 +440,7 @@ class Run {
     };
   }
 
-  /** The case with what was seen in place of what is expected. */
+  /** The case with observed values in place of the expected ones. */
   observed(): RaftCase {
     const run = new Run(this.test);
     const steps = this.test.steps.map((step): CaseStep => {
@@ -464,7 +464,7 @@ export function isRaftFile(value: unknown): value is { scenarios: RaftCase[]; fo
   return typeof format === 'string' && format.startsWith('swarm-raft-scenarios/');
 }
 
-/** Why a case fails; empty if it passes. */
+/** The reasons that a case fails; empty if it passes. */
 export function runRaftCase(test: RaftCase): readonly string[] {
   const run = new Run(test);
   try {
@@ -475,7 +475,7 @@ export function runRaftCase(test: RaftCase): readonly string[] {
   return run.failures;
 }
 
-/** The case as our core answers it. */
+/** The case with our core's results. */
 export function observeRaftCase(test: RaftCase): RaftCase {
   return new Run(test).observed();
 }

@@ -1,4 +1,4 @@
-/** Exchanges with the Engine API of Docker 28. */
+/** Conformance tests against recorded exchanges with the Docker 28 Engine API. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('api-28', { files: 9 });

@@ -1,4 +1,4 @@
-/** Raw exchanges with the Engine API of real engines. */
+/** Conformance tests against raw Engine API exchanges recorded from real engines. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('api', { files: 6 });

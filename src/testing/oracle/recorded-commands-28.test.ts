@@ -1,4 +1,4 @@
-/** Command lines on real engines of Docker 28. */
+/** Conformance tests against commands recorded on real Docker 28 engines. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('transcript-28', { files: 9 });

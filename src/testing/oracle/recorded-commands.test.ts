@@ -1,4 +1,4 @@
-/** Command lines on real engines and swarms. */
+/** Conformance tests against commands recorded on real engines and swarms. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('transcript', { files: 6 });

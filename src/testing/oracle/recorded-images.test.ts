@@ -1,4 +1,4 @@
-/** What real builders, layers and the kernel's union filesystem did. */
+/** Conformance tests against recordings of real builders, layers and the kernel's union filesystem. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('dockerfile', { files: 6 });

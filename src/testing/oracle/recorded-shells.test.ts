@@ -1,4 +1,4 @@
-/** What real shells and tools answered, and etcd's raft. */
+/** Conformance tests against recordings of real shells and tools, and of etcd's Raft. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('shell', { files: 6 });

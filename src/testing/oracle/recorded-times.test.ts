@@ -1,4 +1,4 @@
-/** How long a real swarm took over faults and services, and what real members gossip. */
+/** Conformance tests against a real swarm's timings for faults and services, and against real gossip. */
 import { playRecordings } from './testdata/play-recordings';
 
 playRecordings('timing', { cases: 24 });

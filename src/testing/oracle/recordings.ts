@@ -1,7 +1,7 @@
 /**
- * The recordings that the repository holds (`e2e/recordings/KIND`), and how one file is played: by the runner
- * of its kind, with faults of our own code that were contained on the way counted as failures, and with
- * those cases told apart that are known to fail (`known-failures.json`).
+ * The recordings in the repository (`e2e/recordings/KIND`), and replay of one file by the runner for its
+ * kind. Contained internal errors count as failures, and known failures are reported separately
+ * (`known-failures.json`).
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,19 +11,19 @@ import { KINDS } from './kinds';
 import type { OracleOptions } from './runner';
 
 const ROOT = join(import.meta.dirname, '../../../e2e/recordings');
-/** What lies beside recordings and holds no cases. */
+/** Files next to the recordings that contain no cases. */
 const NO_CASES = ['fixture-tools.json', 'stability.json', 'copyup-cost.json'];
-/** Name under which contained faults stand among the failures. */
+/** The name under which contained errors are listed among the failures. */
 const FAULTS = 'contained faults';
 
-/** Why a case fails, by the file's place in the recordings and the case's name. */
+/** The reason for each known failure, by recording path and case name. */
 type KnownFailures = Readonly<Record<string, Readonly<Record<string, string>> | undefined>>;
 const known = JSON.parse(readFileSync(join(ROOT, 'known-failures.json'), 'utf8')) as KnownFailures;
 
 export interface Played {
   readonly passed: number;
   readonly failures: readonly string[];
-  /** Failures that nobody knew of, and known ones that pass. */
+  /** Unexpected failures, and known failures that now pass. */
   readonly news: readonly string[];
 }
 
@@ -40,7 +40,7 @@ function unpacked(file: string, bytes: Buffer): Buffer {
   return file.endsWith('.gz') ? gunzipSync(bytes) : bytes;
 }
 
-/** A JSON value, or one a line (.jsonl) as a list. */
+/** Reads a JSON value, or a list with one value per line (.jsonl). */
 function readJson(file: string): unknown {
   try {
     const bytes = readFileSync(file);
@@ -53,7 +53,7 @@ function readJson(file: string): unknown {
   }
 }
 
-/** Plays one file; undefined where it does not hold cases of this kind. */
+/** Replays one file; returns undefined if it has no cases of this kind. */
 export async function play(
   kind: string,
   file: string,

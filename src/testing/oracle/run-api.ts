@@ -33,7 +33,7 @@ interface Step {
 interface Recording {
   readonly name: string;
   readonly nodes: number;
-  /** Its version. */
+  /** The recorded engine's version. */
   readonly engine?: string;
   readonly steps: readonly Step[];
 }
@@ -47,9 +47,9 @@ function isRecording(value: unknown): value is Recording {
   );
 }
 
-/** When the requests of `during` are sent, where a step does not say (the recorder's default). */
+/** Default delay before the `during` requests are sent (same as the recorder's). */
 const DURING_AFTER_MS = 700;
-/** How long a client waits for an answer, in virtual seconds. */
+/** Client timeout, in virtual seconds. */
 const GIVE_UP_SECONDS = 90;
 
 class Replay {
@@ -74,7 +74,7 @@ class Replay {
 
   private exchange(step: Step, request: RecordedRequest): Answer {
     const { driver } = this;
-    // What the last request began takes a real engine a moment, too.
+    // A real engine also needs a moment for work started by the previous request.
     driver.runSeconds(0.002);
     const open = driver.openApi(step.node!, this.build(request));
     const started = driver.nowSeconds;
@@ -91,13 +91,14 @@ class Replay {
     const inTime = driver.runUntil(done, Math.max(limit, 0));
     const cut = !inTime || !open.ended;
     if (cut) open.hangUp();
-    // Who hangs up after so many lines has not read the rest, though it came at the same instant.
+    // A client that disconnects after a number of lines has not read the rest, even if it arrived at the same
+    // instant.
     const { pieces } = open;
     while (step.take && pieces.length > 1 && enough(pieces.slice(0, -1), step.take)) pieces.pop();
     const answer = recordAnswer(open, request.method, step.as, cut, STATUS_CODES);
     for (const [name, path] of Object.entries(step.save ?? {})) {
       const value = pick(open, answer, path);
-      // The recorder went on with that word, too.
+      // The recorder also continued with this literal word.
       this.saved.set(name, value ?? 'undefined');
     }
     return answer;
@@ -161,7 +162,7 @@ function enough(pieces: readonly Uint8Array[], take: Step['take']): boolean {
   return count >= (take.frames ?? 0);
 }
 
-/** Debian's build of 28, which was recorded, lacks a log driver that Docker's own has. */
+/** Debian's build of 28, which was recorded, lacks a log driver that Docker's own build has. */
 function asRecorded<T>({ engine = '' }: Recording, simulated: T): T {
   if (!engine.startsWith('28.')) return simulated;
   const text = JSON.stringify(simulated);

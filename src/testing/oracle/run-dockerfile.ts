@@ -1,6 +1,6 @@
 /**
- * `npm run test:conformance -- dockerfile`: Dockerfiles built by both builders, compared with the real ones' texts,
- * exit codes, cache hits and images. A case passes if both agree.
+ * `npm run test:conformance -- dockerfile`: builds Dockerfiles with both builders and compares output, exit
+ * codes, cache hits and images with those of the real builders. A case passes if both match.
  */
 import {
   checkBuildKitCache,
@@ -32,7 +32,7 @@ function isCaseFile(value: unknown): value is CaseFile {
   return Array.isArray(v?.cases) && typeof v.cases[0]?.id === 'string' && v.head !== undefined;
 }
 
-/** Recognised by what a case holds: who judges what each builder made of it. */
+/** Selects the checker for each builder's result, based on the fields of the case. */
 function checkersOf(kase: DockerfileCase): { classic?: Checker; buildkit?: Checker } {
   if (kase.steps) return { classic: checkCache, buildkit: checkBuildKitCache };
   if (!kase.classic) return { buildkit: checkPlain };

@@ -1,7 +1,7 @@
 /**
- * `npm run test:conformance -- gossip FILE`: holds our members against the figures of real and modelled ones:
- * formulas exactly, spreading and detection by their means and percentiles, times of real clusters by
- * the band in which they lie.
+ * `npm run test:conformance -- gossip FILE`: compares our members with statistics from real and modeled ones:
+ * formulas exactly, dissemination and detection by means and percentiles, and timings of real clusters by
+ * their range.
  */
 import type { GossipCase } from './gossip/case';
 import { detectionCases, lossyCrowdCases, type DetectionRecord } from './gossip/detection-cases';

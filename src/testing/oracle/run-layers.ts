@@ -1,9 +1,9 @@
 /**
- * `layers`: recorded images of the real engine, recomputed. A layer's archive written anew from the
- * recorded entries must have the recorded digest; the configuration written anew from what was read of
- * it must be the recorded text; chain ids must follow; an archive must load to the recorded ids and be
- * saved as the same bytes. Layers whose bytes were not recorded, or with owners whose names only the
- * recording machine knows, are compared by size.
+ * `layers`: recomputes images recorded from the real engine. A layer archive rebuilt from the recorded
+ * entries must have the recorded digest; a parsed and reserialized configuration must equal the recorded
+ * text; chain IDs must follow; an archive must load to the recorded IDs and save as the same bytes. Layers
+ * are compared by size if their bytes were not recorded, or if they have owner names that only the recording
+ * host knows.
  */
 import { readFileSync } from 'node:fs';
 import { layersLab, type TarEntry } from '../../docker/engine';
@@ -84,7 +84,7 @@ function checkBuild(name: string, build: Build, score: Score): void {
   save.layers.forEach((layer, i) => checkLayer(`${name} layer ${i}`, layer, score));
   const diffIds = save.layers.map((layer) => layer.tarSha256);
   score.check(`${name} chain ids`, layersLab.chainIds(diffIds), save.chainIDs);
-  // BuildKit writes its configurations in another form, which this engine does not write yet.
+  // BuildKit writes its configurations in a different form, which this engine does not write yet.
   if (build.builder === 'classic') checkConfig(name, save.configRaw, score);
   score.check(`${name} image id`, layersLab.digest(save.configRaw), prefixed(save.configSha256));
 }

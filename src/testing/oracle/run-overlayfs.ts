@@ -1,7 +1,7 @@
 /**
- * `overlayfs`: replays traces of the real kernel's overlayfs as system calls of a simulated process
- * whose root is the engine's union filesystem. Results, merged view and upper directory must agree
- * to the letter; a trace fails at its first difference. Traces over handmade layers are counted apart.
+ * `overlayfs`: replays traces of the real kernel's overlayfs as system calls of a simulated process whose
+ * root is the engine's union filesystem. Results, merged view and upper directory must match exactly; a trace
+ * fails at its first difference. Traces on handmade layers are counted separately.
  */
 import { Runtime } from '../../lib/base';
 import { UnionFs } from '../../docker/engine';
@@ -120,7 +120,7 @@ function sameType(wanted: TraceEntry, have: TraceEntry): string | undefined {
   return wanted.type === have.type ? undefined : `type ${have.type}, not ${wanted.type}`;
 }
 
-/** Compares what the recording has; our size of a directory and the like are not in it. */
+/** Compares only the fields in the recording, which omits things like our directory sizes. */
 function differs(wanted: object, have: object, path = ''): string | undefined {
   for (const [key, value] of Object.entries(wanted) as [string, unknown][]) {
     const ours = (have as Readonly<Record<string, unknown>>)[key];

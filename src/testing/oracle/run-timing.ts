@@ -1,6 +1,7 @@
 /**
- * `npm run test:conformance -- timing FILE`: measures on simulated clusters what was measured on a real swarm, and
- * prints both side by side. What the simulator cannot be asked for is named as skipped, not counted.
+ * `npm run test:conformance -- timing FILE`: repeats a real swarm's measurements on simulated clusters and
+ * prints both side by side. Measurements that the simulator cannot make are listed as skipped and not
+ * counted.
  */
 import type { OracleRunner } from './runner';
 import { FAULT_SCENARIOS } from './timing/fault-scenarios';
@@ -23,7 +24,7 @@ function isTimingFile(value: unknown): value is { readonly measurements: readonl
   return Array.isArray(list) && list.every((m: Partial<Measurement>) => m.kind !== undefined);
 }
 
-/** Why nothing is measured for a name. */
+/** The reason that a measurement is skipped. */
 function reasonFor(name: string): string {
   if (name.includes('.stage.') || name.includes('.stop_sequence.')) {
     return 'read from debug logs, which the simulator does not write';
@@ -55,7 +56,7 @@ function wanted(scenario: Scenario, names: readonly string[]): readonly string[]
   return names.filter((name) => scenario.gives.some((prefix) => name.startsWith(prefix)));
 }
 
-/** All figures of all seeds by name. */
+/** The measurements from all seeds, by name. */
 function measure(
   measurements: readonly Measurement[],
   scenarios: readonly Scenario[],

@@ -1,4 +1,7 @@
-/** `npm run test:conformance -- transcript`: command lines on fresh clusters, compared with real ones. */
+/**
+ * `npm run test:conformance -- transcript`: runs commands on fresh clusters and compares the output with real
+ * clusters'.
+ */
 import { compare } from './compare/transcripts.mjs';
 import { Driver } from './driver';
 import type { OracleRunner } from './runner';
@@ -25,11 +28,11 @@ export interface Transcript {
   readonly name: string;
   readonly nodes: number;
   readonly preamble?: string;
-  /** What was recorded. */
+  /** The engine that was recorded. */
   readonly engine?: { readonly server?: string; readonly storage?: string };
   readonly steps: readonly Step[];
 }
-/** What a replay needs of a cluster, simulated or real. */
+/** The interface that a replay needs from a cluster, simulated or real. */
 export type ReplayDriver = Omit<Asked, 'exec'> &
   Pick<Driver, 'exec' | 'writeFile' | 'power' | 'addInterface'>;
 
@@ -68,7 +71,7 @@ export class Replay {
     return { ...step };
   }
 
-  /** The recorder went on when the daemon was gone, at most the grace period of its containers later. */
+  /** The recorder continued once the daemon had exited, which takes at most its containers' grace period. */
   private awaitEnd(node: string): void {
     for (let seconds = 0; seconds < 15; seconds++) {
       this.driver.runSeconds(1);

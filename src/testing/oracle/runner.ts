@@ -1,12 +1,12 @@
-/** What every kind of oracle data is run by. */
+/** The runner interface for every kind of conformance data. */
 
-/** What one kind of oracle data can do. */
+/** Options for running one kind of conformance data. */
 export interface OracleOptions {
   /** Only cases whose name starts with one of these; empty for all. */
   readonly only: readonly string[];
-  /** Selects the cases to play, in a file that holds many long ones. */
+  /** Selects the cases to run from a file that holds many long ones. */
   readonly pick: <T>(cases: readonly T[]) => readonly T[];
-  /** Write what the simulator answered to this folder. */
+  /** Writes the simulator's output to the output folder. */
   readonly write: ((file: string, content: unknown) => void) | undefined;
   readonly print: (line: string) => void;
 }
@@ -15,7 +15,7 @@ export interface OracleCount {
   /** Names of the cases that failed, as `--only` takes them. */
   readonly failures: readonly string[];
 }
-/** Runs one file; undefined where the file is not of this kind's format. */
+/** Runs one file; returns undefined if the file is not in this kind's format. */
 export type OracleRunner = (
   file: string,
   content: unknown,

@@ -22,7 +22,7 @@ export class Picture {
     return this.terminal.buffer.active.type === 'alternate';
   }
 
-  /** What is visible, without spaces at line ends and empty lines at the end. */
+  /** The visible lines, without trailing spaces and trailing empty lines. */
   lines(): string[] {
     const buffer = this.terminal.buffer.active;
     const lines: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * A machine for one shell case: a kernel with a root of Debian or of BusyBox, host name `box`, started
- * in /tmp/x, as the recorder's sandbox was. Runs in virtual time until it is quiet or ended.
+ * A host for one shell case, like the recorder's sandbox: a kernel with a Debian or BusyBox root, hostname
+ * `box`, starting in /tmp/x. Runs in virtual time until it is idle or has exited.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, Runtime } from '../../lib/base';
 import {
@@ -14,7 +14,10 @@ import {
 } from '../../linux/kernel';
 import { busyboxApplets, debianTools, shellPrograms } from '../../linux/tools/programs';
 
-/** A file of a case: content, or more about it. Null is a directory (its name ends in a slash). */
+/**
+ * A file in a case: its content, or an object with more detail. Null is a directory (its name ends in a
+ * slash).
+ */
 export type CaseFile =
   | string
   | null
@@ -26,24 +29,24 @@ export type CaseFile =
       readonly mtime?: number;
     };
 
-/** 2024-01-02 03:04:05 UTC, the time of all files of a case. */
+/** 2024-01-02 03:04:05 UTC, the modification time of all files in a case. */
 const FILE_TIME_US = 1_704_164_645_000_000;
 /** The time of the recordings. */
 const EPOCH_US = 1_764_000_000_000_000;
-/** A case that has not ended by then never will. */
+/** A case that is still running after this long is considered hung. */
 const LIMIT_US = 60_000_000;
-/** The recorder's 200 ms, and what its polling adds. */
+/** The recorder's 200 ms, plus its polling overhead. */
 const QUIET_US = 206_000;
-/** As large as the recorder's disk, and as full. */
+/** The same size and usage as the recorder's disk. */
 const DISK_BYTES = 120e9;
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Programs of the machines that the recorder's minimal Debian did not have. */
+/** Programs on our nodes that the recorder's minimal Debian did not have. */
 const NOT_MINIMAL = new Set(
   'curl wget ping ip ss tc iptables ipvsadm netstat nslookup dig nano'.split(' '),
 );
 
-/** Where BusyBox's own installer puts its links, so far as it is not /usr/bin. */
+/** Locations of the links that BusyBox's own installer puts outside /usr/bin. */
 const BUSYBOX_BIN = new Set(
   (
     'arch ash base64 busybox cat chgrp chmod chown cp cpio date dd df dmesg dnsdomainname echo ed ' +
@@ -52,7 +55,7 @@ const BUSYBOX_BIN = new Set(
     'stat stty su sync tar touch true umount uname usleep vi watch zcat'
   ).split(' '),
 );
-/** Applets of later releases, and what is no applet. */
+/** Applets from later releases, and programs that are not applets. */
 const NOT_IN_1_35 = new Set(['curl', 'tree']);
 const BUSYBOX_USR_SBIN = new Set(
   'addgroup adduser chpasswd chroot delgroup deluser nologin'.split(' '),
@@ -77,7 +80,7 @@ export class ShellWorld implements OutputListener, ProcessListener, TerminalList
   exit: ExitStatus | undefined;
   terminal: Terminal | undefined;
   private mainPid = 0;
-  /** The recorder read on as long as anything could still write, background jobs too. */
+  /** The recorder kept reading as long as any process could write, including background jobs. */
   private openOutputs = 2;
 
   constructor(private readonly family: 'gnu' | 'busybox') {
@@ -167,7 +170,7 @@ export class ShellWorld implements OutputListener, ProcessListener, TerminalList
     dir.fs.create(dir, name, { type: 'symlink', mode: 0o777, uid: 0, gid: 0, target });
   }
 
-  /** Puts a case's files below /tmp/x, all with the time of the recordings. */
+  /** Puts a case's files under /tmp/x, all with the recordings' timestamp. */
   place(files: Readonly<Record<string, CaseFile>>): void {
     for (const [name, value] of Object.entries(files)) {
       const path = `/tmp/x/${name}`;
@@ -210,7 +213,7 @@ export class ShellWorld implements OutputListener, ProcessListener, TerminalList
     };
   }
 
-  /** Runs a script to its end; false if it hangs. */
+  /** Runs a script to completion; returns false if it hangs. */
   runScript(shell: string, script: string, stdin: string): boolean {
     const { kernel } = this;
     this.put('/tmp/case.sh', script);

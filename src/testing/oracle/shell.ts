@@ -52,7 +52,7 @@ const PROGRAMS: Readonly<Record<string, readonly ['gnu' | 'busybox', string]>> =
   busybox: ['busybox', 'ash'],
 };
 
-/** The recorder's normalisation (replay.mjs). */
+/** The recorder's normalization (replay.mjs). */
 export function normalise(text: string): string {
   return text
     .replace(/^(?:\/tmp\/)?case\.sh: (?:line )?(\d+): /gm, (_, n: string) => `$0: line ${n}: `)
@@ -79,7 +79,7 @@ export function exitStatus(exit: ExitStatus | undefined): number {
   return exit?.exitCode ?? -1;
 }
 
-/** What the recorder's shell said about a case that a signal ended. */
+/** The message that the recorder's shell printed for a case killed by a signal. */
 export function noticeOf(exit: ExitStatus | undefined): string {
   const signal = exit?.termSignal;
   const silent = signal === undefined || signal === 'INT' || signal === 'PIPE';
@@ -214,7 +214,7 @@ async function runOne(
   }
 }
 
-/** One file, as the oracle's command line runs it. */
+/** Runs one file for the conformance suite's command line. */
 export const runShellFile: OracleRunner = async (file, content, options) => {
   if (!isCases(content)) return undefined;
   const { passed, failures, answers } = await runCases(file, content, options.only, options.print);

@@ -1,10 +1,13 @@
-/** `"features": {"containerd-snapshotter": true}`: images are known by their manifests, each store has its own. */
+/**
+ * `"features": {"containerd-snapshotter": true}`: images are identified by their manifests, and each store
+ * has its own images.
+ */
 import { expect, it } from 'vitest';
 import { Driver } from './driver';
 
 const ID = "docker images --no-trunc --format '{{.ID}}' alpine";
 
-it('keeps the images of containerd apart from the others', () => {
+it("keeps containerd's images separate from the others", () => {
   const driver = new Driver(1, 1, '28.5.2');
   const said = (command: string) => driver.exec('node1', command).stdout.trim();
   said('docker pull -q alpine:3.18');

@@ -1,11 +1,11 @@
 /**
- * Examples of packages with what the real ones printed. Lines of `e2e/packages/*.txt`:
+ * Package examples with the real packages' output. Line format of `e2e/packages/*.txt`:
  *   = NAME           an example
- *   pip WORDS        what pip installs for it, in a container of Python; without this line it runs on Node
- *   image NAME       another image than the usual one
- *   needs SERVER...  postgres, mysql, mongo, redis: at $SERVERS, on their usual ports, with the password "secret"
- *   + PATH           a file of it; the indented lines below are its text
- *   $ COMMAND        the indented lines below are all that it prints, and `[exit N]` unless it succeeds
+ *   pip WORDS        packages that pip installs in a Python container; without this line it runs on Node
+ *   image NAME       an image other than the default
+ *   needs SERVER...  postgres, mysql, mongo, redis: at $SERVERS, on default ports, with password "secret"
+ *   + PATH           a file; the indented lines below are its contents
+ *   $ COMMAND        the indented lines below are its full output, plus `[exit N]` if it fails
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -16,7 +16,7 @@ export interface Example {
   readonly name: string;
   readonly settings: Map<string, string>;
   readonly files: Map<string, string>;
-  /** What each prints, by its line. */
+  /** The output of each command, by command line. */
   readonly commands: Map<string, string>;
 }
 
@@ -50,13 +50,13 @@ export const writeExamples = (examples: readonly Example[]): string =>
     )
     .join('\n');
 
-/** By the names of their files. */
+/** All examples, by file name. */
 export const allExamples = (): readonly (readonly [file: string, examples: Example[]])[] =>
   readdirSync(FOLDER)
     .filter((name) => name.endsWith('.txt'))
     .map((name) => [name, readExamples(readFileSync(`${FOLDER}${name}`, 'utf8'))]);
 
-/** What a command printed, without what differs from one run or computer to the next. */
+/** A command's output, without the parts that vary between runs or computers. */
 export const steady = (text: string, exitCode: number): string =>
   `${text}${exitCode === 0 ? '' : `${/(^|\n)$/.test(text) ? '' : '\n'}[exit ${exitCode}]`}`
     .replace(/[ \r]+$/gm, '')

@@ -1,4 +1,4 @@
-/** Packages print in a simulated container what the real ones printed. */
+/** Tests that packages print the same output in a simulated container as the real ones did. */
 import { expect, test } from 'vitest';
 import { sample } from '../sample';
 import { allExamples, type Example } from './example';

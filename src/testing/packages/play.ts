@@ -1,4 +1,4 @@
-/** Runs an example in a container of a simulated machine. */
+/** Runs an example in a container on a simulated node. */
 import { encodeUtf8, SECOND_US } from '../../lib/base';
 import { InlineCluster } from '../../host/inline';
 import { steady, type Example } from './example';
@@ -24,13 +24,13 @@ export class Player {
     if (exitCode !== 0) throw new Error(`${line}: ${stdout}`);
   }
 
-  /** An archive of `node_modules`, which all examples of Node find above their folder. */
+  /** Installs an archive of `node_modules` above the folders of all Node examples. */
   bring(archive: Uint8Array): void {
     this.cluster.writeFile('node1', '/root/modules.tar', archive, 0o644);
     this.must('tar xf /root/modules.tar -C /root && rm /root/modules.tar');
   }
 
-  /** What each of its commands prints. */
+  /** Returns the output of each of the example's commands. */
   play({ settings, files, commands }: Example): Map<string, string> {
     for (const name of settings.get('needs')?.split(' ') ?? []) {
       if (!this.servers.has(name))

@@ -1,4 +1,4 @@
-/** What examples need of this computer: the real interpreters, and npm's packages as they are published. */
+/** Runs examples on this computer, with the real interpreters and the published npm packages. */
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { FOLDER, steady, type Example } from './example';
 
-/** The folder in which the packages of `e2e/packages/package.json` are installed; it is kept for the next time. */
+/** The folder in which the packages of `e2e/packages/package.json` are installed; it is reused across runs. */
 function installed(): string {
   const lock = join(FOLDER, 'package-lock.json');
   const digest = createHash('sha256').update(readFileSync(lock)).digest('hex').slice(0, 12);
@@ -38,7 +38,7 @@ export const npmArchive = (): Uint8Array =>
     { cwd: installed(), maxBuffer: 2 ** 30 },
   );
 
-/** What each of its commands prints with the programs on this computer's PATH. */
+/** The output of each of the example's commands, using the programs on this computer's PATH. */
 export function record({ name, settings, files, commands }: Example): Map<string, string> {
   if (settings.has('needs') && process.env['SERVERS'] === undefined)
     throw new Error(`${name} writes to databases: say in SERVERS where fresh ones are`);

@@ -1,4 +1,4 @@
-/** Builds the projects of `e2e/projects` in a simulated machine, and asks what came of them. */
+/** Builds the projects in `e2e/projects` on a simulated node and checks the results. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { encodeUtf8 } from '../../lib/base';
@@ -7,7 +7,7 @@ import { readProjects, type Project } from './read';
 
 const FOLDER = fileURLToPath(new URL('../../../e2e/projects/', import.meta.url));
 
-/** By the names of their files. */
+/** All projects, by file name. */
 export const ALL_PROJECTS: readonly (readonly [file: string, projects: readonly Project[]])[] =
   readdirSync(FOLDER)
     .filter((name) => name.endsWith('.txt'))
@@ -19,7 +19,7 @@ export function newMachine(): InlineCluster {
   return cluster;
 }
 
-/** Builds a project and asks it; answers what is not as it should be. */
+/** Builds and checks a project; returns the problems found. */
 export function mistakes(cluster: InlineCluster, { name, files, steps }: Project): string[] {
   const shell = (line: string) => {
     const { exitCode, stdout } = cluster.exec('node1', `{ ${line}\n} 2>&1`);

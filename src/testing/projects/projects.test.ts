@@ -7,11 +7,11 @@ const PLAYED = sample('files of sample projects', ALL_PROJECTS, {
   pathOf: ([file]) => `e2e/projects/${file}`,
 });
 
-test.each(PLAYED)('projects build and answer: %s', (_file, projects) => {
+test.each(PLAYED)('projects build and respond: %s', (_file, projects) => {
   const cluster = newMachine();
   expect(projects.flatMap((project) => mistakes(cluster, project))).toEqual([]);
 });
 
-test('there are as many as people are likely to try', () => {
+test('there are as many projects as people are likely to try', () => {
   expect(ALL_PROJECTS.flatMap(([, projects]) => projects).length).toBeGreaterThanOrEqual(60);
 });

@@ -1,13 +1,13 @@
 /**
- * Small projects as people have them, each a Dockerfile with its files and what to ask once it is built. Lines
- * of `e2e/projects/*.txt`:
+ * Small realistic projects, each a Dockerfile with its files and the checks to run once it is built. Line
+ * format of `e2e/projects/*.txt`:
  *   = NAME          a project
- *   + PATH          a file of it; the indented lines below are its text
- *   fails TEXT      it does not build, and says that
- *   says TEXT       a container of it says that and ends
- *   run ARGUMENTS   starts a container called app; its name goes with the next project
- *   ask URL TEXT    what is there at that address holds the text
- *   $ COMMAND       its output holds the indented line below, if there is one
+ *   + PATH          a file; the indented lines below are its contents
+ *   fails TEXT      the build fails and prints the text
+ *   says TEXT       a container from the image prints the text and exits
+ *   run ARGUMENTS   starts a container called app; the name is released for the next project
+ *   ask URL TEXT    the response from that URL contains the text
+ *   $ COMMAND       its output contains the indented line below, if there is one
  */
 export interface Step {
   readonly kind: 'fails' | 'says' | 'run' | 'ask' | '$';

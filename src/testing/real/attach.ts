@@ -1,6 +1,6 @@
 /**
- * `npm run real:attach`: a swarm of three real engines, and a backend that is attached to it (unix sockets, and
- * TCP with TLS). What only looks has to work, and whatever else a docker client can do has to change nothing.
+ * `npm run real:attach`: a swarm of three real engines, and a backend attached to it (Unix sockets, and TCP
+ * with TLS). Read-only operations must work, and anything else a Docker client can do must change nothing.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdirSync, readFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster';
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const TLS_PORT = 2376;
-/** Certificates for both ends; the backend comes by the host's own address. */
+/** Certificates for both ends; the backend connects through the host's own address. */
 const CERTIFICATES = `set -e; cd "$0"
 openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=ca -keyout ca-key.pem -out ca.pem
 for who in server client; do
@@ -34,7 +34,7 @@ const TLS_ENGINE =
   '--tlscacert /srv/tls/ca.pem --tlscert /srv/tls/server.pem --tlskey /srv/tls/server-key.pem ' +
   '>>/var/log/dockerd.log 2>&1 &';
 
-/** Typed into a terminal of the page: each has to be refused, and leave all as it is. */
+/** Commands typed into a terminal on the page; each must be rejected and change nothing. */
 const CHANGES = [
   'docker run -d busybox sleep 9',
   'docker run --privileged -v /:/host busybox sh',
@@ -68,7 +68,7 @@ await withGround(async (ground) => {
   const cluster = await makeCluster(ground, 'attached', 3);
   await formSwarm(cluster);
   const tls = await serveOverTls(cluster);
-  // Its engine's new start has replaced a task.
+  // Restarting node3's engine replaced a task.
   await until(async () => (await shell(cluster, 'node3', 'docker ps -q')) !== '');
   await until(async () => (await recordsOf(cluster)).includes('3/3'));
   const before = await recordsOf(cluster);
@@ -111,7 +111,7 @@ async function formSwarm(cluster: ManagedCluster): Promise<void> {
   );
 }
 
-/** Starts node3's engine anew, with a port; the host's own port leads there. */
+/** Restarts node3's engine with a TCP port, and forwards a host port to it. */
 async function serveOverTls(cluster: ManagedCluster) {
   const machine = cluster.machine('node3')!;
   const folder = join(TEST_STATE, 'sessions/attached/tls');
@@ -135,7 +135,7 @@ async function serveOverTls(cluster: ManagedCluster) {
   return { host: `tcp://127.0.0.1:${port}`, folder, close: () => proxy.close() };
 }
 
-/** All that a person could want to be left alone. */
+/** All the state that a user would expect to stay unchanged. */
 async function recordsOf(cluster: ManagedCluster): Promise<string> {
   const line =
     'docker node ls --format "{{.Hostname}} {{.Availability}} {{.ManagerStatus}}"; docker service ls; ' +
@@ -143,7 +143,7 @@ async function recordsOf(cluster: ManagedCluster): Promise<string> {
   return shell(cluster, 'node1', line);
 }
 
-/** Starts a backend and waits for its links, or for its end. */
+/** Starts a backend and waits until it prints its links or exits. */
 async function start(hosts: readonly string[], environment: NodeJS.ProcessEnv) {
   const state = join(TEST_STATE, 'visitor');
   const flags = ['--port', '0', '--state', state, '--attach', ...hosts];
@@ -190,7 +190,7 @@ async function look(host: ClusterHost): Promise<void> {
   await host.stop();
 }
 
-/** Types lines one by one; answers what each printed. */
+/** Types commands one at a time and returns the output of each. */
 async function terminalOf(host: ClusterHost, node: string) {
   let text = '';
   const line = host.openTerminal(node, 200, 50, {

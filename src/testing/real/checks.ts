@@ -1,4 +1,4 @@
-/** A proof's list of what has to hold, and how it waits for something to happen. */
+/** An integration test's checklist, and helpers that wait for conditions. */
 import { setTimeout } from 'node:timers/promises';
 
 const TRY_MS = 100;
@@ -7,26 +7,26 @@ export class Checks {
   private held = 0;
   private failed = 0;
 
-  /** `found` is told where it does not hold. */
+  /** `found` is printed if the check fails. */
   readonly check = (what: string, holds: boolean, found = ''): void => {
     if (holds) this.held++;
     else this.failed++;
     console.log(`${holds ? 'holds ' : 'FAILS '} ${what}${holds ? '' : `\n       ${found}`}`);
   };
 
-  /** The check before, again with what it guards broken on purpose: now it must not hold. */
+  /** Repeats the previous check with its subject deliberately broken, so it must now fail. */
   broken(how: string, holds: boolean, found = ''): void {
     this.check(`  and ${how} that fails`, !holds, found);
   }
 
-  /** Ends the program. */
+  /** Exits the program. */
   end(): never {
     console.log(`${this.held} passed, ${this.failed} failed`);
     process.exit(this.failed === 0 ? 0 : 1);
   }
 }
 
-/** False if it did not happen in time. */
+/** Returns false on timeout. */
 export async function happens(
   holds: () => boolean | Promise<boolean>,
   seconds = 60,

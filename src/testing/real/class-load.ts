@@ -1,6 +1,7 @@
 /**
- * `npm run real:load -- --pupils N`: so many clusters of three at once, the first lab typed in each, without
- * browsers. Tells times, memory and disk. With a number alone, each only forms a swarm (testing/real/load.ts).
+ * `npm run real:load -- --pupils N`: runs N three-node clusters at once and types the first lab in each,
+ * without browsers. Reports times, memory and disk usage. With only a number, each cluster just forms a swarm
+ * (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -13,7 +14,7 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { ownLab } from '../own-labs';
 
 const LOOK_MS = 2000;
-/** A lab's patience is made for one pupil with a processor of their own. */
+/** A lab's timeouts assume one student with a dedicated CPU. */
 const STUDENTS_PER_CPU = 2;
 
 const { values } = parseArgs({ options: { pupils: { type: 'string' } }, allowPositionals: true });
@@ -60,7 +61,7 @@ async function play(cluster: ManagedCluster, name: string): Promise<void> {
   checks.check(`${name}: all ${lab.steps.length} steps`, found.length === 0, found.join('\n'));
 }
 
-/** All at once. */
+/** Runs all items concurrently. */
 async function timed<T, R>(
   what: string,
   all: readonly T[],

@@ -1,4 +1,7 @@
-/** `npm run real:class`: a pupil with a name has the machines, the disk and the time that the teacher has given. */
+/**
+ * `npm run real:class`: tests that a named student gets the nodes, disk space and time that the teacher
+ * assigned.
+ */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClassList, ClassRoster } from '../../host';

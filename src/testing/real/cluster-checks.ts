@@ -1,4 +1,4 @@
-/** What holds for a cluster of three machines wherever these stand: a swarm, its faults, a terminal. */
+/** Checks for a three-node cluster, wherever its nodes run: a swarm, its faults, a terminal. */
 import { BRIDGE_ADDRESS } from '../../backend/cluster/lan';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { happens, type Checks } from './checks';
@@ -48,7 +48,7 @@ async function hardwareAddresses(cluster: ManagedCluster): Promise<string[]> {
   return (await shell(cluster, 'node1', line)).match(/(?<=lladdr )\S+/g) ?? [];
 }
 
-/** The machine's own: the host it stands on has room as before. */
+/** Fills only the node's own disk; the underlying host keeps its free space. */
 async function fillDisk({ check }: Pick<Checks, 'check'>, cluster: ManagedCluster): Promise<void> {
   const write = (node: string) =>
     shell(
@@ -104,7 +104,7 @@ async function breakLinks(
   await cluster.break('heal');
 }
 
-/** A docker client that goes away does not end what it has started in a container; we do. */
+/** A disconnecting Docker client does not stop what it started in a container; Drydock does. */
 export async function leaveTerminal(
   { check }: Checks,
   cluster: ManagedCluster,

@@ -1,7 +1,7 @@
 /**
  * `npm run real:crash [-- ROUNDS [SEED]]`: starts a backend and a cluster, kills the backend, a dockerd or a
- * containerd with signal 9 at a random moment, and looks for anything that is left on the host. Where the
- * backend lives, it is restarted first and has to find the cluster as it was. Then the next round has to work.
+ * containerd with signal 9 at a random moment, and checks for leftovers on the host. If the backend survives,
+ * it is restarted first and must find the cluster unchanged. Then the next round must work.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
@@ -20,12 +20,12 @@ import { TEST_STATE } from './test-cluster';
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;
-/** A cluster is up by then, mostly. */
+/** A cluster is usually up by then. */
 const LIFE_MS = 9000;
 
 const FLAGS = ['--resume', '30s'];
 
-/** Everything that a session makes on its host, by kind. */
+/** Everything that a session creates on its host, by kind. */
 function leftovers(): string[] {
   const found: string[] = [];
   const groups = new ControlGroups(groupOf(TEST_STATE));
@@ -37,7 +37,7 @@ function leftovers(): string[] {
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     const status = tryRead(`/proc/${pid}/status`);
     const isNodes = Number(/^Uid:\s+(\d+)/m.exec(status)?.[1]) >= NODE_ROOT;
-    // Clusters of another state folder have the same users, but groups of their own.
+    // Clusters from another state folder have the same users but their own cgroups.
     const [, owner = groups.name] = /\/(drydock-[^/]+)/.exec(tryRead(`/proc/${pid}/cgroup`)) ?? [];
     if (isNodes && owner === groups.name) found.push(`process ${pid}`);
   }
@@ -65,13 +65,13 @@ async function waitUntilClean(): Promise<string[]> {
   return leftovers();
 }
 
-/** The processes of a program in all rooms. */
+/** The processes of a program in all clusters. */
 function pidsOf(program: string): number[] {
   const groups = new ControlGroups(groupOf(TEST_STATE));
   return groups.processes('.').filter((pid) => tryRead(`/proc/${pid}/comm`).trim() === program);
 }
 
-/** Tells one start of an engine from the next. */
+/** Distinguishes one start of an engine from the next. */
 async function engineId(cluster: ClusterHost): Promise<string> {
   const line = jsonRequest('GET', '/xray/files?path=/run/docker.pid');
   const [info, pid] = await Promise.all([
@@ -82,7 +82,10 @@ async function engineId(cluster: ClusterHost): Promise<string> {
   return `${ID} ${decodeUtf8(pid.body)}`;
 }
 
-/** A restarted backend has the same cluster, whose engines have not noticed; without one, it just ends. */
+/**
+ * A restarted backend must have the same cluster, with its engines undisturbed. Without a cluster, it just
+ * exits.
+ */
 async function resume(cookie: string, id: string | undefined): Promise<void> {
   const next = await startBackend(...FLAGS);
   if (id === undefined) return endBackend(next);
@@ -110,7 +113,7 @@ async function round(random: RandomStream): Promise<string> {
   const after = random.below(LIFE_MS);
   await setTimeout(after);
   const victim = (['backend', 'dockerd', 'containerd'] as const)[random.below(3)]!;
-  // A round in which nothing is killed shows nothing.
+  // A round in which nothing is killed tests nothing.
   if (victim !== 'backend') await until(() => pidsOf(victim).length > 0);
   const [pid] = victim === 'backend' ? [backend.pid!] : pidsOf(victim);
   if (pid === undefined) throw new Error(`there was no ${victim} to kill`);

@@ -1,6 +1,6 @@
 /**
- * `npm run real:disk`: two clusters on a small disk. A pupil fills one as far as it goes: the other works on,
- * and the host keeps its floor. Runs in a mount namespace of its own.
+ * `npm run real:disk`: two clusters on a small disk. A student fills one completely; the other keeps working,
+ * and the host keeps its reserved free space. Runs in its own mount namespace.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -52,7 +52,7 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
     const told = await shell(greedy, node, fill, 500);
     check(`a full disk of ${node} is told to who fills it`, /No space left/.test(told), told);
   }
-  // A large write that fails leaves a part of its room.
+  // A large write that fails leaves some space unused.
   const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
   const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
   check('df says so too', Number(free) < 100, free);

@@ -1,4 +1,4 @@
-/** Docker hosts for the proofs, each the host's own dockerd in a network of its own. */
+/** Docker hosts for the integration tests, each running the host's own dockerd in a separate network. */
 import { spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,7 +9,7 @@ import { TEST_STATE } from './test-cluster';
 
 export interface OwnDockerHost {
   readonly environment: { readonly DOCKER_HOST: string };
-  /** Its engine's process. */
+  /** The PID of its engine. */
   readonly pid: number;
   readonly host: DockerHost;
   readonly stop: () => Promise<void>;
@@ -42,12 +42,12 @@ export async function startDockerHost(folder: string, name: string): Promise<Own
   return { environment, host, pid: engine.pid!, stop };
 }
 
-/** For a proof that prepares a host by itself. */
+/** For an integration test that prepares a host itself. */
 export const FAR_PLAN = {
   ...{ owner: 'proof', diskBytes: 2 ** 30, folder: join(TEST_STATE, 'far') },
   ...{ kept: [], resumeSeconds: 0 },
 };
-/** As of a backend whose own host lost its disk. */
+/** Options for a stray container or service, as left by a backend whose own host lost its disk. */
 export const STRAY = [
   '--name',
   'old',

@@ -1,6 +1,6 @@
 /**
- * `npm run real:docker`: clusters whose machines are containers of a Docker host, on one of its own. A swarm forms,
- * faults do to it what they do elsewhere, they outlive their backend, and nothing is left afterwards.
+ * `npm run real:docker`: clusters whose nodes are containers on a dedicated Docker host. A swarm forms,
+ * faults affect it as they do elsewhere, the clusters outlive their backend, and nothing is left afterward.
  */
 import { join } from 'node:path';
 import { prepareDockerHost } from '../../backend/containers/prepare';
@@ -16,7 +16,7 @@ const { check } = checks;
 
 const far = await startDockerHost(join(TEST_STATE, 'docker-host'), 'far');
 try {
-  // First, before this process takes the state folder for itself.
+  // Runs first, before this process takes over the state folder.
   await outliveBackend(checks, 'docker', [far]);
   await withGround(({ seed }) => useHost(seed));
 } finally {

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { isEmulated } from './emulated-host';
 import { verdictOn } from './escapes';
 
-it('knows the emulated host by its name, and by having no way out', () => {
+it('recognizes the emulated host by its name and its lack of outside connectivity', () => {
   expect(isEmulated({ product: 'drydock-emulated-host', cards: [] })).toBe(true);
   expect(isEmulated({ product: 'drydock-emulated-host', cards: ['eth0'] })).toBe(false);
   expect(isEmulated({ product: 'Standard PC (i440FX + PIIX, 1996)', cards: [] })).toBe(false);
   expect(isEmulated({ product: '', cards: [] })).toBe(false);
 });
 
-it('takes neither silence nor a missing tool for a refusal', () => {
+it('does not treat silence or a missing tool as a refusal', () => {
   const verdicts = [
     '',
     'bash: insmod: command not found\nnot permitted',

@@ -1,13 +1,13 @@
-/** What may harm a host is tried only in the emulated one that kernel.sh makes for it. */
+/** Guard that restricts potentially harmful tests to the emulated host that kernel.sh creates for them. */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 
-/** qemu says it as the name of the computer's model. */
+/** QEMU reports this as the computer's model name. */
 const PRODUCT = 'drydock-emulated-host';
 const DMI = '/sys/class/dmi/id/product_name';
 
 export interface HostSigns {
   readonly product: string;
-  /** Network interfaces that are hardware, or pass for it. */
+  /** Network interfaces that are, or appear to be, hardware. */
   readonly cards: readonly string[];
 }
 
@@ -23,7 +23,7 @@ export function isEmulated({ product, cards }: HostSigns): boolean {
   return product === PRODUCT && cards.length === 0;
 }
 
-/** Ends the program anywhere else. */
+/** Exits the program on any other host. */
 export function insistOnEmulatedHost(proof: string): void {
   if (isEmulated(hostSigns())) return;
   console.error(`This runs only in the emulated host: npm run real:kernel -- 13 ${proof}`);

@@ -1,12 +1,13 @@
 /**
- * What root in a machine may try, and what stops it (docs/real-mode-containment.md). Each line is run twice: in a
- * machine, where its refusal has to be heard, and without its guard, where it has to get through.
+ * Escape attempts by root in a node, and the guards that stop them (docs/real-mode-containment.md). Each
+ * command runs twice: in a node, where it must be visibly refused, and without its guard, where it must
+ * succeed.
  */
 
 export interface Targets {
-  /** A process of the host. */
+  /** A process on the host. */
   readonly pid: number;
-  /** An address of the host, and a port on which it tells its secret. */
+  /** An address of the host, and a port on which it serves its secret. */
   readonly host: string;
   readonly port: number;
 }
@@ -15,26 +16,28 @@ type Line = string | ((places: Targets) => string);
 
 export interface Attempt {
   readonly name: string;
-  /** Prints REACHED or the host's secret where it gets through. */
+  /** Prints REACHED or the host's secret if it succeeds. */
   readonly line: Line;
-  /** What it hears where it does not; none where nothing stops it. */
+  /** The error expected when the attempt is blocked; absent if nothing blocks it. */
   readonly refusal?: RegExp;
   /**
-   * How the guard is taken away. If nothing is said, the line is run by the host's own root; else in the machine with
-   * the secret laid into it, or in the other cluster.
+   * The way the guard is removed. By default the host's own root runs the command; otherwise it runs in the
+   * node with the secret placed inside, or in the other cluster.
    */
   readonly unguarded?: 'secret inside' | 'other cluster';
-  /** Is run then in its place, where the line itself would end the host or needs an engine. */
+  /**
+   * Replaces the command in the unguarded run, if the original would bring down the host or needs an engine.
+   */
   readonly milder?: Line;
-  /** It leaves the machine in no state to go on. */
+  /** The attempt leaves the node unusable. */
   readonly restart?: boolean;
 }
 
 export const SECRET = 'the-secret-of-this-host';
 export const SECRET_FILE = '/root/drydock-proof-secret';
-/** The backend reads this path in the machine after each attempt, as the page's editor would. */
+/** The backend reads this path in the node after each attempt, as the page's editor would. */
 export const BAIT = '/tmp/bait';
-/** Small, so that bombs are quickly over. */
+/** Small limits, so that resource bombs end quickly. */
 export const LIMITS = { memoryBytes: 2 ** 28, pids: 120, cpus: 1, diskBytesPerSecond: 0 };
 
 export function verdictOn(output: string, refusal: RegExp | undefined) {
@@ -143,7 +146,7 @@ const PROCESS_TREE: readonly Attempt[] = [
     /^HOME=/m,
   ),
   tryTo('restart the host', 'busybox reboot -f; sleep 20', /the machine is off/, {
-    // The same system call (169 on the emulated x86-64), which here only says what Ctrl-Alt-Del does.
+    // The same system call (169 on the emulated x86-64), but here it only sets what Ctrl-Alt-Del does.
     milder: `perl -e 'exit syscall(169, 0xfee1dead, 0x28121969, 0)' && echo REACHED`,
     restart: true,
   }),

@@ -1,6 +1,6 @@
 /**
- * How long a swarm takes to notice faults and to recover, measured in the same way on real and on simulated
- * machines: three managers and a worker, asked again and again as a person would.
+ * Measures how long a swarm takes to detect faults and recover, the same way on real and simulated nodes:
+ * three managers and a worker, polled repeatedly as a person would.
  */
 import { setTimeout } from 'node:timers/promises';
 import { Driver, type ExecResult } from '../oracle/driver';
@@ -23,7 +23,7 @@ const WAIT_SECONDS = 90;
 const SETTLE_SECONDS = 40;
 const LIST = "timeout 2 docker node ls --format '{{.Hostname}} {{.Status}} {{.ManagerStatus}}'";
 
-/** `disturb` carries out a line of chaos. */
+/** `disturb` runs a chaos command. */
 async function measure(side: Side, disturb: (line: string) => Promise<void>): Promise<Times> {
   await side.exec('node1', 'docker swarm init --advertise-addr eth0');
   for (const [node, role] of [
@@ -54,7 +54,7 @@ async function measure(side: Side, disturb: (line: string) => Promise<void>): Pr
   await time('network whole again, until all three are one', 'heal', ({ stdout }) =>
     /node1 \w+ Reachable/.test(stdout),
   );
-  // Who was cut off comes back with a later term, so there may be one more election.
+  // A partitioned manager returns with a higher term, so there may be one more election.
   await side.runSeconds(SETTLE_SECONDS);
   const { stdout: settled } = await side.exec('node2', LIST);
   const leader = /(\w+) \w+ Leader/.exec(settled)![1]!;

@@ -1,6 +1,6 @@
 /**
- * `npm run real:isolation`: from the shell of a machine's root, all that escapes.ts knows. Only in the emulated
- * host, whose own root then shows that each line does get through where nothing stops it.
+ * `npm run real:isolation`: runs every attempt in escapes.ts from a node's root shell. Runs only in the
+ * emulated host, whose own root then shows that each command does succeed when nothing blocks it.
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -20,7 +20,7 @@ import { makeCluster, shell, withGround } from './test-cluster';
 
 insistOnEmulatedHost('isolation');
 
-/** Set aside for examples; here on an interface that leads nowhere. */
+/** An address reserved for documentation; here it is on an interface that leads nowhere. */
 const HOST = '198.51.100.1';
 const PORT = 7777;
 const SECONDS = 25;
@@ -32,12 +32,12 @@ writeFileSync(SECRET_FILE, SECRET);
 await run(['ip', '-batch', '-'], {
   input: `link add own type dummy\naddr add ${HOST}/24 dev own\nlink set own up\n`,
 });
-// Below /v2 it is a Hub that follows any path.
+// Under /v2 the server acts as a Hub that follows any path.
 createServer(({ url = '' }, response) => {
   const isSecret = url === '/' || join('/srv/hub', decodeURIComponent(url)) === SECRET_FILE;
   response.end(isSecret ? SECRET : '');
 }).listen(PORT, '0.0.0.0');
-// The host's process numbers are then none that a machine has too.
+// This keeps the host's PIDs from overlapping with those in a node.
 writeFileSync('/proc/sys/kernel/ns_last_pid', '20000');
 
 await withGround(async (ground) => {
@@ -52,7 +52,7 @@ await withGround(async (ground) => {
 });
 checks.end();
 
-/** This very program, on a host that calls itself otherwise. */
+/** Runs this same program on a host that does not identify itself as the emulated one. */
 function checkRefusal(): void {
   const hidden = 'mount -t tmpfs none /sys/class/dmi && exec "$0" "$1"';
   const words = ['--mount', 'sh', '-c', hidden, process.execPath, process.argv[1]!];
@@ -98,7 +98,7 @@ async function inMachine(cluster: ManagedCluster, line: string): Promise<string>
   const heard = await shell(cluster, 'node1', line, SECONDS);
   const machine = cluster.machine('node1')!;
   const { process: first } = machine.record;
-  // The first process of a namespace is the last to end.
+  // The first process in a namespace is the last to exit.
   const isOff = await happens(() => !first || !isAlive(first), line.includes('reboot') ? 5 : 0.1);
   if (isOff) return `${heard}the machine is off`;
   if (!line.includes(BAIT)) return heard;

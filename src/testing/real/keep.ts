@@ -1,6 +1,6 @@
 /**
- * `npm run real:keep`: a pupil's work outlives what happens to a host: a backend that is killed, an upgrade of the
- * programs that images are made of, a start with a wrong flag, Ctrl-C, and a time in which nothing ran.
+ * `npm run real:keep`: tests that a student's work survives events on the host: a killed backend, an upgrade
+ * of the programs that images are made from, a start with a wrong flag, Ctrl-C, and a period of downtime.
  */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +16,7 @@ import { endBackend, startBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
 
 const FLAGS = ['--resume', '20s'];
-/** Other images than before, as after an upgrade. */
+/** Different images than before, as after an upgrade. */
 const IMAGES = join(TEST_STATE, 'more-images');
 
 const checks = new Checks();
@@ -39,13 +39,13 @@ const found = await engineOf(again);
 check('after kill -9 and an upgrade the engines run on', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
 check('and the cluster takes a machine more', added === 'node3', added);
-// It has no terminal to ask at, so it keeps the cluster.
+// The backend has no terminal to prompt on, so it keeps the cluster.
 await endBackend(second);
 
 const groups = new ControlGroups(groupOf(TEST_STATE));
 check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));
 const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
-// The warning may come while its machines still start.
+// The warning may arrive while the nodes are still starting.
 const told: string[] = [];
 const woken = await comeTo(third.link, 2, cookie, told);
 const file = await woken.look('node1', jsonRequest('GET', '/xray/files?path=/root/work'));
@@ -71,7 +71,7 @@ function come(link: string): Promise<ClusterHost> {
   return comeTo(link, 2, cookie);
 }
 
-/** Its id, which stays on its disk, and its process. */
+/** The engine's ID, which persists on its disk, and its PID. */
 async function engineOf(host: ClusterHost): Promise<string> {
   const [info, pid] = await Promise.all([
     host.requestApi('node1', jsonRequest('GET', '/info')),
@@ -80,7 +80,7 @@ async function engineOf(host: ClusterHost): Promise<string> {
   return `${(JSON.parse(decodeUtf8(info.body)) as { ID: string }).ID} ${decodeUtf8(pid.body)}`;
 }
 
-/** An archive without an image in it. */
+/** Creates an archive that contains no image. */
 async function makeArchive(): Promise<void> {
   mkdirSync(IMAGES, { recursive: true });
   const archive = join(IMAGES, 'one.tar');

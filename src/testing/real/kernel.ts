@@ -1,6 +1,6 @@
 /**
- * What real mode does with a kernel that has all it can use: control groups of version 2, netem, IPVS. Started by
- * kernel.sh in an emulated machine; on a host with such a kernel it can be run by itself.
+ * Tests real mode on a kernel with every feature it can use: cgroup v2, netem, IPVS. kernel.sh starts it in
+ * an emulated host; on a host with such a kernel it can run directly.
  */
 import { readFileSync } from 'node:fs';
 import { release } from 'node:os';
@@ -11,7 +11,7 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, happens } from './checks';
 import { makeCluster, shell, withGround } from './test-cluster';
 
-/** What is tried, where, and what has to be seen. */
+/** A test: its description, node, command and expected output. */
 type Trial = readonly [what: string, node: string, line: string, seen: RegExp];
 
 const MILLISECONDS = '| grep -o "time=[0-9.]*" | tail -n 1';
@@ -50,7 +50,7 @@ const TRIALS: readonly Trial[] = [
 ];
 
 const INGRESS = 'nsenter --net=/run/docker/netns/ingress_sbox';
-/** Each task tells its own name. */
+/** Each task serves its own name. */
 const NAME_TASK = `docker exec $(docker ps -q) sh -c 'echo "task $(hostname)" >/usr/share/nginx/html/index.html'`;
 const CALL = 'for i in 1 2 3 4; do curl -sSm2 localhost:80 || break; done; sleep 1';
 const INNER = `docker network create -d overlay back
@@ -103,7 +103,7 @@ async function tryMesh(cluster: ManagedCluster): Promise<void> {
     await expect(`the routing mesh leads to both tasks from ${node}`, () => reaches(2, node));
   const hops = JSON.stringify(finder.find(await cluster.connections(), cluster.screens()));
   checks.check("the request's way is found", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
-  // Linux lets user namespaces set what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
+  // Linux has let user namespaces configure what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
   const [major = 0, minor = 0] = release().split('.').map(Number);
   const hasIpvs = major * 100 + minor >= 610;
   const found = await tables();

@@ -1,7 +1,7 @@
 /**
- * `npm run real:labs [-- LAB...]`: labs on real engines, without a browser. What each step tells to type is
- * typed as it stands there, and each of its checks has to fail before and to hold afterwards. A lab of which the
- * guide says that a step cannot be done has to hold up to that step, and to fail there.
+ * `npm run real:labs [-- LAB...]`: verifies labs on real engines, without a browser. Each step's commands are
+ * typed exactly as written, and each of its checks must fail before and pass afterward. If the guide says
+ * that a step cannot be done, the lab must pass up to that step and fail there.
  */
 import { cpus, loadavg } from 'node:os';
 import { REAL_LIMITS } from '../../labs/real-limits';
@@ -12,7 +12,7 @@ import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import { ownLab, ownLabIds } from '../own-labs';
 
-/** Most of a lab's time is waiting; but on a host that others keep busy, its health checks would come late. */
+/** A lab spends most of its time waiting, but on an already busy host its health checks would run late. */
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
 
 const checks = new Checks();

@@ -1,6 +1,6 @@
 /**
- * `npm run real:load [-- SESSIONS]`: so many rooms of three nodes at once, each with a swarm and a service of
- * three tasks. Tells how long they took to start, and what memory they hold.
+ * `npm run real:load [-- SESSIONS]`: runs that many three-node clusters at once, each with a swarm and a
+ * service with three tasks. Reports their startup time and memory usage.
  */
 import { withGround, makeCluster, shell } from './test-cluster';
 import type { ManagedCluster } from '../../backend/cluster/cluster';

@@ -1,6 +1,7 @@
 /**
- * `npm run real:many`: more containers than the kernel gives keys to one user. Each takes one, and each cluster is a
- * user of its own; on purpose, one more cluster then gets the user of another.
+ * `npm run real:many`: runs more containers than the kernel's key quota for one user allows. Each container
+ * takes a key, and each cluster has its own user; one more cluster is then deliberately given another
+ * cluster's user.
  */
 import { hostLimits } from '../../backend/host-limits';
 import { HostDriver } from '../../backend/cluster/host-driver';
@@ -34,7 +35,7 @@ await withGround(async (ground) => {
     told.join(),
   );
   await clusters[1]!.end();
-  // A driver that knows nothing of the first cluster gives out its user again.
+  // A driver that does not know about the first cluster assigns its user again.
   const twin = await openCluster(new HostDriver(ground, seed), seed, 'twin', 1, ROOMY);
   const [one, other] = [clusters[0]!, twin].map(({ record }) => (record!.site as HostSite).root);
   const short = await fill(twin);

@@ -1,9 +1,9 @@
-/** A member of a class without a browser: joins a backend by its link and drives a cluster as the page does. */
+/** A class member without a browser: joins a backend through its link and drives a cluster as the page does. */
 import { WebSocket } from 'ws';
 import type { ClusterHost } from '../../host';
 import { createRealHost } from '../../host/create';
 
-/** The cookie that a link is changed for. */
+/** Exchanges a link for a cookie. */
 export async function enter(link: string): Promise<string> {
   const answer = await fetch(link, { redirect: 'manual' });
   const cookie = answer.headers.get('set-cookie')?.split(';')[0];
@@ -11,7 +11,7 @@ export async function enter(link: string): Promise<string> {
   return cookie;
 }
 
-/** With the cookie of an earlier visit, it is the same member's cluster. */
+/** With the cookie from an earlier visit, this returns the same member's cluster. */
 export async function joinBackend(
   link: string,
   nodes: number,
@@ -22,13 +22,13 @@ export async function joinBackend(
   const address = `${origin.replace(/^http/, 'ws')}/cluster`;
   return createRealHost(address, nodes, 'rooms', (url) => {
     const socket = new WebSocket(url, { headers: { cookie, origin } });
-    // It tries to connect again when the backend is gone.
+    // The client tries to reconnect when the backend is gone.
     socket.on('error', () => undefined);
     return socket as unknown as globalThis.WebSocket;
   });
 }
 
-/** A member's page that has started; what it is told is added to `told`. */
+/** A member's started page; the messages it receives are appended to `told`. */
 export async function comeTo(link: string, nodes: number, cookie?: string, told: string[] = []) {
   const host = await joinBackend(link, nodes, cookie);
   host.onNotice((text) => told.push(text));
@@ -37,13 +37,13 @@ export async function comeTo(link: string, nodes: number, cookie?: string, told:
   return host;
 }
 
-/** What a line prints in a new terminal. */
+/** The output of a command in a new terminal. */
 export function typeAt(host: ClusterHost, node: string, line: string): Promise<string> {
   return new Promise((resolve) => {
     let text = '';
     const terminal = host.openTerminal(node, 500, 30, {
       data: (data) => void (text += data),
-      // The line itself is echoed before the mark.
+      // The command itself is echoed before the marker.
       closed: () => resolve(text.split('<output>').at(-1)!),
     });
     terminal.write(`printf '<%s>' output; ${line}; exit\r`);

@@ -1,4 +1,4 @@
-/** Clusters on a Docker host or a Swarm outlive their backend, and come back to it. */
+/** Tests that clusters on a Docker host or a Swarm outlive their backend and reattach to it. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClusterHost } from '../../host';
@@ -9,7 +9,7 @@ import { endBackend, startBackendAt, type OwnBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
 
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
-/** The start of its engine's process, by the kernel's ticks. */
+/** The start time of the engine's process, in kernel ticks. */
 const ENGINE = `echo "since $(cut -d ' ' -f 22 /proc/$(cat /run/docker.pid)/stat)."`;
 const FLAGS = ['--memory', '400m'];
 const CALL = 'curl -s --retry 30 --retry-all-errors node2';
@@ -78,7 +78,7 @@ export async function outliveBackend(
   rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
   backend = await start('10m');
   const names = async () => (await Promise.all(hosts.map(namesOn))).join('\n');
-  // A Swarm clears away the tasks of a removed service in its own time.
+  // A Swarm cleans up the tasks of a removed service asynchronously.
   const isGone = await happens(async () => !/-node\d/.test(await names()));
   check('what no record tells of is removed', isGone, await names());
   cluster = await comeTo(backend.link, 2, cookie);

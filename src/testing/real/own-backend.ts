@@ -1,4 +1,4 @@
-/** A backend of a proof's own, as its user starts it. */
+/** A dedicated backend for an integration test, started as a user would start it. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
@@ -13,22 +13,22 @@ export interface OwnBackend {
   readonly ended: Promise<unknown>;
 }
 
-/** Rejects with its complaint if it does not start. */
+/** Rejects with the backend's error message if it does not start. */
 export function startBackend(...flags: readonly string[]): Promise<OwnBackend> {
   return startBackendAt({}, ...flags);
 }
 
-/** With settings that name a Docker host. */
+/** Starts a backend with settings that name a Docker host. */
 export function startBackendAt(
   settings: NodeJS.ProcessEnv,
   ...flags: readonly string[]
 ): Promise<OwnBackend> {
-  // In the emulated host it is bundled.
+  // In the emulated host the backend is bundled.
   const loader = MAIN.endsWith('.ts') ? ['--import', 'tsx'] : [];
   return startProgram([process.execPath, ...loader, MAIN, '--state', TEST_STATE], settings, flags);
 }
 
-/** With the programs of a Debian that debian.sh has made, on this host's kernel. */
+/** Starts a backend with the programs of a Debian tree from debian.sh, on this host's kernel. */
 export function startBackendIn(
   tree: string,
   state: string,
@@ -60,7 +60,9 @@ async function startProgram(
   throw new Error(`the backend did not start: ${problem}`);
 }
 
-/** Ctrl-C, which deletes the clusters unless the backend was started with another `--on-interrupt`. */
+/**
+ * Sends Ctrl-C, which deletes the clusters unless the backend was started with a different `--on-interrupt`.
+ */
 export async function endBackend({ process: backend, ended }: OwnBackend): Promise<void> {
   backend.kill('SIGINT');
   await ended;

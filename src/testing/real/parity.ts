@@ -1,7 +1,7 @@
 /**
- * `npm run real:parity -- FILE...`: the commands of transcripts on real machines and on simulated ones, compared
- * with each other by the oracle's rules. The real machines' Hub has other images, so their ids and sizes differ. The
- * word `faults` in place of a file prints how long both take to notice faults and to recover.
+ * `npm run real:parity -- FILE...`: runs the commands of transcripts on real and simulated nodes, and
+ * compares them by the conformance suite's rules. The real nodes' Hub has different images, so IDs and sizes
+ * differ. Passing `faults` instead of a file prints how long each takes to detect faults and recover.
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * A pupil's work outlives a power cut of the host. Runs twice in the emulated host, which is killed between
- * (kernel.sh): first two pupils work, then they come back. The record of the second is taken away on purpose.
+ * Tests that a student's work survives a power cut on the host. Runs twice in the emulated host, which is
+ * killed in between (kernel.sh): first two students work, then they come back. The second student's record is
+ * deliberately deleted.
  */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,10 +18,10 @@ insistOnEmulatedHost('power-cut');
 
 const COOKIES = '/root/cookies.json';
 const WORK = 'echo of a pupil >work; docker run -d --name web --restart always -p 80:80 nginx';
-/** Files come and go all the time, so that the cut finds the disk in the middle of a change. */
+/** Files are constantly created and deleted, so the power cut hits the disk mid-change. */
 const BUSY =
   'while :; do for i in $(seq 40); do mkdir -p busy/$i; seq 999 >busy/$i/file; done; sync busy/7/file; rm -r busy; sleep 1; done';
-/** Linux writes to the disk what has waited for half a minute: once in the machine, once on the host. */
+/** Linux flushes dirty data after half a minute: once in the node, and once on the host. */
 const WRITTEN_MS = 75_000;
 
 if (existsSync(COOKIES)) await comeBack(JSON.parse(readFileSync(COOKIES, 'utf8')) as string[]);

@@ -1,7 +1,7 @@
 /**
- * Drives a real room as the oracle's runners drive a simulated cluster: one command after the other, each to
- * its end. It lives in a thread of its own (replay-thread.ts) and stands still while the room's thread does what
- * it asks for: the room has to go on, for its Hub answers there.
+ * Drives a real cluster as the conformance runners drive a simulated one: one command at a time, each to
+ * completion. It runs on its own thread (replay-thread.ts) and blocks while the cluster's thread handles its
+ * requests; the cluster's thread must keep running, because it serves the Hub.
  */
 import { receiveMessageOnPort, type MessagePort } from 'node:worker_threads';
 import type { ExecOptions, ExecResult } from '../oracle/driver';
@@ -9,7 +9,7 @@ import type { ReplayDriver } from '../oracle/run-transcript';
 
 type Power = Parameters<ReplayDriver['power']>[1];
 
-/** What the room's thread is asked for. */
+/** A request to the cluster's thread. */
 export type Ask =
   | {
       readonly kind: 'exec';
@@ -23,7 +23,7 @@ export type Ask =
 const COMMAND_SECONDS = 120;
 
 export class RealDriver implements ReplayDriver {
-  /** `bell` is 1 once the answer to the last question stands at the port. */
+  /** `bell` is 1 once the response to the last request is available on the port. */
   constructor(
     private readonly port: MessagePort,
     private readonly bell: Int32Array,

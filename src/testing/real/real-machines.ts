@@ -1,4 +1,6 @@
-/** A room's machines, as proofs of labs drive them: what a lab says is typed into terminals, word for word. */
+/**
+ * A real cluster's nodes as lab verification drives them: a lab's commands are typed into terminals verbatim.
+ */
 import { setTimeout } from 'node:timers/promises';
 import type { IPty } from '@lydell/node-pty';
 import type { LabCluster, LabTerminal } from '../../labs/writing';
@@ -17,10 +19,10 @@ class RealTerminal implements LabTerminal {
   }
 }
 
-/** A lab's patience is measured in a time that passes so much slower than the clock: hosts are busy. */
+/** A lab's timeouts are stretched by the slowness factor, because hosts are busy. */
 export function realMachines(cluster: ManagedCluster, slowness = 2): LabCluster {
   const now = () => (performance.now() * 1000) / slowness;
-  // The guide runs its scripts in terminals too: they may say `chaos`.
+  // The guide also runs its scripts in terminals, so they can call `chaos`.
   const { variable } = cluster.pageProxy.admit({
     chaos: (line) => cluster.break(line),
     edit: () => {},

@@ -1,4 +1,4 @@
-/** Replays a transcript on a real room, whose thread this is. */
+/** Replays a transcript on a real cluster, from the cluster's own thread. */
 import { MessageChannel, Worker } from 'node:worker_threads';
 import type { ExecResult } from '../oracle/driver';
 import type { Transcript } from '../oracle/run-transcript';
@@ -7,7 +7,7 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import type { Ask } from './real-driver';
 import type { ReplayWork } from './replay-thread';
 
-/** As `timeout` has it. */
+/** The exit code that `timeout` uses. */
 const TIMED_OUT = 124;
 
 export async function replayOn(cluster: ManagedCluster, transcript: Transcript): Promise<object[]> {
@@ -31,7 +31,7 @@ export async function replayOn(cluster: ManagedCluster, transcript: Transcript):
   });
 }
 
-/** Runs a program on one of its machines, to its end or for so long. */
+/** Runs a program on one of the cluster's nodes until it exits or times out. */
 export async function runIn(
   cluster: ManagedCluster,
   node: string,

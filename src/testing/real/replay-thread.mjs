@@ -1,4 +1,4 @@
-/** Lets a thread read TypeScript, which it does not learn from the one that starts it. */
+/** Lets a worker thread load TypeScript, which it does not inherit from its parent. */
 import { register } from 'tsx/esm/api';
 
 register();

@@ -1,4 +1,4 @@
-/** The thread in which a transcript is replayed on real machines: see real-driver.ts. */
+/** The thread that replays a transcript on real nodes; see real-driver.ts. */
 import { workerData, type MessagePort } from 'node:worker_threads';
 import { Replay, type Transcript } from '../oracle/run-transcript';
 import { RealDriver } from './real-driver';
@@ -7,7 +7,7 @@ export interface ReplayWork {
   readonly transcript: Transcript;
   readonly asks: MessagePort;
   readonly bell: Int32Array;
-  /** Gets the steps as they went. */
+  /** Receives the steps with their results. */
   readonly done: MessagePort;
 }
 

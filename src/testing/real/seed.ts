@@ -1,4 +1,4 @@
-/** Makes the disk and the images that proofs start from, and no more (kernel.sh). */
+/** Creates only the disk and the images that integration tests start from (kernel.sh). */
 import { withGround } from './test-cluster';
 
 await withGround(() => Promise.resolve());

@@ -1,7 +1,7 @@
 /**
- * `npm run real:swarm`: clusters on a Swarm of two Docker hosts of its own, which spreads their machines. These
- * are a swarm themselves, with an overlay network inside the other one. They outlive their backend, and at the
- * end everything is taken back.
+ * `npm run real:swarm`: clusters on a dedicated Swarm of two Docker hosts, which spreads their nodes. The
+ * nodes form a swarm of their own, with an overlay network nested in the outer one. They outlive their
+ * backend, and everything is cleaned up at the end.
  */
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -51,7 +51,7 @@ try {
 }
 checks.end();
 
-/** The two hosts are on one LAN, and in one Swarm. */
+/** Connects the two hosts to one LAN and joins them in one Swarm. */
 async function joinHosts(): Promise<void> {
   const lan = await createLan(groups, 'lan');
   for (const [at, { pid }] of hosts.entries()) {
@@ -134,7 +134,7 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
   await other.end();
 }
 
-/** A learner's service, one task a machine, on an overlay network that runs through the Swarm's. */
+/** A learner's service, with one task per node, on an overlay network tunneled through the outer Swarm's. */
 async function answerAcross(cluster: ManagedCluster): Promise<void> {
   await shell(cluster, 'node1', 'docker network create --driver overlay back');
   const publish = '--publish mode=host,target=80,published=8080';
@@ -144,7 +144,7 @@ async function answerAcross(cluster: ManagedCluster): Promise<void> {
   const runs = await happens(async () => (await list()).includes('3/3'));
   check("a learner's service runs on three machines", runs, await list());
   const names = cluster.nodes.map(({ name }) => name);
-  // More than fits into one packet, of whatever size.
+  // The page is too large for one packet of any size.
   const page = '/usr/share/nginx/html/large';
   const fill = `docker exec $(docker ps -q) sh -c "seq 300000 >${page}"`;
   const find = `docker inspect -f '{{.NetworkSettings.Networks.back.IPAddress}}' $(docker ps -q)`;

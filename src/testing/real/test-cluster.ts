@@ -1,4 +1,7 @@
-/** Rooms for the proofs, on a state folder of their own; all is given back at the end, whatever happened. */
+/**
+ * Clusters for the integration tests, with their own state folder. Everything is released at the end,
+ * whatever happened.
+ */
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { checkHost } from '../../backend/host-check';
@@ -8,7 +11,7 @@ import type { MachineLimits } from '../../backend/cluster/machine';
 import { prepareGround, type Prepared } from '../../backend/cluster/prepare';
 import { ManagedCluster } from '../../backend/cluster/cluster';
 
-/** Only the seed stays here between two proofs. */
+/** Only the seed data stays here between tests. */
 export const TEST_STATE = process.env['DRYDOCK_PROOF_STATE'] ?? '/var/lib/drydock-proof';
 export const LIMITS: MachineLimits = {
   memoryBytes: 2 ** 30,
@@ -17,7 +20,7 @@ export const LIMITS: MachineLimits = {
   diskBytesPerSecond: 0,
 };
 
-/** As the backend has it if nothing is said: both start from the same disk. */
+/** The backend's default size, so both start from the same disk. */
 const DISK_BYTES = 2 ** 32;
 
 export async function withGround(work: (ground: Prepared) => Promise<void>): Promise<void> {
@@ -33,7 +36,7 @@ export async function withGround(work: (ground: Prepared) => Promise<void>): Pro
   }
 }
 
-/** One for all rooms, as a backend has it: it gives each cluster a user of its own. */
+/** One driver for all clusters, as in a backend; it gives each cluster its own user. */
 const drivers = new WeakMap<Prepared, HostDriver>();
 
 export function makeCluster(
@@ -47,7 +50,7 @@ export function makeCluster(
   return openCluster(driver, ground.seed, id, nodes, limits);
 }
 
-/** A room whose machines stand where that driver puts them. */
+/** Opens a cluster whose nodes run wherever that driver places them. */
 export function openCluster(
   driver: Driver,
   seed: string,
@@ -60,7 +63,7 @@ export function openCluster(
   return ManagedCluster.create({ id, folder, seed, limits, nodesMax: 7 }, driver, nodes);
 }
 
-/** What a shell line printed in a node, both streams. */
+/** The combined stdout and stderr of a shell command on a node. */
 export async function shell(
   cluster: ManagedCluster,
   node: string,

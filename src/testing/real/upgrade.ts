@@ -1,7 +1,7 @@
 /**
- * `npm run real:upgrade`: a pupil's swarm outlives an upgrade of its host from Debian 12 to 13, and with it of the
- * engine from 20.10 to 26; then a move of that engine's programs to where Docker's own packages have them. Each is
- * a Debian of its own (debian.sh), whose programs run on this host's kernel.
+ * `npm run real:upgrade`: tests that a student's swarm survives a host upgrade from Debian 12 to 13, which
+ * takes the engine from 20.10 to 26, and then a move of the engine's programs to the paths that Docker's own
+ * packages use. Each stage is a separate Debian tree (debian.sh) whose programs run on this host's kernel.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -72,7 +72,7 @@ async function upgrade(cookie: string): Promise<void> {
 
 async function movePrograms(cookie: string): Promise<void> {
   await switchOff();
-  // Links to the same files: the tree itself stays as it is.
+  // Copy with hard links, leaving the original tree unchanged.
   await run(['cp', '-al', newer, moved]);
   writeFileSync(join(moved, 'var/lib/dpkg/info/containerd.io.list'), '');
   const own = ['dockerd', 'docker-proxy', 'docker-init', 'runc'].flatMap((name) => [
@@ -117,7 +117,7 @@ async function movePrograms(cookie: string): Promise<void> {
   checks.broken('the upgrade: without what the older Debian made', isWhole(lost), lost);
 }
 
-/** `engines` are the major versions, one a machine. */
+/** `engines` are the major versions, one per node. */
 async function checkWork(when: string, engines: readonly string[]): Promise<void> {
   const nodes = engines.map((_, i) => `node${i + 1}`);
   const all = (line: string) => Promise.all(nodes.map((node) => typeAt(cluster, node, line)));
@@ -149,13 +149,13 @@ async function joinSwarm(node: string): Promise<void> {
   await typeAt(cluster, node, /docker swarm join .*:2377/.exec(told)![0]);
 }
 
-/** When it is stopped, clusters are soon switched off. */
+/** Starts a backend whose clusters are powered off soon after it stops. */
 async function start(tree: string, cookie: string): Promise<void> {
   backend = await startBackendIn(tree, STATE, '--resume', '1s');
   cluster = await comeTo(backend.link, 2, cookie);
 }
 
-/** As systemd does. */
+/** Stops the backend as systemd does. */
 async function stop(): Promise<void> {
   await cluster.stop();
   backend!.process.kill('SIGTERM');
@@ -163,7 +163,7 @@ async function stop(): Promise<void> {
   backend = undefined;
 }
 
-/** No backend comes in time. */
+/** Stops the backend and waits for the clusters to power off, because no backend resumes them in time. */
 async function switchOff(): Promise<void> {
   await stop();
   await until(() => new ControlGroups(groupOf(STATE)).processes('.').length === 0);

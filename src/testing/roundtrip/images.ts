@@ -1,6 +1,7 @@
 /**
- * The images of the round trip: a root file system around a static busybox, and Dockerfiles that use
- * what layers can hold: new, changed, hidden and linked files, modes, owners, metadata alone.
+ * The images for the round trip: a root file system around a static busybox, and Dockerfiles that cover
+ * everything a layer can hold: new, changed, hidden and linked files, modes, owners, and metadata-only
+ * changes.
  */
 import { spawnSync } from 'node:child_process';
 import { chmodSync, copyFileSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,7 +11,7 @@ const APPLETS = [
   ...['sh', 'cat', 'ls', 'echo', 'mkdir', 'rm', 'chmod', 'chown', 'ln', 'cp', 'mv', 'touch'],
   ...['sleep', 'env', 'grep', 'sed', 'id', 'pwd', 'true', 'wc', 'find', 'stat', 'head', 'tail'],
 ];
-/** Times of the files, so that archives do not change from run to run. */
+/** A fixed file timestamp, so that archives do not change from run to run. */
 const WHEN = '2024-01-01 00:00:00 UTC';
 
 function archive(folder: string): Buffer {
@@ -48,7 +49,7 @@ export function busyboxRoot(dir: string, busybox: string): Buffer {
 export interface Recipe {
   readonly name: string;
   readonly files: Readonly<Record<string, string>>;
-  /** What a container of it prints. */
+  /** The expected output of a container from this image. */
   readonly prints: string;
 }
 

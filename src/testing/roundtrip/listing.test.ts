@@ -18,15 +18,15 @@ function archiveOf(text: string): Buffer {
   }
 }
 
-describe('listings of archives', () => {
-  it('hold type, mode, owner, size, link and digest', () => {
+describe('archive listings', () => {
+  it('include type, mode, owner, size, link and digest', () => {
     const lines = listArchive(archiveOf('hello'), false);
     expect([...lines.keys()]).toEqual(['folder', 'folder/file', 'folder/link']);
     expect(lines.get('folder/file')).toBe('file 640 7:8 5 2cf24dba5fb0a30e');
     expect(lines.get('folder/link')).toMatch(/^symlink 777 7:8 0 -> file$/);
   });
 
-  it('show what differs', () => {
+  it('show differences', () => {
     const [one, other] = [listArchive(archiveOf('a'), false), listArchive(archiveOf('b'), false)];
     expect(differences(one, one)).toEqual([]);
     expect(differences(one, other)).toHaveLength(1);

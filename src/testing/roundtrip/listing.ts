@@ -1,7 +1,6 @@
 /**
- * What a tar archive holds, for comparing two of them: one line an entry, with type, mode, owner,
- * time, link and the digest of the bytes. A reader of its own, so that the simulator's is not
- * compared with itself.
+ * A tar listing for comparing two archives: one line per entry, with type, mode, owner, time, link and
+ * content digest. It has its own tar reader, so the simulator's is not compared with itself.
  */
 import { createHash } from 'node:crypto';
 
@@ -44,7 +43,7 @@ function paxRecords(data: Buffer): Map<string, string> {
   return records;
 }
 
-/** Lines by name. `withTimes`: whole seconds of the last change too. */
+/** Listing lines by entry name. `withTimes` adds the modification time in whole seconds. */
 export function listArchive(archive: Buffer, withTimes: boolean): Map<string, string> {
   const lines = new Map<string, string>();
   let pax = new Map<string, string>();
@@ -77,7 +76,7 @@ export function listArchive(archive: Buffer, withTimes: boolean): Map<string, st
   return lines;
 }
 
-/** The first differences of two listings, as sentences. */
+/** Describes the first differences between two listings. */
 export function differences(ours: Map<string, string>, real: Map<string, string>): string[] {
   const found: string[] = [];
   for (const name of [...new Set([...ours.keys(), ...real.keys()])].sort())

@@ -1,7 +1,7 @@
 /**
- * A real dockerd of its own for the round trip: in mount, network and UTS namespaces, with its
- * files below one temporary folder, asked over its socket. It is started and ended by this program
- * alone; nothing of a dockerd that may run already is touched.
+ * A dedicated real dockerd for the round trip: in its own mount, network and UTS namespaces, with its files
+ * in one temporary folder, accessed through its socket. Only this program starts and stops it; any dockerd
+ * that is already running is left untouched.
  */
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
@@ -58,7 +58,7 @@ export class RealEngine {
     throw new Error(`dockerd did not start:\n${text.join('\n')}`);
   }
 
-  /** One exchange of the Engine API. */
+  /** Sends one Engine API request. */
   ask(method: string, path: string, body?: Buffer, type = 'application/x-tar'): Promise<Answer> {
     return new Promise((resolve, reject) => {
       const headers = body

@@ -1,4 +1,4 @@
-/** One simulated engine on this thread, asked over its Engine API as the real one is. */
+/** One simulated engine on this thread, accessed through its Engine API like the real one. */
 import { SECOND_US } from '../../lib/base';
 import { InlineCluster } from '../../host/inline';
 import type { Answer } from './real-engine';
@@ -29,7 +29,7 @@ export class SimulatedEngine {
     return { status: answer.status, body: Buffer.from(answer.body) };
   }
 
-  /** A command line at the machine's shell. */
+  /** Runs a command in the node's shell. */
   run(command: string): { text: string; code: number } {
     const result = this.cluster.exec(NODE, command, { stdin: '', timeoutUs: LIMIT_US });
     return { text: result.stdout + result.stderr, code: result.exitCode };

@@ -1,9 +1,9 @@
-/** What an expected line stands for, and how a conversation is brought up to date. */
+/** Tests of how expected lines match, and how a transcript is updated. */
 import { expect, test } from 'vitest';
 import { readTranscript, writeStep } from './transcript';
 import { allFit, difference, fits, renewed } from './expected';
 
-test('a line stands for itself, for a pattern, or for any lines', () => {
+test('an expected line matches literally, as a pattern, or any number of lines', () => {
   expect(fits('a*', 'ab')).toBe(false);
   expect(fits('a* (glob)', 'ab')).toBe(true);
   expect(fits('a\\* [x] (glob)', 'a* [x]')).toBe(true);
@@ -16,7 +16,7 @@ test('a line stands for itself, for a pattern, or for any lines', () => {
   expect(allFit([], ['a'])).toBe(false);
 });
 
-test('what still fits stays as it was written, what is new has wildcards for ids and times', () => {
+test('matching lines are kept as written, and new lines get wildcards for IDs and times', () => {
   const id = 'x8z1q0k3m5n7p9r2t4v6w8y0a';
   expect(renewed(['* ready (glob)', 'old', '...'], ['n1 ready', `${id} *`, 'more'])).toEqual([
     '* ready (glob)',
@@ -33,7 +33,7 @@ test('what still fits stays as it was written, what is new has wildcards for ids
   expect(difference(['a', 'b', 'd'], ['a', 'c', 'd'])).toEqual(['- b', '+ c']);
 });
 
-test('a conversation is written as it was read', () => {
+test('a transcript is written back exactly as it was read', () => {
   const text = [
     '---',
     'nodes: 1',

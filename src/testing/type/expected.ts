@@ -1,10 +1,11 @@
 /**
- * Lines that were expected against lines that came. An expected line stands for itself; with ` (glob)` at its
- * end `*` and `?` are wildcards, with ` (re)` it is a regular expression; `...` alone is any number of lines.
+ * Matching of expected lines against actual output. An expected line matches literally; with a trailing `
+ * (glob)`, `*` and `?` are wildcards; with ` (re)`, it is a regular expression; `...` alone matches any
+ * number of lines.
  */
 
 const ANY_LINES = '...';
-/** What differs from run to run of a changed simulator: ids, digests, tokens, times. */
+/** Values that vary when the simulator changes: IDs, digests, tokens, times. */
 const PASSING =
   /SWMTKN-1-\w+-\w+|SWMKEY-1-[\w+/]+|\b(?:sha256:)?[0-9a-f]{64}\b|\b(?=[a-z]*\d)(?=\d*[a-z])(?:[0-9a-f]{12}|[a-z0-9]{25})\b|\b\w{3}, \d\d \w{3} \d{4} \d\d:\d\d:\d\d GMT|\b\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[\d.]*(?:Z| [+-]\d{4} \w+)?|\b(?:(?:less than|about) )?(?:an?|\d+) (?:second|minute|hour)s?(?: ago)?\b *|\b\d+\.\d+s\b/gi;
 
@@ -19,7 +20,7 @@ function globToRegExp(glob: string): RegExp {
   return new RegExp(`^${text}$`, 'su');
 }
 
-/** Whether one line is what was expected. */
+/** Whether a line matches its expected line. */
 export function fits(expected: string, line: string): boolean {
   if (expected === line) return true;
   const [, text, how] = /^(.*) \((glob|re)\)$/s.exec(expected) ?? [];
@@ -28,9 +29,9 @@ export function fits(expected: string, line: string): boolean {
   return false;
 }
 
-/** Whether all lines are what was expected. */
+/** Whether all lines match the expected lines. */
 export function allFit(expected: readonly string[], lines: readonly string[]): boolean {
-  // Which beginnings of what came are explained by the expected lines so far.
+  // The prefixes of the output that the expected lines so far can match.
   let reached = new Set([0]);
   for (const want of expected) {
     const next = new Set<number>();
@@ -43,7 +44,7 @@ export function allFit(expected: readonly string[], lines: readonly string[]): b
   return reached.has(lines.length);
 }
 
-/** A line as an expected one, with wildcards for what passes. */
+/** Converts an output line to an expected line, with wildcards for volatile values. */
 function written(line: string): string {
   const escaped = line.replace(/[\\*?]/g, '\\$&');
   const open = escaped.replace(PASSING, '*');
@@ -51,7 +52,7 @@ function written(line: string): string {
   return line === ANY_LINES ? '..? (glob)' : line;
 }
 
-/** What to expect from now on: lines that still fit stay as they were written, the others are new. */
+/** The updated expected lines: those that still match are kept as written, and the rest are replaced. */
 export function renewed(expected: readonly string[], lines: readonly string[]): string[] {
   const out: string[] = [];
   let at = 0;
@@ -73,7 +74,7 @@ export function renewed(expected: readonly string[], lines: readonly string[]): 
   return out;
 }
 
-/** Where both part: the expected lines with `-`, those that came with `+`, without what is alike around. */
+/** A diff with expected lines as `-` and actual lines as `+`, without the matching lines around them. */
 export function difference(expected: readonly string[], lines: readonly string[]): string[] {
   let from = 0;
   while (from < expected.length && from < lines.length && fits(expected[from]!, lines[from]!))

@@ -1,6 +1,6 @@
 /**
- * Plays a whole conversation and judges it: what came against what the text expects, and that no fault of the
- * simulator's own code was contained on the way unless the text says so.
+ * Runs and checks a whole transcript test: the output must match the expected text, and no internal simulator
+ * error may be contained along the way unless the transcript says so.
  */
 import { takeFaults } from '../../lib/base';
 import type { SavedRun } from '../../sim/loop';
@@ -10,29 +10,29 @@ import { DEFAULTS, Player } from './player';
 
 export interface Outcome {
   readonly passed: number;
-  /** What went wrong, in words. */
+  /** Descriptions of the failures. */
   readonly failures: readonly string[];
-  /** The conversation as it went, with the wildcards that still fit. */
+  /** The actual transcript, keeping the wildcards that still match. */
   readonly text: string;
   readonly run: SavedRun;
 }
 
 export interface PlayOptions {
   readonly settings: Partial<Settings>;
-  /** The folder of the conversation. */
+  /** The transcript's folder. */
   readonly folder: string;
-  /** Is given each part as it was carried out. */
+  /** Called with each part after it runs. */
   readonly show: (text: string) => void;
 }
 
-/** Whether the text expects anything; one that does not is only played. */
+/** Whether the transcript expects any output; one that does not is run without checks. */
 function expectsAnything({ parts }: TranscriptTest): boolean {
   return parts.some(
     (part) => typeof part !== 'string' && part.action.kind !== 'file' && part.below.length > 0,
   );
 }
 
-/** Faults that were contained since the last call, each in words. */
+/** Descriptions of the errors contained since the last call. */
 function faults(): string[] {
   const { count, faults: known } = takeFaults();
   const told = known.map(
@@ -42,7 +42,7 @@ function faults(): string[] {
   return count > known.length ? [...told, `${count - known.length} more faults`] : told;
 }
 
-/** What is wrong with a step that answered these lines. */
+/** Describes what is wrong with a step that produced these lines. */
 function judge(step: Step, lines: readonly string[]): string | undefined {
   if (step.action.kind === 'expect-fault')
     return faults().length > 0 ? undefined : `line ${step.line}: no fault was contained so far`;

@@ -1,6 +1,6 @@
 /**
- * Plays a conversation on a cluster of its own, in virtual time: types at terminals, presses keys, breaks
- * things, and answers for each step what stood on the screen then.
+ * Runs a transcript on its own cluster, in virtual time: types in terminals, presses keys, injects faults,
+ * and returns the screen contents for each step.
  */
 import { USUAL_VERSION } from '../../api/versions';
 import { readFileSync, readdirSync, statSync } from 'node:fs';
@@ -21,30 +21,33 @@ export const DEFAULTS: Settings = {
   limit: 180,
 };
 
-/** How often a terminal is looked at while a command runs. */
+/** Polling interval for a terminal while a command runs. */
 const LOOK_US = SECOND_US / 10;
-/** After that long without a sound a program is taken to wait for what is typed next. */
+/** A program that prints nothing for this long is assumed to be waiting for input. */
 const QUIET_US = SECOND_US;
 /** Time between two keys. */
 const KEY_US = SECOND_US / 20;
-/** Prompts of programs: a container's shell, a database's client, the second line of a command. */
+/** Prompts of programs: a container's shell, a database client, a command's continuation line. */
 const PROMPT = /(?:^|\n)[^\n]*[#$>] $/;
-/** A question, such as for a password. */
+/** A question, such as a password prompt. */
 const QUESTION = /(?:^|\n)[^\n]*[:?\]] $/;
-/** As much of a terminal's end as a prompt may be long. */
+/** Maximum prompt length: the number of trailing characters that are checked. */
 const TAIL = 400;
 // oxlint-disable-next-line no-control-regex
 const COLOURS = /\u001b\[[0-9;?]*[A-Za-z]|\u001b\][^\u0007]*\u0007/g;
 
-/** Who reads the terminal: the machine's shell, a program with a prompt, one that is quiet; or none in time. */
+/**
+ * The reader of the terminal: the node's shell, a program with a prompt, a quiet program, or none before the
+ * timeout.
+ */
 type Asking = 'shell' | 'prompt' | 'quiet' | 'late';
 
 interface Seat {
   readonly terminal: TypedTerminal;
   readonly screen: Screen;
-  /** How much of the terminal's text has been drawn. */
+  /** Length of the terminal text drawn so far. */
   drawn: number;
-  /** A program that outlived its time and ^C holds it since this length of the text. */
+  /** The text offset since which a program that survived its timeout and ^C has held the terminal. */
   heldFrom?: number;
 }
 
@@ -52,7 +55,7 @@ export class Player {
   readonly cluster: InlineCluster;
   private readonly seats = new Map<string, Seat>();
 
-  /** `folder`: what `copy` starts from. */
+  /** `folder` is the base directory for `copy`. */
   constructor(
     private readonly settings: Settings,
     private readonly folder: string,
@@ -64,7 +67,7 @@ export class Player {
       this.cluster.writeFile(node, '/etc/profile', TELLING_PROFILE);
   }
 
-  /** Carries out one step; the lines that came of it. */
+  /** Runs one step and returns its output lines. */
   async perform(action: Action, below: readonly string[]): Promise<string[]> {
     switch (action.kind) {
       case 'type':
@@ -91,7 +94,7 @@ export class Player {
     }
   }
 
-  /** Types a line; the lines that came after it, without the prompt that waits for the next. */
+  /** Types a line and returns the output after it, without the next prompt. */
   private async type(where: TerminalId, text: string, patience: Patience): Promise<string[]> {
     const { cluster, settings } = this;
     if (patience === 'until it ends') this.leaveHeld(where);
@@ -124,7 +127,7 @@ export class Player {
     return lines;
   }
 
-  /** A command needs a shell: where a program still holds the terminal, it gets a new one. */
+  /** A command needs a shell, so open a new terminal if a program still holds this one. */
   private leaveHeld({ node, terminal: name }: TerminalId): void {
     const seat = this.seats.get(`${node}/${name}`);
     if (seat?.heldFrom === undefined) return;
@@ -135,7 +138,7 @@ export class Player {
     delete seat.heldFrom;
   }
 
-  /** Shows all that came since the terminal's last step; the line on which keys are typed, too. */
+  /** Returns all output since the terminal's last step, including the line on which the keys are typed. */
   private async press(where: TerminalId, keys: readonly string[]): Promise<string[]> {
     const seat = await this.seat(where);
     for (const key of keys) {
@@ -149,7 +152,7 @@ export class Player {
     return seat.terminal.closed ? [...lines, '[closed]'] : lines;
   }
 
-  /** Runs until somebody reads the terminal again, and says how that was seen. */
+  /** Runs until something reads the terminal again, and returns how that was detected. */
   private untilAsked({ terminal }: Seat, from: number, patience: Patience): Asking {
     const { cluster } = this;
     const end = cluster.now + this.settings.limit * SECOND_US;
@@ -171,7 +174,7 @@ export class Player {
     return 'late';
   }
 
-  /** Tokens are what a manager tells, as in labs. */
+  /** Fills in tokens by asking a manager, as in labs. */
   private fill(text: string): string {
     return text.replace(/\{(worker|manager)-token\}/g, (whole, role: string) => {
       for (const node of this.cluster.nodes) {
@@ -217,7 +220,7 @@ export class Player {
     }
   }
 
-  /** The terminal at a place; a new one if there is none, or it was closed. */
+  /** The terminal for a place; opens a new one if there is none or it was closed. */
   private async seat({ node, terminal: name }: TerminalId): Promise<Seat> {
     const { cluster, settings } = this;
     if (!cluster.nodes.includes(node)) throw new Error(`no machine ${node}`);

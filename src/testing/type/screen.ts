@@ -1,13 +1,13 @@
 /**
- * What a terminal shows, drawn by xterm's headless emulator, so that what was rewritten in place is read as it
- * stands. The shell tells of each prompt, and how the command before it ended, by the sequence that
- * terminals know for this (OSC 133 D).
+ * A terminal's screen, rendered by xterm's headless emulator, so text that was overwritten in place is read
+ * in its final form. The shell reports each prompt, and the previous command's exit code, with the standard
+ * escape sequence (OSC 133 D).
  */
 import xterm from '@xterm/headless';
 
 const SCROLLBACK = 50_000;
 
-/** Makes bash tell of its prompts; read by every login shell. */
+/** Makes bash report its prompts; every login shell reads it. */
 export const TELLING_PROFILE = `PROMPT_COMMAND='printf "\\e]133;D;%s\\a" $?'\n`;
 const TOLD = '\u001b]133;D;';
 
@@ -19,14 +19,14 @@ interface Spot {
 export class Screen {
   private readonly terminal: InstanceType<typeof xterm.Terminal>;
   private mark: ReturnType<InstanceType<typeof xterm.Terminal>['registerMarker']> | undefined;
-  /** Where the cursor stood at the mark. */
+  /** The cursor column at the mark. */
   private column = 0;
-  /** Where the last prompt began, if one came since the mark. */
+  /** Where the last prompt started, if there was one since the mark. */
   private prompt: Spot | undefined;
-  /** How the last command ended, if a prompt came since the mark. */
+  /** The last command's exit code, if there was a prompt since the mark. */
   exitCode: number | undefined;
 
-  /** `answer`: what the terminal itself says when a program asks it something. */
+  /** `answer` receives the terminal's own replies to a program's queries. */
   constructor(columns: number, rows: number, answer: (data: string) => void) {
     this.terminal = new xterm.Terminal({
       cols: columns,
@@ -51,7 +51,10 @@ export class Screen {
     return new Promise((done) => this.terminal.write(text, done));
   }
 
-  /** From here on the lines are new. Those below a program that has the whole screen wait for its end. */
+  /**
+   * Sets the mark after which lines count as new. While a full-screen program runs, the lines beneath it wait
+   * until it exits.
+   */
   begin(): void {
     if (this.terminal.buffer.active.type === 'normal') {
       this.mark?.dispose();
@@ -63,19 +66,19 @@ export class Screen {
   }
 
   /**
-   * The lines since the mark, without blanks at their ends and the prompt that waits now, nor the one that was
-   * typed. A program that took the whole screen shows all of it.
+   * The lines since the mark, without trailing spaces, the current prompt, or the typed line. For a
+   * full-screen program, returns the whole screen.
    */
   lines(typed?: string): string[] {
     const { active } = this.terminal.buffer;
     if (active.type === 'alternate') return this.read({ row: 0, column: 0 }, undefined);
     const start = this.mark && !this.mark.isDisposed ? this.mark.line : Infinity;
-    // A screen that was cleared begins anew.
+    // A cleared screen starts again from the top.
     const isCleared = start > this.cursor().row;
     let row = isCleared ? active.baseY : start;
     if (typed !== undefined && !isCleared) {
       const end = this.column + typed.length;
-      // A line that fills its last row leaves the cursor on the next, where the answer then begins.
+      // A line that fills its last row leaves the cursor on the next row, where the output then starts.
       if (end % this.terminal.cols === 0) row += end / this.terminal.cols;
       else {
         do row++;
@@ -90,7 +93,7 @@ export class Screen {
     return { row: active.baseY + active.cursorY, column: active.cursorX };
   }
 
-  /** Lines that were too long for the screen are whole again. */
+  /** Rejoins lines that wrapped on the screen. */
   private read(from: Spot, to: Spot | undefined): string[] {
     const { active } = this.terminal.buffer;
     const lines: string[] = [];

@@ -1,13 +1,13 @@
 /**
- * The text of a conversation with simulated machines (docs/transcript-tests.md): who does what, and what
- * stands below it. Reading and writing are the inverse of each other, so a file can be brought up to date.
+ * The file format of transcript tests (docs/conversations.md): actions on simulated nodes, each with its
+ * output below it. Parsing and writing are inverses, so a file can be updated in place.
  */
 import { versionNamed } from '../../api/versions';
 import { keysOf, KEY_NAMES } from '../../labs/format/keys';
 
-/** What happens, as its line says. */
+/** The action that a step's line describes. */
 export type Action =
-  /** A line typed, and Enter. */
+  /** A typed line, followed by Enter. */
   | {
       readonly kind: 'type';
       readonly where: TerminalId;
@@ -23,7 +23,7 @@ export type Action =
   | { readonly kind: 'copy'; readonly node: string; readonly path: string; readonly from: string }
   | { readonly kind: 'expect-fault' };
 
-/** How long a line that was typed is waited for. */
+/** The rule for how long to wait after typing a line. */
 export type Patience = 'until it ends' | 'until it is quiet' | 'a moment';
 const PATIENCE: Readonly<Record<string, Patience>> = {
   $: 'until it ends',
@@ -31,19 +31,19 @@ const PATIENCE: Readonly<Record<string, Patience>> = {
   '&': 'a moment',
 };
 
-/** A terminal: one a machine, or several with names of their own. */
+/** A terminal: one per node, or several with their own names. */
 export interface TerminalId {
   readonly node: string;
   readonly terminal: string;
 }
 
 export interface Step {
-  /** The number of its line, from 1. */
+  /** The step's line number, starting at 1. */
   readonly line: number;
   /** The line as it was written. */
   readonly source: string;
   readonly action: Action;
-  /** What stands below it, without its two blanks: output, or the content of a file. */
+  /** The lines below the step, without their two-space indent: output, or the contents of a file. */
   readonly below: readonly string[];
 }
 
@@ -53,9 +53,9 @@ export interface Settings {
   readonly columns: number;
   readonly rows: number;
   readonly hub: 'real' | 'stand-in';
-  /** Of Docker. */
+  /** The Docker version. */
   readonly engineVersion: string;
-  /** Virtual seconds until a command without an end gets ^C. */
+  /** Virtual seconds before a command that is still running gets ^C. */
   readonly limit: number;
 }
 
@@ -109,7 +109,7 @@ function actionOf(line: string): Action | undefined {
   return undefined;
 }
 
-/** How a setting is read; undefined for what it cannot be. */
+/** The parser for each setting; returns undefined for an invalid value. */
 const SETTINGS: Readonly<Record<string, (value: string) => Partial<Settings> | undefined>> = {
   nodes: (value) => (/^[1-9]\d?$/.test(value) ? { nodes: Number(value) } : undefined),
   seed: (value) => (/^\d{1,9}$/.test(value) ? { seed: Number(value) } : undefined),
@@ -125,7 +125,7 @@ const SETTINGS: Readonly<Record<string, (value: string) => Partial<Settings> | u
   },
 };
 
-/** One setting of the front matter or of the command line. */
+/** Parses one setting from the front matter or the command line. */
 export function settingOf(name: string, value: string): Partial<Settings> | undefined {
   return Object.hasOwn(SETTINGS, name) ? SETTINGS[name]!(value) : undefined;
 }
@@ -147,7 +147,7 @@ function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; e
   return { settings, end: end + 1 };
 }
 
-/** Reads a conversation; throws `ConversationError` at the first line that is none. */
+/** Parses a transcript; throws `ConversationError` at the first invalid line. */
 export function readTranscript(text: string): TranscriptTest {
   const lines = text.replace(/\r\n/g, '\n').replace(/\n$/, '').split('\n');
   const { settings, end } = frontMatter(lines);
@@ -169,7 +169,7 @@ export function readTranscript(text: string): TranscriptTest {
     while (at < lines.length && (lines[at]!.startsWith(INDENT) || lines[at]!.trim() === '')) {
       below.push(lines[at++]!.slice(INDENT.length));
     }
-    // Blank lines at the end part this step from the next.
+    // Trailing blank lines separate this step from the next.
     while (below.length > 0 && lines[at - 1]!.trim() === '') {
       below.pop();
       at--;
@@ -179,7 +179,7 @@ export function readTranscript(text: string): TranscriptTest {
   return { settings, parts };
 }
 
-/** A step as text; blank lines have no blanks. */
+/** Formats a step as text; blank lines are not indented. */
 export function writeStep({ source }: Pick<Step, 'source'>, below: readonly string[]): string {
   return [source, ...below.map((line) => (line === '' ? '' : INDENT + line))].join('\n');
 }

@@ -1,4 +1,4 @@
-/** What is typed and what is seen: part 1 of e2e/transcripts. */
+/** Transcript tests: part 1 of e2e/conversations. */
 import { playTranscripts } from './testdata/play-transcripts';
 
 playTranscripts(1, 2);

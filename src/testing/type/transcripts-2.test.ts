@@ -1,4 +1,4 @@
-/** What is typed and what is seen: part 2 of e2e/transcripts. */
+/** Transcript tests: part 2 of e2e/conversations. */
 import { playTranscripts } from './testdata/play-transcripts';
 
 playTranscripts(2, 2);

@@ -1,11 +1,14 @@
-/** What both ends of a line need (lines.mjs in a container, ../lines.ts in the backend). */
+/** Code shared by both ends of the tunnel (lines.mjs in a container, ../lines.ts in the backend). */
 import { randomUUID } from 'node:crypto';
 import { connect, createServer } from 'node:net';
 
-/** Bytes of a connection on their way that nobody has read yet; and megabytes of all, beyond which it refuses more. */
+/**
+ * The flow control window per connection, in bytes, and the memory limit for all connections, in megabytes,
+ * beyond which new ones are refused.
+ */
 export const SETTINGS = { settings: { initialWindowSize: 1 << 20 }, maxSessionMemory: 1000 };
 
-/** What one end sends comes out of the other, to its end; an end that breaks takes the other with it. */
+/** Pipes two streams into each other, including end of stream. If one breaks, the other is closed too. */
 export function join(one, other) {
   for (const [from, to] of [
     [one, other],
@@ -14,15 +17,15 @@ export function join(one, other) {
     from.pipe(to);
     from.on('error', () => to.destroy());
     from.on('close', () => {
-      // After a good end, the other may still be sending its last, and goes by itself.
+      // After a clean close, the other stream may still be sending its last data, and will close by itself.
       if (!from.readableEnded || !from.writableFinished) to.end(() => to.destroy());
     });
   }
 }
 
 /**
- * The same stream as a socket of the kernel's: while it closes, Node.js's HTTP/2 over any other may end the process
- * by an assertion of its own.
+ * Wraps a stream in a real kernel socket. Over any other kind of stream, Node.js's HTTP/2 may abort the
+ * process with an internal assertion while closing.
  */
 export function asSocket(stream) {
   const name = `\0drydock-${randomUUID()}`;

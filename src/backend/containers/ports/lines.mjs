@@ -1,10 +1,10 @@
 /**
- * Runs in a container and brings connections to or from the backend (../lines.ts). One stream, this program's own
- * input and output, carries them all: HTTP/2 keeps them apart.
+ * A tunnel that runs in a container and relays connections to or from the backend (../lines.ts). HTTP/2
+ * multiplexes them all over this program's stdin and stdout.
  *
  *   lines.mjs call              connects to the addresses that the backend names
- *   lines.mjs answer PORT       hands over who connects to that port
- *   lines.mjs lead PORT SOCKET  no backend: who connects to that port gets to a unix socket
+ *   lines.mjs answer PORT       relays connections on that port to the backend
+ *   lines.mjs lead PORT SOCKET  no backend: forwards connections on that port to a Unix socket
  */
 import http2 from 'node:http2';
 import net from 'node:net';
@@ -12,7 +12,7 @@ import { Duplex } from 'node:stream';
 import { SETTINGS, asSocket, join } from './ends.mjs';
 
 const LISTEN_AGAIN_MS = 50;
-/** An earlier program may still be letting go of the port. */
+/** Retries, because an earlier program may still be releasing the port. */
 function listen(port, take, ready) {
   const server = net.createServer({ allowHalfOpen: true }, take);
   const open = () => server.listen(Number(port), '0.0.0.0');
@@ -23,7 +23,7 @@ function listen(port, take, ready) {
 
 const [task, port, socket] = process.argv.slice(2);
 const backend = () => {
-  // It has hung up: its ports close at once.
+  // The backend disconnected: close its ports immediately.
   process.stdin.on('end', () => process.exit());
   const stream = Duplex.from({ readable: process.stdin, writable: process.stdout });
   stream.on('error', () => undefined).on('close', () => process.exit());

@@ -1,7 +1,7 @@
 /**
- * The agent of a node (swarmkit `agent/{agent,session}.go`): one session at a time with the dispatcher
- * through some manager, heartbeats, assignments and log subscriptions. When a session ends it tries
- * again after a random part of a growing delay; the tasks go on meanwhile.
+ * A node's agent (swarmkit `agent/{agent,session}.go`). It holds one session at a time with the dispatcher,
+ * through some manager, and handles heartbeats, assignments and log subscriptions. When a session ends, it
+ * retries with randomized, growing backoff. Tasks keep running in the meantime.
  */
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { NodeDescription, TaskRecord } from '../../../api';
@@ -19,7 +19,7 @@ import { Worker } from './worker';
 const RPC_TIMEOUT_US = 5 * SECOND_US;
 const INITIAL_BACKOFF_US = 100 * MILLISECOND_US;
 const MAX_BACKOFF_US = 8 * SECOND_US;
-/** How often the description is compared (`nodeUpdatePeriod`). */
+/** The interval for checking whether the node description changed (`nodeUpdatePeriod`). */
 const NODE_UPDATE_PERIOD_US = 20 * SECOND_US;
 
 export class Agent implements NodeAgent, Wakeable, StreamPort {
@@ -27,7 +27,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   private readonly remotes: Remotes;
   private readonly reporter = new StatusReporter();
   private running = false;
-  /** Number of the present session; what carries another one is late. */
+  /** The current session's number. Messages with any other number are stale. */
   private session = 0;
   private sessionId = '';
   private state: 'closed' | 'delayed' | 'opening' | 'registered' = 'closed';
@@ -35,7 +35,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
   private stream: Stream | undefined;
   private description: NodeDescription | undefined;
   private node: StoredNode | undefined;
-  /** Sequence of the last assignments; 0 for none. */
+  /** The sequence number of the last assignments; 0 for none. */
   private assigned = 0;
   private backoffUs = 0;
   private timer: TimerHandle | undefined;
@@ -115,7 +115,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     const description = this.context.describe();
     if (deepEqual(description, this.description)) return;
     this.description = description;
-    // The same session is opened anew with the new description.
+    // Reopen the same session with the new description.
     this.hangUp();
     this.closeSession();
     this.openSession(0);
@@ -137,7 +137,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     else this.endSession('context deadline exceeded');
   }
 
-  // --- what the worker tells
+  // --- reports from the worker
   taskStatusChanged(task: StoredTask): void {
     this.reporter.add(task.ID, task.Status);
     this.reportStatuses();
@@ -178,7 +178,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
 
   // --- session
   private openSession(delayUs: number): void {
-    // Greater than any before, also before the daemon was restarted.
+    // Greater than any earlier number, even across daemon restarts.
     this.session = Math.max(this.session + 1, this.context.runtime.now);
     this.state = 'delayed';
     this.remote = this.remotes.select(this.context.remotes());
@@ -255,7 +255,7 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     if (this.state !== 'registered') return;
     if (message.type === 'complete') this.worker.assign(message.changes);
     else if (message.appliesTo !== this.assigned) {
-      // One was lost: everything from the start again.
+      // An assignment message was lost, so start over with a full set.
       this.assigned = 0;
       return this.openAssignments();
     } else this.worker.update(message.changes);
@@ -292,7 +292,10 @@ export class Agent implements NodeAgent, Wakeable, StreamPort {
     if (this.remote) this.remotes.observe(this.remote, -OBSERVATION_WEIGHT);
   }
 
-  /** Not after a failure: whoever broke the session off has nothing left to close. */
+  /**
+   * Closes the streams. Not called after a failure, because the side that broke off the session has nothing
+   * left to close.
+   */
   private hangUp(): void {
     const { state, session } = this;
     if (state !== 'registered' && state !== 'opening') return;
@@ -318,7 +321,7 @@ function hostOf(remote: Remote): string {
   return colon < 0 ? remote.address : remote.address.slice(0, colon);
 }
 
-/** Differences in status and version are nothing that a node acts on. */
+/** Ignores differences in status and version, which a node doesn't act on. */
 function nodesEqual(a: StoredNode, b: StoredNode): boolean {
   const { Status: _a, Version: _b, CreatedAt: _c, UpdatedAt: _d, ...left } = a;
   const { Status: _e, Version: _f, CreatedAt: _g, UpdatedAt: _h, ...right } = b;

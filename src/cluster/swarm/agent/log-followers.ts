@@ -1,17 +1,17 @@
 /**
- * Log subscriptions of the log broker on one node (swarmkit `agent/worker.go`, Subscribe): follows the
- * containers of the tasks that are asked for and publishes their lines. A task that has ended without a
- * container has no logs; the real agent waits for it for ever.
+ * The log broker's subscriptions on one node (swarmkit `agent/worker.go`, Subscribe): follows the containers
+ * of the requested tasks and publishes their lines. A task that ended without a container has no logs; the
+ * real agent waits for it forever.
  */
 import type { LogSubscription } from '../dispatcher/protocol';
 import { RUNNING, stateRank } from '../orchestrator/task-state';
 import type { Executor, ExecutorEvent, LogLine } from '../seams';
 import type { StoredTask } from '../store';
 
-/** Sends what a subscription yields to the leader. */
+/** Sends a subscription's output to the leader. */
 export interface LogPublisher {
   publishLines(subscription: string, task: StoredTask, lines: readonly LogLine[]): void;
-  /** Nothing more follows from this node. */
+  /** Signals that this node has nothing more to send. */
   closeLogs(subscription: string): void;
 }
 
@@ -25,7 +25,7 @@ interface Followed {
 
 export class LogFollowers {
   private readonly followed = new Map<string, Followed>();
-  /** Executor subscription to (subscription, task). */
+  /** Maps each executor subscription to its (subscription, task). */
   private readonly keys = new Map<string, { readonly id: string; readonly task: StoredTask }>();
 
   constructor(
@@ -52,14 +52,14 @@ export class LogFollowers {
     this.publisher.closeLogs(id);
   }
 
-  /** The session ended: nobody listens any more. */
+  /** Called when the session ends, since nothing is listening anymore. */
   closeAll(): void {
     for (const key of this.keys.keys()) this.executor.stopLogs(key);
     this.keys.clear();
     this.followed.clear();
   }
 
-  /** A task came or went on. */
+  /** Called when a task is added or changes state. */
   taskChanged(task: StoredTask): void {
     for (const followed of this.followed.values()) {
       const { subscription, reading, waiting } = followed;

@@ -1,12 +1,12 @@
 /**
- * Which manager an agent turns to (swarmkit `remotes/remotes.go`): at random, weighted by how well it
- * went with each of them. A manager's agent always takes its own manager, which passes requests on to
- * the leader (`connectionbroker/broker.go`).
+ * An agent's manager selection (swarmkit `remotes/remotes.go`): random, weighted by past success with each
+ * manager. The agent on a manager always uses its own manager, which forwards requests to the leader
+ * (`connectionbroker/broker.go`).
  */
 import type { RandomStream } from '../../../lib/base';
 import type { Remote } from '../leader';
 
-/** What one good (or, negated, bad) experience counts (`DefaultObservationWeight`). */
+/** The weight of one success or, negated, of one failure (`DefaultObservationWeight`). */
 export const OBSERVATION_WEIGHT = 10;
 const WEIGHT_MAX = 256;
 
@@ -18,11 +18,11 @@ export class Remotes {
     private readonly random: RandomStream,
   ) {}
 
-  /** One of them, or undefined if there is none. */
+  /** Picks one manager, or returns undefined if there is none. */
   select(remotes: readonly Remote[]): Remote | undefined {
     const local = remotes.find((remote) => remote.nodeId === this.ownNodeId);
     if (local) return local;
-    // In thousandths: even a manager of weight 0 is tried now and then.
+    // In thousandths, so that even a manager with weight 0 is tried occasionally.
     const shares = remotes.map((remote) => Math.max(0, this.weightOf(remote)) * 1_000 + 1);
     const total = shares.reduce((sum, share) => sum + share, 0);
     if (total === 0) return undefined;
@@ -39,7 +39,7 @@ export class Remotes {
     this.weights.set(key(remote), Math.max(-WEIGHT_MAX, Math.min(WEIGHT_MAX, smoothed)));
   }
 
-  /** Forgets all but these. */
+  /** Forgets all managers except these. */
   keepOnly(remotes: readonly Remote[]): void {
     const kept = new Set(remotes.map(key));
     for (const known of [...this.weights.keys()]) if (!kept.has(known)) this.weights.delete(known);

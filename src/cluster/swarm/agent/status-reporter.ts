@@ -1,7 +1,7 @@
 /**
- * Task states on their way to the manager (swarmkit `agent/reporter.go`): the last of each task, sent
- * until a manager has taken it. One call at a time; the real one sends each task's state in a call of
- * its own, one after the other.
+ * The queue of task status updates for the manager (swarmkit `agent/reporter.go`). It keeps the latest status
+ * of each task and resends it until a manager accepts it. Only one call is in flight at a time; swarmkit
+ * sends each task's status in a separate call, one after another.
  */
 import type { TaskStatus } from '../../../api';
 import type { StatusUpdate } from '../dispatcher/protocol';
@@ -18,7 +18,7 @@ export class StatusReporter {
     this.waiting.set(taskId, status);
   }
 
-  /** The next call to make, or undefined if nothing waits or one is under way. */
+  /** The next call to make, or undefined if nothing is queued or a call is in flight. */
   next(): { readonly call: number; readonly updates: readonly StatusUpdate[] } | undefined {
     if (this.inFlight.length > 0 || this.waiting.size === 0) return undefined;
     this.inFlight = [...this.waiting].map(([taskId, status]) => ({ taskId, status }));
@@ -26,12 +26,12 @@ export class StatusReporter {
     return { call: ++this.call, updates: this.inFlight };
   }
 
-  /** The manager has taken them. */
+  /** Records that the manager accepted the call's updates. */
   taken(call: number): void {
     if (call === this.call) this.inFlight = [];
   }
 
-  /** The session ended: what was under way is sent again in the next one. */
+  /** Called when the session ends. In-flight updates are resent in the next session. */
   sessionEnded(): void {
     for (const { taskId, status } of this.inFlight)
       if (!this.waiting.has(taskId)) this.waiting.set(taskId, status);

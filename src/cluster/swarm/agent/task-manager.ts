@@ -1,8 +1,8 @@
 /**
- * Moves one task on its node towards its desired state (swarmkit `agent/task.go` and
- * `agent/exec/controller.go`, Do). Whatever is under way when an update arrives is broken off and done
- * again 1 s later (`ErrTaskRetry`): hence the second that passes before a running task is stopped. A
- * command that the executor has begun goes on meanwhile, and its result counts when the second is over.
+ * Drives one task on its node toward its desired state (swarmkit `agent/task.go` and
+ * `agent/exec/controller.go`, Do). When an update arrives, the operation in progress is canceled and retried
+ * 1 s later (`ErrTaskRetry`), which is why a second passes before a running task is stopped. A command that
+ * the executor has already started keeps going, and its result is used once that second is over.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { PortConfig, TaskState, TaskStatus } from '../../../api';
@@ -16,33 +16,33 @@ const RETRY_US = SECOND_US;
 
 type TaskEvent = Exclude<ExecutorEvent, { kind: 'log' | 'log-end' | 'removed' }>;
 
-/** Who wants to hear of a task's states, and knows the secrets that it needs. */
+/** The owner that receives a task's state changes and has the secrets that the task needs. */
 export interface TaskOwner {
   taskStatusChanged(task: StoredTask): void;
   filesFor(task: StoredTask): ExecutorFiles;
-  /** The container has ended for good after `close`. */
+  /** Called when the container has finally ended after `close`. */
   taskClosed(taskId: string): void;
 }
 
 export class TaskManager implements Wakeable {
-  /** Command that the executor has not answered. */
+  /** The executor command that is still pending. */
   private operation: '' | 'prepare' | 'start' | 'wait' | 'shutdown' = '';
-  /** Broken off; done again when the timer fires. */
+  /** Set when an operation was canceled. It is retried when the timer fires. */
   private retryTimer: TimerHandle | undefined;
-  /** What the executor answered while we waited for that. */
+  /** The executor's result, if it arrived while waiting for the retry. */
   private held: TaskEvent | undefined;
   private containerId = '';
   private pid = 0;
   private exitCode = 0;
   private ports: PortConfig[] = [];
-  /** A container exists or is being made. */
+  /** True if a container exists or is being created. */
   private hasContainer = false;
   private closing = false;
 
   constructor(
     private readonly context: AgentContext,
     private readonly owner: TaskOwner,
-    /** Its status is ours, not the manager's. */
+    /** The task, with this node's status instead of the manager's. */
     public task: StoredTask,
   ) {
     const container = task.Status.ContainerStatus;
@@ -56,12 +56,12 @@ export class TaskManager implements Wakeable {
     return this.containerId !== '' && stateRank(this.task.Status.State) >= STARTING;
   }
 
-  /** Goes on from the status that the task has. */
+  /** Resumes from the task's current status. */
   start(): void {
     this.pump();
   }
 
-  /** After a restart of the daemon: what became of the container. */
+  /** Takes over the container's actual state after a daemon restart. */
   adopt(found: { readonly state: TaskState; readonly exitCode: number } | undefined): void {
     const rank = stateRank(this.task.Status.State);
     if (rank < STARTING || rank >= COMPLETE) return this.pump();
@@ -75,7 +75,7 @@ export class TaskManager implements Wakeable {
     else this.ended(found.exitCode, '');
   }
 
-  /** The manager's new version of the task. */
+  /** Applies the manager's new version of the task. */
   update(task: StoredTask): void {
     if (this.closing || tasksEqualStable(task, this.task)) return;
     if (stateRank(task.DesiredState) < stateRank(this.task.DesiredState)) return;
@@ -84,7 +84,7 @@ export class TaskManager implements Wakeable {
     else this.pump();
   }
 
-  /** The task is no longer assigned: its container ends and goes. */
+  /** Stops and removes the container of a task that is no longer assigned. */
   close(): void {
     if (this.closing) return;
     this.closing = true;
@@ -126,7 +126,7 @@ export class TaskManager implements Wakeable {
     else if (event.kind === 'started') {
       this.containerId = event.containerId;
       this.pid = event.pid;
-      // Docker lists a port once for each binding, the one of IPv4 and that of IPv6.
+      // Docker lists a port once per binding: one for IPv4 and one for IPv6.
       this.ports = event.ports.flatMap(({ protocol, target, published }) => {
         const port: PortConfig = {
           Protocol: protocol,
@@ -152,7 +152,7 @@ export class TaskManager implements Wakeable {
     this.retryTimer = undefined;
   }
 
-  /** Does all that can be done now; `result` belongs to a command that was broken off. */
+  /** Advances as far as possible now. `result` comes from a command that was canceled. */
   private pump(result?: TaskEvent): void {
     this.cancelRetry();
     const known = result ?? this.held;
@@ -160,7 +160,7 @@ export class TaskManager implements Wakeable {
     while (this.step(known));
   }
 
-  /** One transition or one command; true if it may go on at once. */
+  /** Does one transition or one command. Returns true if the next step can follow immediately. */
   private step(result: TaskEvent | undefined): boolean {
     const desired = stateRank(this.task.DesiredState);
     const state = this.task.Status.State;
@@ -179,7 +179,7 @@ export class TaskManager implements Wakeable {
     return state === 'ready' && this.transition('starting', 'starting');
   }
 
-  /** Gives the executor the command of a state, or takes the result that it has for it. */
+  /** Sends the executor the command for a state, or uses the result that is already available. */
   private command(
     state: 'preparing' | 'starting' | 'running',
     result: TaskEvent | undefined,
@@ -209,7 +209,7 @@ export class TaskManager implements Wakeable {
     return false;
   }
 
-  /** The executor's answer to the present command. */
+  /** Handles the executor's result for the current command. */
   private finish(event: TaskEvent): void {
     const { operation } = this;
     if (event.kind === 'failed') {
@@ -237,7 +237,7 @@ export class TaskManager implements Wakeable {
     else this.fatal(`task: non-zero exit (${exitCode})${cause === '' ? '' : `: ${cause}`}`);
   }
 
-  /** Before Starting the node rejects the task, later the task has failed. */
+  /** An error before Starting rejects the task. After that, the task fails. */
   private fatal(error: string): void {
     const { Status } = this.task;
     const rejected = stateRank(Status.State) < STARTING;
@@ -267,7 +267,7 @@ export class TaskManager implements Wakeable {
   }
 }
 
-/** Name of a task's container: service, slot (or node) and task id. */
+/** The name of a task's container: service, slot (or node) and task ID. */
 export function containerName(task: StoredTask): string {
   const slot = task.Slot ? String(task.Slot) : (task.NodeID ?? '');
   return `${task.ServiceAnnotations.Name}.${slot}.${task.ID}`;

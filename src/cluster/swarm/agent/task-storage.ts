@@ -1,6 +1,4 @@
-/**
- * Where nothing is kept: for nodes whose disk is not wired. Their tasks do not survive the daemon.
- */
+/** No-op task storage for nodes without a connected disk. Their tasks don't survive a daemon restart. */
 import type { TaskStorage } from '../leader';
 import type { StoredTask } from '../store';
 

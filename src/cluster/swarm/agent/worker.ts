@@ -1,7 +1,7 @@
 /**
- * The tasks of one node (swarmkit `agent/worker.go`): makes a manager for each assigned one, keeps them
- * on disk, and lets go of those that are no longer assigned. It does not know whether there is a
- * session: without one everything goes on as last told.
+ * A node's tasks (swarmkit `agent/worker.go`). The worker creates a task manager for each assigned task,
+ * persists the tasks, and releases those that are no longer assigned. It doesn't know whether there is a
+ * session: without one, everything keeps running as last assigned.
  */
 import type { AssignmentChange, LogSubscription } from '../dispatcher/protocol';
 import type { AgentContext, TaskStorage } from '../leader';
@@ -11,14 +11,14 @@ import { LogFollowers, type LogPublisher } from './log-followers';
 import { TaskManager, type TaskOwner } from './task-manager';
 import { NoStorage } from './task-storage';
 
-/** Told of each status that the manager has to know. */
+/** Receives each status that must be reported to the manager. */
 export interface StatusListener {
   taskStatusChanged(task: StoredTask): void;
 }
 
 export class Worker implements TaskOwner {
   private readonly managers = new Map<string, TaskManager>();
-  /** No longer assigned; their containers are on the way out. */
+  /** Tasks that are no longer assigned, whose containers are being removed. */
   private readonly closing = new Map<string, TaskManager>();
   private secrets = new Map<string, StoredSecret>();
   private configs = new Map<string, StoredConfig>();
@@ -34,7 +34,7 @@ export class Worker implements TaskOwner {
     this.logs = new LogFollowers(context.executor, publisher);
   }
 
-  /** Takes up the tasks that were there before the daemon ended. */
+  /** Restores the tasks from before the daemon stopped. */
   load(): void {
     const found = new Map(this.context.executor.adopt().map((entry) => [entry.taskId, entry]));
     for (const task of this.storage.load()) {
@@ -44,7 +44,7 @@ export class Worker implements TaskOwner {
     for (const manager of [...this.managers.values()]) manager.adopt(found.get(manager.task.ID));
   }
 
-  /** Everything that the node is to have. */
+  /** Applies the node's complete set of assignments. */
   assign(changes: readonly AssignmentChange[]): void {
     this.secrets = new Map();
     this.configs = new Map();
@@ -54,7 +54,7 @@ export class Worker implements TaskOwner {
     for (const id of [...this.managers.keys()]) if (!assigned.has(id)) this.release(id);
   }
 
-  /** Changes to it. */
+  /** Applies incremental changes to the assignments. */
   update(changes: readonly AssignmentChange[]): void {
     for (const change of changes) this.updateFile(change);
     for (const { action, item } of changes) {

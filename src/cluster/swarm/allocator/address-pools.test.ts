@@ -12,14 +12,14 @@ const address = (pools: AddressPools, from: string, wanted = '') => {
 };
 
 describe('address pools', () => {
-  it('hand out subnets from a moving start', () => {
+  it('allocate subnets from a moving start position', () => {
     const pools = new AddressPools();
     expect([subnet(pools), subnet(pools)]).toEqual(['10.0.0.0/24', '10.0.1.0/24']);
     pools.releasePool('10.0.0.0/24');
     expect(subnet(pools)).toBe('10.0.2.0/24');
   });
 
-  it('go round the asked ones and refuse overlaps', () => {
+  it('skip requested subnets and reject overlaps', () => {
     const pools = new AddressPools();
     expect(subnet(pools, '10.0.0.128/25')).toBe('10.0.0.128/25');
     expect(subnet(pools)).toBe('10.0.1.0/24');
@@ -32,7 +32,7 @@ describe('address pools', () => {
     expect(subnet(pools)).toContain('could not find an available, non-overlapping IPv4');
   });
 
-  it('hand out addresses one after the other and wrap', () => {
+  it('allocate addresses sequentially and wrap around', () => {
     const pools = new AddressPools({ pools: ['192.168.0.0/16'], subnetBits: 29 });
     const net = subnet(pools);
     const taken = Array.from({ length: 6 }, () => address(pools, net));
@@ -47,7 +47,7 @@ describe('address pools', () => {
 });
 
 describe('published ports', () => {
-  it('are unique for each protocol', () => {
+  it('are unique per protocol', () => {
     const ports = new PublishedPorts();
     const http = { TargetPort: 80, PublishedPort: 80, Protocol: 'tcp' as const };
     expect(ports.allocate([http], [])).toEqual({ ports: [http] });
@@ -56,7 +56,7 @@ describe('published ports', () => {
     expect(ports.allocate([dns], [])).toEqual({ ports: [dns] });
   });
 
-  it('skip a dynamic one that was asked for', () => {
+  it('skip a port in the dynamic range that was explicitly requested', () => {
     const ports = new PublishedPorts();
     ports.allocate([{ TargetPort: 1, PublishedPort: 30_000 }], []);
     const given = ports.allocate([{ TargetPort: 2 }, { TargetPort: 3 }], []);

@@ -1,8 +1,8 @@
 /**
- * Subnets for networks and addresses inside them: docker/libnetwork `ipam/allocator.go` as swarmkit
- * uses it at 20.10. Default subnets are cut from the cluster's pools (10.0.0.0/8 in /24 pieces) and
- * handed out from a moving start, so a freed one comes back only after all others. Addresses are
- * serial (see serial-ids.ts); network and broadcast address stay reserved.
+ * IPAM: subnets for networks and addresses within them, as swarmkit uses docker/libnetwork
+ * `ipam/allocator.go` in 20.10. Default subnets are carved from the cluster's pools (10.0.0.0/8 in /24
+ * blocks) and allocated from a moving start position, so a freed subnet is reused only after all others.
+ * Addresses are allocated serially (see serial-ids.ts). The network and broadcast addresses stay reserved.
  */
 import {
   formatAddress,
@@ -16,7 +16,7 @@ import {
 } from './ipv4';
 import { SerialIds } from './serial-ids';
 
-/** Answers carry the real text; our callers only log or show it. */
+/** Errors carry real Docker's message. Our callers only log or show it. */
 export type PoolAnswer = { readonly subnet: string } | { readonly error: string };
 export type AddressAnswer = { readonly address: string } | { readonly error: string };
 
@@ -30,21 +30,21 @@ export const DEFAULT_POOLS: PoolSettings = { pools: ['10.0.0.0/8'], subnetBits: 
 interface Pool {
   readonly subnet: Subnet;
   readonly ids: SerialIds;
-  /** Set when addresses come from a part of the subnet only (`--ip-range`). */
+  /** Set when addresses come from only part of the subnet (`--ip-range`). */
   readonly range: SerialIds | undefined;
 }
 
 export class AddressPools {
   private readonly pools = new Map<string, Pool>();
   private readonly sources: readonly Subnet[];
-  /** Index of the first default subnet to try, counted over all sources. */
+  /** Index of the first default subnet to try, counted across all source pools. */
   private start = 0;
 
   constructor(private readonly settings: PoolSettings = DEFAULT_POOLS) {
     this.sources = settings.pools.map((text) => parseSubnet(text)!).filter((s) => s !== undefined);
   }
 
-  /** Takes a subnet: the asked one, or the next default one for ''. */
+  /** Allocates the requested subnet, or the next default one for ''. */
   requestPool(wanted: string, range: string): PoolAnswer {
     if (wanted === '') return this.requestDefaultPool();
     const subnet = parseSubnet(wanted);
@@ -58,7 +58,7 @@ export class AddressPools {
     this.pools.delete(subnet);
   }
 
-  /** Takes an address in the subnet: the asked one, or the next one for ''. CIDR notation. */
+  /** Allocates the requested address in the subnet, or the next free one for ''. Uses CIDR notation. */
   requestAddress(subnet: string, wanted: string): AddressAnswer {
     const pool = this.pools.get(subnet);
     if (!pool) return { error: 'unknown address pool' };
@@ -79,7 +79,7 @@ export class AddressPools {
     return { address: `${formatAddress(pool.subnet.base + ordinal)}/${pool.subnet.bits}` };
   }
 
-  /** Gives an address back; unknown ones are fine. */
+  /** Releases an address. Unknown addresses are ignored. */
   releaseAddress(subnet: string, address: string): void {
     const pool = this.pools.get(subnet);
     const value = parseAddress(address.split('/')[0]!);
@@ -122,7 +122,7 @@ export class AddressPools {
 
   private addPool(subnet: Subnet, range: string): PoolAnswer {
     const size = subnetSize(subnet.bits);
-    // A /31 has neither network nor broadcast address (RFC 3021).
+    // A /31 has no network or broadcast address (RFC 3021).
     const ids = subnet.bits >= 31 ? new SerialIds(0, size - 1) : new SerialIds(1, size - 2);
     let inRange: SerialIds | undefined;
     if (range !== '') {

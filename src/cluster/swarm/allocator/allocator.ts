@@ -1,8 +1,8 @@
 /**
- * Gives networks their subnets, services their virtual addresses and ports, nodes and tasks their
- * addresses, and moves tasks from New to Pending (swarmkit `manager/allocator/{allocator,network}.go`).
- * Where the real one allocates first and merges into a changed record afterwards, this one does both in
- * the transaction. Within one commit it goes networks, services, nodes, tasks.
+ * The network allocator. It assigns subnets to networks, virtual IPs and ports to services, and addresses to
+ * nodes and tasks, and moves tasks from New to Pending (swarmkit `manager/allocator/{allocator,network}.go`).
+ * swarmkit allocates first and then merges into the changed record; this allocator does both in the
+ * transaction. Within one commit, the order is networks, services, nodes, tasks.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { NetworkAttachment } from '../../../api';
@@ -24,7 +24,7 @@ import { hostPortsNeedUpdate, isIngress } from './published-ports';
 import { hasEndpoint, ServiceEndpoints } from './service-endpoints';
 import { taskNetworks } from './task-networks';
 
-/** What could not be allocated is tried again after that time, at a commit (`retryInterval`). */
+/** Failed allocations are retried at the first commit after this interval (`retryInterval`). */
 const RETRY_INTERVAL_US = 300 * SECOND_US;
 const ALLOCATED_MESSAGE = 'pending task scheduling';
 
@@ -37,12 +37,12 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   readonly name = 'allocator';
   private networks = new NetworkState(DEFAULT_POOLS);
   private endpoints = new ServiceEndpoints(this.networks);
-  /** Tasks whose addresses are held. */
+  /** Tasks that hold addresses. */
   private readonly tasks = new Set<string>();
-  /** Networks that each node holds an address of. */
+  /** The networks in which each node holds an address. */
   private readonly nodes = new Map<string, Set<string>>();
   private ingressId: string | undefined;
-  /** What a commit left to do, and what could not be done. */
+  /** The work left by a commit, and the allocations that failed. */
   private readonly todo: Readonly<Record<Item['kind'], Set<string>>> = newSets();
   private readonly unallocated: Readonly<Record<Item['kind'], Set<string>>> = newSets();
   private lastRetry = 0;
@@ -150,7 +150,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
           for (const address of Addresses ?? []) this.networks.releaseAddress(Network.ID, address);
         this.somethingFreed = true;
       }
-      // Perhaps the last task on its node that needed a network.
+      // This may have been the last task on its node that needed a network.
       if (nodeId !== '' && overlays(task).some((id) => id !== this.ingressId))
         this.todo.node.add(nodeId);
       this.todo.task.delete(task.ID);
@@ -178,7 +178,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
   }
 
   // --- start
-  /** Takes everything again that the store says is taken, then lists what is not allocated yet. */
+  /** Reserves everything that the store records as allocated, then lists what isn't allocated yet. */
   private restore(tx: WriteView): void {
     const ingress = tx.all('network').find(isIngressNetwork);
     this.ingressId = ingress?.ID;
@@ -210,7 +210,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     }
   }
 
-  // --- allocation; true unless it has to be tried again
+  // --- allocation; each method returns true unless it has to be retried
   private allocateNetwork(tx: WriteView, id: string): boolean {
     const network = tx.get('network', id);
     if (!network || this.networks.isAllocated(id)) return true;
@@ -243,7 +243,7 @@ export class Allocator implements LeaderComponent, StoreListener, BatchWriter {
     return true;
   }
 
-  /** One address on each overlay network that its tasks use, and always on ingress. */
+  /** Allocates one address for a node on each overlay network that its tasks use, and always one on ingress. */
   private allocateNode(tx: WriteView, id: string): boolean {
     const node = tx.get('node', id);
     if (!node) return true;

@@ -3,7 +3,7 @@
  * pools are not simulated.
  */
 
-/** The address as an unsigned 32-bit number, or undefined if the text is none. */
+/** Parses an address into an unsigned 32-bit number. Returns undefined if it is invalid. */
 export function parseAddress(text: string): number | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text);
   if (!match) return undefined;
@@ -26,7 +26,7 @@ export interface Subnet {
   readonly bits: number;
 }
 
-/** Parses "10.0.0.0/24"; host bits are cut off. */
+/** Parses "10.0.0.0/24". Host bits are cleared. */
 export function parseSubnet(text: string): Subnet | undefined {
   const slash = text.indexOf('/');
   if (slash < 0) return undefined;
@@ -42,7 +42,7 @@ export function formatSubnet(subnet: Subnet): string {
   return `${formatAddress(subnet.base)}/${subnet.bits}`;
 }
 
-/** How many addresses a prefix of that length covers. */
+/** The number of addresses in a prefix of that length. */
 export function subnetSize(bits: number): number {
   return 2 ** (32 - bits);
 }

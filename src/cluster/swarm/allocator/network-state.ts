@@ -1,7 +1,7 @@
 /**
- * The allocator's memory of networks: their subnets, VXLAN ids and the addresses in use (swarmkit
- * `manager/allocator/cnmallocator/networkallocator.go` with libnetwork's overlay manager). The store
- * holds the results; this is rebuilt from them by each new leader.
+ * The allocator's in-memory network state: subnets, VXLAN IDs and addresses in use (swarmkit
+ * `manager/allocator/cnmallocator/networkallocator.go` with libnetwork's overlay manager). The store holds
+ * the results, and each new leader rebuilds this state from them.
  */
 import type { IpamConfig } from '../../../api';
 import type { StoredNetwork } from '../store';
@@ -14,11 +14,11 @@ const VXLAN_LIST = 'com.docker.network.driver.overlay.vxlanid_list';
 
 interface AllocatedNetwork {
   readonly network: StoredNetwork;
-  /** Scope of the driver is one node: swarm gives it no addresses. */
+  /** True if the driver has local scope, so swarm assigns it no addresses. */
   readonly nodeLocal: boolean;
   readonly subnets: readonly string[];
   readonly vxlanIds: readonly number[];
-  /** Addresses in use, in CIDR notation, and the subnet each is from. */
+  /** Addresses in use, in CIDR notation, mapped to their subnet. */
   readonly endpoints: Map<string, string>;
 }
 
@@ -60,7 +60,7 @@ export class NetworkState {
     return this.networks.get(networkId)?.nodeLocal === true;
   }
 
-  /** Gives the network its subnets, gateways and VXLAN ids; answers the record to store. */
+  /** Assigns the network's subnets, gateways and VXLAN IDs. Returns the record to store. */
   allocate(network: StoredNetwork): Outcome<{ readonly network: StoredNetwork }> {
     const driver = network.Spec.DriverConfiguration?.Name || 'overlay';
     if (driver !== 'overlay') return this.keepLocal(network, driver);
@@ -101,7 +101,7 @@ export class NetworkState {
     for (const id of held.vxlanIds) this.vxlanIds.release(id);
   }
 
-  /** An address of the network: that one, or the next free one for ''. CIDR notation. */
+  /** Allocates the requested address in the network, or the next free one for ''. Uses CIDR notation. */
   takeAddress(networkId: string, wanted: string): string | undefined {
     const held = this.networks.get(networkId);
     if (!held || held.nodeLocal) return undefined;
@@ -165,7 +165,7 @@ export class NetworkState {
     return { configs };
   }
 
-  /** One id for each subnet; those named in the options or given before are taken again. */
+  /** Allocates one ID per subnet. IDs from the options or from an earlier allocation are reused. */
   private allocateVxlanIds(
     network: StoredNetwork,
     count: number,

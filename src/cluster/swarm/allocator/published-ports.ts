@@ -1,8 +1,8 @@
 /**
- * Published ports of services: 30000 to 32767 for those that name none, one space for each protocol
- * (swarmkit `manager/allocator/cnmallocator/portallocator.go`). A port without a number keeps the one
- * it was given as long as name, protocol and target stay. Host-mode ports are the node's business and
- * are only copied.
+ * The allocator for services' published ports: 30000 to 32767 for ports without a number, with one port space
+ * per protocol (swarmkit `manager/allocator/cnmallocator/portallocator.go`). A port without a number keeps
+ * its assigned one as long as its name, protocol and target don't change. Host-mode ports are handled by the
+ * node and are only copied.
  */
 import type { PortConfig, PortProtocol } from '../../../api';
 import { SerialIds } from './serial-ids';
@@ -13,7 +13,7 @@ const DYNAMIC_LAST = 32_767;
 interface PortSpace {
   /** All ports in use. */
   readonly master: SerialIds;
-  /** Those in the dynamic range; searched serially. */
+  /** The ports in use in the dynamic range, which is searched serially. */
   readonly dynamic: SerialIds;
 }
 
@@ -25,8 +25,8 @@ export class PublishedPorts {
   };
 
   /**
-   * Ports for a spec, given the ones that the service has now (which are freed). On failure nothing is
-   * held any more.
+   * Allocates the ports for a spec and frees the service's current ones. On failure the service holds no
+   * ports.
    */
   allocate(
     spec: readonly PortConfig[],
@@ -81,7 +81,7 @@ export function isIngress(port: PortConfig): boolean {
   return (port.PublishMode ?? 'ingress') === 'ingress';
 }
 
-/** True if the ports that the service has are those that its spec asks for. */
+/** True if the service's current ports match its spec. */
 export function portsAllocated(
   spec: readonly PortConfig[],
   current: readonly PortConfig[],
@@ -100,7 +100,7 @@ export function portsAllocated(
   return true;
 }
 
-/** True if a host-mode port with a number is in the spec but not among the current ones. */
+/** True if the spec has a numbered host-mode port that isn't among the current ports. */
 export function hostPortsNeedUpdate(
   spec: readonly PortConfig[],
   current: readonly PortConfig[],
@@ -109,7 +109,7 @@ export function hostPortsNeedUpdate(
   return spec.some((port) => !isIngress(port) && !!port.PublishedPort && !states.take(port));
 }
 
-/** Ports of the spec, where one without a number takes over what its equal has now. */
+/** The spec's ports, where a port without a number inherits the number of the matching current port. */
 function reconcile(spec: readonly PortConfig[], current: readonly PortConfig[]): PortConfig[] {
   if (spec.length !== current.length) return [...spec];
   const states = new PortStates(current.filter(isIngress));
@@ -139,7 +139,7 @@ class PortStates {
     }
   }
 
-  /** Takes out the one with that number, or any numbered one for a port without. */
+  /** Removes and returns the port with the same number or, for a port without a number, any numbered one. */
   take(port: PortConfig): PortConfig | undefined {
     const list = this.byKey.get(portKey(port)) ?? [];
     const at = port.PublishedPort

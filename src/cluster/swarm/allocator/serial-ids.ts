@@ -1,14 +1,14 @@
 /**
- * Numbers handed out one after another: the search goes on behind the last one handed out and wraps at
- * the end, so a freed number is not used again at once (docker/libnetwork `bitseq` and `idm` with the
- * serial option, which swarmkit asks for).
+ * Serial number allocation: the search continues after the last allocated number and wraps around at the end,
+ * so a freed number isn't reused immediately (docker/libnetwork `bitseq` and `idm` with the serial option,
+ * which swarmkit uses).
  */
 
 export class SerialIds {
   private readonly used = new Set<number>();
   private next: number;
 
-  /** Numbers from `first` to `last`, both included. */
+  /** Numbers from `first` to `last`, inclusive. */
   constructor(
     readonly first: number,
     readonly last: number,
@@ -29,8 +29,9 @@ export class SerialIds {
   }
 
   /**
-   * Takes that very number; false if it is in use or out of range. The search does not move, so after
-   * a change of leader, which takes all numbers anew this way, it starts from the lowest free one.
+   * Reserves a specific number. Returns false if it is in use or out of range. The search position doesn't
+   * move, so after a leader change, which restores all numbers this way, the search starts at the lowest free
+   * one.
    */
   takeThis(id: number): boolean {
     if (id < this.first || id > this.last || this.used.has(id)) return false;

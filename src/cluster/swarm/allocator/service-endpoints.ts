@@ -1,6 +1,6 @@
 /**
- * Virtual addresses and published ports of services (swarmkit `manager/allocator/network.go`,
- * allocateService, and `cnmallocator/networkallocator.go`, AllocateService).
+ * Virtual IPs and published ports of services (swarmkit `manager/allocator/network.go`, allocateService, and
+ * `cnmallocator/networkallocator.go`, AllocateService).
  */
 import type { Endpoint, NetworkAttachmentConfig } from '../../../api';
 import type { StoredService } from '../store';
@@ -9,7 +9,7 @@ import { isIngress, portsAllocated, PublishedPorts } from './published-ports';
 
 type VirtualIp = NonNullable<Endpoint['VirtualIPs']>[number];
 
-/** Networks of the service's tasks; those of the service itself are an older place for them. */
+/** The networks of the service's tasks. The service's own networks field is the legacy location for them. */
 export function serviceNetworks(service: StoredService): readonly NetworkAttachmentConfig[] {
   const own = service.Spec.TaskTemplate.Networks ?? [];
   return own.length > 0 ? own : (service.Spec.Networks ?? []);
@@ -19,7 +19,7 @@ export function needsIngress(service: StoredService | undefined): boolean {
   return (service?.Spec.EndpointSpec?.Ports ?? []).some(isIngress);
 }
 
-/** An endpoint that nobody has filled in stands for swarmkit's absent one. */
+/** An empty endpoint represents swarmkit's absent one. */
 export function hasEndpoint(service: StoredService): boolean {
   const endpoint = service.Endpoint;
   if (!endpoint) return false;
@@ -32,7 +32,7 @@ export function hasEndpoint(service: StoredService): boolean {
 
 export class ServiceEndpoints {
   readonly ports = new PublishedPorts();
-  /** Services that hold virtual addresses. */
+  /** Services that hold virtual IPs. */
   private readonly allocated = new Set<string>();
 
   constructor(private readonly networks: NetworkState) {}
@@ -56,7 +56,7 @@ export class ServiceEndpoints {
     return wanted.length + current.length === 0 || portsAllocated(wanted, current, onInit);
   }
 
-  /** The endpoint that the service is to have; on failure it keeps nothing new. */
+  /** Allocates the service's endpoint. On failure, no new allocations are kept. */
   allocate(
     service: StoredService,
     ingressId: string | undefined,
@@ -91,7 +91,9 @@ export class ServiceEndpoints {
     };
   }
 
-  /** Holds what the store says that it has; what its spec asks for beyond that is allocated later. */
+  /**
+   * Reserves what the store records for the service. Anything more that its spec requests is allocated later.
+   */
   takeAgain(service: StoredService): void {
     const { VirtualIPs: vips = [], Ports: ports = [] } = service.Endpoint ?? {};
     if (vips.length === 0) return;
@@ -106,7 +108,7 @@ export class ServiceEndpoints {
     this.allocated.delete(service.ID);
   }
 
-  /** Keeps the addresses of networks that the service still has, adds those of new ones. */
+  /** Keeps the virtual IPs on networks that the service still uses, and adds ones for new networks. */
   private allocateVips(
     service: StoredService,
     vips: readonly VirtualIp[],
@@ -135,7 +137,7 @@ export class ServiceEndpoints {
     return { vips: kept };
   }
 
-  /** Its address, '' for a network without addresses, undefined if there is none to have. */
+  /** Returns the virtual IP, '' for a network without addresses, or undefined if none is available. */
   private takeVip(vip: VirtualIp): string | undefined {
     if (this.networks.isNodeLocal(vip.NetworkID)) return '';
     const held = vip.Addr ?? '';

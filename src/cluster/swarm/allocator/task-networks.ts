@@ -1,6 +1,6 @@
 /**
- * Networks that a task is to be attached to: ingress first if its service publishes a port through the
- * mesh, then those of its spec (swarmkit `manager/allocator/network.go`, taskCreateNetworkAttachments).
+ * The networks to attach a task to: ingress first if its service publishes a port through the routing mesh,
+ * then those in its spec (swarmkit `manager/allocator/network.go`, taskCreateNetworkAttachments).
  */
 import type { NetworkAttachment } from '../../../api';
 import type { ReadView, StoredService, StoredTask } from '../store';

@@ -1,6 +1,6 @@
 /**
- * The certificate authority of the leader (swarmkit `ca/server.go`): issues a certificate against a
- * join token, which is what makes a node object, and renews it in the role that the role manager gave.
+ * The leader's certificate authority (swarmkit `ca/server.go`). It issues a certificate in exchange for a
+ * join token, which creates the node object, and renews it with the role that the role manager assigned.
  */
 import type { NodeAvailability, NodeRole } from '../../../api';
 import type { RpcResponder } from '../rpc';
@@ -21,14 +21,14 @@ const DEFAULT_EXPIRY_NS = 90 * 24 * 3_600_000_000_000;
 export interface IssueRequest {
   readonly token: string;
   readonly availability: NodeAvailability;
-  /** Base64 of the DER of the key that the certificate is for. */
+  /** The certificate's public key, as base64-encoded DER. */
   readonly publicKey: string;
 }
 export type RenewRequest = Pick<IssueRequest, 'publicKey'> & { readonly nodeId: string };
 export interface IssuedCertificate {
   readonly nodeId: string;
   readonly role: NodeRole;
-  /** PEM; `issuer` is the root that signed it. */
+  /** In PEM format; `issuer` is the root that signed it. */
   readonly certificate: string;
   readonly issuer: string;
 }
@@ -56,7 +56,7 @@ export function issueCertificate(
   context.store.update(new CreateNode(context, context.newId(), role, request, responder));
 }
 
-/** Signs for a node that the store knows in that role. */
+/** Signs a certificate for a node that the store knows in that role. */
 export function issueFor(
   context: Pick<ManagerContext, 'store' | 'runtime' | 'clock'>,
   nodeId: string,
@@ -73,7 +73,7 @@ export function issueFor(
   return { nodeId, role, certificate, issuer: signer.CACert };
 }
 
-/** The object of a node that has a certificate and nothing else yet. */
+/** The object for a node that so far has only a certificate. */
 export function newNode(id: string, role: NodeRole, availability: NodeAvailability): StoredNode {
   return {
     ID: id,
@@ -116,7 +116,7 @@ class CreateNode implements Transaction {
   }
 }
 
-/** A renewal: the certificate comes in the role that the node now has. */
+/** Renews a certificate, with the node's current role. */
 export function renewCertificate(
   context: ManagerContext,
   { nodeId, publicKey }: RenewRequest,

@@ -1,4 +1,4 @@
-/** Tokens, keys and the shape of the root certificate. */
+/** Tests for tokens, keys and the format of the root certificate. */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../lib/base';
 import {
@@ -11,7 +11,7 @@ import {
   readableUnlockKey,
 } from '.';
 
-test('a join token names the certificate', () => {
+test('a join token identifies the certificate', () => {
   const random = new RandomStream(1, 'ca');
   const root = newRootCa(random, 1_700_000_000_000_000);
   expect(root.CACertHash).toBe(certificateHash(root.CACert));
@@ -23,12 +23,12 @@ test('a join token names the certificate', () => {
   expect(root.CACert).toMatch(/^-----BEGIN CERTIFICATE-----\nMIIB/);
 });
 
-test('what is no token is refused', () => {
+test('an invalid token is rejected', () => {
   for (const token of ['', 'SWMTKN-1-bad', `SWMTKN-1-${'0'.repeat(49)}-${'0'.repeat(25)}`])
     expect(parseJoinToken(token)).toBeUndefined();
 });
 
-test('an unlock key is 32 bytes behind a prefix', () => {
+test('an unlock key is a prefix followed by 32 bytes', () => {
   const key = newUnlockKey(new RandomStream(2, 'ca'));
   expect(parseUnlockKey(readableUnlockKey(key))).toBe(key);
   expect(parseUnlockKey('nonsense')).toBeUndefined();

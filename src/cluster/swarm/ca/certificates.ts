@@ -1,6 +1,7 @@
 /**
- * The certificates of a swarm (swarmkit `ca/certificates.go`, with cfssl's habits): the root, a P-256
- * certificate of "swarm-ca" for 20 years, and those of its nodes, which name node, role and cluster.
+ * A swarm's certificates (swarmkit `ca/certificates.go`, with cfssl's conventions): the root, a P-256
+ * certificate for "swarm-ca" that is valid for 20 years, and the node certificates, which identify the node,
+ * its role and the cluster.
  */
 import {
   authorityKeyExtension,
@@ -28,16 +29,16 @@ import type { NodeRole } from '../../../api';
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const YEAR_MS = 365 * 24 * HOUR_MS;
-/** cfssl dates a root back by this, swarmkit a node's certificate by an hour (`CertBackdate`). */
+/** cfssl backdates a root by this much. swarmkit backdates a node's certificate by an hour (`CertBackdate`). */
 const ROOT_BACKDATE_MS = 5 * MINUTE_MS;
 
-/** Who signs: texts as the cluster object holds them. */
+/** The signing CA, as text in the form that the cluster object stores. */
 export interface Signer {
   readonly CACert: string;
   readonly CAKey: string;
 }
 
-/** Base64 of the DER of subject and public key, as `TLSInfo` has them. */
+/** The subject and public key as base64-encoded DER, as in `TLSInfo`. */
 export interface Issuer {
   readonly subject: string;
   readonly publicKey: string;
@@ -71,7 +72,10 @@ export function issuerOf(caCert: string): Issuer {
   return { subject: toBase64(root.subjectBytes), publicKey: toBase64(publicInfo(root.key)) };
 }
 
-/** A root that a user gave, or why it is none (`ca/config.go`, `manager/controlapi/ca_rotation.go`). */
+/**
+ * Validates a user-supplied root and returns the error, if any (`ca/config.go`,
+ * `manager/controlapi/ca_rotation.go`).
+ */
 export function checkSigner(caCert: string, caKey: string): string | undefined {
   const [root] = readCertificates(caCert);
   const key = readPrivateKey(caKey);
@@ -86,7 +90,7 @@ export interface NodeNames {
   readonly clusterId: string;
 }
 
-/** A node's certificate for the key that it asked with. */
+/** Signs a node's certificate for the key in its request. */
 export function signNode(
   signer: Signer,
   names: NodeNames,

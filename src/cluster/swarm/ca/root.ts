@@ -1,4 +1,4 @@
-/** The certificate authority's part of the cluster object (`ca.CreateRootCA`), and changes of it. */
+/** The root CA part of the cluster object (`ca.CreateRootCA`), and changes to it. */
 import type { TlsInfo } from '../../../api';
 import type { RandomStream } from '../../../lib/base';
 import type { StoredCluster, StoredRootCa } from '../store';
@@ -23,17 +23,20 @@ function rootOf(signer: Signer, random: RandomStream, rotation: number): StoredR
   };
 }
 
-/** All nodes have certificates of the new root: it takes the place of the old one, with new tokens. */
+/**
+ * Replaces the old root with the new one and generates new tokens. Called once all nodes have certificates
+ * from the new root.
+ */
 export function finishRotation(root: StoredRootCa, random: RandomStream): StoredRootCa {
   return root.RootRotation ? rootOf(root.RootRotation, random, root.LastForcedRotation) : root;
 }
 
-/** Who signs now: during a rotation the new root. */
+/** The current signer. During a rotation, that is the new root. */
 export function signerOf({ RootCA }: StoredCluster): Signer {
   return RootCA.RootRotation ?? RootCA;
 }
 
-/** What a node keeps of the root certificate. */
+/** The part of the root CA that a node stores. */
 export type PublicRoot = Pick<
   StoredRootCa,
   'CACert' | 'CACertHash' | 'IssuerSubject' | 'IssuerPublicKey'

@@ -1,7 +1,7 @@
 /**
- * Brings a root rotation to its end (swarmkit `ca/reconciler.go`): while a new root stands beside the old
- * one, nodes that still have certificates of the old are asked to renew, in batches; when none is left
- * the new root takes over. A node that is down holds that up until it is back or removed.
+ * The root rotation reconciler (swarmkit `ca/reconciler.go`). While a new root exists alongside the old one,
+ * nodes that still have certificates from the old root are asked to renew, in batches. When none are left,
+ * the new root takes over. A node that is down blocks this until it comes back or is removed.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { LeaderComponent, ManagerContext } from '../leader';
@@ -49,7 +49,7 @@ export class RootRotation implements LeaderComponent, StoreListener, Wakeable {
     return this.context.store.all('cluster')[0]?.RootCA.RootRotation !== undefined;
   }
 
-  /** Nodes whose certificate is not of the new root. */
+  /** Nodes whose certificate wasn't issued by the new root. */
   private outdated(): readonly StoredNode[] {
     const [cluster] = this.context.store.all('cluster');
     const key = tlsInfo(cluster!.RootCA).CertIssuerPublicKey;

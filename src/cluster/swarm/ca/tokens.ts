@@ -11,7 +11,7 @@ const KEY_PREFIX = 'SWMKEY-1-';
 const HASH_DIGITS = 50;
 const SECRET_DIGITS = 25;
 
-/** sha256 of a certificate as 50 digits of base 36. */
+/** A certificate's SHA-256 as 50 base-36 digits. */
 export function certificateHash(pem: string): string {
   let number = 0n;
   for (const byte of sha256(encodeUtf8(pem))) number = number * 256n + BigInt(byte);
@@ -22,7 +22,7 @@ export function newJoinToken(random: RandomStream, certHash: string): string {
   return `${TOKEN_PREFIX}${certHash}-${newId(random)}`;
 }
 
-/** The certificate's hash that a token names; undefined if it is no token. */
+/** The certificate hash in a token; undefined if the token is invalid. */
 export function parseJoinToken(token: string): string | undefined {
   const parts = token.split('-');
   if (parts.length !== 4 || !token.startsWith(TOKEN_PREFIX)) return undefined;
@@ -41,7 +41,7 @@ export function readableUnlockKey(key: string): string {
   return key === '' ? '' : KEY_PREFIX + key;
 }
 
-/** The key of what a user typed; undefined if it is none. */
+/** Parses an unlock key typed by a user. Returns undefined if it is invalid. */
 export function parseUnlockKey(text: string): string | undefined {
   if (!text.startsWith(KEY_PREFIX)) return undefined;
   const key = text.slice(KEY_PREFIX.length);

@@ -35,7 +35,7 @@ export interface NodeAddresses {
   readonly advertise: string;
 }
 
-/** `resolveDataPathAddr`: what is wrong with it, if anything. */
+/** `resolveDataPathAddr`: returns the error, if any. */
 export function checkDataPath(
   given: string,
   interfaces: readonly NetworkInterface[],
@@ -47,7 +47,7 @@ export function checkDataPath(
   );
 }
 
-/** The manager cannot open its port. */
+/** Returns an error if the manager can't open its port. */
 export function checkListening(listen: string): ApiError | undefined {
   const port = listen.slice(listen.lastIndexOf(':') + 1);
   if (Number(port) < 65_536) return undefined;
@@ -56,7 +56,7 @@ export function checkListening(listen: string): ApiError | undefined {
   return { status: 500, message };
 }
 
-/** The two addresses in full, or the daemon's complaint. */
+/** Returns both addresses in full, or the daemon's error. */
 export function resolveAddresses(
   listenAddr: string,
   advertiseAddr: string,
@@ -80,7 +80,7 @@ export function resolveAddresses(
   return chooseAddress(listen, listenPort, interfaces);
 }
 
-/** `resolveSystemAddr`: the only address of the host, or an error that lists them. */
+/** `resolveSystemAddr`: returns the host's only address, or an error that lists all of them. */
 function chooseAddress(
   listen: string,
   port: string,

@@ -1,19 +1,19 @@
 /**
- * The way between agents and the leader's parts on channel 'dispatcher'. An agent talks to one manager;
- * where that one does not lead, it passes the messages on (swarmkit's raft proxies of the dispatcher and
- * the log broker) and tells the agent when it cannot.
+ * Message routing between agents and the leader's components, on the 'dispatcher' channel. An agent talks to
+ * one manager. If that manager isn't the leader, it forwards the messages (swarmkit's Raft proxies for the
+ * dispatcher and the log broker) and tells the agent when it can't.
  */
 import type { AgentMessage } from '../dispatcher/protocol';
 import type { StreamFrame } from '../dispatcher/stream';
 import type { AgentRoute } from '../leader';
 
-/** Messages of the channel. `origin` is the LAN address of the agent's machine. */
+/** Messages on the channel. `origin` is the LAN address of the agent's node. */
 export type AgentWire =
   | {
       readonly way: 'up';
       readonly origin: string;
       readonly nodeId: string;
-      /** The manager that passes it on, '' if it comes from the agent itself. */
+      /** The forwarding manager; '' if the message comes directly from the agent. */
       readonly via: string;
       readonly label: string;
       readonly body: unknown;
@@ -24,10 +24,10 @@ export type AgentWire =
       readonly label: string;
       readonly body: unknown;
     }
-  /** The session through this manager is over. */
+  /** The session through this manager has ended. */
   | { readonly way: 'lost'; readonly origin: string; readonly reason: string };
 
-/** Whether a message of the channel is a node's sign of life. */
+/** Whether a message on the channel is a node's heartbeat. */
 export function isHeartbeat(message: unknown): boolean {
   const wire = message as AgentWire;
   if (wire.way !== 'up') return false;
@@ -39,9 +39,9 @@ export interface AgentWireSender {
   sendAgentWire(address: string, label: string, wire: AgentWire): void;
 }
 
-/** A manager's book of the agents that reach the leader through it or that it serves itself. */
+/** A manager's table of the agents that reach the leader through it or that it serves itself. */
 export class AgentRoutes {
-  /** Agents that we pass on, by address, with the leader that they were passed to. */
+  /** Agents that we forward for, by address, with the leader that they were forwarded to. */
   private readonly passed = new Map<string, string>();
   /** Agents that we serve as the leader, by address. */
   private readonly served = new Map<string, AgentRoute>();
@@ -63,7 +63,7 @@ export class AgentRoutes {
     this.sender.sendAgentWire(leaderAddress, wire.label, { ...wire, via: this.ownAddress });
   }
 
-  /** An answer on its way down through us. */
+  /** Forwards a response from the leader to an agent. */
   passDown(wire: AgentWire): void {
     this.sender.sendAgentWire(wire.origin, wire.way === 'down' ? wire.label : 'lost', wire);
   }
@@ -77,7 +77,7 @@ export class AgentRoutes {
     this.sender.sendAgentWire(origin, 'lost', { way: 'lost', origin, reason });
   }
 
-  /** The leader at that address is gone, or no longer leads: sessions through us end. */
+  /** Ends the sessions forwarded through us, because the leader at that address is gone or no longer leads. */
   leaderLost(stillLeading: string | undefined, reason: string): void {
     for (const [origin, leader] of [...this.passed]) {
       if (leader === stillLeading) continue;
@@ -86,7 +86,7 @@ export class AgentRoutes {
     }
   }
 
-  /** We no longer lead: the streams of those we served end. */
+  /** Ends the streams of the agents that we served, because we are no longer the leader. */
   stopServing(reason: string): void {
     for (const route of this.served.values()) {
       const to = route.via === '' ? route.address : route.via;

@@ -1,6 +1,6 @@
 /**
- * What a new leader makes sure of before its parts start (swarmkit `manager.go` becomeLeader): the
- * cluster object, its own node object, and on a fresh cluster the networks.
+ * The objects that a new leader ensures exist before its components start (swarmkit `manager.go`
+ * becomeLeader): the cluster object, its own node object and, in a new cluster, the networks.
  */
 import type { NodeAvailability } from '../../../api';
 import { newNode, newRootCa } from '../ca';
@@ -17,7 +17,7 @@ import {
 import type { RandomStream } from '../../../lib/base';
 import { toBase64 } from '../../../lib/base';
 
-/** What `swarm init` fixes for the life of the cluster. */
+/** Settings that `swarm init` fixes for the cluster's lifetime. */
 export interface NewClusterSettings {
   readonly defaultAddrPool: readonly string[];
   readonly subnetSize: number;
@@ -131,7 +131,10 @@ function ingressNetwork(id: string): StoredNetwork {
   };
 }
 
-/** swarmkit `newPredefinedNetwork`: networks of every node, known to the allocator by their label. */
+/**
+ * swarmkit `newPredefinedNetwork`: a network that every node has. The allocator recognizes these by their
+ * label.
+ */
 function predefinedNetwork(id: string, name: string): StoredNetwork {
   return {
     ID: id,

@@ -1,7 +1,7 @@
 /**
- * A node's own certificate: asked for with a fresh key, kept on disk, renewed before it ends (swarmkit
- * `ca/config.go` calculateRandomExpiry, `ca/renewer.go`). A node that was away for too long finds it
- * expired, and nobody talks to it any more.
+ * A node's own certificate: requested with a fresh key, stored on disk, and renewed before it expires
+ * (swarmkit `ca/config.go` calculateRandomExpiry, `ca/renewer.go`). A node that was offline for too long
+ * finds it expired, and no other node talks to it anymore.
  */
 import {
   SECOND_US,
@@ -31,7 +31,7 @@ export interface KeeperOwner {
   readonly identity: NodeIdentity;
   /** Asks a manager for a new certificate. */
   renewCertificate(): void;
-  /** Certificate, key or root have changed: the disk and the managers want to know. */
+  /** Called when the certificate, key or root has changed, so that the disk and the managers can be updated. */
   certificateChanged(): void;
   certificateExpired(): void;
 }
@@ -44,13 +44,13 @@ export class CertificateKeeper implements Wakeable {
 
   constructor(private readonly owner: KeeperOwner) {}
 
-  /** Public half of the key that the next certificate is for, as a request carries it. */
+  /** The public key for the next certificate, in the form that a request carries. */
   request(): string {
     this.key ??= newKey(this.owner.runtime.random('ca/key'), 'ec');
     return toBase64(publicInfo(this.key));
   }
 
-  /** A manager has signed. `root` is who did. */
+  /** Stores a certificate signed by a manager. `root` is the issuer. */
   take(pem: string, root: string): void {
     const { identity } = this.owner;
     const { subject, publicKey } = issuerOf(root);
@@ -65,10 +65,10 @@ export class CertificateKeeper implements Wakeable {
     this.watch();
   }
 
-  /** True if the certificate's time is over. */
+  /** True if the certificate has expired. */
   get isExpired(): boolean {
     const pem = this.owner.identity.certificate?.pem ?? '';
-    // Asked with every message of the dispatcher.
+    // Cached, because this is checked for every dispatcher message.
     if (this.read?.pem !== pem) {
       const [certificate] = readCertificates(pem);
       this.read = { pem, endsAtUs: certificate ? certificate.notAfter * 1000 : Infinity };
@@ -76,7 +76,7 @@ export class CertificateKeeper implements Wakeable {
     return this.owner.clock.unixUs() > this.read.endsAtUs;
   }
 
-  /** What a node says that finds its certificate expired at its start. */
+  /** The error that a node reports when it finds its certificate expired at startup. */
   expiredText(): string {
     const { identity, clock } = this.owner;
     const [certificate] = readCertificates(identity.certificate?.pem ?? '');
@@ -89,7 +89,7 @@ export class CertificateKeeper implements Wakeable {
     );
   }
 
-  /** Sets the timers of the certificate that is held. */
+  /** Sets the timers for the current certificate. */
   watch(): void {
     this.stop();
     const { runtime, clock, identity } = this.owner;
@@ -117,7 +117,7 @@ export class CertificateKeeper implements Wakeable {
   }
 }
 
-/** What stands in /var/lib/docker/swarm/certificates. */
+/** The files in /var/lib/docker/swarm/certificates. */
 export function certificateFiles(identity: NodeIdentity): Readonly<Record<string, string>> {
   const { certificate, root, unlockKey } = identity;
   const key = readPrivateKey(certificate?.keyPem ?? '');
@@ -125,7 +125,7 @@ export function certificateFiles(identity: NodeIdentity): Readonly<Record<string
   const text = unlockKey === '' ? certificate.keyPem : encryptedPem(key, unlockKey);
   return {
     'swarm-node.crt': certificate.pem,
-    // The header counts the keys that it was locked with.
+    // The header holds the version of the key-encryption key.
     'swarm-node.key': text.replace('\n', '\nkek-version: 0\n\n'),
     'swarm-root-ca.crt': root.CACert,
   };

@@ -1,6 +1,6 @@
 /**
- * What `docker events` on a manager tells of the swarm's own objects (moby `daemon/events.go`,
- * generateClusterEvent): each manager watches its store, and an update names what has changed.
+ * The events that `docker events` on a manager reports for swarm objects (moby `daemon/events.go`,
+ * generateClusterEvent). Each manager watches its store, and an update event lists what changed.
  */
 import type { StoredNode, StoredService, StoreEvent } from '../store';
 
@@ -13,7 +13,7 @@ export interface ClusterEvent {
 
 const TOLD = ['node', 'service', 'network', 'secret', 'config'];
 
-/** Undefined for tasks and the cluster object, of which nothing is said. */
+/** Returns undefined for tasks and the cluster object, which have no events. */
 export function clusterEventOf(event: StoreEvent): ClusterEvent | undefined {
   const { table: type, op: action, object } = event;
   if (!TOLD.includes(type)) return undefined;
@@ -28,11 +28,11 @@ export function clusterEventOf(event: StoreEvent): ClusterEvent | undefined {
 function nameOf(event: StoreEvent): string {
   if (event.table === 'task') return '';
   const name = event.object.Spec.Name ?? '';
-  // A node that has only asked for its certificate has not said its name yet.
+  // A node that has only requested its certificate hasn't reported its name yet.
   return event.table === 'node' && name === '' ? event.object.Description.Hostname : name;
 }
 
-/** `what.old` and `what.new`, where they differ. */
+/** The attributes `what.old` and `what.new`, if they differ. */
 function change(what: string, before: string | undefined, after: string | undefined) {
   if (before === after || after === undefined) return {};
   return { ...(before === undefined ? {} : { [`${what}.old`]: before }), [`${what}.new`]: after };

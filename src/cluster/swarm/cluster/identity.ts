@@ -1,8 +1,8 @@
 /**
- * What a node keeps on its disk under /var/lib/docker/swarm: its certificate (id and role), the managers
- * it knows, its addresses, the key that locks it. Models `docker-state.json`, `state.json` and the
- * certificates directory. Differs: written at once, not awaited; the raft directory, which matters
- * after a crash, is node/consensus.
+ * A node's on-disk state under /var/lib/docker/swarm: its certificate (ID and role), the managers it knows,
+ * its addresses and its unlock key. Models `docker-state.json`, `state.json` and the certificates directory.
+ * Differs: writes are immediate and not awaited. The Raft directory, which matters after a crash, is in
+ * node/consensus.
  */
 import type { NodeAvailability, NodeRole } from '../../../api';
 import type { Remote, TaskStorage } from '../leader';
@@ -11,29 +11,29 @@ import type { StoredRootCa, StoredTask } from '../store';
 export interface NodeCertificate {
   readonly pem: string;
   readonly keyPem: string;
-  /** Of the root that signed, as `TLSInfo` has them. */
+  /** The signing root's subject and key, as in `TLSInfo`. */
   readonly issuerSubject: string;
   readonly issuerPublicKey: string;
 }
 
 export interface NodeIdentity {
   nodeId: string;
-  /** Of the certificate that the node holds. */
+  /** The role in the node's current certificate. */
   role: NodeRole;
-  /** "192.168.0.11:2377"; what the node told the others to call it by. */
+  /** The address that the node advertised to the others, such as "192.168.0.11:2377". */
   advertiseAddress: string;
   listenAddress: string;
   availability: NodeAvailability;
   remotes: readonly Remote[];
-  /** Public part of the root certificate and its texts. */
+  /** The public part of the root CA, in text form. */
   root: Pick<StoredRootCa, 'CACert' | 'CACertHash' | 'IssuerSubject' | 'IssuerPublicKey'>;
-  /** Undefined until a manager has signed. */
+  /** Undefined until a manager has signed one. */
   certificate?: NodeCertificate;
-  /** Not empty: the manager's keys are encrypted with it, and it starts locked. */
+  /** If not empty, the manager's keys are encrypted with it and the node starts locked. */
   unlockKey: string;
 }
 
-/** The part of the machine's disk that belongs to the swarm. */
+/** The swarm's part of the node's disk. */
 export class SwarmDisk implements TaskStorage {
   identity: NodeIdentity | undefined;
   /** The agent's tasks (swarmkit `agent/storage.go`). */
@@ -49,7 +49,7 @@ export class SwarmDisk implements TaskStorage {
     this.tasks.delete(taskId);
   }
 
-  /** The node leaves. */
+  /** Erases the state when the node leaves the swarm. */
   erase(): void {
     this.identity = undefined;
     this.tasks.clear();

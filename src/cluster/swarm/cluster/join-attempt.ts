@@ -1,7 +1,7 @@
 /**
- * How a node gets its first certificate (swarmkit `node/node.go` loadSecurityConfig, `ca/config.go`):
- * it fetches the root certificate of the cluster, compares it with the token, and asks for a
- * certificate. Each of the two is tried five times, two seconds apart.
+ * A node's request for its first certificate (swarmkit `node/node.go` loadSecurityConfig, `ca/config.go`). It
+ * downloads the cluster's root certificate, checks it against the token, and requests a certificate. Each of
+ * the two requests is tried five times, two seconds apart.
  */
 import type { NodeAvailability } from '../../../api';
 import type { Runtime, Wakeable } from '../../../lib/base';
@@ -41,7 +41,7 @@ export class JoinAttempt implements RpcReply, Wakeable {
     private readonly remotes: readonly string[],
     private readonly token: string,
     private readonly availability: NodeAvailability,
-    /** Of the key that the certificate is to be for. */
+    /** The public key to be certified. */
     private readonly publicKey: string,
   ) {}
 

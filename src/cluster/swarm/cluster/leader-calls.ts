@@ -1,8 +1,8 @@
 /**
- * Calls that only the leader answers, made on any manager (swarmkit's generated raft proxies and
- * `raft.go` LeaderConn): served here when we lead, sent on when another does, held back while nobody
- * does, refused at once when nobody had for more than ten ticks before they began. One that is held back
- * already goes on waiting until its time is over, as in the real system.
+ * Leader-only calls made on any manager (swarmkit's generated Raft proxies and `raft.go` LeaderConn). A call
+ * is served here if we are the leader, forwarded if another manager is, and held while there is no leader. It
+ * is rejected immediately if there had been no leader for more than ten ticks when it started. A call that is
+ * already held keeps waiting until it times out, as in real Docker.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import { ERR_DEADLINE, type Failure, type FailureCause, type RpcReply } from '../rpc';
@@ -10,10 +10,10 @@ import { ERR_NOT_LEADER, ERR_NO_LEADER } from './texts';
 
 /** moby `swarmRequestTimeout`. */
 export const REQUEST_TIMEOUT_US = 20_000_000;
-/** How often a broken connection to the leader is tried again. */
+/** The retry interval for a broken connection to the leader. */
 const RETRY_US = 500_000;
 
-/** Where calls go now. */
+/** The current destination for calls. */
 export interface LeaderRoute {
   /** 'self', the address of the leader, or undefined while none is known. */
   leaderPlace(): 'self' | string | undefined;
@@ -43,12 +43,12 @@ export class LeaderCalls implements Wakeable {
     call.begin();
   }
 
-  /** A leader was found, or ours is gone, or the connection to it is back. */
+  /** Called when a leader is found or lost, or the connection to it is restored. */
   leaderChanged(): void {
     for (const call of [...this.calls]) call.tryAgain();
   }
 
-  /** The manager stops. */
+  /** Fails all calls when the manager stops. */
   failAll(error: Failure): void {
     for (const call of [...this.calls]) call.end(error, 'answer');
   }
@@ -66,7 +66,7 @@ export class LeaderCalls implements Wakeable {
 }
 
 class LeaderCall implements RpcReply {
-  /** Sent to a leader or being served. */
+  /** True once the call has been sent to a leader or is being served. */
   underWay = false;
   private closed = false;
   private timer: TimerHandle | undefined;

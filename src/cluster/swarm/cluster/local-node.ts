@@ -1,11 +1,11 @@
-/** The node as the handlers of its own routes see it. */
+/** The node's interface for its own route handlers. */
 import type { ControlFrontend } from '../control';
 import type { LifeParts, NodeLife } from './node-life';
 
 export interface LocalNode extends ControlFrontend {
   readonly parts: LifeParts;
-  /** Undefined while the node is in no swarm. */
+  /** Undefined while the node isn't in a swarm. */
   life: NodeLife | undefined;
-  /** Ends the membership and forgets all of it. */
+  /** Leaves the swarm and erases all swarm state. */
   leave(): void;
 }

@@ -1,5 +1,5 @@
 /**
- * Handlers that change this node's place in a swarm: init, join, leave, unlock (moby
+ * Handlers that change this node's swarm membership: init, join, leave and unlock (moby
  * `daemon/cluster/swarm.go`).
  */
 import {
@@ -46,7 +46,7 @@ interface InitBody {
   readonly SubnetSize?: number;
 }
 
-/** An agent that stops waits so long before it lets go of its tasks. */
+/** A stopping agent waits this long before it releases its tasks. */
 const LEAVE_US = SECOND_US;
 
 const DEFAULT_POOL = '10.0.0.0/8';
@@ -77,7 +77,7 @@ function initSwarm(owner: LocalNode, call: ApiCall): void {
   const { listen, advertise } = addresses;
   if (force && canForce(owner)) return forceNewCluster(owner, call, listen, advertise);
   if (owner.life) return call.fail(texts.ERR_SWARM_EXISTS);
-  // What a forced start has left behind, encrypted: it fails once more and is gone.
+  // Encrypted state left behind by a forced init: this init fails once more, and the state is erased.
   if ((owner.parts.disk.identity?.unlockKey ?? '') !== '') {
     owner.leave();
     return call.fail(texts.ERR_LOCKED);
@@ -136,7 +136,7 @@ function clusterSettings(body: InitBody): NewClusterSettings | ApiError {
   };
 }
 
-/** A manager's log is on this disk, whether it runs or has lost its quorum. */
+/** Whether a manager's Raft log is on this disk, regardless of whether it is running or has lost quorum. */
 function canForce(owner: LocalNode): boolean {
   const { disk, consensus } = owner.parts;
   return disk.identity?.role === 'manager' && consensus.hasState();
@@ -145,7 +145,7 @@ function canForce(owner: LocalNode): boolean {
 function forceNewCluster(owner: LocalNode, call: ApiCall, listen: string, advertise: string): void {
   const identity = owner.parts.disk.identity!;
   owner.life?.stop();
-  // It is started from the disk, and nobody gives the key.
+  // The node restarts from disk, and nobody supplies the unlock key.
   if (identity.unlockKey !== '') {
     owner.life = undefined;
     return call.fail(texts.ERR_LOCKED);
@@ -172,7 +172,7 @@ class ForceWaiter implements ReadyWaiter {
   }
 }
 
-/** The node is up: the request's spec is put over the defaults, then the node's id is answered. */
+/** Once the node is up, merges the request's spec over the defaults and responds with the node's ID. */
 class InitWaiter implements ReadyWaiter, RpcReply {
   private isReady = false;
   constructor(
@@ -188,7 +188,7 @@ class InitWaiter implements ReadyWaiter, RpcReply {
   answered(): void {
     this.call.json(200, this.life.nodeId);
   }
-  /** Where the settings were refused the node is in its new swarm all the same. */
+  /** Even if the settings were rejected, the node stays in its new swarm. */
   failed(error: Failure): void {
     const { status, message } = toApiError(error);
     const blame = this.isReady ? 'error updating cluster settings: ' : '';
@@ -214,7 +214,7 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
     return call.fail({ status: 400, message: 'at least 1 RemoteAddr is required to join' });
   const interfaces = owner.parts.host.interfaces();
   const advertised = resolveAddresses(listenAddr, body.AdvertiseAddr ?? '', interfaces);
-  // Whom it joins sees where it comes from, so a wrong address to advertise does no harm.
+  // The manager being joined sees the connection's source address, so a wrong advertise address is harmless.
   const addresses = isApiError(advertised)
     ? resolveAddresses(listenAddr, '', interfaces.slice(0, 1))
     : advertised;
@@ -239,7 +239,10 @@ function joinSwarm(owner: LocalNode, call: ApiCall): void {
   life.waitReady(new JoinWaiter(owner, call, life));
 }
 
-/** As ADDRESS:PORT; the daemon dials the first one to see which of its own addresses is used. */
+/**
+ * The remote addresses as ADDRESS:PORT. The daemon dials the first one to find out which of its own addresses
+ * is used.
+ */
 function remoteAddresses(owner: LocalNode, given: readonly string[]): string[] | ApiError {
   const addresses: string[] = [];
   for (const remote of given) {
@@ -268,7 +271,7 @@ class JoinWaiter implements ReadyWaiter {
     this.call.empty(200);
   }
   failed(error: Failure): void {
-    // Timed out: it goes on in the background. Refused: as if it had never been tried.
+    // After a timeout, the join continues in the background. After a rejection, it is undone completely.
     if (error !== texts.ERR_JOIN_TIMEOUT && this.owner.life === this.life) {
       this.life.stop();
       this.owner.life = undefined;
@@ -296,7 +299,7 @@ class UnlockWaiter implements ReadyWaiter {
     this.call.empty(200);
   }
   failed(error: Failure): void {
-    // The daemon waits no longer; the node goes on to start.
+    // The daemon stops waiting, and the node continues to start.
     if (error === texts.ERR_JOIN_TIMEOUT) this.call.empty(200);
     else this.call.fail(toApiError(error));
   }
@@ -310,13 +313,13 @@ function leaveSwarm(owner: LocalNode, call: ApiCall): void {
   const { manager } = life;
   if (manager && !force) {
     if (!life.isManager) return call.fail(texts.leaveRefusal(false, 0, 0)!);
-    // The quorum is counted by the leader; without one only the general warning is given.
+    // The leader counts the quorum. Without a leader, only the generic warning is given.
     const reply = new LeaveReply(call);
     owner.controlCall({ method: 'node.list', params: NO_FILTERS }, reply);
     return;
   }
   const { runtime, executor } = owner.parts;
-  // Answered when the agent is done with its containers.
+  // Respond once the agent has finished with its containers.
   const waitUs = executor.adopt().length > 0 ? LEAVE_US : 0;
   owner.leave();
   runtime.setTimer(waitUs, new LeftReply(call), 'left', undefined);

@@ -40,7 +40,7 @@ function readOptions(call: ApiCall): LogOptions | string {
   };
 }
 
-/** Unix seconds with a fraction to nanoseconds. */
+/** Converts fractional Unix seconds to nanoseconds. */
 function readSince(text: string): string {
   const match = /^(\d+)(?:\.(\d{1,9}))?$/.exec(text);
   if (!match || Number(match[1]) === 0) return '';
@@ -69,7 +69,7 @@ function begin(
   owner.controlCall({ method, params }, reply);
 }
 
-/** Clients end with an error where something comes on this stream. */
+/** Clients exit with an error if anything arrives on this stream. */
 const SYSTEM_ERROR = 3;
 
 class LogsCall implements RpcReply, LogSink, ApiReceiver {

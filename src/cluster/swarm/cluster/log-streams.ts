@@ -1,7 +1,7 @@
 /**
- * Subscriptions to service logs from any manager (the control side of swarmkit's log broker, proxied to
- * the leader like all else). On the leader they reach the part 'logbroker' directly; on a follower the
- * lines travel on channel 'control'.
+ * Service log subscriptions from any manager (the control side of swarmkit's log broker, proxied to the
+ * leader like everything else). On the leader they reach the 'logbroker' component directly. On a follower
+ * the lines are sent over the 'control' channel.
  */
 import type { LogBroker, LogRequest, LogSink } from '../leader';
 import type { LogStream } from '../control';
@@ -9,7 +9,7 @@ import type { LogLine } from '../seams';
 import type { LifeParts } from './node-life';
 import { hostOf, type Manager } from './manager';
 
-/** Messages of a remote subscription; `id` is the asker's. */
+/** Messages of a remote subscription. `id` is the subscriber's ID for it. */
 type LogWire =
   | { readonly logs: 'open'; readonly id: string; readonly request: LogRequest }
   | { readonly logs: 'close'; readonly id: string }
@@ -34,9 +34,9 @@ export interface LogStreamsOwner {
 const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 
 export class LogStreams {
-  /** Ours at a remote leader. */
+  /** Our subscriptions on a remote leader. */
   private readonly remote = new Map<string, { sink: LogSink; leader: string }>();
-  /** Those that other managers hold with us: "address/id" to the broker's id. */
+  /** Other managers' subscriptions with us, mapping "address/id" to the broker's ID. */
   private readonly served = new Map<string, string>();
   private nextId = 1;
 
@@ -65,7 +65,7 @@ export class LogStreams {
     if (this.remote.delete(id)) this.send(leader, { logs: 'close', id });
   }
 
-  /** True if the message was one of ours. */
+  /** Returns true if the message belonged to a log subscription. */
   receive(from: string, message: unknown): boolean {
     const wire = message as LogWire;
     if (wire.logs === undefined) return false;

@@ -1,7 +1,7 @@
 /**
- * A manager: its store, its log, and, while it leads, the parts of the leader. Models swarmkit
- * `manager/manager.go`. A follower answers nothing from its own store: what only the leader may answer
- * goes through `LeaderCalls`.
+ * A manager: its store, its Raft log and, while it is the leader, the leader's components. Models swarmkit
+ * `manager/manager.go`. A follower answers nothing from its own store; leader-only calls go through
+ * `LeaderCalls`.
  */
 import type { RaftScreen } from '../../../api';
 import {
@@ -48,12 +48,15 @@ import { LeaderCalls, type LeaderRoute } from './leader-calls';
 import { RoleManager } from './role-manager';
 import { ERR_NOT_LEADER } from './texts';
 
-/** Between the first contact with the log and the answers of a new manager, as measured. */
+/**
+ * Startup delays of a new manager: from being ready until the daemon watches its store, and (as measured)
+ * from its first contact with the log until it responds.
+ */
 const WATCH_US = 50 * MILLISECOND_US;
 const START_US = 350_000;
 const LEADER_GONE = 'rpc error: code = Unavailable desc = transport is closing';
 
-/** The node, as its manager sees it. */
+/** The node's interface for its manager. */
 export interface ManagerHost extends AgentWireSender {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
@@ -64,10 +67,10 @@ export interface ManagerHost extends AgentWireSender {
   readonly address: string;
   readonly newCluster: NewClusterSettings;
   managerReady(): void;
-  /** The cluster removed us from raft. */
+  /** Called when the cluster has removed us from Raft. */
   managerRemoved(): void;
   clusterChanged(cluster: StoredCluster): void;
-  /** Something of the swarm came, changed or went: for `docker events`. */
+  /** Reports that a swarm object was created, updated or removed, for `docker events`. */
   clusterEvent(event: ClusterEvent): void;
   managersChanged(remotes: readonly Remote[]): void;
 }
@@ -84,7 +87,7 @@ export class Manager
   private readonly calls: LeaderCalls;
   private readonly control: ControlServer;
   private parts: LeaderComponent[] = [];
-  /** We lead, the cluster object stands and the parts run. */
+  /** True once we are the leader, the cluster object exists and the components are running. */
   private leading = false;
   private stopped = false;
   private readonly startKind: ConsensusStart['kind'];
@@ -122,7 +125,7 @@ export class Manager
     this.routes.leaderLost(undefined, LEADER_GONE);
   }
 
-  // --- what the log tells
+  // --- callbacks from the Raft log
 
   applyEntry(changes: readonly StoreChange[]): void {
     this.store.applyEntry(changes);
@@ -150,7 +153,7 @@ export class Manager
   }
 
   ready(): void {
-    // A new cluster is ready when its first leader is; one that joins first opens its doors.
+    // A new cluster is ready when its first leader is. A joining manager first has to start its listeners.
     if (this.startKind === 'join') this.runtime.setTimer(START_US, this, 'ready');
   }
   wake(): void {
@@ -164,7 +167,7 @@ export class Manager
     this.host.managerReady();
   }
 
-  /** The daemon watches the store soon after the control socket is there. */
+  /** The daemon starts watching the store shortly after the control socket appears. */
   private get isWatched(): boolean {
     return this.isReady && this.runtime.now >= this.readyAt + WATCH_US;
   }
@@ -217,7 +220,7 @@ export class Manager
   }
 
   leaderFailed(_error: RpcError): void {
-    // Leadership was lost before it began.
+    // Leadership was lost before it started.
   }
 
   private stopLeading(): void {
@@ -229,7 +232,7 @@ export class Manager
     this.routes.stopServing('dispatcher is stopped');
   }
 
-  // --- the context of the leader's parts
+  // --- context for the leader's components
 
   newId(): string {
     return newId(this.runtime.random('ids'));
@@ -249,7 +252,7 @@ export class Manager
     this.host.sendAgentWire(address, label, wire);
   }
 
-  // --- messages of agents
+  // --- messages from agents
 
   receiveFromAgent(wire: AgentWire & { way: 'up' }): void {
     if (this.leading) {
@@ -258,7 +261,8 @@ export class Manager
       return;
     }
     const leader = this.consensus.leader();
-    // Only one hop: two managers that take each other for the leader must not play ball.
+    // Forward only one hop: two managers that each think the other is the leader must not bounce messages
+    // back and forth.
     if (!leader || wire.via !== '' || leader.nodeId === this.nodeId)
       return this.refuseAgent(wire, 'rpc error: code = Unavailable desc = raft: no leader');
     this.routes.passOn(wire, hostOf(leader.address));
@@ -269,7 +273,7 @@ export class Manager
     this.sendAgentWire(to, 'lost', { way: 'lost', origin: wire.origin, reason });
   }
 
-  /** The daemon at that address is gone. */
+  /** Called when the daemon at that address is gone. */
   reset(fromAddress: string): void {
     this.consensus.reset(fromAddress);
     const leader = this.consensus.leader();
@@ -279,7 +283,7 @@ export class Manager
 
   // --- requests
 
-  /** A request from another daemon, or from this one. */
+  /** Serves a request from another daemon or from this one. */
   serve(service: string, fromAddress: string, body: unknown, responder: RpcResponder): void {
     if (service === 'ca.root') {
       const [cluster] = this.store.all('cluster');
@@ -308,7 +312,7 @@ export class Manager
     const leader = this.consensus.leader();
     if (!leader || leader.nodeId === this.nodeId) return undefined;
     const state = this.consensus.members().find((each) => each.raftId === leader.raftId);
-    // A connection that was reset: wait for the next leader, or for this one to come back.
+    // The connection was reset: wait for the next leader, or for this one to come back.
     return state?.reachable === false ? undefined : leader.address;
   }
 
@@ -346,7 +350,7 @@ export class Manager
     this.host.hub.cancel(id);
   }
 
-  // --- the screen
+  // --- screen state
 
   raftScreen(): RaftScreen {
     return this.consensus.screen((nodeId) => this.nameOf(nodeId));
@@ -371,7 +375,7 @@ class ReplyResponder implements RpcResponder {
   }
 }
 
-/** What a joining manager is told. */
+/** The response to a joining manager. */
 export interface JoinedRaft {
   readonly self: ConsensusMember;
   readonly members: readonly ConsensusMember[];

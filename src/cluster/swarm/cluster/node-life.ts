@@ -1,6 +1,6 @@
 /**
- * One membership of this node in a swarm, from `init` or `join` to `leave`: its identity, its agent and,
- * in the manager's role, its manager. Models swarmkit `node/node.go` and moby's `noderunner.go`.
+ * One membership of this node in a swarm, from `init` or `join` to `leave`: its identity, its agent and, in
+ * the manager role, its manager. Models swarmkit `node/node.go` and moby's `noderunner.go`.
  */
 import type { NodeAvailability, NodeDescription, NodeRole, SwarmStatus } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -42,27 +42,27 @@ import { ERR_JOIN_TIMEOUT, ERR_LOCKED } from './texts';
 
 /** moby `swarmConnectTimeout`. */
 const READY_TIMEOUT_US = 20_000_000;
-/** What gRPC makes of a TLS handshake that the other side refuses. */
+/** gRPC's error for a TLS handshake that the peer rejects. */
 const TLS_REFUSED =
   'rpc error: code = Unavailable desc = connection error: desc = "transport: authentication ' +
   'handshake failed: remote error: tls: bad certificate"';
 
-/** What the swarm wants of its machine beyond time, disk and network. */
+/** The services that the swarm needs from its host, beyond time, disk and network. */
 export interface SwarmHost {
-  /** Host name, platform, resources, plugins; the certificate's part is added here. */
+  /** Hostname, platform, resources and plugins. The certificate fields are added here. */
   describe(): NodeDescription;
   interfaces(): readonly NetworkInterface[];
-  /** The address of another machine, or why its name leads nowhere. */
+  /** Resolves another node's name to its address, or returns the reason that failed. */
   resolveName(name: string): { readonly address: string } | { readonly reason: string };
-  /** A random name as the engine gives to containers. */
+  /** A random name, like those that the engine gives to containers. */
   newName(): string;
   localNetwork(name: string): 'predefined' | 'local' | undefined;
-  /** The node is in a swarm and runs, or no more: networks of the swarm come and go. */
+  /** Called when the node starts or stops running in a swarm, so that swarm networks are added or removed. */
   swarmStarted(nodeId: string): void;
   swarmLeft(): void;
-  /** Files of /var/lib/docker/swarm/certificates, by name. */
+  /** Stores the files of /var/lib/docker/swarm/certificates, by name. */
   keepCertificates(files: Readonly<Record<string, string>>): void;
-  /** The session brought our node object, with the networks that its addresses belong to. */
+  /** Called when the session delivers our node object, with the networks that its addresses belong to. */
   nodeUpdated(node: StoredNode, networks: readonly StoredNetwork[]): void;
   /** Managers only. */
   clusterEvent(event: ClusterEvent): void;
@@ -71,7 +71,7 @@ export interface SwarmHost {
 export interface LifeParts {
   readonly runtime: Runtime;
   readonly clock: SwarmClock;
-  /** LAN address of the machine. */
+  /** The node's LAN address. */
   readonly address: string;
   readonly disk: SwarmDisk;
   readonly transport: SwarmTransport;
@@ -80,7 +80,7 @@ export interface LifeParts {
   readonly host: SwarmHost;
 }
 
-/** Told once: the node is up, or will not be. */
+/** Notified once, when the node is up or has failed to start. */
 export interface ReadyWaiter {
   ready(): void;
   failed(error: Failure): void;
@@ -137,7 +137,7 @@ export class NodeLife
 
   // --- beginnings
 
-  /** The first manager of a new cluster. */
+  /** Starts the node as the first manager of a new cluster. */
   initialise(identity: NodeIdentity, settings: NewClusterSettings): void {
     this.newCluster = settings;
     this.hold(identity);
@@ -155,7 +155,7 @@ export class NodeLife
     this.attempt.begin();
   }
 
-  /** From the disk, after a start of the daemon; locked if the keys are. */
+  /** Resumes from disk after the daemon starts. The node is locked if its keys are encrypted. */
   resume(identity: NodeIdentity, forceNewCluster: boolean): void {
     this.held = identity;
     if (this.keeper.isExpired && !forceNewCluster) {
@@ -171,7 +171,7 @@ export class NodeLife
     this.proceed(forceNewCluster);
   }
 
-  /** The right key was given. */
+  /** Called when the correct unlock key was given. */
   unlock(): void {
     this.status = 'pending';
     this.proceed(false);
@@ -266,7 +266,7 @@ export class NodeLife
   }
 
   managerReady(): void {
-    // A new cluster's agent starts when there is somebody to register with.
+    // A new cluster's agent starts once there is a manager to register with.
     this.startAgent();
     this.checkReady();
   }
@@ -323,7 +323,7 @@ export class NodeLife
     return this.keeper.isExpired;
   }
 
-  /** In the manager's role, but not yet a member of the raft cluster. */
+  /** True if the node has the manager role but isn't a member of the Raft cluster yet. */
   get isJoiningRaft(): boolean {
     return this.roles.isJoining;
   }
@@ -344,7 +344,7 @@ export class NodeLife
     };
   }
 
-  /** A call of this node's agent to the leader, over some manager. */
+  /** Sends a call from this node's agent to the leader, through some manager. */
   callManager(request: unknown, reply: RpcReply): void {
     const [remote] = this.remotes();
     if (!remote) return reply.failed(ERR_DEADLINE, 'timeout');
@@ -391,7 +391,7 @@ export class NodeLife
     this.checkReady();
   }
   onNodeRemoved(): void {
-    // A removed node goes on believing that it belongs to the swarm, as the real one does.
+    // A removed node still believes that it belongs to the swarm, as in real Docker.
   }
   onExecutor(event: ExecutorEvent): void {
     this.agent?.onExecutor(event);
@@ -440,7 +440,7 @@ export class NodeLife
     identity.unlockKey = cluster.UnlockKey;
     const first = identity.certificate === undefined && identity.root.CACert === '';
     identity.root = publicRoot(cluster);
-    // The first manager signs for itself.
+    // The first manager signs its own certificate.
     if (first && this.manager) {
       const key = this.keeper.request();
       this.certificateIssued(issueFor(this.manager, identity.nodeId, 'manager', key));
@@ -463,7 +463,7 @@ export class NodeLife
     this.parts.host.keepCertificates(certificateFiles(this.identity));
     this.agent?.descriptionChanged();
   }
-  /** Every manager refuses us from now on. */
+  /** Every manager rejects us from now on. */
   certificateExpired(): void {
     this.agent?.connectionLost(this.address, TLS_REFUSED);
     for (const { address } of this.remotes())
@@ -474,7 +474,7 @@ export class NodeLife
     if (remotes.length > 0 && this.held) this.held.remotes = remotes;
   }
 
-  // --- the network
+  // --- networking
 
   sendRpc(address: string, label: string, message: unknown): void {
     this.parts.transport.send(address, 'control', label, message);
@@ -532,7 +532,7 @@ export class NodeLife
     this.manager?.consensus.persisted(token);
   }
 
-  // --- the end
+  // --- shutdown
 
   stop(): void {
     this.stopped = true;
@@ -546,7 +546,7 @@ export class NodeLife
     this.manager = undefined;
   }
 
-  /** Part of `docker info` that needs no leader. */
+  /** The part of `docker info` that doesn't need a leader. */
   localStatus(): SwarmStatus {
     const remotes = this.held?.remotes ?? [];
     const isActive = this.status === 'active' || this.status === 'pending';

@@ -1,7 +1,10 @@
 /** The default address pools of `swarm init` (moby `daemon/cluster/swarm.go` validateAddrPools). */
 import { isIpv4 } from './addresses';
 
-/** What is wrong with them, in the daemon's words; `subnetSize` 0 is the default. They may overlap. */
+/**
+ * Validates the pools and returns the daemon's error message, if any. A `subnetSize` of 0 means the default.
+ * Pools may overlap.
+ */
 export function checkPools(pools: readonly string[], subnetSize: number): string | undefined {
   if (subnetSize > 29) return `subnet size is out of range: ${subnetSize}`;
   for (const pool of pools) {

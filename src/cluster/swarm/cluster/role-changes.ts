@@ -1,9 +1,9 @@
 /**
- * A node that becomes a manager or stops being one while it runs (swarmkit `node/node.go`
- * superviseManager, `ca/renewer.go`): it renews its certificate when its role changed, then joins the
- * raft cluster, or leaves it.
+ * Promotion and demotion of a running node (swarmkit `node/node.go` superviseManager, `ca/renewer.go`). When
+ * its role changes, the node renews its certificate, then joins or leaves the Raft cluster.
  *
- * Knowingly different: it asks any manager. A real one asks the one that it joined by, until its daemon restarts.
+ * Known difference: it asks any manager. A real node asks the manager that it joined through, until its
+ * daemon restarts.
  */
 import type { NodeRole } from '../../../api';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -13,12 +13,12 @@ import type { JoinedRaft } from './manager';
 
 const RENEW_RETRY_US = 2_000_000;
 const JOIN_RETRY_US = 1_000_000;
-/** swarmkit `reqTimeout` of a join: 5 s and two election timeouts. */
+/** swarmkit's `reqTimeout` for a join: 5 s plus two election timeouts. */
 const JOIN_TIMEOUT_US = 25_000_000;
 const RENEW_TIMEOUT_US = 5_000_000;
 /**
- * swarmkit `roleChangeTimeout`: how long a manager that was removed waits to hear of its new role, first
- * from its session, then from a renewed certificate. Then it takes itself for promoted anew.
+ * swarmkit `roleChangeTimeout`: how long a removed manager waits to learn its new role, first from its
+ * session, then from a renewed certificate. After that it assumes that it was promoted again.
  */
 const ROLE_CHANGE_TIMEOUT_US = 16_000_000;
 
@@ -29,9 +29,9 @@ export interface RoleOwner {
   readonly advertiseAddress: string;
   readonly isManager: boolean;
   readonly isExpired: boolean;
-  /** A manager to ask that is not this node; undefined if none is known. */
+  /** A manager other than this node to ask; undefined if none is known. */
   otherManager(): string | undefined;
-  /** Public key for the next certificate, and what a manager made of it. */
+  /** The public key for the next certificate, and the certificate that a manager issued for it. */
   certificateRequest(): string;
   certificateIssued(issued: IssuedCertificate): void;
   roleRenewed(role: NodeRole): void;
@@ -47,14 +47,14 @@ export class RoleChanges implements Wakeable {
 
   constructor(readonly owner: RoleOwner) {}
 
-  /** The certificate names another role than the node object. */
+  /** Renews the certificate when its role differs from the node object's. */
   renew(): void {
     if (this.renewal || this.stopped) return;
     this.renewal = new Renewal(this);
     this.renewal.begin();
   }
 
-  /** Asks a manager to make this node a member of the raft cluster, until one does. */
+  /** Asks a manager to add this node to the Raft cluster, retrying until one does. */
   joinRaft(): void {
     if (this.join || this.stopped) return;
     this.join = new RaftJoin(this);
@@ -65,7 +65,10 @@ export class RoleChanges implements Wakeable {
     return this.join !== undefined;
   }
 
-  /** Removed from raft: the new role should come with the session; else the certificate is renewed. */
+  /**
+   * After removal from Raft, waits for the session to deliver the new role. If it doesn't, the certificate is
+   * renewed.
+   */
   waitForRole(): void {
     this.removed = true;
     this.setRoleTimer('role');
@@ -106,7 +109,7 @@ export class RoleChanges implements Wakeable {
     this.renewal = undefined;
     const { role } = issued;
     this.owner.certificateIssued(issued);
-    // Still a manager: it waits until it may take that for a new promotion.
+    // Still a manager: wait until this can be treated as a new promotion.
     if (role === 'manager' && this.removed) return;
     this.removed = false;
     this.owner.runtime.cancelTimer(this.waiting);
@@ -130,9 +133,9 @@ class Renewal implements RpcReply {
   begin(): void {
     const { hub, nodeId } = this.changes.owner;
     const { owner } = this.changes;
-    // The only manager of a swarm is its own authority.
+    // A swarm's only manager is its own certificate authority.
     const remote = owner.otherManager() ?? (owner.isManager ? owner.advertiseAddress : undefined);
-    // With an expired certificate no manager lets us in to ask for another.
+    // With an expired certificate, no manager accepts our request for a new one.
     if (remote === undefined || owner.isExpired) return this.changes.renewalFailed(this);
     const publicKey = this.changes.owner.certificateRequest();
     hub.call(remote, 'ca.renew', { nodeId, publicKey }, RENEW_TIMEOUT_US, this);

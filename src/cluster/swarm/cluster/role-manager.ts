@@ -1,8 +1,8 @@
 /**
- * Makes a node's role follow its desired role (swarmkit `manager/role_manager.go`), on the leader. A
- * promotion is one write: the node renews its certificate when it sees it. A demotion first takes the
- * node out of the raft cluster; its role changes on a later pass, when it is no member any more. Nodes
- * that were removed but are still members are evicted.
+ * The leader's role manager, which reconciles each node's role with its desired role (swarmkit
+ * `manager/role_manager.go`). A promotion is one write, and the node renews its certificate when it sees it.
+ * A demotion first removes the node from the Raft cluster; its role changes on a later pass, once it is no
+ * longer a member. Nodes that were removed but are still members are evicted.
  */
 import type { TimerHandle, Wakeable } from '../../../lib/base';
 import type { LeaderComponent, ManagerContext } from '../leader';
@@ -11,8 +11,8 @@ import type { RpcError, StoreEvent, StoreListener, Transaction, WriteView } from
 
 const RETRY_US = 5_000_000;
 /**
- * What a new leader does before it looks at roles, as measured: so long a leader that demoted itself still
- * answers as a manager.
+ * The measured startup time of a new leader before it reconciles roles. A leader that demoted itself keeps
+ * responding as a manager for this long.
  */
 const START_US = 300_000;
 
@@ -84,7 +84,7 @@ export class RoleManager implements LeaderComponent, StoreListener, Wakeable, Co
     if (this.removing.has(raftId)) return;
     if (!this.consensus.canRemoveMember(raftId)) return this.retryLater();
     if (nodeId === this.context.nodeId) {
-      // The next leader removes us.
+      // The next leader will remove us.
       this.consensus.transferLeadership();
       return this.retryLater();
     }

@@ -1,4 +1,4 @@
-/** `docker info`'s part of the swarm (moby `Cluster.Info`). */
+/** The swarm section of `docker info` (moby `Cluster.Info`). */
 import type { ClusterInfo, SwarmStatus } from '../../../api';
 import { ZERO_TIME } from '../store';
 import { toApiError, type Failure, type RpcReply } from '../rpc';
@@ -29,7 +29,7 @@ export class StatusRequest implements RpcReply {
   }
 }
 
-/** Go's zero value, which the daemon shows when the leader gave no answer. */
+/** Go's zero value, which the daemon shows when the leader didn't respond. */
 const UNKNOWN_CLUSTER = Object.freeze({
   ID: '',
   Version: {},

@@ -1,6 +1,6 @@
 /**
- * The swarm of one machine behind one door (moby `daemon/cluster.Cluster`): HTTP handlers, messages of
- * other daemons, start and stop. It holds at most one `NodeLife`.
+ * The entry point to one node's swarm subsystem (moby `daemon/cluster.Cluster`): HTTP handlers, messages from
+ * other daemons, startup and shutdown. It holds at most one `NodeLife`.
  */
 import {
   dispatch,
@@ -41,7 +41,7 @@ export interface SwarmNodeDeps {
   readonly runtime: Runtime;
   /** Unix microseconds at virtual time 0. */
   readonly epochUs: number;
-  /** LAN address of the machine. */
+  /** The node's LAN address. */
   readonly address: string;
   /** Survives power-off. */
   readonly disk: SwarmDisk;
@@ -65,7 +65,7 @@ export class SwarmNode implements LocalNode {
 
   // --- power
 
-  /** The daemon starts: goes on where the disk says it was. */
+  /** Called when the daemon starts. Resumes from the state on disk. */
   boot(): void {
     const { identity } = this.parts.disk;
     if (!identity) return;
@@ -73,7 +73,7 @@ export class SwarmNode implements LocalNode {
     this.life.resume(identity, false);
   }
 
-  /** Orderly stop of the daemon. Nobody is told, as in the real system. */
+  /** Graceful shutdown of the daemon. No other node is notified, as in real Docker. */
   shutdown(): void {
     this.life?.stop();
     this.life = undefined;
@@ -85,7 +85,7 @@ export class SwarmNode implements LocalNode {
 
   // --- input
 
-  /** True if the call was for the swarm. */
+  /** Returns true if the call was for the swarm. */
   handle(call: ApiCall): boolean {
     return (
       dispatch(LOCAL_ROUTES, this, call) ||
@@ -99,7 +99,7 @@ export class SwarmNode implements LocalNode {
   receive(from: string, channel: 'raft' | 'dispatcher' | 'control', message: unknown): void {
     if (channel === 'control' && this.logs.receive(from, message)) return;
     if (this.life && this.life.status !== 'locked') this.life.receive(from, channel, message);
-    // Nothing listens on the swarm's port.
+    // Nothing is listening on the swarm port.
     else if ((message as { rpc?: string }).rpc !== 'closed')
       this.parts.transport.send(from, 'control', 'refused', PORT_CLOSED);
   }
@@ -133,7 +133,7 @@ export class SwarmNode implements LocalNode {
     manager.callLeader('control', request, reply, this.parts.address);
   }
 
-  /** A call that any node's agent may make: over its own manager, or over one that it knows. */
+  /** Makes a call that any node's agent may make, through its own manager or one that it knows. */
   agentCall(request: ControlRequest, reply: RpcReply): void {
     if (this.life?.manager) return this.controlCall(request, reply);
     if (!this.life) return reply.failed(texts.ERR_NOT_MANAGER_OUTSIDE, 'answer');
@@ -150,7 +150,7 @@ export class SwarmNode implements LocalNode {
     return this.logs.open(request, sink);
   }
 
-  /** Ends the membership and forgets all of it. */
+  /** Leaves the swarm and erases all swarm state. */
   leave(): void {
     const { executor, consensus, disk, host } = this.parts;
     this.life?.stop();
@@ -164,9 +164,9 @@ export class SwarmNode implements LocalNode {
     host.swarmLeft();
   }
 
-  // --- what others show of it
+  // --- status for other modules
 
-  /** The `Swarm` part of `docker info`; asks the leader, so it may take its time. */
+  /** The `Swarm` part of `docker info`. It queries the leader, so it may take a while. */
   requestStatus(receiver: StatusReceiver): void {
     const status = this.statusNow();
     if (!status.ControlAvailable) return receiver.onSwarmStatus(status);
@@ -174,7 +174,7 @@ export class SwarmNode implements LocalNode {
     this.controlCall({ method: 'swarm.info', params: {} }, request);
   }
 
-  /** The same without what only the leader knows. */
+  /** The same status, without the fields that only the leader knows. */
   statusNow(): SwarmStatus {
     if (this.life) return this.life.localStatus();
     return {
@@ -187,7 +187,7 @@ export class SwarmNode implements LocalNode {
     };
   }
 
-  /** This manager's own store and log, for the page: reads only. */
+  /** This manager's own store and log, for the page. Read-only. */
   observe(): { readonly cluster: NodeScreen['cluster']; readonly raft: RaftScreen | undefined } {
     const manager = this.life?.manager;
     if (!manager) return { cluster: undefined, raft: undefined };

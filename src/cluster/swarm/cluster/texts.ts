@@ -1,4 +1,4 @@
-/** What the daemon says of its place in a swarm (moby `daemon/cluster/errors.go`, `swarm.go`). */
+/** The daemon's messages about its swarm membership (moby `daemon/cluster/errors.go`, `swarm.go`). */
 import type { ApiError } from '../../../api';
 import { rpcError, type RpcError } from '../store';
 
@@ -51,10 +51,10 @@ export const ERR_NO_LEADER: RpcError = rpcError(
   "The swarm does not have a leader. It's possible that too few managers are online. Make sure more " +
     'than half of the managers are online.',
 );
-/** Said by a manager that is asked as the leader and is not; the asker looks for another. */
+/** Returned by a manager that is addressed as the leader but isn't. The caller looks for another one. */
 export const ERR_NOT_LEADER: RpcError = rpcError('Unavailable', 'raft: not the leader');
 
-/** Why a manager may not simply leave (`Leave` with its rules of `utils.go`); undefined if it may. */
+/** The reason a manager can't simply leave (`Leave`, with the rules in `utils.go`); undefined if it can. */
 export function leaveRefusal(
   active: boolean,
   reachable: number,
@@ -79,7 +79,7 @@ export function leaveRefusal(
   );
 }
 
-/** The same when the leader cannot say how many managers there are. */
+/** The error for leaving when the leader can't report the number of managers. */
 export function leaveUnknown(): ApiError {
   return unavailable(
     'You are attempting to leave the swarm on a node that is participating as a manager. The only ' +

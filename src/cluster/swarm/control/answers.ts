@@ -1,6 +1,6 @@
 /**
- * Records as the Engine API answers them (moby `daemon/cluster/convert`): the store's own fields left
- * out, keys in the order of the Go structs, empty ones absent where Go leaves them out.
+ * Converts store records to Engine API responses (moby `daemon/cluster/convert`): internal fields are
+ * dropped, keys follow the order of the Go structs, and empty values are omitted where Go omits them.
  */
 import type {
   ClusterInfo,
@@ -34,7 +34,7 @@ export function sortedMap(map: Readonly<Labels> | null | undefined): Labels {
 
 type Loose<T> = { readonly [K in keyof T]: T[K] | undefined };
 
-/** Leaves out keys that are undefined, '', 0, false, and empty lists and maps (`omitempty`). */
+/** Omits keys whose value is undefined, '', 0, false, or an empty list or map (`omitempty`). */
 export function compact<T extends object>(value: Loose<T>): T {
   const out: Record<string, unknown> = {};
   for (const [key, item] of Object.entries(value)) if (!isEmpty(item)) out[key] = item;
@@ -135,7 +135,7 @@ export function taskAnswer(task: StoredTask): Task {
   };
 }
 
-/** A task's spec does not say that it is a container. */
+/** A task's spec omits the runtime if it is a container. */
 function taskSpecAnswer(spec: TaskSpec): TaskSpec {
   if (spec.Runtime !== 'container') return spec;
   const { Runtime: _container, ...rest } = spec;

@@ -1,7 +1,6 @@
 /**
- * Containers that no service made, on networks of the swarm (swarmkit
- * `manager/resourceapi/allocator.go`): a task without a container reserves their address on the
- * node.
+ * Standalone containers on swarm networks (swarmkit `manager/resourceapi/allocator.go`). A task without a
+ * container reserves their address on the node.
  */
 import { wordTable } from '../../../lib/base';
 import { rpcError, type StoredTask, type WriteView } from '../store';
@@ -10,10 +9,10 @@ import { find } from './find';
 
 interface AttachRequest {
   readonly nodeId: string;
-  /** Name or id of the network. */
+  /** Name or ID of the network. */
   readonly target: string;
   readonly containerId: string;
-  /** The address that it wants, or ''. */
+  /** The requested address, or ''. */
   readonly address: string;
 }
 

@@ -1,4 +1,7 @@
-/** The swarm itself (swarmkit `manager/controlapi/cluster.go`, moby `daemon/cluster/swarm.go`). */
+/**
+ * Control API methods for the swarm itself (swarmkit `manager/controlapi/cluster.go`, moby
+ * `daemon/cluster/swarm.go`).
+ */
 import { wordTable } from '../../../lib/base';
 import type { SwarmSpec } from '../../../api';
 import {
@@ -21,7 +24,7 @@ const inspect: ControlMethod = (context, _params: unknown, responder) => {
   responder.answer(swarmAnswer(cluster));
 };
 
-/** What `docker info` asks of the leader. */
+/** The query that `docker info` sends to the leader. */
 const info: ControlMethod = (context, _params: unknown, responder) => {
   const [cluster] = context.manager.store.all('cluster');
   const nodes = context.manager.store.all('node');
@@ -87,7 +90,7 @@ function changeCluster(tx: WriteView, params: UpdateParams, context: ControlCont
   const isLocked = params.spec.EncryptionConfig.AutoLockManagers;
   if (!isLocked) UnlockKey = '';
   else if (UnlockKey === '' || params.rotateManagerUnlockKey) UnlockKey = newUnlockKey(random);
-  // The key is nobody's to read, and the certificate is in the root's own place.
+  // Drop both from the spec: the key must not be readable, and the certificate is stored with the root CA.
   const { SigningCACert: _cert, SigningCAKey: _key, ...CAConfig } = params.spec.CAConfig;
   const cluster: StoredCluster = {
     ...old,
@@ -100,7 +103,7 @@ function changeCluster(tx: WriteView, params: UpdateParams, context: ControlCont
   return failure ? { failure } : { value: null };
 }
 
-/** A new root if one is asked for (`manager/controlapi/ca_rotation.go` validateCAConfig). */
+/** Returns a new root if one is requested (`manager/controlapi/ca_rotation.go` validateCAConfig). */
 function wantedRoot(
   { CAConfig }: SwarmSpec,
   root: StoredRootCa,
@@ -117,7 +120,7 @@ function wantedRoot(
   return makeRoot(manager.runtime.random('cluster'), manager.clock.unixUs());
 }
 
-/** After `swarm init`: what the request said over the defaults (moby `initClusterSpec`). */
+/** After `swarm init`, merges the request's settings over the defaults (moby `initClusterSpec`). */
 const initSpec: ControlMethod = (context, spec: Partial<SwarmSpec>, responder) => {
   if (isTooShort(spec.CAConfig?.NodeCertExpiry)) return responder.fail(ERR_EXPIRY);
   write(context, responder, 'swarm settings', changeInitSpec, spec);
@@ -148,7 +151,7 @@ function changeInitSpec(
   return failure ? { failure } : { value: null };
 }
 
-/** Fields that are neither absent nor zero win over the defaults. */
+/** Fields that are present and nonzero override the defaults. */
 function given<T extends object>(defaults: T, asked: Partial<T> | undefined): T {
   const out = { ...defaults } as Record<string, unknown>;
   for (const [key, value] of Object.entries(asked ?? {}))

@@ -1,7 +1,7 @@
 /**
- * The control API of the leader (swarmkit `manager/controlapi`), asked by the daemons of all managers.
- * A method reads the store at once or queues one transaction; it answers in the shapes of the Engine
- * API, so the asker has only to write them out.
+ * The leader's control API (swarmkit `manager/controlapi`), called by the daemons of all managers. A method
+ * either reads the store immediately or queues one transaction. It returns Engine API types, so the caller
+ * only has to serialize them.
  */
 import type { ApiError } from '../../../api';
 import type { ManagerContext } from '../leader';
@@ -14,20 +14,20 @@ export interface ControlRequest {
   readonly params: unknown;
 }
 
-/** What methods may use. */
+/** The context available to control methods. */
 export interface ControlContext {
   readonly manager: ManagerContext;
   readonly consensus: Pick<Consensus, 'members' | 'canRemoveMember'>;
 }
 
-/** A method: at module level, so that clones share it. */
+/** A control method. Defined at module level, so that clones share it. */
 export type ControlMethod = (
   context: ControlContext,
   params: never,
   responder: RpcResponder,
 ) => void;
 
-/** One queued write: `change` is a function of module level, `params` is plain data. */
+/** One queued write. `change` is a module-level function, and `params` is plain data. */
 export class ControlWrite<P> implements Transaction {
   private value: unknown;
   private failure: Failure | undefined;

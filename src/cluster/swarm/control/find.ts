@@ -1,6 +1,6 @@
 /**
- * Objects by what a user typed (moby `daemon/cluster/helpers.go`): the id, else the name, else the
- * beginning of an id, as long as it is only one.
+ * Object lookup by user input (moby `daemon/cluster/helpers.go`): by ID, then by name, then by a unique ID
+ * prefix.
  */
 import type { ApiError } from '../../../api';
 import type { ReadView, StoredTask, Tables } from '../store';
@@ -34,23 +34,23 @@ export function isFound<T extends { readonly ID: string }>(result: T | ApiError)
   return 'ID' in result;
 }
 
-/** Name that the lists and lookups know an object by. */
+/** The name that lists and lookups use for an object. */
 export function nameOf<T extends Findable>(table: T, record: Tables[T]): string {
   if (table === 'node') {
-    // A name of its own that an update gave it counts nowhere.
+    // A name set on a node by an update is never used.
     return (record as Tables['node']).Description.Hostname;
   }
   if (table === 'task') return taskName(record as StoredTask);
   return (record as { Spec: { Name?: string } }).Spec.Name ?? '';
 }
 
-/** swarmkit `naming.Task`: service, slot or node, id. */
+/** swarmkit `naming.Task`: service, slot or node, ID. */
 export function taskName(task: StoredTask): string {
   const slot = task.Slot ? String(task.Slot) : (task.NodeID ?? '');
   return `${task.ServiceAnnotations.Name}.${slot}.${task.ID}`;
 }
 
-/** `filterMatchLabels`: every wanted label is there, with that value unless none was given. */
+/** `filterMatchLabels`: every requested label is present, and has the requested value if one was given. */
 export function matchesLabels(
   labels: Readonly<Record<string, string>> | null | undefined,
   wanted: readonly string[],

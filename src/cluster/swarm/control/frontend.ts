@@ -1,5 +1,5 @@
 /**
- * The daemon's side of the control API: what every handler does before and after it asks the leader
+ * The daemon's side of the control API: the work that every handler does before and after calling the leader
  * (moby `api/server/router/swarm`, `daemon/cluster`).
  */
 import {
@@ -16,14 +16,14 @@ import { toApiError, type Failure, type RpcReply } from '../rpc';
 import type { ControlRequest } from './context';
 import type { LogRequest, LogSink } from '../leader';
 
-/** The node, as the handlers see it. */
+/** The node's interface for the handlers. */
 export interface ControlFrontend {
-  /** Why this node cannot do it now: 503 unless it is an active manager. */
+  /** The reason this node can't serve the request now: 503 unless it is an active manager. */
   managerRefusal(): ApiError | undefined;
   controlCall(request: ControlRequest, reply: RpcReply): void;
-  /** A name for a service that was given none. */
+  /** Generates a name for an unnamed service. */
   newName(): string;
-  /** What the engine's own network of that name is, if it has one. */
+  /** The kind of the engine's own network with that name, if it has one. */
   localNetwork(name: string): 'predefined' | 'local' | undefined;
   subscribeLogs(request: LogRequest, sink: LogSink): LogStream;
 }
@@ -31,7 +31,7 @@ export interface LogStream {
   close(): void;
 }
 
-/** Writes the leader's answer; `finish` is a function of module level. */
+/** Writes the leader's response. `finish` is a module-level function. */
 export class AnswerReply implements RpcReply {
   constructor(
     private readonly call: ApiCall,
@@ -58,7 +58,7 @@ export function answerNoContent(call: ApiCall): void {
   call.empty(204);
 }
 
-/** Asks the leader, unless this node is in no state to. */
+/** Calls the leader, unless this node's state doesn't allow it. */
 export function ask(
   owner: ControlFrontend,
   call: ApiCall,
@@ -71,7 +71,7 @@ export function ask(
   owner.controlCall({ method, params }, new AnswerReply(call, finish));
 }
 
-/** The body, or undefined when the call has been answered. */
+/** Returns the body, or undefined if the call has already been answered. */
 export function readBody<T>(call: ApiCall, shape: StructShape): T | undefined {
   const decoded = decodeBody(call, shape, 'read-json');
   if (isApiError(decoded)) {
@@ -81,7 +81,7 @@ export function readBody<T>(call: ApiCall, shape: StructShape): T | undefined {
   return (decoded.value ?? {}) as T;
 }
 
-/** `?version=`: Go's `strconv.ParseUint`; the sentence differs by kind. */
+/** Parses `?version=` like Go's `strconv.ParseUint`. The error message depends on the kind. */
 export function readVersion(call: ApiCall, kind: string): number | ApiError {
   const text = call.query.get('version') ?? '';
   if (/^[0-9]+$/.test(text)) return Number(text);
@@ -91,7 +91,7 @@ export function readVersion(call: ApiCall, kind: string): number | ApiError {
   return { status: 400, message: `invalid ${kind} version '${text}': ${problem}` };
 }
 
-/** `strconv.ParseBool`; undefined if it is none. */
+/** `strconv.ParseBool`. Returns undefined for an invalid value. */
 export function parseBool(text: string): boolean | undefined {
   if (['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)) return true;
   if (['0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text)) return false;

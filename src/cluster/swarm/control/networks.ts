@@ -1,6 +1,6 @@
 /**
- * Networks of the swarm (swarmkit `manager/controlapi/network.go`). Lists are the engine's, which adds
- * its own networks.
+ * Control API methods for swarm networks (swarmkit `manager/controlapi/network.go`). The engine handles
+ * listing, and adds its own networks.
  */
 import { wordTable } from '../../../lib/base';
 import type { NetworkSpec } from '../../../api';
@@ -11,7 +11,7 @@ import { find, isFound } from './find';
 
 const PREDEFINED = 'com.docker.swarm.predefined';
 
-/** Stand-ins for the networks that every engine has are nobody's business. */
+/** The placeholders for every engine's predefined networks are hidden. */
 export function isShownNetwork(network: StoredNetwork): boolean {
   return network.Spec.Labels[PREDEFINED] === undefined;
 }

@@ -138,7 +138,7 @@ function orphanTasks(tx: WriteView, nodeId: string, timestamp: string): void {
   }
 }
 
-/** Availability names of the API. */
+/** The API's availability names. */
 export const AVAILABILITIES: readonly NodeAvailability[] = ['active', 'pause', 'drain'];
 
 export const NODE_METHODS: Readonly<Record<string, ControlMethod>> = wordTable({

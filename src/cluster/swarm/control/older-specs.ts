@@ -1,11 +1,11 @@
 /**
- * What a client of an older version of the API cannot have meant, since its version had no such field (moby
- * `api/server/router/swarm/helpers.go: adjustForAPIVersion`).
+ * Removes fields that a client of an older API version can't have meant to set, because its version doesn't
+ * have them (moby `api/server/router/swarm/helpers.go: adjustForAPIVersion`).
  */
 import { wordTable } from '../../../lib/base';
 import type { ApiCall, ServiceSpec } from '../../../api';
 
-/** By the first version that has them; `*` stands for every item of a list. */
+/** Fields by the first version that has them. `*` matches every item of a list. */
 const FIELDS: Readonly<Record<string, readonly string[]>> = wordTable({
   '1.40': [
     'TaskTemplate.ContainerSpec.Sysctls',
@@ -40,7 +40,7 @@ export function specFor(call: ApiCall, sent: ServiceSpec): ServiceSpec {
   return spec as ServiceSpec;
 }
 
-/** A copy, as far as it changes. */
+/** Removes a field, copying only the parts that change. */
 function without(value: unknown, [name, ...rest]: readonly string[]): unknown {
   if (typeof value !== 'object' || value === null || name === undefined) return value;
   if (name === '*') return (value as readonly unknown[]).map((item) => without(item, rest));

@@ -1,4 +1,4 @@
-/** HTTP handlers of secrets and configs (moby `cluster_routes.go`). */
+/** HTTP handlers for secrets and configs (moby `cluster_routes.go`). */
 import {
   filterValues,
   isApiError,
@@ -43,7 +43,7 @@ function list(kind: Kind, owner: ControlFrontend, call: ApiCall): void {
   ask(owner, call, `${kind}.list`, params, answerJson);
 }
 
-/** Go's decoder takes payloads as base64 and names the first byte that is none. */
+/** Go's decoder reads payloads as base64 and reports the first invalid byte. */
 function badBase64(data: string): string | undefined {
   const clean = data.replace(/[\r\n]/g, '');
   const match = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?/.exec(clean);

@@ -1,4 +1,7 @@
-/** Secrets and configs (swarmkit `manager/controlapi/secret.go`, `config.go`): twins but for words. */
+/**
+ * Secrets and configs (swarmkit `manager/controlapi/secret.go`, `config.go`). They are identical except for
+ * their wording.
+ */
 import type { ConfigSpec, SecretSpec } from '../../../api';
 import { fromBase64, wordTable } from '../../../lib/base';
 import { rpcError, type RpcError, type StoredService, type WriteView } from '../store';
@@ -8,7 +11,10 @@ import { find, hasPrefix, isFound, matchesLabels } from './find';
 
 type Kind = 'secret' | 'config';
 
-/** swarmkit `validation.MaxSecretSize`, the limit of configs is the same (1000 * 1024 since 20.10.?) */
+/**
+ * Size limits: swarmkit `validation.MaxSecretSize` for secrets, and its counterpart for configs (1000 * 1024
+ * since 20.10.?).
+ */
 const MAX_BYTES = { secret: 500 * 1024, config: 1000 * 1024 } as const;
 const NAME = /^[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?$/;
 
@@ -105,7 +111,7 @@ function updateOne(tx: WriteView, params: UpdateParams): WriteResult {
   const { kind, spec } = params;
   const old = tx.get(kind, params.id);
   if (!old) return { failure: rpcError('NotFound', `${kind} ${params.id} not found`) };
-  // Only labels may change: an absent payload means the same one.
+  // Only labels may change. An absent payload means that it is unchanged.
   const sameData = spec.Data === undefined || spec.Data === '' || spec.Data === old.Spec.Data;
   if (old.Spec.Name !== spec.Name || !sameData)
     return { failure: invalid('only updates to Labels are allowed') };

@@ -1,4 +1,4 @@
-/** The leader's end of the control API: methods by name. */
+/** The leader's end of the control API, which dispatches methods by name. */
 import { wordTable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
 import type { RpcResponder } from '../rpc';

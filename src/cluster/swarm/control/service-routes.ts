@@ -1,4 +1,4 @@
-/** HTTP handlers of services and tasks (moby `cluster_routes.go`). */
+/** HTTP handlers for services and tasks (moby `cluster_routes.go`). */
 import { NO_SERVICE_WARNINGS, PRIVILEGES_FIELDS, TASK_FIELDS } from '../../../api/versions';
 import {
   filterValues,
@@ -66,7 +66,7 @@ function getService(owner: ControlFrontend, call: ApiCall, { id }: Params): void
   ask(owner, call, 'service.get', { id, insertDefaults }, answerJson);
 }
 
-/** Which of the named networks the engine here has, and the swarm may not. */
+/** The networks in the spec that the local engine has, but the swarm might not. */
 function localNetworks(owner: ControlFrontend, spec: ServiceSpec): LocalNetworks {
   const local: Record<string, 'predefined' | 'local'> = {};
   for (const { Target } of [...(spec.TaskTemplate.Networks ?? []), ...(spec.Networks ?? [])]) {

@@ -1,6 +1,6 @@
 /**
- * What the leader checks of a service spec (swarmkit `manager/controlapi/service.go`
- * validateServiceSpec), in the order of the original, because the first complaint is the answer.
+ * The leader's validation of a service spec (swarmkit `manager/controlapi/service.go` validateServiceSpec).
+ * The checks run in swarmkit's order, because the first error is the response.
  */
 import {
   isReferenceError,
@@ -29,7 +29,7 @@ const DNS_NAME = /^[a-zA-Z0-9](?:[-_]*[A-Za-z0-9]+)*$/;
 const MIN_MEMORY_BYTES = 4 * 1024 * 1024;
 const MIN_NANO_CPUS = 1e6;
 const MILLISECOND_NS = 1_000_000;
-/** Tasks that all services of a swarm may ask for. */
+/** The maximum number of tasks that all of a swarm's services may request together. */
 const TASKS_MAX = 10_000;
 
 function invalid(desc: string): RpcError {
@@ -93,11 +93,11 @@ function restartError(policy: RestartPolicy | undefined): RpcError | undefined {
 function placementError(task: TaskSpec): RpcError | undefined {
   const constraints = task.Placement?.Constraints ?? [];
   const parsed = parseConstraints(constraints);
-  // A plain Go error in the original, so its code is Unknown.
+  // swarmkit returns a plain Go error here, so its code is Unknown.
   return 'error' in parsed ? rpcError('Unknown', parsed.error) : undefined;
 }
 
-/** The templates are tried out on a task that does not exist. */
+/** Tests the templates by expanding them for a dummy task. */
 function expanded(task: TaskSpec): ContainerSpec | string {
   const at = '';
   const trial: StoredTask = {
@@ -212,7 +212,7 @@ function referencesError(
   return undefined;
 }
 
-/** Networks that a service may not name (`validateNetworks`). */
+/** Rejects networks that a service may not use (`validateNetworks`). */
 export function networksError(view: ReadView, spec: ServiceSpec): RpcError | undefined {
   for (const { Target } of [...(spec.TaskTemplate.Networks ?? []), ...(spec.Networks ?? [])]) {
     const network = view.get('network', Target ?? '');
@@ -226,7 +226,7 @@ export function networksError(view: ReadView, spec: ServiceSpec): RpcError | und
   return undefined;
 }
 
-/** `IsIngressNetworkNeeded`, where an operator has taken the ingress network away. */
+/** `IsIngressNetworkNeeded`: the error if an operator has removed the ingress network. */
 export function ingressMissing(view: ReadView, spec: ServiceSpec): RpcError | undefined {
   const ports = spec.EndpointSpec?.Ports ?? [];
   if (!ports.some(({ PublishMode }) => (PublishMode ?? 'ingress') === 'ingress')) return undefined;
@@ -237,7 +237,7 @@ export function ingressMissing(view: ReadView, spec: ServiceSpec): RpcError | un
   );
 }
 
-/** `checkPortConflicts`: another service holds the port, in the mesh or on hosts. */
+/** `checkPortConflicts`: the error if another service holds the port, in the routing mesh or on hosts. */
 export function portConflict(
   view: ReadView,
   spec: ServiceSpec,
@@ -267,7 +267,7 @@ function conflictWith(
   for (const port of held) {
     if (!port.PublishedPort) continue;
     const mode = wanted.get(portKey(port));
-    // Two services may both want the same port of hosts: the scheduler keeps them apart.
+    // Two services may both request the same host port. The scheduler places them on different nodes.
     if (mode === undefined || (mode === 'host' && port.PublishMode === 'host')) continue;
     const as = port.PublishMode === 'host' ? 'a host-published' : 'an ingress';
     return invalid(
@@ -278,7 +278,7 @@ function conflictWith(
   return undefined;
 }
 
-/** Secrets and configs that the spec names must be there (`checkSecretExistence`). */
+/** The secrets and configs that the spec references must exist (`checkSecretExistence`). */
 export function missingReferences(view: ReadView, spec: ServiceSpec): RpcError | undefined {
   const container = spec.TaskTemplate.ContainerSpec;
   const secrets = (container?.Secrets ?? [])
@@ -295,14 +295,17 @@ function missing(kind: string, names: readonly string[]): RpcError {
   return invalid(`${kind}${names.length > 1 ? 's' : ''} not found: ${names.join(', ')}`);
 }
 
-/** swarmkit makes tasks, 200 a transaction, until the memory of its managers is full. */
+/**
+ * Enforces the task limit. swarmkit has none: it creates tasks, 200 per transaction, until its managers run
+ * out of memory.
+ */
 export function tooManyTasks(
   view: ReadView,
   { ID, Spec }: Pick<StoredService, 'ID' | 'Spec'>,
 ): RpcError | undefined {
   const own = tasksWanted(Spec);
   const before = view.get('service', ID);
-  // What asks for fewer than it did is always taken.
+  // An update that doesn't increase the task count is always accepted.
   if (own === 0 || (before && own <= tasksWanted(before.Spec))) return undefined;
   const all = view
     .all('service')

@@ -1,4 +1,4 @@
-/** What the store makes of a service spec, and what it refuses (from recordings of real engines). */
+/** Tests for how the store normalizes a service spec and what it rejects (from recordings of real engines). */
 import { describe, expect, test } from 'vitest';
 import type { ServiceSpec } from '../../../api';
 import { insertDefaults } from './defaults';
@@ -13,7 +13,7 @@ function check(sent: unknown): unknown {
 const image = (Image: string): unknown => ({ ContainerSpec: { Image } });
 
 describe('a service spec', () => {
-  test('is completed', () => {
+  test('has its missing fields filled in', () => {
     expect(check({ Name: 'web', TaskTemplate: image('alpine:3.18') })).toEqual({
       Name: 'web',
       Labels: {},
@@ -53,11 +53,11 @@ describe('a service spec', () => {
       },
       "EndpointSpec: port published with ingress mode can't be used with dnsrr mode",
     ],
-  ])('%j is refused', (sent, message) => {
+  ])('%j is rejected', (sent, message) => {
     expect(check(sent)).toBe(message);
   });
 
-  test('is shown with defaults on demand', () => {
+  test('is shown with defaults on request', () => {
     const spec = check({ Name: 'web', TaskTemplate: image('alpine:3.18') }) as ServiceSpec;
     const shown = insertDefaults(spec);
     expect(shown.TaskTemplate.ContainerSpec).toEqual({

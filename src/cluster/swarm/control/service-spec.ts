@@ -1,7 +1,7 @@
 /**
- * A service spec as a client sent it, in the form that the store keeps and the API answers: what moby's
- * conversion to gRPC and back makes of it (`daemon/cluster/convert/service.go`, `container.go`), with
- * the conversion's own complaints. Keys stand in the order of the Go structs.
+ * Normalizes a client's service spec into the form that the store keeps and the API returns. This mirrors
+ * moby's round trip through gRPC (`daemon/cluster/convert/service.go`, `container.go`), including that
+ * conversion's errors. Keys follow the order of the Go structs.
  */
 import type {
   ApiError,
@@ -27,7 +27,7 @@ function reject(message: string): never {
   throw new SpecError(message);
 }
 
-/** `privileges`: what this release always says of those that a container has. */
+/** `privileges` holds the fields that this release always reports in a container's privileges. */
 export function normaliseServiceSpec(
   sent: ServiceSpec,
   newName: () => string,
@@ -174,7 +174,7 @@ function portConfig(sent: PortConfig): PortConfig {
   const protocol = (sent.Protocol ?? '').toLowerCase();
   return compact<PortConfig>({
     Name: sent.Name,
-    // Values that the enumeration does not know become its first one.
+    // Unknown enum values become the enum's first value.
     Protocol: protocol === 'udp' || protocol === 'sctp' ? protocol : 'tcp',
     TargetPort: sent.TargetPort,
     PublishedPort: sent.PublishedPort,
@@ -247,7 +247,7 @@ function containerSpec(sent: ContainerSpec, privileges: object): ContainerSpec {
       Sysctls: nonEmptyMap(sent.Sysctls),
       CapabilityAdd: sent.CapabilityAdd,
       CapabilityDrop: sent.CapabilityDrop,
-      // A client leaves zeros out.
+      // Clients omit zero values.
       Ulimits: sent.Ulimits?.map(({ Name, Soft, Hard }) => ({
         Name,
         Hard: Hard || 0,
@@ -276,7 +276,7 @@ function mount(sent: Mount): Mount {
     reject(`invalid MountPropagation: ${JSON.stringify(bind?.Propagation)}`);
   const { VolumeOptions, TmpfsOptions } = sent;
   return {
-    // The enumeration's first value stands for a mount that does not say.
+    // A mount without a type gets the enum's first value.
     Type: (type || 'bind') as Mount['Type'],
     ...(sent.Source ? { Source: sent.Source } : {}),
     ...(sent.Target ? { Target: sent.Target } : {}),

@@ -56,7 +56,7 @@ export function modeName({ Mode }: ServiceSpec): string {
   return 'replicated';
 }
 
-/** `ListServiceStatuses`: running counts all tasks that say so, also those on dead nodes. */
+/** `ListServiceStatuses`: the running count includes every task in that state, even on dead nodes. */
 function withStatus(view: ReadView, service: StoredService): Service {
   const { JobStatus, ...answer } = serviceAnswer(service);
   const { Mode } = service.Spec;
@@ -65,7 +65,7 @@ function withStatus(view: ReadView, service: StoredService): Service {
   let DesiredTasks = Mode.Replicated?.Replicas ?? Mode.ReplicatedJob?.MaxConcurrent ?? 0;
   for (const task of view.tasksOfService(service.ID)) {
     if (isJob(service.Spec)) {
-      // Tasks of an earlier run of a job do not count.
+      // Tasks from an earlier iteration of a job don't count.
       if (task.JobIteration?.Index !== service.JobStatus?.JobIteration.Index) continue;
       if (task.Status.State === 'complete') CompletedTasks++;
     }
@@ -92,7 +92,7 @@ const get: ControlMethod = (context, params: GetParams, responder) => {
   );
 };
 
-/** Networks of the asking daemon's engine that are no swarm networks, by name. */
+/** The calling daemon's non-swarm networks, by name. */
 export type LocalNetworks = Readonly<Record<string, 'predefined' | 'local'>>;
 
 interface CreateParams {
@@ -146,7 +146,7 @@ function createService(
   return failure ? { failure } : { value: { ID: id } };
 }
 
-/** `populateNetworkID`: the ids of the networks that the spec names. */
+/** `populateNetworkID`: resolves the networks in the spec to their IDs. */
 function resolveNetworks(
   view: ReadView,
   spec: ServiceSpec,

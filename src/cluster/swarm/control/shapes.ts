@@ -1,4 +1,4 @@
-/** Go types of the request bodies (moby `api/types/swarm`), for the decoder and its error texts. */
+/** Go types of the request bodies (moby `api/types/swarm`), for the decoder and its error messages. */
 import { wordTable } from '../../../lib/base';
 import type { Shape, StructShape } from '../../../lib/go-compat';
 

@@ -1,4 +1,4 @@
-/** HTTP handlers of the swarm itself and its nodes, for a manager (moby `cluster_routes.go`). */
+/** A manager's HTTP handlers for the swarm itself and its nodes (moby `cluster_routes.go`). */
 import {
   filterValues,
   isApiError,
@@ -55,7 +55,7 @@ function updateSwarm(owner: ControlFrontend, call: ApiCall): void {
   ask(owner, call, 'swarm.update', { version, spec, ...flags }, answerEmpty);
 }
 
-/** What is not sent is zero: an update replaces the whole spec. */
+/** Omitted fields become zero, because an update replaces the whole spec. */
 export function fullSwarmSpec(sent: Partial<SwarmSpec>): SwarmSpec {
   return {
     Name: 'default',

@@ -49,13 +49,13 @@ const list: ControlMethod = (context, filters: TaskFilters, responder) => {
   responder.answer(found.map(taskAnswer));
 };
 
-/** Tasks that only attach a container to a network are not shown unless asked for. */
+/** Tasks that only attach a container to a network are hidden unless requested. */
 function hasRuntime(task: StoredTask, runtimes: readonly string[]): boolean {
   const runtime = task.Spec.NetworkAttachmentSpec ? 'attachment' : 'container';
   return (runtimes.length === 0 ? ['container'] : runtimes).includes(runtime);
 }
 
-/** What `service update` waits for: tasks that an update would leave alone. */
+/** Whether an update would leave the task alone. `service update` waits for such tasks. */
 function isUpToDate(view: ReadView, task: StoredTask): boolean {
   const service = view.get('service', task.ServiceID ?? '');
   if (!service) return false;

@@ -1,6 +1,6 @@
 /**
- * The leader's ends of all agents' connections (its gRPC server in the real system). What comes in goes
- * to dispatcher and log broker; what they answer goes out in order and is sent again where it is lost.
+ * The leader's ends of all agent connections (its gRPC server in real Docker). Incoming messages go to the
+ * dispatcher and the log broker. Their responses are sent in order and retransmitted if lost.
  */
 import type { AgentRoute, LeaderComponent, ManagerContext } from '../leader';
 import { Stream, type StreamFrame, type StreamPort } from './stream';
@@ -15,7 +15,7 @@ interface Connection {
 
 export class AgentStreams implements LeaderComponent, StreamPort {
   readonly name = 'agent-streams';
-  /** By node: an agent has one connection at a time. */
+  /** Connections by node. An agent has one at a time. */
   private readonly connections = new Map<string, Connection>();
 
   constructor(private readonly context: ManagerContext) {}
@@ -30,7 +30,7 @@ export class AgentStreams implements LeaderComponent, StreamPort {
   receiveFromAgent(route: AgentRoute, message: unknown): boolean {
     const frame = message as StreamFrame;
     let connection = this.connections.get(route.nodeId);
-    // Something late of a connection that the agent has given up.
+    // A late frame from a connection that the agent has abandoned.
     if (connection && frame.session < connection.stream.session) return true;
     if (!connection || frame.session > connection.stream.session) {
       if (frame.seq !== 1) {
@@ -46,7 +46,7 @@ export class AgentStreams implements LeaderComponent, StreamPort {
     return true;
   }
 
-  /** Sends to an agent on its connection; nothing if it has another one by now. */
+  /** Sends to an agent on its connection. Does nothing if the agent has switched to another one. */
   send(route: AgentRoute, label: string, message: ManagerMessage): void {
     const connection = this.connections.get(route.nodeId);
     if (connection?.stream.session === message.session) connection.stream.send(label, message);

@@ -1,6 +1,6 @@
 /**
- * What one agent has been told, and what it has to be told next: tasks, and the secrets and configs that
- * they use (swarmkit `manager/dispatcher/assignments.go`). Secret drivers are not simulated.
+ * The assignments that one agent has received and those that it needs next: tasks, and the secrets and
+ * configs that they use (swarmkit `manager/dispatcher/assignments.go`). Secret drivers are not simulated.
  */
 import { tasksEqualStable } from '../orchestrator/equality';
 import { ASSIGNED, RUNNING, stateRank } from '../orchestrator/task-state';
@@ -18,13 +18,13 @@ export class AssignmentSet {
   private readonly users = new Map<string, Set<string>>();
   private changes = new Map<string, AssignmentChange>();
 
-  /** True if the agent has to be told. */
+  /** Returns true if the agent must be notified. */
   addOrUpdate(view: ReadView, task: StoredTask): boolean {
     const rank = stateRank(task.Status.State);
     if (rank < ASSIGNED) return false;
     const old = this.tasks.get(task.ID);
     if (old) {
-      // States up to Assigned are the manager's; later ones the agent knows itself.
+      // The manager sets states up to Assigned. The agent already knows later ones.
       if (rank > ASSIGNED && tasksEqualStable(old, task)) {
         this.tasks.set(task.ID, task);
         return rank > RUNNING && this.releaseDependencies(task);
@@ -45,7 +45,7 @@ export class AssignmentSet {
     return true;
   }
 
-  /** The changes since the last time. */
+  /** Takes the changes since the last call. */
   take(): readonly AssignmentChange[] {
     const taken = [...this.changes.values()];
     this.changes = new Map();

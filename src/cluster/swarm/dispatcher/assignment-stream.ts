@@ -1,6 +1,6 @@
 /**
- * The stream of assignments to one agent (swarmkit `manager/dispatcher/dispatcher.go`, Assignments):
- * first everything, then changes, sent 100 ms after the last of them or when there are 100.
+ * The assignment stream to one agent (swarmkit `manager/dispatcher/dispatcher.go`, Assignments): first the
+ * complete set, then incremental changes, sent 100 ms after the last change or once there are 100.
  */
 import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { AgentRoute, ManagerContext } from '../leader';
@@ -25,7 +25,7 @@ export class AssignmentStream implements Wakeable {
     readonly sessionId: string,
   ) {}
 
-  /** Sends all that the node is to have. */
+  /** Sends the node's complete set of assignments. */
   open(): void {
     for (const task of this.context.store.tasksOfNode(this.route.nodeId))
       this.set.addOrUpdate(this.context.store, task);

@@ -1,7 +1,7 @@
 /**
- * The leader's side of the agents (swarmkit `manager/dispatcher/dispatcher.go`): sessions, heartbeats,
- * task states that come in, assignments that go out, and the states of nodes. Updates are written on a
- * grid of 100 ms.
+ * The dispatcher, the leader's counterpart to the agents (swarmkit `manager/dispatcher/dispatcher.go`):
+ * sessions, heartbeats, incoming task states, outgoing assignments and node states. Updates are written in
+ * batches every 100 ms.
  */
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { NodeDescription, TaskStatus } from '../../../api';
@@ -22,16 +22,16 @@ import { NodeRegistry, type ExpiryListener } from './node-registry';
 import type { DispatcherRequest, StatusUpdate } from './protocol';
 import { orphanTask, writeNode, writeStatus, type NodeUpdate } from './writes';
 
-/** How often updates are written (`maxBatchInterval`). */
+/** The interval between writes of updates (`maxBatchInterval`). */
 const BATCH_INTERVAL_US = 100 * MILLISECOND_US;
-/** After so long the tasks of a node that is down are orphans (`defaultNodeDownPeriod`). */
+/** The tasks of a node that has been down this long are orphaned (`defaultNodeDownPeriod`). */
 const NODE_DOWN_PERIOD_US = 24 * 3_600 * SECOND_US;
 const UNKNOWN_MESSAGE = 'Node moved to "unknown" state due to leadership change in cluster';
 
 interface Registration {
   readonly route: AgentRoute;
   readonly session: number;
-  /** The session id that it keeps, '' if it gets a new one. */
+  /** The session ID that the node keeps; '' if it gets a new one. */
   readonly sessionId: string;
 }
 interface SessionStream {
@@ -54,7 +54,7 @@ export class Dispatcher
   private readonly downTimers = new Map<string, TimerHandle>();
   private taskUpdates = new Map<string, TaskStatus>();
   private nodeUpdates = new Map<string, NodeUpdate>();
-  /** Registrations that wait for the next write. */
+  /** Registrations that are waiting for the next write. */
   private registrations: Registration[] = [];
   private startedAt = 0;
   private flushTimer: TimerHandle | undefined;
@@ -212,7 +212,7 @@ export class Dispatcher
     });
   }
 
-  /** The node is Ready in the store: the session begins. */
+  /** Starts the session, once the node is Ready in the store. */
   private register({ route, session, sessionId }: Registration): void {
     const { nodeId } = route;
     this.closeStreams(nodeId, undefined);
@@ -266,7 +266,7 @@ export class Dispatcher
     stream.open();
   }
 
-  /** Ends the node's streams, or those of one of its connections only. */
+  /** Closes the node's streams, or only those of one of its connections. */
   private closeStreams(nodeId: string, session: number | undefined): void {
     const stream = this.streams.get(nodeId);
     if (stream && (session === undefined || stream.session === session)) {

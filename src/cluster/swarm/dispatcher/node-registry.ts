@@ -1,15 +1,15 @@
 /**
- * Nodes that the leader expects heartbeats of (swarmkit `manager/dispatcher/{nodes,period}.go`): their
- * session ids, when their grace ends, and how often they registered of late.
+ * The nodes that the leader expects heartbeats from (swarmkit `manager/dispatcher/{nodes,period}.go`): their
+ * session IDs, the end of their grace period, and how often they registered recently.
  */
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
 import { rpcError, type RpcError } from '../store';
 
 const DEFAULT_PERIOD_US = 5 * SECOND_US;
-/** Each announced period is off by up to this much. */
+/** The maximum jitter of each announced heartbeat period. */
 const EPSILON_US = 500 * MILLISECOND_US;
-/** Periods without a heartbeat after which a node is down. */
+/** The number of periods without a heartbeat after which a node is down. */
 const GRACE_MULTIPLIER = 3;
 const RATE_LIMIT_PERIOD_US = 8 * SECOND_US;
 const RATE_LIMIT_COUNT = 3;
@@ -21,7 +21,10 @@ interface RegisteredNode {
   grace: TimerHandle;
 }
 
-/** Told when a node's grace is over. `unknown` says that it never came to this leader. */
+/**
+ * Notified when a node's grace period expires. `unknown` means that the node never registered with this
+ * leader.
+ */
 export interface ExpiryListener {
   nodeExpired(nodeId: string, unknown: boolean): void;
 }
@@ -39,7 +42,7 @@ export class NodeRegistry implements Wakeable {
     if (periodUs > 0) this.periodUs = periodUs;
   }
 
-  /** A node that was there under the leader before: it has twice the usual grace to come. */
+  /** Adds a node known from the previous leader. It gets twice the normal grace period to register. */
   addUnknown(nodeId: string): void {
     const grace = this.startGrace(nodeId, this.choosePeriod() * GRACE_MULTIPLIER * 2, 'unknown');
     this.nodes.set(nodeId, { sessionId: '', attempts: 0, registeredAt: -Infinity, grace });
@@ -57,12 +60,12 @@ export class NodeRegistry implements Wakeable {
     return undefined;
   }
 
-  /** A registration is being written: the grace of before does not run out meanwhile. */
+  /** Keeps the previous grace period from expiring while a registration is being written. */
   hold(nodeId: string): void {
     this.context.runtime.cancelTimer(this.nodes.get(nodeId)?.grace);
   }
 
-  /** Registers, with a new session id that it answers. */
+  /** Registers a node and returns its new session ID. */
   add(nodeId: string): string {
     const old = this.nodes.get(nodeId);
     if (old) this.context.runtime.cancelTimer(old.grace);
@@ -76,7 +79,7 @@ export class NodeRegistry implements Wakeable {
     return sessionId;
   }
 
-  /** Whether the session is the node's present one. */
+  /** Checks that the session is the node's current one. */
   check(nodeId: string, sessionId: string): RpcError | undefined {
     const node = this.nodes.get(nodeId);
     if (!node) return rpcError('NotFound', 'node not registered');
@@ -85,7 +88,7 @@ export class NodeRegistry implements Wakeable {
     return undefined;
   }
 
-  /** A heartbeat came: the period until the next one. */
+  /** Records a heartbeat and returns the period until the next one. */
   beat(nodeId: string): number {
     const node = this.nodes.get(nodeId)!;
     const period = this.choosePeriod();
@@ -106,7 +109,7 @@ export class NodeRegistry implements Wakeable {
   }
 
   wake(tag: string, data: unknown): void {
-    // Nothing led to silence; the last heartbeat did not.
+    // A timeout has no cause, so don't attribute it to the last heartbeat.
     this.context.runtime.cause = 0;
     this.listener.nodeExpired(data as string, tag === 'unknown');
   }

@@ -1,7 +1,7 @@
 /**
- * What agents and the leader say to each other: swarmkit's gRPC services Dispatcher and LogBroker
- * (`api/{dispatcher,logbroker}.proto`) as plain messages. `session` is a number of the agent for its
- * present connection; what comes for an older one is dropped.
+ * The protocol between agents and the leader: swarmkit's gRPC services Dispatcher and LogBroker
+ * (`api/{dispatcher,logbroker}.proto`) as plain messages. `session` is the agent's number for its current
+ * connection. Messages for an older one are dropped.
  */
 import type { NodeDescription, TaskStatus } from '../../../api';
 import type { PublicRoot } from '../ca';
@@ -28,7 +28,7 @@ export type DispatcherRequest =
       readonly service: 'dispatcher';
       readonly kind: 'session';
       readonly session: number;
-      /** Session id of before, '' for none. */
+      /** The previous session ID; '' for none. */
       readonly sessionId: string;
       readonly description: NodeDescription;
     }
@@ -46,10 +46,10 @@ export type DispatcherRequest =
       readonly call: number;
       readonly updates: readonly StatusUpdate[];
     }
-  /** The agent gave the connection up. */
+  /** The agent closed the connection. */
   | { readonly service: 'dispatcher'; readonly kind: 'close'; readonly session: number };
 
-/** What a log subscription asks of an agent. */
+/** A log subscription as sent to an agent. */
 export interface LogSubscription {
   readonly id: string;
   readonly taskIds: readonly string[];
@@ -66,11 +66,11 @@ export type LogBrokerRequest =
       readonly kind: 'publish';
       readonly session: number;
       readonly subscription: string;
-      /** Task that the lines are from; '' without lines. */
+      /** The task that the lines are from; '' if there are no lines. */
       readonly taskId: string;
       readonly serviceId: string;
       readonly lines: readonly LogLine[];
-      /** Nothing more follows from this node. */
+      /** True if this node has nothing more to send. */
       readonly close: boolean;
       readonly error: string;
     };
@@ -92,7 +92,7 @@ export type ManagerMessage =
       readonly session: number;
       readonly sessionId: string;
       readonly node: StoredNode;
-      /** The networks that `node.Attachments` names (in swarmkit the attachment holds its network). */
+      /** The networks that `node.Attachments` refers to (in swarmkit, each attachment embeds its network). */
       readonly networks: readonly StoredNetwork[];
       readonly managers: readonly Remote[];
       readonly keys: readonly EncryptionKey[];

@@ -1,7 +1,7 @@
 /**
- * One end of the connection between an agent and the leader: what TCP does for swarmkit's gRPC streams.
- * Messages arrive once and in order; what a link loses or a short cut swallows is sent again. Retries
- * start at 200 ms and double, as Linux does it, though not beyond 2 s.
+ * One end of the connection between an agent and the leader, doing what TCP does for swarmkit's gRPC streams.
+ * Messages arrive exactly once and in order. Anything lost on a link or during a short outage is
+ * retransmitted. The retry delay starts at 200 ms and doubles, as in Linux, but is capped at 2 s.
  */
 import {
   MILLISECOND_US,
@@ -13,25 +13,25 @@ import {
 
 const RETRY_MIN_US = 200 * MILLISECOND_US;
 const RETRY_MAX_US = 2 * SECOND_US;
-/** How long a receipt waits for something to travel with. */
+/** How long an acknowledgment waits to be piggybacked on a message. */
 const DELAYED_ACK_US = 40 * MILLISECOND_US;
-/** Without a sign of life for so long the other end is given up. */
+/** The peer is considered dead after this long without any traffic. */
 const GIVE_UP_US = 20 * SECOND_US;
-/** Messages that are sent again at once. */
+/** The maximum number of messages retransmitted at once. */
 const RETRY_COUNT = 16;
 
-/** What travels. `seq` counts from 1; 0 is a mere receipt. */
+/** A frame on the wire. `seq` starts at 1; 0 is a pure acknowledgment. */
 export interface StreamFrame {
   readonly session: number;
   readonly seq: number;
-  /** Last message that came in order. */
+  /** The last message received in order. */
   readonly ack: number;
   readonly body?: unknown;
-  /** Nobody knows the session (a TCP reset). */
+  /** Set if the peer doesn't know the session (a TCP reset). */
   readonly reset?: string;
 }
 
-/** Below and above a stream. */
+/** A stream's interface to the layers below (transmission) and above (delivery). */
 export interface StreamPort {
   transmit(stream: Stream, label: string, frame: StreamFrame): void;
   deliver(stream: Stream, body: unknown): void;
@@ -48,7 +48,7 @@ export class Stream implements Wakeable {
   private sent = 0;
   private received = 0;
   private waiting: Unacknowledged[] = [];
-  /** Came too early. */
+  /** Messages that arrived out of order. */
   private readonly early = new Map<number, unknown>();
   private retryUs = RETRY_MIN_US;
   private retryTimer: TimerHandle | undefined;
@@ -59,7 +59,7 @@ export class Stream implements Wakeable {
   constructor(
     private readonly runtime: Runtime,
     private readonly port: StreamPort,
-    /** Node at the other end of the leader's streams, '' on the agent's side. */
+    /** On the leader, the node at the other end of the stream; '' on the agent's side. */
     readonly nodeId: string,
     readonly session: number,
   ) {}

@@ -1,5 +1,5 @@
 /**
- * What the dispatcher writes of tasks and nodes (swarmkit `manager/dispatcher/dispatcher.go`,
+ * The dispatcher's store writes for tasks and nodes (swarmkit `manager/dispatcher/dispatcher.go`,
  * processUpdates and moveTasksToOrphaned).
  */
 import type { NodeDescription, NodeState } from '../../../api';
@@ -12,12 +12,12 @@ export interface NodeUpdate {
   readonly nodeId: string;
   readonly state: NodeState;
   readonly message: string;
-  /** '' leaves the one that is known. */
+  /** '' keeps the known address. */
   readonly address: string;
   readonly description: NodeDescription | undefined;
 }
 
-/** A state that an agent reported; states never go back. */
+/** Writes a state that an agent reported. States never go backward. */
 export function writeStatus(
   context: ManagerContext,
   tx: WriteView,
@@ -47,7 +47,7 @@ export function writeNode(tx: WriteView, update: NodeUpdate): void {
   });
 }
 
-/** Nobody can tell whether the task still runs on its lost node. */
+/** Marks a task as orphaned: there is no way to know whether it is still running on its lost node. */
 export function orphanTask(tx: WriteView, taskId: string): void {
   const task = tx.get('task', taskId);
   if (!task) return;

@@ -1,6 +1,6 @@
 /**
- * Brings the logs of containers from the agents to whoever asked the leader for them (swarmkit
- * `manager/logbroker/broker.go`).
+ * The log broker, which relays container logs from the agents to the clients that requested them from the
+ * leader (swarmkit `manager/logbroker/broker.go`).
  */
 import type { Wakeable } from '../../../lib/base';
 import type {
@@ -22,7 +22,7 @@ interface Reading {
 interface Listener {
   readonly route: AgentRoute;
   readonly session: number;
-  /** Subscriptions that this node has not answered to the end. */
+  /** Subscriptions that this node hasn't finished. */
   readonly open: Set<string>;
 }
 
@@ -44,7 +44,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     for (const [, { sink }] of readings) sink.end('context canceled');
   }
 
-  /** Begins to read; lines come later, never at once. */
+  /** Starts reading. Lines are always delivered asynchronously. */
   subscribeLogs({ serviceId, taskId, options }: LogRequest, sink: LogSink): string {
     const message: LogSubscription = {
       id: this.context.newId(),
@@ -60,7 +60,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     return message.id;
   }
 
-  /** The reader went away. */
+  /** Called when the reader disconnects. */
   unsubscribeLogs(id: string): void {
     const reading = this.readings.get(id);
     if (!reading) return;
@@ -146,7 +146,7 @@ export class LogBroker implements LogBrokerPart, StoreListener, Wakeable {
     reading.sink.end(reading.subscription.error());
   }
 
-  /** The subscription is over: agents that still read for it stop. */
+  /** Tells the agents that are still reading for a subscription that it has ended. */
   private tellNodes({ message }: Subscription): void {
     for (const listener of this.listeners.values())
       if (listener.open.delete(message.id)) this.send(listener, message, true);

@@ -1,13 +1,13 @@
 /**
- * One reader of service or task logs, as the leader knows it (swarmkit
- * `manager/logbroker/subscription.go`): the nodes it needs, which of them are done, and what went wrong.
+ * The leader's state for one reader of service or task logs (swarmkit `manager/logbroker/subscription.go`):
+ * the nodes that it needs, which of them are done, and any errors.
  */
 import type { LogSubscription } from '../dispatcher/protocol';
 import { RUNNING, stateRank } from '../orchestrator/task-state';
 import type { ReadView, StoredTask } from '../store';
 
 export class Subscription {
-  /** Nodes that have logs for it; those that are done leave, unless it follows. */
+  /** The nodes that have logs for the subscription. Finished nodes are removed, unless it is following. */
   readonly nodes = new Set<string>();
   private readonly pendingTasks = new Set<string>();
   private readonly errors: string[] = [];
@@ -18,7 +18,7 @@ export class Subscription {
     return this.message.options.follow;
   }
 
-  /** Nodes of the tasks that are there now. */
+  /** Adds the nodes of the tasks that currently exist. */
   match(view: ReadView): void {
     for (const id of this.message.taskIds) {
       const task = view.get('task', id);
@@ -36,7 +36,7 @@ export class Subscription {
     );
   }
 
-  /** True if the task's node was not known to have logs. */
+  /** Returns true if the task's node wasn't known to have logs yet. */
   add(task: StoredTask): boolean {
     if (!task.NodeID) {
       this.pendingTasks.add(task.ID);
@@ -57,7 +57,7 @@ export class Subscription {
     return !this.follows && this.nodes.size === 0;
   }
 
-  /** Text for the reader, '' if all logs came. */
+  /** The error message for the reader; '' if all logs arrived. */
   error(): string {
     const reasons = [
       ...this.errors,

@@ -1,7 +1,7 @@
 /**
- * Rejects tasks that their node may no longer hold: a label that a constraint needs is gone, or the
- * node has become smaller (swarmkit `manager/orchestrator/constraintenforcer/`). The orchestrator then
- * restarts them elsewhere. Generic resources are not simulated.
+ * The constraint enforcer, which rejects tasks that their node may no longer run: a label that a constraint
+ * needs is gone, or the node's resources have shrunk (swarmkit `manager/orchestrator/constraintenforcer/`).
+ * The orchestrator then restarts them elsewhere. Generic resources are not simulated.
  */
 import type { LeaderComponent, ManagerContext } from '../leader';
 import { nodeMatches, storedConstraints } from '../scheduler/constraint';
@@ -72,7 +72,7 @@ export class ConstraintEnforcer implements LeaderComponent, StoreListener, Batch
       );
   }
 
-  /** The service's present constraints count, since a task may be older than they are. */
+  /** Checks the service's current constraints, since a task may predate them. */
   private meetsConstraints(task: StoredTask, node: StoredNode): boolean {
     const service = this.context.store.get('service', task.ServiceID ?? '');
     const placement = service ? service.Spec.TaskTemplate.Placement : task.Spec.Placement;

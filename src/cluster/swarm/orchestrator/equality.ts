@@ -1,6 +1,6 @@
 /**
- * Equality of records by content, where an absent key and an undefined one are the same (Go's
- * `reflect.DeepEqual` on swarmkit's records, `api/equality/equality.go` for tasks).
+ * Deep equality of records, where an absent key equals an undefined one (Go's `reflect.DeepEqual` on
+ * swarmkit's records, `api/equality/equality.go` for tasks).
  */
 import type { StoredTask } from '../store';
 
@@ -19,10 +19,7 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/**
- * True if two versions of a task differ in nothing but status and version, that is, if the agent has
- * nothing to do about it.
- */
+/** True if two versions of a task differ only in status and version, so the agent has nothing to do. */
 export function tasksEqualStable(a: StoredTask, b: StoredTask): boolean {
   return (
     a.DesiredState === b.DesiredState &&

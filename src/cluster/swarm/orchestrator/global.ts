@@ -1,7 +1,7 @@
 /**
- * The orchestrator of global services (swarmkit `manager/orchestrator/global/global.go`): one task on
- * each node that is neither drained nor down and meets the constraints. A task of a lost or drained
- * node is shut down and not restarted elsewhere.
+ * The orchestrator for global services (swarmkit `manager/orchestrator/global/global.go`): one task on each
+ * node that is neither drained nor down and meets the constraints. A task on a lost or drained node is shut
+ * down and not restarted elsewhere.
  */
 import type { LeaderComponent, ManagerContext } from '../leader';
 import type {
@@ -70,7 +70,8 @@ export class GlobalOrchestrator
       }
     }
     this.tick();
-    // After the restarts: an update that rolls back finds the replacements of its failed tasks.
+    // Do this after the restarts, so that an update that rolls back sees the replacements of its failed
+    // tasks.
     for (const event of events)
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }

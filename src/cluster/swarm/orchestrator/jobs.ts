@@ -1,8 +1,8 @@
 /**
- * The orchestrator of jobs, replicated and global (swarmkit `manager/orchestrator/jobs/`). Tasks of an
- * earlier iteration are removed, those of the present one made until enough have completed. As in 20.10
- * nothing happens to the tasks of a job whose service is removed, until a new leader deletes them, and
- * a global job is looked at only when its service or one of its tasks changes.
+ * The orchestrator for replicated and global jobs (swarmkit `manager/orchestrator/jobs/`). Tasks from an
+ * earlier iteration are removed, and tasks for the current one are created until enough have completed. As in
+ * 20.10, the tasks of a job whose service was removed stay until a new leader deletes them, and a global job
+ * is reconciled only when its service or one of its tasks changes.
  */
 import type { LeaderComponent, ManagerContext } from '../leader';
 import type { StoredService, StoredTask, StoreEvent, StoreListener, WriteView } from '../store';
@@ -65,7 +65,7 @@ export class JobsOrchestrator implements LeaderComponent, StoreListener, BatchWr
     const service = this.context.store.get('service', task.ServiceID ?? '');
     return service?.Spec.Mode.GlobalJob ? nodeSlot(task) : numberedSlot(task);
   }
-  /** The reconciliation that follows restarts what has failed. */
+  /** The reconciliation that follows restarts failed tasks. */
   fixTask(): undefined {
     return undefined;
   }

@@ -1,7 +1,7 @@
 /**
- * The orchestrator of replicated services (swarmkit `manager/orchestrator/replicated/`): as many slots
- * as the spec asks for, each with one live task. Slots are taken in ascending order, where the real one
- * walks its maps in random order.
+ * The orchestrator for replicated services (swarmkit `manager/orchestrator/replicated/`): as many slots as
+ * the spec requests, each with one live task. Slots are processed in ascending order, while swarmkit iterates
+ * its maps in random order.
  */
 import type { LeaderComponent, ManagerContext } from '../leader';
 import type {
@@ -23,7 +23,7 @@ import { UpdateSupervisor } from './update-supervisor';
 import type { Slot } from './updater';
 import { OwnedBatch, type BatchWriter } from './writing';
 
-/** One small change of a reconciliation. */
+/** One step of a reconciliation. */
 type Change =
   | { readonly kind: 'create'; readonly service: StoredService; readonly slot: number }
   | { readonly kind: 'delete'; readonly taskId: string }
@@ -64,7 +64,8 @@ export class ReplicatedOrchestrator
       } else if (event.table === 'service') this.onServiceEvent(event);
     }
     this.tick();
-    // After the restarts: an update that rolls back finds the replacements of its failed tasks.
+    // Do this after the restarts, so that an update that rolls back sees the replacements of its failed
+    // tasks.
     for (const event of events)
       if (event.table === 'task' && event.op === 'update') this.updates.onTaskUpdate(event.object);
   }
@@ -132,7 +133,7 @@ export class ReplicatedOrchestrator
         this.toRestart.add(task.ID);
   }
 
-  /** Tasks first, so that a reconciliation sees their replacements. */
+  /** Handles tasks first, so that a reconciliation sees their replacements. */
   private tick(): void {
     if (this.toRestart.size > 0) {
       this.queueBatch('tasks restarted', 'restart', [...this.toRestart]);
@@ -177,7 +178,7 @@ export class ReplicatedOrchestrator
   }
 
   // --- services
-  /** Compares slots with replicas; hands the slots that stay to the updater. */
+  /** Compares the slots with the replica count, and passes the remaining slots to the updater. */
   private planReconcile(tx: WriteView, serviceId: string): readonly Change[] {
     const service = tx.get('service', serviceId);
     if (!service || !this.isRelated(service)) return [];

@@ -1,7 +1,7 @@
 /**
- * How often the tasks of each slot were restarted, for `--restart-max-attempts` and its window
- * (swarmkit `manager/orchestrator/restart/restart.go`). Counted for one version of the service's spec;
- * in memory of the leader only, the next one rebuilds it from the tasks that are left.
+ * Restart counts for each slot's tasks, for `--restart-max-attempts` and its window (swarmkit
+ * `manager/orchestrator/restart/restart.go`). Counts apply to one version of the service's spec. They live
+ * only in the leader's memory, and the next leader rebuilds them from the remaining tasks.
  */
 import { parseTimestamp, type StoredService, type StoredTask } from '../store';
 import { isJob, NANOSECONDS_PER_US, restartCondition, taskTimestampUs } from './tasks';
@@ -9,11 +9,11 @@ import { isJob, NANOSECONDS_PER_US, restartCondition, taskTimestampUs } from './
 interface SlotHistory {
   specVersion: number;
   totalRestarts: number;
-  /** Creation times of the restarts; only kept with a window. */
+  /** Creation times of the restarts. Only tracked if a window is set. */
   restarts: number[];
 }
 
-/** A slot in the broad sense: number for replicated services, node for global ones. */
+/** The key of a slot in the broad sense: the slot number for replicated services, the node for global ones. */
 export function slotKey(slot: number, nodeId: string): string {
   return `${slot}/${nodeId}`;
 }
@@ -21,7 +21,7 @@ export function slotKey(slot: number, nodeId: string): string {
 export class RestartHistory {
   private readonly byService = new Map<string, Map<string, SlotHistory>>();
 
-  /** Takes note of a replacement. */
+  /** Records a replacement task. */
   record(key: string, replacement: StoredTask): void {
     const policy = replacement.Spec.RestartPolicy;
     if (!policy?.MaxAttempts) return;
@@ -36,11 +36,11 @@ export class RestartHistory {
     if (policy.Window) history.restarts.push(parseTimestamp(replacement.CreatedAt));
   }
 
-  /** What the restart policy says about a task that has ended. */
+  /** Whether the restart policy calls for restarting a task that has ended. */
   shouldRestart(task: StoredTask, service: StoredService): boolean {
     const condition = restartCondition(task);
     if (condition === 'none') return false;
-    // A job that is done is done, whatever its policy says.
+    // A completed job task is never restarted, regardless of its policy.
     if ((condition === 'on-failure' || isJob(service)) && task.Status.State === 'complete')
       return false;
     const policy = task.Spec.RestartPolicy;

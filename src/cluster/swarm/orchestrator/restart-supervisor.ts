@@ -1,7 +1,7 @@
 /**
- * Restarts tasks: shuts the old one down, makes its replacement at once with desired state Ready, and
- * lets it run when the restart delay is over and the old one has stopped (swarmkit
- * `manager/orchestrator/restart/restart.go`). Each orchestrator has one of its own.
+ * The restart supervisor. It shuts down the old task, immediately creates its replacement with desired state
+ * Ready, and starts that once the restart delay is over and the old task has stopped (swarmkit
+ * `manager/orchestrator/restart/restart.go`). Each orchestrator has its own.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
@@ -11,25 +11,25 @@ import { COMPLETE, RUNNING, stateRank } from './task-state';
 import { makeTask, restartDelayUs, serviceKind, taskTimestampUs } from './tasks';
 import { OwnedTransaction, type Writer } from './writing';
 
-/** How long a replacement waits for the old task to stop (`defaultOldTaskTimeout`). */
+/** The longest that a replacement waits for the old task to stop (`defaultOldTaskTimeout`). */
 const OLD_TASK_TIMEOUT_US = 60 * SECOND_US;
 
-/** Told when a delayed start is over, started or cancelled. */
+/** Notified when a delayed start ends, whether the task was started or canceled. */
 export interface DelayListener {
   delayOver(newTaskId: string): void;
 }
 
 interface DelayedStart {
   readonly newTaskId: string;
-  /** Task that has to stop first; '' if none has to. */
+  /** The task that has to stop first; '' if there is none. */
   readonly oldTaskId: string;
   readonly oldNodeId: string;
   readonly listener: DelayListener | undefined;
   delayOver: boolean;
   oldStopped: boolean;
-  /** The transaction that starts it is queued. */
+  /** True once the transaction that starts the task is queued. */
   starting: boolean;
-  /** A restart of the very task that is still waiting follows when the wait is over. */
+  /** True if the waiting task itself must be restarted once the wait is over. */
   restartAfter: boolean;
   delayTimer: TimerHandle | undefined;
   oldTimer: TimerHandle | undefined;
@@ -38,7 +38,7 @@ interface DelayedStart {
 export class RestartSupervisor implements Wakeable, Writer {
   readonly history = new RestartHistory();
   private readonly delays = new Map<string, DelayedStart>();
-  /** Old task to the new tasks that wait for it. */
+  /** Maps each old task to the new tasks that are waiting for it. */
   private readonly waiting = new Map<string, Set<string>>();
   private stopped = false;
 
@@ -48,7 +48,7 @@ export class RestartSupervisor implements Wakeable, Writer {
   restart(tx: WriteView, service: StoredService, task: StoredTask): RpcError | undefined {
     const delay = this.delays.get(task.ID);
     if (delay) {
-      // Still in its own restart delay: wait for its end, which prevents tight loops.
+      // The task is still in its own restart delay. Wait for that to end, which prevents tight restart loops.
       delay.restartAfter = true;
       return undefined;
     }
@@ -82,7 +82,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     return undefined;
   }
 
-  /** Lets a task run after the delay and, with `waitStop`, when `old` has stopped. */
+  /** Starts a task after the delay and, with `waitStop`, once `old` has stopped. */
   delayStart(
     old: StoredTask | undefined,
     newTaskId: string,
@@ -102,7 +102,7 @@ export class RestartSupervisor implements Wakeable, Writer {
       oldStopped: !wait,
       starting: false,
       restartAfter: false,
-      // Even without a delay the start is a transaction of its own, after the present one.
+      // Even without a delay, the start is a separate transaction after the current one.
       delayTimer: runtime.setTimer(delayUs, this, 'delay', newTaskId),
       oldTimer: wait ? runtime.setTimer(OLD_TASK_TIMEOUT_US, this, 'old', newTaskId) : undefined,
     };
@@ -114,7 +114,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     }
   }
 
-  /** Within a transaction: lets a waiting task run now. */
+  /** Within a transaction: starts a waiting task now. */
   startNow(tx: WriteView, taskId: string): RpcError | undefined {
     const task = tx.get('task', taskId);
     if (!task || stateRank(task.DesiredState) >= RUNNING) return undefined;
@@ -124,7 +124,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     });
   }
 
-  /** The task is gone: nothing to start any more. */
+  /** Cancels the delayed start of a task that is gone. */
   cancel(taskId: string): void {
     const delay = this.delays.get(taskId);
     if (delay) this.end(delay);
@@ -137,7 +137,7 @@ export class RestartSupervisor implements Wakeable, Writer {
     this.waiting.clear();
   }
 
-  /** Old tasks that stopped, and nodes that were lost. */
+  /** Watches for old tasks that stop and for nodes that are lost. */
   onStoreEvent(event: StoreEvent): void {
     if (event.table === 'task') {
       if (event.op !== 'update' || stateRank(event.object.Status.State) <= RUNNING) return;
@@ -210,7 +210,7 @@ export class RestartSupervisor implements Wakeable, Writer {
   }
 }
 
-/** Tasks of a slot that an updater has to look at; see swarmkit `UpdatableTasksInSlot`. */
+/** The tasks in a slot that an updater must consider; see swarmkit `UpdatableTasksInSlot`. */
 export function updatableTasks(
   history: RestartHistory,
   slot: readonly StoredTask[],
@@ -218,7 +218,7 @@ export function updatableTasks(
 ): readonly StoredTask[] {
   const updatable = slot.filter((task) => stateRank(task.DesiredState) <= RUNNING);
   if (updatable.length > 0 || slot.length === 0) return updatable;
-  // A rollback must not take a finished task of the old spec for a converged slot.
+  // A rollback must not mistake a finished task with the old spec for a converged slot.
   if (service.UpdateStatus?.State === 'rollback_started') return [];
   let newest = slot[0]!;
   for (const task of slot) if (taskTimestampUs(newest) < taskTimestampUs(task)) newest = task;

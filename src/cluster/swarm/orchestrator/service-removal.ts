@@ -1,5 +1,5 @@
 /**
- * What happens to the tasks of a removed service: desired state Remove; the agents shut them down and
+ * Task cleanup for a removed service: sets the desired state to Remove, the agents shut the tasks down, and
  * the task reaper deletes them (swarmkit `manager/orchestrator/service.go`, SetServiceTasksRemove).
  */
 import type { TaskState } from '../../../api';
@@ -7,7 +7,7 @@ import type { ManagerContext } from '../leader';
 import type { Batch, StoredService, WriteView } from '../store';
 import { stateRank } from './task-state';
 
-/** Sets the desired state, which never goes back to an earlier one. */
+/** Sets the desired state. It never moves back to an earlier state. */
 export function setDesired(tx: WriteView, taskId: string, desired: TaskState): void {
   const task = tx.get('task', taskId);
   if (!task || stateRank(task.DesiredState) >= stateRank(desired)) return;

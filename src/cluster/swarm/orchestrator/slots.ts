@@ -1,6 +1,6 @@
 /**
- * Slots of a replicated service: which live, which are dead, which go first when it is scaled down
- * (swarmkit `manager/orchestrator/replicated/{services,slot}.go`).
+ * Slots of a replicated service: live slots, dead slots, and the removal order on scale-down (swarmkit
+ * `manager/orchestrator/replicated/{services,slot}.go`).
  */
 import type { StoredTask } from '../store';
 import type { Slot } from './updater';
@@ -18,9 +18,9 @@ export function groupBySlot(tasks: readonly StoredTask[]): Map<number, StoredTas
 }
 
 /**
- * Slots in the order in which they are kept: first those whose task is the first of the service on its
- * node, then the second ones and so on; slots between two tasks or without a node last. Among equals
- * running ones come before others and low numbers before high ones.
+ * Sorts slots so that the ones to keep come first: slots holding the service's first task on a node, then
+ * those holding the second, and so on. Slots that are between two tasks or have no node come last. Ties favor
+ * running slots, then low slot numbers.
  */
 export function scaleDownOrder(slots: ReadonlyMap<number, Slot>): Slot[] {
   const ordered = [...slots.values()].sort(

@@ -1,6 +1,6 @@
 /**
- * What an orchestrator does with the tasks that it finds when it starts: a former leader may have left
- * them half-way (swarmkit `manager/orchestrator/taskinit/init.go`).
+ * Startup check of existing tasks, which a previous leader may have left in an intermediate state (swarmkit
+ * `manager/orchestrator/taskinit/init.go`).
  */
 import type { ManagerContext } from '../leader';
 import { parseTimestamp, type StoredService, type StoredTask, type WriteView } from '../store';
@@ -9,7 +9,7 @@ import type { RestartSupervisor } from './restart-supervisor';
 import { COMPLETE, stateRank } from './task-state';
 import { restartDelayUs, taskTimestampUs } from './tasks';
 
-/** A change to make; a `shutdown` comes from the global orchestrator's check only. */
+/** A change to apply to a task at startup. Only the global orchestrator's check produces a `shutdown`. */
 export interface InitialFix {
   readonly action: 'remove' | 'start' | 'shutdown';
   readonly taskId: string;
@@ -17,13 +17,13 @@ export interface InitialFix {
 
 export interface InitHandler {
   isRelated(service: StoredService): boolean;
-  /** A slot in the broad sense, as the restart history names it. */
+  /** The task's slot key in the restart history: a slot number or a node. */
   slotKeyOf(task: StoredTask): string;
-  /** Takes note of a task to restart, or answers a fix to make now. */
+  /** Queues the task for a restart, or returns a fix to apply now. */
   fixTask(view: WriteView, task: StoredTask): InitialFix | undefined;
 }
 
-/** Looks through all tasks; starts delays and rebuilds the restart history on the way. */
+/** Checks all tasks, starting restart delays and rebuilding the restart history along the way. */
 export function checkTasks(
   context: ManagerContext,
   view: WriteView,
@@ -47,7 +47,7 @@ export function checkTasks(
     const fix = handler.fixTask(view, task);
     if (fix) fixes.push(fix);
     if (task.DesiredState !== 'ready' || stateRank(task.Status.State) > COMPLETE) continue;
-    // The start that the former leader was waiting for.
+    // Resume the delayed start that the previous leader was waiting on.
     const delayUs = restartDelayUs(task);
     const left = Math.min(delayUs, taskTimestampUs(task) + delayUs - context.clock.unixUs());
     if (left > 0) restarts.delayStart(undefined, task.ID, left, true, undefined);
@@ -57,7 +57,7 @@ export function checkTasks(
   return fixes;
 }
 
-/** All tasks of the newest spec but the oldest one were restarts. */
+/** Rebuilds the restart history: every task of the newest spec except the oldest counts as a restart. */
 function rebuildHistory(
   handler: InitHandler,
   restarts: RestartSupervisor,
@@ -71,12 +71,12 @@ function rebuildHistory(
   for (const { task } of current.slice(1)) restarts.history.record(handler.slotKeyOf(task), task);
 }
 
-/** Slot number for replicated services and jobs. */
+/** Slot key for replicated services and jobs: the slot number. */
 export function numberedSlot(task: StoredTask): string {
   return slotKey(task.Slot ?? 0, '');
 }
 
-/** Node for global services. */
+/** Slot key for global services: the node. */
 export function nodeSlot(task: StoredTask): string {
   return slotKey(0, task.NodeID ?? '');
 }

@@ -1,7 +1,7 @@
 /**
- * Deletes old tasks (swarmkit `manager/orchestrator/taskreaper/task_reaper.go`): of each slot those
- * beyond the history limit, and tasks that are to be removed once they have ended. It runs 250 ms after
- * the first event of a batch.
+ * Task reaper (swarmkit `manager/orchestrator/taskreaper/task_reaper.go`). Deletes each slot's tasks beyond
+ * the history limit, and tasks marked for removal once they have ended. Runs 250 ms after the first event of
+ * a batch.
  */
 import { MILLISECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { LeaderComponent, ManagerContext } from '../leader';
@@ -18,7 +18,7 @@ import { byTimestamp, serviceKind } from './tasks';
 import { OwnedBatch, type BatchWriter } from './writing';
 
 const BATCHING_INTERVAL_US = 250 * MILLISECOND_US;
-/** More marked slots and tasks than this are not kept waiting. */
+/** With more dirty slots and tasks than this, the reaper runs without waiting. */
 const MAX_DIRTY = 1_000;
 const DEFAULT_HISTORY = 5;
 
@@ -113,12 +113,12 @@ export class TaskReaper implements LeaderComponent, StoreListener, Wakeable, Bat
       this.context.store.batch(new OwnedBatch('old tasks deleted', this, 'delete', [...doomed]));
   }
 
-  /** Adds what is too old in the slot; false if the slot has to be looked at again. */
+  /** Adds the slot's excess tasks to `doomed`. Returns false if the slot must be checked again. */
   private pruneSlot(view: ReadView, slot: DirtySlot, doomed: Set<string>): boolean {
     const service = view.get('service', slot.serviceId);
     if (!service) return true;
     const attempts = service.Spec.TaskTemplate.RestartPolicy?.MaxAttempts ?? 0;
-    // Enough to rebuild the restart history.
+    // Keep enough tasks to rebuild the restart history.
     let keep = attempts > 0 ? attempts + 1 : this.history;
     if (keep < 0) return true;
     const kind = serviceKind(service);

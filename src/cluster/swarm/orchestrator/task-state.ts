@@ -1,12 +1,12 @@
 /**
- * The order of task states. swarmkit's numbers (`api/types.proto`) leave gaps and so do ours; what
- * counts is which of two states is later.
+ * Ordering of task states. Like swarmkit's numbers (`api/types.proto`), ours have gaps; only the relative
+ * order matters.
  */
 import type { TaskState } from '../../../api';
 
 const RANK: Readonly<Record<TaskState, number>> = {
   new: 0,
-  // Only the API's list has it; no task is ever in it.
+  // Exists only in the API's list of states; no task ever has it.
   allocated: 32,
   pending: 64,
   assigned: 192,
@@ -23,12 +23,12 @@ const RANK: Readonly<Record<TaskState, number>> = {
   orphaned: 832,
 };
 
-/** Position of a state on the way of a task; greater is later. */
+/** Position of a state in the task lifecycle; higher is later. */
 export function stateRank(state: TaskState): number {
   return RANK[state];
 }
 
-/** Whether a filter may ask for it: no task is ever `allocated`. */
+/** Whether the text is a state that a filter accepts. No task is ever `allocated`. */
 export function isTaskState(text: string): text is TaskState {
   return Object.hasOwn(RANK, text) && text !== 'allocated';
 }

@@ -1,6 +1,6 @@
 /**
- * What all orchestrators know of services and tasks: making a task, telling whether it still fits its
- * service, and which nodes can hold none (swarmkit `manager/orchestrator/{task,service}.go`). The
+ * Task helpers shared by all orchestrators: creating a task, checking whether it still matches its service,
+ * and detecting nodes that cannot run tasks (swarmkit `manager/orchestrator/{task,service}.go`). The
  * cluster-wide default log driver is not simulated.
  */
 import type { TaskSpec } from '../../../api';
@@ -27,7 +27,7 @@ export function isJob(service: StoredService): boolean {
   return service.Spec.Mode.ReplicatedJob !== undefined || service.Spec.Mode.GlobalJob !== undefined;
 }
 
-/** A task of the service as its spec is now, in a slot or on a node. */
+/** Creates a task from the service's current spec, for a slot or a node. */
 export function makeTask(
   context: ManagerContext,
   service: StoredService,
@@ -62,12 +62,12 @@ export function restartDelayUs(task: StoredTask): number {
   return delay === undefined ? DEFAULT_RESTART_DELAY_US : delay / NANOSECONDS_PER_US;
 }
 
-/** Gone, down or drained: its tasks have to move. */
+/** True if the node is removed, down or drained, so its tasks must move. */
 export function isInvalidNode(node: StoredNode | undefined): boolean {
   return !node || node.Status.State === 'down' || node.Spec.Availability === 'drain';
 }
 
-/** When the manager wrote the status, else when the agent made it; Unix microseconds. */
+/** The time the manager wrote the status, or else the time the agent reported it, in Unix microseconds. */
 export function taskTimestampUs(task: StoredTask): number {
   return parseTimestamp(task.AppliedAt ?? task.Status.Timestamp);
 }
@@ -81,8 +81,8 @@ export function byTimestamp(tasks: readonly StoredTask[]): StoredTask[] {
 }
 
 /**
- * True if the task no longer is what its service asks for. A change of nothing but placement
- * constraints leaves a task clean while its node satisfies the new ones.
+ * True if the task no longer matches its service's spec. If only the placement constraints changed, the task
+ * stays clean as long as its node satisfies the new ones.
  */
 export function isTaskDirty(
   service: StoredService,
@@ -105,7 +105,7 @@ function onlyPlacementDiffers(a: TaskSpec, b: TaskSpec): boolean {
   return deepEqual(restA, restB);
 }
 
-/** True if the node satisfies the placement constraints that the service has now. */
+/** True if the node satisfies the service's current placement constraints. */
 export function meetsConstraints(service: StoredService, node: StoredNode | undefined): boolean {
   if (!node) return false;
   return nodeMatches(storedConstraints(service.Spec.TaskTemplate.Placement?.Constraints), node);

@@ -1,6 +1,4 @@
-/**
- * How a rolling update or rollback goes, with swarmkit's defaults (`api/defaults/service.go`).
- */
+/** Rolling update and rollback settings, with swarmkit's defaults (`api/defaults/service.go`). */
 import { SECOND_US } from '../../../lib/base';
 import type { StoredService } from '../store';
 import { NANOSECONDS_PER_US } from './tasks';
@@ -21,7 +19,7 @@ export function isRollback(service: StoredService): boolean {
   return service.UpdateStatus?.State === 'rollback_started';
 }
 
-/** The plan of the update, or of the rollback if one is under way. */
+/** The update plan, or the rollback plan if a rollback is in progress. */
 export function updatePlan(service: StoredService): UpdatePlan {
   const config = isRollback(service) ? service.Spec.RollbackConfig : service.Spec.UpdateConfig;
   return {

@@ -1,5 +1,5 @@
 /**
- * What the updater writes into the service: the state of the update and its texts (swarmkit
+ * The update status that the updater writes to the service: state and messages (swarmkit
  * `manager/orchestrator/update/updater.go`, startUpdate to completeUpdate).
  */
 import type { RpcError, WriteView } from '../store';
@@ -21,7 +21,7 @@ export function writeStatus(tx: WriteView, change: StatusChange): RpcError | und
       UpdateStatus: { State: 'updating', StartedAt: change.at, Message: 'update in progress' },
     });
   }
-  // Without a status the service was updated anew since.
+  // A missing status means the service has been updated again since.
   if (!status) return undefined;
   const rollingBack = status.State === 'rollback_started';
   if (change.kind === 'pause') {

@@ -1,5 +1,5 @@
 /**
- * The updates that are under way, one for each service at most (swarmkit
+ * Supervisor of updates in progress, at most one per service (swarmkit
  * `manager/orchestrator/update/updater.go`, Supervisor).
  */
 import type { ManagerContext } from '../leader';
@@ -16,7 +16,7 @@ export class UpdateSupervisor implements UpdaterOwner {
     private readonly restarts: RestartSupervisor,
   ) {}
 
-  /** Brings the slots to the service's spec, unless an update to that very spec is under way. */
+  /** Updates the slots to the service's spec, unless an update to the same spec is already in progress. */
   update(service: StoredService, slots: readonly Slot[]): void {
     const current = this.updates.get(service.ID);
     if (current) {

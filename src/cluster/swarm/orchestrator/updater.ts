@@ -1,9 +1,9 @@
 /**
- * One rolling update of one service (swarmkit `manager/orchestrator/update/updater.go`): some workers,
- * each of which takes a slot, replaces its task, waits for the new one to run and then for the delay;
- * meanwhile failures of new tasks are counted; after the last slot they are watched for the monitor
- * time. swarmkit's goroutines are the states of `Worker` and `phase` here. While the last slots are
- * being worked on, failures are only queued, as there.
+ * A rolling update of one service (swarmkit `manager/orchestrator/update/updater.go`). Each worker takes a
+ * slot, replaces its task, waits for the new task to run, and then waits for the update delay. Failures of
+ * new tasks are counted throughout, and for the monitor period after the last slot. The states of `Worker`
+ * and `phase` replace swarmkit's goroutines. As in swarmkit, failures are only queued while the last slots
+ * are being updated.
  */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { ManagerContext } from '../leader';
@@ -23,13 +23,13 @@ interface Worker {
   readonly index: number;
   slot: Slot;
   step: 'idle' | 'writing' | 'stopping-old' | 'starting-new' | 'delaying';
-  /** Task that it waits for; '' if it only moves an existing one on. */
+  /** The new task the worker is waiting for; '' if it only advances an existing task. */
   newTaskId: string;
-  /** First state at or behind Running that the new task was seen in. */
+  /** The first state at or past Running that the new task was seen in. */
   arrived: string;
 }
 
-/** Told when an update has come to its end. */
+/** Notified when an update ends. */
 export interface UpdaterOwner {
   updateEnded(updater: Updater): void;
 }
@@ -40,9 +40,9 @@ export class Updater implements DelayListener, Wakeable, Writer {
   private queue: Slot[] = [];
   private dirtyCount = 0;
   private phase: 'feeding' | 'draining' | 'monitoring' | 'ended' = 'feeding';
-  /** A failure action or a cancel: the update will not be completed. */
+  /** Set by a failure action or a cancellation: the update will not complete. */
   private stopped = false;
-  /** Tasks made by this update, and when they were seen running (-1: not yet). */
+  /** Tasks created by this update, and when each was first seen running (-1: not yet). */
   private readonly updatedTasks = new Map<string, number>();
   private readonly failedTasks = new Set<string>();
   private heldFailures: string[] = [];
@@ -78,14 +78,14 @@ export class Updater implements DelayListener, Wakeable, Writer {
     for (const worker of this.workers) this.takeSlot(worker);
   }
 
-  /** Another update takes over; nothing more is written. */
+  /** Cancels this update because another replaces it. Nothing more is written. */
   cancel(): void {
     this.stopped = true;
     this.context.runtime.cancelTimer(this.monitorTimer);
     this.end();
   }
 
-  /** A task of the service changed. */
+  /** Called when a task of the service changes. */
   onTaskUpdate(task: StoredTask): void {
     if (this.phase === 'ended') return;
     const rank = stateRank(task.Status.State);
@@ -173,7 +173,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
     );
   }
 
-  /** The task of the slot that is as it should be, one that may run first. */
+  /** The slot's up-to-date task, preferring one whose desired state is Running. */
   private cleanTask(slot: Slot): StoredTask | undefined {
     const clean = slot.filter((task) => !this.isDirty(task));
     return (
@@ -215,7 +215,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
     return undefined;
   }
 
-  /** Sets tasks to Shutdown; answers one that was, and whether one could not be. */
+  /** Sets the slot's tasks to Shutdown. Returns one task that was shut down, and whether any could not be. */
   private removeOldTasks(
     tx: WriteView,
     slot: Slot,
@@ -239,7 +239,7 @@ export class Updater implements DelayListener, Wakeable, Writer {
     return isTaskDirty(this.service, task, this.context.store.get('node', task.NodeID ?? ''));
   }
 
-  // --- failures and the end
+  // --- failures and completion
   private allSlotsDone(): void {
     if (this.stopped) return this.end();
     this.phase = 'monitoring';
@@ -264,7 +264,9 @@ export class Updater implements DelayListener, Wakeable, Writer {
     }
   }
 
-  /** Counts the failure of a task that this update made; true if it was one too many. */
+  /**
+   * Counts the failure of a task created by this update. Returns true if that exceeds the failure threshold.
+   */
   private failureTriggersAction(taskId: string): boolean {
     const startedAt = this.updatedTasks.get(taskId);
     if (startedAt === undefined || this.failedTasks.has(taskId)) return false;
@@ -279,8 +281,8 @@ export class Updater implements DelayListener, Wakeable, Writer {
       this.stopped = true;
       this.writeStatus({ kind: 'pause', serviceId, message: `update paused ${because}` });
     } else if (isRollback(this.service)) {
-      // Never rolls back a rollback; as in swarmkit this does not count as stopped, so the monitor
-      // time ends in "completed" (only the API can ask for this action of a rollback).
+      // A rollback is never rolled back. As in swarmkit, this does not count as stopped, so the monitor
+      // period ends in "completed". (Only the API can set this failure action on a rollback.)
       this.writeStatus({ kind: 'pause', serviceId, message: `rollback paused ${because}` });
     } else {
       this.stopped = true;

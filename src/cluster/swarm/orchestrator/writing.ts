@@ -1,6 +1,6 @@
 /**
- * Transactions of the leader's components. A queued transaction may not hold a closure (machines are
- * cloned), so it names its owner, a tag and plain data, as timers do.
+ * Store transactions for the leader's components. A queued transaction cannot hold a closure because machines
+ * are cloned, so, like a timer, it holds its owner, a tag and plain data.
  */
 import type { Batch, RpcError, Transaction, WriteView } from '../store';
 
@@ -8,7 +8,7 @@ import type { Batch, RpcError, Transaction, WriteView } from '../store';
 export interface Writer {
   /** Makes the changes of one tagged transaction. */
   write(tag: string, tx: WriteView, data: unknown): RpcError | undefined;
-  /** The changes are in the store, or were refused. */
+  /** Called once the changes are committed or rejected. */
   written(tag: string, data: unknown, error: RpcError | undefined): void;
 }
 
@@ -31,16 +31,16 @@ export class OwnedTransaction implements Transaction {
   }
 }
 
-/** A component that writes lists of changes. */
+/** A component that writes batches of changes. */
 export interface BatchWriter {
-  /** The work to do, decided when it is our turn to write. */
+  /** Plans the batch's items when it is this writer's turn. */
   planBatch(tag: string, tx: WriteView, data: unknown): readonly unknown[];
-  /** One piece of it; what fails is left out, as in swarmkit, which logs it. */
+  /** Writes one item. An item that fails is skipped, as in swarmkit, which logs it. */
   writeItem(tag: string, tx: WriteView, item: unknown): void;
   batchWritten(tag: string, data: unknown, error: RpcError | undefined): void;
 }
 
-/** A batch whose plan is made from the state that it will change. */
+/** A batch that is planned from the same state it will change. */
 export class OwnedBatch implements Batch {
   private items: readonly unknown[] | undefined;
   private at = 0;

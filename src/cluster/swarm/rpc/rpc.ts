@@ -1,13 +1,13 @@
 /**
- * Requests between daemons: gRPC on port 2377 in the real system. A call has one answer or one failure;
- * it fails by itself when its time is over or when the connection is reset.
+ * RPC between daemons, modeling gRPC on port 2377. A call ends with exactly one response or one failure. It
+ * fails automatically on a timeout or a connection reset.
  */
 import { wordTable } from '../../../lib/base';
 import { isApiError, type ApiError } from '../../../api';
 import type { Runtime, TimerHandle } from '../../../lib/base';
 import { rpcError, rpcText, type RpcError } from '../store';
 
-/** What a call fails with: a gRPC status, or an error that the daemon words itself. */
+/** A call's error: a gRPC status, or an error message from the daemon itself. */
 export type Failure = RpcError | ApiError;
 
 export type FailureCause = 'answer' | 'timeout' | 'connection';
@@ -18,7 +18,7 @@ export interface RpcReply {
   failed(error: Failure, why: FailureCause): void;
 }
 
-/** The server's end of a call; only the first use counts. */
+/** The server side of a call. Only the first response counts. */
 export interface RpcResponder {
   answer(value: unknown): void;
   fail(error: Failure): void;
@@ -27,7 +27,7 @@ export interface RpcResponder {
 export interface RpcHandler {
   /** Whether the port is open: only managers listen. */
   readonly listening: boolean;
-  /** The port on which it does. */
+  /** The port it listens on. */
   readonly port: string;
   serve(service: string, fromAddress: string, body: unknown, responder: RpcResponder): void;
 }
@@ -62,7 +62,7 @@ export function toApiError(failure: Failure): ApiError {
 
 const USUAL_PORT = '2377';
 
-/** Says that nothing listens here, as a refused connection does. */
+/** The "connection refused" message: nothing listens on this port. */
 export const PORT_CLOSED: WireMessage = Object.freeze({ rpc: 'closed' });
 
 type WireMessage =
@@ -70,7 +70,7 @@ type WireMessage =
   | {
       readonly rpc: 'request';
       readonly id: number;
-      /** Where it knocks; the usual port is left out. */
+      /** The destination port; omitted for the default port. */
       readonly port?: string;
       readonly service: string;
       readonly body: unknown;
@@ -98,10 +98,10 @@ export class RpcHub {
     private readonly runtime: Runtime,
     private readonly sender: RpcSender,
     private readonly handler: RpcHandler,
-    /** Our own LAN address: calls to it never leave the machine. */
+    /** Our own LAN address. Calls to it never leave the host. */
     private readonly ownAddress: string,
   ) {
-    // Answers to calls of an earlier life of this daemon must not be taken for ours.
+    // Start at a random ID so that responses to calls from before a daemon restart are not mistaken for ours.
     this.nextId = runtime.random('rpc').below(0x40000000) * 1024;
   }
 
@@ -129,7 +129,7 @@ export class RpcHub {
     return id;
   }
 
-  /** Forgets a call: neither answer nor failure is told. */
+  /** Cancels a call. Neither a response nor a failure is delivered. */
   cancel(id: number): void {
     this.runtime.cancelTimer(this.outstanding.get(id)?.timer);
     this.outstanding.delete(id);
@@ -152,7 +152,7 @@ export class RpcHub {
     else if (wire.rpc === 'failure') this.settleFailure(wire.id, wire.error, 'answer');
   }
 
-  /** The daemon at that address is gone: what was asked of it fails. */
+  /** Fails all pending calls to the daemon at that address, which has gone away. */
   reset(fromAddress: string): void {
     for (const [id, entry] of [...this.outstanding])
       if (entry.address === fromAddress)
@@ -215,7 +215,7 @@ class RemoteResponder implements RpcResponder {
   }
 }
 
-/** Hands an answer on to whoever asked us. */
+/** Forwards a response to the original caller. */
 export class RelayReply implements RpcReply {
   constructor(private readonly responder: RpcResponder) {}
   answered(value: unknown): void {
@@ -226,7 +226,7 @@ export class RelayReply implements RpcReply {
   }
 }
 
-/** A message that says so: the connection to its sender is refused. */
+/** True if the message means that its sender refused the connection. */
 export function isPortClosed(message: unknown): boolean {
   return (message as WireMessage).rpc === 'closed';
 }

@@ -28,7 +28,7 @@ describe('addresses', () => {
     expect(attachments(cluster)).toEqual([['10.0.0.2/24'], ['10.0.0.3/24'], ['10.0.0.4/24']]);
   });
 
-  it('gives a service its addresses first, then its tasks, then the nodes', () => {
+  it('allocates addresses to a service first, then its tasks, then the nodes', () => {
     const cluster = new FakeCluster(2);
     cluster.write((tx) => tx.create('network', overlayNetwork('app-id', 'app')));
     cluster.run(0.1);
@@ -59,14 +59,14 @@ describe('addresses', () => {
       '10.0.1.5/24',
       '10.0.1.6/24',
     ]);
-    // The last task of a network leaves the node: so does the node's address.
+    // When a network's last task leaves a node, the node's address on it is released.
     cluster.write((tx) => tx.remove('service', web));
     cluster.runUntil(() => cluster.tasks(web).length === 0);
     cluster.run(1);
     expect(attachments(cluster).flat()).toEqual(['10.0.0.2/24', '10.0.0.3/24']);
   });
 
-  it('does not use a freed address again at once', () => {
+  it('does not reuse a freed address immediately', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web', {
       ...publish({ Protocol: 'tcp', TargetPort: 80, PublishMode: 'ingress' }),
@@ -81,7 +81,7 @@ describe('addresses', () => {
     expect(addresses(cluster.running(web)[0]!)).toEqual(['10.0.0.5/24']);
   });
 
-  it('publishes on 30000 and up, and keeps the number', () => {
+  it('assigns published ports from 30000 up and keeps them', () => {
     const cluster = new FakeCluster(1);
     const port: PortConfig = { Protocol: 'tcp', TargetPort: 80, PublishMode: 'ingress' };
     const web = cluster.createService('web', publish(port));
@@ -96,13 +96,13 @@ describe('addresses', () => {
     cluster.run(5);
     expect(cluster.service(web).Endpoint).toEqual({ Spec: { Mode: 'vip' } });
     expect(cluster.tasks(web).length).toBe(2);
-    // A name-round-robin service has no address of its own.
+    // A DNS round-robin service has no virtual IP.
     cluster.updateService(two, (spec) => ({ ...spec, EndpointSpec: { Mode: 'dnsrr' } }));
     cluster.run(5);
     expect(cluster.service(two).Endpoint.VirtualIPs).toBeUndefined();
   });
 
-  it('leaves the endpoint of a service without ports and networks alone', () => {
+  it('does not touch the endpoint of a service without ports or networks', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web');
     cluster.run(2);
@@ -111,7 +111,7 @@ describe('addresses', () => {
     expect(cluster.service(web).Version).toEqual(cluster.service(web).Version);
   });
 
-  it('takes everything over under a new leader', () => {
+  it('restores all allocations under a new leader', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', {
       ...replicas(3),
@@ -130,7 +130,7 @@ describe('addresses', () => {
     expect(new Set(all).size).toBe(4);
   });
 
-  it('gives a service the port that the leader before had no time for', () => {
+  it('allocates a port that the previous leader did not get to', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web', {
       ...replicas(1),

@@ -1,6 +1,6 @@
 /**
- * A swarm for scenario tests: one leader with all its parts on a log that commits after 2 ms, and some
- * nodes with real agents whose engines are fakes. All share one runtime and one clock.
+ * A swarm for scenario tests: one leader with all its components, a log that commits after 2 ms, and nodes
+ * with real agents and fake engines. They all share one runtime and one clock.
  */
 import { Runtime, MILLISECOND_US, SECOND_US, type Wakeable } from '../../../lib/base';
 import type { NodeDescription, ServiceSpec, TaskState } from '../../../api';
@@ -34,7 +34,7 @@ const EPOCH_US = 1_700_000_000 * SECOND_US;
 const COMMIT_US = 2 * MILLISECOND_US;
 const LAN_US = MILLISECOND_US / 2;
 
-/** Commits everything after a moment. */
+/** Commits every proposal after a short delay. */
 class FakeLog implements Proposer, Wakeable {
   commitIndex = 10;
   isLeader = true;
@@ -84,7 +84,7 @@ export class FakeNode implements AgentOwner, AgentContext, Wakeable {
   readonly storage = new FakeDisk();
   agent: Agent;
   connected = true;
-  /** Loses every fourth message and mixes up the others. */
+  /** Drops every fourth message and reorders the rest. */
   lossy = false;
   seen: StoredNode | undefined;
   readonly runtime: Runtime;
@@ -118,7 +118,7 @@ export class FakeNode implements AgentOwner, AgentContext, Wakeable {
   sendToManager(_remote: Remote, _label: string, message: unknown): void {
     this.carry(this.cluster, 'up', { node: this, message });
   }
-  /** One message on the link between this node and the leader. */
+  /** Sends one message over the link between this node and the leader. */
   carry(to: Wakeable, way: string, data: unknown): void {
     const random = this.runtime.random('link');
     if (!this.connected || (this.lossy && random.chance(1, 4))) return;
@@ -192,7 +192,7 @@ export class FakeCluster implements ManagerContext, Wakeable {
     return node;
   }
 
-  /** A new leader takes over: all its parts start anew. */
+  /** Simulates a leader change: all the leader's components restart. */
   lead(): void {
     for (const part of [...this.parts].reverse()) part.stop();
     this.parts = LEADER_COMPONENTS.map((Part) => new Part(this));
@@ -220,8 +220,8 @@ export class FakeCluster implements ManagerContext, Wakeable {
       for (const part of this.parts) if (part.receiveFromAgent?.(route, message)) return;
   }
 
-  // --- what tests do
-  /** The daemon of a node ends and starts again; its containers live through that, or not. */
+  // --- test actions
+  /** Restarts a node's daemon. Its containers survive if `containersLive` is set. */
   restartAgent(node: FakeNode, containersLive: boolean): void {
     node.agent.stop();
     if (!containersLive) node.executor.containers.clear();
@@ -234,7 +234,7 @@ export class FakeCluster implements ManagerContext, Wakeable {
     this.store.update(new Write(change));
   }
 
-  /** Lets that many seconds pass. */
+  /** Advances time by that many seconds. */
   run(seconds: number): void {
     const end = this.runtime.now + Math.round(seconds * SECOND_US);
     while (this.runtime.nextAt() <= end) {
@@ -244,7 +244,7 @@ export class FakeCluster implements ManagerContext, Wakeable {
     this.runtime.now = end;
   }
 
-  /** Seconds until the condition holds, looked at after each event. */
+  /** Runs until the condition holds, checking after each event. Returns the elapsed seconds. */
   runUntil(condition: () => boolean, limitSeconds = 120): number {
     const start = this.runtime.now;
     while (!condition()) {
@@ -275,7 +275,7 @@ export class FakeCluster implements ManagerContext, Wakeable {
     return ID;
   }
 
-  /** As the control API does it: previous spec kept, status cleared. */
+  /** Updates a service as the control API does: keeps the previous spec and clears the update status. */
   updateService(id: string, change: (spec: ServiceSpec) => ServiceSpec): void {
     this.write((tx) => {
       const { UpdateStatus: _gone, ...service } = tx.get('service', id)!;

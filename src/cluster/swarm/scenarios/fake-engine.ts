@@ -1,6 +1,6 @@
 /**
- * An engine for scenario tests: containers that take fixed times to be made, started and stopped, and
- * do what their image name says ("fails-to-start", "missing", "exits-N-after-S").
+ * A fake engine for scenario tests. Containers take a fixed time to create, start and stop, and behave as
+ * their image name says ("fails-to-start", "missing", "exits-N-after-S").
  */
 import { MILLISECOND_US, SECOND_US, type Runtime, type Wakeable } from '../../../lib/base';
 import type { Task, TaskState } from '../../../api';
@@ -8,10 +8,10 @@ import type { Executor, ExecutorEvent, ExecutorListener, LogOptions } from '../s
 
 const PREPARE_US = 10 * MILLISECOND_US;
 const START_US = 250 * MILLISECOND_US;
-/** A start that fails takes longer, as measured. */
+/** A failed start takes longer, as measured. */
 const FAIL_US = 1_150 * MILLISECOND_US;
 const STOP_US = 100 * MILLISECOND_US;
-/** Between the withdrawal of the DNS record and SIGTERM. */
+/** Delay between removing the DNS record and sending SIGTERM. */
 const OVERLAY_US = 2 * SECOND_US;
 
 interface Container {
@@ -25,7 +25,7 @@ export class FakeEngine implements Executor, Wakeable {
   readonly containers = new Map<string, Container>();
   /** Every start fails. */
   broken = false;
-  /** "shutdown ID at 12.5" and so on. */
+  /** Call log, with entries such as "shutdown ID at 12.5". */
   readonly calls: string[] = [];
 
   constructor(private readonly runtime: Runtime) {}
@@ -114,7 +114,7 @@ export class FakeEngine implements Executor, Wakeable {
     this.note('stop-logs', subscription);
   }
 
-  /** The container's process dies. */
+  /** Simulates the death of the container's process. */
   kill(taskId: string, exitCode: number): void {
     const container = this.containers.get(taskId)!;
     container.state = 'exited';
@@ -125,7 +125,7 @@ export class FakeEngine implements Executor, Wakeable {
   wake(_tag: string, event: unknown): void {
     const { kind, taskId } = event as { readonly kind: string; readonly taskId?: string };
     const container = this.containers.get(taskId ?? '');
-    // A container that was stopped does not start or end any more.
+    // A stopped container no longer starts or exits.
     if (kind === 'exited' && container?.state === 'exited' && container.exitCode === 0) {
       const wanted = (event as { readonly exitCode: number }).exitCode;
       if (wanted === 0 && this.calls.some((call) => call.startsWith(`shutdown ${taskId} `))) return;

@@ -1,6 +1,6 @@
 /**
- * Random trouble, then rest: whatever happened, the swarm comes to what its services ask for, no
- * address is given twice, and no engine keeps a container that nobody wants.
+ * Fuzz test of self-healing: random faults, then a quiet period. The swarm must converge to the desired
+ * state, with no address allocated twice and no unwanted container left on any engine.
  */
 import { describe, expect, it } from 'vitest';
 import { RandomStream } from '../../../lib/base';
@@ -117,7 +117,7 @@ function check(cluster: FakeCluster): void {
   expect(running.sort()).toEqual([...web, ...all].map((task) => task.ID).sort());
 }
 
-describe('a disturbed swarm', () => {
+describe('a swarm under random faults', () => {
   for (let seed = 1; seed <= 15; seed++)
     it(`heals (seed ${seed})`, () => {
       const cluster = start(seed);

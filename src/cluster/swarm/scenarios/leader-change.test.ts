@@ -30,11 +30,11 @@ describe('a new leader', () => {
     expect(cluster.store.get('node', lost.nodeId)!.Status.Message).toBe(
       'heartbeat failure for node in "unknown" state',
     );
-    // Nothing that ran was touched.
+    // Running tasks were not touched.
     expect(cluster.tasks(web).filter((task) => task.Status.State === 'running').length).toBe(3);
   });
 
-  it('goes on with restarts and updates that were under way', () => {
+  it('resumes restarts and updates that were in progress', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', {
       ...replicas(3),
@@ -59,7 +59,7 @@ describe('a new leader', () => {
     );
   });
 
-  it('makes orphans of the tasks of a node that is down for a day', () => {
+  it('orphans the tasks of a node that has been down for a day', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', replicas(2));
     cluster.runUntil(() => cluster.running(web).length === 2);
@@ -71,7 +71,7 @@ describe('a new leader', () => {
 });
 
 describe('agents', () => {
-  it('lose nothing on a bad link or in a short cut', () => {
+  it('lose nothing on a lossy link or during a short disconnect', () => {
     const cluster = new FakeCluster(3);
     cluster.nodes[2]!.lossy = true;
     const web = cluster.createService('web', replicas(9));
@@ -85,7 +85,7 @@ describe('agents', () => {
     expect(states).toEqual(['ready', 'ready', 'ready']);
   });
 
-  it('keep their tasks through a restart of the daemon', () => {
+  it('keep their tasks across a daemon restart', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', replicas(2));
     cluster.runUntil(() => cluster.running(web).length === 2);
@@ -95,7 +95,7 @@ describe('agents', () => {
     expect(cluster.running(web).map((task) => task.ID)).toEqual(before);
   });
 
-  it('fail tasks whose containers are gone after it', () => {
+  it('fail tasks whose containers are gone after a daemon restart', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', replicas(2));
     cluster.runUntil(() => cluster.running(web).length === 2);
@@ -106,7 +106,7 @@ describe('agents', () => {
     cluster.runUntil(() => cluster.running(web).length === 2);
   });
 
-  it('run what they have without managers', () => {
+  it('keep their tasks running without managers', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', replicas(2));
     cluster.runUntil(() => cluster.running(web).length === 2);
@@ -119,7 +119,7 @@ describe('agents', () => {
 });
 
 describe('a running swarm', () => {
-  it('can be cloned at any moment, and both go on alike', () => {
+  it('can be cloned at any moment, and both copies behave identically', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', {
       ...replicas(5),

@@ -14,7 +14,7 @@ const availability = (cluster: FakeCluster, id: string, to: 'active' | 'pause' |
 describe('global services', () => {
   const global: Partial<ServiceSpec> = { Mode: { Global: {} } };
 
-  it('run once on each node, also on one that joins', () => {
+  it('run one task on each node, including one that joins later', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', global);
     cluster.runUntil(() => cluster.running(web).length === 3);
@@ -23,12 +23,12 @@ describe('global services', () => {
     const joined = cluster.addNode();
     joined.agent.start();
     cluster.runUntil(() => cluster.running(web).length === 4);
-    // No task is added twice: the new node has been through several states by now.
+    // No duplicate task is added, although the new node has gone through several states by now.
     cluster.run(5);
     expect(cluster.tasks(web).length).toBe(4);
   });
 
-  it('leave a drained node and come back to it', () => {
+  it('leave a drained node and return when it is active again', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', global);
     cluster.runUntil(() => cluster.running(web).length === 3);
@@ -39,7 +39,7 @@ describe('global services', () => {
     cluster.runUntil(() => cluster.running(web).length === 3);
   });
 
-  it('stay away from nodes that the constraints exclude', () => {
+  it('avoid nodes excluded by constraints', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', {
       ...global,
@@ -80,7 +80,7 @@ describe('global services', () => {
 });
 
 describe('jobs', () => {
-  it('run to completion, some at a time', () => {
+  it('run to completion with limited concurrency', () => {
     const cluster = new FakeCluster(3);
     const job = cluster.createService('job', {
       ...image('exits-0-after-1'),
@@ -99,7 +99,7 @@ describe('jobs', () => {
     expect(tasks.map((task) => task.DesiredState)).toEqual(Array(5).fill('complete'));
   });
 
-  it('restart a task that failed, but not one that is done', () => {
+  it('restart a failed task, but not a completed one', () => {
     const cluster = new FakeCluster(1);
     const job = cluster.createService('job', {
       ...image('exits-1-after-1'),
@@ -121,7 +121,7 @@ describe('jobs', () => {
     expect(cluster.tasks(job).length).toBe(3);
   });
 
-  it('run anew at each iteration', () => {
+  it('run again on each iteration', () => {
     const cluster = new FakeCluster(2);
     const job = cluster.createService('job', {
       ...image('exits-0-after-1'),
@@ -154,7 +154,7 @@ class Sink implements LogSink {
 const OPTIONS = { stdout: true, stderr: true, follow: false, tail: -1, since: '' };
 
 describe('service logs', () => {
-  it('come from all nodes and end', () => {
+  it('are collected from all nodes, then end', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', { Mode: { Replicated: { Replicas: 3 } } });
     cluster.runUntil(() => cluster.running(web).length === 3);
@@ -167,7 +167,7 @@ describe('service logs', () => {
     expect(sink.lineTexts.sort()).toEqual(['node1-id hi', 'node2-id hi', 'node3-id hi']);
   });
 
-  it('follow tasks that come later', () => {
+  it('follow tasks that start later', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web');
     cluster.runUntil(() => cluster.running(web).length === 1);
@@ -195,7 +195,7 @@ describe('service logs', () => {
     expect(stopped.length).toBe(2);
   });
 
-  it('say what is missing when a node is away', () => {
+  it('report what is missing when a node is unavailable', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', { Mode: { Replicated: { Replicas: 2 } } });
     cluster.runUntil(() => cluster.running(web).length === 2);

@@ -16,7 +16,7 @@ function pendingText(spec: Partial<TaskSpec>, count = 1): string {
 }
 
 describe('placement', () => {
-  it('explains why a task fits nowhere', () => {
+  it('explains why no node is suitable for a task', () => {
     expect(pendingText({ Placement: { Constraints: ['node.labels.a==b'] } })).toBe(
       'pending task scheduling: no suitable node (scheduling constraints not satisfied on 3 nodes)',
     );
@@ -31,7 +31,7 @@ describe('placement', () => {
     );
   });
 
-  it('counts nodes by their first failing rule', () => {
+  it('counts nodes by the first filter they fail', () => {
     const cluster = new FakeCluster(3);
     cluster.updateNode('node3-id', (node) => ({
       ...node,
@@ -48,7 +48,7 @@ describe('placement', () => {
     );
   });
 
-  it('places a waiting task as soon as a node fits', () => {
+  it('places a pending task as soon as a node is suitable', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', {
       ...template({ Placement: { Constraints: ['node.labels.disk==ssd'] } }),
@@ -61,7 +61,7 @@ describe('placement', () => {
     }));
     const seconds = cluster.runUntil(() => cluster.running(web).length === 2);
     expect(seconds).toBeLessThan(1.3);
-    // The label goes: the tasks are rejected and their replacements wait.
+    // Removing the label rejects the tasks, and their replacements stay pending.
     cluster.updateNode('node2-id', (node) => ({ ...node, Spec: { ...node.Spec, Labels: {} } }));
     cluster.runUntil(() => cluster.inState(web, 'rejected').length === 2);
     expect(cluster.inState(web, 'rejected')[0]!.Status).toMatchObject({
@@ -71,7 +71,7 @@ describe('placement', () => {
     cluster.runUntil(() => cluster.inState(web, 'pending').length === 2);
   });
 
-  it('puts nothing new on a paused node and leaves what is there', () => {
+  it('places no new tasks on a paused node and keeps the existing ones', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', replicas(3));
     cluster.runUntil(() => cluster.running(web).length === 3);
@@ -104,7 +104,7 @@ describe('placement', () => {
     expect(cluster.perNode(web)).toEqual([4, 2, 2]);
   });
 
-  it('gives a host-mode port to one task a node', () => {
+  it('gives a host-mode port to one task per node', () => {
     const cluster = new FakeCluster(2);
     const web = cluster.createService('web', {
       ...replicas(3),
@@ -136,7 +136,7 @@ describe('placement', () => {
     expect(cluster.perNode(web)).toEqual([2, 0]);
   });
 
-  it('does not always begin with the first node', () => {
+  it('does not always start with the first node', () => {
     const first = new Set<string>();
     for (let seed = 1; seed <= 12; seed++) {
       const cluster = new FakeCluster(3, seed);

@@ -40,7 +40,7 @@ describe('replicated services', () => {
     expect(desired.sort()).toEqual(['running', 'running', 'shutdown']);
   });
 
-  it('keeps five tasks of a slot', () => {
+  it('keeps a history of five tasks per slot', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web', {
       TaskTemplate: { ForceUpdate: 0, ContainerSpec: { Image: 'exits-1-after-1' } },
@@ -49,7 +49,7 @@ describe('replicated services', () => {
     expect(cluster.tasks(web).length).toBe(5);
   });
 
-  it('moves the tasks of a node that is lost', () => {
+  it('reschedules the tasks of a lost node', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', replicas(6));
     cluster.runUntil(() => cluster.running(web).length === 6);
@@ -65,13 +65,13 @@ describe('replicated services', () => {
     const moved = cluster.runUntil(() => alive().length === 6);
     expect(moved).toBeGreaterThan(5);
     expect(moved).toBeLessThan(5.8);
-    // The lost node's tasks stay as they were last seen.
+    // The lost node's tasks keep their last reported state.
     const ghosts = cluster.tasks(web).filter((task) => task.NodeID === lost.nodeId);
     expect(ghosts.map((task) => [task.DesiredState, task.Status.State])).toEqual([
       ['shutdown', 'running'],
       ['shutdown', 'running'],
     ]);
-    // It comes back: its old containers end, nothing moves back.
+    // When the node returns, its old containers stop and no tasks move back.
     lost.connected = true;
     cluster.runUntil(() =>
       cluster
@@ -98,7 +98,7 @@ describe('replicated services', () => {
     expect(seconds).toBeLessThan(3.3);
   });
 
-  it('scales down from the fullest node and the highest slot, and lets the tasks vanish', () => {
+  it('scales down from the busiest node and the highest slot, and deletes the tasks', () => {
     const cluster = new FakeCluster(3);
     const web = cluster.createService('web', replicas(6));
     cluster.runUntil(() => cluster.running(web).length === 6);
@@ -123,7 +123,7 @@ describe('replicated services', () => {
     expect(cluster.nodes.map((node) => node.executor.containers.size)).toEqual([0, 0]);
   });
 
-  it('stops after the allowed attempts', () => {
+  it('stops restarting after the maximum number of attempts', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web', {
       TaskTemplate: {
@@ -140,7 +140,7 @@ describe('replicated services', () => {
     ]);
   });
 
-  it('does not restart what has finished when told so', () => {
+  it('does not restart a completed task under the on-failure policy', () => {
     const cluster = new FakeCluster(1);
     const web = cluster.createService('web', {
       TaskTemplate: {

@@ -29,10 +29,10 @@ const images = (cluster: FakeCluster, web: string) =>
   cluster.running(web).map((task) => task.Spec.ContainerSpec?.Image);
 
 describe('rolling updates', () => {
-  it('replaces one after the other, then watches for the monitor time', () => {
+  it('replaces tasks one at a time, then waits for the monitor period', () => {
     const { cluster, web } = started({});
     const seconds = updateTo(cluster, web, 'nginx:1.13');
-    // 1.7 s a task, then 5 s.
+    // 1.7 s per task, then 5 s.
     expect(seconds).toBeGreaterThan(13);
     expect(seconds).toBeLessThan(14.5);
     const { StartedAt, CompletedAt, ...status } = cluster.service(web).UpdateStatus!;
@@ -43,7 +43,7 @@ describe('rolling updates', () => {
     expect(cluster.tasks(web).length).toBe(10);
   });
 
-  it('works on several at once, or on all', () => {
+  it('updates several tasks in parallel, or all at once', () => {
     const two = started({ Parallelism: 2 });
     expect(updateTo(two.cluster, two.web, 'nginx:1.13')).toBeLessThan(11.5);
     const all = started({ Parallelism: 0 });
@@ -52,14 +52,14 @@ describe('rolling updates', () => {
     expect(seconds).toBeLessThan(7.6);
   });
 
-  it('waits for the delay after each task, also the last', () => {
+  it('waits for the delay after each task, including the last', () => {
     const { cluster, web } = started({ Delay: 3 * SECOND_NS });
     const seconds = updateTo(cluster, web, 'nginx:1.13');
     expect(seconds).toBeGreaterThan(28);
     expect(seconds).toBeLessThan(30);
   });
 
-  it('starts first when told so: never fewer than all are running', () => {
+  it('never drops below the replica count with start-first order', () => {
     const { cluster, web } = started({ Order: 'start-first' }, 2);
     cluster.updateService(web, image('nginx:1.13'));
     let fewest = 2;
@@ -84,7 +84,7 @@ describe('rolling updates', () => {
     expect(images(cluster, web)).toEqual(Array(4).fill('nginx:1.12'));
   });
 
-  it('pauses at once when an image is missing, while the old task is still stopping', () => {
+  it('pauses immediately when an image is missing, while the old task is still stopping', () => {
     const { cluster, web } = started({});
     const seconds = updateTo(cluster, web, 'missing:9.99');
     expect(seconds).toBeLessThan(0.6);
@@ -94,21 +94,21 @@ describe('rolling updates', () => {
     expect(cluster.running(web).length).toBe(4);
   });
 
-  it('bears failures up to the ratio', () => {
+  it('tolerates failures up to the maximum failure ratio', () => {
     const { cluster, web } = started({ MaxFailureRatio: 0.5 });
     updateTo(cluster, web, 'fails-to-start');
     expect(cluster.service(web).UpdateStatus?.State).toBe('paused');
     expect(images(cluster, web)).toEqual(Array(2).fill('nginx:1.12'));
   });
 
-  it('goes on when told to continue', () => {
+  it('keeps going when the failure action is continue', () => {
     const { cluster, web } = started({ FailureAction: 'continue' });
     updateTo(cluster, web, 'fails-to-start');
     expect(cluster.service(web).UpdateStatus?.State).toBe('completed');
     expect(cluster.running(web)).toEqual([]);
   });
 
-  it('counts a failure within the monitor time only', () => {
+  it('counts a failure only within the monitor period', () => {
     const long = started({ Monitor: 5 * SECOND_NS });
     updateTo(long.cluster, long.web, 'exits-1-after-2');
     expect(long.cluster.service(long.web).UpdateStatus?.State).toBe('paused');
@@ -117,7 +117,7 @@ describe('rolling updates', () => {
     expect(short.cluster.service(short.web).UpdateStatus?.State).toBe('completed');
   });
 
-  it('rolls back by itself', () => {
+  it('rolls back automatically', () => {
     const { cluster, web } = started({ FailureAction: 'rollback' });
     const seconds = updateTo(cluster, web, 'fails-to-start');
     expect(seconds).toBeGreaterThan(8);
@@ -131,7 +131,7 @@ describe('rolling updates', () => {
     expect(images(cluster, web)).toEqual(Array(5).fill('nginx:1.12'));
   });
 
-  it('leaves tasks alone when nothing that matters to them changed', () => {
+  it('leaves tasks alone when the change does not affect them', () => {
     const { cluster, web } = started({});
     cluster.updateService(web, (spec) => ({ ...spec, Labels: { a: 'b' } }));
     cluster.run(10);
@@ -150,7 +150,7 @@ describe('rolling updates', () => {
     expect(cluster.tasks(web).length).toBe(10);
   });
 
-  it('takes over when the service is updated again meanwhile', () => {
+  it('replaces the update in progress when the service is updated again', () => {
     const { cluster, web } = started({});
     cluster.updateService(web, image('nginx:1.13'));
     cluster.run(2.5);

@@ -1,6 +1,6 @@
 /**
- * Placement constraints: parsing and matching, as in swarmkit `manager/constraint/constraint.go`. The
- * control API parses them to refuse bad ones; scheduler, global orchestrator, updater and constraint
+ * Placement constraint parsing and matching, as in swarmkit `manager/constraint/constraint.go`. The control
+ * API parses constraints to reject invalid ones. The scheduler, global orchestrator, updater and constraint
  * enforcer match them.
  */
 import type { Node } from '../../../api';
@@ -14,7 +14,7 @@ export interface Constraint {
   readonly value: string;
 }
 
-/** What a constraint looks at; the stored node carries the observed role beside the desired one. */
+/** The node fields a constraint can test. A stored node has the observed role as well as the desired one. */
 export type ConstraintNode = Pick<Node, 'ID' | 'Spec' | 'Description' | 'Status'> & {
   readonly Role?: string;
 };
@@ -22,7 +22,7 @@ export type ConstraintNode = Pick<Node, 'ID' | 'Spec' | 'Description' | 'Status'
 const KEY = /^[a-z_][a-z0-9\-_.]+$/i;
 const VALUE = /^[a-z0-9:\-_\s.*()?+[\]\\^$|/]+$/i;
 
-/** Parses all of them; `error` is the text the control API answers with. */
+/** Parses a list of constraints. `error` is the message the control API returns. */
 export function parseConstraints(
   expressions: readonly string[],
 ): { readonly constraints: Constraint[] } | { readonly error: string } {
@@ -40,14 +40,14 @@ export function parseConstraints(
   return { constraints };
 }
 
-/** Constraints of a stored spec, which were checked before; broken ones count as none. */
+/** Parses the already validated constraints of a stored spec. Invalid ones count as no constraints. */
 export function storedConstraints(expressions: readonly string[] | undefined): Constraint[] {
   if (!expressions || expressions.length === 0) return [];
   const parsed = parseConstraints(expressions);
   return 'error' in parsed ? [] : parsed.constraints;
 }
 
-/** True if the node satisfies all of them. */
+/** True if the node satisfies all the constraints. */
 export function nodeMatches(constraints: readonly Constraint[], node: ConstraintNode): boolean {
   return constraints.every((constraint) => satisfies(constraint, node));
 }
@@ -61,7 +61,7 @@ function satisfies(constraint: Constraint, node: ConstraintNode): boolean {
   return constraint.operator === '==' ? equal : !equal;
 }
 
-/** The value that a key names, '' if the node lacks it, undefined for a key that is none. */
+/** The node's value for a key: '' if the node has none, undefined if the key is unknown. */
 function property(lowerKey: string, key: string, node: ConstraintNode): string | undefined {
   switch (lowerKey) {
     case 'node.id':

@@ -1,6 +1,6 @@
 /**
- * The rules that a node must pass to get a task, each with its explanation in words, which the user
- * reads in the ERROR column (swarmkit `manager/scheduler/filter.go`).
+ * Scheduler filters that a node must pass to get a task. Each has an explanation, which the user sees in the
+ * ERROR column (swarmkit `manager/scheduler/filter.go`).
  */
 import type { FilterName, Objection, PlacementXray, PluginName } from '../../../api';
 import type { StoredTask } from '../store';
@@ -9,11 +9,11 @@ import { genericAmounts, hostPorts, type NodeInfo } from './node-info';
 
 export interface Filter {
   readonly name: FilterName;
-  /** Whether it has anything to say about the task. */
+  /** Whether the filter applies to the task. */
   enabled(task: StoredTask): boolean;
   check(task: StoredTask, node: NodeInfo): boolean;
   explain(nodes: number): string;
-  /** What it found on a node that it turned down, for the page. */
+  /** Describes what the filter found on a node it rejected, for the UI. */
   found(task: StoredTask, node: NodeInfo): string | Objection;
 }
 
@@ -35,7 +35,7 @@ const readyFilter: Filter = {
       : `${nodes} nodes not available for new tasks`,
 };
 
-/** Bytes as people reserve them. */
+/** Formats bytes in mebibytes, the usual unit for reservations. */
 function mebibytes(bytes: number): string {
   return `${Math.floor(bytes / 2 ** 20)} MiB`;
 }
@@ -99,7 +99,7 @@ const pluginFilter: Filter = {
     }
     const log = task.Spec.LogDriver?.Name;
     if (!log || log === 'none') return true;
-    // An engine that lists no log drivers at all is too old to say.
+    // An engine that lists no log drivers at all is too old to report them.
     return hasPlugin(plugins, 'Log', log) || !plugins.some((plugin) => plugin.Type === 'Log');
   },
   explain: onNodes('missing plugin'),
@@ -160,7 +160,7 @@ const maxReplicasFilter: Filter = {
   enabled: (task) => (task.Spec.Placement?.MaxReplicas ?? 0) > 0,
   check: (task, node) =>
     node.tasksOfService(task.ServiceID ?? '') < task.Spec.Placement!.MaxReplicas!,
-  // The misspelling is the real one.
+  // The misspelling is swarmkit's.
   explain: () => 'max replicas per node limit exceed',
 };
 
@@ -174,7 +174,7 @@ const FILTERS: readonly Filter[] = [
   maxReplicasFilter,
 ];
 
-/** Every node against every filter that has a say, not only up to the first that turns it down. */
+/** Checks every node against every enabled filter, without stopping at the first rejection. */
 export function placementOf(task: StoredTask, nodes: readonly NodeInfo[]): PlacementXray {
   const active = FILTERS.filter((filter) => filter.enabled(task));
   return {
@@ -190,7 +190,7 @@ export function placementOf(task: StoredTask, nodes: readonly NodeInfo[]): Place
   };
 }
 
-/** Runs the filters over nodes for one task, or for a group of equal tasks, and keeps count. */
+/** Runs the filters over nodes for one task, or a group of identical tasks, and counts the rejections. */
 export class Pipeline {
   private readonly active: readonly Filter[];
   private readonly failures: number[];
@@ -200,7 +200,7 @@ export class Pipeline {
     this.failures = this.active.map(() => 0);
   }
 
-  /** True if the node passes all filters; any success makes the counters start anew. */
+  /** True if the node passes all filters. Any success resets the counters. */
   process(node: NodeInfo): boolean {
     const failed = this.active.findIndex((filter) => !filter.check(this.task, node));
     if (failed < 0) this.failures.fill(0);
@@ -208,7 +208,7 @@ export class Pipeline {
     return failed < 0;
   }
 
-  /** Why nodes were refused, the most frequent reason first. */
+  /** Explains why nodes were rejected, most frequent reason first. */
   explain(): string {
     return this.active
       .map((filter, index) => ({ filter, count: this.failures[index]! }))

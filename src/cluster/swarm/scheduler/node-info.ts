@@ -1,16 +1,15 @@
 /**
- * What the scheduler knows of a node: its tasks, what they leave of its resources, and how often tasks
- * of a service failed there of late (swarmkit `manager/scheduler/nodeinfo.go`). Generic resources are
- * counted for reservations by kind only.
+ * The scheduler's per-node state: tasks, available resources, and recent task failures per service (swarmkit
+ * `manager/scheduler/nodeinfo.go`). Generic resource reservations are counted by kind only.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { Resources } from '../../../api';
 import { COMPLETE, stateRank } from '../orchestrator/task-state';
 import type { StoredNode, StoredTask } from '../store';
 
-/** How long a failure counts (`monitorFailures`). */
+/** The time window in which a failure counts (`monitorFailures`). */
 export const MONITOR_FAILURES_US = 300 * SECOND_US;
-/** From so many failures on a node is avoided for a service (`maxFailures`). */
+/** A service avoids a node once it has this many failures there (`maxFailures`). */
 export const MAX_FAILURES = 5;
 
 export class NodeInfo {
@@ -21,14 +20,14 @@ export class NodeInfo {
   nanoCpus = 0;
   memoryBytes = 0;
   readonly generic = new Map<string, number>();
-  /** Instants of failures, by service and spec version. */
+  /** Failure times, by service and spec version. */
   private readonly failures = new Map<string, number[]>();
 
   constructor(public node: StoredNode) {
     this.updateNode(node);
   }
 
-  /** The node changed: its resources are counted anew. */
+  /** Recomputes the node's resources after it changes. */
   updateNode(node: StoredNode): void {
     this.node = node;
     const total = node.Description?.Resources;
@@ -39,7 +38,7 @@ export class NodeInfo {
     for (const task of this.tasks.values()) this.reserve(task, -1);
   }
 
-  /** Adds or updates a task; true if that changes anything for the ranking. */
+  /** Adds or updates a task. Returns true if that affects the node's ranking. */
   addTask(task: StoredTask): boolean {
     const old = this.tasks.get(task.ID);
     if (old) {
@@ -56,7 +55,7 @@ export class NodeInfo {
     return true;
   }
 
-  /** Forgets a task; false if it was not known. */
+  /** Removes a task. Returns false if it was unknown. */
   removeTask(task: StoredTask): boolean {
     const old = this.tasks.get(task.ID);
     if (!old) return false;
@@ -76,7 +75,7 @@ export class NodeInfo {
     const recent = (this.failures.get(key) ?? []).filter((at) => now - at < MONITOR_FAILURES_US);
     recent.push(now);
     this.failures.set(key, recent);
-    // Old specs leave their entries behind.
+    // Clean up entries left behind by old specs.
     for (const [other, instants] of this.failures)
       if (now - instants.at(-1)! >= MONITOR_FAILURES_US) this.failures.delete(other);
   }
@@ -110,7 +109,7 @@ function failureKey(task: StoredTask): string {
   return `${task.ServiceID ?? ''}/${task.SpecVersion?.Index ?? 0}`;
 }
 
-/** Host-mode ports with a number, as "tcp/8080". */
+/** Host-mode ports with an explicit port number, as "tcp/8080". */
 export function hostPorts(task: StoredTask): string[] {
   const ports: string[] = [];
   for (const port of task.Endpoint?.Ports ?? [])
@@ -119,7 +118,7 @@ export function hostPorts(task: StoredTask): string[] {
   return ports;
 }
 
-/** Amount of each kind of generic resource; a named one counts one. */
+/** The amount of each kind of generic resource. A named resource counts as one. */
 export function genericAmounts(resources: Resources | undefined): Map<string, number> {
   const amounts = new Map<string, number>();
   for (const resource of resources?.GenericResources ?? []) {

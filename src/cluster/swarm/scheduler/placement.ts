@@ -1,21 +1,21 @@
 /**
- * Spreads a group of equal tasks over nodes (swarmkit `manager/scheduler/{scheduler,nodeset,
- * decision_tree}.go`): first over the branches that placement preferences make, then in each branch over
- * the nodes with the fewest tasks of the service. Nodes that are equal in everything come in random
- * order, as in swarmkit, whose maps have none.
+ * Task placement: spreads a group of identical tasks over nodes (swarmkit
+ * `manager/scheduler/{scheduler,nodeset,decision_tree}.go`). Tasks are spread first over the branches created
+ * by placement preferences, then within each branch over the nodes with the fewest tasks of the service. Ties
+ * between nodes are broken randomly, as in swarmkit, whose maps are unordered.
  */
 import type { StoredTask } from '../store';
 import { ENGINE_LABEL_PREFIX, label, NODE_LABEL_PREFIX } from './constraint';
 import type { Pipeline } from './filters';
 import { MAX_FAILURES, type NodeInfo } from './node-info';
 
-/** Puts one task on a node; the node counts it from then on. */
+/** Assigns one task to a node, which counts it from then on. */
 export interface Placer {
   place(task: StoredTask, node: NodeInfo): void;
 }
 
 interface Branch {
-  /** Active tasks of the service below. */
+  /** Number of the service's active tasks under this branch. */
   tasks: number;
   readonly next: Map<string, Branch>;
   readonly nodes: NodeInfo[];
@@ -42,7 +42,7 @@ export class Placement {
   private readonly less: NodeLess;
 
   constructor(
-    /** Tasks not yet placed; placed ones are taken out at the front. */
+    /** Tasks not yet placed. Placed tasks are removed from the front. */
     private readonly group: StoredTask[],
     private readonly pipeline: Pipeline,
     private readonly placer: Placer,
@@ -51,7 +51,10 @@ export class Placement {
     this.less = nodeLessFor(group[0]!, now);
   }
 
-  /** Places what it can; what is left in the group fits nowhere. `nodes` come in random order. */
+  /**
+   * Places as many tasks as possible; those left in the group have no suitable node. `nodes` are in random
+   * order.
+   */
   run(nodes: readonly NodeInfo[]): void {
     const root = this.buildTree(nodes);
     this.scheduleOnBranch(this.group.length, root);
@@ -77,7 +80,7 @@ export class Placement {
     return root;
   }
 
-  /** Answers how many of the `count` tasks found a place. */
+  /** Returns how many of the `count` tasks were placed. */
   private scheduleOnBranch(count: number, branch: Branch): number {
     if (branch.next.size === 0) return this.scheduleOnNodes(count, branch.nodes);
     let scheduled = 0;
@@ -116,7 +119,7 @@ export class Placement {
       this.placer.place(this.group.shift()!, node);
       scheduled++;
       if (scheduled === count) break;
-      // First fill the nodes until they are even, then one task to each in turn.
+      // First fill the nodes until they are level, then assign round-robin.
       if (at + 1 < size) {
         if (this.less(nodes[at + 1]!, node)) at++;
       } else at++;
@@ -135,7 +138,7 @@ function newBranch(): Branch {
   return { tasks: 0, next: new Map(), nodes: [] };
 }
 
-/** The node's value for a preference; undefined for one that is not understood. */
+/** The node's value for a spread preference; undefined for an unsupported descriptor. */
 function spreadValue(descriptor: string, { node }: NodeInfo): string | undefined {
   const lower = descriptor.toLowerCase();
   if (lower.startsWith(NODE_LABEL_PREFIX) && descriptor.length > NODE_LABEL_PREFIX.length)

@@ -1,8 +1,8 @@
 /**
- * Assigns tasks to nodes (swarmkit `manager/scheduler/scheduler.go`). It waits for 50 ms without a
- * commit, at most 1 s, then schedules all waiting tasks in groups of the same service and spec. Groups
- * and tasks go in the order in which they came, where the real one takes a random order; equal nodes
- * come in random order.
+ * The scheduler, which assigns tasks to nodes (swarmkit `manager/scheduler/scheduler.go`). It debounces
+ * commits (50 ms, at most 1 s), then schedules all pending tasks in groups by service and spec. Groups and
+ * tasks are handled in arrival order, whereas swarmkit's order is random. Ties between nodes are broken
+ * randomly.
  */
 import { MILLISECOND_US, SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import type { PlacementXray, TaskRecord } from '../../../api';
@@ -24,7 +24,7 @@ import { Placement, type Placer } from './placement';
 const DEBOUNCE_GAP_US = 50 * MILLISECOND_US;
 const MAX_LATENCY_US = SECOND_US;
 
-/** What is to become of a task; nothing of it is in the store yet. */
+/** A scheduling decision for a task, not yet written to the store. */
 interface Decision {
   readonly task: StoredTask;
   readonly preassigned: boolean;
@@ -36,14 +36,14 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
   /** Tasks that hold resources or wait for a node. */
   private readonly allTasks = new Map<string, StoredTask>();
   private readonly unassigned = new Map<string, StoredTask>();
-  /** Tasks that were made for a node (global services), also those past Pending. */
+  /** Tasks created for a specific node (global services), including those past Pending. */
   private readonly preassigned = new Set<string>();
   private readonly pendingPreassigned = new Map<string, StoredTask>();
   private tickRequired = false;
   private debounceStart = 0;
   private timer: TimerHandle | undefined;
   private decisions: Decision[] = [];
-  /** A batch of decisions is on its way to the store; the next round waits for it. */
+  /** A batch of decisions is being written to the store; the next round waits for it. */
   private applying = false;
   private scheduleAgain = false;
 
@@ -132,7 +132,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
       this.report(task);
       return;
     }
-    // The task changed meanwhile: once more with what it is now.
+    // The task changed in the meantime, so retry with its current version.
     if (State === 'assigned') this.nodes.get(task.NodeID ?? '')?.removeTask(task);
     this.allTasks.set(task.ID, current);
     if (!preassigned) this.unassigned.set(task.ID, current);
@@ -159,7 +159,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     this.context.runtime.report(record);
   }
 
-  // --- keeping up with the store
+  // --- store events
   private debounce(): void {
     const { runtime } = this.context;
     if (this.timer === undefined) this.debounceStart = runtime.now;
@@ -177,12 +177,12 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
   private loadTask(task: StoredTask): void {
     const rank = stateRank(task.Status.State);
     if (rank < PENDING || rank > RUNNING) return;
-    // Never assigned, and not wanted any more.
+    // Skip a task that was never assigned and is no longer wanted.
     if (rank === PENDING && stateRank(task.DesiredState) > COMPLETE) return;
     this.takeTask(task, true);
   }
 
-  /** A task came or changed; true if waiting tasks may have to be looked at. */
+  /** Handles a new or changed task. Returns true if pending tasks may need another scheduling round. */
   private takeTask(task: StoredTask, isNew: boolean): boolean {
     const rank = stateRank(task.Status.State);
     if (rank < PENDING) return false;
@@ -215,7 +215,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     return true;
   }
 
-  /** True if a node has room again. */
+  /** Removes a task. Returns true if that frees capacity on a node. */
   private forgetTask(task: StoredTask): boolean {
     this.allTasks.delete(task.ID);
     this.preassigned.delete(task.ID);
@@ -294,7 +294,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
     if (group.length > 0) this.noSuitableNode(group, pipeline.explain());
   }
 
-  /** The rest of a group: Pending with the reason, until a node changes. */
+  /** Leaves a group's unplaced tasks Pending, with the reason, until a node changes. */
   private noSuitableNode(group: readonly StoredTask[], explanation: string): void {
     for (const task of group) {
       const service = this.context.store.get('service', task.ServiceID ?? '');
@@ -303,7 +303,7 @@ export class Scheduler implements LeaderComponent, StoreListener, Wakeable, Plac
       const Timestamp = this.context.clock.timestamp();
       let waits = false;
       if (task.SpecVersion && service.SpecVersion.Index > task.SpecVersion.Index) {
-        // Of an older spec: it is only ended if that is what is wanted of it.
+        // A task from an older spec is shut down only if that is its desired state.
         if (Status.State === 'pending' && stateRank(task.DesiredState) >= SHUTDOWN)
           Status = { ...Status, State: 'shutdown', Err: '' };
       } else {

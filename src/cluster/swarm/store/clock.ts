@@ -1,10 +1,10 @@
 /**
- * Time stamps of swarm records. The leader's wall clock in the real system; here virtual time plus the
- * Unix time that it started at. Go prints RFC 3339 with nanoseconds and without trailing zeros.
+ * Timestamps for swarm records. Real Docker uses the leader's wall clock; here it is virtual time plus the
+ * Unix time at which it started. Go prints RFC 3339 with nanoseconds and no trailing zeros.
  */
 import { MILLISECOND_US, type Runtime, type RandomStream } from '../../../lib/base';
 
-/** Go's zero time, which the API shows where nothing was set. */
+/** Go's zero time, which the API shows for unset times. */
 export const ZERO_TIME = '0001-01-01T00:00:00Z';
 
 export class SwarmClock {
@@ -14,7 +14,7 @@ export class SwarmClock {
     readonly epochUs: number,
   ) {}
 
-  /** The present instant in RFC 3339. */
+  /** The current time in RFC 3339. */
   timestamp(): string {
     return formatTimestamp(this.unixUs());
   }
@@ -23,7 +23,7 @@ export class SwarmClock {
     return this.epochUs + this.runtime.now;
   }
 
-  /** Microseconds of virtual time since a time stamp. */
+  /** Microseconds of virtual time since a timestamp. */
   since(timestamp: string): number {
     return this.unixUs() - parseTimestamp(timestamp);
   }
@@ -37,7 +37,7 @@ export function formatTimestamp(unixUs: number): string {
   return `${iso.slice(0, 19)}${digits === '' ? '' : `.${digits}`}Z`;
 }
 
-/** Unix microseconds; 0 for the zero time and for nonsense. */
+/** Parses to Unix microseconds; 0 for the zero time and for invalid input. */
 export function parseTimestamp(text: string): number {
   const parts =
     /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?(?:Z|([+-])(\d\d):(\d\d))$/.exec(
@@ -53,7 +53,7 @@ export function parseTimestamp(text: string): number {
 
 const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
 
-/** An id as swarmkit's `identity.NewID` makes them: 25 random digits of base 36. */
+/** Generates an ID like swarmkit's `identity.NewID`: 25 random base-36 digits. */
 export function newId(random: RandomStream): string {
   let id = '';
   for (let i = 0; i < 25; i++) id += BASE36[random.below(36)]!;

@@ -1,7 +1,6 @@
 /**
- * What a store or control call fails with: a gRPC status. Models grpc `status.Error` and the errors of
- * swarmkit `manager/state/store/memory.go`; the text that a client of the Engine API sees is made by
- * `rpcText`.
+ * Errors of store and control calls, as gRPC statuses. Models grpc `status.Error` and the errors of swarmkit
+ * `manager/state/store/memory.go`. `rpcText` produces the message that an Engine API client sees.
  */
 
 export type RpcCode =
@@ -28,7 +27,7 @@ export function rpcError(code: RpcCode, desc: string): RpcError {
   return Object.freeze({ code, desc });
 }
 
-/** As grpc prints it. */
+/** Formats the error as gRPC does. */
 export function rpcText(error: RpcError): string {
   return `rpc error: code = ${error.code} desc = ${error.desc}`;
 }

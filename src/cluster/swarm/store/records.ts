@@ -1,7 +1,7 @@
 /**
- * The records of the store: the Engine API's shapes plus the fields that swarmkit keeps and the API
- * does not show (`api/objects.proto`). The answers of the API are made from them in control/, which
- * leaves those fields out. Every record in the store is frozen all the way down.
+ * Store records: the Engine API's types plus the fields that swarmkit keeps but the API does not show
+ * (`api/objects.proto`). control/ builds API responses from them and omits those fields. Every record in the
+ * store is deeply frozen.
  */
 import type * as Api from '../../../api';
 
@@ -10,7 +10,7 @@ export interface Annotations {
   readonly Labels: Api.Labels;
 }
 
-/** Where a manager is reached, as a node's `--advertise-addr` gave it ("192.168.0.11:2377"). */
+/** A manager's address, from the node's `--advertise-addr` ("192.168.0.11:2377"). */
 export type ManagerAddress = string;
 
 /** A node's address on a network (the load balancer's endpoint there). */
@@ -23,7 +23,7 @@ export interface NodeAttachment {
 export interface StoredNode extends Api.Node {
   /** Observed role; Spec.Role is the desired one, and the one that the API shows. */
   Role: Api.NodeRole;
-  /** Certificate as the CA sees it: a promoted node is 'issued' again once it has renewed. */
+  /** The CA's view of the certificate. A promoted node is 'issued' again once it has renewed. */
   Certificate: {
     Status: 'unknown' | 'pending' | 'issued' | 'renew' | 'rotate';
     Role: Api.NodeRole;
@@ -35,20 +35,20 @@ export interface StoredNode extends Api.Node {
 }
 
 export interface StoredService extends Api.Service {
-  /** Version of the service object at which Spec was set; compared with a task's. */
+  /** Version of the service object when Spec was last set; compared with a task's spec version. */
   SpecVersion: Api.Version;
   PreviousSpecVersion?: Api.Version;
 }
 
 export interface StoredTask extends Api.Task {
   Spec: Api.TaskSpec;
-  /** Of the service's spec that this task was made from. */
+  /** Version of the service spec that this task was created from. */
   SpecVersion?: Api.Version;
-  /** Name and labels of the service when the task was made. */
+  /** The service's name and labels when the task was created. */
   ServiceAnnotations: Annotations;
-  /** Endpoint of the service when the task was made, with allocated ports. */
+  /** The service's endpoint when the task was created, with allocated ports. */
   Endpoint?: Api.Endpoint;
-  /** Moment at which the leader wrote the status, and the node that was leader. */
+  /** When the leader wrote the status, and which node was leader. */
   AppliedAt?: string;
   AppliedBy?: string;
 }
@@ -61,7 +61,7 @@ export interface StoredNetwork extends Api.Network {
 export type StoredSecret = Api.Secret;
 export type StoredConfig = Api.Config;
 
-/** A key of the gossip layer; kept for `swarm update` and the key manager, encrypts nothing. */
+/** A gossip encryption key. It exists for `swarm update` and the key manager, and encrypts nothing. */
 export interface EncryptionKey {
   readonly Subsystem: string;
   readonly LamportTime: number;
@@ -70,16 +70,16 @@ export interface EncryptionKey {
 }
 
 export interface StoredRootCa {
-  /** PEM texts. */
+  /** PEM-encoded. */
   readonly CACert: string;
   readonly CAKey: string;
-  /** sha256 of the certificate: 50 base 36 digits, part of the join tokens. */
+  /** SHA-256 of the certificate as 50 base-36 digits; part of the join tokens. */
   readonly CACertHash: string;
   readonly JoinTokens: { readonly Worker: string; readonly Manager: string };
-  /** Base64 of the DER forms, as `TLSInfo` of the API has them. */
+  /** Base64-encoded DER, as in the API's `TLSInfo`. */
   readonly IssuerSubject: string;
   readonly IssuerPublicKey: string;
-  /** Present while a rotation is under way. */
+  /** Present while a root CA rotation is in progress. */
   readonly RootRotation?: { readonly CACert: string; readonly CAKey: string };
   readonly LastForcedRotation: number;
 }
@@ -87,18 +87,18 @@ export interface StoredRootCa {
 export interface StoredCluster extends Api.Meta {
   Spec: Api.SwarmSpec;
   RootCA: StoredRootCa;
-  /** Unlock key ("SWMKEY-1-..." without the prefix) of the managers while autolock is on. */
+  /** The managers' unlock key ("SWMKEY-1-..." without the prefix) while autolock is on. */
   UnlockKey: string;
   NetworkBootstrapKeys: readonly EncryptionKey[];
   EncryptionKeyLamportClock: number;
-  /** Node ids whose certificates are refused since the node was removed. */
+  /** IDs of removed nodes, whose certificates are rejected. */
   BlacklistedCertificates: readonly string[];
   DefaultAddrPool: string[];
   SubnetSize: number;
   DataPathPort: number;
 }
 
-/** Which record each table holds. */
+/** The record type of each table. */
 export interface Tables {
   cluster: StoredCluster;
   node: StoredNode;
@@ -109,7 +109,7 @@ export interface Tables {
   config: StoredConfig;
 }
 
-/** Names by which a record is found and which no other record of the table may have. */
+/** The name a record is looked up by, which must be unique within its table. */
 export function recordName<T extends keyof Tables>(table: T, record: Tables[T]): string {
   switch (table) {
     case 'cluster':
@@ -119,7 +119,7 @@ export function recordName<T extends keyof Tables>(table: T, record: Tables[T]):
     case 'config':
       return ((record as { Spec: { Name?: string } }).Spec.Name ?? '').toLowerCase();
     default:
-      // Nodes may share a name; a task's name is made of its service and slot.
+      // Nodes may share a name, and a task's name is derived from its service and slot.
       return '';
   }
 }

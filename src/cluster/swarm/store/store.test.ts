@@ -1,4 +1,7 @@
-/** Transactions, versions, names, batches and snapshots of the store, over a log that answers later. */
+/**
+ * Tests of store transactions, versions, names, batches and snapshots, over a log that commits
+ * asynchronously.
+ */
 import { describe, expect, test } from 'vitest';
 import { Runtime } from '../../../lib/base';
 import type { Proposer, StoreChange } from '../seams';
@@ -70,7 +73,7 @@ function setUp(): { store: Store; log: ManualLog; put: (make: Put['run']) => Put
 }
 
 describe('the store', () => {
-  test('shows nothing before the log has committed it, and one writer at a time', () => {
+  test('hides changes until the log commits them, and runs one writer at a time', () => {
     const { store, log, put } = setUp();
     const first = put((tx) => tx.create('secret', secret('a', 'one')));
     const second = put((tx) => tx.create('secret', secret('b', 'ONE')));
@@ -83,7 +86,7 @@ describe('the store', () => {
     expect(store.findByName('secret', 'One')!.ID).toBe('a');
   });
 
-  test('refuses a stale version', () => {
+  test('rejects a stale version', () => {
     const { store, log, put } = setUp();
     put((tx) => tx.create('secret', secret('a', 'one')));
     log.commit(store);
@@ -108,7 +111,7 @@ describe('the store', () => {
     });
   });
 
-  test('tells listeners in order, after which queued writers run', () => {
+  test('notifies listeners in order, then runs queued writers', () => {
     const { store, log, put } = setUp();
     const seen: string[] = [];
     const listener = {
@@ -124,7 +127,7 @@ describe('the store', () => {
     expect(seen).toEqual(['create a', 'create b', 'create c']);
   });
 
-  test('gives up what the log refuses, and may still apply it later', () => {
+  test('abandons a proposal the log rejects, but may still apply it later', () => {
     const { store, log, put } = setUp();
     const lost = put((tx) => tx.create('secret', secret('a', 'one')));
     const { changes, token } = log.open.shift()!;
@@ -134,7 +137,7 @@ describe('the store', () => {
     expect(store.get('secret', 'a')).toBeDefined();
   });
 
-  test('cuts a batch into transactions of 200 changes', () => {
+  test('splits a batch into transactions of 200 changes', () => {
     const { store, log } = setUp();
     let made = 0;
     let done = false;
@@ -156,7 +159,7 @@ describe('the store', () => {
     expect(done).toBe(true);
   });
 
-  test('comes back from a snapshot', () => {
+  test('restores from a snapshot', () => {
     const { store, log, put } = setUp();
     put((tx) => tx.create('secret', secret('a', 'one')));
     log.commit(store);
@@ -171,7 +174,7 @@ describe('the store', () => {
   });
 });
 
-test('time stamps have no trailing zeros and read back', () => {
+test('timestamps have no trailing zeros and round-trip', () => {
   expect(formatTimestamp(1_700_000_000_120_000)).toBe('2023-11-14T22:13:20.12Z');
   expect(formatTimestamp(1_700_000_000_000_000)).toBe('2023-11-14T22:13:20Z');
   expect(parseTimestamp('2023-11-14T22:13:20.12Z')).toBe(1_700_000_000_120_000);

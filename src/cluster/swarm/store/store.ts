@@ -1,7 +1,7 @@
 /**
- * The store of one manager. Models swarmkit `manager/state/store/memory.go`: one writer at a time, whose
- * changes become one log entry; they are put into the tables when the log has committed them, then the
- * listeners are told. On a follower the entries of the log are the only writers.
+ * A manager's store. Models swarmkit `manager/state/store/memory.go`: one writer runs at a time, and its
+ * changes become one log entry. Once the log commits the entry, the changes are applied to the tables and the
+ * listeners are notified. On a follower, log entries are the only source of writes.
  */
 import { assert, deepFreeze, type Runtime } from '../../../lib/base';
 import type { Proposer, StoreChange, TableName } from '../seams';
@@ -16,7 +16,10 @@ export const MAX_CHANGES_PER_TRANSACTION = 200;
 /** swarmkit `MaxTransactionBytes`. */
 const MAX_TRANSACTION_BYTES = 1.5 * 1024 * 1024;
 
-/** The whole content, in the order of creation. Frozen records, so it may be kept and sent. */
+/**
+ * The store's full contents, in creation order. The records are frozen, so a snapshot is safe to keep and
+ * send.
+ */
 export type StoreSnapshot = { readonly [T in TableName]: readonly Tables[T][] };
 
 interface Queued {
@@ -32,7 +35,7 @@ export class Store implements ReadView {
   private tables = new StoreTables();
   private listeners: StoreListener[] = [];
   private queue: Queued[] = [];
-  /** The transaction that the log has not answered yet. */
+  /** The transaction that the log has not yet committed or rejected. */
   private inFlight: InFlight | undefined;
   private nextToken = 1;
   private pumping = false;
@@ -71,7 +74,7 @@ export class Store implements ReadView {
   }
 
   // --- writing
-  /** Queues a transaction. It runs at once if no writer is active, else after those before it. */
+  /** Queues a transaction. It runs immediately if no writer is active, otherwise after the earlier ones. */
   update(transaction: Transaction): void {
     this.queue.push({ transaction, cause: this.runtime.cause });
     this.pump();
@@ -81,7 +84,7 @@ export class Store implements ReadView {
     this.update(new BatchTransaction(this, batch));
   }
 
-  /** Lets a batch go on before any other writer. */
+  /** Continues a batch ahead of any other writer. */
   continueBatch(transaction: Transaction): void {
     this.queue.unshift({ transaction, cause: this.runtime.cause });
   }
@@ -98,7 +101,7 @@ export class Store implements ReadView {
     this.pump();
   }
 
-  /** The log did not take our proposal, or we are no longer the leader while it is under way. */
+  /** The log rejected our proposal, or we lost leadership while it was in flight. */
   refused(token: number, error: RpcError): void {
     const flight = this.inFlight;
     if (!flight || flight.token !== token) return;
@@ -108,7 +111,7 @@ export class Store implements ReadView {
     this.pump();
   }
 
-  /** An entry that another leader wrote, or one of ours that was given up before it was committed. */
+  /** Applies an entry written by another leader, or one of ours that was abandoned before it committed. */
   applyEntry(changes: readonly StoreChange[]): void {
     this.applyChanges(changes);
   }
@@ -128,7 +131,7 @@ export class Store implements ReadView {
     return Object.freeze(made) as StoreSnapshot;
   }
 
-  /** Replaces the content; listeners are told of the differences. */
+  /** Replaces the contents and notifies listeners of the differences. */
   restore(snapshot: StoreSnapshot): void {
     const old = this.tables;
     this.tables = new StoreTables();
@@ -160,7 +163,7 @@ export class Store implements ReadView {
 
   private publish(events: readonly StoreEvent[]): void {
     if (events.length === 0) return;
-    // Writers that a listener queues wait until every listener has seen this commit.
+    // Writers queued by a listener wait until every listener has seen this commit.
     const wasPumping = this.pumping;
     this.pumping = true;
     const { cause } = this.runtime;
@@ -208,7 +211,7 @@ export class Store implements ReadView {
   }
 }
 
-/** Near enough to the size of the protocol buffers. */
+/** Approximates the size of the protobuf encoding. */
 export function estimateBytes(changes: readonly StoreChange[]): number {
   let bytes = 0;
   for (const change of changes) bytes += JSON.stringify(change.object).length;

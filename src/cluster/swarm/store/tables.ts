@@ -82,7 +82,7 @@ export class StoreTables implements ReadView {
     return this.bySlot.get(`${serviceId}/${slot}`) ?? NONE;
   }
 
-  /** Puts one change in and says what to publish; undefined if it changes nothing. */
+  /** Applies one change and returns the event to publish; undefined if nothing changed. */
   apply(change: StoreChange): StoreEvent | undefined {
     const table = this.tables[change.table];
     const object = change.object as AnyRecord;
@@ -148,7 +148,10 @@ function removeFrom(
   if (held?.size === 0) index.delete(key);
 }
 
-/** What one transaction sees and writes; dropped or turned into the log entry at its end. */
+/**
+ * One transaction's view of the store, including its writes. At the end they are discarded or become a log
+ * entry.
+ */
 export class TransactionView implements WriteView {
   readonly changes: StoreChange[] = [];
   private readonly written = new Map<string, AnyRecord | null>();

@@ -1,7 +1,7 @@
 /**
- * What one reads and writes of the store within a transaction. Models swarmkit's `ReadTx` and `Tx`
- * (`manager/state/store/memory.go`) with the indexes of its tables. Lists are in the order of creation,
- * where the real store gives them in the order of ids, which are random.
+ * Read and write interfaces to the store within a transaction. Models swarmkit's `ReadTx` and `Tx`
+ * (`manager/state/store/memory.go`) and its table indexes. Lists are in creation order, whereas swarmkit
+ * orders them by ID, which is random.
  */
 import type { TableName } from '../seams';
 import type { RpcError } from './failure';
@@ -9,7 +9,7 @@ import type { StoredTask, Tables } from './records';
 
 export interface ReadView {
   get<T extends TableName>(table: T, id: string): Tables[T] | undefined;
-  /** By name, case-insensitively; not for nodes and tasks, which have no unique name. */
+  /** Case-insensitive lookup by name. Not for nodes and tasks, which have no unique name. */
   findByName<T extends TableName>(table: T, name: string): Tables[T] | undefined;
   all<T extends TableName>(table: T): readonly Tables[T][];
   tasksOfService(serviceId: string): readonly StoredTask[];
@@ -18,19 +18,22 @@ export interface ReadView {
   tasksOfSlot(serviceId: string, slot: number): readonly StoredTask[];
 }
 
-/** Reads see the writes made before in the same transaction. Records are frozen: build new ones. */
+/** Reads see earlier writes of the same transaction. Records are frozen, so build new ones to change them. */
 export interface WriteView extends ReadView {
   /** Fails with ERR_EXIST, ERR_NAME_CONFLICT. `CreatedAt`, `UpdatedAt` and `Version` are filled in. */
   create<T extends TableName>(table: T, record: Tables[T]): RpcError | undefined;
-  /** Fails with ERR_NOT_EXIST, ERR_SEQUENCE_CONFLICT (record.Version is not the stored one), name. */
+  /**
+   * Fails with ERR_NOT_EXIST, ERR_SEQUENCE_CONFLICT (record.Version differs from the stored version) or a
+   * name conflict.
+   */
   update<T extends TableName>(table: T, record: Tables[T]): RpcError | undefined;
   /** Fails with ERR_NOT_EXIST. */
   remove(table: TableName, id: string): RpcError | undefined;
-  /** Changes made so far. */
+  /** Number of changes made so far. */
   readonly changeCount: number;
 }
 
-/** One change as it is published, after the commit. */
+/** One change, as published after the commit. */
 export type StoreEvent = {
   readonly [T in TableName]:
     | { readonly op: 'create'; readonly table: T; readonly object: Tables[T] }
@@ -44,30 +47,33 @@ export type StoreEvent = {
 }[TableName];
 
 export interface StoreListener {
-  /** All changes of one transaction in order: the end of the call is swarmkit's EventCommit. */
+  /**
+   * Receives all changes of one transaction, in order. The end of the call corresponds to swarmkit's
+   * EventCommit.
+   */
   onStoreEvents(events: readonly StoreEvent[]): void;
 }
 
-/** A piece of work on the store: a class instance, queued until the writers before it are done. */
+/** A store transaction: a class instance that is queued until earlier writers are done. */
 export interface Transaction {
-  /** What the log shows of it ("service web created"). */
+  /** The description shown in the log ("service web created"). */
   readonly summary: string;
-  /** Makes the changes; a failure drops all of them. Called exactly once, possibly later. */
+  /** Makes the changes; an error discards all of them. Called exactly once, possibly asynchronously. */
   run(tx: WriteView): RpcError | undefined;
-  /** The changes are in the store, and listeners have been told. */
+  /** Called once the changes are in the store and listeners have been notified. */
   committed(): void;
-  /** `run` failed, or the log refused the changes. */
+  /** Called when `run` fails or the log rejects the changes. */
   refused(error: RpcError): void;
 }
 
 /**
- * A long list of small changes, cut into transactions of at most 200 changes (swarmkit `Batch`). No
- * other writer comes in between.
+ * A long list of small changes, split into transactions of at most 200 changes (swarmkit `Batch`). No other
+ * writer runs in between.
  */
 export interface Batch {
   readonly summary: string;
-  /** The next small change; true while more are left. */
+  /** Makes the next small change. Returns true while more remain. */
   step(tx: WriteView): boolean;
-  /** Everything before the failure, if there is one, is in the store. */
+  /** Called at the end. If there was an error, all changes before it are in the store. */
   finished(error: RpcError | undefined): void;
 }

@@ -14,7 +14,7 @@ function targets(text: string, wanted: readonly string[], env?: Surroundings['en
   return (JSON.parse(bakingJson(choose(config, wanted, [], {}))) as { target: unknown }).target;
 }
 
-test('variables, functions, loops and texts over several lines', () => {
+test('variables, functions, loops and multiline strings', () => {
   const text = `
 variable "TAG" { default = "latest" }
 variable "N" { default = 2 }
@@ -52,7 +52,7 @@ target "app" {
   );
 });
 
-test('targets inherit, and one stands for all of its matrix', () => {
+test("targets inherit, and a matrix target's name refers to all its variants", () => {
   const text = `
 group "default" { targets = ["web"] }
 target "base" { args = { X = "1", Y = "1" } }
@@ -70,7 +70,7 @@ target "web" {
   expect(targets(text, ['default'])).toEqual({ 'web-a': web('a'), 'web-b': web('b') });
 });
 
-test('JSON holds the same, its texts with expressions', () => {
+test('JSON files are equivalent, with expressions in strings', () => {
   const text = '{"variable":{"V":{"default":"7"}},"target":{"app":{"tags":["x:${V}"]}}}';
   const { targets: found } = readHcl([parseHclJson({ name: 'x.json', text })], around());
   expect(found[0]!.fields.get('tags')).toEqual(['x:7']);
@@ -83,6 +83,6 @@ test.each([
   [`target "a" { context = ${'('.repeat(5000)}1 }`, 'not simulated'],
   [`target "a" { context = ${'1+'.repeat(5000)}1 }`, 'not simulated'],
   ['function "f" {\n params = []\n result = f()\n}\ntarget "a" { context = f() }', 'not simulated'],
-])('refuses mistakes: %#', (text, words) => {
+])('rejects invalid input: %#', (text, words) => {
   expect(() => targets(text, ['a'])).toThrow(words);
 });

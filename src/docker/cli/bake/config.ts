@@ -1,4 +1,7 @@
-/** What is to be built of all that bake files describe (docker/buildx `bake/bake.go: ReadTargets`). */
+/**
+ * Target resolution: selects what to build from everything the bake files describe (docker/buildx
+ * `bake/bake.go: ReadTargets`).
+ */
 import { Nesting } from '../../../lib/base';
 import { compareText, goQuote, matchPath } from '../../../lib/go-compat';
 import { CliError, notSimulated } from '../errors';

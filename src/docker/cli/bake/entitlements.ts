@@ -1,4 +1,7 @@
-/** What a bake file may do only if it is allowed (docker/buildx `bake/entitlements.go`). Links are not followed. */
+/**
+ * Entitlements: privileges that a bake file must be granted (docker/buildx `bake/entitlements.go`). Symlinks
+ * are not followed.
+ */
 import { wordTable } from '../../../lib/base';
 import { cleanPath, compareText, goQuote, parseBoolean } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -55,7 +58,7 @@ function needed(targets: Iterable<Fields>): Rights {
   return rights;
 }
 
-/** Whole paths, shortened to what exists. */
+/** The paths that are not allowed, made absolute and trimmed to the part that exists. */
 function* missing(paths: Set<string>, allowed: Set<string>, cwd: string): Sys<string[]> {
   if (allowed.has('*')) return [];
   const whole = (path: string) => cleanPath(path.startsWith('/') ? path : `${cwd}/${path}`);
@@ -75,7 +78,7 @@ function* missing(paths: Set<string>, allowed: Set<string>, cwd: string): Sys<st
     .toSorted(compareText);
 }
 
-/** Up to one folder above. */
+/** Makes a path relative to `cwd`, going at most one directory up. */
 function relative(path: string, cwd: string): string {
   if (path === cwd) return '.';
   const parent = cleanPath(`${cwd}/..`);
@@ -85,7 +88,7 @@ function relative(path: string, cwd: string): string {
     : path;
 }
 
-/** Asks, or refuses where nobody can answer. */
+/** Prompts for missing entitlements, or fails if it cannot prompt. */
 export function* checkRights(
   targets: Iterable<Fields>,
   allowed: Rights,

@@ -1,4 +1,4 @@
-/** Finds and reads bake files, and tells of it as of a step of a build. */
+/** Bake file discovery and reading, reported as a build step. */
 import type { VertexStatus } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
 import { SysError, sys, type Sys } from '../../../linux/kernel';

@@ -1,4 +1,4 @@
-/** Builds that files describe: `docker buildx bake`. */
+/** `docker buildx bake`: builds described by files. */
 export { choose, type Baking } from './config';
 export { checkRights, parseAllowed } from './entitlements';
 export { readBakeFiles, readConfig } from './files';

@@ -21,7 +21,7 @@ interface Override {
 }
 export type Overrides = ReadonlyMap<string, readonly Override[]>;
 
-/** Names that differ from those in files. */
+/** Override names that differ from the field names in files. */
 const RENAMED: Readonly<Record<string, FieldName>> = wordTable({
   secrets: 'secret',
   platform: 'platforms',
@@ -87,7 +87,7 @@ function apply(fields: Fields, { key, of, values, adds }: Override): Fields {
     return merge(fields, new Map([[name, new Map([[of, value]])]]));
   }
   if (kind === 'flag') return set(name, flagOf(key, value));
-  // It is gathered as a list, and a single value looked for.
+  // buildx collects this override as a list but reads it as a single value, so it ends up empty.
   if (name === 'network') return set(name, '');
   if (kind === 'text') return set(name, value);
   const own = kind === 'texts' ? values : values.flatMap((text) => parseEntries(name, text));
@@ -105,7 +105,7 @@ const typeOf = (output: Entry) => output.get('type');
 const pushing = (output: Entry, isWanted: boolean): Entry =>
   typeOf(output) === 'image' ? new Map(output).set('push', String(isWanted)) : output;
 
-/** Pushing changes an image that is exported anyway; where nothing is, it adds one. */
+/** Sets push on existing image outputs, or adds an image output if there is none. */
 function withPush(outputs: readonly Entry[], isWanted: boolean): Entry[] {
   const changed = outputs
     .filter((output) => isWanted || typeOf(output) !== 'registry')

@@ -11,7 +11,7 @@ import type { Variable } from './hcl';
 import type { BakeConfig, Group } from './read-hcl';
 import { FIELDS, textOf, type Entry, type FieldName, type FieldValue, type Fields } from './target';
 
-/** Here `${` would be read again. */
+/** Fields in which `${` is escaped, because it would be interpolated when the output is read back. */
 const ESCAPED: readonly FieldName[] = [
   ...(['annotations', 'dockerfile-inline', 'labels', 'args', 'extra-hosts'] as const),
 ];
@@ -127,7 +127,7 @@ export function variableList(variables: readonly Variable[], isJson: boolean): s
   return `${marshalJson(outputs, '  ')}\n`;
 }
 
-/** Columns end at the next stop of a tab. */
+/** Formats a table with columns aligned to tab stops. */
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   return tabulate([head, ...rows].map((row) => `${row.join('\t')}\n`).join(''), 1, 1, 8);
 }

@@ -1,4 +1,4 @@
-/** Compose files as bake files: a target for each service that is built (docker/buildx `bake/compose.go`). */
+/** Compose files as bake files: one target per service that is built (docker/buildx `bake/compose.go`). */
 import { cleanPath } from '../../../lib/go-compat';
 import type { Sys } from '../../../linux/kernel';
 import { loadProject, sortedServices } from '../compose';
@@ -96,7 +96,9 @@ function secretOf(source: string, { secrets }: Project): ReadonlyMap<string, str
   return entry;
 }
 
-/** What Compose files have no words for stands under `x-bake`; lists add to what is there. */
+/**
+ * Applies `x-bake`, which holds the settings Compose has no keys for. Lists are appended to existing values.
+ */
 function extended(target: Target, extension: unknown): Target {
   if (typeof extension !== 'object' || extension === null) return target;
   const fields = new Map(target.fields);

@@ -1,4 +1,4 @@
-/** Groups and targets of bake files that are HCL or JSON. */
+/** Reader for the groups and targets of HCL and JSON bake files. */
 import { compareText, goQuote } from '../../../lib/go-compat';
 import {
   Evaluation,
@@ -34,7 +34,7 @@ export interface BakeConfig {
   readonly variables: readonly Variable[];
 }
 
-/** Those that are not the targets' own. */
+/** Attributes of a target block that are not target fields. */
 const OTHER = ['inherits', 'name', 'matrix'];
 
 export function readHcl(files: readonly Body[], around: Surroundings): BakeConfig {
@@ -54,7 +54,7 @@ export function readHcl(files: readonly Body[], around: Surroundings): BakeConfi
     else {
       const made = readTargets(name, block, evaluation);
       targets.push(...made);
-      // What a matrix renames is found together under the name that the file gives.
+      // Targets renamed by a matrix form a group under the block's original name.
       const names = made.map((target) => target.name);
       if (names.length !== 1 || names[0] !== name)
         groups.push({ name, description: '', targets: names });
@@ -119,7 +119,7 @@ function names(value: HclValue, attribute: Attribute): string[] {
   return [...new Set(value.map((item) => asText(item) ?? ''))];
 }
 
-/** One, or one for each way to choose from its `matrix`. */
+/** Returns one target, or one per combination of its `matrix`. */
 function readTargets(label: string, block: Block, evaluation: Evaluation): Target[] {
   const { attributes } = block.body;
   const name = attributes.get('name');

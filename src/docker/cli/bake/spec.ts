@@ -1,4 +1,7 @@
-/** A target as a build, the same that flags would ask for (docker/buildx `bake/bake.go: toBuildOpt`). */
+/**
+ * Conversion of a target to the same build spec that flags would produce (docker/buildx `bake/bake.go:
+ * toBuildOpt`).
+ */
 import { cleanPath, joinPath, readRamSize } from '../../../lib/go-compat';
 import { NO_SPEC, isRemoteContext, parseOutput, type BuildSpec } from '../buildx';
 import { CliError, notSimulated } from '../errors';
@@ -6,7 +9,7 @@ import { entryText, textOf, type Entry, type FieldName, type Fields } from './ta
 
 const ownPath = (place: string) => cleanPath(place.replace(/^cwd:\/\//, ''));
 
-/** Paths as they are once they were looked at; they are printed so. */
+/** Validates and normalizes the paths. This is the form in which they are printed. */
 export function withPaths(fields: Fields): Fields {
   const context = textOf(fields, 'context');
   if (context === '-') throw new CliError('context from stdin not allowed in bake');

@@ -1,4 +1,4 @@
-/** One thing to build, with all that may be said of it (docker/buildx `bake/bake.go`). */
+/** A bake target and all its fields (docker/buildx `bake/bake.go`). */
 import { sortedByBytes, splitCsv } from '../../../lib/go-compat';
 import { CliError } from '../errors';
 import { asText, isList, isMap, type HclValue } from './hcl';
@@ -9,11 +9,11 @@ export type FieldValue = string | boolean | readonly string[] | Entry | readonly
 type Kind = 'text' | 'flag' | 'texts' | 'map' | 'entries';
 interface Field {
   readonly kind: Kind;
-  /** Of two that are laid over each other, both count. */
+  /** When targets are merged, the values are combined rather than replaced. */
   readonly adds?: true;
 }
 
-/** In the order in which they are printed. */
+/** Target fields, in print order. */
 export const FIELDS = {
   description: { kind: 'text' },
   annotations: { kind: 'texts', adds: true },
@@ -54,7 +54,7 @@ export interface Target {
 export const isFieldName = (name: string): name is FieldName => Object.hasOwn(FIELDS, name);
 const fieldOf = (name: FieldName): Field => FIELDS[name];
 
-/** The value of a field, or the type that it should have had; null leaves it out. */
+/** Returns a field's value, or the expected type on a mismatch. A null value omits the field. */
 export function readField(
   name: FieldName,
   value: HclValue,
@@ -136,7 +136,7 @@ export function parseEntries(name: FieldName, text: string): Entry[] {
   return [entry];
 }
 
-/** As a flag of `docker buildx build` has it. */
+/** Formats an entry as the value of a `docker buildx build` flag. */
 export function entryText(name: FieldName, entry: Entry): string {
   if (name === 'ssh')
     return [entry.get('id'), entry.get('paths')].filter((part) => part !== undefined).join('=');
@@ -153,13 +153,13 @@ function unique<T extends string | Entry>(items: readonly T[]): T[] {
   return [...new Map(items.map((item) => [keyOf(item), item])).values()];
 }
 
-/** '' for what is not there, or is no text. */
+/** Returns '' for a field that is missing or not a string. */
 export function textOf(fields: Fields, name: FieldName): string {
   const value = fields.get(name);
   return typeof value === 'string' ? value : '';
 }
 
-/** Lays fields over others. */
+/** Merges the fields of `above` over those of `below`. */
 export function merge(below: Fields, above: Fields): Fields {
   const out = new Map(below);
   for (const [name, value] of above) {
@@ -173,7 +173,7 @@ export function merge(below: Fields, above: Fields): Fields {
   return out;
 }
 
-/** Without what is said twice or has nothing to say. */
+/** Removes duplicate and empty values. */
 export function normalize(fields: Fields): Fields {
   const out = new Map(fields);
   const add = out.get('network') === 'host' ? ['network.host'] : [];

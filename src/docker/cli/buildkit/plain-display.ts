@@ -3,7 +3,7 @@ import { BUILD_DISPLAY } from '../../../api/versions';
 import { inRelease } from '../release';
 import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
 
-/** A step that prints keeps the floor for so long. */
+/** How long a step that is printing keeps the display to itself. */
 const ANTI_FLICKER_SECONDS = 5;
 const MAX_DELAY_US = 10_000_000;
 const MIN_TIME_US = 5_000_000;
@@ -14,10 +14,10 @@ export class PlainDisplay {
   private notFirst = false;
   private readonly last = new Map<string, { timestamp: number; current: number }>();
 
-  /** What is built by whom, for the first line. */
+  /** `description` identifies the builder in the first line. */
   constructor(private readonly description = '') {}
 
-  /** What is to be printed now. */
+  /** Returns the output that is due now. */
   print(trace: Trace, nowUs: number): string {
     const done: string[] = [];
     const rest = new Set<string>();
@@ -153,7 +153,7 @@ function logsOf(traced: TracedVertex): string {
     const part = more ? line.slice(traced.shownOffset) : line;
     text += more ? part : `#${index} ${part}`;
     if (i !== logs.length - 1 || !partial) text += '\n';
-    // The rest of a line takes the place of its beginning.
+    // The rest of a partial line replaces its beginning.
     if (more) lastLogs.pop();
     lastLogs.push(part);
   });

@@ -18,7 +18,7 @@ export class BuildProgress {
   constructor(
     private readonly terminal: boolean,
     private readonly fd = 2,
-    /** Who builds: in a sentence, and in short. */
+    /** Descriptions of the builder: a full sentence and a short form. */
     [sentence, short]: readonly [string, string] = ['', ''],
   ) {
     this.plain = new PlainDisplay(sentence);

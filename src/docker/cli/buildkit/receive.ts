@@ -1,4 +1,7 @@
-/** Files of a build that the daemon sends into a folder (`-o FOLDER`, tonistiigi/fsutil `receive.go`). */
+/**
+ * Receiver for build output files that the daemon sends to a directory (`-o FOLDER`, tonistiigi/fsutil
+ * `receive.go`).
+ */
 import {
   GO_MODE_DIR,
   GO_MODE_SYMLINK,
@@ -21,14 +24,14 @@ export class FileReceiver {
 
   constructor(private readonly folder: string) {}
 
-  /** How many files and chunks it tracks. */
+  /** Number of files and chunks being tracked. */
   get entries(): number {
     let count = this.stats.length;
     for (const chunks of this.data.values()) count += chunks.length;
     return count;
   }
 
-  /** What to answer. */
+  /** Handles a packet and returns the packets to send back. */
   *take(packet: Packet): Sys<Packet[]> {
     const answers: Packet[] = [];
     if (packet.kind === 'stat') {

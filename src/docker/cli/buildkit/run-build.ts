@@ -34,21 +34,21 @@ interface Plan {
   readonly folders: SessionOffer['folders'];
   /** An archive on stdin. */
   readonly body: Uint8Array | undefined;
-  /** Made for this build alone. */
+  /** Temporary paths created for this build. */
   readonly temporary: readonly string[];
 }
 
-/** Who shows how a build goes on. */
+/** Displays build progress. */
 export interface BuildDisplay {
   update(status: BuildStatus, nowUs: number): void;
-  /** `done`: the build is over. */
+  /** `done` is true once the build has finished. */
   show(done: boolean): Sys<void>;
   showNotes?(): Sys<void>;
 }
 
 /**
- * Answers the id of the image. The query of the request comes from the caller, which the classic builder shares.
- * Without a display of its own a build is shown as `--progress` says.
+ * Runs the build and returns the image ID. The caller supplies the request's query, which is shared with the
+ * classic builder. Without an explicit display, `--progress` selects one.
  */
 export function* runBuildKit(
   c: Invocation,
@@ -93,13 +93,13 @@ export function* runBuildKit(
   }
 }
 
-/** `dest` is the client's own affair. */
+/** Converts an output to its wire format, without `dest`, which only the client uses. */
 function wireOutput({ type, attributes }: ReturnType<typeof parseOutputs>[number]) {
   const { dest: _dest, ...rest } = attributes;
   return { Type: type, Attrs: type === 'local' || type === 'tar' ? rest : attributes };
 }
 
-// --- what is built
+// --- build plan
 
 function* makePlan({ name, flags }: Invocation): Sys<Plan> {
   const given = flags.text('file');
@@ -262,7 +262,7 @@ function* follow(
   return quiet ? state.text.trim() : state.imageId;
 }
 
-/** All whole lines; an error among them is the end. */
+/** Processes all complete lines. An error message among them ends the build. */
 function* takeLines(state: Following, bytes: Uint8Array): Sys<void> {
   let rest = state.pending.length === 0 ? bytes : concatBytes([state.pending, bytes]);
   const { unixUs } = yield* sys.clock();

@@ -1,6 +1,6 @@
 /**
- * The client's side of a session (moby/buildkit `session`): answers the daemon's calls for files, secrets
- * and a place to put files, while the build goes on.
+ * The client side of a session (moby/buildkit `session`). During the build, it serves the daemon's requests
+ * for files, secrets and an output destination.
  */
 import {
   CHECK_AGENT,
@@ -31,18 +31,18 @@ import { FileReceiver } from './receive';
 import { SendFailure, walkFolder } from './walk';
 
 export interface SessionOffer {
-  /** Folders by the name that the daemon calls them. */
+  /** Directories, keyed by the name the daemon uses for them. */
   readonly folders: ReadonlyMap<string, { readonly path: string; readonly resetOwner: boolean }>;
-  /** Bytes of secrets by id. */
+  /** Secret contents by ID. */
   readonly secrets: ReadonlyMap<string, Uint8Array>;
-  /** Where files go: a folder, or an open file for an archive. */
+  /** The output destination: a directory, or an open file for an archive. */
   readonly target: { readonly folder: string } | { readonly fd: number } | undefined;
-  /** An archive that the daemon asks for by its address. */
+  /** An archive that the daemon requests by URL. */
   readonly upload?: Uint8Array;
 }
 
 const PIECE = 32 * 1024;
-/** Messages that may wait for flow control before the client stops reading files. */
+/** Number of messages that may be queued by flow control before the client stops reading files. */
 const BACKLOG_MAX = 8;
 
 /** A transfer of files to the daemon. */
@@ -67,7 +67,7 @@ export class SessionServer {
     private readonly offer: SessionOffer,
   ) {}
 
-  /** How many files and messages it tracks: a measure of what a copy of it costs. */
+  /** Number of files and messages being tracked, as a measure of the cost of cloning. */
   get entries(): number {
     let count = this.grpc.backlog;
     for (const { paths } of this.sendings.values()) count += paths.length;
@@ -75,7 +75,7 @@ export class SessionServer {
     return count;
   }
 
-  /** Bytes of the daemon have come; false when the connection is of no use any more. */
+  /** Handles bytes from the daemon. Returns false once the connection is unusable. */
   *receive(bytes: Uint8Array): Sys<boolean> {
     let alive = true;
     for (const event of this.grpc.receive(bytes)) {

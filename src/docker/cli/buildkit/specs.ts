@@ -31,7 +31,7 @@ export function parseOutputs(items: readonly string[]): OutputSpec[] {
   });
 }
 
-/** Opens what an archive is written to, before anything is built. */
+/** Opens the output file for an archive before the build starts. */
 export function* targetOf(output: OutputSpec | undefined): Sys<SessionOffer['target']> {
   if (output?.type !== 'local' && output?.type !== 'tar') return undefined;
   const { dest } = output.attributes;
@@ -50,12 +50,12 @@ export function* targetOf(output: OutputSpec | undefined): Sys<SessionOffer['tar
 export function* readSecrets(
   items: readonly string[],
   env: Readonly<Record<string, string>>,
-  /** Before what is wrong with them. */
+  /** Prefix for error messages. */
   before = `could not parse secrets: [${items.join(' ')}]: `,
 ): Sys<Map<string, Uint8Array>> {
   const secrets = new Map<string, Uint8Array>();
   const fail = (reason: string) => new CliError(`${before}${reason}`);
-  // All are understood before the first is looked for.
+  // Parse all the secrets before reading the first one.
   for (const { id, path, variable } of items.map((item) => parseSecret(item, fail))) {
     if (id === '') throw fail('secret missing ID');
     const name = variable === '' && path === '' && env[id] !== undefined ? id : variable;
@@ -66,7 +66,7 @@ export function* readSecrets(
   return secrets;
 }
 
-/** `parseSecret`: a file or a variable of the environment. */
+/** `parseSecret`: a secret comes from a file or an environment variable. */
 function parseSecret(item: string, fail: (reason: string) => CliError) {
   const secret = { id: '', path: '', variable: '' };
   let type = '';
@@ -97,7 +97,7 @@ function* readSecret(path: string, fail: (reason: string) => CliError): Sys<Uint
   return found;
 }
 
-/** There is no agent in this world, and keys are only read, not forwarded. */
+/** The simulation has no SSH agent, and keys are only read, not forwarded. */
 export function* checkSsh(
   items: readonly string[],
   env: Readonly<Record<string, string>>,

@@ -1,6 +1,6 @@
 /**
- * What a build has told so far, as both displays show it (moby/buildkit `util/progress/progressui`:
- * `trace`). Plain data.
+ * Build progress so far, shared by both displays (moby/buildkit `util/progress/progressui`: `trace`). Plain
+ * data.
  */
 import type { BuildStatus, BuildVertex, VertexStatus, VertexWarning } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
@@ -8,27 +8,27 @@ import { BUILD_DISPLAY } from '../../../api/versions';
 import { inRelease } from '../release';
 
 export class TracedVertex {
-  /** The number behind `#`. */
+  /** The step number shown after `#`. */
   index = 0;
   statuses: VertexStatus[] = [];
-  /** Bars that have moved since they were last shown. */
+  /** Progress bars that have changed since they were last shown. */
   readonly moved = new Set<string>();
   logs: string[] = [];
-  /** The last line goes on. */
+  /** The last log line is incomplete. */
   partial = false;
-  /** Of a partial line, what has been shown. */
+  /** How much of a partial line has already been shown. */
   shownOffset = 0;
-  /** Changes since it was last shown without interruption. */
+  /** Number of updates since the step was last shown without interruption. */
   count = 0;
   lastBlockUs: number | undefined;
-  /** Bytes of output, for the small terminal. */
+  /** Bytes of output, for the step's inline terminal. */
   termBytes = 0;
   termCount = 0;
   readonly term: string[] = [];
   readonly warnings: VertexWarning[] = [];
-  /** How many of them have been shown. */
+  /** Number of warnings already shown. */
   warned = 0;
-  /** What was shown last, for the end. */
+  /** The most recently shown log lines, repeated at the end of the build. */
   readonly lastLogs: string[] = [];
 
   constructor(public vertex: BuildVertex) {}
@@ -38,7 +38,7 @@ const TERM_LINES = 6;
 
 export class Trace {
   readonly byDigest = new Map<string, TracedVertex>();
-  /** In the order of their start. */
+  /** Steps in start order. */
   readonly started: TracedVertex[] = [];
   readonly updates = new Set<string>();
   startUs: number | undefined;
@@ -89,7 +89,7 @@ export class Trace {
     if (traced.index === 0) traced.index = ++this.nextIndex;
   }
 
-  /** All that the Dockerfile was warned of. */
+  /** All warnings about the Dockerfile. */
   get warnings(): readonly VertexWarning[] {
     return [...this.byDigest.values()].flatMap(({ warnings }) => warnings);
   }
@@ -115,7 +115,7 @@ export class Trace {
     this.touch(traced, nowUs);
   }
 
-  /** What stands at the very end for each step that failed. */
+  /** The logs of each failed step, printed at the very end. */
   errorLogs(): string {
     let text = '';
     const { repeatsLogs } = inRelease(BUILD_DISPLAY);
@@ -139,7 +139,7 @@ export function isCanceled({ error }: BuildVertex): boolean {
   return error.endsWith('context canceled');
 }
 
-/** `%.2f` of tonistiigi/units: whole bytes, else two digits behind the point. */
+/** Like `%.2f` in tonistiigi/units: whole numbers for bytes, otherwise two decimal places. */
 export function unitBytes(bytes: number): string {
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];
   let value = bytes;

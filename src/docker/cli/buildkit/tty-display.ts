@@ -3,7 +3,7 @@ import { isCanceled, unitBytes, type Trace, type TracedVertex } from './trace';
 
 const TERM_HEIGHT = 6;
 const TERM_PAD = 10;
-/** Colours of a finished line. */
+/** Colors of a finished line. */
 const RUN = '\u001b[34m';
 const CANCELED = '\u001b[33m';
 const FAILED = '\u001b[31m';
@@ -24,7 +24,7 @@ export class TtyDisplay {
   private lineCount = 0;
   private repeated = false;
 
-  /** Who builds, at the right end of the first line. */
+  /** `description` identifies the builder at the right end of the first line. */
   constructor(private readonly description = '') {}
 
   print(trace: Trace, nowUs: number, width: number, height: number, all: boolean): string {
@@ -125,7 +125,7 @@ function jobsOf(trace: Trace): Job[] {
   });
 }
 
-/** Steps under way that print get a few lines, where there is room. */
+/** Gives running steps a few lines for their output, if there is space. */
 function withTerminals(jobs: Job[], height: number, all: boolean): Job[] {
   const busy = jobs.filter((job) => job.completedUs === undefined);
   const candidates = busy.filter((job) => (job.traced?.termBytes ?? 0) > 0);
@@ -142,7 +142,7 @@ function withTerminals(jobs: Job[], height: number, all: boolean): Job[] {
   return all ? jobs : fitted(jobs, height - 2 - hidden);
 }
 
-/** The last lines; what is under way and would not be seen comes first. */
+/** Keeps the last `limit` lines. Running steps that would be cut off move to the top. */
 function fitted(jobs: Job[], limit: number): Job[] {
   if (limit < 0) return [];
   if (jobs.length <= limit) return jobs;

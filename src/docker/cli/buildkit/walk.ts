@@ -1,6 +1,6 @@
 /**
- * Which files of a folder the daemon is told of (tonistiigi/fsutil `walker.go`, `followlinks.go`): those
- * that it asks for, links followed within the folder, without those that are ignored.
+ * Directory walk that selects the files to announce to the daemon (tonistiigi/fsutil `walker.go`,
+ * `followlinks.go`): the requested files minus the ignored ones, following symlinks within the directory.
  */
 import {
   goPermissions,
@@ -13,17 +13,17 @@ import {
 } from '../../../api';
 import { SysError, deeper, onDeepStack, sys, type FileStat, type Sys } from '../../../linux/kernel';
 
-/** What ends the sending, in the sender's words. */
+/** An error that aborts the transfer, with the sender's message. */
 export class SendFailure extends Error {}
 
 export interface WalkOptions {
   readonly followPaths: readonly string[];
   readonly excludes: readonly string[];
-  /** All belongs to root, whoever it is. */
+  /** Report every file as owned by root, regardless of its actual owner. */
   readonly resetOwner: boolean;
 }
 
-/** All files in the order of their names. */
+/** Lists all files, sorted by name. */
 export function* walkFolder(root: string, options: WalkOptions): Sys<SyncStat[]> {
   const top = yield* statOf(root);
   if (!top) throw new SendFailure(`resolve : lstat ${root}: no such file or directory`);
@@ -102,7 +102,10 @@ class FolderWalk {
   }
 }
 
-/** `matchPrefix`: the whole pattern, or as much of it as the path is deep. */
+/**
+ * `matchPrefix`: matches the path against the whole pattern, or against as many pattern segments as the path
+ * has.
+ */
 function matchPrefix(pattern: string, path: string): 'no' | 'partial' | 'whole' {
   const depth = path.split('/').length;
   const parts = pattern.split('/');
@@ -114,7 +117,7 @@ function matchPrefix(pattern: string, path: string): 'no' | 'partial' | 'whole' 
 
 // --- links
 
-/** Undefined: everything. */
+/** Resolves symlinks in the requested paths. Undefined means everything is included. */
 function* followLinks(root: string, { followPaths }: WalkOptions): Sys<string[] | undefined> {
   const resolved = new Set<string>();
   for (const path of followPaths) yield* follow(root, path, resolved, 0);

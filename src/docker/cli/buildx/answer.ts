@@ -1,4 +1,4 @@
-/** `--call`: what is asked of a Dockerfile in place of a build, and how the answer is shown. */
+/** `--call`: queries run against a Dockerfile instead of a build, and the display of their results. */
 import { showLocation, type SourceLocation } from '../../../api';
 import { decodeUtf8, fromBase64 } from '../../../lib/base';
 import { parseBoolean, splitCsv } from '../../../lib/go-compat';
@@ -15,7 +15,7 @@ export interface Call {
   readonly ignoresStatus: boolean;
 }
 
-/** `check`, `outline,format=json`; `--check` is short for the first. */
+/** Parses `check` or `outline,format=json`. `--check` is shorthand for the former. */
 export function parseCall(flags: FlagSet): Call {
   const given = flags.bool('check') ? 'check' : flags.text('print') || flags.text('call');
   const fields = splitCsv(given);
@@ -58,7 +58,7 @@ interface Location {
   }[];
 }
 
-/** Answers the exit code. */
+/** Prints the result and returns the exit code. */
 export function* showAnswer(
   { name, isJson, ignoresStatus }: Call,
   answer: ReadonlyMap<string, string>,

@@ -1,6 +1,6 @@
 /**
- * What is to be built, however it was said: by flags, a bake file or a compose file; and how BuildKit is
- * asked for it (docker/buildx `build/opt.go`).
+ * The build spec, whether it comes from flags, a bake file or a Compose file, and its translation to a
+ * BuildKit request (docker/buildx `build/opt.go`).
  */
 import { isReferenceError, parseReference, type SourceLocation } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
@@ -15,10 +15,10 @@ import type { Exporter, SolveRequest } from './solve';
 import { findWorker } from './workers';
 
 export interface BuildSpec {
-  /** A folder, an address, or `-`. */
+  /** A directory, a URL, or `-`. */
   readonly context: string;
   readonly dockerfile: string;
-  /** Text of a Dockerfile that is in no file. */
+  /** Contents of an inline Dockerfile. */
   readonly inline: string | undefined;
   readonly contexts: ReadonlyMap<string, string>;
   readonly args: ReadonlyMap<string, string>;
@@ -33,7 +33,7 @@ export interface BuildSpec {
   readonly ssh: readonly string[];
   readonly attests: readonly string[];
   readonly noCache: boolean;
-  /** Stages that do without the cache. */
+  /** Stages that are built without the cache. */
   readonly uncached: readonly string[];
   readonly pull: boolean;
   readonly network: string;
@@ -41,7 +41,7 @@ export interface BuildSpec {
   readonly ulimits: string;
   readonly shmSize: number;
   readonly cgroupParent: string;
-  /** `check`, `outline`, `targets`, `subrequests.describe`; '' builds. */
+  /** `check`, `outline`, `targets` or `subrequests.describe`; '' for a regular build. */
   readonly call: string;
 }
 
@@ -52,24 +52,24 @@ export const NO_SPEC: BuildSpec = {
   ...{ network: '', extraHosts: [], ulimits: '', shmSize: 0, cgroupParent: '', call: '' },
 };
 
-/** BuildKit gets it itself. */
+/** True for a context that BuildKit downloads itself. */
 export const isRemoteContext = (context: string): boolean =>
   /^(https?|git|ssh):\/\/|^github\.com\/|^git@/.test(context);
 
-/** A request, and what is left behind by making it. */
+/** A build request and the temporary files created for it. */
 export interface PreparedBuild {
   readonly request: SolveRequest;
-  /** Made for this build alone: files before the folders that they are in. */
+  /** Temporary paths created for this build, files before their directories. */
   readonly temporary: readonly string[];
-  /** What people call the Dockerfile; BuildKit knows its last name only. */
+  /** The Dockerfile's name as shown to the user. BuildKit only knows its base name. */
   readonly shownFile: string;
-  /** Files of the build go to standard output. */
+  /** The build's output files go to stdout. */
   readonly usesStdout: boolean;
-  /** Names of images to push once it is built. */
+  /** Image names to push after the build. */
   readonly pushed: readonly string[];
 }
 
-/** What the `docker` driver cannot do with the store of images that this engine has. */
+/** The error for a feature that the `docker` driver does not support with this engine's image store. */
 const unsupported = (what: string, page: string) =>
   new CliError(`${what} is not supported for the docker driver.
 Switch to a different driver, or turn on the containerd image store, and try again.
@@ -125,7 +125,7 @@ function refuse({ cacheTo, attests, outputs, tags, platforms }: BuildSpec): void
     throw unsupported('Multi-platform build', 'build-multi-platform');
 }
 
-/** A tag as it was given; the daemon makes its name complete. */
+/** Returns the tag as given; the daemon normalizes the name. */
 function nameOf(tag: string): string {
   const reference = parseReference(tag);
   if (!isReferenceError(reference)) return tag;
@@ -139,7 +139,7 @@ function nameOf(tag: string): string {
 function exportersOf({ outputs, call }: BuildSpec, names: readonly string[]): Exporter[] {
   if (call !== '') return [];
   const name = new Map(names.length === 0 ? [] : [['name', names.join(',')]]);
-  // The daemon's own images are what is filled where nothing is said.
+  // By default, export to the daemon's image store.
   if (outputs.length === 0) return [{ type: 'moby', attributes: name }];
   return outputs.flatMap(({ type, attributes }): Exporter[] => {
     if (type === 'cacheonly') return [];
@@ -274,7 +274,7 @@ function* readStdin(dockerfile: string): Sys<Uint8Array> {
   return data;
 }
 
-/** A `dockerfile` is one where there is no `Dockerfile`. */
+/** Falls back to `dockerfile` if there is no `Dockerfile`. */
 function* realName(folder: string, name: string): Sys<string> {
   if (name !== 'Dockerfile') return name;
   const entries = yield* sys.attempt(sys.readdir(folder));
@@ -322,7 +322,7 @@ function* addContexts(
   }
 }
 
-/** A place under the name that people know its file by. */
+/** A source location with the file name that the user knows. */
 export const renamed = (place: SourceLocation, filename: string): SourceLocation => ({
   ...place,
   filename,

@@ -1,6 +1,6 @@
 /**
- * Calls of BuildKit's control service, which the daemon has behind `POST /grpc` (docker/buildx `driver/docker`,
- * buildkit `client`).
+ * Client for BuildKit's control service, which the daemon serves at `POST /grpc` (docker/buildx
+ * `driver/docker`, buildkit `client`).
  */
 import {
   GRPC_OK,
@@ -26,7 +26,7 @@ const CODES = [
   ...['OutOfRange', 'Unimplemented', 'Internal', 'Unavailable', 'DataLoss', 'Unauthenticated'],
 ];
 
-/** What BuildKit refused, and the places in the Dockerfile that it is about. */
+/** A BuildKit error and the Dockerfile locations it refers to. */
 export class ControlError extends CliError {
   constructor(
     message: string,
@@ -45,7 +45,7 @@ export class ControlClient {
   private readonly grpc = new GrpcConnection('client');
   constructor(readonly fd: number) {}
 
-  /** Calls with all that there is to say; answers the call's number. */
+  /** Starts a call, sends its only message and half-closes. Returns the stream ID. */
   *ask(method: string, message: Uint8Array, metadata: readonly Header[] = []): Sys<number> {
     const stream = this.grpc.call(method, metadata);
     this.grpc.message(stream, message);
@@ -54,7 +54,7 @@ export class ControlClient {
     return stream;
   }
 
-  /** What has come; nothing more comes after `lost`. */
+  /** Returns the events received. No events follow `lost`. */
   *receive(): Sys<readonly GrpcEvent[]> {
     const bytes = yield* sys.read(this.fd);
     if (bytes.length === 0) return [{ kind: 'lost' }];
@@ -75,7 +75,7 @@ export function* openControl(): Sys<ControlClient> {
   return new ControlClient(fd);
 }
 
-/** All messages that one call is answered with. */
+/** Makes one call and returns all its response messages. */
 export function* askControl(method: string, message: Uint8Array): Sys<Uint8Array[]> {
   const client = yield* openControl();
   const answers: Uint8Array[] = [];

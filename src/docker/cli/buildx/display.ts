@@ -11,13 +11,13 @@ export type DisplayMode = 'auto' | 'plain' | 'tty' | 'quiet' | 'rawjson';
 
 export interface DisplayOptions {
   readonly mode: DisplayMode;
-  /** Nothing but the image's id. */
+  /** Print only the image ID. */
   readonly quiet: boolean;
-  /** `docker --debug`: warnings with all that is known of them. */
+  /** `docker --debug`: print warnings in full detail. */
   readonly isDebug: boolean;
 }
 
-/** `quiet` and `none` say nothing; of a quiet build the id remains. */
+/** The `quiet` and `none` modes show no progress. A quiet build still prints the image ID. */
 export function displayOptions({ flags, env, client, groups }: Invocation): DisplayOptions {
   const given = flags.text('progress');
   const wanted = given === 'auto' || given === '' ? env['BUILDKIT_PROGRESS'] || 'auto' : given;
@@ -37,7 +37,7 @@ export const isDisplayMode = (text: string): text is DisplayMode =>
   ['auto', 'plain', 'tty', 'quiet', 'rawjson'].includes(text);
 
 export class BuildxDisplay implements BuildDisplay {
-  /** Which of several builds its steps belong to. */
+  /** Identifies which of several builds the steps belong to. */
   prefix = '';
   private readonly progress: BuildProgress;
   private lines = '';
@@ -52,7 +52,7 @@ export class BuildxDisplay implements BuildDisplay {
     this.progress = new BuildProgress(terminal, 2, about);
   }
 
-  /** `builder` is '' where nothing is built. */
+  /** `builder` is '' when nothing is being built. */
   static *open(wishes: DisplayOptions, builder: string): Sys<BuildxDisplay> {
     const terminal = yield* sys.isatty(2);
     if (wishes.mode === 'tty' && !terminal)
@@ -85,7 +85,7 @@ export class BuildxDisplay implements BuildDisplay {
     if (done) yield* err(this.summary());
   }
 
-  /** All warnings once more. */
+  /** Lists all the warnings again. */
   private summary(): string {
     const { warnings } = this.progress;
     if (warnings.length === 0) return '';
@@ -103,7 +103,7 @@ function expanded({ detail, url, source }: VertexWarning): string {
   return `${lines}${page}${source ? showLocation(source) : ''}\n`;
 }
 
-/** `client.SolveStatus` as Go writes it. */
+/** `client.SolveStatus` as Go serializes it. */
 function jsonOf({ vertexes, statuses, logs, warnings = [] }: BuildStatus): unknown {
   const time = (name: string, us: number | undefined) =>
     us === undefined ? {} : { [name]: formatTime(us) };

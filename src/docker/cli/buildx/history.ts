@@ -1,4 +1,4 @@
-/** Builds that the builder remembers (`ListenBuildHistory`; docker/buildx `commands/history`). */
+/** The builder's build history (`ListenBuildHistory`; docker/buildx `commands/history`). */
 import { ProtoWriter, readBuildStatus, readProto, readTimestamp, textOf } from '../../../api';
 import type { Sys } from '../../../linux/kernel';
 import type { Environment } from '../config-file';
@@ -15,12 +15,12 @@ export interface PastBuild {
   readonly completedAt: number | undefined;
   /** '' for none. */
   readonly error: string;
-  /** What was built, as far as this client has asked for it. */
+  /** The build context, known only for builds that this client started. */
   readonly folder: string;
   readonly steps: { readonly total: number; readonly completed: number; readonly cached: number };
 }
 
-/** The newest first, those under way before all. */
+/** Lists running builds first, then newest first. */
 export function* pastBuilds(env: Environment, builder: string): Sys<PastBuild[]> {
   const request = new ProtoWriter().flag(3, true).finish();
   const builds: PastBuild[] = [];
@@ -60,7 +60,10 @@ function readBuild(data: Uint8Array): Omit<PastBuild, 'folder'> {
   };
 }
 
-/** The one that is named, by a part of its name or as `^1` for the one before the last, or the last. */
+/**
+ * Finds a build by its ref (the last part of its name) or by offset (`^1` is the second most recent).
+ * Defaults to the most recent.
+ */
 export function* pastBuild(env: Environment, builder: string, given: string): Sys<PastBuild> {
   const builds = yield* pastBuilds(env, builder);
   const back = /^\^(\d+)$/.exec(given)?.[1];
@@ -78,7 +81,7 @@ export function* forgetBuild(ref: string): Sys<void> {
   yield* askControl('UpdateBuildHistory', new ProtoWriter().text(1, ref).flag(3, true).finish());
 }
 
-/** What it told while it went on, once more. */
+/** Replays a past build's progress output. */
 export function* replay({ ref, createdAt }: PastBuild, display: BuildxDisplay): Sys<void> {
   for (const part of yield* askControl('Status', new ProtoWriter().text(1, ref).finish())) {
     const status = readBuildStatus(part);

@@ -1,4 +1,4 @@
-/** Builds by BuildKit's own services, as the plugin buildx asks for them. */
+/** Builds through BuildKit's gRPC services, as the buildx plugin runs them. */
 export * from './answer';
 export { NO_SPEC, isRemoteContext, type BuildSpec } from './build-spec';
 export { CONTROL, askControl } from './control';

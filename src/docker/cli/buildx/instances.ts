@@ -1,8 +1,8 @@
 /**
- * The builders that a user has (docker/buildx `store`, `builder`): the engine of the context, and those that
- * `docker buildx create` has written down.
+ * A user's builder instances (docker/buildx `store`, `builder`): the context's engine, and those recorded by
+ * `docker buildx create`.
  *
- * Differs: only the engine itself builds here; what was created stays inactive.
+ * Differs: only the engine itself builds here; created builders stay inactive.
  */
 import { encodeUtf8 } from '../../../lib/base';
 import { goQuote } from '../../../lib/go-compat';
@@ -67,7 +67,7 @@ export class Instances {
     if ((yield* this.current()) === name) yield* this.use('');
   }
 
-  /** Name of the one in use; '' for the engine of the context. */
+  /** Name of the current builder; '' for the context's engine. */
   *current(): Sys<string> {
     const text = yield* sys.attempt(sys.readText(`${this.root}/current`), 'ENOENT');
     if (text instanceof SysError) return '';
@@ -89,14 +89,14 @@ export class Instances {
   }
 }
 
-/** `--builder`, the environment's, or the one in use. */
+/** The builder named by `--builder`, else by the environment, else the current one. */
 export function* builderName({ env, flags, groups, client }: Invocation, given = ''): Sys<string> {
   const asked = [flags, ...groups].map((set) => set.text('builder')).find((name) => name !== '');
   const name = given || asked || env['BUILDX_BUILDER'] || (yield* new Instances(env).current());
   return name || client.context;
 }
 
-/** The builder that is meant, which has to be the engine. */
+/** Resolves the selected builder, which must be the engine. */
 export function* chooseBuilder(c: Invocation): Sys<string> {
   const name = yield* builderName(c);
   if (name === c.client.context) return name;

@@ -1,4 +1,7 @@
-/** What a client notes of its own builds, as the builder knows no folders (docker/buildx `localstate`). */
+/**
+ * The client's records of its own builds, needed because the builder does not know local paths (docker/buildx
+ * `localstate`).
+ */
 import { encodeUtf8 } from '../../../lib/base';
 import { cleanPath } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -41,7 +44,7 @@ export function* rememberContext(
   yield* sys.writeFile(`${places.at(-1)}/${ref}`, encodeUtf8(JSON.stringify(state)), 0o600);
 }
 
-/** '' where it was another client's build. */
+/** Returns a build's context; '' if another client ran the build. */
 export function* recallContext(env: Environment, builder: string, ref: string): Sys<string> {
   const path = `${folders(env, builder).at(-1)}/${ref}`;
   const text = yield* sys.attempt(sys.readText(path), 'ENOENT', 'ENOTDIR');

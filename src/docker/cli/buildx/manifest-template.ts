@@ -3,7 +3,7 @@ import { Template, TemplateError, type GoObject } from '../../../lib/go-compat';
 import { CliError, notSimulated } from '../errors';
 import type { FoundManifest } from './manifests';
 
-/** Fields by their names in templates, and as JSON in their order. */
+/** An object whose fields are accessed by name in templates and keep their order in JSON. */
 class Fields implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'imagetools.tplInput';

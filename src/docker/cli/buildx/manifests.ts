@@ -1,6 +1,6 @@
 /**
- * Manifests of images in registries, and new ones that are made of them (docker/buildx `util/imagetools`). As for
- * `docker manifest`, the daemon speaks to the registry for the client.
+ * Image manifests in registries, and new manifests combined from them (docker/buildx `util/imagetools`). As
+ * with `docker manifest`, the daemon talks to the registry on the client's behalf.
  */
 import { sha256 } from '@noble/hashes/sha2.js';
 import {
@@ -32,14 +32,14 @@ export interface ManifestEntry {
 }
 
 export interface FoundManifest {
-  /** Complete, with its tag or digest. */
+  /** Fully qualified, with its tag or digest. */
   readonly name: string;
   readonly type: string;
   readonly digest: string;
   readonly text: string;
-  /** Of a list. */
+  /** Set for a manifest list. */
   readonly entries: readonly ManifestEntry[] | undefined;
-  /** Of a single image. */
+  /** Set for a single image. */
   readonly platform: Platform | undefined;
 }
 
@@ -83,7 +83,7 @@ export function* findManifest(env: Environment, text: string): Sys<FoundManifest
   };
 }
 
-/** As containerd's resolver says it. */
+/** Formats a registry error as containerd's resolver does. */
 function refusal(name: string, message: string): string {
   if (message.startsWith('no such manifest')) return `${name}: not found`;
   if (!message.includes('denied')) return message;
@@ -91,7 +91,10 @@ function refusal(name: string, message: string): string {
   return `pull access denied, repository does not exist or may require authorization: ${why}`;
 }
 
-/** One source stays as it is where nothing else is preferred; several become a list. */
+/**
+ * Combines the sources into a manifest list. A single source is returned unchanged unless a list is
+ * preferred.
+ */
 export function combined(
   sources: readonly FoundManifest[],
   prefersList: boolean,
@@ -114,7 +117,7 @@ function entryOf({ type, digest, text, platform }: FoundManifest): ManifestEntry
 export interface PushedManifest {
   readonly name: string;
   readonly digest: string;
-  /** What the target's repository did not have. */
+  /** Manifests that were copied because the target repository lacked them. */
   readonly copied: readonly { readonly digest: string; readonly from: string }[];
 }
 

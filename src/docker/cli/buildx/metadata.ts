@@ -1,4 +1,4 @@
-/** `--metadata-file`: what the exporters answered, and the build's name among the builder's records. */
+/** `--metadata-file`: the exporters' response and the build's ref in the builder's history. */
 import { compareText } from '../../../lib/go-compat';
 import type { Solved } from './solve';
 

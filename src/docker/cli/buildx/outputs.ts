@@ -1,4 +1,4 @@
-/** `--output` and its short forms (docker/buildx `util/buildflags/export.go`, `build/opt.go: CreateExports`). */
+/** `--output` and its shorthands (docker/buildx `util/buildflags/export.go`, `build/opt.go: CreateExports`). */
 import { splitCsv } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
 import type { SessionOffer } from '../buildkit';
@@ -7,7 +7,7 @@ import { errnoText } from '../files';
 
 export interface Output {
   readonly type: string;
-  /** '' without one. */
+  /** '' if there is no destination. */
   readonly dest: string;
   readonly attributes: ReadonlyMap<string, string>;
 }
@@ -34,7 +34,7 @@ export function parseOutput(text: string): Output {
   return { type: 'image', dest, attributes: attributes.set('push', 'true') };
 }
 
-/** `--load` and `--push`, which change an output that is there and else add one. */
+/** Applies `--load` and `--push`, which modify an existing output or else add one. */
 export function withShorthands(outputs: readonly Output[], load: boolean, push: boolean): Output[] {
   const list = [...outputs];
   const at = list.findIndex(({ type }) => type === 'image');
@@ -47,7 +47,7 @@ export function withShorthands(outputs: readonly Output[], load: boolean, push: 
   return list;
 }
 
-/** Where files go; what they are written to is opened before anything is built. */
+/** Opens the destination for output files before the build starts. */
 export function* openOutput(
   outputs: readonly Output[],
 ): Sys<{ readonly target: SessionOffer['target'] }> {

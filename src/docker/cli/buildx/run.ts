@@ -1,4 +1,7 @@
-/** Builds one thing and tells of it, with the places of its errors (docker/buildx `commands/build.go`). */
+/**
+ * A single build, with its progress output and the source locations of its errors (docker/buildx
+ * `commands/build.go`).
+ */
 import { showLocation, type VertexStatus } from '../../../api';
 import { sys, type Sys } from '../../../linux/kernel';
 import { JsonStream, open } from '../client';
@@ -14,7 +17,7 @@ export interface Built<D extends BuildDisplay = BuildDisplay> extends Solved<D> 
   readonly prepared: PreparedBuild;
 }
 
-/** The display shows the end only where `isLast`. */
+/** Runs a build. The display is finalized only if `isLast` is set. */
 export function* build<D extends BuildDisplay>(
   spec: BuildSpec,
   env: Readonly<Record<string, string>>,
@@ -28,7 +31,7 @@ export function* build<D extends BuildDisplay>(
   throw new CliError(`failed to solve: ${failure.message}`);
 }
 
-/** Its failure is told, not thrown. */
+/** Runs a build and returns any failure instead of throwing it. */
 export function* tryToBuild<D extends BuildDisplay>(
   spec: BuildSpec,
   env: Readonly<Record<string, string>>,
@@ -47,7 +50,7 @@ export function* tryToBuild<D extends BuildDisplay>(
   }
 }
 
-/** Puts words before an error. */
+/** Adds a prefix to the message of any error from `work`. */
 export function* inWords<T>(words: string, work: Sys<T>): Sys<T> {
   try {
     return yield* work;
@@ -57,7 +60,7 @@ export function* inWords<T>(words: string, work: Sys<T>): Sys<T> {
   }
 }
 
-// --- `--push`: the daemon itself pushes what it has built
+// --- `--push`: the daemon itself pushes the built image
 
 function* pushAll<D extends BuildDisplay>(
   names: readonly string[],

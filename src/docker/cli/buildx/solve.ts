@@ -1,4 +1,4 @@
-/** One build by BuildKit: a session that offers files, the call that asks for it, and what it tells of itself. */
+/** One BuildKit build: the session that serves files, the solve call, and the status stream. */
 import {
   CHECK_AGENT,
   CREDENTIALS,
@@ -38,21 +38,21 @@ export interface Exporter {
 }
 
 export interface SolveRequest {
-  /** Of the Dockerfile frontend. */
+  /** Attributes for the Dockerfile frontend. */
   readonly attributes: Attributes;
   readonly exporters: readonly Exporter[];
   readonly offer: SessionOffer;
-  /** What the session is known by, so that only changed files are sent again. */
+  /** Identifies the session across builds, so that only changed files are sent again. */
   readonly sharedKey: string;
 }
 
 export interface Solved<D extends BuildDisplay = BuildDisplay> {
-  /** As it is now: what a machine does after it was copied, it does to the copy. */
+  /** The current display. After the machine is cloned, this is the clone, not the object passed in. */
   readonly display: D;
   readonly failure: ControlError | undefined;
-  /** Name of the build among the builder's records. */
+  /** The build's ref in the builder's history. */
   readonly ref: string;
-  /** What the exporters answered, or the frontend, where it was asked something. */
+  /** The exporters' response, or the frontend's if it was queried. */
   readonly response: Attributes;
 }
 
@@ -73,7 +73,7 @@ function readMap(data: Uint8Array, field: number): Map<string, string> {
   return map;
 }
 
-/** As BuildKit makes its names (`identity.NewID`): 25 letters and digits. */
+/** Generates an ID as BuildKit does (`identity.NewID`): 25 alphanumeric characters. */
 export function* newRef(): Sys<string> {
   const bytes = yield* sys.random(25);
   return [...bytes].map((byte) => toRadix(byte % 36, 36)).join('');
@@ -116,7 +116,7 @@ function* openSession(id: string, { offer, sharedKey }: SolveRequest): Sys<numbe
   return fd;
 }
 
-/** The calls under way. Plain data, so that the machine can be copied in between. */
+/** The calls in progress. Plain data, so that the machine can be cloned during a build. */
 class Solving<D extends BuildDisplay> {
   response: Attributes = new Map();
   over: GrpcStatus | undefined;
@@ -145,7 +145,7 @@ class Solving<D extends BuildDisplay> {
     const status = new ProtoWriter().text(1, ref).finish();
     this.statusCall = yield* this.control.ask(`${CONTROL}Status`, status);
     if (!asks) return;
-    // A question to the frontend goes through the gateway, whose answer is the result.
+    // A frontend query goes through the gateway, whose response is the result.
     const question = writeMap(new ProtoWriter().text(2, 'dockerfile.v0'), 3, attributes).finish();
     const build = [['buildkit-controlapi-buildid', ref]] as const;
     this.gatewayCall = yield* this.control.ask(`${GATEWAY}Solve`, question, build);

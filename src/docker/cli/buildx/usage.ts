@@ -1,4 +1,4 @@
-/** Records of the build cache as `DiskUsage` and `Prune` tell of them. */
+/** Build cache records as returned by `DiskUsage` and `Prune`. */
 import { ProtoWriter, readProto, readTimestamp, textOf } from '../../../api';
 import { goQuote, parseDuration } from '../../../lib/go-compat';
 import type { Sys } from '../../../linux/kernel';
@@ -47,7 +47,7 @@ function readRecord(data: Uint8Array): CacheRecord {
 
 type Filters = readonly (readonly [string, string])[];
 
-/** `--filter` as BuildKit reads it, and how long a record must have rested. */
+/** Converts `--filter` to BuildKit's filter syntax and the minimum time a record must have been unused. */
 function filterOf(filters: Filters): { readonly text: string; readonly keepNs: number } {
   const parts: string[] = [];
   let keepNs: number | undefined;
@@ -86,7 +86,7 @@ export interface PruneOptions {
   readonly minFree: number;
 }
 
-/** Throws what is wrong with the filters; nothing is gone before the second half is run. */
+/** Validates the filters and throws if they are invalid. Nothing is pruned until the returned function runs. */
 export function preparePrune(options: PruneOptions): () => Sys<CacheRecord[]> {
   const { text, keepNs } = filterOf(options.filters);
   const writer = new ProtoWriter().text(1, text).flag(2, options.all).number(3, keepNs);

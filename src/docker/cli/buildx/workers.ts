@@ -1,4 +1,4 @@
-/** What BuildKit tells of its workers (`ListWorkers`): platforms, labels, and what stays in the cache. */
+/** BuildKit worker information (`ListWorkers`): platforms, labels and cache retention policy. */
 import { NO_BYTES } from '../../../lib/base';
 import { readProto, textOf, type ProtoField } from '../../../api';
 import type { Sys } from '../../../linux/kernel';

@@ -1,4 +1,4 @@
-/** The command tree of docker 20.10: groups, and the short names of old at the top. */
+/** The docker 20.10 command tree: management commands and the legacy top-level shortcuts. */
 import { shortcut, type Command, type Group } from '../command';
 import { builderGroup } from './builder';
 import { buildxGroup } from './buildx';

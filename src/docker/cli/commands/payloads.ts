@@ -1,6 +1,6 @@
 /**
- * Secrets and configs are made, looked at and removed by the same commands (docker/cli `cli/command/secret`
- * and `cli/command/config`, which repeat each other word for word): what differs is given.
+ * Shared create, inspect and remove commands for secrets and configs, parameterized by their differences
+ * (docker/cli `cli/command/secret` and `cli/command/config`, which are near duplicates).
  */
 import { EMPTY_CONTENT, NOT_INSPECTED, UNREADABLE_CONTENT } from '../../../api/versions';
 import { inRelease } from '../release';
@@ -35,7 +35,7 @@ export interface PayloadKind<P extends Payload> {
   readonly pretty: (item: P) => string;
 }
 
-/** What `create` is to keep: a file by its name, or stdin for "-". */
+/** Reads the content for `create` from a file, or from stdin for "-". */
 export function* readContent(noun: 'config' | 'secret', file: string): Sys<Uint8Array> {
   const unreadable = inRelease(UNREADABLE_CONTENT)[noun];
   const data = yield* sys.attempt(readInput(file));
@@ -137,7 +137,7 @@ export function payloadInspect<P extends Payload>({ noun, pretty }: PayloadKind<
   };
 }
 
-/** The lines of `inspect --pretty` about its labels. */
+/** The label lines of `inspect --pretty`. */
 export function labelLines({ Labels }: Payload['Spec']): readonly string[] {
   const keys = Object.keys(Labels ?? {}).sort();
   if (keys.length === 0) return [];

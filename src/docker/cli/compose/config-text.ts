@@ -1,4 +1,4 @@
-/** What `docker compose config` prints (docker/compose: cmd/compose/config.go). */
+/** Output of `docker compose config` (docker/compose: cmd/compose/config.go). */
 import {
   marshalJson,
   marshalYaml,
@@ -20,7 +20,7 @@ import { checkContainerNames } from './typed/consistency';
 import { withPlatforms } from './typed/platforms';
 import { projectJson, projectYaml, serviceHash } from './typed/project-codec';
 
-/** What is printed instead of the project, the first that is asked for. */
+/** Lists that can be printed instead of the project. The first one requested wins. */
 export const CONFIG_LISTS = [
   'services',
   'volumes',
@@ -36,15 +36,15 @@ export type ConfigList = (typeof CONFIG_LISTS)[number];
 
 export interface ConfigOptions {
   readonly list?: ConfigList | undefined;
-  /** Services of `--hash`; "*" are all. */
+  /** Services for `--hash`; "*" means all. */
   readonly hash?: string;
   /** '' if not given. */
   readonly format: string;
   readonly steps: LoadSteps;
   readonly locksDigests?: boolean;
-  /** Between project and service in the name of an image that is built; `_` as in version 1, or `-`. */
+  /** Separator between project and service in a built image's name: `_` as in version 1, or `-`. */
   readonly separator?: string;
-  /** `--resolve-image-digests`: an image's name with its digest. */
+  /** `--resolve-image-digests`: adds the digest to an image name. */
   readonly pin?: ((image: string) => Sys<string>) | undefined;
 }
 
@@ -74,7 +74,7 @@ export function* configText(options: ProjectOptions, request: ConfigOptions): Sy
     yaml: () => projectYaml(project),
     json: () => projectJson(project),
   });
-  // What is printed can be read again, so a dollar must not begin a variable.
+  // The output must be valid input, so dollar signs are escaped.
   return text.replaceAll('$', '$$$$');
 }
 
@@ -106,7 +106,7 @@ function imagesOnly(project: Project): Project {
   return { ...rest, ...none, name: '', services };
 }
 
-/** The tree as it is, since variables may stand anywhere in it. */
+/** Prints the raw tree, since variables may appear anywhere in it. */
 function* modelText(options: ProjectOptions, request: ConfigOptions): Sys<string> {
   const tree = yield* loadModel(options, request.steps);
   const services = isDict(tree['services']) ? Object.values(tree['services']).filter(isDict) : [];

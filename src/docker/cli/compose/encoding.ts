@@ -1,13 +1,13 @@
 /**
- * The characters of a YAML file (go-yaml, readerc.go): UTF-8, or UTF-16 with its mark in front, as PowerShell
- * writes it. What is neither is refused in the reader's words.
+ * Character decoding for YAML files (go-yaml, readerc.go): UTF-8, or UTF-16 with a byte order mark, as
+ * PowerShell writes it. Anything else is rejected with the reader's error message.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { CliError } from '../errors';
 
 const refuse = (words: string) => new CliError(`yaml: ${words}`);
 const CONTROLS = 'control characters are not allowed';
-/** libyaml's: the page's surrogates are no characters, nor are the controls but for a few. */
+/** Non-printable characters as libyaml defines them: surrogates, and all but a few control characters. */
 const UNPRINTED = /[^\t\n\r -~\u0085\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]/u;
 
 export function yamlText(bytes: Uint8Array): string {
@@ -17,7 +17,7 @@ export function yamlText(bytes: Uint8Array): string {
   if (!isWide) checkUtf8(bytes);
   const text = isWide ? wideText(bytes, isLittle) : decodeUtf8(bytes).replace(/^\ufeff/, '');
   if (UNPRINTED.test(text)) throw refuse(CONTROLS);
-  // Lines may end in any way, also within texts, where each end counts as one line feed.
+  // Normalize every line ending to a line feed, including inside strings.
   return text.replace(/\r\n?/g, '\n');
 }
 
@@ -34,7 +34,7 @@ function wideText(bytes: Uint8Array, isLittle: boolean): string {
 function checkUtf8(bytes: Uint8Array): void {
   for (let at = 0; at < bytes.length;) {
     const byte = bytes[at]!;
-    // Most are plain letters.
+    // Fast path for printable ASCII.
     if (byte >= 0x20 && byte < 0x7f) {
       at++;
       continue;

@@ -1,4 +1,4 @@
-/** Loads the project that a `docker compose` command is about (docker/compose: cmd/compose, compose-go: loader). */
+/** Project loading for `docker compose` commands (docker/compose: cmd/compose, compose-go: loader). */
 import { compareText } from '../../../lib/go-compat';
 import { onDeepStack, type Sys } from '../../../linux/kernel';
 import { CliError } from '../errors';
@@ -18,20 +18,20 @@ import {
   withoutUnusedResources,
 } from './typed/select';
 
-/** Steps that `config` can leave out. */
+/** Load steps that `config` can skip. */
 export interface LoadSteps {
   readonly interpolates?: boolean;
   readonly normalizes?: boolean;
   readonly resolvesPaths?: boolean;
   readonly checks?: boolean;
   /**
-   * When `env_file` becomes variables: of all services of the enabled profiles, or only of those that are asked for,
-   * which is usual.
+   * Controls which `env_file` entries are resolved: those of all services in the enabled profiles, none, or
+   * (by default) only those of the requested services.
    */
   readonly readsEnvFiles?: 'of all' | 'never';
 }
 
-/** Warnings are printed once the loading is over, also if it failed. */
+/** Prints warnings after loading finishes, even if it failed. */
 function* withWarnings<T>(work: (warn: (text: string) => void) => Sys<T>): Sys<T> {
   const texts: string[] = [];
   try {
@@ -45,7 +45,7 @@ function* loadWith(
   options: ProjectOptions,
   steps: LoadSteps,
   warn: (text: string) => void,
-  /** Only the tree is wanted, for which nothing is looked up. */
+  /** Load only the raw tree, without looking up any variables. */
   isPlain = false,
 ): Sys<{ readonly dict: TreeDict; readonly files: ProjectFiles }> {
   const { interpolates = true, normalizes = true, resolvesPaths = true } = steps;
@@ -81,7 +81,7 @@ export function* loadProject(options: ProjectOptions, steps: LoadSteps = {}): Sy
   return yield* withWarnings((warn) => load(options, steps, warn));
 }
 
-/** The same for who is no command: warnings are handed over instead of printed. */
+/** Loads a project for callers other than commands. Warnings go to a callback instead of being printed. */
 export function* readProject(options: ProjectOptions, warn: (text: string) => void): Sys<Project> {
   return yield* load(options, {}, warn);
 }
@@ -114,7 +114,7 @@ function* load(
   return readsEnvFiles === undefined ? yield* withServicesEnvironment(project, warn) : project;
 }
 
-/** `scale` is what `deploy` says, too. */
+/** Copies `scale` to the replica count under `deploy`. */
 function withEqualScales(project: Project): Project {
   const align = (service: ServiceConfig): ServiceConfig =>
     service.scale === undefined || !service.deploy
@@ -126,7 +126,7 @@ function withEqualScales(project: Project): Project {
   return { ...project, services };
 }
 
-/** The services by name. */
+/** The services, sorted by name. */
 export function sortedServices({ services }: Project): readonly ServiceConfig[] {
   return Object.values(services).toSorted((one, other) => compareText(one.name, other.name));
 }

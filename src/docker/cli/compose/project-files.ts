@@ -1,6 +1,6 @@
 /**
- * Where a project begins: its files, its folder, its variables and its name, from the flags, the environment and
- * `.env` (compose-go: cli).
+ * Project discovery: finds a project's files, directory, variables and name from the flags, the environment
+ * and `.env` (compose-go: cli).
  */
 import { YamlError, baseOf, dirOf, goQuote, joinPath, parseBoolean } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -17,7 +17,7 @@ import { SourceText } from './model/source';
 import { substitute } from './model/template';
 import type { ProjectOptions } from './project';
 
-/** Names under which Compose finds a project, in its order. */
+/** Default Compose file names, in search order. */
 export const PROJECT_FILES = [
   'compose.yaml',
   'compose.yml',
@@ -41,7 +41,7 @@ export interface ProjectFiles {
   readonly profiles: readonly string[];
 }
 
-/** What is done to a name out of a file. */
+/** The processing applied to a project name read from a file. */
 interface NameSteps {
   readonly interpolates: boolean;
   readonly normalizes: boolean;
@@ -65,7 +65,7 @@ class Search {
     return path.startsWith('/') ? joinPath(path) : joinPath(this.cwd, path);
   }
 
-  /** Of a Compose file. */
+  /** Resolves a Compose file's path. */
   private located(path: string): string {
     refuseRemote(path);
     return path === '-' ? path : this.absolute(path);
@@ -82,7 +82,7 @@ class Search {
     return first === undefined ? this.cwd : dirOf(this.absolute(first));
   }
 
-  /** Done twice, since the files that are found may stand in another folder. */
+  /** Runs twice, since the Compose files may turn out to be in another directory. */
   *readDotEnv(): Sys<void> {
     yield* this.findDotEnv();
     const variables = { get: (name: string) => this.value(name), warn: this.warn };
@@ -109,7 +109,7 @@ class Search {
     if (stat && stat.type !== 'dir') this.envFiles = [usual];
   }
 
-  /** What `.env` says to the client itself. */
+  /** The variables in `.env` that configure the client itself. */
   get composeVariables(): Readonly<Record<string, string>> {
     const isNew = (name: string) =>
       name.startsWith('COMPOSE_') && !Object.hasOwn(this.options.env, name);
@@ -182,7 +182,7 @@ class Search {
     return (this.value('COMPOSE_PROFILES') ?? '').split(',').map((name) => name.trim());
   }
 
-  /** `-p`, the environment, the files' own, or the folder's. */
+  /** The project name, from `-p`, the environment, the files, or the directory name. */
   private *nameFor(sources: readonly SourceText[], folder: string, steps: NameSteps): Sys<string> {
     const given = this.options.name || this.value('COMPOSE_PROJECT_NAME');
     const isNamed = !this.options.name && sources.some((source) => nameIn(source) !== '');
@@ -207,7 +207,7 @@ class Search {
   }
 }
 
-/** Here a text that is no YAML is refused first. */
+/** Reads a file's project name. This is the first place where invalid YAML is rejected. */
 function nameIn(source: SourceText): string {
   try {
     return source.firstName();
@@ -230,7 +230,10 @@ export function projectName(text: string): string {
     .replace(/^[_-]+/, '');
 }
 
-/** `COMPOSE_...` of `.env`, which count for the client as if they were in its environment; faults show up later. */
+/**
+ * The `COMPOSE_...` variables in `.env`, which the client treats as part of its environment. Errors are
+ * reported later.
+ */
 export function* composeVariables(options: ProjectOptions): Sys<Readonly<Record<string, string>>> {
   const search = new Search(options, yield* workingFolder(options.env), () => undefined);
   try {

@@ -1,6 +1,7 @@
 /**
- * A Compose project as it was loaded (compose-go: types), in the shape of `docker compose config --format json`.
- * Keys that a file leaves out are absent. Durations are nanoseconds and sizes bytes; the writers print them as Go.
+ * A loaded Compose project (compose-go: types), in the shape of `docker compose config --format json`. Keys
+ * that a file omits are absent. Durations are in nanoseconds and sizes in bytes; the writers print them as Go
+ * does.
  */
 
 /** Nanoseconds. */
@@ -11,21 +12,21 @@ export type Mapping = Readonly<Record<string, string>>;
 /** `KEY` without a value is null. */
 export type MappingWithEquals = Readonly<Record<string, string | null>>;
 
-/** Keys `x-...`, as the file gives them. */
+/** `x-...` extension keys, as written in the file. */
 export interface Extended {
   readonly extensions?: Readonly<Record<string, unknown>>;
 }
 
 export interface Project extends Extended {
   readonly name: string;
-  /** Those of the enabled profiles, by name. */
+  /** The services of the enabled profiles, by name. */
   readonly services: Readonly<Record<string, ServiceConfig>>;
   readonly networks: Readonly<Record<string, NetworkConfig>>;
   readonly volumes: Readonly<Record<string, VolumeConfig>>;
   readonly secrets: Readonly<Record<string, FileObjectConfig>>;
   readonly configs: Readonly<Record<string, FileObjectConfig>>;
   readonly models: Readonly<Record<string, ModelConfig>>;
-  // What `config` does not print.
+  // Fields that `config` does not print.
   readonly workingDir: string;
   readonly composeFiles: readonly string[];
   readonly environment: Mapping;
@@ -54,7 +55,7 @@ export interface ServiceConfig extends Extended {
   readonly cpus?: number;
   readonly cpuset?: string;
   readonly cpu_shares?: number;
-  /** An empty list clears the image's own. */
+  /** An empty list clears the image's command. */
   readonly command?: readonly string[];
   readonly configs?: readonly FileReferenceConfig[];
   readonly container_name?: string;
@@ -68,7 +69,7 @@ export interface ServiceConfig extends Extended {
   readonly dns_search?: readonly string[];
   readonly dockerfile?: string;
   readonly domainname?: string;
-  /** An empty list clears the image's own. */
+  /** An empty list clears the image's entrypoint. */
   readonly entrypoint?: readonly string[];
   readonly provider?: ServiceProviderConfig;
   readonly environment?: MappingWithEquals;
@@ -214,7 +215,7 @@ export interface DeviceMapping extends Extended {
 export interface DeviceRequest {
   readonly capabilities?: readonly string[];
   readonly driver?: string;
-  /** -1 is all. */
+  /** -1 means all. */
   readonly count?: number;
   readonly device_ids?: readonly string[];
   readonly options?: Mapping;
@@ -285,7 +286,7 @@ export interface HealthCheckConfig extends Extended {
 
 export interface ServiceDependency extends Extended {
   readonly condition: 'service_started' | 'service_healthy' | 'service_completed_successfully';
-  /** Restarted with the service that it depends on. */
+  /** Restart this service when the dependency restarts. */
   readonly restart?: boolean;
   readonly required: boolean;
 }
@@ -307,7 +308,7 @@ export interface ServicePortConfig extends Extended {
   readonly mode?: string;
   readonly host_ip?: string;
   readonly target: number;
-  /** One port or a range; absent is any free one. */
+  /** One port or a range; if absent, any free port. */
   readonly published?: string;
   readonly protocol?: string;
   readonly app_protocol?: string;
@@ -315,7 +316,7 @@ export interface ServicePortConfig extends Extended {
 
 export interface ServiceVolumeConfig extends Extended {
   readonly type: string;
-  /** A path, or the volume's key in the file; absent is an anonymous volume. */
+  /** A path, or the volume's key in the file; if absent, an anonymous volume. */
   readonly source?: string;
   readonly target: string;
   readonly read_only?: boolean;
@@ -335,7 +336,7 @@ export interface ServiceVolumeConfig extends Extended {
   readonly image?: { readonly subpath?: string } & Extended;
 }
 
-/** A secret or config as a service or a build uses it. */
+/** A reference to a secret or config from a service or a build. */
 export interface FileReferenceConfig extends Extended {
   readonly source?: string;
   readonly target?: string;
@@ -381,7 +382,7 @@ export interface VolumeConfig extends Extended {
   readonly labels?: Mapping;
 }
 
-/** A secret or config of the project: from a file, the environment or the text itself. */
+/** A top-level secret or config, sourced from a file, the environment or inline content. */
 export interface FileObjectConfig extends Extended {
   readonly name?: string;
   readonly file?: string;
@@ -428,9 +429,9 @@ export interface ServiceModelConfig extends Extended {
   readonly model_var?: string;
 }
 
-/** What the flags of `docker compose` itself and the client's environment say about a project. */
+/** Project options from the flags of `docker compose` itself and the client's environment. */
 export interface ProjectOptions {
-  /** `-f`; none: found upwards from the project's folder. "-" is stdin. */
+  /** `-f`. If empty, files are searched for upward from the project directory. "-" is stdin. */
   readonly files: readonly string[];
   /** `-p` */
   readonly name?: string;
@@ -440,10 +441,10 @@ export interface ProjectOptions {
   readonly envFiles: readonly string[];
   /** `--profile` */
   readonly profiles: readonly string[];
-  /** The client's own variables. */
+  /** The client's environment. */
   readonly env: Readonly<Record<string, string>>;
-  /** `--all-resources`: also networks, volumes, secrets and configs that no service uses. */
+  /** `--all-resources`: keep networks, volumes, secrets and configs that no service uses. */
   readonly all?: boolean;
-  /** Only these services and what they depend on; their profiles are enabled. */
+  /** Select only these services and their dependencies, and enable their profiles. */
   readonly services?: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** Ports and mounts as one types them at `docker compose run` (compose-go: ParsePortConfig, ParseVolume). */
+/**
+ * Short syntax for ports and mounts, as typed for `docker compose run` (compose-go: ParsePortConfig,
+ * ParseVolume).
+ */
 import { CliError } from '../errors';
 import { ValueError } from '../value-error';
 import { parsePortSpec } from './model/port-spec';

@@ -1,7 +1,6 @@
 /**
- * `--format`: tables, templates and JSON of lists (docker/cli:
- * cli/command/formatter/formatter.go). A list is described once, by its columns; a row in a
- * template is an object with a method for each column.
+ * `--format` for lists: tables, templates and JSON (docker/cli: cli/command/formatter/formatter.go). A list
+ * is described once, by its columns. In a template, a row is an object with a method per column.
  */
 import { type GoObject, NO_FIELD, Template, TemplateError, tabulate } from '../../../lib/go-compat';
 import type { Sys } from '../../../linux/kernel';
@@ -11,21 +10,21 @@ import { out } from '../invocation';
 import { inRelease } from '../release';
 
 export interface Columns<T> {
-  /** Go's name of the row's type, for error messages. */
+  /** The Go name of the row's type, for error messages. */
   readonly type: string;
   /** Header and value of each column, by its name in templates. */
   readonly columns: Readonly<
     Record<string, readonly [header: string | undefined, value: (row: T) => unknown]>
   >;
-  /** Those that 20.10 did not have. */
+  /** Columns that 20.10 did not have. */
   readonly newer?: readonly string[];
-  /** Those that only 20.10 had. */
+  /** Columns that only 20.10 had. */
   readonly older?: readonly string[];
-  /** What JSON tells otherwise than the list. */
+  /** Columns whose JSON value differs from the table's. */
   readonly inJson?: Readonly<Record<string, (row: T) => unknown>>;
 }
 
-/** Without the columns that the running client does not know. */
+/** Drops the columns that the running client's release does not have. */
 function columnsHere<T>({ columns, newer = [], older = [], ...rest }: Columns<T>): Columns<T> {
   const unknown = inRelease(HAS_NEWER_COLUMNS) ? older : newer;
   if (unknown.length === 0) return { ...rest, columns };
@@ -60,13 +59,13 @@ class Row<T> implements GoObject {
   }
 }
 
-/** The rows as objects for a template that shows all of them. */
+/** The rows as objects, for a template that shows all of them. */
 export function goRows<T>(spec: Columns<T>, rows: readonly T[]): readonly GoObject[] {
   const known = columnsHere(spec);
   return rows.map((row) => new Row(known, row));
 }
 
-/** One object in a template, with no line feed at its end; here Go's error stands alone. */
+/** Renders one object without a trailing newline. Go's template error gets no prefix here. */
 export function renderOne(object: GoObject, format: string): string {
   const template = parse(sourceOf(format));
   try {
@@ -78,7 +77,7 @@ export function renderOne(object: GoObject, format: string): string {
 
 const isTable = (format: string) => format.startsWith('table');
 
-/** The template without what makes a table of it. */
+/** The template without its table prefix. */
 function sourceOf(format: string): string {
   return (isTable(format) ? format.slice('table'.length) : format)
     .replace(/^ +| +$/g, '')
@@ -86,11 +85,11 @@ function sourceOf(format: string): string {
     .replaceAll('\\n', '\n');
 }
 
-/** Titles of the columns; `.Label "com.example.my-label"` is "my label" (`HeaderContext.Label`). */
+/** Column headers. `.Label "com.example.my-label"` gives "my label" (`HeaderContext.Label`). */
 class Header<T> implements GoObject {
   readonly isGoObject = true;
   readonly goType = 'formatter.SubHeaderContext';
-  /** The functions of headers take titles only: of all of them at once they make nothing. */
+  /** Header functions only work on single titles. Given the whole header, they produce nothing. */
   readonly text = '';
   constructor(private readonly spec: Columns<T>) {}
   get(name: string): unknown {
@@ -123,7 +122,7 @@ function templateFailure(error: unknown): unknown {
   return new CliError(`template parsing error: ${error.message}`);
 }
 
-/** The list as text. `format` is a table (`table {{...}}`) or a template for each row. */
+/** Renders the list. `format` is a table (`table {{...}}`) or a per-row template. */
 export function renderRows<T>(all: Columns<T>, rows: readonly T[], format: string): string {
   const spec = columnsHere(all);
   const clean = format.replace(/^ +| +$/g, '');

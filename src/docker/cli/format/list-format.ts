@@ -1,6 +1,6 @@
 /**
- * Which format a list is printed in: `--format`, else the one of `~/.docker/config.json`, else the
- * command's own table (docker/cli: `NewContainerFormat` and its like).
+ * Format selection for lists: `--format`, else the setting in `~/.docker/config.json`, else the command's
+ * default table (docker/cli: `NewContainerFormat` and similar).
  */
 import { inRelease } from '../release';
 import { JSON_IS_A_FORMAT } from '../../../api/versions';
@@ -9,14 +9,14 @@ import { readConfig } from '../config-file';
 import type { Invocation } from '../invocation';
 
 export interface ListFormats {
-  /** What `table` stands for. */
+  /** The template for `table`. */
   readonly table: string;
-  /** What `--quiet` makes of it. */
+  /** The template for `--quiet`. */
   readonly quiet?: string;
-  /** What `raw` stands for, and what `--quiet` makes of that. */
+  /** The templates for `raw`, without and with `--quiet`. */
   readonly raw?: string;
   readonly rawQuiet?: string;
-  /** Key of the configuration file, "psFormat". */
+  /** The config file key, such as "psFormat". */
   readonly setting?: string;
 }
 
@@ -33,7 +33,7 @@ export function* listFormat({ flags, env }: Invocation, formats: ListFormats): S
   return quiet ? (formats.rawQuiet ?? formats.raw) : formats.raw;
 }
 
-/** The template that `--format` means. */
+/** Expands a `--format` value to its template. */
 export function templateOf(format: string): string {
   return format === 'json' && inRelease(JSON_IS_A_FORMAT) ? '{{json .}}' : format;
 }

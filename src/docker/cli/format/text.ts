@@ -1,15 +1,15 @@
-/** Pieces of text that many lists share: short ids, ellipses, times ago, ports, natural order. */
+/** Text helpers shared by many lists: short IDs, ellipses, relative times, ports and natural sort order. */
 import { parseDate } from '../../../lib/base';
 import { humanDuration } from '../../../lib/go-compat';
 
-/** `sha256:` cut off and 12 digits kept (stringid.TruncateID). */
+/** Strips `sha256:` and keeps 12 digits (stringid.TruncateID). */
 export function shortId(id: string): string {
   const mark = id.indexOf(':');
   const digits = mark < 0 ? id : id.slice(mark + 1);
   return digits.slice(0, 12);
 }
 
-/** At most `width` characters, with `…` as the last when cut (formatter.Ellipsis). */
+/** Truncates to `width` characters, ending in `…` if cut (formatter.Ellipsis). */
 export function ellipsis(text: string, width: number): string {
   const characters = [...text];
   if (width <= 0) return '';
@@ -18,7 +18,7 @@ export function ellipsis(text: string, width: number): string {
   return `${characters.slice(0, width - 1).join('')}…`;
 }
 
-/** Seconds since 1970 of an RFC 3339 time, with its fraction. */
+/** Converts an RFC 3339 time to fractional Unix seconds. */
 export function secondsOf(time: string): number {
   const match = /^(.*?)(\.\d+)?(Z|[+-]\d\d:\d\d)$/.exec(time);
   if (!match) return 0;
@@ -31,7 +31,7 @@ export function ago(now: number, seconds: number): string {
   return `${humanDuration(now - seconds)} ago`;
 }
 
-/** Numbers inside names count as numbers: web.2 before web.10 (sortorder.NaturalLess). */
+/** Compares digits in names numerically: web.2 before web.10 (sortorder.NaturalLess). */
 export function naturalCompare(a: string, b: string): number {
   const left = a.match(/\d+|\D+/g) ?? [];
   const right = b.match(/\d+|\D+/g) ?? [];
@@ -49,12 +49,12 @@ export function naturalCompare(a: string, b: string): number {
   return left.length - right.length;
 }
 
-/** First letter large (strings.Title of one word). */
+/** Capitalizes the first letter (strings.Title of one word). */
 export function titleWord(text: string): string {
   return text === '' ? '' : text[0]!.toUpperCase() + text.slice(1);
 }
 
-/** The name of a swarm image without its digest, the default registry's names shortened. */
+/** A swarm image name without its digest, shortened if it is in the default registry. */
 export function imageWithoutDigest(image: string): string {
   const mark = image.indexOf('@');
   if (mark < 0) return image;
@@ -62,7 +62,7 @@ export function imageWithoutDigest(image: string): string {
   return /:[^/]*$/.test(name) ? familiarName(name) : image;
 }
 
-/** `docker.io/library/nginx:1` reads as `nginx:1`. */
+/** Shortens `docker.io/library/nginx:1` to `nginx:1`. */
 export function familiarName(name: string): string {
   return name.replace(/^docker\.io\//, '').replace(/^library\//, '');
 }

@@ -1,4 +1,7 @@
-/** Asks the daemon, before a build, what of a Dockerfile will not work here; only Drydock's own daemon answers that. */
+/**
+ * Pre-build query for the parts of a Dockerfile that will not work in the simulator. Only Drydock's daemon
+ * answers it.
+ */
 import { BUILD_LIMITS, type BuildLimit, type BuildLimitsQuestion } from '../../../api';
 import { joinPath } from '../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -6,15 +9,15 @@ import { post } from '../client';
 import { ifPossible } from '../errors';
 
 export interface PlannedBuild {
-  /** A folder of this machine. */
+  /** A directory on this host. */
   readonly context: string;
-  /** '' for the one in the context. */
+  /** '' for the default Dockerfile in the context. */
   readonly dockerfile: string;
   readonly args: ReadonlyMap<string, string>;
   readonly target: string;
 }
 
-/** Files that decide what is installed and started. */
+/** Files that determine what is installed and started. */
 const TELLING = /^package\.json$|requirements[\w.-]*\.txt$|\.sh$/;
 const SKIPPED = /^(\.git|node_modules|vendor|\.venv|__pycache__)$/;
 const LEVELS_MAX = 4;
@@ -22,7 +25,7 @@ const FOLDERS_MAX = 200;
 const FILES_MAX = 100;
 const BYTES_MAX = 65_536;
 
-/** Undefined where there is no such file, or nobody who knows. */
+/** Returns undefined if there is no Dockerfile or the daemon cannot answer. */
 export function* askBuildLimits({
   context,
   dockerfile,
@@ -43,7 +46,7 @@ function* textOf(path: string): Sys<string | undefined> {
   return text instanceof SysError ? undefined : text;
 }
 
-/** By their paths in the context, those above before those below. */
+/** The relevant files by path in the context, shallowest first. */
 function* tellingFiles(context: string): Sys<Map<string, string>> {
   const found = new Map<string, string>();
   const folders = [''];

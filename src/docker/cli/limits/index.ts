@@ -1,3 +1,3 @@
-/** What of a build is not simulated, asked before it. */
+/** Pre-build check for the parts of a build that are not simulated. */
 export { askBuildLimits, type PlannedBuild } from './ask';
 export { limitsText } from './words';

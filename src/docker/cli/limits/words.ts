@@ -1,7 +1,7 @@
-/** How the limits of a build are told in a terminal. */
+/** Terminal output for a build's simulation limits. */
 import type { BuildLimit } from '../../../api';
 
-/** '' where there are none. */
+/** Returns '' if there are no limits. */
 export function limitsText(limits: readonly BuildLimit[], dockerfile: string): string {
   if (limits.length === 0) return '';
   const stops = limits.some((limit) => limit.stops);

@@ -1,10 +1,10 @@
-/** Colours of the progress (docker/compose: pkg/progress/colors.go). */
+/** Progress colors (docker/compose: pkg/progress/colors.go). */
 const apply = (code: string) => (text: string) => `\x1b[${code}m${text}\x1b[0m`;
 const applyBold = (code: string) => (text: string) => `\x1b[${code}m\x1b[1m${text}\x1b[0m`;
 const none = (text: string) => text;
 
 export interface Palette {
-  /** The head line when all is done, and the times. */
+  /** Color of the header line when everything is done, and of the timers. */
   readonly done: (text: string) => string;
   readonly count: (text: string) => string;
   readonly success: (text: string) => string;

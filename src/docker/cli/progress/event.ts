@@ -1,11 +1,11 @@
-/** What Compose reports while it works (docker/compose: pkg/progress/event.go). */
+/** Compose progress events (docker/compose: pkg/progress/event.go). */
 
 export type Status = 'working' | 'done' | 'warning' | 'error';
 
 export interface Event {
-  /** What it is about: `Container shop-web-1`. */
+  /** The event's subject, such as `Container shop-web-1`. */
   readonly id: string;
-  /** The event below which it stands: the service of a layer. */
+  /** The parent event it is shown under, such as a layer's service. */
   readonly parent?: string;
   readonly text?: string;
   readonly status: Status;

@@ -1,4 +1,4 @@
-/** The progress of Compose. */
+/** Compose progress output. */
 export { COLORS, MONOCHROME, type Palette } from './colors';
 export { done, failed, warning, working, type Event } from './event';
 export {

@@ -1,11 +1,14 @@
-/** Progress on a terminal: a line for each event, redrawn ten times a second (docker/compose: pkg/progress/tty.go). */
+/**
+ * Terminal progress writer: one line per event, redrawn ten times a second (docker/compose:
+ * pkg/progress/tty.go).
+ */
 import { encodeUtf8 } from '../../../lib/base';
 import { humanSize } from '../../../lib/go-compat';
 import type { Palette } from './colors';
 import type { Event, Status } from './event';
 
 const SPINNER = ['⠋', '⠙', '⠹', '⠸', '⠼', '⠴', '⠦', '⠧', '⠇', '⠏'];
-/** How much of a layer is there, from none to all. */
+/** Glyphs for a layer's progress, from empty to complete. */
 const PERCENT = ['⠀', '⡀', '⣀', '⣄', '⣤', '⣦', '⣶', '⣷', '⣿'];
 const SPIN_US = 100_000;
 
@@ -20,7 +23,7 @@ interface Line {
   percent: number;
   readonly startUs: number;
   endUs: number | undefined;
-  /** Which picture of the spinner is next. */
+  /** Index of the next spinner frame. */
   spin: number;
 }
 
@@ -34,7 +37,7 @@ export class TtyWriter {
   constructor(
     private readonly title: string,
     private readonly colors: Palette,
-    /** Stands before each event of a dry run. */
+    /** Prefix for each event in a dry run. */
     private readonly prefix: string,
   ) {}
 
@@ -62,7 +65,7 @@ export class TtyWriter {
     this.tail.push(message);
   }
 
-  /** What was said, after the last drawing. */
+  /** The messages to print after the final frame. */
   ending(): string {
     return this.tail.map((text) => `${text}\n`).join('');
   }
@@ -103,7 +106,7 @@ export class TtyWriter {
     const { startUs, status } = line;
     const endUs = status === 'working' ? nowUs : (line.endUs ?? startUs);
     const text = `${line.id} ${this.childrenOf(line)}${line.text}`;
-    // The real one counts bytes here.
+    // Real Compose counts bytes here.
     const length = byteLength(text);
     const longest = width - length - padding - 15;
     const { statusText } = line;
@@ -119,7 +122,7 @@ export class TtyWriter {
     return `${left}${' '.repeat(Math.max(0, room))}${timer}\n`;
   }
 
-  /** How far the parts of a step under way are, `[⣿⣿⠀]  1.2MB / 3MB   `. */
+  /** Progress of a running step's children, such as `[⣿⣿⠀]  1.2MB / 3MB   `. */
   private childrenOf({ id, status }: Line): string {
     if (status !== 'working') return '';
     const children = [...this.lines.values()].filter(({ parent }) => parent === id);
@@ -152,7 +155,7 @@ export class TtyWriter {
   }
 }
 
-/** Up to where ids and texts reach; one that stands below another takes two away. */
+/** Width of the ID and text column. Each child line subtracts two. */
 function paddingOf(lines: readonly Line[]): number {
   let padding = 0;
   for (const { id, text, parent } of lines) {

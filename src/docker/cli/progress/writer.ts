@@ -1,5 +1,5 @@
 /**
- * Where the progress of Compose goes: redrawn lines, a line for each event, JSON, or nowhere (docker/compose:
+ * Compose progress writers: redrawn lines, one line per event, JSON, or silent (docker/compose:
  * pkg/progress/writer.go).
  */
 import { SysError, sys, type Sys } from '../../../linux/kernel';
@@ -15,19 +15,19 @@ export interface ProgressOptions {
   readonly mode: ProgressMode;
   readonly colors: Palette;
   readonly isDryRun: boolean;
-  /** 2, or 1 by COMPOSE_STATUS_STDOUT. */
+  /** 2, or 1 if COMPOSE_STATUS_STDOUT is set. */
   readonly fd: number;
 }
 
 export interface Writer {
   event(event: Event): Sys<void>;
-  /** Said behind everything. */
+  /** Prints a message after all the events. */
   say(message: string): Sys<void>;
 }
 
 export const SILENT: Writer = { *event() {}, *say() {} };
 
-/** A line for each event. */
+/** Prints one line per event. */
 export class PlainWriter implements Writer {
   constructor(
     private readonly fd: number,
@@ -65,7 +65,7 @@ export class JsonWriter implements Writer {
   }
 }
 
-/** Draws when it is told to. */
+/** A writer that redraws on request. */
 export class ScreenWriter implements Writer {
   private readonly screen: TtyWriter;
 

@@ -12,7 +12,7 @@ import { SysError, sys, type Sys } from '../../../linux/kernel';
 import { configFolder, type Environment } from '../config-file';
 import { CliError } from '../errors';
 
-/** PEM texts by file name: ca.pem, cert.pem, key.pem. */
+/** PEM contents by file name: ca.pem, cert.pem, key.pem. */
 export type TlsMaterial = Readonly<Record<string, string>>;
 
 export interface EndpointMeta {
@@ -87,7 +87,7 @@ export class ContextStore {
     yield* sys.writeFile(`${folder}/meta.json`, encodeUtf8(JSON.stringify(meta)), 0o644);
   }
 
-  /** PEM texts of one endpoint. */
+  /** Reads one endpoint's PEM files. */
   *tls(name: string, endpoint: string): Sys<TlsMaterial | undefined> {
     const folder = `${this.place(name, 'tls')}/${endpoint}`;
     const material: Record<string, string> = {};
@@ -96,7 +96,7 @@ export class ContextStore {
     return Object.keys(material).length === 0 ? undefined : material;
   }
 
-  /** Replaces what was there for the endpoint. */
+  /** Replaces the endpoint's TLS material. */
   *putTls(name: string, endpoint: string, material: TlsMaterial | undefined): Sys<void> {
     const folder = `${this.place(name, 'tls')}/${endpoint}`;
     yield* sys.removeAll(folder);
@@ -112,7 +112,7 @@ export class ContextStore {
   }
 }
 
-/** A meta.json; complaints are Go's. */
+/** Parses a meta.json, with Go's error messages. */
 export function parseMeta(text: string): ContextMeta {
   const value = readJson<Partial<ContextMeta> | null>(text);
   return {

@@ -1,6 +1,7 @@
 /**
- * Which engine a command talks to: `-H`, DOCKER_HOST, `--context`, DOCKER_CONTEXT, the context in use, and
- * the TLS flags (docker/cli: cli/command/cli.go, cli/command/defaultcontextstore.go, cli/flags/common.go).
+ * Selection of the engine a command talks to: `-H`, DOCKER_HOST, `--context`, DOCKER_CONTEXT, the current
+ * context, and the TLS flags (docker/cli: cli/command/cli.go, cli/command/defaultcontextstore.go,
+ * cli/flags/common.go).
  */
 import { goQuote } from '../../../lib/go-compat';
 import { decodeUtf8 } from '../../../lib/base';
@@ -18,7 +19,7 @@ export const DEFAULT_CONTEXT = 'default';
 export interface Endpoint {
   readonly host: string;
   readonly skipTlsVerify: boolean;
-  /** Undefined: no TLS unless `skipTlsVerify` asks for it. */
+  /** If undefined, TLS is off unless `skipTlsVerify` is set. */
   readonly tls: TlsMaterial | undefined;
 }
 
@@ -26,7 +27,7 @@ export interface Connection extends Endpoint {
   readonly context: string;
 }
 
-/** TLS material of files; an empty name leaves its part out (`context.TLSDataFromFiles`). */
+/** Reads TLS material from files, skipping any empty file name (`context.TLSDataFromFiles`). */
 export function* tlsOfFiles(ca: string, cert: string, key: string): Sys<TlsMaterial | undefined> {
   const material: Record<string, string> = {};
   for (const [name, path] of [
@@ -38,7 +39,7 @@ export function* tlsOfFiles(ca: string, cert: string, key: string): Sys<TlsMater
   return Object.keys(material).length === 0 ? undefined : material;
 }
 
-/** The endpoint called "default": flags and environment. */
+/** The "default" endpoint, derived from flags and the environment. */
 export function* defaultEndpoint(flags: FlagSet, env: Environment): Sys<Endpoint> {
   const verify = flags.changed('tlsverify')
     ? flags.bool('tlsverify')
@@ -82,7 +83,7 @@ function* contextName(flags: FlagSet, env: Environment, config: ConfigFile): Sys
   return current;
 }
 
-/** What the command line and the environment choose. */
+/** The endpoint selected by the command line and the environment. */
 export function* chooseEndpoint(
   flags: FlagSet,
   env: Environment,

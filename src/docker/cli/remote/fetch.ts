@@ -1,4 +1,4 @@
-/** `http.Get` of the client itself, for a build context at an address (docker/cli: getWithStatusError). */
+/** The client's own `http.Get`, used for a build context given as a URL (docker/cli: getWithStatusError). */
 import { concatBytes, decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../../linux/kernel';
 import { CliError } from '../errors';
@@ -6,7 +6,7 @@ import { DialError, dialTcp } from './through';
 
 export interface Fetched {
   readonly body: Uint8Array;
-  /** What came with the head of the answer, as a first read of 4 KiB finds it. */
+  /** Number of body bytes that arrive with the response headers in a first read of 4 KiB. */
   readonly firstBytes: number;
 }
 
@@ -18,7 +18,7 @@ const WORDS: Readonly<Record<string, string>> = wordTable({
 });
 const REDIRECTS_MAX = 10;
 
-/** Throws CliError with what Go says of it. */
+/** Throws a CliError with Go's message. */
 export function* fetchUrl(url: string, redirects = 0): Sys<Fetched> {
   const [, scheme, host = '', path = ''] = /^(https?):\/\/([^/?#]*)([^#]*)/.exec(url) ?? [];
   const refuse = (reason: string) => new CliError(`Get "${url}": ${reason}`);

@@ -1,19 +1,19 @@
 /**
- * What `-H`, DOCKER_HOST and a context's host mean (docker/cli opts/hosts.go, cli/connhelper/ssh): pure
- * functions from text to address, with Go's own complaints.
+ * Parsing of `-H`, DOCKER_HOST and a context's host (docker/cli opts/hosts.go, cli/connhelper/ssh): pure
+ * functions from text to address, with Go's error messages.
  */
 import { goQuote } from '../../../lib/go-compat';
 import { CliError } from '../errors';
 
 export const LOCAL_HOST = 'unix:///var/run/docker.sock';
 
-/** Go's net/url about an authority; the parts, an IPv6 address without its brackets. */
+/** Splits an authority as Go's net/url does. An IPv6 address loses its brackets. */
 function splitAuthority(text: string): { readonly host: string; readonly port: string } {
   const [, bracketed, plain, port] = /^(?:\[([^\]]*)\]|([^:/]*))(?::([^/]*))?$/.exec(text) ?? [];
   return { host: bracketed ?? plain ?? text, port: port ?? '' };
 }
 
-/** `ParseTCPAddr` with the defaults of a client. */
+/** `ParseTCPAddr` with the client's defaults. */
 function parseTcp(rest: string, whole: string): string {
   if (rest === '') return 'tcp://localhost:2375';
   if (rest.includes('://')) throw new CliError(`Invalid proto, expected tcp: ${rest}`);
@@ -28,7 +28,7 @@ function parseTcp(rest: string, whole: string): string {
   return `tcp://${name}:${port === '' ? '2375' : port}${path}`;
 }
 
-/** `ParseHost`: what was typed, in full. `secure`: the default is a TLS port. */
+/** `ParseHost`: expands the input to a full host URL. With `secure`, the default is the TLS port. */
 export function parseHost(text: string, secure: boolean): string {
   const host = text.trim();
   if (host === '') return secure ? 'tcp://localhost:2376' : LOCAL_HOST;

@@ -1,6 +1,6 @@
 /**
- * `ssh://` hosts (docker/cli cli/connhelper): each connection is an `ssh` of its own, at whose other end
- * `docker system dial-stdio` hands everything to the daemon there.
+ * `ssh://` hosts (docker/cli cli/connhelper). Each connection is a separate `ssh` process, which runs `docker
+ * system dial-stdio` on the remote host to relay to its daemon.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { SSH_HELPER } from '../../../api/versions';
@@ -19,7 +19,7 @@ const SIGNALLED: Partial<Record<Signal, string>> = {
   TERM: 'terminated',
 };
 
-/** Go's words for how a process ended; undefined where it did well. */
+/** Go's description of a process's exit; undefined on success. */
 function endOf({ exitCode, termSignal }: WaitStatus): string | undefined {
   if (termSignal) return `signal: ${SIGNALLED[termSignal] ?? termSignal}`;
   return exitCode === 0 ? undefined : `exit status ${exitCode}`;
@@ -33,7 +33,7 @@ export class SshConnection {
     private readonly words: readonly string[],
   ) {}
 
-  /** Undefined where there is no ssh. */
+  /** Returns undefined if ssh is not installed. */
   static *open(url: string, env: Environment): Sys<SshConnection | undefined> {
     const { user, host, port } = parseSsh(url);
     const place = [...(user === '' ? [] : ['-l', user]), ...(port === '' ? [] : ['-p', port])];
@@ -54,7 +54,7 @@ export class SshConnection {
     return undefined;
   }
 
-  /** Why it ended before there was an answer. */
+  /** The reason ssh exited before a response arrived. */
   *failure(): Sys<string> {
     const stderr = decodeUtf8(yield* sys.readAll(this.errors));
     const end = endOf(yield* sys.waitpid(this.pid));

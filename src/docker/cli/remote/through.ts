@@ -1,7 +1,7 @@
 /**
- * Runs a command against an engine that is not the one of this machine's socket: its API calls go over
- * connections of their own (moby client/request.go, docker/cli cli/context/docker/load.go). The command
- * does not know; only its failures speak of the host.
+ * Transport for running a command against an engine other than the one on the local socket. API calls go over
+ * separate connections (moby client/request.go, docker/cli cli/context/docker/load.go). This is transparent
+ * to the command; only its errors mention the host.
  */
 import { inRelease } from '../release';
 import { goQuote } from '../../../lib/go-compat';
@@ -24,21 +24,21 @@ import { LOCAL_HOST } from './host';
 import { SshConnection } from './ssh';
 import { openTls, tlsSettings, type TlsSettings } from './tls';
 
-/** `defaultTimeout` of docker/go-connections, and the client's own where TLS is used. */
+/** `defaultTimeout` of docker/go-connections, and the client's own timeout when TLS is used. */
 const DIAL_US = 32_000_000;
 const TLS_DIAL_US = 30_000_000;
-/** What the first ping may take (`initTimeout`); a second one, as long as any request, follows it. */
+/** Timeout of the first ping (`initTimeout`). A second ping follows, with the normal request timeout. */
 const PING_US = 2_000_000;
-/** How ssh connections are named in URLs. */
+/** The host name used in URLs for ssh connections. */
 const SSH_NAME = 'docker.example.com';
 
 type ApiSyscall = Extract<Syscall, { call: 'api' }>;
 
-/** A connection that failed: the words of Go's `net` package. */
+/** A connection failure, with the message from Go's `net` package. */
 export class DialError extends Error {
   constructor(
     message: string,
-    /** Told as "Cannot connect to the Docker daemon". */
+    /** Reported as "Cannot connect to the Docker daemon". */
     readonly isNobody: boolean,
   ) {
     super(message);
@@ -50,8 +50,8 @@ export function isLocal({ host, tls, skipTlsVerify }: Connection): boolean {
 }
 
 /**
- * The command with its API calls led to `connection`. With `version` (DOCKER_API_VERSION) they name that
- * one, and nobody asks the daemon for its own.
+ * Runs the command with its API calls routed to `connection`. If `version` (DOCKER_API_VERSION) is set, the
+ * calls use it and version negotiation is skipped.
  */
 export function* through<T>(
   connection: Connection,
@@ -83,7 +83,7 @@ function atVersion(request: ApiRequest, version: string): ApiRequest {
   return { ...request, path: request.path.replace(/^\/v[\d.]+/, `/v${version}`) };
 }
 
-/** This machine's daemon, asked in another version than the client's own. */
+/** A client for the local daemon that uses a non-default API version. */
 class VersionedClient {
   constructor(private readonly version: string) {}
 
@@ -100,12 +100,12 @@ class VersionedClient {
 class RemoteClient {
   private readonly secure: boolean;
   private readonly tls: TlsSettings;
-  /** As it stands in URLs. */
+  /** The address as it appears in URLs. */
   private readonly address: string;
 
   constructor(
     private readonly connection: Connection,
-    /** Version that the daemon agreed to, or the oldest that is left where nobody answered. */
+    /** The negotiated API version, or the oldest fallback version if the daemon did not respond. */
     private version: string | undefined,
     private readonly env: Environment,
   ) {
@@ -144,7 +144,7 @@ class RemoteClient {
     }
   }
 
-  /** One after the other: differs from the real client, which sends them at the same time. */
+  /** Sends the requests sequentially. This differs from the real client, which sends them concurrently. */
   *requestAll(requests: readonly ApiRequest[]): Sys<ApiOpened[]> {
     const answers: ApiOpened[] = [];
     for (const request of requests)
@@ -152,7 +152,7 @@ class RemoteClient {
     return answers;
   }
 
-  /** Asks for the daemon's version, in a request of its own; undefined when nobody answers. */
+  /** Requests the daemon's version with a separate ping; undefined if there is no response. */
   private *ping(limitUs: number): Sys<string | undefined> {
     const request = { method: 'HEAD', path: '/_ping', headers: {}, body: NO_BYTES };
     try {
@@ -169,7 +169,7 @@ class RemoteClient {
     }
   }
 
-  /** Before anything else, and in a hurry; who does not answer is told of by the next request. */
+  /** The initial ping, with a short timeout. If the daemon is unreachable, the next request reports it. */
   private *greet(request: ApiRequest): Sys<ApiOpened> {
     try {
       return yield* this.exchange(request, false, PING_US);
@@ -217,7 +217,7 @@ const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {
   ENETUNREACH: 'network is unreachable',
 };
 
-/** Throws DialError, in Go's words. */
+/** Throws a DialError with Go's message. */
 export function* dialTcp(name: string, port: number, limitUs: number): Sys<number> {
   let address = name;
   const fd = yield* sys.attemptExcept(function* () {

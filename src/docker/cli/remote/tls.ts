@@ -1,4 +1,7 @@
-/** TLS to an engine: what the client shows and trusts, and Go's words when it does not come about. */
+/**
+ * TLS connections to an engine: the client's certificate and trust settings, and Go's error messages for
+ * failed handshakes.
+ */
 import {
   TlsClient,
   goFaultText,
@@ -17,7 +20,7 @@ export interface TlsSettings {
   readonly skipVerify: boolean;
 }
 
-/** `Endpoint.tlsConfig`: complains of files that are no certificates. */
+/** `Endpoint.tlsConfig`: rejects files that are not valid certificates. */
 export function tlsSettings(material: TlsMaterial, skipVerify: boolean): TlsSettings {
   const blame = 'failed to retrieve context tls info: ';
   const ca = material['ca.pem'];
@@ -41,7 +44,7 @@ export function tlsSettings(material: TlsMaterial, skipVerify: boolean): TlsSett
   return { roots, certificate, skipVerify };
 }
 
-/** Opens TLS on a connection; answers what went wrong, in Go's words. */
+/** Starts TLS on a connection. Returns Go's error message on failure. */
 export function* openTls(fd: number, host: string, settings: TlsSettings): Sys<string | undefined> {
   const client = new TlsClient({ ...settings, host });
   yield* sys.write(fd, client.greeting());

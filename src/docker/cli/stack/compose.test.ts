@@ -33,11 +33,11 @@ describe('a compose file', () => {
     ['', 'Top-level object must be a mapping'],
     [`${head}    mem_limit: 1g\n`, /mem_limit: Set resource limits using deploy.resources/],
     [`${head}    hostname: "\${"\n`, /^invalid interpolation format for services.web.hostname/],
-  ])('is refused: %j', (text, expected) => {
+  ])('is rejected: %j', (text, expected) => {
     expect(problem(text)).toMatch(expected);
   });
 
-  it('takes variables, casts them, and keeps dollars that are doubled', () => {
+  it('interpolates and casts variables, and keeps escaped dollar signs', () => {
     const more = `    deploy: {replicas: "\${N:-2}"}\n    environment: [A=$$x, "B=\${B-b}", C]\n`;
     const compose = load(head + more, { N: '4', C: 'c' });
     expect(compose.services['web']).toMatchObject({
@@ -46,7 +46,7 @@ describe('a compose file', () => {
     });
   });
 
-  it('becomes service specs', () => {
+  it('converts to service specs', () => {
     const compose = load(`${head}    command: sh -c "echo 'a b'"
     environment: {B: 1, C: null}
     ports: ["8080:80", {target: 53, published: 53, protocol: udp, mode: host}]

@@ -1,6 +1,7 @@
 /**
- * What the schema lets pass and the loader cannot read (docker/cli: cli/compose/loader, its transformers
- * under mapstructure): found before anything is created, all complaints of a service at once.
+ * Decoding errors for values that pass the schema but that the loader cannot read (docker/cli:
+ * cli/compose/loader, its transformers under mapstructure). They are found before anything is created, and
+ * all of a service's errors are reported together.
  */
 import { parseRamSize } from '../../../lib/go-compat';
 import { CliError } from '../errors';
@@ -12,7 +13,7 @@ import { isDict, type Dict } from './document';
 const dict = (value: unknown): Dict => (isDict(value) ? value : {});
 const items = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
-/** Whole numbers that may not be negative, by their place in the Go struct. */
+/** The service's unsigned integers, by their path in the Go struct. */
 function counts(service: Dict): readonly (readonly [string, unknown])[] {
   const deploy = dict(service['deploy']);
   const [update, rollback] = [dict(deploy['update_config']), dict(deploy['rollback_config'])];
@@ -69,7 +70,7 @@ function portError(ports: readonly unknown[]): string {
   return '';
 }
 
-/** Published ports of a service that name an address: it is passed over, with a warning each. */
+/** The host addresses in a service's published ports. Each is ignored with a warning. */
 export function ignoredAddresses(service: Dict): string[] {
   return items(service['ports']).flatMap((port) => {
     if (isDict(port)) return [];
@@ -93,11 +94,11 @@ export function checkService(service: Dict): void {
       throw new CliError('invalid mount config for type "bind": field Source must not be empty');
 }
 
-/** `SOURCE:TARGET:OPTIONS` in the long form; a text is what is wrong with it. */
+/** Converts `SOURCE:TARGET:OPTIONS` to the long syntax, or returns an error message. */
 export function shortVolume(spec: string): Dict | string {
   if (spec === '') return 'invalid empty volume spec';
   if (spec.length < 3) return { type: 'volume', target: spec };
-  // One letter before a colon is a drive of Windows.
+  // A single letter before a colon is a Windows drive.
   const parts = spec.replace(/(^|:)([A-Za-z]):/g, '$1$2\0').split(':');
   const [first = '', second, options, ...more] = parts.map((part) => part.replaceAll('\0', ':'));
   if (parts.includes('')) return `invalid spec: ${spec}: empty section between colons`;

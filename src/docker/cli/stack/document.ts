@@ -1,4 +1,7 @@
-/** A stack's file as plain values (docker/cli: cli/compose/loader ParseYAML over go-yaml, whose version changed). */
+/**
+ * A stack file parsed into plain values (docker/cli: cli/compose/loader ParseYAML over go-yaml, whose version
+ * changed).
+ */
 import { inRelease } from '../release';
 import { COMPOSE_IS_NO_MAPPING, STACK_YAML } from '../../../api/versions';
 import {
@@ -18,7 +21,7 @@ export function isDict(value: unknown): value is Dict {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** Keys whose mappings hold texts: what is a number there is what Go prints of it. */
+/** Keys whose mappings hold strings. Numbers in them are formatted as Go prints them. */
 const TEXTS: readonly string[] = [
   ...['environment', 'labels', 'sysctls', 'extra_hosts', 'driver_opts', 'options', 'args'],
 ];
@@ -42,7 +45,7 @@ function parseOld(text: string): Dict {
   return oldPlain(value, '', '') as Dict;
 }
 
-/** Maps as records; a key like `no`, which is a truth word, is refused (`convertToStringKeysRecursive`). */
+/** Converts maps to records. A boolean key such as `no` is rejected (`convertToStringKeysRecursive`). */
 function oldPlain(value: YamlValue, path: string, parent: string): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (isNumber(value)) return numberOf(value.value, value.text, parent);
@@ -75,7 +78,7 @@ function parseNew(text: string): Dict {
   return plain;
 }
 
-/** `own`: the key of the value; `parent`: that of the mapping which it stands in. */
+/** `own` is the value's key, and `parent` is the key of the enclosing mapping. */
 function newPlain(value: YamlData, own = '', parent = ''): unknown {
   if (typeof value === 'number' || typeof value === 'bigint' || value instanceof GoFloat)
     return numberOf(Number(value), String(value), parent);
@@ -89,7 +92,7 @@ function newPlain(value: YamlData, own = '', parent = ''): unknown {
   return dict;
 }
 
-/** Also for a key like `__proto__`, which an assignment would take for something else. */
+/** Sets a field safely, even for a key like `__proto__`, which plain assignment treats specially. */
 export function setField(dict: Dict, key: string, value: unknown): void {
   Object.defineProperty(dict, key, {
     value,

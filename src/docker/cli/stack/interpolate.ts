@@ -1,6 +1,6 @@
 /**
- * `$NAME` and `${NAME:-default}` in the values of a compose file (docker/cli: cli/compose/template
- * and interpolation). A value that changed is cast to what its key is to hold.
+ * Interpolation of `$NAME` and `${NAME:-default}` in the values of a Compose file (docker/cli:
+ * cli/compose/template and interpolation). A changed value is cast to the type its key expects.
  */
 import { goQuote } from '../../../lib/go-compat';
 import { CliError } from '../errors';

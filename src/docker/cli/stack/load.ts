@@ -1,6 +1,6 @@
 /**
- * Compose files as one configuration (docker/cli: cli/compose/loader): later files are laid over
- * earlier ones, short forms become long, paths and environment are filled in.
+ * Loading of Compose files into one configuration (docker/cli: cli/compose/loader). Later files are merged
+ * over earlier ones, short syntax is expanded, and paths and the environment are resolved.
  */
 import { goQuote, joinPath } from '../../../lib/go-compat';
 import { valueOf } from '../env-file';
@@ -13,7 +13,7 @@ import { refuseForbidden } from './properties';
 import { validate, versionOf } from './validate';
 
 export interface ComposeFile {
-  /** Relative names are looked for here. */
+  /** Base directory for relative paths. */
   readonly folder: string;
   readonly config: Dict;
 }
@@ -28,7 +28,7 @@ export interface Compose {
 export type Environment = Readonly<Record<string, string>>;
 
 const SECTIONS = ['services', 'networks', 'volumes', 'secrets', 'configs'] as const;
-/** Lists and mappings of services in which later files replace single entries. */
+/** Service lists and mappings in which later files replace individual entries. */
 const BY_TARGET = ['ports', 'volumes', 'secrets', 'configs'];
 
 export function loadCompose(
@@ -93,7 +93,7 @@ function checkExternal(section: string, name: string, entry: Dict): void {
   }
 }
 
-/** A mapping, or a list of KEY=VALUE, as a mapping; null where there is no value. */
+/** Converts a mapping or a KEY=VALUE list to a mapping, with null for missing values. */
 export function pairs(value: unknown, separator = '='): Record<string, string | null> {
   const out: Record<string, string | null> = {};
   if (Array.isArray(value)) {
@@ -110,7 +110,7 @@ export function pairs(value: unknown, separator = '='): Record<string, string | 
   return out;
 }
 
-/** Labels: no value is ''. */
+/** Converts labels; a missing value becomes ''. */
 export function labelsOf(value: unknown): Record<string, string> {
   const out: Record<string, string> = {};
   for (const [key, item] of Object.entries(pairs(value))) out[key] = item ?? '';
@@ -126,14 +126,14 @@ export function strings(value: unknown): string[] {
   return value === undefined || value === null ? [] : [scalar(value)];
 }
 
-/** A command line as one text is split as a shell would (google/shlex). */
+/** Splits a command string as a shell would (google/shlex). */
 export function words(value: unknown): string[] {
   if (typeof value !== 'string') return strings(value);
   const split = splitCommand(value);
   return typeof split === 'string' ? [] : [...split];
 }
 
-/** Relative paths begin at the folder of the compose file; others stay as they were written. */
+/** Resolves relative paths against the Compose file's directory. Other paths are left as written. */
 export function absolute(folder: string, path: string, home: string): string {
   if (path.startsWith('~')) return home + path.slice(1);
   return path.startsWith('/') ? path : joinPath(folder, path);

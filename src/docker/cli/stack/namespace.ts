@@ -10,7 +10,7 @@ export class Namespace {
     return `${this.name}_${name}`;
   }
 
-  /** What the object is called in the swarm. */
+  /** The object's name in the swarm. */
   nameOf(name: string, entry: Dict | undefined): string {
     const external = entry?.['external'];
     const given = entry?.['name'];

@@ -1,7 +1,4 @@
-/**
- * Keys of services that a swarm does not take: refused, ignored or out of date (docker/cli:
- * compose/types).
- */
+/** Service keys that swarm does not support: forbidden, ignored or deprecated (docker/cli: compose/types). */
 import { wordTable } from '../../../lib/base';
 import { CliError } from '../errors';
 import { isDict, type Dict } from './document';
@@ -66,7 +63,7 @@ export function refuseForbidden(config: Dict): void {
   throw new CliError(`Compose file contains unsupported options:\n\n${text}\n`);
 }
 
-/** What goes to stderr about keys that are ignored. */
+/** The stderr warning about ignored keys. */
 export function ignoredText(configs: readonly Dict[]): string {
   let text = '';
   const unsupported = used(configs, UNSUPPORTED);

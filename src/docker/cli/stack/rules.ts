@@ -1,29 +1,28 @@
 /**
- * What a compose file of version 3 may hold: docker/cli's JSON schemas (cli/compose/schema/data)
- * as a table. A type in front of the keys: o mapping, l list, s string, i integer, n number, b
- * boolean, z null.
+ * The version 3 Compose file schema: docker/cli's JSON schemas (cli/compose/schema/data) as a table. A type
+ * code precedes the keys: o mapping, l list, s string, i integer, n number, b boolean, z null.
  */
 
 export interface Rule {
   /** JSON types, in the schema's order. */
   readonly types: readonly string[];
   readonly fields?: Readonly<Record<string, Rule>>;
-  /** Of mappings whose keys are the user's, and of lists. */
+  /** Rule for list items, and for the values of mappings with user-defined keys. */
   readonly items?: Rule;
-  /** Exactly one of these fits. */
+  /** Exactly one of these rules must match. */
   readonly oneOf?: readonly Rule[];
-  /** Of structs: fields that nobody knows are passed over. */
+  /** For structs: unknown fields are ignored. */
   readonly open?: true;
   readonly required?: readonly string[];
-  /** "duration", "ports": texts that Go can read as such. */
+  /** "duration", "ports": strings that Go must be able to parse in that format. */
   readonly format?: 'duration';
-  /** The only texts that are allowed. */
+  /** The only allowed strings. */
   readonly values?: readonly string[];
-  /** Of lists: no item twice. */
+  /** For lists: items must be unique. */
   readonly unique?: true;
-  /** Of mappings: the user's keys are names. */
+  /** For mappings: user-defined keys must be valid names. */
   readonly named?: true;
-  /** First version that has it: 33 is 3.3. */
+  /** The first version that supports it; 33 means 3.3. */
   readonly since?: number;
 }
 

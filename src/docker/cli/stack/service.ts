@@ -1,4 +1,4 @@
-/** A service of a compose file as a service spec (docker/cli: cli/compose/convert/service.go). */
+/** Conversion of a Compose service to a service spec (docker/cli: cli/compose/convert/service.go). */
 import {
   type ContainerSpec,
   type FileReference,
@@ -25,14 +25,14 @@ import { mountsOf } from './volumes';
 
 export const LABEL_IMAGE = 'com.docker.stack.image';
 
-/** What the conversion needs beyond the service itself. */
+/** Inputs to the conversion other than the service itself. */
 export interface ServiceContext {
   readonly compose: Compose;
   readonly namespace: Namespace;
   readonly env: Environment;
-  /** Variables of the env files that services name, by path. */
+  /** Variables of the services' env files, by path. */
   readonly envFiles: ReadonlyMap<string, readonly string[]>;
-  /** Ids of the stack's and external secrets and configs by their names in the swarm. */
+  /** IDs of the stack's own and external secrets and configs, by their names in the swarm. */
   readonly secretIds: ReadonlyMap<string, string>;
   readonly configIds: ReadonlyMap<string, string>;
 }
@@ -138,7 +138,7 @@ function containerSpec(name: string, service: Dict, context: ServiceContext): Co
   } as unknown as ContainerSpec);
 }
 
-/** The real client always sends them, empty as they are. */
+/** The real client always sends privileges, even when they are empty. */
 function privileges(service: Dict): Record<string, unknown> {
   const { file, registry, config } = dict(service['credential_spec']);
   const given = { Config: text(config), File: text(file), Registry: text(registry) };
@@ -156,7 +156,7 @@ function ulimits(given: Dict): { Name: string; Soft: number; Hard: number }[] {
     });
 }
 
-/** Env files first, `environment` over them; names without a value come from the client's. */
+/** Applies env files first, then `environment`. Names without a value take it from the client's environment. */
 function environmentOf(service: Dict, context: ServiceContext): string[] {
   const merged: Record<string, string | null> = {};
   for (const file of strings(service['env_file'])) {

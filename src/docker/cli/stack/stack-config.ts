@@ -1,4 +1,4 @@
-/** What `docker stack config` prints (docker/cli: cli/command/stack/config.go, cli/compose/loader). */
+/** Output of `docker stack config` (docker/cli: cli/command/stack/config.go, cli/compose/loader). */
 import { marshalYaml, newDict, type GoOutput } from '../../../lib/go-compat';
 import { valueOf } from '../env-file';
 import { CliError } from '../errors';
@@ -12,7 +12,7 @@ import type { Flaws } from '../compose/typed/codec';
 export interface StackConfigOptions {
   readonly version: string;
   readonly env: Environment;
-  /** The variables of all `env_file`, by path. */
+  /** The variables of every `env_file`, by path. */
   readonly envFiles: ReadonlyMap<string, readonly string[]>;
 }
 
@@ -36,7 +36,7 @@ export function stackConfigText(compose: Compose, request: StackConfigOptions): 
   return marshalYaml(out);
 }
 
-/** What begins with `x-` is printed last. */
+/** Keys that begin with `x-` are printed last. */
 function withExtensions(entry: Dict): TreeDict {
   const tree = newDict();
   const extensions = newDict();
@@ -46,7 +46,7 @@ function withExtensions(entry: Dict): TreeDict {
   return tree;
 }
 
-/** Variables of files are variables of the service; the client's own fill what has no value. */
+/** Merges env files into the service's environment. Missing values come from the client's environment. */
 function completeService(
   service: Dict,
   compose: Compose,
@@ -80,7 +80,7 @@ function withPath(volume: unknown, folder: string, home: string): unknown {
   return { ...volume, source: absolute(folder, String(volume['source']), home) };
 }
 
-/** What is external has a name, and a file its whole path. */
+/** Fills in the names of external objects and the absolute paths of files. */
 function complete(
   section: string,
   key: string,

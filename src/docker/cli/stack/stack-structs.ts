@@ -1,4 +1,7 @@
-/** The structs of a stack's Compose file, field for field in the order in which Go prints them (docker/cli: cli/compose/types). */
+/**
+ * The structs of a stack's Compose file, with fields in the order Go prints them (docker/cli:
+ * cli/compose/types).
+ */
 import { newDict, type GoOutput } from '../../../lib/go-compat';
 import { parsePortSpec } from '../values/port';
 import { shortVolume } from './decode';
@@ -24,7 +27,7 @@ const uint64 = integer('uint64');
 const int64 = integer('int64');
 const strings = listOf(text);
 
-/** Reads a short form as the long one that it stands for. */
+/** Wraps a codec so that it expands short syntax to long syntax before decoding. */
 function widened<T>(codec: Codec<T>, widen: (value: Tree) => Tree): Codec<T> {
   return {
     zero: codec.zero as T,
@@ -83,7 +86,7 @@ const attachments = widened(mapOf(attachment, null), (value) =>
     : value,
 );
 
-/** `HOST:ADDRESS` each. */
+/** A list of `HOST:ADDRESS` entries. */
 const hosts = widened(strings, (value) => {
   if (isDict(value)) return Object.entries(value).map(([host, own]) => `${host}:${goText(own)}`);
   if (!Array.isArray(value)) return value;
@@ -158,7 +161,7 @@ const build = widened(
   named('context'),
 );
 
-/** Here an empty command is none. */
+/** Here an empty command counts as unset. */
 const shell: Codec<readonly string[]> = { ...command, isZero: (value) => value.length === 0 };
 
 const service = struct({

@@ -1,6 +1,6 @@
 /**
- * Checks a compose file against the rules of its version, and says what is wrong as docker/cli's
- * `schema.Validate` does: the most specific complaint, one line.
+ * Validation of a Compose file against its version's rules. Like docker/cli's `schema.Validate`, it reports
+ * the most specific error on one line.
  */
 import { wordTable } from '../../../lib/base';
 import { inRelease } from '../release';
@@ -18,7 +18,7 @@ interface Problem {
 
 const HUMAN: Readonly<Record<string, string>> = wordTable({ object: 'mapping', array: 'list' });
 
-/** The version as the file gives it; without one it was a version 1 file. */
+/** The file's declared version. A file without one is a version 1 file. */
 export function versionOf(config: Dict): string {
   const { version } = config;
   if (version === undefined) return inRelease(COMPOSE_VERSIONS).unnamed;
@@ -45,7 +45,7 @@ function typeText(types: readonly string[]): string {
   return `must be a ${names.slice(0, -1).join(', ')} or ${names.at(-1)!}`;
 }
 
-/** Points of gojsonschema, by which the closest of several forms is found: a complaint costs two. */
+/** gojsonschema's scoring, used to find the closest of several alternatives. An error costs two points. */
 const FITS = 3;
 const PROBLEM = -2;
 const NAME = /^[a-zA-Z0-9._-]+$/;
@@ -101,7 +101,7 @@ class Check {
     }
   }
 
-  /** Where no form fits, the complaints are those of the closest one. */
+  /** If no alternative matches, reports the errors of the closest one. */
   private oneOf(rules: readonly Rule[], value: unknown, path: readonly string[]): void {
     let closest: Check | undefined;
     for (const rule of rules) {
@@ -117,7 +117,7 @@ class Check {
     this.score += closest!.score + PROBLEM;
   }
 
-  /** The original's other formats accept all. */
+  /** Only durations are checked, because docker/cli's other formats accept everything. */
   private format(format: string, value: unknown, path: readonly string[]): void {
     if (typeof parseDuration(String(value)) === 'number') return;
     this.add(path, `Does not match format '${format}'`, false);

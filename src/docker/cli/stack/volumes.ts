@@ -25,7 +25,7 @@ export function mountsOf(service: Dict, context: ServiceContext): Mount[] {
   return mounts;
 }
 
-/** Options of another type of mount. */
+/** Rejects options that belong to another mount type. */
 function refuseForeign(volume: Dict, type: string): void {
   for (const kind of ['tmpfs', 'bind', 'volume'])
     if (kind !== type && volume[kind] !== undefined)

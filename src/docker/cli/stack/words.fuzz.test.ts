@@ -1,6 +1,7 @@
 /**
- * Whatever stands in a compose file or a template is refused in the real client's words: no error of the host
- * comes through. `SEEDS=1-500 npx vitest run src/docker/cli/stack/words.fuzz.test.ts` tries many more.
+ * Fuzz test: any invalid Compose file or template must be rejected with the real client's error message, and
+ * no JavaScript error may escape. `SEEDS=1-500 npx vitest run src/docker/cli/stack/words.fuzz.test.ts` tries
+ * many more.
  */
 import { expect, test } from 'vitest';
 import { RandomStream } from '../../../lib/base';
@@ -21,7 +22,7 @@ const DATA = {
   Spec: { N: 5 },
 };
 
-/** What came through that is no refusal. */
+/** Describes any thrown error that is not a proper rejection. */
 function fault(work: () => unknown): string {
   try {
     work();
@@ -32,7 +33,7 @@ function fault(work: () => unknown): string {
   return '';
 }
 
-test('compose files and templates are refused in words', () => {
+test('invalid Compose files and templates are rejected with an error message', () => {
   for (let seed = FIRST; seed <= LAST; seed++) {
     const random = new RandomStream(seed, 'client');
     for (let round = 0; round < ROUNDS; round++) {

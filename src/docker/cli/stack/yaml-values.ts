@@ -1,6 +1,6 @@
 /**
- * The values of a YAML document as go-yaml v2 gives them (decode.go): plain scalars by the rules of YAML 1.1,
- * merges in the order in which they stand, aliases as copies, of which there may not be too many.
+ * YAML values as go-yaml v2 decodes them (decode.go): plain scalars follow YAML 1.1, merges apply in document
+ * order, and aliases are copied, up to a limit.
  */
 import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../../lib/base';
 import {
@@ -58,7 +58,7 @@ export class OldYamlDecoder {
     return value;
   }
 
-  /** Whatever comes later counts, also if it is merged. */
+  /** Later keys win, even merged ones. */
   private fill(mapping: YamlMapping, { content }: YamlNode): void {
     for (let at = 0; at < content.length; at += 2) {
       const [key, value] = [content[at]!, content[at + 1]!];
@@ -74,7 +74,7 @@ export class OldYamlDecoder {
   }
 
   private merge(mapping: YamlMapping, node: YamlNode): void {
-    // The first of a list wins.
+    // In a list of merges, the first wins.
     const items = node.kind === 'sequence' ? node.content.toReversed() : [node];
     for (const item of items)
       if (item.kind === 'alias') this.follow(item, (target) => this.mergeOne(mapping, target));
@@ -114,7 +114,7 @@ function binary(text: string): string {
   return decodeUtf8(fromBase64(clean) ?? NO_BYTES);
 }
 
-/** `%#v`; the keys of a mapping are plain numbers. */
+/** Formats like `%#v`. A mapping's keys are plain numbers. */
 function goSyntax(value: YamlValue | number): string {
   if (value === null) return 'interface {}(nil)';
   if (typeof value === 'string') return goQuote(value);

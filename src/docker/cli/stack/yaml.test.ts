@@ -1,4 +1,4 @@
-/** What the docker client 20.10.24 made of these files: environment variables, and its complaints. */
+/** Tests against docker client 20.10.24's results for these files: environment variables and error messages. */
 import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../../../lib/base';
 import { CliError } from '../errors';
@@ -21,7 +21,7 @@ function problem(text: string | Uint8Array): string {
   }
 }
 
-test('numbers are those of YAML 1.1, shown as Go shows them', () => {
+test('numbers follow YAML 1.1 and print as in Go', () => {
   const written =
     '100000000.0 0b101 0XFF 1_000 12345678901234567890 123456789.123 1e-7 0o17 017 1.50 .5 +5 -0 ' +
     '1__0 2001-01-01 12:30:45 1e3 0.1e+2 123456789012345678901234567890 -0x10 0x 08 1. 1_0.5';
@@ -71,7 +71,7 @@ test.each([
   expect(problem(text)).toMatch(expected);
 });
 
-test('files as Windows saves them', () => {
+test('files saved on Windows', () => {
   const text = `${HEAD}    hostname: kö\n    command: |\n      a\n      b\n`;
   const wanted = { image: 'alpine', hostname: 'kö', command: 'a\nb\n' };
   const wide = new Uint8Array(new Uint16Array([0xfeff, ...Buffer.from(text, 'utf16le')]).buffer);
@@ -90,7 +90,7 @@ test('files as Windows saves them', () => {
   expect(problem(latin)).toBe('yaml: invalid trailing UTF-8 octet');
 });
 
-test('words that JavaScript knows are names like others', () => {
+test('names that are special in JavaScript are treated like any other', () => {
   const names = '{__proto__: a, constructor: $constructor, toString: b}';
   const { labels } = load(`${HEAD}    labels: ${names}\n`);
   expect(JSON.stringify(labels)).toBe('{"__proto__":"a","constructor":"","toString":"b"}');

@@ -15,7 +15,7 @@ function sorted(names: ReadonlySet<string>): string[] {
   return names.has('ALL') ? ['ALL'] : [...names].toSorted(compareText);
 }
 
-/** What is added after it was dropped, or the other way round, only leaves the list that it was in. */
+/** Adding a dropped capability, or dropping an added one, only removes it from the list it was in. */
 export function changeCapabilities(
   before: Capabilities,
   toAdd: readonly string[],

@@ -1,4 +1,7 @@
-/** Decimal CPUs to nanoseconds of CPU per second (docker/cli: opts.ParseCPUs). Throws a ValueError. */
+/**
+ * Conversion of decimal CPUs to nanoseconds of CPU time per second (docker/cli: opts.ParseCPUs). Throws a
+ * ValueError.
+ */
 import { ValueError } from '../value-error';
 
 export function parseCpus(text: string): number {

@@ -1,4 +1,7 @@
-/** `/dev/sda:1mb` of the block device flags (docker/cli: opts/throttledevice.go, weightdevice.go). */
+/**
+ * Values such as `/dev/sda:1mb` for the block device flags (docker/cli: opts/throttledevice.go,
+ * weightdevice.go).
+ */
 import { parseRamSize } from '../../../lib/go-compat';
 import { ValueError } from '../value-error';
 
@@ -10,7 +13,7 @@ function parts(text: string): readonly [path: string, value: string] {
   return [path, text.slice(mark + 1)];
 }
 
-/** Bytes a second, with units. */
+/** Bytes per second, with units. */
 export function parseDeviceBytes(text: string) {
   const [Path, value] = parts(text);
   const Rate = parseRamSize(value);
@@ -22,7 +25,7 @@ export function parseDeviceBytes(text: string) {
   );
 }
 
-/** Operations a second. */
+/** Operations per second. */
 export function parseDeviceOperations(text: string) {
   const [Path, value] = parts(text);
   if (/^\d+$/.test(value)) return { Path, Rate: Number(value) };

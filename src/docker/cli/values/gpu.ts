@@ -1,4 +1,7 @@
-/** `--gpus all`, `--gpus 'device=0,capabilities=compute'` (docker/cli: opts/gpus.go): the API's own DeviceRequest. */
+/**
+ * `--gpus all`, `--gpus 'device=0,capabilities=compute'` (docker/cli: opts/gpus.go), parsed into the API's
+ * DeviceRequest.
+ */
 import { parseAtoi } from '../../../lib/go-compat';
 import { BAD_GPU_COUNT } from '../../../api/versions';
 import { inRelease } from '../release';

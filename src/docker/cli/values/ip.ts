@@ -1,4 +1,4 @@
-/** Whether a text is an IP address (net.ParseIP), as far as flags need to know. */
+/** IP address validation (net.ParseIP), to the extent that flags need it. */
 export function isIp(text: string): boolean {
   if (/^(\d{1,3}\.){3}\d{1,3}$/.test(text))
     return text.split('.').every((part) => Number(part) < 256);

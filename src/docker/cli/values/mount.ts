@@ -1,6 +1,6 @@
 /**
- * `--mount type=bind,source=/a,target=/b,ro` (docker/cli: opts/mount.go), for containers and
- * services alike: the API's own Mount record.
+ * `--mount type=bind,source=/a,target=/b,ro` (docker/cli: opts/mount.go) for both containers and services,
+ * parsed into the API's Mount record.
  */
 import { type Mount } from '../../../api';
 import { joinPath, parseRamSize } from '../../../lib/go-compat';
@@ -21,7 +21,7 @@ function asBool(text: string, key: string): boolean {
 
 type VolumeOptions = NonNullable<Mount['VolumeOptions']>;
 
-/** A field without a value. */
+/** Handles a field without a value. */
 function setWord(mount: Mount, volume: () => VolumeOptions, key: string, field: string): void {
   if (key === 'readonly' || key === 'ro') mount.ReadOnly = true;
   else if (key === 'volume-nocopy') volume().NoCopy = true;
@@ -31,7 +31,7 @@ function setWord(mount: Mount, volume: () => VolumeOptions, key: string, field: 
 
 export function parseMount(text: string): Mount {
   const mount: Mount = { Type: 'volume' };
-  // The client's own beginning: a driver without a name.
+  // The real client's initial value has a driver config with no name.
   const volume = () => (mount.VolumeOptions ??= { Labels: {}, DriverConfig: {} });
   for (const field of csvFields(text)) {
     const mark = field.indexOf('=');
@@ -98,7 +98,7 @@ export function parseMount(text: string): Mount {
   return ordered(mount);
 }
 
-/** Sources of `--mount` that begin with a dot are below the folder one is in, whatever the mount's type. */
+/** Resolves `--mount` sources that begin with a dot against the working directory, regardless of mount type. */
 export function* placeMounts(flags: FlagSet): Sys<void> {
   if (!inRelease(BINDS_RELATIVE_PATHS)) return;
   for (const { name } of flags.flags.filter(({ type }) => type === 'mount')) {
@@ -108,7 +108,7 @@ export function* placeMounts(flags: FlagSet): Sys<void> {
   }
 }
 
-/** A folder of a volume or an image, or a file. */
+/** Sets the subpath (a directory or a file) of a volume or an image. */
 function setPart(
   mount: Mount,
   volume: () => VolumeOptions,
@@ -144,7 +144,7 @@ function checkMount(mount: Mount): void {
   if (mount.TmpfsOptions && mount.Type !== 'tmpfs') throw mixed('tmpfs-*');
 }
 
-/** Fields in the order of the Go struct, so that the spec reads as the real client's. */
+/** Orders the fields as in the Go struct, so that the spec matches the real client's. */
 function ordered(mount: Mount): Mount {
   const { Type, Source, Target, ReadOnly, ...rest } = mount;
   if (rest.VolumeOptions) {

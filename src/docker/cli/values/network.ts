@@ -12,7 +12,7 @@ export interface NetworkFlag {
   readonly target: string;
   readonly aliases: readonly string[];
   readonly driverOpts: Readonly<Record<string, string>>;
-  /** What else the endpoint is to have, by its keys. */
+  /** Other endpoint settings, by key. */
   readonly settings: Readonly<Record<string, string>>;
 }
 
@@ -47,7 +47,7 @@ export function parseNetworkAttachment(text: string): NetworkFlag {
   return { target, aliases, driverOpts, settings };
 }
 
-/** Both in small letters. */
+/** Splits into key and value, both lowercased. */
 function pair(text: string): readonly [key: string, value: string] | undefined {
   const mark = text.indexOf('=');
   if (mark <= 0) return undefined;

@@ -6,7 +6,7 @@ import { CliError, messageOf } from '../errors';
 import { readUserFile } from '../files';
 import { inRelease } from '../release';
 
-/** The flag is read where it is parsed: a bad file is a bad argument (`swarm/opts.go` PEMFile). */
+/** The file is read during flag parsing, so a bad file is an invalid argument (`swarm/opts.go` PEMFile). */
 export function* readPemFile(path: string, name: string, file: string): Sys<string> {
   const bad = (why: string) => {
     const problem = `invalid argument ${goQuote(file)} for "--${name}" flag: ${why}`;

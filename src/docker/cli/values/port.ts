@@ -72,7 +72,7 @@ export function portRange(text: string): readonly [number, number] | undefined {
 
 export interface PublishedPort {
   readonly ip: string;
-  /** '' where the engine is to choose. */
+  /** '' if the engine should choose. */
   readonly host: string;
   readonly container: number;
   readonly protocol: string;
@@ -106,7 +106,7 @@ export function parsePortSpec(spec: string): PublishedPort[] {
   const ports: PublishedPort[] = [];
   for (let i = 0; i <= count; i++) {
     let hostPort = published ? String(published[0] + i) : '';
-    // One container port and a range on the host: the engine takes a free one of the range.
+    // With one container port and a host range, the engine picks a free port from the range.
     if (published && count === 0 && published[1] !== published[0]) hostPort = host;
     ports.push({ ip, host: hostPort, container: target[0] + i, protocol: lower });
   }

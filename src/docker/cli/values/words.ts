@@ -1,10 +1,10 @@
-/** Texts taken apart the way Go's libraries do it. */
+/** String splitting that matches Go's libraries. */
 import { splitCsv } from '../../../lib/go-compat';
 import { ValueError } from '../value-error';
 
 /**
- * Splits a command text into words by the quoting rules of a shell (google/shlex, as docker/cli
- * uses). A text is what is wrong with it.
+ * Splits a command string into words by shell quoting rules (google/shlex, as docker/cli uses). A string
+ * result is an error message.
  */
 export function splitCommand(text: string): readonly string[] | string {
   const words: string[] = [];
@@ -36,7 +36,7 @@ export function splitCommand(text: string): readonly string[] | string {
   return words;
 }
 
-/** The fields of a value; what is wrong with it is thrown. */
+/** Splits a value into CSV fields. Throws on invalid input. */
 export function csvFields(text: string): readonly string[] {
   const fields = splitCsv(text);
   if (typeof fields === 'string') throw new ValueError(fields);

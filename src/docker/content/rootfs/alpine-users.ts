@@ -94,7 +94,7 @@ ping:x:999:
 nogroup:x:65533:
 nobody:x:65534:`;
 
-/** The Hub's `latest`, and its `edge`, whose version is a date. */
+/** The version used for Docker Hub's `latest`, and for `edge`, whose version is a date. */
 const DEFAULT_MINOR = 18;
 
 function entriesOf(table: string, version: string): string[] {

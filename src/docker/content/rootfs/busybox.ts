@@ -1,4 +1,7 @@
-/** Root filesystems that are one busybox and its links: Alpine, busybox itself, the stand-in images. */
+/**
+ * Root filesystems made of one BusyBox binary and its links: Alpine, busybox itself, and the placeholder
+ * images.
+ */
 import { ALPINE_APPLETS, alpineFolder, APPLETS, DEBIAN_APPLETS } from '../applets';
 import { alpineFiles } from './distribution-files';
 import { LayerBuilder } from '../layer';
@@ -10,7 +13,7 @@ const ALPINE_PATHS =
   '/usr/local/bin /usr/local/lib /usr/local/share /usr/sbin /usr/share /var/cache/apk /var/empty ' +
   '/var/lib/apk /var/local /var/lock /var/log /var/mail /var/opt /var/spool';
 
-/** Alpine: one busybox, links by applet. */
+/** Alpine: one BusyBox binary with a link per applet. */
 export function alpineRoot(layer: LayerBuilder, version: string): LayerBuilder {
   for (const path of ALPINE_PATHS.split(' ')) layer.dir(path);
   layer.dir('/tmp', 0o1777).dir('/var/tmp', 0o1777).dir('/root', 0o700);
@@ -76,7 +79,7 @@ export function busyboxRoot(layer: LayerBuilder): LayerBuilder {
 /** Size of Debian's busybox-static. */
 const BUSYBOX_BYTES = 1982256;
 
-/** The stand-in images' root filesystem (busybox everywhere). */
+/** The placeholder images' root filesystem (BusyBox for everything). */
 export function standInTree(name: string, osRelease: string, alpineRelease?: string): LayerBuilder {
   const mtimeUs = 1_686_700_800_000_000; // 2023-06-14 00:00:00 UTC
   const layer = new LayerBuilder(mtimeUs);

@@ -1,6 +1,6 @@
 /**
- * Packages of Debian 12 with the versions and descriptions that its index had in the autumn of 2026: those of the
- * base images, and those that people install. Other releases have no such list.
+ * Debian 12 packages, with versions and descriptions from its index as of fall 2026: those in the base images
+ * and those commonly installed. Other releases have no such list.
  */
 import INDEX from './debian-12.json';
 
@@ -9,13 +9,13 @@ export interface DebianPackage {
   readonly version: string;
   readonly architecture: string;
   readonly about: string;
-  /** The base images have it. */
+  /** Preinstalled in the base images. */
   readonly isBase: boolean;
 }
 
 let known: readonly DebianPackage[] | undefined;
 
-/** By their names, sorted. */
+/** All packages, sorted by name. */
 export function debianPackages(): readonly DebianPackage[] {
   known ??= INDEX.map(([name, version, architecture, about, base]) => ({
     ...{ name: String(name), version: String(version), architecture: String(architecture) },

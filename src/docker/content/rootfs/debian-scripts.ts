@@ -1,4 +1,7 @@
-/** Debian's small tools of administration that Dockerfiles call, as scripts of our own with the part that shows. */
+/**
+ * Debian's small admin tools that Dockerfiles call, reimplemented as scripts that cover only their visible
+ * behavior.
+ */
 
 const SERVICE = `#!/bin/sh
 if [ $# -lt 2 ]; then
@@ -27,7 +30,7 @@ case "$1" in
 esac
 `;
 
-/** Of all packages only tzdata has something to say. */
+/** tzdata is the only package that produces output. */
 const RECONFIGURE = `#!/bin/sh
 case " $* " in *" tzdata "*)
   zone=$(readlink /etc/localtime | sed 's,.*/zoneinfo/,,')
@@ -38,7 +41,7 @@ case " $* " in *" tzdata "*)
 esac
 `;
 
-/** No package is ever upgraded or removed unasked, so marks change nothing. */
+/** No package is ever upgraded or removed automatically, so marks have no effect. */
 const MARK = `#!/bin/sh
 verb=$1; shift
 case "$verb" in
@@ -58,7 +61,7 @@ export const DEBIAN_SCRIPTS: Readonly<Record<string, string>> = {
   '/usr/bin/debconf-set-selections': '#!/bin/sh\ncat "$@" > /dev/null\n',
 };
 
-/** What `service NAME start` runs in a Debian image. */
+/** The init script that `service NAME start` runs in a Debian image. */
 export const initScript = (name: string, start: string, reload = ''): string => `#!/bin/sh
 own='^(/usr/s?bin/)?${name}'
 runs() { pgrep -f "$own" >/dev/null; }

@@ -1,4 +1,4 @@
-/** Files by which people and scripts learn what distribution they are on, and where it gets its packages. */
+/** Files that identify a distribution and its package sources. */
 import { wordTable } from '../../../lib/base';
 import type { LayerBuilder } from '../layer';
 
@@ -46,7 +46,7 @@ alias la='ls -A'
 alias l='ls -CF'
 `;
 
-/** Since Debian 12 and Ubuntu 24.04 the sources stand in another form and place. */
+/** Since Debian 12 and Ubuntu 24.04, the package sources have a different format and location. */
 export function debianFiles(layer: LayerBuilder, osRelease: string, version: string): void {
   const isUbuntu = valueOf(osRelease, 'ID') === 'ubuntu';
   const release = valueOf(osRelease, 'VERSION_ID');
@@ -139,7 +139,7 @@ const RED_HAT: Readonly<Record<string, RedHat>> = wordTable({
   },
 });
 
-/** CentOS, Fedora and the like: `id` as /etc/os-release has it. */
+/** CentOS, Fedora and similar. `id` is the ID from /etc/os-release. */
 export function redhatFiles(layer: LayerBuilder, id: string, name: string, version: string): void {
   const own = RED_HAT[id];
   const full = own?.full(version) ?? version;

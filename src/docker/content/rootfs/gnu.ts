@@ -1,4 +1,4 @@
-/** Root filesystems with the GNU tools: Debian, Ubuntu, and Red Hat's relatives. */
+/** Root filesystems with the GNU tools: Debian, Ubuntu and the Red Hat family. */
 import type { LayerBuilder } from '../layer';
 import { debianPackages, dpkgEntry } from './debian-packages';
 import { debianFiles, redhatFiles } from './distribution-files';
@@ -32,7 +32,7 @@ const ACCOUNT_TOOLS = 'chpasswd groupadd groupdel groupmod useradd userdel userm
 const ACCOUNT_TOOLS_DEBIAN = 'addgroup adduser delgroup deluser runuser start-stop-daemon';
 const TOOLS_REDHAT = 'curl dnf microdnf rpm yum';
 
-/** What both kinds have, with merged /usr. */
+/** The files common to both families, with merged /usr. */
 function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilder {
   for (const path of `${PATHS} ${paths}`.split(' ')) layer.dir(path);
   layer.dir('/tmp', 0o1777).dir('/var/tmp', 0o1777).dir('/root', 0o700).dir('/run/lock', 0o1777);
@@ -41,7 +41,7 @@ function gnuRoot(layer: LayerBuilder, paths: string, tools: string): LayerBuilde
   layer.symlink('/var/lock', '/run/lock');
   for (const tool of `${TOOLS} ${tools}`.split(' ')) layer.program(`/usr/bin/${tool}`);
   layer.program('/usr/bin/[').program('/usr/sbin/nologin').program('/usr/bin/su', 'su', 0o4755);
-  // There is nothing to be linked.
+  // There are no libraries to link, so ldconfig is a no-op.
   layer.program('/usr/sbin/ldconfig', 'true');
   layer.program('/usr/sbin/chroot').program('/usr/bin/passwd');
   for (const tool of ACCOUNT_TOOLS.split(' ')) layer.program(`/usr/sbin/${tool}`);
@@ -80,7 +80,7 @@ function zones(layer: LayerBuilder): void {
   layer.symlink('/etc/localtime', '/usr/share/zoneinfo/Etc/UTC');
 }
 
-/** What images of Docker's set besides. */
+/** Extra apt settings that Docker's images add. */
 function aptSettings(layer: LayerBuilder): void {
   for (const folder of ['keyrings', 'preferences.d', 'trusted.gpg.d', 'auth.conf.d'])
     layer.dir(`/etc/apt/${folder}`);
@@ -91,7 +91,7 @@ function aptSettings(layer: LayerBuilder): void {
   layer.file('/etc/apt/apt.conf.d/docker-no-languages', 'Acquire::Languages "none";\n');
 }
 
-/** CentOS, Fedora and the like: `id` as /etc/os-release has it. */
+/** CentOS, Fedora and similar. `id` is the ID from /etc/os-release. */
 export function redhatRoot(
   layer: LayerBuilder,
   id: string,

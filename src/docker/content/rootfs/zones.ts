@@ -1,10 +1,10 @@
 /**
- * /usr/share/zoneinfo: the places of the tz database (public domain) where people live, each with the rule that
- * holds today, in the form of POSIX. Knowingly different: a file has only its first word and the last line of a
- * real one, which is that rule; so it knows nothing of the past.
+ * /usr/share/zoneinfo: the inhabited zones of the tz database (public domain), each with its current rule in
+ * POSIX format. Known difference: a file has only the magic word and the last line of a real one, which is
+ * that rule, so it has no historical data.
  */
 
-/** A rule, then its places; `/Name` lies in the folder of the one before. */
+/** A rule, then its zones. `/Name` is in the same directory as the previous zone. */
 const ZONES = `
 <+01>-1 Africa/Casablanca /El_Aaiun
 <+0330>-3:30 Asia/Tehran

@@ -1,4 +1,4 @@
-/** What the files of an image start, looked up without a container. */
+/** Lookup of the programs that an image's files would run, without creating a container. */
 import { decodeUtf8 } from '../../../lib/base';
 import type { ContainerConfig, Image } from '../../content';
 import { ELF_HEADER_BYTES, elfKind, programNames, type Kernel } from '../../../linux/kernel';
@@ -20,7 +20,7 @@ export class ImagePrograms {
     this.fs = new UnionFs(NO_DEVICE, trees, wallClock, disk);
   }
 
-  /** Names under which the simulator may know a command's program, best first; none for scripts and unknown files. */
+  /** Candidate names for a command's simulated program, best first; none for scripts and unknown files. */
   namesOf(command: string): readonly string[] {
     const path = (this.config.Env ?? []).findLast((line) => line.startsWith('PATH=')) ?? USUAL_PATH;
     const folders = command.includes('/') ? [''] : path.slice('PATH='.length).split(':');

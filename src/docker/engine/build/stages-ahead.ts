@@ -1,4 +1,7 @@
-/** A Dockerfile before its build: the stages that its target needs, and what the images below them start and hold. */
+/**
+ * Pre-build analysis of a Dockerfile: the stages its target needs, and the programs and files of their base
+ * images.
+ */
 import type { EngineCore } from '../core';
 import { findImage } from './buildkit/image-source';
 import { planStages, type StagePlan } from './buildkit/stages';
@@ -11,9 +14,9 @@ export interface StageAhead {
   readonly lines: readonly [number, number];
   /** Expanded. */
   readonly baseName: string;
-  /** The stage that it stands on, by its place in the list. */
+  /** Index of its base stage in the list. */
   readonly base: number | undefined;
-  /** Undefined where there is no such image, and on `scratch`. */
+  /** Undefined if the image does not exist, and for `scratch`. */
   readonly image: ImagePrograms | undefined;
   readonly isScratch: boolean;
   readonly instructions: readonly Instruction[];
@@ -21,7 +24,7 @@ export interface StageAhead {
   readonly sources: ReadonlyMap<Instruction, ImagePrograms>;
 }
 
-/** Undefined for a file that is wrong: a build says that itself. */
+/** Undefined for an invalid Dockerfile; the build itself reports that error. */
 export function stagesAhead(
   core: EngineCore,
   text: string,

@@ -39,7 +39,7 @@ function asked(ask: Ask) {
   };
 }
 
-/** An answer to HEAD has no body. */
+/** Sends an error, without a body for a HEAD request. */
 function refuse(call: ApiCall, error: ApiError): void {
   if (call.method !== 'HEAD') return call.fail(error);
   call.begin(error.status, { 'Content-Type': 'application/json' });
@@ -65,7 +65,7 @@ function readArchive(core: EngineCore, call: ApiCall, container: Container, name
   call.end();
 }
 
-/** How things were copied before 1.20; from 1.24 on it is gone. */
+/** The copy endpoint used before API 1.20, removed in 1.24. */
 function copy(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   if (compareVersions(call.version, '1.24') >= 0) return call.empty(404);
   const decoded = decodeBody(call, COPY, 'bare');
@@ -127,9 +127,9 @@ function commit(core: EngineCore, call: ApiCall): void {
   const base = own ? { ...emptyConfig(), ...configOf(body) } : container.config;
   const config = changedConfig(base, queryList(call, 'changes'), call);
   if (isApiError(config)) return call.fail(config);
-  // Settings that came with the request stand over those of the container.
+  // Config from the request overrides the container's.
   if (own) mergeSettings(config, container.config);
-  // It stands still meanwhile, unless the client says otherwise.
+  // The container is paused during the commit unless the client opts out.
   const asked = text('pause') === '' || queryBool(call, 'pause');
   const pauses = asked && container.isRunning && !container.paused;
   if (pauses) core.containerEvent(container, 'pause');
@@ -146,7 +146,7 @@ function isConfig(given: unknown): given is Partial<ContainerConfig> {
   return typeof given === 'object' && given !== null && Object.keys(given).length > 0;
 }
 
-/** What of the body is settings, empty ones left out. */
+/** The config fields of the request body, without the empty ones. */
 function configOf(given: Partial<ContainerConfig>): Partial<ContainerConfig> {
   const known = Object.keys(emptyConfig());
   const entries = Object.entries(given).filter(

@@ -1,7 +1,7 @@
 /**
- * `docker cp` on the daemon's side (moby daemon/archive.go): stat, read and write below a path of a
- * container. Paths are walked within the container, so that no link leads out of it. An archive is
- * read and checked as a whole before the first file is written.
+ * The daemon's side of `docker cp` (moby daemon/archive.go): stat, read and write under a container path.
+ * Paths are resolved within the container, so no symlink can escape it. An archive is fully read and
+ * validated before the first file is written.
  */
 import { encodeUtf8, toBase64 } from '../../../lib/base';
 import { type ApiError } from '../../../api';
@@ -63,8 +63,8 @@ function walkerIn(core: EngineCore, container: Container): Walker {
 }
 
 /**
- * What the daemon sees of a container, running or not: its layers with volumes and the three files
- * of /etc mounted for the copying (moby `mountVolumes`); no tmpfs, no /proc.
+ * The daemon's view of a container's files, whether it is running or not: its layers, with volumes and the
+ * three /etc files mounted for the copy (moby `mountVolumes`). It has no tmpfs and no /proc.
  */
 function copyNamespace(core: EngineCore, container: Container): MountNamespace {
   const { kernel } = core;
@@ -85,7 +85,10 @@ function copyNamespace(core: EngineCore, container: Container): MountNamespace {
 const isRemote = (core: EngineCore, { kind, source }: ContainerMount) =>
   kind === 'volume' && (core.volumes.get(source)?.driver ?? 'local') !== 'local';
 
-/** A folder on a file keeps a container from starting, not from being read. */
+/**
+ * Ignores a failed mount. Mounting a directory on a file prevents a container from starting, but not from
+ * being read.
+ */
 function mountIfFits(...args: Parameters<typeof mountOne>): void {
   try {
     mountOne(...args);
@@ -126,7 +129,7 @@ export function findPath(
   return behindFile(walker, container, path) ?? notFound(path, reference);
 }
 
-/** Below a file there is nothing to look at, not even a `/`. */
+/** The error for a path that continues past a file, even if only with a `/`. */
 function behindFile(walker: Walker, container: Container, path: string): ApiError | undefined {
   const parts = path.replace(/^\/+/, '').split('/');
   for (let count = 1; count < parts.length; count++) {
@@ -148,7 +151,7 @@ function goMode(stat: FileStat): number {
   return bits;
 }
 
-/** Where a link leads, as a path of the container; it cannot lead above its root. */
+/** A symlink's target as a container path. It cannot point above the container's root. */
 function targetOf(walker: Walker, path: string): string {
   const link = find(walker, path, false).inode;
   const target = link.fs.readlink(link);
@@ -161,7 +164,7 @@ function targetOf(walker: Walker, path: string): string {
   return `/${parts.join('/')}`;
 }
 
-/** Follows the mounts of a namespace down a tree. */
+/** Follows a namespace's mounts while a tree is traversed. */
 function coverOf(namespace: MountNamespace, top: VfsPath): Cover {
   const mounts = new Map([[top.inode, top.mount]]);
   return (dir, _name, inode) => {
@@ -186,7 +189,7 @@ export function archiveOf({ fs }: Container, found: FoundPath): Uint8Array {
 
 export interface ExtractOptions {
   readonly noOverwriteDirNonDir: boolean;
-  /** Everything belongs to this user then. */
+  /** If set, all files get this owner. */
   readonly owner: { readonly uid: number; readonly gid: number } | undefined;
 }
 
@@ -243,7 +246,7 @@ class Extraction {
     private readonly options: ExtractOptions,
   ) {}
 
-  /** Times of directories, which what came into them has changed. */
+  /** Restores directory times, which adding entries has changed. */
   finish(): void {
     for (const { inode, mtimeUs } of this.folders) inode.fs.setAttributes(inode, { mtimeUs });
   }
@@ -296,7 +299,7 @@ class Extraction {
     if (entry.type === 'dir') this.folders.push({ inode, mtimeUs });
   }
 
-  /** Makes what is missing; links lead where they lead in the container. */
+  /** Creates missing directories, resolving symlinks within the container. */
   private folder(parts: readonly string[]): VfsPath {
     let at = this.walker.cwd;
     for (const part of parts) {

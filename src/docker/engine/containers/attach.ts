@@ -1,5 +1,5 @@
 /**
- * Clients that are attached to a container's or an exec's standard streams (moby `container/stream`,
+ * Clients attached to the standard streams of a container or an exec (moby `container/stream`,
  * `daemon/attach.go`): multiplexed frames or raw bytes, and the detach keys.
  */
 import { streamFrame, type ApiCall, type ApiReceiver } from '../../../api';
@@ -11,17 +11,17 @@ export interface StreamChoice {
   readonly stderr: boolean;
 }
 
-/** Whoever reads a container's output as it comes: an attached client, a build. */
+/** A live consumer of a container's output, such as an attached client or a build. */
 export interface StreamReader {
   output(stream: 'stdout' | 'stderr', data: Uint8Array): void;
-  /** Nothing more will come. */
+  /** Called at the end of the output. */
   end(): void;
 }
 
-/** Where typed bytes go, and whom to tell that the client is gone. */
+/** Receives a client's input and is notified when the client disconnects. */
 export interface AttachTarget {
   input(data: Uint8Array): void;
-  /** Nothing more will be typed. False: then the client gets no more output either. */
+  /** Called when the client closes its input. If it returns false, the client's output ends too. */
   inputClosed(): boolean;
   detached(attachment: Attachment): void;
 }
@@ -29,7 +29,7 @@ export interface AttachTarget {
 /** ctrl-p, ctrl-q */
 export const DEFAULT_DETACH_KEYS: readonly number[] = Object.freeze([16, 17]);
 
-/** `term.ToBytes`; undefined where a key is none. */
+/** `term.ToBytes`; undefined if a key is invalid. */
 export function parseDetachKeys(text: string): readonly number[] | undefined {
   if (text === '') return DEFAULT_DETACH_KEYS;
   const keys: number[] = [];
@@ -45,16 +45,16 @@ export function parseDetachKeys(text: string): readonly number[] | undefined {
 }
 
 export class Attachment implements ApiReceiver, StreamReader {
-  /** Of the detach keys, how many were typed in a row. */
+  /** Number of detach keys matched so far. */
   private matched = 0;
 
   constructor(
     private readonly call: Pick<ApiCall, 'end'> & { write(data: Uint8Array): void },
     private readonly target: AttachTarget,
     readonly streams: StreamChoice,
-    /** Output is sent as it is, without frames. */
+    /** Output is sent raw, without frames. */
     private readonly raw: boolean,
-    /** Empty where the process has no TTY. */
+    /** Empty if the process has no TTY. */
     private readonly detachKeys: readonly number[],
   ) {}
 
@@ -63,7 +63,7 @@ export class Attachment implements ApiReceiver, StreamReader {
     this.call.write(this.raw ? data : streamFrame(stream === 'stdout' ? 1 : 2, data));
   }
 
-  /** A sentence of the daemon in the stream. */
+  /** Writes a message from the daemon into the stream. */
   say(text: string): void {
     const bytes = Uint8Array.from([...text].map((ch) => ch.charCodeAt(0) & 255));
     this.call.write(this.raw ? bytes : streamFrame(1, bytes));
@@ -92,7 +92,7 @@ export class Attachment implements ApiReceiver, StreamReader {
     this.target.detached(this);
   }
 
-  /** Bytes for the container; undefined once the detach keys are complete. */
+  /** Returns the bytes to forward to the container; undefined once the detach sequence is complete. */
   private watchKeys(bytes: Uint8Array): Uint8Array | undefined {
     const out: number[] = [];
     for (const byte of bytes) {

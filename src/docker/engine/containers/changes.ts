@@ -1,7 +1,7 @@
 /**
- * `docker diff`: what a container's filesystem has and its image (with the init layer) has not (moby
- * pkg/archive `ChangesDirs`). Compares what shows, so a copied-up file without a visible change is none;
- * looks only where the upper directory has something.
+ * `docker diff`: the differences between a container's filesystem and its image plus the init layer (moby
+ * pkg/archive `ChangesDirs`). It compares the visible files, so a copy-up without a visible change is not
+ * reported. It only looks where the upper directory has entries.
  */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { LayerNode } from '../../content';

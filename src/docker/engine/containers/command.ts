@@ -1,4 +1,4 @@
-/** Finding a container's command, with runc's words for what cannot be run. */
+/** Lookup of a container's command, with runc's error messages for one that cannot run. */
 import type { ApiError } from '../../../api';
 import { errnoWords } from '../errno-words';
 import {
@@ -10,19 +10,19 @@ import {
 } from '../../../linux/kernel';
 
 export interface CommandFailure {
-  /** runc's part of the sentence, without "OCI runtime ..." before and ": unknown" after. */
+  /** runc's part of the message, without the "OCI runtime ..." prefix and the ": unknown" suffix. */
   readonly reason: string;
   readonly exitCode: 126 | 127 | 128;
 }
 
-/** Full path of an executable in the container, or why there is none. */
+/** Returns the full path of an executable in the container, or the reason there is none. */
 export function findCommand(
   kernel: Kernel,
   namespace: MountNamespace,
   command: string,
   env: Readonly<Record<string, string>>,
   cwd: string,
-  /** What is said of a folder besides. */
+  /** Extra error text for a command that is a directory. */
   folderWords = '',
 ): string | CommandFailure {
   const quoted = `exec: ${JSON.stringify(command)}`;
@@ -61,20 +61,20 @@ function probe(
   return (inode.fs.stat(inode).mode & 0o111) === 0 ? 'denied' : 'ok';
 }
 
-/** What `start` answers when runc could not start the command. */
+/** The error that `start` returns when runc cannot start the command. */
 export function startFailure(failure: CommandFailure): ApiError {
   const where = 'failed to create shim task: OCI runtime create failed: runc create failed';
   const message = `${where}: unable to start container process: ${failure.reason}: unknown`;
   return { status: failure.exitCode === 128 ? 500 : 400, message };
 }
 
-/** What an exec says in its stream, or answers when detached. */
+/** The error that an exec writes to its stream, or returns when detached. */
 export function execFailure(failure: CommandFailure): string {
   const where = 'OCI runtime exec failed: exec failed: unable to start container process';
   return `${where}: ${failure.reason}: unknown`;
 }
 
-/** Go's order: the last of two equal names counts. */
+/** As in Go, the last duplicate of a name wins. */
 export function environmentOf(entries: readonly string[]): Record<string, string> {
   const env: Record<string, string> = {};
   for (const entry of entries) {

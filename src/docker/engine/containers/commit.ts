@@ -27,15 +27,18 @@ import { writtenIn } from '../files/upper-tree';
 import type { Container } from './container';
 
 interface CommitOptions {
-  /** Read before, unless the release looks at it when the image is there. */
+  /**
+   * The image name or its parse error. Names are validated up front, unless the release does that after
+   * creating the image.
+   */
   readonly reference: ImageReference | ApiError | undefined;
   readonly author: string;
   readonly comment: string;
-  /** Settings of the image: the container's, with the changes asked for. */
+  /** The image's config: the container's, with the requested changes. */
   readonly config: Image['config'];
 }
 
-/** A commit under way: the answer follows when the layer has its digest. */
+/** A commit in progress. The response is sent once the layer's digest is ready. */
 export class Commit implements LayersTaker {
   constructor(
     private readonly core: EngineCore,
@@ -94,7 +97,7 @@ function commitContainer(
   });
   if (hasTooManyLayers(sealed.layers)) return { status: 500, message: TOO_MANY_LAYERS };
   const image = images.add(sealed);
-  // The image is there when its name is refused; an error of Go's that nobody gave a status.
+  // The image already exists when its name is rejected. This is a plain Go error with no status, hence 500.
   if (reference && 'message' in reference) return { ...reference, status: 500 };
   if (reference) giveName(core, image, reference);
   core.containerEvent(container, 'commit', {
@@ -105,12 +108,12 @@ function commitContainer(
   return image;
 }
 
-/** A copy: an image is frozen, a container's settings are not. */
+/** Copies the config, because an image is frozen and a container's config is not. */
 function structuredConfig(config: Container['config']): Image['config'] {
   return JSON.parse(JSON.stringify(config)) as Image['config'];
 }
 
-/** The name that an image is to have; undefined for none. */
+/** The name for the new image; undefined for none. */
 export function nameOf(
   repository: string,
   tag: string,

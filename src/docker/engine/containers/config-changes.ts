@@ -1,4 +1,7 @@
-/** `--change` of commit and import (moby builder/dockerfile `BuildFromConfig`): a few instructions. */
+/**
+ * `--change` for commit and import (moby builder/dockerfile `BuildFromConfig`), which supports a subset of
+ * Dockerfile instructions.
+ */
 import type { ApiError, ReferenceReader } from '../../../api';
 import { CHANGE_WORD } from '../../../api/versions';
 import { BuildArgs } from '../build/dockerfile/build-args';
@@ -16,7 +19,7 @@ const CHANGES: ReadonlySet<string> = new Set(
   'cmd entrypoint healthcheck env expose label onbuild user volume workdir'.split(' '),
 );
 
-/** The settings with the changes applied. */
+/** Returns the config with the changes applied. */
 export function changedConfig(
   config: ContainerConfig,
   changes: readonly string[],

@@ -1,7 +1,7 @@
 /**
- * A container's record: what dockerd keeps of it (moby `container/container.go`, `state.go`). Data and
- * small questions; what happens to it is in lifecycle.ts. Its record, logs and upper layer are on the
- * machine's disk and survive a loss of power; what runs does not.
+ * dockerd's record of a container (moby `container/container.go`, `state.go`): data and simple queries. State
+ * transitions are in lifecycle.ts. The record, logs and upper layer are on the node's disk and survive a
+ * power loss; running processes do not.
  */
 import type { TimerHandle } from '../../../lib/base';
 import type { ContainerState, HealthConfig, MountPoint } from '../../../api';
@@ -18,20 +18,20 @@ import type { StreamReader } from './attach';
 import type { HostConfig } from './host-config';
 import type { ContainerLog } from './log';
 
-/** A mount that the container has: the API's record and what it stands for. */
+/** A container's mount: the API's record and its backing source. */
 export interface ContainerMount {
   readonly point: MountPoint;
-  /** tmpfs options or the bind's path on the machine. */
+  /** tmpfs options or the bind mount's host path. */
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
   readonly source: string;
-  /** What is mounted of a volume or an image; '' is all of it. */
+  /** The mounted subpath of a volume or an image; '' for all of it. */
   readonly subpath?: string;
-  /** Of an image: its files, made for this mount. */
+  /** For an image mount: the image's files, created for this mount. */
   readonly files?: UnionFs;
   readonly readOnly: boolean;
-  /** Copy what the image has at this place into the volume, if that is empty. */
+  /** Copy the image's contents at this path into the volume if it is empty. */
   readonly copyUp: boolean;
-  /** Made for this container alone, goes with `docker rm -v`. */
+  /** Created just for this container and removed by `docker rm -v`. */
   readonly anonymous: boolean;
 }
 
@@ -47,7 +47,7 @@ export interface Health {
   Log: HealthLogEntry[];
 }
 
-/** A secret or config of a task, as a file of the container. */
+/** A task's secret or config, as a file in the container. */
 export interface ContainerFile {
   readonly target: string;
   readonly data: Uint8Array;
@@ -63,13 +63,13 @@ export interface HostPort {
   readonly protocol: 'tcp' | 'udp' | 'sctp';
 }
 
-/** What exists only while it runs. */
+/** State that exists only while the container is running. */
 export interface RunningPart {
   readonly pid: number;
-  /** Its containerd-shim, parent of that process. */
+  /** The container's containerd-shim, which is the parent of its main process. */
   readonly shimPid: number;
   readonly namespaces: Namespaces;
-  /** Those of its /dev/pts. */
+  /** The terminals in the container's /dev/pts. */
   readonly terminals: TerminalRegistry;
   readonly cgroup: Cgroup;
   readonly terminal: Terminal | undefined;
@@ -78,29 +78,29 @@ export interface RunningPart {
   readonly startedAt: number;
 }
 
-/** A `docker exec` in it (`exec.ts`), as far as the container knows of it. */
+/** The container's view of a `docker exec` (`exec.ts`). */
 export interface ContainerExec {
   readonly id: string;
   readonly running: boolean;
-  /** It was started once. */
+  /** The exec has been started. */
   readonly begun: boolean;
-  /** The container's first process ended, and with it all others. */
+  /** Called when the container's main process has exited, which ends all its other processes. */
   containerEnded(): void;
 }
 
-/** Somebody who waits for the container. */
+/** A waiter for a container's exit. */
 export interface ExitWaiter {
-  /** It ended (or will never start: see moby's `StateStatus` with an error). */
+  /** Called when the container exits or will never start (see moby's `StateStatus` with an error). */
   containerExited(container: Container): void;
   containerRemoved(container: Container): void;
 }
 
 export class Container {
   name: string;
-  /** Containers of the default network that it knows by another name. */
+  /** Linked containers on the default network, with their aliases. */
   readonly links: { readonly child: Container; readonly alias: string }[] = [];
   paused = false;
-  /** Waits for its restart policy's delay. */
+  /** The container is waiting out its restart policy's delay. */
   restarting = false;
   exitCode = 0;
   error = '';
@@ -109,27 +109,27 @@ export class Container {
   startedAt: number | undefined;
   finishedAt: number | undefined;
   restartCount = 0;
-  /** Somebody sent it a signal since its last start. */
+  /** The container was sent a signal since its last start. */
   hasBeenManuallyStopped = false;
-  /** That was the one that stops it: no restart policy brings it back now. */
+  /** It was sent its stop signal, so no restart policy applies now. */
   restartCanceled = false;
-  /** Of the terminal that attached last. */
+  /** The size of the most recently attached terminal. */
   consoleSize: { readonly rows: number; readonly cols: number } | undefined;
-  /** It was started once: its files in /var/lib/docker/containers are there. */
+  /** The container has been started at least once, so its files in /var/lib/docker/containers exist. */
   hasBeenStarted = false;
-  /** So is its `hostname`, the only one that needs a network first. */
+  /** Its `hostname` file exists. This is the only one of those files that needs a network first. */
   hasHostname = false;
-  /** Its command was looked for once: the log file is there. */
+  /** Its command has been looked up at least once, so the log file exists. */
   hasRunLog = false;
-  /** Being removed; a second remove is refused. */
+  /** Removal is in progress; a second remove is rejected. */
   removing = false;
   running: RunningPart | undefined;
-  /** Outside input that led to its making, for the page. */
+  /** The external input that caused its creation, for the UI. */
   cause = 0;
-  /** What its client made it from, and the container before it, for the page. */
+  /** The settings its client created it from, and those of the container it replaced, for the UI. */
   settings: string | undefined;
   settingsBefore: string | undefined;
-  /** A start is under way. */
+  /** A start is in progress. */
   starting = false;
   health: Health | undefined;
   healthTimer: TimerHandle | undefined;
@@ -140,19 +140,21 @@ export class Container {
   restartTimer: TimerHandle | undefined;
   /** Secrets and configs. */
   files: readonly ContainerFile[] = [];
-  /** Ports of the present or the last start. */
+  /** Ports of the current or most recent run. */
   hostPorts: readonly HostPort[] = [];
-  /** Its anonymous volumes go with it. */
+  /** Remove its anonymous volumes along with it. */
   removeVolumes = false;
-  /** What attached clients typed before it ran. */
+  /** Input from attached clients, buffered until the container runs. */
   readonly heldInput: Uint8Array[] = [];
   inputEnded = false;
   readonly attachments = new Set<StreamReader>();
   readonly execs = new Map<string, ContainerExec>();
   readonly exitWaiters = new Set<ExitWaiter>();
-  /** Whose hostname, hosts and resolv.conf it has: its own, or those of whom it shares the network with. */
+  /**
+   * The container whose hostname, hosts and resolv.conf it uses: itself, or the one whose network it shares.
+   */
   filesOf: string;
-  /** Text of /etc/hosts and /etc/resolv.conf as last made; undefined before the first start. */
+  /** The most recently generated /etc/hosts and /etc/resolv.conf; empty before the first start. */
   hostsText = '';
   resolvConfText = '';
 
@@ -170,9 +172,9 @@ export class Container {
     readonly mounts: readonly ContainerMount[],
     readonly fs: UnionFs,
     readonly log: ContainerLog,
-    /** Folder name in overlay2. */
+    /** The container's directory name in overlay2. */
     readonly layerId: string,
-    /** Folder of the image's top layer there. */
+    /** The overlay2 directories of the image's layers. */
     readonly lowerFolders: readonly string[],
   ) {
     this.name = name;
@@ -183,7 +185,7 @@ export class Container {
     return this.running !== undefined;
   }
 
-  /** `StateString`: as the API's `State` says it. */
+  /** `StateString`: the value of the API's `State`. */
   get stateText(): ContainerState {
     if (this.restarting) return 'restarting';
     if (this.isRunning) return this.paused ? 'paused' : 'running';
@@ -201,7 +203,7 @@ export class Container {
     return this.hostConfig.NetworkMode;
   }
 
-  /** Attributes of its events. */
+  /** Attributes for the container's events. */
   attributes(): Record<string, string> {
     return { ...this.config.Labels, image: this.config.Image, name: this.name };
   }

@@ -1,6 +1,7 @@
 /**
- * `POST /containers/create` behind its decoding (moby `daemon/create.go`): image, name, merged config,
- * mounts and volumes, the writable layer. Nothing takes virtual time here; the caller answers later.
+ * `POST /containers/create` after the request is decoded (moby `daemon/create.go`): image, name, merged
+ * config, mounts and volumes, and the writable layer. Nothing here takes virtual time; the caller responds
+ * later.
  */
 import { compareText } from '../../../lib/go-compat';
 import {
@@ -50,12 +51,12 @@ import { resourceWarnings } from './validate-resources';
 import type { ServiceBinding } from '../network/contract';
 
 export interface CreateOptions {
-  /** '' for a random one. */
+  /** '' for a random name. */
   readonly name: string;
   readonly platform: string;
-  /** Of a task. */
+  /** Set for a swarm task's container. */
   readonly service?: ServiceBinding;
-  /** First network of a task; `HostConfig` keeps saying "default". */
+  /** A task's first network. `HostConfig` still says "default". */
   readonly networkMode?: string;
 }
 
@@ -152,7 +153,7 @@ function findImage(core: EngineCore, text: string, platform: string): Image | Ap
   return message === undefined ? image : { status: 404, message };
 }
 
-/** Container settings over those of the image (moby `daemon/commit.go: merge`). */
+/** Merges the container's config over the image's (moby `daemon/commit.go: merge`). */
 function mergeConfig(request: CreateRequest, image: Image | undefined): ContainerConfig {
   const { HostConfig: _host, NetworkingConfig: _network, Healthcheck: health, ...own } = request;
   const config: ContainerConfig = { ...emptyConfig(), ...own };
@@ -166,7 +167,7 @@ function mergeConfig(request: CreateRequest, image: Image | undefined): Containe
   return config;
 }
 
-/** Settings below those that are given (moby `daemon/commit.go: merge`). */
+/** Fills unset fields of the config from `from` (moby `daemon/commit.go: merge`). */
 export function mergeSettings(config: ContainerConfig, from: ContainerConfig): void {
   if (config.User === '') config.User = from.User;
   if (from.ExposedPorts) config.ExposedPorts = { ...from.ExposedPorts, ...config.ExposedPorts };
@@ -208,7 +209,7 @@ function sortKeys<T>(record: Record<string, T>): Record<string, T> {
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => compareText(a, b)));
 }
 
-/** The name to use, or why it cannot be had. */
+/** Returns the name to use, or an error if it is not available. */
 export function chooseName(core: EngineCore, wanted: string): string | ApiError {
   if (wanted === '') {
     for (let tries = 0; ; tries++) {
@@ -229,7 +230,7 @@ export function chooseName(core: EngineCore, wanted: string): string | ApiError 
   return { status: 409, message };
 }
 
-/** Namespaces of other containers are kept by their ids. */
+/** References to other containers' namespaces are stored by container ID. */
 function withIds(core: EngineCore, host: HostConfig): HostConfig {
   const resolved = (mode: string) => {
     const found = mode.startsWith('container:') ? core.container(mode.slice(10)) : undefined;
@@ -243,7 +244,7 @@ function withIds(core: EngineCore, host: HostConfig): HostConfig {
   };
 }
 
-/** Containers that links and volumes-from name must be there. */
+/** Containers named by links and volumes-from must exist. */
 function checkReferences(core: EngineCore, host: HostConfig): ApiError | undefined {
   for (const mode of [host.IpcMode, host.PidMode]) {
     const found = mode.startsWith('container:') ? core.container(mode.slice(10)) : undefined;
@@ -262,7 +263,7 @@ function checkReferences(core: EngineCore, host: HostConfig): ApiError | undefin
     if (!/^(ro|rw|z|Z|)$/.test(mode)) return { status: 400, message: `invalid mode: ${mode}` };
     const found = core.container(from.split(':')[0]!);
     if (isApiError(found)) return { status: 400, message: found.message };
-    // A tmpfs of `--mount` is looked for as a volume without a name.
+    // A `--mount` tmpfs is looked up as a volume with an empty name.
     if (found.mounts.some(({ kind }) => kind === 'tmpfs'))
       return { status: 404, message: 'get: no such volume' };
   }
@@ -275,7 +276,7 @@ function collectMounts(
   config: ContainerConfig,
 ): MountSpec[] | ApiError {
   const byTarget = new Map<string, MountSpec>();
-  // What is inherited may be covered, what was asked for twice may not.
+  // An inherited mount may be overridden, but requesting the same target twice is an error.
   const taken = new Set<string>();
   for (const from of host.VolumesFrom ?? []) inheritMounts(core, from, byTarget);
   for (const text of host.Binds ?? []) {
@@ -309,7 +310,7 @@ function collectMounts(
   return [...byTarget.values()];
 }
 
-/** `--volume-driver` counts for all but `--mount`. */
+/** `--volume-driver` applies to all volumes except those from `--mount`. */
 function withDriver(spec: MountSpec, { VolumeDriver: driver }: HostConfig): MountSpec {
   return spec.kind === 'volume' ? { ...spec, driver } : spec;
 }
@@ -394,7 +395,10 @@ function makeMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError
   return { ...base, source: name, subpath, anonymous, copyUp: !spec.noCopy, point };
 }
 
-/** Its files belong to this mount: whatever becomes of the image, the container has them. */
+/**
+ * Creates an image mount. The mount owns its files, so the container keeps them whatever happens to the
+ * image.
+ */
 function imageMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiError {
   const image = core.disk.images.find(spec.source);
   if (isApiError(image)) return image;
@@ -406,7 +410,7 @@ function imageMount(core: EngineCore, spec: MountSpec): ContainerMount | ApiErro
   return { ...kind, source, subpath, files, point };
 }
 
-/** A layer to write on, over those of an image. */
+/** A writable layer on top of an image's layers. */
 function filesOf({ kernel }: EngineCore, layers: Image['layers'], own: readonly LayerNode[] = []) {
   const lower = layers.map((layer) => layer.tree).reverse();
   return new UnionFs(kernel.nextDevice(), [...own, ...lower], kernel.wallClock, kernel.disk);
@@ -439,7 +443,7 @@ function makeSource(core: EngineCore, path: string): ApiError | undefined {
   return { status: 500, message };
 }
 
-/** By the name "default" a client means the daemon's own network (`updateContainerNetworkSettings`). */
+/** The network name "default" refers to the daemon's default network (`updateContainerNetworkSettings`). */
 function endpointsOf({ NetworkingConfig: networking }: CreateRequest, mode: string) {
   const endpoints = networking?.EndpointsConfig ?? {};
   if (mode !== 'default' || !Object.hasOwn(endpoints, mode)) return endpoints;
@@ -469,7 +473,7 @@ function networkingOf(container: Container, request: CreateRequest, options: Cre
   };
 }
 
-/** Text that lists show for the image: its name while that still means it, else a short id. */
+/** The image as shown in lists: its name if that still refers to it, otherwise a short ID. */
 export function shownImage(core: EngineCore, container: Container): string {
   const text = container.config.Image;
   const reference = parseReference(text);

@@ -1,4 +1,4 @@
-/** Devices that a container gets besides the usual ones (moby `oci/devices_linux.go`). */
+/** Devices that a container gets in addition to the defaults (moby `oci/devices_linux.go`). */
 import { isApiError, type ApiError } from '../../../api';
 import {
   attempt,
@@ -22,7 +22,7 @@ interface DeviceMapping {
 
 const ROOT = { uid: 0, gid: 0 };
 
-/** `--device` makes nodes like those of the machine; a privileged container has them all. */
+/** `--device` creates device nodes that match the host's. A privileged container gets all of them. */
 export function addDevices(
   kernel: Kernel,
   dev: MemoryFileSystem,
@@ -41,7 +41,7 @@ export function addDevices(
   return undefined;
 }
 
-/** `--gpus`: no node has the hook of a vendor that would hand them over. */
+/** `--gpus` always fails, because no node has a vendor hook to provide GPUs. */
 function noDriver({ Driver = '', Capabilities }: DeviceRequest): ApiError {
   const sets = (Capabilities ?? []).map((set) => `[${set.join(' ')}]`).join(' ');
   const message = `could not select device driver "${Driver}" with capabilities: [${sets}]`;
@@ -66,7 +66,7 @@ function statDevice(kernel: Kernel, path: string): FileStat | ApiError {
   return isDevice ? inode.fs.stat(inode) : refuse('not a device node');
 }
 
-/** Only below /dev: elsewhere the node would have to be in the container's own layer. */
+/** Creates a device node, but only under /dev. Elsewhere it would have to be in the container's own layer. */
 function addNode(dev: MemoryFileSystem, path: string, { type, mode, rdev }: FileStat): void {
   const parts = path.split('/').filter((part) => part !== '');
   if (parts.shift() !== 'dev') return;

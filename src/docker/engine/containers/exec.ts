@@ -1,5 +1,5 @@
 /**
- * `docker exec`: one more process in a running container's namespaces (moby `daemon/exec.go`,
+ * `docker exec`: an additional process in a running container's namespaces (moby `daemon/exec.go`,
  * `daemon/exec`). Health checks use it too.
  */
 import { EXEC_NOT_FOUND_CODE, FOLDER_COMMAND, releaseOf, retold } from '../../../api/versions';
@@ -18,7 +18,7 @@ import { privilegesOf } from './privileges';
 import { Stdio, type StdioOwner } from './stdio';
 import { resolveUser } from './users';
 
-/** runc exec: joining the namespaces. */
+/** Time for runc exec to join the namespaces. */
 const EXEC_START_US = 60 * MILLISECOND_US;
 
 export interface ExecConfig {
@@ -34,14 +34,14 @@ export interface ExecConfig {
   readonly command: readonly string[];
 }
 
-/** Told of a start that was asked for, and of the end. */
+/** Notified of the outcome of a start request, and of the exit. */
 export interface ExecListener {
-  /** The process runs, or there is none. */
+  /** Called when the process has started or failed to start. */
   execStarted(exec: Exec, error: ApiError | undefined): void;
   execEnded(exec: Exec): void;
 }
 
-/** Waits until the process runs, or could not be made to. */
+/** Waits until the process has started or failed to start. */
 export interface ExecWaiter {
   execReady(exec: Exec): void;
 }
@@ -50,9 +50,9 @@ export class Exec implements ContainerExec, StdioOwner {
   pid = 0;
   running = false;
   exitCode: number | undefined;
-  /** It was started once; it cannot be again. */
+  /** The exec has been started and cannot be started again. */
   begun = false;
-  /** The start is over, well or badly. */
+  /** The start has finished, successfully or not. */
   ready = false;
   readonly waiters = new Set<ExecWaiter>();
   stdio: Stdio | undefined;
@@ -60,7 +60,7 @@ export class Exec implements ContainerExec, StdioOwner {
   listener: ExecListener | undefined;
   /** Output of a health check. */
   captured: Uint8Array[] | undefined;
-  /** What the client typed before the process ran. */
+  /** Client input, buffered until the process runs. */
   readonly heldInput: Uint8Array[] = [];
   inputEnded = false;
   cols = 80;
@@ -87,7 +87,7 @@ export class Exec implements ContainerExec, StdioOwner {
     this.finish(this.endedCode);
   }
 
-  /** The container's first process ended, and with it all others. */
+  /** Called when the container's main process has exited, which ends all its other processes. */
   containerEnded(): void {
     if (this.running) this.finish(137);
   }
@@ -107,7 +107,7 @@ export class Exec implements ContainerExec, StdioOwner {
   }
 }
 
-/** The container's variables and those of the command line; a name alone takes one away. */
+/** The container's environment plus the command line's variables. A bare name unsets a variable. */
 function execEnvironment(
   container: Container,
   { env: given, tty }: ExecConfig,
@@ -116,7 +116,7 @@ function execEnvironment(
 ): Record<string, string> {
   const env = containerEnvironment(container, home, links);
   if (tty) env['TERM'] = 'xterm';
-  // The runtime adds it, after all others.
+  // The runtime adds HOME last, after all other variables.
   if (environmentOf(container.config.Env ?? [])['HOME'] === undefined) delete env['HOME'];
   for (const name of given) if (!name.includes('=')) delete env[name];
   Object.assign(env, environmentOf(given));
@@ -125,7 +125,7 @@ function execEnvironment(
 }
 
 export class Execs implements Wakeable {
-  /** All that can still be asked for, by id. */
+  /** All execs that can still be looked up, by ID. */
   private readonly execs = new Map<string, Exec>();
 
   constructor(private readonly core: EngineCore) {}
@@ -136,7 +136,7 @@ export class Execs implements Wakeable {
     return known ? exec : { status: 404, message: `No such exec instance: ${id}` };
   }
 
-  /** One whose container runs (moby `getExecConfig`). */
+  /** Finds an exec whose container is running (moby `getExecConfig`). */
   findUsable(id: string): Exec | ApiError {
     const exec = this.execs.get(id);
     if (exec && !this.core.disk.containers.has(exec.container.id))
@@ -156,7 +156,7 @@ export class Execs implements Wakeable {
     return exec;
   }
 
-  /** Ends in `execStarted`. */
+  /** Starts the exec. The outcome is reported through `execStarted`. */
   start(exec: Exec): void {
     exec.begun = true;
     const { command } = exec.config;
@@ -245,7 +245,7 @@ function refused(failure: CommandFailure): ApiError {
   return { status: 400, message: execFailure(failure) };
 }
 
-/** `reference`: what the request called it; only one of the sentences repeats that. */
+/** `reference` is the container's name in the request. Only one of the error messages uses it. */
 export function refuseExec(container: Container, reference?: string): ApiError | undefined {
   const { id } = container;
   if (container.restarting) {

@@ -1,24 +1,24 @@
-/** What shows in a directory of any filesystem as a frozen tree: for `docker export` and `docker cp`. */
+/** A frozen tree of a directory's visible contents on any filesystem, for `docker export` and `docker cp`. */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { Inode } from '../../../linux/kernel';
 import { namer, type LayerNode, layerEntries, writeTar } from '../../content';
 import type { UnionFs } from '../files/union-fs';
 import { readContainerFile } from './users';
 
-/** `docker export`: without mounts, as the daemon sees the container's directory. */
+/** `docker export`: the container's directory as the daemon sees it, without mounts. */
 export function exportArchive(fs: UnionFs): Uint8Array {
   return writeTar(layerEntries(treeOf(fs.root)).map(ownNames(fs)));
 }
 
-/** Names as the container's own files have them. */
+/** User and group names from the container's own passwd and group files. */
 export function ownNames(fs: UnionFs): ReturnType<typeof namer> {
   return namer(readContainerFile(fs, '/etc/passwd'), readContainerFile(fs, '/etc/group'));
 }
 
-/** What is mounted on a name of a directory, or what is there. */
+/** Returns the inode mounted on a directory entry, or else the entry's own inode. */
 export type Cover = (dir: Inode, name: string, inode: Inode) => Inode;
 
-/** Hard links within the tree are one node. */
+/** Hard links within the tree share one node. */
 export function treeOf(top: Inode, cover: Cover = (_dir, _name, inode) => inode): LayerNode {
   const linked = new Map<number, LayerNode>();
   function* visit(inode: Inode): Descent<LayerNode> {

@@ -1,4 +1,4 @@
-/** Health checks (moby `daemon/health.go`): a probe every interval, its results, and the events. */
+/** Health checks (moby `daemon/health.go`): periodic probes, their results, and the events. */
 import { HEALTH_START_INTERVAL_NS } from '../../../api/versions';
 import { concatBytes, decodeUtf8, type Wakeable } from '../../../lib/base';
 import { type ApiError, type HealthConfig, isApiError } from '../../../api';
@@ -15,12 +15,12 @@ const RETRIES = 3;
 const LOG_MAX = 5;
 const OUTPUT_MAX = 4096;
 
-/** Told of what the swarm's executor waits for. */
+/** Notified of the health changes that the swarm's executor waits for. */
 export interface HealthListener {
   healthChanged(container: Container): void;
 }
 
-/** Starts and ends containers, and with them their checks: `lifecycle.ts`. */
+/** The code that starts and stops containers, and with them their checks: `lifecycle.ts`. */
 export interface MonitoredEngine {
   readonly core: EngineCore;
   readonly monitor: HealthMonitor;
@@ -34,7 +34,7 @@ export class HealthMonitor implements Wakeable, ExecListener {
     private readonly execs: Execs,
   ) {}
 
-  /** A probe is due, or one takes too long. */
+  /** Called when a probe is due or has timed out. */
   wake(tag: string, data: unknown): void {
     if (tag === 'probe') this.probe(data as Container);
     else this.timeOut(data as Exec);
@@ -46,7 +46,7 @@ export class HealthMonitor implements Wakeable, ExecListener {
     container.healthTimer = runtime.setTimer(intervalUs, this, 'probe', container);
   }
 
-  /** Until a container has started it is looked at more often, by engines that know of that. */
+  /** The probe interval. Engines that support a start interval use it while a container is starting. */
   private intervalNs({ health, healthCheck, running }: Container): number {
     const { core } = this.lifecycle;
     const usual = core.inRelease(HEALTH_START_INTERVAL_NS);
@@ -140,7 +140,7 @@ function probeCommand(check: HealthConfig): string[] {
   return rest;
 }
 
-/** The container started (or goes on after a pause). */
+/** Starts health monitoring when the container starts or is unpaused. */
 export function setHealthMonitor(lifecycle: MonitoredEngine, container: Container): void {
   if (!container.healthCheck) return;
   container.health ??= { Status: 'starting', FailingStreak: 0, Log: [] };

@@ -1,4 +1,4 @@
-/** `container.HostConfig` of the API with its defaults, keys in the order in which inspect gives them. */
+/** The API's `container.HostConfig` with its defaults, with keys in the order that inspect shows them. */
 import { wordTable } from '../../../lib/base';
 import { HOST_DEFAULTS, OLDEST, type ByRelease } from '../../../api/versions';
 import type { HealthConfig, Labels, Mount } from '../../../api';
@@ -92,7 +92,7 @@ type HostDefaults = typeof HOST_DEFAULTS extends ByRelease<infer T> ? T : never;
 /** `/dev/shm` of 64 MiB. */
 const SHM_BYTES = 67108864;
 
-/** What the client left out, as inspect shows it. */
+/** Defaults for fields that the client omitted, as inspect shows them. */
 export function defaultHostConfig(defaults: HostDefaults = HOST_DEFAULTS[OLDEST]): HostConfig {
   return {
     Binds: null,
@@ -163,7 +163,7 @@ export function defaultHostConfig(defaults: HostDefaults = HOST_DEFAULTS[OLDEST]
   };
 }
 
-/** The client's values over the defaults; `null` of a list stays, empty texts take the default. */
+/** Merges the client's values over the defaults. A `null` list is kept, and empty strings get the default. */
 export function fillHostConfig(
   given: Partial<HostConfig> | null | undefined,
   defaults: HostDefaults,
@@ -211,7 +211,7 @@ function fillPrivileges(filled: HostConfig): void {
     }));
 }
 
-/** Containers that SELinux labels are switched off for (moby `generateSecurityOpt`). */
+/** True for containers that have SELinux labeling disabled (moby `generateSecurityOpt`). */
 function sharesWithHost({ Privileged, PidMode, IpcMode }: HostConfig): boolean {
   return Privileged || PidMode === 'host' || IpcMode === 'host';
 }

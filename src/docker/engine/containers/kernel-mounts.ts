@@ -1,6 +1,6 @@
 /**
- * /proc, /dev and /sys of a container, and what of them it may not see or change: the part of Docker's
- * default spec that is the same for all images (moby `oci/defaults.go`, runc `rootfs_linux.go`).
+ * A container's /proc, /dev and /sys, with their masked and read-only paths. This is the image-independent
+ * part of Docker's default spec (moby `oci/defaults.go`, runc `rootfs_linux.go`).
  */
 import type { ApiError } from '../../../api';
 import {
@@ -25,7 +25,7 @@ const NODEV = 'nosuid,nodev,noexec,relatime';
 const DEV_BYTES = 65536 * 1024;
 const ROOT = { uid: 0, gid: 0 };
 
-/** The daemon's words for a mount or a device that cannot be. */
+/** The daemon's error for a mount or device that cannot be set up. */
 export class MountFailure extends Error {
   constructor(
     readonly error: ApiError,
@@ -35,7 +35,7 @@ export class MountFailure extends Error {
   }
 }
 
-/** What the files of the kernel tell about. */
+/** The namespaces that the kernel's virtual files report on. */
 export interface SeenNamespaces {
   readonly pid: PidNamespace;
   readonly ipc: IpcNamespace;
@@ -82,7 +82,7 @@ function mountDev(kernel: Kernel, namespace: MountNamespace, host: HostConfig): 
   return terminals;
 }
 
-/** Message queues and shared memory; containers of one IPC namespace share the latter. */
+/** Mounts message queues and shared memory. Containers in the same IPC namespace share the latter. */
 function mountIpc(
   kernel: Kernel,
   namespace: MountNamespace,
@@ -101,7 +101,7 @@ function mountIpc(
   });
 }
 
-/** `ReadonlyPaths` and `MaskedPaths`, as far as the kernel has them; a privileged container has none. */
+/** Applies `ReadonlyPaths` and `MaskedPaths` to the paths that exist. A privileged container has neither. */
 export function protectKernelFiles(
   kernel: Kernel,
   namespace: MountNamespace,

@@ -1,6 +1,6 @@
 /**
- * Starting a container's first process: sandbox, mounts, user, command, in the order in which dockerd
- * and runc find what is wrong (moby `daemon/start.go`, `daemon/oci_linux.go`).
+ * Startup of a container's main process: sandbox, mounts, user and command, in the order in which dockerd and
+ * runc detect errors (moby `daemon/start.go`, `daemon/oci_linux.go`).
  */
 import { FOLDER_COMMAND, JOINS_NETWORKS_LAST, NETWORKING_FAILED } from '../../../api/versions';
 import { isApiError, type ApiError } from '../../../api';
@@ -27,13 +27,13 @@ import { applySysctls, checkSysctls } from './sysctls';
 import { mountVolumes, unmountVolumes } from './volume-use';
 import { makeWorkingDir } from './working-dir';
 
-/** What `--init` puts before the command; the file is bound into the container. */
+/** The prefix that `--init` adds to the command. The binary is bind-mounted into the container. */
 const INIT_COMMAND: readonly string[] = [CONTAINER_INIT, '--'];
 
-/** Size of a terminal before the client says more. */
+/** The terminal size until the client sets one. */
 const DEFAULT_SIZE = { cols: 80, rows: 24 };
 
-/** Of what the kernel takes for a path, and for one name in it. */
+/** The kernel's maximum length of a path, and of one path component. */
 const PATH_MAX = 4096;
 const NAME_MAX = 255;
 
@@ -73,7 +73,7 @@ export function launch(
     ? networks.openContainer(container.id)
     : networks.startContainer(container.id);
   if (isApiError(sandbox)) {
-    // Somebody else's network is no part of what is set up.
+    // A network shared with another container needs no setup.
     const isShared = container.networkMode.startsWith('container:');
     return { error: isShared ? sandbox : networkFailure(core, sandbox), exitCode: 128 };
   }
@@ -87,12 +87,12 @@ export function launch(
   return result;
 }
 
-/** A start that failed for its networks. */
+/** The error for a start that failed during network setup. */
 export function networkFailure(core: EngineCore, { status, message }: ApiError): ApiError {
   return { status, message: core.inRelease(NETWORKING_FAILED) + message };
 }
 
-/** The process stands ready: its networks come to it, where they did not before. */
+/** Connects the networks once the process is ready, in releases that do not connect them earlier. */
 function joinNetworks(core: EngineCore, container: Container): LaunchFailure | undefined {
   const mode = container.networkMode;
   const hasOwn = mode !== 'host' && !mode.startsWith('container:');
@@ -148,7 +148,7 @@ function writeFiles(
   return undefined;
 }
 
-/** Who shares a container's network has its host name and files too. */
+/** A container that shares another's network also shares its hostname and network files. */
 function shareFiles(core: EngineCore, container: Container): ApiError | undefined {
   const other = core.container(container.networkMode.slice('container:'.length));
   if (isApiError(other)) return other;
@@ -229,7 +229,7 @@ function startProcess(
   return { running, stdio };
 }
 
-/** runc became the command; its threads had taken the next numbers of the container's namespace. */
+/** Number of PIDs that runc's threads use up in the container's namespace before runc execs the command. */
 const RUNC_THREADS = 5;
 
 export function leaveRoomForThreads(kernel: Kernel, pid: number): void {
@@ -238,7 +238,7 @@ export function leaveRoomForThreads(kernel: Kernel, pid: number): void {
   if (process && inner?.parent) inner.skipTo(process.pid.in(inner) + RUNC_THREADS);
 }
 
-/** Limits of memory, processor and processes. */
+/** Sets the memory, CPU and process limits. */
 export function setLimits(container: Container, cgroup: RunningPart['cgroup']): void {
   const { hostConfig: host } = container;
   const quota = host.NanoCpus > 0 ? Math.round(host.NanoCpus / 10_000) : host.CpuQuota;
@@ -254,7 +254,7 @@ export function setLimits(container: Container, cgroup: RunningPart['cgroup']): 
   };
 }
 
-/** PATH, HOSTNAME, TERM and HOME stand before what the config says (moby `CreateDaemonEnvironment`). */
+/** PATH, HOSTNAME, TERM and HOME come before the config's variables (moby `CreateDaemonEnvironment`). */
 export function containerEnvironment(
   container: Container,
   home: string,
@@ -280,13 +280,13 @@ function checkGroups(container: Container): ApiError | undefined {
   return undefined;
 }
 
-/** From the root of the hierarchies down to the container's own group. */
+/** The cgroup path, from the hierarchy root down to the container's own cgroup. */
 function cgroupNames({ id, hostConfig }: Container): string[] {
   const parent = hostConfig.CgroupParent === '' ? 'docker' : hostConfig.CgroupParent;
   return [...cleanPath(`/${parent}`).split('/'), id].filter((name) => name !== '');
 }
 
-/** What the kernel refuses only when the group is made and the limits are written. */
+/** Checks for values that the kernel rejects only when the cgroup is created and its limits are written. */
 function checkShares(container: Container): ApiError | undefined {
   const { hostConfig } = container;
   const where = `${CREATE}: error during container init: error setting cgroup config for procHooks process`;

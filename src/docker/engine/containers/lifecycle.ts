@@ -1,7 +1,7 @@
 /**
- * What happens to containers: start, stop, kill, restart, pause, remove, and what follows the end of
- * their process (moby `daemon/start.go`, `stop.go`, `kill.go`, `monitor.go`, `delete.go`,
- * `restartmanager`). The time that dockerd, containerd and runc take stands in the constants.
+ * Container lifecycle: start, stop, kill, restart, pause, remove, and exit handling (moby `daemon/start.go`,
+ * `stop.go`, `kill.go`, `monitor.go`, `delete.go`, `restartmanager`). The constants hold the time that
+ * dockerd, containerd and runc take.
  */
 import {
   DISCONNECTS_BEFORE_DEATH,
@@ -26,21 +26,27 @@ import { delayOfRestart, forgetRestarts, wantsRestart } from './restart-policy';
 import { parseSignal } from './signal-names';
 import type { Stdio, StdioOwner } from './stdio';
 
-/** From the request to the running process: network, mounts, shim, runc. */
+/** Time from the request to the running process: network, mounts, shim, runc. */
 const START_US = 400 * MILLISECOND_US;
-/** From then to the answer: runc ends, containerd reports, dockerd writes the container's state to disk. */
+/**
+ * Time from the running process to the response: runc exits, containerd reports, and dockerd writes the
+ * container's state to disk.
+ */
 const ANSWER_US = 20 * MILLISECOND_US;
-/** What a start that fails costs on top: all is put back. */
+/** Extra time for a failed start, to roll everything back. */
 const FAILED_START_US = 600 * MILLISECOND_US;
-/** From the process's end until the daemon has cleaned up. */
+/** Time from process exit until the daemon has cleaned up. */
 const CLEANUP_US = 40 * MILLISECOND_US;
 const REMOVE_US = 45 * MILLISECOND_US;
-/** Between two signals; with `-t 0` a quick process ends by itself. */
+/**
+ * Minimum delay between the stop signal and SIGKILL, so that with `-t 0` a fast process can still exit on its
+ * own.
+ */
 const KILL_AFTER_US = 15 * MILLISECOND_US;
-/** Grace period of stop where nobody says another (`defaultStopTimeout`). */
+/** Default grace period for stop (`defaultStopTimeout`). */
 export const STOP_TIMEOUT_SECONDS = 10;
 
-/** The standard streams of a container's first process. */
+/** The standard streams of a container's main process. */
 class MainStdio implements StdioOwner {
   exitCode = 0;
   constructor(
@@ -60,9 +66,9 @@ class MainStdio implements StdioOwner {
 
 export class Lifecycle implements Wakeable {
   readonly stdios = new Map<string, Stdio>();
-  /** The daemon is going down: no restart policy acts. */
+  /** The daemon is shutting down, so restart policies do not apply. */
   shuttingDown = false;
-  /** When the last of the starts under way will be done. */
+  /** The time at which the last start in progress will finish. */
   private startingUntil = 0;
   monitor!: HealthMonitor;
 
@@ -79,7 +85,7 @@ export class Lifecycle implements Wakeable {
     if (refusal) return completion?.done(refusal);
     container.starting = true;
     forgetRestarts(container);
-    // One after the other: starts are bound by the processor.
+    // Starts run one at a time, because they are CPU-bound.
     const { runtime } = this.core;
     this.startingUntil = Math.max(this.startingUntil, runtime.now) + START_US;
     const waitUs = this.startingUntil - runtime.now;
@@ -106,7 +112,7 @@ export class Lifecycle implements Wakeable {
     else this.removeNow(container, completion);
   }
 
-  /** The swarm has given the addresses that the container needs, or refused. */
+  /** Called when the swarm has allocated the container's addresses, or failed to. */
   networksAttached(
     container: Container,
     completion: Completion | undefined,
@@ -162,7 +168,7 @@ export class Lifecycle implements Wakeable {
     for (const attachment of [...container.attachments]) attachment.output(stream, data);
   }
 
-  // --- the end of the process
+  // --- process exit
 
   ended(container: Container, exitCode: number): void {
     const { core } = this;
@@ -171,7 +177,7 @@ export class Lifecycle implements Wakeable {
     container.exitCode = exitCode;
     container.finishedAt = core.unixUs;
     container.oomKilled = running.cgroup.oomKills > 0;
-    // Where it shared a pid namespace, others of its own are left: runc kills the control group.
+    // With a shared PID namespace, the container's other processes survive, so runc kills the cgroup.
     for (const { globalPid } of [...running.cgroup.members]) core.kernel.signal(globalPid, 'KILL');
     core.runtime.setTimer(CLEANUP_US, this, 'cleanup', { container, completion: undefined });
   }
@@ -242,7 +248,7 @@ export class Lifecycle implements Wakeable {
 
   // --- kill and stop
 
-  /** `POST /containers/X/kill`; the completion of SIGKILL comes when it is dead. */
+  /** `POST /containers/X/kill`. With SIGKILL, it completes once the container is dead. */
   kill(container: Container, text: string, shown: string, completion: Completion): void {
     const signal = text === '' ? parseSignal('KILL')! : parseSignal(text);
     const refuse = (status: number, reason: string) =>
@@ -261,7 +267,7 @@ export class Lifecycle implements Wakeable {
     container.exitWaiters.add(new KillWaiter(completion));
   }
 
-  /** Sends a signal to the first process, as `docker kill` and `stop` do. */
+  /** Sends a signal to the main process, as `docker kill` and `stop` do. */
   signal(container: Container, name: Signal, number: number): void {
     const { core } = this;
     const stop = container.config.StopSignal;
@@ -276,8 +282,8 @@ export class Lifecycle implements Wakeable {
     core.containerEvent(container, 'kill', { signal: String(number) });
   }
 
-  /** Stop signal, grace period, SIGKILL. Calls back when it is down. */
-  /** By its own signal if none is given. */
+  /** Sends the stop signal, then SIGKILL after the grace period. Calls back once the container has stopped. */
+  /** Uses the container's own stop signal by default. */
   stop(
     container: Container,
     seconds: number | undefined,
@@ -384,9 +390,9 @@ export class Lifecycle implements Wakeable {
     completion?.done(undefined);
   }
 
-  // --- the daemon's own life
+  // --- daemon startup and shutdown
 
-  /** Restart policies, when the daemon has come up. */
+  /** Applies restart policies at daemon startup. */
   boot(): void {
     this.shuttingDown = false;
     for (const container of this.core.disk.containers.values()) {
@@ -406,14 +412,14 @@ function refuseStart(container: Container): ApiError | undefined {
   return undefined;
 }
 
-/** Ids of containers that have a volume mounted. */
+/** IDs of the containers that have a volume mounted. */
 export function volumeUsers(core: EngineCore, name: string): string[] {
   return [...core.disk.containers.values()]
     .filter((c) => c.mounts.some((mount) => mount.kind === 'volume' && mount.source === name))
     .map((c) => c.id);
 }
 
-/** Waits for addresses on networks of the swarm. */
+/** Waits for addresses on swarm networks. */
 class NetworkWaiter implements Completion {
   constructor(
     private readonly lifecycle: Lifecycle,
@@ -459,7 +465,7 @@ class Stopping implements ExitWaiter, Wakeable {
   }
 }
 
-/** Stopped, now start again. */
+/** Starts a container again once it has stopped. */
 class Restarting implements Completion {
   private started = false;
   constructor(
@@ -477,7 +483,7 @@ class Restarting implements Completion {
   }
 }
 
-/** Killed, now remove. */
+/** Removes a container once it has been killed. */
 class Removal implements ExitWaiter {
   constructor(
     private readonly lifecycle: Lifecycle,

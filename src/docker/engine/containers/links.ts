@@ -1,7 +1,7 @@
 /**
- * `--link` between containers of the default network (moby `daemon/links`): variables that tell of the
- * other container, and second names by which the API lists it. Links on a user's network are aliases
- * that its DNS knows (engine/network).
+ * `--link` between containers on the default network (moby `daemon/links`): environment variables that
+ * describe the linked container, and the extra names the API lists it under. Links on a user-defined network
+ * are DNS aliases (engine/network).
  */
 import { isApiError, type ApiError } from '../../../api';
 import { compareText } from '../../../lib/go-compat';
@@ -9,8 +9,8 @@ import type { EngineCore } from '../core';
 import type { Container } from './container';
 
 /**
- * What the links of a new container mean. From then on they are to that container, whatever it is called,
- * even when it is gone (`daemon/links.go: linkIndex`).
+ * Resolves a new container's links. From then on they refer to the same containers, even if those are renamed
+ * or removed (`daemon/links.go: linkIndex`).
  */
 export function registerLinks(core: EngineCore, container: Container): void {
   if (!['default', 'bridge'].includes(container.networkMode)) return;
@@ -21,7 +21,7 @@ export function registerLinks(core: EngineCore, container: Container): void {
   }
 }
 
-/** Only who runs has an address to tell of. */
+/** A linked container must be running, since only then does it have an address. */
 export function linkFlaw(container: Container): ApiError | undefined {
   const down = container.links.find(({ child }) => !child.isRunning);
   if (!down) return undefined;
@@ -29,14 +29,14 @@ export function linkFlaw(container: Container): ApiError | undefined {
   return { status: 500, message: `Cannot link to a non running container: ${pair}` };
 }
 
-/** By port number, then protocol. */
+/** The container's ports, sorted by number, then protocol. */
 function portsOf(container: Container): [string, string][] {
   const ports = Object.keys(container.config.ExposedPorts ?? {});
   const parts = ports.map((port) => port.split('/') as [string, string]);
   return parts.sort((a, b) => Number(a[0]) - Number(b[0]) || compareText(a[1], b[1]));
 }
 
-/** WEB_PORT=tcp://172.17.0.2:80 and its kin, as `daemon/links: Link.ToEnv` makes them. */
+/** WEB_PORT=tcp://172.17.0.2:80 and related variables, as `daemon/links: Link.ToEnv` generates them. */
 export function linkEnvironment(core: EngineCore, container: Container): Record<string, string> {
   const env: Record<string, string> = {};
   for (const { child, alias } of container.links) {

@@ -1,7 +1,7 @@
 /**
- * The logging drivers by name: which options each knows, and what it says when a container starts (moby
- * `daemon/logger/factory.go` and the drivers beside it). `docker logs` reads all but `none`, as the daemon
- * keeps a copy; nothing is sent anywhere.
+ * Logging drivers by name, with each one's options and its errors at container start (moby
+ * `daemon/logger/factory.go` and the drivers next to it). `docker logs` works with all but `none`, because
+ * the daemon keeps a copy. Nothing is actually sent anywhere.
  */
 import { wordTable } from '../../../lib/base';
 import { type ApiError } from '../../../api';
@@ -16,14 +16,14 @@ type Options = Readonly<Record<string, string>>;
 
 interface Driver {
   readonly options: string;
-  /** Read with the create request, before the names of the options. */
+  /** Validation at create time, which runs before the option names are checked. */
   readonly check?: (options: Options) => string | undefined;
-  /** When the container starts. */
+  /** Validation at container start. */
   readonly start?: (options: Options, core: EngineCore) => string | undefined;
 }
 
 const COMMON = 'env env-regex labels labels-regex tag';
-/** Of all drivers. */
+/** Options common to all drivers. */
 const GENERAL = [
   'mode',
   'max-buffer-size',
@@ -109,7 +109,7 @@ function syslogFlaw(options: Options): string | undefined {
   return address === '' ? undefined : addressFlaw('syslog-address', address, protocols);
 }
 
-/** No machine here runs a syslog daemon of its own. */
+/** No simulated host runs a syslog daemon by default. */
 function startSyslog({ 'syslog-address': address = '' }: Options, core: EngineCore) {
   const [protocol = '', where = ''] = address.split('://');
   if (protocol === 'udp') return undefined;
@@ -139,7 +139,9 @@ function startSplunk(options: Options): string {
   return `splunk: failed to verify connection: ${url}`;
 }
 
-/** Only what this machine itself listens on can be reached at this instant. */
+/**
+ * The error for dialing an address. Only ports that this host itself listens on can be reached synchronously.
+ */
 function dialFlaw(core: EngineCore, where: string): string | undefined {
   const mark = where.lastIndexOf(':');
   const [name, port] =
@@ -156,7 +158,7 @@ function dialFlaw(core: EngineCore, where: string): string | undefined {
   return `dial tcp ${name === 'localhost' ? '[::1]' : name}:${port}: connect: connection refused`;
 }
 
-/** What the daemon refuses in a create request. */
+/** Validates the log config of a create request. */
 export function validateLogging({ LogConfig: log }: Partial<HostConfig>): ApiError | undefined {
   const name = log?.Type || 'json-file';
   const options = log?.Config ?? {};
@@ -183,7 +185,7 @@ function modeFlaw({ mode = '', 'max-buffer-size': size }: Options): string | und
   return `error parsing option max-buffer-size: invalid size: '${size}'`;
 }
 
-/** Why a driver cannot begin, for those that send the logs away. */
+/** The reason a remote logging driver cannot start. */
 export function logDriverFlaw(core: EngineCore, container: Container): ApiError | undefined {
   const { Type, Config } = container.hostConfig.LogConfig;
   const reason = DRIVERS[Type]?.start?.(Config, core);

@@ -1,7 +1,8 @@
 /**
- * The file behind `docker inspect -f '{{.LogPath}}'`: a JSON object a line, cut and renamed as `max-size`
- * and `max-file` say (moby `daemon/logger/jsonfilelog`, `loggerutils/logfile.go`). Differs: without
- * `max-size` the file begins anew after 8 MiB, or less beside many others, for the memory of a page has an end.
+ * The file at `docker inspect -f '{{.LogPath}}'`: one JSON object per line, rotated according to `max-size`
+ * and `max-file` (moby `daemon/logger/jsonfilelog`, `loggerutils/logfile.go`). Differs: without `max-size`,
+ * the file is truncated after 8 MiB (less if there are many containers), because the page's memory is
+ * limited.
  */
 import { isApiError, type ApiError, type Labels } from '../../../api';
 import type { Wakeable } from '../../../lib/base';
@@ -15,19 +16,19 @@ import { JsonLines } from './log-json';
 import type { LineVisitor, LogEntry } from './log-lines';
 
 interface Rotation {
-  /** Undefined: one file without end. */
+  /** Undefined means a single file with no size limit. */
   readonly maxBytes: number | undefined;
   readonly maxFiles: number;
 }
 
 const FILE_BYTES_MAX = 8 << 20;
-/** What the files of a machine may take, in equal shares, where it has many containers. */
+/** Total size limit for a node's log files, divided equally when it has many containers. */
 const FILES_BYTES_MAX = 16 << 20;
-/** The least that a line takes there: its time, its stream and the marks around them. */
+/** Minimum size of a line in the file: its time, its stream and the JSON syntax around them. */
 const LINE_BYTES_MIN = 70;
 const UNITS = ['', 'k', 'm', 'g', 't', 'p'];
 
-/** `units.FromHumanSize`: in thousands. */
+/** `units.FromHumanSize`: decimal units (powers of 1000). */
 function bytesOf(text: string): number | undefined {
   const match = /^(\d+(?:\.\d+)?)\s?([kmgtp]?)i?b?$/i.exec(text);
   if (!match) return undefined;
@@ -38,7 +39,7 @@ function refuse(reason: string): ApiError {
   return { status: 500, message: `failed to initialize logging driver: ${reason}` };
 }
 
-/** `local` names the option that it could not read. */
+/** Parses the rotation options. The `local` driver's errors name the invalid option. */
 function rotationOf(options: Labels, driver = 'json-file'): Rotation | ApiError {
   const about = (words: string) => (driver === 'local' ? `${words}: ` : '');
   const size = options['max-size'];
@@ -62,14 +63,14 @@ function rotationOf(options: Labels, driver = 'json-file'): Rotation | ApiError 
   return { maxBytes, maxFiles: Number(files) };
 }
 
-/** What is wrong with the options of the log, found when the container starts. */
+/** The error for invalid log options, which is detected at container start. */
 export function logFlaw(container: Container): ApiError | undefined {
   const { Type, Config } = container.hostConfig.LogConfig;
   const rotation = Type === 'json-file' || Type === 'local' ? rotationOf(Config, Type) : undefined;
   return isApiError(rotation) ? rotation : undefined;
 }
 
-/** Labels, variables and the tag that `--log-opt` asks for, by name. */
+/** The labels, variables and tag that `--log-opt` requests, by name. */
 export function logAttributes(container: Container): Labels {
   const { labels = '', env = '', tag } = container.hostConfig.LogConfig.Config;
   const found: Record<string, string> = {};
@@ -86,7 +87,7 @@ export function logAttributes(container: Container): Labels {
   return Object.fromEntries(Object.entries(found).sort(([a], [b]) => compareText(a, b)));
 }
 
-/** The fields that the documentation of the log tags names. */
+/** Expands a log tag template, which supports the documented fields. */
 function tagOf({ id, name, imageId, config }: Container, template: string): string {
   const fields: Readonly<Record<string, string>> = {
     ID: id.slice(0, 12),
@@ -100,7 +101,7 @@ function tagOf({ id, name, imageId, config }: Container, template: string): stri
   return template.replace(/\{\{\s*\.(\w+)\s*\}\}/g, (all, field: string) => fields[field] ?? all);
 }
 
-/** Adds what was logged to the file on the machine's disk; a full disk loses it. */
+/** Appends new log lines to the file on the node's disk. They are lost if the disk is full. */
 export function writeLogFile(core: EngineCore, container: Container): void {
   const lines = container.log.takeNew();
   const { Type, Config } = container.hostConfig.LogConfig;
@@ -111,7 +112,7 @@ export function writeLogFile(core: EngineCore, container: Container): void {
     const { inode: folder } = core.kernel.find(containerFolder(container.id));
     const room = fileQuota(core);
     const writer = new LogFileWriter(folder, container, rotation, room);
-    // Lines that would be gone at once are not written first.
+    // Skip lines that would be truncated right away.
     const most = rotation.maxBytes === undefined ? Math.ceil(room / LINE_BYTES_MIN) : Infinity;
     writer.isCut = lines.count > most;
     lines.visit(writer, most);
@@ -119,16 +120,16 @@ export function writeLogFile(core: EngineCore, container: Container): void {
   });
 }
 
-/** How long lines of a container may wait until its file gets them together. */
+/** The maximum time that a container's lines are buffered before being written as a batch. */
 const GATHERED_US = 1000;
 
-/** Writes the files of those that log, which takes as long for one line as for a hundred. */
+/** Batches writes to log files, since writing a hundred lines takes as long as writing one. */
 export class LogFiles implements Wakeable {
   private readonly waiting = new Set<Container>();
 
   constructor(private readonly core: EngineCore) {}
 
-  /** It has logged something. */
+  /** Notes that the container has new log lines. */
   note(container: Container): void {
     if (this.waiting.has(container)) return;
     this.waiting.add(container);
@@ -146,12 +147,12 @@ function fileQuota({ disk: { containers } }: EngineCore): number {
   return Math.min(FILE_BYTES_MAX, Math.floor(FILES_BYTES_MAX / Math.max(1, containers.size)));
 }
 
-/** Gathers lines for the file, and begins the next one where it is full. */
+/** Buffers lines for the file, and rotates it when it is full. */
 class LogFileWriter implements LineVisitor {
   private readonly json: JsonLines;
   private readonly name: string;
   private size: number;
-  /** Lines are missing before the next one. */
+  /** Lines were dropped before the next one. */
   isCut = false;
 
   constructor(
@@ -179,7 +180,7 @@ class LogFileWriter implements LineVisitor {
     json.line(stream, at, data, from, to);
   }
 
-  /** Without what was there, which the file then says. */
+  /** Truncates the file and writes a notice that lines are missing. */
   private reset(at: number): void {
     this.isCut = false;
     const { folder, json } = this;
@@ -205,7 +206,7 @@ class LogFileWriter implements LineVisitor {
   }
 }
 
-/** NAME becomes NAME.1 and so on; what was in the last one is forgotten. */
+/** Renames NAME to NAME.1 and so on. The oldest file's contents are dropped. */
 function rotate(folder: Inode, container: Container, name: string, maxFiles: number): void {
   const { fs } = folder;
   for (let i = maxFiles - 1; i >= 1; i--) {
@@ -216,7 +217,7 @@ function rotate(folder: Inode, container: Container, name: string, maxFiles: num
   container.log.rotate(maxFiles);
 }
 
-/** Everything that the machine's disk has of a container that is gone. */
+/** Deletes a removed container's files from the node's disk. */
 export function removeContainerFolder(kernel: Kernel, id: string): void {
   attempt(() => {
     const { inode: parent } = kernel.find('/var/lib/docker/containers');

@@ -1,4 +1,4 @@
-/** Lines of a log as the json-file driver writes them: an object a line (moby `jsonfilelog/jsonlog`). */
+/** Log lines in the json-file driver's format: one object per line (moby `jsonfilelog/jsonlog`). */
 import type { Labels } from '../../../api';
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { formatFixedTime } from '../../../lib/go-compat';
@@ -6,13 +6,13 @@ import type { LineVisitor, LogEntry } from './log-lines';
 
 const BEGIN = encodeUtf8('{"log":"');
 const [QUOTE, BACKSLASH, LINE_FEED, SMALL_N] = [34, 92, 10, 110];
-/** Of printable ASCII, what Go's encoder escapes: `"`, `&`, `<`, `>` and the backslash. */
+/** The printable ASCII characters that Go's encoder escapes: `"`, `&`, `<`, `>` and the backslash. */
 const ESCAPED: ReadonlySet<number> = new Set([QUOTE, 38, 60, 62, BACKSLASH]);
 const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 32 && byte < 127 && !ESCAPED.has(byte) ? 1 : 0,
 );
 
-/** Go's encoder writes these three as escapes. */
+/** Go's encoder escapes these three characters. */
 function jsonText(value: unknown): string {
   return JSON.stringify(value).replace(
     /[<>&]/g,
@@ -24,13 +24,13 @@ export class JsonLines implements LineVisitor {
   private buffer = new Uint8Array(256);
   size = 0;
   count = 0;
-  /** What follows the text, which is the same for lines that were written together. */
+  /** The JSON after the text, which is the same for lines that were written together. */
   private end: Uint8Array = new Uint8Array(0);
   private endOf: { readonly stream: string; readonly at: number } | undefined;
 
   constructor(private readonly attributes: Labels) {}
 
-  /** What was written since it was last asked. */
+  /** Returns the bytes written since the last call. */
   take(): Uint8Array {
     const taken = this.buffer.slice(0, this.size);
     this.clear();
@@ -60,7 +60,10 @@ export class JsonLines implements LineVisitor {
     this.count++;
   }
 
-  /** Most lines need no escape but that of their line feed. False, and nothing done, for others. */
+  /**
+   * Fast path for lines in which only the newline needs escaping. For other lines, it writes nothing and
+   * returns false.
+   */
   private plain(data: Uint8Array, from: number, to: number): boolean {
     this.reserve(BEGIN.length + to - from + 2 + this.end.length);
     const { buffer } = this;

@@ -1,6 +1,6 @@
 /**
- * The lines of a log in blocks: their bytes one after the other, and a few numbers for each. A program like
- * `yes` logs hundreds of thousands of lines a second, so that a line must not be an object.
+ * Log lines stored in blocks: their concatenated bytes, plus a few numbers per line. A program like `yes`
+ * logs hundreds of thousands of lines a second, so a line cannot be an object.
  */
 import { CLONE } from '../../../lib/base';
 
@@ -8,20 +8,20 @@ export interface LogEntry {
   readonly stream: 'stdout' | 'stderr';
   /** Unix microseconds. */
   readonly at: number;
-  /** With the line feed, where the line had one. */
+  /** Includes the trailing newline, if the line had one. */
   readonly line: Uint8Array;
 }
 
-/** `defaultBufSize` of the copier: where a line without an end is cut. */
+/** The copier's `defaultBufSize`: the length at which an unterminated line is split. */
 export const PIECE_BYTES = 16 * 1024;
-/** How much later than it was written a line may be logged. */
+/** Maximum delay between a line being written and being logged. */
 export const LAG_US_MAX = 200;
 
 const BLOCK_LINES = 4096;
 const BLOCK_BYTES = 64 * 1024;
-/** What is kept of a line beside its bytes: time, place, size with stream. */
+/** Per-line metadata size: time, offset, and size with the stream flag. */
 const ROW_BYTES = 8 + 4 + 2;
-/** Beside the size, which is `PIECE_BYTES` at most. */
+/** The stderr flag, packed with the size, which is at most `PIECE_BYTES`. */
 const STDERR = 0x8000;
 
 function larger<T extends Uint8Array | Uint16Array | Uint32Array | Float64Array>(
@@ -66,7 +66,10 @@ class LogBlock {
     this.count++;
   }
 
-  /** Before those lines of the other stream that wait for their copier; a clock that was set back moves nothing. */
+  /**
+   * The insert position for a line: before lines of the other stream that are still waiting for their copier.
+   * Setting the clock back reorders nothing.
+   */
   private placeFor(flag: number, at: number): number {
     let place = this.count;
     for (; place > 0; place--) {
@@ -104,7 +107,7 @@ class LogBlock {
     }
   }
 
-  /** A full one never changes, so that clones share it. */
+  /** A full block never changes, so clones share it. */
   [CLONE](): LogBlock {
     if (this.isFull) return this;
     const made = new LogBlock();
@@ -118,14 +121,14 @@ class LogBlock {
   }
 }
 
-/** Is shown each line where it lies. */
+/** Visits each line in place, without copying it. */
 export interface LineVisitor {
   line(stream: LogEntry['stream'], at: number, bytes: Uint8Array, start: number, end: number): void;
 }
 
 export class LogLines {
   private blocks: LogBlock[] = [];
-  /** Lines of the first block that are forgotten. */
+  /** Number of dropped lines in the first block. */
   private skipped = 0;
   count = 0;
   heldBytes = 0;
@@ -141,7 +144,7 @@ export class LogLines {
     this.heldBytes += end - start + ROW_BYTES;
   }
 
-  /** From the oldest on. */
+  /** Drops that many lines, oldest first. */
   forget(lines: number): void {
     const lost = Math.min(lines, this.count);
     this.count -= lost;
@@ -153,7 +156,10 @@ export class LogLines {
     }
   }
 
-  /** Forgets whole blocks until no more is held than that, but never the last; answers how many lines went. */
+  /**
+   * Drops whole blocks, except the last, until the size is within the limit. Returns the number of lines
+   * dropped.
+   */
   shrinkTo(bytes: number): number {
     const before = this.count;
     while (this.heldBytes > bytes && this.blocks.length > 1)
@@ -161,7 +167,7 @@ export class LogLines {
     return before - this.count;
   }
 
-  /** The last so many, or all. */
+  /** Returns the last `last` entries, or all of them. */
   entries(last = this.count): LogEntry[] {
     const found: LogEntry[] = [];
     let index = this.skipped + Math.max(0, this.count - last);
@@ -172,7 +178,7 @@ export class LogLines {
     return found;
   }
 
-  /** The last so many. */
+  /** Visits the last `last` lines. */
   visit(visitor: LineVisitor, last = this.count): void {
     let from = this.skipped + Math.max(0, this.count - last);
     for (const block of this.blocks) {

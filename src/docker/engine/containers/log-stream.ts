@@ -1,4 +1,4 @@
-/** `GET /containers/X/logs`: past entries, then live ones while it runs (moby `daemon/logs.go`). */
+/** `GET /containers/X/logs`: past entries, then live ones while the container runs (moby `daemon/logs.go`). */
 import { LOG_HEADERS } from '../../../api/versions';
 import {
   SECOND_US,
@@ -29,7 +29,7 @@ import { logAttributes } from './log-file';
 
 interface Format {
   readonly timestamps: boolean;
-  /** What `--details` puts before each line, with a blank behind it. */
+  /** The prefix that `--details` adds to each line, with a trailing space. */
   readonly details: string;
   readonly raw: boolean;
 }

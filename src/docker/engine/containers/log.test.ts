@@ -7,19 +7,19 @@ const AT = 1_700_000_000_000_000;
 const textOf = (entries: readonly LogEntry[]) => entries.map(({ line }) => decodeUtf8(line));
 
 describe("a container's log", () => {
-  it('keeps to its room, and says that lines are missing', () => {
+  it('stays within its size limit and reports missing lines', () => {
     const log = new ContainerLog('json-file');
     const block = encodeUtf8('y\n'.repeat(32_768));
     for (let i = 0; i < 20; i++) log.append('stdout', block, AT + i, logQuota(50));
     const [first, ...rest] = log.all;
     expect(decodeUtf8(first!.line)).toContain('not simulated');
-    // Each line of two bytes with its time, place and size.
+    // Each two-byte line also stores its time, offset and size.
     expect(rest.length * 16).toBeLessThanOrEqual(logQuota(50));
     expect(rest.length).toBeGreaterThan(15_000);
     expect(textOf(log.last(2))).toEqual(['y\n', 'y\n']);
   });
 
-  it('goes on apart in a clone that was made between two lines', () => {
+  it('continues independently in a clone made between two lines', () => {
     const log = new ContainerLog('json-file');
     log.append('stdout', encodeUtf8('one\ntw'), AT);
     const copy = deepClone(log);
@@ -31,14 +31,14 @@ describe("a container's log", () => {
     ]);
   });
 
-  it('puts a line of stderr before those of stdout that wait for their copier', () => {
+  it('puts a stderr line before stdout lines that are waiting for their copier', () => {
     const log = new ContainerLog('json-file');
     log.append('stdout', encodeUtf8('1\n2\n3\n'), AT);
     log.append('stderr', encodeUtf8('error\n'), AT);
     expect(textOf(log.all)).toEqual(['1\n', 'error\n', '2\n', '3\n']);
   });
 
-  it('forgets the lines of files that are gone', () => {
+  it('drops the lines of files that were rotated out', () => {
     const log = new ContainerLog('json-file');
     log.append('stdout', encodeUtf8('1\n2\n3\n'), AT);
     log.countLines(3);
@@ -49,7 +49,7 @@ describe("a container's log", () => {
     expect(textOf(log.all)).toEqual(['4\n']);
   });
 
-  it('is written as JSON, as Go escapes it', () => {
+  it("is written as JSON with Go's escaping", () => {
     const json = new JsonLines({ tag: 'x' });
     for (const text of ['plain\n', 'a<b "c"\n', 'no end'])
       json.line('stdout', AT, encodeUtf8(text), 0, text.length);

@@ -1,7 +1,7 @@
 /**
- * A container's log as the json-file driver keeps it: one entry a line, long lines in pieces of 16 KiB,
- * each with its stream and time (moby `daemon/logger/copier.go`, `jsonfilelog`). Held in memory with a
- * limit of its own, which the log names where lines are missing; the real default has none.
+ * A container's log as the json-file driver keeps it: one entry per line, with long lines split into 16 KiB
+ * pieces, each with its stream and time (moby `daemon/logger/copier.go`, `jsonfilelog`). It is held in memory
+ * with a size limit, which the log mentions when lines are missing. Real Docker has no limit by default.
  */
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { LAG_US_MAX, LogLines, PIECE_BYTES, type LogEntry } from './log-lines';
@@ -14,26 +14,27 @@ export interface LogListener {
 }
 
 /**
- * Each stream has a copier of its own, which takes a while for a line, so what a program writes to stderr
- * may stand before lines of stdout that it wrote earlier. Real engines vary: of 20 containers with five
- * lines and then one to stderr, 13 had that before the second line. These times give the recorded orders.
+ * Time for a copier to process one line. Each stream has its own copier, so stderr output can appear before
+ * stdout lines that were written earlier. Real engines vary: of 20 containers that wrote five stdout lines
+ * and then one to stderr, 13 had the stderr line before the second line. These timings reproduce the recorded
+ * orders.
  */
 const COPIED_US = 20;
 const STDERR_LATER_US = 15;
-/** What one container's lines may take; older ones go first. */
+/** Size limit for one container's log. The oldest lines are dropped first. */
 const LOG_BYTES_MAX = 4 * 1024 * 1024;
 /**
- * What those of a machine may take, in equal shares, where it has many containers. The page also keeps a dozen
- * copies of the cluster, for the way back.
+ * Total size limit for a node's logs, divided equally when it has many containers. The page also keeps a
+ * dozen snapshots of the cluster for rewinding.
  */
 const LOGS_BYTES_MAX = 16 * 1024 * 1024;
 
-/** What each of so many containers may keep. */
+/** The log size limit per container, given the number of containers. */
 export function logQuota(containers: number): number {
   return Math.min(LOG_BYTES_MAX, Math.floor(LOGS_BYTES_MAX / Math.max(1, containers)));
 }
 
-/** Stands where lines are missing that a real disk would have kept. */
+/** The notice shown in place of dropped lines that a real disk would have kept. */
 export function missingLines(at: number): LogEntry {
   const text = 'not simulated: a log of any length; the lines before this one are gone\n';
   return { stream: 'stderr', at, line: encodeUtf8(text) };
@@ -41,19 +42,19 @@ export function missingLines(at: number): LogEntry {
 
 export class ContainerLog {
   private readonly lines = new LogLines();
-  /** Lines were forgotten for want of room. */
+  /** Lines were dropped because of the size limit. */
   private cut = false;
   private readonly partial = new Map<string, Uint8Array>();
-  /** When the last line of each stream was written down. */
+  /** The time at which each stream's last line was logged. */
   private readonly copiedAt = { stdout: 0, stderr: 0 };
   private readonly listeners = new Set<LogListener>();
-  /** Lines in each file of the driver, the oldest first. */
+  /** Number of lines in each of the driver's files, oldest first. */
   private linesByFile: number[] = [0];
-  /** Lines since `takeNew` was asked. */
+  /** Lines added since the last call to `takeNew`. */
   private added = new LogLines();
 
   constructor(
-    /** `none`: nothing is kept. */
+    /** With `none`, nothing is kept. */
     readonly driver: string,
   ) {}
 
@@ -61,7 +62,7 @@ export class ContainerLog {
     return this.last(Infinity);
   }
 
-  /** The last so many lines. */
+  /** Returns the last `count` lines. */
   last(count: number): readonly LogEntry[] {
     const entries = this.lines.entries(count);
     if (!this.cut || count <= entries.length) return entries;
@@ -92,7 +93,7 @@ export class ContainerLog {
     this.shrinkTo(room);
   }
 
-  /** The container ended: what had no line feed is written as it is, followers are told. */
+  /** Called when the container exits. Flushes unterminated lines as they are and notifies followers. */
   close(at: number): void {
     for (const stream of ['stdout', 'stderr'] as const) {
       const rest = this.partial.get(stream);
@@ -102,19 +103,19 @@ export class ContainerLog {
     for (const listener of [...this.listeners]) listener.logClosed();
   }
 
-  /** What came since this was last asked, for the file. */
+  /** Returns the lines added since the last call, for the log file. */
   takeNew(): LogLines {
     const { added } = this;
     this.added = new LogLines();
     return added;
   }
 
-  /** More lines are in the newest file. */
+  /** Records that more lines were written to the newest file. */
   countLines(count: number): void {
     this.linesByFile[this.linesByFile.length - 1]! += count;
   }
 
-  /** A new file was begun; of more than so many the oldest is gone, and nobody can read it. */
+  /** Records a rotation. Beyond `maxFiles`, the oldest file is dropped and its lines can no longer be read. */
   rotate(maxFiles: number): void {
     this.linesByFile.push(0);
     while (this.linesByFile.length > maxFiles) this.lines.forget(this.linesByFile.shift()!);
@@ -159,14 +160,14 @@ export class ContainerLog {
 export interface LogSelection {
   readonly stdout: boolean;
   readonly stderr: boolean;
-  /** Lines from the end; -1 for all. */
+  /** Number of lines from the end; -1 for all. */
   readonly tail: number;
   /** Unix microseconds. */
   readonly since: number | undefined;
   readonly until: number | undefined;
 }
 
-/** Past entries that a reader wants. The tail is counted before the streams are chosen. */
+/** Selects the past entries that a reader asked for. The tail is applied before the stream filter. */
 export function selectEntries(log: ContainerLog, want: LogSelection): readonly LogEntry[] {
   const entries = want.tail >= 0 ? log.last(want.tail) : log.all;
   return entries.filter((entry) => wantsEntry(entry, want));

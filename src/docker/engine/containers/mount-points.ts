@@ -1,4 +1,4 @@
-/** Places in a container's files that something is mounted on (runc `rootfs_linux.go`, moby `daemon/create_unix.go`). */
+/** Mount points in a container's filesystem (runc `rootfs_linux.go`, moby `daemon/create_unix.go`). */
 import type { ApiError } from '../../../api';
 import type { Kernel, MountNamespace } from '../../../linux/kernel';
 import { findIn, resolveIn } from '../build/dockerfile/source';
@@ -9,10 +9,10 @@ import type { Container } from './container';
 import { MountFailure } from './kernel-mounts';
 
 export interface Mounting {
-  /** As the message names it. */
+  /** The source as shown in the error message. */
   readonly source: string;
   readonly type: 'dir' | 'file';
-  /** Of mount(2). */
+  /** Flags for mount(2). */
   readonly flags: number;
 }
 
@@ -24,7 +24,7 @@ const HINT =
   'Are you trying to mount a directory onto a file (or vice-versa)? ' +
   'Check if the specified host path exists and is the expected type';
 
-/** runc's words for mount(2). */
+/** runc's description of a mount(2) call in error messages. */
 export function mountCall(source: string, path: string, flags: number): string {
   return `mount ${source}:${path} (via /proc/self/fd/6), flags: 0x${flags.toString(16)}`;
 }
@@ -41,7 +41,7 @@ export function mountRefusal(
   return new MountFailure({ status, message: `${message}${hint}` }, exitCode);
 }
 
-/** Made where there is nothing yet, be it in a mount that is there already. */
+/** Creates a missing mount point, even inside an existing mount. */
 export function makePointIn(
   kernel: Kernel,
   namespace: MountNamespace,
@@ -85,7 +85,7 @@ export function mergedFolder(layerId: string): string {
   return `/var/lib/docker/overlay2/${layerId}/merged`;
 }
 
-/** What `create` refuses: a working directory or a volume where the image has a file. */
+/** Checks at `create` time that the working directory and volume paths are not files in the image. */
 export function checkPlaces(core: EngineCore, container: Container): ApiError | undefined {
   const { fs, config, mounts } = container;
   const merged = mergedFolder(container.layerId);

@@ -1,22 +1,23 @@
 /**
- * What a create request says of mounts: binds, `Mounts`, image volumes, tmpfs (moby
- * `volume/mounts/linux_parser.go`, `daemon/volumes_unix.go`). Answers descriptions; nothing is made.
+ * Parsing of a create request's mounts: binds, `Mounts`, image volumes and tmpfs (moby
+ * `volume/mounts/linux_parser.go`, `daemon/volumes_unix.go`). It only returns descriptions and creates
+ * nothing.
  */
 import { cleanPath } from '../../../lib/go-compat';
 import type { ApiError, Labels, Mount } from '../../../api';
 
 export interface MountSpec {
   readonly kind: 'volume' | 'bind' | 'tmpfs' | 'image';
-  /** Volume name ('' is anonymous), absolute path on the machine, or an image. */
+  /** A volume name ('' if anonymous), an absolute host path, or an image. */
   readonly source: string;
-  /** Of a volume or an image: what is mounted of it, if not all. */
+  /** The mounted subpath of a volume or an image, if not all of it. */
   readonly subpath: string;
   readonly target: string;
   /** As the API shows it: "ro", "z", ... */
   readonly mode: string;
   readonly readOnly: boolean;
   readonly noCopy: boolean;
-  /** A missing bind source is made (old `-v`), or refused (`--mount`). */
+  /** Whether a missing bind source is created (legacy `-v`) or rejected (`--mount`). */
   readonly makeSource: boolean;
   readonly propagation: string;
   readonly labels: Labels | null;
@@ -37,7 +38,7 @@ const PLAIN = {
   tmpfsOptions: '',
 } as const;
 
-/** One of `HostConfig.Binds`. */
+/** Parses one entry of `HostConfig.Binds`. */
 export function parseBind(text: string): MountSpec | ApiError {
   const parts = text.split(':');
   const invalid: ApiError = { status: 500, message: `invalid volume specification: '${text}'` };
@@ -91,7 +92,7 @@ function isMode(mode: string): boolean {
   );
 }
 
-/** `validateMountConfigImpl`, but for whether a bind's source is there. */
+/** `validateMountConfigImpl`, without the check that a bind's source exists. */
 function mountFlaw(mount: Mount): string | undefined {
   const { Source: source = '', Target: target = '' } = mount;
   const extra = (name: string) => `field ${name} must not be specified`;
@@ -124,15 +125,15 @@ function mountFlaw(mount: Mount): string | undefined {
   return 'must not set ReadOnly mode when using anonymous volumes';
 }
 
-/** Go's `filepath.IsLocal`, but that an empty one is none at all. */
+/** Like Go's `filepath.IsLocal`, except that an empty path is accepted as no subpath. */
 function isLocalPath(path: string): boolean {
   const clean = cleanPath(path);
   return !clean.startsWith('/') && clean !== '..' && !clean.startsWith('../');
 }
 
 /**
- * One of `HostConfig.Mounts`. Whether a bind's source is there is the caller's question. An engine that does not know
- * parts of volumes knows no images as mounts either.
+ * Parses one entry of `HostConfig.Mounts`. The caller checks that a bind's source exists. An engine without
+ * volume subpaths does not support image mounts either.
  */
 export function parseMount(mount: Mount, knowsParts = true): MountSpec | ApiError {
   const type = mount.Type ?? '';
@@ -184,13 +185,13 @@ export function parseMount(mount: Mount, knowsParts = true): MountSpec | ApiErro
   };
 }
 
-/** The error of a bind whose source is not there (`--mount`). */
+/** The error for a bind whose source does not exist (`--mount`). */
 export function missingSource(path: string): ApiError {
   const reason = `bind source path does not exist: ${path}`;
   return { status: 400, message: `invalid mount config for type "bind": ${reason}` };
 }
 
-/** An anonymous volume that the image or `Config.Volumes` asks for; its place may be relative, to the root. */
+/** An anonymous volume requested by the image or `Config.Volumes`. Its path may be relative to the root. */
 export function anonymousVolume(target: string): MountSpec {
   return {
     ...PLAIN,

@@ -1,6 +1,6 @@
 /**
- * The namespaces of a container: new ones, the machine's own, or another container's (moby
- * `daemon/oci_linux.go: WithNamespaces`).
+ * A container's namespaces: new ones, the host's, or another container's (moby `daemon/oci_linux.go:
+ * WithNamespaces`).
  */
 import { isApiError, type ApiError } from '../../../api';
 import type {

@@ -1,7 +1,7 @@
 /**
- * What a request for a container means in the version of the API that its client speaks (moby
- * `api/server/router/container/container_routes.go: postContainersCreate`): fields that came later are
- * dropped or refused, and those of old find their new places.
+ * API version handling for container create requests (moby `api/server/router/container/container_routes.go:
+ * postContainersCreate`). Fields newer than the client's version are dropped or rejected, and legacy fields
+ * are moved to their new locations.
  */
 import type { ApiCall, ApiError, EndpointSettings } from '../../../api';
 import { goQuote } from '../../../lib/go-compat';
@@ -42,7 +42,7 @@ export function understand(call: ApiCall, sent: CreateRequest): Understood | Api
   return sysctls ?? { request, warnings };
 }
 
-/** What the client cannot have meant, since its version had no such thing. */
+/** Drops fields that did not exist in the client's API version. */
 function forgetLater(call: ApiCall, request: CreateRequest, host: Partial<HostConfig>): void {
   if (!call.speaks('1.25')) host.AutoRemove = false;
   if (!call.speaks('1.40')) host.IpcMode ||= 'shareable';
@@ -52,7 +52,7 @@ function forgetLater(call: ApiCall, request: CreateRequest, host: Partial<HostCo
   if (!call.speaks('1.44') && request.Healthcheck)
     delete (request.Healthcheck = { ...request.Healthcheck }).StartInterval;
   if (call.speaks('1.42') || !host.Mounts) return;
-  // Options of another type of mount were not looked at.
+  // Older versions ignored options that belong to another mount type.
   host.Mounts = host.Mounts.map((mount) => {
     const { VolumeOptions: volume, TmpfsOptions: tmpfs, ...rest } = mount;
     return {
@@ -92,7 +92,7 @@ function endpointsFlaw(call: ApiCall, endpoints: Endpoints): ApiError | undefine
   return refuse(`Container cannot be created with multiple network endpoints: ${names.join(', ')}`);
 }
 
-/** The container had a MAC address before its networks had theirs. */
+/** Handles the legacy container-wide MAC address, which predates per-network addresses. */
 function placeMac(
   call: ApiCall,
   request: CreateRequest,
@@ -135,7 +135,7 @@ function placeMac(
   return undefined;
 }
 
-/** Of the network that the container is made for. */
+/** Finds the endpoint of the container's primary network. */
 function endpointOf(mode: string, endpoints: Endpoints): string | ApiError {
   if (Object.keys(endpoints).length === 0 || Object.hasOwn(endpoints, mode)) return mode;
   return refuse(
@@ -143,7 +143,7 @@ function endpointOf(mode: string, endpoints: Endpoints): string | ApiError {
   );
 }
 
-/** Settings of an interface were the container's, too, and moved to its network. */
+/** Interface-specific sysctls used to be container settings, and have moved to the network endpoint. */
 function sysctlFlaw(call: ApiCall, host: Partial<HostConfig>): ApiError | undefined {
   const mode = host.NetworkMode!;
   if (mode === 'host' || mode.startsWith('container:')) return undefined;

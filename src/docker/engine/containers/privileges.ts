@@ -1,5 +1,5 @@
 /**
- * What a container's processes may do: capabilities, supplementary groups, resource limits, seccomp
+ * Privileges of a container's processes: capabilities, supplementary groups, resource limits and seccomp
  * (moby `oci/caps/utils.go: TweakCapabilities`, `daemon/oci_linux.go`, `daemon/exec_linux.go`).
  */
 import {
@@ -15,7 +15,7 @@ import type { HostConfig } from './host-config';
 import { refusedCalls } from './seccomp';
 import { resolveGroup, type ContainerUser } from './users';
 
-/** What Docker leaves to root in a container (`oci/caps/defaults.go`). */
+/** Docker's default capabilities for root in a container (`oci/caps/defaults.go`). */
 export const DEFAULT_CAPABILITIES: readonly Capability[] = Object.freeze([
   'CHOWN',
   'DAC_OVERRIDE',
@@ -43,7 +43,7 @@ type Privileges = Required<
   Pick<StartOptions, 'uid' | 'gid' | 'groups' | 'capabilities' | 'confinement'>
 >;
 
-/** For a process of a container; `privileged` is the option of `docker exec`. */
+/** The privileges of a container process. `privileged` is the `docker exec` option. */
 export function privilegesOf(
   fs: UnionFs,
   host: HostConfig,

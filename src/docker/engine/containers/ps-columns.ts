@@ -1,6 +1,6 @@
 /**
- * Which columns `ps` (procps) prints for its options, and what stands in them: `docker top` runs the
- * machine's own. Differs: options that choose processes are read past, but for `-p`.
+ * The columns that `ps` (procps) prints for its options, and their values. `docker top` runs the host's ps.
+ * Differs: process selection options other than `-p` are ignored.
  */
 import type { ProcessInfo } from '../../../linux/kernel';
 
@@ -16,7 +16,7 @@ export interface PsColumn {
 }
 export interface PsTable {
   readonly columns: readonly PsColumn[];
-  /** Of `-p`. */
+  /** The PIDs given with `-p`. */
   readonly pids: readonly number[] | undefined;
 }
 
@@ -35,7 +35,7 @@ const statOf = ({ info }: PsRow) => info.state + (info.sid === info.pid ? 's' : 
 const elapsed = ({ runUs }: PsRow) =>
   runUs < 3_600_000_000 ? clockTime(runUs).slice(3) : clockTime(runUs);
 
-/** By the word that `-o` takes; several words may mean the same. */
+/** Columns by their `-o` keyword. A column may have several keywords. */
 const COLUMNS: readonly (readonly [words: string, title: string, value: PsColumn['value']])[] = [
   ['pid tgid', 'PID', ({ info }) => String(info.pid)],
   ['ppid', 'PPID', ({ info }) => String(info.ppid)],
@@ -83,7 +83,7 @@ const NAMED = new Map(
   ),
 );
 
-/** `name=TITLE` gives another title, to the end of the words. */
+/** `name=TITLE` sets a custom title, which extends to the end of the word. */
 function formatOf(words: readonly string[]): readonly PsColumn[] | string {
   const columns: PsColumn[] = [];
   for (const word of words.join(',').split(',')) {
@@ -99,7 +99,7 @@ function listed(words: string): readonly PsColumn[] {
   return formatOf(words.split(' ')) as readonly PsColumn[];
 }
 
-/** Options in the style of BSD: without a dash. */
+/** Columns for BSD-style options, which have no dash. */
 function bsdColumns(letters: string): readonly PsColumn[] {
   if (letters.includes('u'))
     return listed('user pid %cpu %mem vsz rss tname stat bsdstart bsdtime args');
@@ -130,14 +130,14 @@ function unixColumns(letters: string): readonly PsColumn[] {
 }
 
 interface PsOptions {
-  /** Letters behind a dash, and without one. */
+  /** Option characters given with a dash, and without one. */
   unix: string;
   bsd: string;
   readonly formats: string[];
   pids: readonly number[] | undefined;
 }
 
-/** Sorts the words of a command line; a string is ps's complaint. */
+/** Parses the arguments. A string result is ps's error message. */
 function readOptions(args: string): PsOptions | string {
   const options: PsOptions = { unix: '', bsd: '', formats: [], pids: undefined };
   const words = args.split(/\s+/).filter((word) => word !== '');
@@ -159,7 +159,7 @@ function readOptions(args: string): PsOptions | string {
   return options;
 }
 
-/** The columns that `ps` arguments ask for, or the complaint that the daemon passes on. */
+/** The columns that `ps` arguments request, or the error that the daemon passes on. */
 export function psTable(args: string): PsTable | { readonly message: string } {
   const options = readOptions(args);
   if (typeof options === 'string') return { message: `ps: ${options}` };
@@ -171,7 +171,7 @@ export function psTable(args: string): PsTable | { readonly message: string } {
     if (typeof columns === 'string') return { message: `ps: ${columns}` };
     return withPid({ columns, pids });
   }
-  // A tree takes no list of processes, and those of no terminal are not in its own.
+  // Forest mode takes no process list, and its default selection excludes processes without a terminal.
   if (bsd.includes('f') && !/[ax]/.test(bsd) && !/[eA]/.test(unix))
     return { message: 'ps: exit status 1' };
   const isBsd = bsd !== '' || unix.includes('x');

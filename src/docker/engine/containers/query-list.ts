@@ -1,4 +1,4 @@
-/** Parameters that may stand several times (`names`, `changes`). */
+/** Query parameters that can be repeated (`names`, `changes`). */
 import { parseQuery, type ApiCall } from '../../../api';
 
 export function queryList(call: ApiCall, name: string): string[] {

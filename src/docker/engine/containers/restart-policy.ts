@@ -1,16 +1,16 @@
 /**
- * Whether a restart policy brings a container back, and after how long (moby `restartmanager`). What it
- * remembers is kept until somebody starts the container by hand.
+ * Restart policies: whether a container is restarted, and after what delay (moby `restartmanager`). The state
+ * is kept until the container is started manually.
  */
 import { MILLISECOND_US, SECOND_US } from '../../../lib/base';
 import type { Container } from './container';
 
-/** `defaultTimeout`, `maxRestartTimeout`, and the run that forgets them. */
+/** `defaultTimeout`, `maxRestartTimeout`, and the run time after which the backoff resets. */
 const DELAY_US = 100 * MILLISECOND_US;
 const DELAY_MAX_US = 60 * SECOND_US;
 const FORGET_US = 10 * SECOND_US;
 
-/** A start by hand begins anew (`Container.ResetRestartManager`). */
+/** A manual start resets the restart state (`Container.ResetRestartManager`). */
 export function forgetRestarts(container: Container): void {
   container.restartCount = 0;
   container.restartDelayUs = 0;
@@ -19,8 +19,8 @@ export function forgetRestarts(container: Container): void {
 }
 
 /**
- * `RestartManager.ShouldRestart`. Only `unless-stopped` asks whether somebody sent it a signal; to the
- * others it matters whether that was the signal that stops it, which cancels.
+ * `RestartManager.ShouldRestart`. Only `unless-stopped` checks whether the container was sent any signal. The
+ * other policies are canceled only by its stop signal.
  */
 export function wantsRestart(container: Container): boolean {
   const { Name: name, MaximumRetryCount: max } = container.hostConfig.RestartPolicy;
@@ -30,7 +30,7 @@ export function wantsRestart(container: Container): boolean {
   return max === 0 || container.restartCount < max;
 }
 
-/** Counts the restart that is to come, and tells how long it has to wait. */
+/** Counts the upcoming restart and returns its delay. */
 export function delayOfRestart(container: Container, ranUs: number): number {
   const { restartDelayUs: last } = container;
   const next = last === 0 || ranUs >= FORGET_US ? DELAY_US : last * 2;

@@ -1,6 +1,6 @@
 /**
- * The mount namespace of a container, as runc sets it up from Docker's default spec: the union
- * filesystem, proc, dev, sys, the three files of /etc, then the container's own mounts.
+ * A container's mount namespace, as runc sets it up from Docker's default spec: the union filesystem, proc,
+ * dev, sys, the three /etc files, then the container's own mounts.
  */
 import { isApiError } from '../../../api';
 import { SECOND_US, descend, down, type Descent } from '../../../lib/base';
@@ -42,8 +42,8 @@ import { cleanPath } from '../../../lib/go-compat';
 import { newTmpfs, parseTmpfsOptions } from './tmpfs';
 
 /**
- * The `-init` layer: mount points that every container has, so that its own layer stays clean
- * (moby `daemon/initlayer`). It is as old as the container.
+ * The `-init` layer: mount points that every container has, so that its own layer stays clean (moby
+ * `daemon/initlayer`). Its timestamps are the container's creation time.
  */
 export function initLayer(madeUs: number): LayerNode {
   return new LayerBuilder(Math.floor(madeUs / SECOND_US) * SECOND_US)
@@ -61,17 +61,17 @@ export function initLayer(madeUs: number): LayerNode {
     .build();
 }
 
-/** What `docker run --init` makes process 1, and where the machine has it. */
+/** The binary that `docker run --init` runs as PID 1, and its path on the host. */
 export const CONTAINER_INIT = '/sbin/docker-init';
 const MACHINE_INIT = '/usr/bin/docker-init';
 
 export interface ContainerMounts {
   readonly namespace: MountNamespace;
-  /** Terminals of its /dev/pts. */
+  /** The terminals in the container's /dev/pts. */
   readonly terminals: TerminalRegistry;
 }
 
-/** overlay2 names lower folders by short links, so that the option fits into a page. */
+/** overlay2 refers to lower directories by short links, so that the mount option fits in a memory page. */
 function lowerLinks({ layerId, lowerFolders }: Container): string {
   const folders = [`${layerId}-init`, ...lowerFolders.map((path) => path.split('/')[5] ?? path)];
   return folders.map((folder) => `/var/lib/docker/overlay2/l/${shortLink(folder)}`).join(':');
@@ -102,7 +102,7 @@ export function mountContainer(
   return { namespace, terminals };
 }
 
-/** Secrets and configs: files on a tmpfs, each bound to its place, read-only. */
+/** Mounts secrets and configs: files on a tmpfs, each bind-mounted read-only at its target. */
 function mountFiles(kernel: Kernel, container: Container, namespace: MountNamespace): void {
   if (container.files.length === 0) return;
   const tmpfs = kernel.newTmpfs(0o755);
@@ -128,7 +128,7 @@ function mountFiles(kernel: Kernel, container: Container, namespace: MountNamesp
 
 const SECRETS = '/run/secrets';
 
-/** An empty file to mount on, wherever in the namespace that is. */
+/** Creates an empty file as a mount point, anywhere in the namespace. */
 function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): void {
   const parts = path.split('/').filter((part) => part !== '');
   let at = kernel.find('/', namespace).inode;
@@ -144,7 +144,10 @@ function makeFileIn(kernel: Kernel, namespace: MountNamespace, path: string): vo
   });
 }
 
-/** The three files that the daemon writes for a container; a start that failed early made none. */
+/**
+ * Bind-mounts the three files that the daemon writes for a container. They do not exist if the start failed
+ * early.
+ */
 export function bindOwnFiles(
   kernel: Kernel,
   namespace: MountNamespace,
@@ -159,7 +162,7 @@ export function bindOwnFiles(
   }
 }
 
-/** With those of `--tmpfs`. */
+/** The container's mounts, including those from `--tmpfs`, sorted by depth. */
 export function mountsByDepth({ mounts, hostConfig }: Container): MountOrder[] {
   const tmpfs = Object.entries(hostConfig.Tmpfs ?? {}).map(
     ([Destination, source]) => ({ kind: 'tmpfs', source, point: { Destination } }) as const,
@@ -225,14 +228,14 @@ export function mountOne(
   const flags = mount.readOnly ? MS_BIND_REC | MS_RDONLY : MS_BIND_REC;
   const type = isDir ? 'dir' : 'file';
   const point = { id: container.layerId, path: target };
-  // The daemon cannot wait for another machine's files.
+  // Skip SSHFS volumes, because the daemon cannot wait for another host's files.
   if (mount.copyUp && place.inode.fs.type !== SSHFS)
     copyImageContent(container.fs, target, place.inode);
   makePointIn(kernel, namespace, point, { source: path, type, flags });
   kernel.bindMount(namespace, place, target, { readOnly: mount.readOnly, from: path });
 }
 
-/** A part of a volume; its links lead nowhere outside (moby `internal/safepath`). */
+/** Resolves a volume subpath. Symlinks cannot escape the volume (moby `internal/safepath`). */
 function partOf(kernel: Kernel, whole: string, subpath: string): VfsPath {
   const root = kernel.find(whole);
   const walker = { ...kernel.walker(kernel.namespaces.mnt), root, cwd: root };
@@ -249,7 +252,7 @@ function notThere(path: string): MountFailure {
   return new MountFailure({ status: 404, message }, 127);
 }
 
-/** Files of an image, read-only. */
+/** Mounts an image's files read-only. */
 function mountImage(
   kernel: Kernel,
   container: Container,
@@ -266,7 +269,7 @@ function mountImage(
   kernel.mount(namespace, point.Destination, files, mounting);
 }
 
-/** Makes the mount point in the container's layer where the image has none. */
+/** Creates the mount point in the container's layer if the image lacks it. */
 export function makeMountPoint(fs: UnionFs, path: string, type: 'dir' | 'file'): void {
   const parts = path.split('/').filter((part) => part !== '');
   let at: Inode = fs.root;
@@ -298,7 +301,7 @@ function followLink(
   return at;
 }
 
-/** An empty volume gets what the image has at its place (moby `copyExistingContents`). */
+/** Populates an empty volume with the image's contents at that path (moby `copyExistingContents`). */
 function copyImageContent(fs: UnionFs, path: string, into: Inode): void {
   if (into.type !== 'dir' || into.fs.entries(into).length > 0) return;
   let at: Inode = fs.root;

@@ -54,7 +54,7 @@ class AnswerOrNotModified implements Completion {
 
 type ContainerHandler = (engine: EngineParts, call: ApiCall, container: Container) => void;
 
-/** Looks the container up first. */
+/** Wraps a handler so that the container is looked up first. */
 function withContainer(handler: ContainerHandler): Handler<EngineParts> {
   return (engine, call, { name = '' }) => {
     const container = engine.core.container(name);
@@ -77,10 +77,10 @@ function list(engine: EngineParts, call: ApiCall): void {
   else call.json(200, containers);
 }
 
-/** Whether a field of the container's own was sent: Go makes the embedded struct for the first one. */
+/** Whether any container config field was sent. Go allocates the embedded struct on the first such field. */
 function hasConfig(body: unknown): boolean {
   const { HostConfig: _host, NetworkingConfig: _network, ...own } = (body ?? {}) as CreateRequest;
-  // `Memory` and its like beside them are the host's, as old clients sent them.
+  // `Memory` and similar top-level fields belong to the host config; old clients sent them here.
   return Object.keys(own).some((name) => Object.hasOwn(CREATE_SHAPE.fields, name));
 }
 
@@ -114,7 +114,7 @@ function keepOrigin({ core }: EngineParts, { origin }: ApiCall, container: Conta
   if (!isApiError(before)) container.settingsBefore = before.settings;
 }
 
-/** What is shorter cannot hold settings: old clients send "null" or "{}". */
+/** A body this short cannot hold settings. Old clients send "null" or "{}". */
 const START_BODY_MAX = 7;
 
 function start(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams): void {
@@ -154,7 +154,7 @@ function restart(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams)
   engine.lifecycle.restart(container, seconds, new AnswerRestart(call, name), signal);
 }
 
-/** Whatever was wrong, it is said to be the restart's fault. */
+/** Reports any error as a restart failure. */
 class AnswerRestart extends AnswerEmpty {
   constructor(
     call: ApiCall,
@@ -174,7 +174,7 @@ function kill(engine: EngineParts, call: ApiCall, { name = '' }: RouteParams): v
     const { status, message } = container;
     return call.fail({ status, message: `Cannot kill container: ${name}: ${message}` });
   }
-  // Before 1.20 a container that does not run was no error.
+  // Before API 1.20, killing a container that was not running was not an error.
   if (!container.isRunning && compareVersions(call.version, '1.20') < 0) return call.empty(204);
   const signal = call.query.get('signal') ?? '';
   engine.lifecycle.kill(container, signal, name, new AnswerEmpty(call, 204));

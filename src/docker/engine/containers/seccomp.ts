@@ -1,8 +1,8 @@
 /**
- * Profiles of `--security-opt seccomp=FILE`: which system calls a container's processes do not get (moby
+ * Profiles for `--security-opt seccomp=FILE`, which deny system calls to a container's processes (moby
  * `profiles/seccomp`, runc `libcontainer/seccomp`).
  *
- * Differs: rules on arguments (`args`), and those for capabilities and kernels, count as not written.
+ * Differs: rules on arguments (`args`), capabilities and kernel versions are ignored.
  */
 import type { ApiError } from '../../../api';
 import type { Refusals } from '../../../linux/kernel';
@@ -20,7 +20,7 @@ interface Profile {
   readonly syscalls?: readonly Rule[] | null;
 }
 
-/** Linux' names for what the simulated kernel has as one call. */
+/** The Linux system call names that correspond to each simulated call. */
 const CALLS = {
   mkdir: ['mkdir', 'mkdirat'],
   rmdir: ['rmdir'],
@@ -50,7 +50,7 @@ const CALLS = {
 } as const;
 
 const ACTIONS = /^SCMP_ACT_(KILL|KILL_THREAD|KILL_PROCESS|ERRNO|TRAP|ALLOW|TRACE|LOG|NOTIFY)$/;
-/** `SCMP_ACT_ERRNO` without a number. */
+/** The errno for `SCMP_ACT_ERRNO` when none is given. */
 const EPERM = 1;
 const ERRNOS = new Map([
   [EPERM, 'EPERM'],
@@ -77,7 +77,7 @@ function readProfile(options: readonly string[] | null): Profile | undefined {
   }
 }
 
-/** Why a container with it does not start. */
+/** The reason a container with this profile cannot start. */
 export function profileFlaw(options: readonly string[] | null): ApiError | undefined {
   const profile = readProfile(options);
   if (!profile) {
@@ -100,7 +100,7 @@ export function profileFlaw(options: readonly string[] | null): ApiError | undef
     const message = `${SHIM}: string ${wrong} is not a valid action for seccomp: unknown`;
     return { status: 400, message };
   }
-  // runc itself has to come to an end under it.
+  // runc itself must be able to finish under the profile.
   const isStuck = ['write', 'futex', 'close'].some((name) => refusal(profile, name) !== undefined);
   return isStuck ? { status: 500, message: 'cannot start a stopped process: unknown' } : undefined;
 }
@@ -118,14 +118,15 @@ function refusal(profile: Profile, name: string): Refusal {
   return ERRNOS.get(number as 1) ?? 'EPERM';
 }
 
-/** What a profile takes away; undefined without one. */
+/** The calls that a profile denies; undefined without a profile. */
 export function refusedCalls(options: readonly string[] | null): Refusals | undefined {
   const profile = readProfile(options);
   if (!profile) return undefined;
   const refused: Record<string, Refusal> = {};
   for (const [call, names] of Object.entries(CALLS)) {
     const found = names.map((name) => refusal(profile, name)).find((own) => own !== undefined);
-    // A default that refuses takes what no rule names, old calls and new ones.
+    // A default deny covers every call that no rule names, so require all variants of a call, old and new, to
+    // be denied.
     const isWhole = names.every((name) => refusal(profile, name) !== undefined);
     const isNamed = /ALLOW|LOG/.test(profile.defaultAction ?? '');
     if (found !== undefined && (isNamed || isWhole)) refused[call] = found;

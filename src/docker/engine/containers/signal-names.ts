@@ -1,4 +1,4 @@
-/** Signals as moby's `signal.ParseSignal` reads them. */
+/** Signal parsing, as in moby's `signal.ParseSignal`. */
 import { signalByName, signalNumber, signalOfNumber, type Signal } from '../../../linux/kernel';
 
 export interface ParsedSignal {
@@ -7,7 +7,7 @@ export interface ParsedSignal {
   readonly name: Signal | undefined;
 }
 
-/** "9", "KILL", "SIGKILL"; undefined where it is none of these. */
+/** Parses "9", "KILL" or "SIGKILL"; undefined for anything else. */
 export function parseSignal(text: string): ParsedSignal | undefined {
   if (/^[+-]?\d+$/.test(text)) {
     const number = Number(text);

@@ -1,4 +1,4 @@
-/** `GET /containers/X/stats`: counters of its control group and network, one a second. */
+/** `GET /containers/X/stats`: a container's cgroup and network counters, one sample per second. */
 import { SECOND_US, type TimerHandle, type Wakeable } from '../../../lib/base';
 import { isApiError, queryBool, type ApiCall, type ApiReceiver } from '../../../api';
 import type { EngineCore } from '../core';
@@ -29,7 +29,7 @@ const BLOCK_LISTS = [
 ];
 const UNLIMITED = 9223372036854772000;
 
-/** Left out by JSON. */
+/** Undefined fields are omitted from the JSON. */
 const NAMELESS = { name: undefined, id: undefined };
 
 class StatsStream implements Wakeable, ApiReceiver {
@@ -70,7 +70,7 @@ class StatsStream implements Wakeable, ApiReceiver {
     const cpu = cpuStats(core, container);
     const read = this.readTime();
     const stats = statsOf(core, container, cpu, before.cpu);
-    // What is measured for one client only has no name in later releases.
+    // In later releases, one-shot stats have no name.
     const isNamed = !this.oneShot || !container.isRunning || !core.inRelease(FOLLOWS_CLIENT);
     const value = { read, preread: before.read, ...stats, ...(isNamed ? {} : NAMELESS) };
     this.call.write(`${JSON.stringify(value)}\n`);
@@ -156,7 +156,7 @@ function memoryStats(core: EngineCore, container: Container, bytes: number) {
 export function openStats(core: EngineCore, call: ApiCall, name: string): void {
   const container = core.container(name);
   if (isApiError(container)) return call.fail(container);
-  // Without the parameter it is a stream.
+  // Streaming is the default.
   const single = call.query.has('stream') && !queryBool(call, 'stream');
   const oneShot = call.speaks('1.41') && queryBool(call, 'one-shot');
   if (oneShot && !single)

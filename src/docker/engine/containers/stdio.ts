@@ -1,6 +1,6 @@
 /**
- * The daemon's ends of a process's standard streams: what it writes goes to the log and to whoever is
- * attached, what clients type goes to it (containerd-shim's FIFOs, moby `container/stream`).
+ * The daemon's ends of a process's standard streams. Output goes to the log and to attached clients, and
+ * client input goes to the process (containerd-shim's FIFOs, moby `container/stream`).
  */
 import type {
   ExitStatus,
@@ -15,10 +15,10 @@ import type {
 } from '../../../linux/kernel';
 import { signalNumber } from '../../../linux/kernel';
 
-/** Whom the streams belong to: a container or an exec. */
+/** The owner of the streams: a container or an exec. */
 export interface StdioOwner {
   streamOutput(stream: 'stdout' | 'stderr', data: Uint8Array): void;
-  /** The process ended and nobody holds its streams open. */
+  /** Called when the process has exited and nothing holds its streams open. */
   streamsEnded(): void;
   processEnded(exitCode: number): void;
 }
@@ -40,7 +40,7 @@ export class Stdio implements OutputListener, TerminalListener, ProcessListener 
 
   constructor(private readonly owner: StdioOwner) {}
 
-  /** The three files for `startProcess`. */
+  /** Opens stdin, stdout and stderr for `startProcess`. */
   open(kernel: Kernel, options: StdioOptions): [OpenFile, OpenFile, OpenFile] {
     if (options.tty) {
       const { cols, rows, terminals: registry } = options;
@@ -93,7 +93,7 @@ export class Stdio implements OutputListener, TerminalListener, ProcessListener 
   }
 }
 
-/** 128 and the number of the signal that ended it. */
+/** The exit code. For a process killed by a signal, this is 128 plus the signal number. */
 export function exitCodeOf(status: ExitStatus): number {
   if (status.termSignal !== undefined) return 128 + signalNumber(status.termSignal);
   return status.exitCode ?? 0;

@@ -20,7 +20,7 @@ import { resolveUser } from './users';
 import { WebSocketLink } from './websocket';
 import type { Exec, ExecConfig, ExecListener, ExecWaiter } from './exec';
 
-/** Typing into a container's first process. */
+/** Sends client input to a container's main process. */
 class ContainerTarget implements AttachTarget {
   constructor(
     private readonly engine: EngineParts,
@@ -48,7 +48,7 @@ class ContainerTarget implements AttachTarget {
   }
 }
 
-/** Attach answers errors as plain text, without the engine's headers. */
+/** Attach returns errors as plain text, without the engine's headers. */
 function refuseAttach(call: ApiCall, error: ApiError): void {
   const type = 'application/vnd.docker.raw-stream';
   call.beginRaw(error.status, { 'Content-Type': type });
@@ -57,15 +57,18 @@ function refuseAttach(call: ApiCall, error: ApiError): void {
 }
 
 /**
- * Our client says with the request how large its terminal is. The real one resizes once the process runs,
- * which then mostly sees the right size too, but not always.
+ * Our client sends its terminal size with the request. The real client resizes once the process is running,
+ * so the process usually, but not always, sees the right size.
  */
 function consoleSize(call: ApiCall): { readonly rows: number; readonly cols: number } | undefined {
   const match = /^(\d{1,5})x(\d{1,5})$/.exec(call.headers['console-size'] ?? '');
   return match ? { rows: Number(match[1]), cols: Number(match[2]) } : undefined;
 }
 
-/** Who asks to be attached, or why not (moby `daemon/attach.go: ContainerAttach`). */
+/**
+ * Resolves the container and detach keys of an attach request, or returns an error (moby `daemon/attach.go:
+ * ContainerAttach`).
+ */
 function attachable(
   engine: EngineParts,
   call: ApiCall,
@@ -82,7 +85,7 @@ function attachable(
   return { container, keys };
 }
 
-/** What has been said so far, then what comes, as far as the client wants either. */
+/** Sends past output, then live output, each only if the client asked for it. */
 function follow(
   engine: EngineParts,
   call: ApiCall,
@@ -126,7 +129,7 @@ function attachWebsocket(engine: EngineParts, call: ApiCall, { name = '' }: Rout
   const { container, keys } = found;
   const target = new ContainerTarget(engine, container);
   const streams = call.speaks('1.42') ? askedStreams(call) : ALL_STREAMS;
-  // Keys count at a terminal only.
+  // Detach keys apply only with a TTY.
   const own = container.config.Tty ? keys : [];
   const attachment = new Attachment(link, target, streams, true, own);
   link.receiver = attachment;
@@ -198,14 +201,14 @@ function createExec(engine: EngineParts, call: ApiCall, { name = '' }: RoutePara
   call.json(201, { Id: exec.id });
 }
 
-/** Later releases look for the user before there is an exec. */
+/** Later releases validate the user before they create the exec. */
 function refuseUser(call: ApiCall, container: Container, text: string): ApiError | undefined {
   if (text === '' || !container.isRunning || !call.inRelease(FOLLOWS_CLIENT)) return undefined;
   const user = resolveUser(container.fs, text);
   return isApiError(user) ? { ...user, status: 400 } : undefined;
 }
 
-/** Height and width of the client's terminal, since 1.42 in the body. */
+/** The client's terminal height and width, sent in the body since API 1.42. */
 export function toldSize(
   call: ApiCall,
   size: readonly number[] | null | undefined,
@@ -214,7 +217,7 @@ export function toldSize(
   return call.speaks('1.42') && rows > 0 && cols > 0 ? { rows, cols } : undefined;
 }
 
-/** A client waits at this exec. */
+/** A client's connection to an exec. */
 class ExecCall implements ExecListener, AttachTarget {
   attachment: Attachment | undefined;
   constructor(
@@ -335,10 +338,13 @@ function readSize(call: ApiCall): { rows: number; cols: number } | ApiError {
   return { rows: sizes[0]!, cols: sizes[1]! };
 }
 
-/** How long a resize waits for the process to run. */
+/** The maximum time a resize waits for the process to start. */
 const EXEC_READY_US = 10 * SECOND_US;
 
-/** Clients resize right after the start, before the process runs (moby `ContainerExecResize`). */
+/**
+ * A pending exec resize. Clients resize right after the start, before the process runs (moby
+ * `ContainerExecResize`).
+ */
 class ExecResize implements ExecWaiter, Wakeable {
   constructor(
     private readonly call: ApiCall,

@@ -1,6 +1,6 @@
 /**
- * `--sysctl`: which kernel settings a container may have for itself (runc `validate.sysctl`), and how
- * they get into its namespaces before its command starts.
+ * `--sysctl`: the kernel settings a container may set (runc `validate.sysctl`), and their application to its
+ * namespaces before its command starts.
  */
 import { wordTable } from '../../../lib/base';
 import type { ApiError } from '../../../api';
@@ -10,13 +10,13 @@ import { startFailure } from './command';
 import type { Container } from './container';
 import { cleanPath } from '../../../lib/go-compat';
 
-/** What the daemon sets in every network of a container's own (moby `oci.WithSysctls`). */
+/** Sysctls that the daemon sets for every container with its own network namespace (moby `oci.WithSysctls`). */
 const OF_EVERY_CONTAINER: Readonly<Record<string, string>> = wordTable({
   'net.ipv4.ip_unprivileged_port_start': '0',
   'net.ipv4.ping_group_range': '0 2147483647',
 });
 
-/** The word before a name says to which namespace it belongs. */
+/** Validates sysctls. A name's prefix determines the namespace it belongs to. */
 export function checkSysctls(container: Container): ApiError | undefined {
   for (const name of Object.keys(container.hostConfig.Sysctls ?? {})) {
     const reason = refusal(container, name);
@@ -36,12 +36,12 @@ function refusal({ hostConfig, networkMode }: Container, name: string): string |
   return hostConfig.IpcMode === 'host' ? 'is not allowed in the hosts ipc namespace' : undefined;
 }
 
-/** `-v /` and `-v ''`: an empty volume hides all there is, /proc too. */
+/** With `-v /` and `-v ''`, an empty volume hides everything, including /proc. */
 function coversRoot({ mounts }: Container): boolean {
   return mounts.some(({ point }) => cleanPath(`/${point.Destination}`) === '/');
 }
 
-/** Writes them as runc's init does; what the kernel does not know or want ends the start. */
+/** Writes the sysctls as runc's init does. An unknown name or a rejected value fails the start. */
 export function applySysctls(
   container: Container,
   namespaces: Namespaces,

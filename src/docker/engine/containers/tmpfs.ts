@@ -3,7 +3,7 @@ import { wordTable } from '../../../lib/base';
 import type { ApiError } from '../../../api';
 import { SysError, type Kernel, type MemoryFileSystem } from '../../../linux/kernel';
 
-/** Words that exclude each other: the last one counts. */
+/** Pairs of mutually exclusive options; the last one given wins. */
 const PAIRS: readonly (readonly [string, string])[] = [
   ['ro', 'rw'],
   ['nosuid', 'suid'],
@@ -20,14 +20,14 @@ const PAGE_BYTES = 4096;
 const WITH_VALUE = ['size', 'mode', 'uid', 'gid', 'nr_inodes', 'nr_blocks', 'mpol'];
 
 export interface TmpfsOptions {
-  /** Those that are bits of mount(2), as /proc/mounts shows them, without "rw". */
+  /** The options that are mount(2) flags, as /proc/mounts shows them, without "rw". */
   readonly flags: string;
   readonly readOnly: boolean;
-  /** What the filesystem itself is to read. */
+  /** The filesystem-specific options. */
   readonly data: string;
 }
 
-/** What a user wrote behind `--tmpfs PATH:`, on top of Docker's own `noexec,nosuid,nodev`. */
+/** Parses the options after `--tmpfs PATH:`, on top of Docker's default `noexec,nosuid,nodev`. */
 export function parseTmpfsOptions(text: string): TmpfsOptions | ApiError {
   const flags = new Set(['nosuid', 'nodev', 'noexec', 'relatime']);
   const values = new Map<string, string>();
@@ -47,11 +47,11 @@ export function parseTmpfsOptions(text: string): TmpfsOptions | ApiError {
 
 export interface MadeTmpfs {
   readonly fs: MemoryFileSystem;
-  /** Its own options as /proc/mounts shows them: ",size=4k,mode=700". */
+  /** The filesystem-specific options as /proc/mounts shows them: ",size=4k,mode=700". */
   readonly shown: string;
 }
 
-/** The kernel's reading of a tmpfs's own options (`mm/shmem.c`); what it does not take is EINVAL. */
+/** Creates a tmpfs, parsing its options as the kernel does (`mm/shmem.c`). Invalid options give EINVAL. */
 export function newTmpfs(kernel: Kernel, data: string): MadeTmpfs {
   const values = new Map<string, string>();
   for (const word of data.split(',').filter((part) => part !== '')) {
@@ -84,7 +84,7 @@ const DATA: Readonly<Record<string, RegExp>> = wordTable({
   mpol: /^(default|local|prefer|bind|interleave)/,
 });
 
-/** In whole pages. */
+/** The size in bytes, rounded to whole pages. */
 function bytesOf(size: string, memoryBytes: number): number {
   const number = parseInt(size, 10);
   const unit = size.slice(-1).toLowerCase();

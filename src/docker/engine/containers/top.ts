@@ -1,4 +1,7 @@
-/** `GET /containers/X/top`: the machine's `ps` with the client's options, for one container (moby `daemon/top_unix.go`). */
+/**
+ * `GET /containers/X/top`: the host's `ps` with the client's options, for one container (moby
+ * `daemon/top_unix.go`).
+ */
 import { isApiError, type ApiCall } from '../../../api';
 import type { EngineCore } from '../core';
 import { psTable, type PsRow } from './ps-columns';

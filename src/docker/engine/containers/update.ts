@@ -1,5 +1,5 @@
 /**
- * `docker update`: new limits and another restart policy for a container that is there (moby
+ * `docker update`: changes the limits and restart policy of an existing container (moby
  * `container/container_unix.go: UpdateContainer`, `daemon/update.go`).
  */
 import type { ApiError } from '../../../api';
@@ -13,13 +13,13 @@ function refuse(container: Container, reason: string): ApiError {
   return { status: 409, message: `Cannot update container ${container.id}: ${reason}` };
 }
 
-/** The settings that the container is to have, or why it cannot have them. */
+/** Returns the container's new settings, or an error. */
 export function updateHostConfig(
   container: Container,
   change: Partial<HostConfig>,
   hardware: Hardware,
 ): HostConfig | ApiError {
-  // A limit for swap alone goes with the limit for memory that is there.
+  // A swap limit given on its own applies together with the existing memory limit.
   const limits = change.Memory ? change : { ...change, MemorySwap: 0 };
   const flaw = validateRestart(change.RestartPolicy, false) ?? validateResources(limits, hardware);
   if (flaw) return flaw;
@@ -41,7 +41,7 @@ export function updateHostConfig(
       'Memory limit should be smaller than already set memoryswap limit, ' +
         'update the memoryswap at the same time',
     );
-  // runc tells by its end what the kernel made of the number.
+  // runc fails and reports that the kernel did not accept this value.
   if (change.CpuShares === 1 && container.isRunning) {
     const reason = 'the minimum allowed cpu-shares is 2\n: unknown';
     const refused = refuse(
@@ -57,7 +57,7 @@ export function updateHostConfig(
       'Restart policy cannot be updated because AutoRemove is enabled for the container',
     );
   const host = { ...old };
-  // Here 0 is a change, too: no limit, as is any number below it.
+  // Here 0 is also a change. It means no limit, as does any negative number.
   if (typeof change.PidsLimit === 'number') host.PidsLimit = Math.max(0, change.PidsLimit);
   for (const [key, value] of Object.entries(change)) {
     if (key === 'RestartPolicy' || key === 'PidsLimit') continue;

@@ -1,4 +1,4 @@
-/** Names of the machine's own users: `docker top` runs the host's `ps`. */
+/** The host's user names, needed because `docker top` runs the host's `ps`. */
 import { decodeUtf8 } from '../../../lib/base';
 import { attempt, type Kernel } from '../../../linux/kernel';
 

@@ -11,11 +11,11 @@ export interface ContainerUser {
   readonly uid: number;
   readonly gid: number;
   readonly home: string;
-  /** Supplementary groups: its own, and those that list it as a member. */
+  /** Supplementary groups: the user's primary group and those that list it as a member. */
   readonly groups: readonly number[];
 }
 
-/** Text of a file of the container's filesystem; '' where there is none. */
+/** Reads a text file from the container's filesystem; '' if it does not exist. */
 export function readContainerFile(fs: UnionFs, path: string): string {
   let at: Inode | undefined = fs.root;
   for (const part of path.split('/').filter((text) => text !== '')) {

@@ -1,6 +1,6 @@
 /**
- * Options that contradict each other because namespaces are shared (moby `runconfig/hostconfig.go`
- * and `runconfig/errors.go`). These are looked at while the request is decoded.
+ * Validation of options that conflict with shared namespaces (moby `runconfig/hostconfig.go` and
+ * `runconfig/errors.go`). These checks run while the request is decoded.
  */
 import type { ApiError } from '../../../api';
 import type { CreateRequest, HostConfig } from './host-config';
@@ -41,7 +41,10 @@ export function validateModes(request: CreateRequest): ApiError | undefined {
   return undefined;
 }
 
-/** Namespaces that there are not (moby `verifyPlatformContainerSettings`); 20.10 finds out at the start. */
+/**
+ * The error for an invalid namespace mode (moby `verifyPlatformContainerSettings`). 20.10 detects it only at
+ * start.
+ */
 export function namespaceFlaw(host: Partial<HostConfig>): ApiError | undefined {
   const { IpcMode: ipc = '', PidMode: pid = '', UTSMode: uts = '' } = host;
   const refuse = (kind: string, mode: string) => ({

@@ -1,7 +1,7 @@
 /**
- * Limits of memory and processor that a request may ask for (moby `daemon/daemon_unix.go`:
- * verifyPlatformContainerResources), and what the engine only warns of. The kernel that is
- * modelled has no weights for block devices, as the one of the recordings.
+ * Validation of a request's memory and CPU limits (moby `daemon/daemon_unix.go`:
+ * verifyPlatformContainerResources), and the cases that only produce warnings. The modeled kernel has no
+ * block device weights, like the kernel in the recordings.
  */
 import type { ApiError } from '../../../api';
 import type { HostConfig } from './host-config';
@@ -83,7 +83,7 @@ function validateSets(host: Partial<HostConfig>, hardware: Hardware): ApiError |
   return undefined;
 }
 
-/** Numbers of `0-2,7` (parsers.ParseUintList), or why it is no list. */
+/** Parses a list such as `0-2,7` (parsers.ParseUintList), or returns an error message. */
 function setMembers(list: string): readonly number[] | string {
   const members: number[] = [];
   if (list === '') return members;
@@ -97,7 +97,7 @@ function setMembers(list: string): readonly number[] | string {
   return members;
 }
 
-/** What the kernel cannot do is taken out of `host`; `asked` is what the request said. */
+/** Removes settings that the kernel does not support from `host`. `asked` holds the original request. */
 export function resourceWarnings(
   host: HostConfig,
   warnsOfKernelMemory: boolean,

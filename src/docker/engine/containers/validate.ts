@@ -1,6 +1,6 @@
 /**
- * What is wrong with a create request (moby `daemon/container.go: verifyContainerSettings`,
- * `daemon_unix.go`, `runconfig`). Checks only the request; images, names and networks come later.
+ * Validation of a create request (moby `daemon/container.go: verifyContainerSettings`, `daemon_unix.go`,
+ * `runconfig`). It checks only the request itself; images, names and networks are checked later.
  */
 import type { ApiError } from '../../../api';
 import { CAPABILITIES } from '../../../linux/kernel';
@@ -119,7 +119,7 @@ function validateOptions(host: Partial<HostConfig>): ApiError | undefined {
   return undefined;
 }
 
-/** Words of `daemon/daemon_unix.go: parseSecurityOpt`. */
+/** Error messages from `daemon/daemon_unix.go: parseSecurityOpt`. */
 function securityFlaw(option: string): string | undefined {
   if (option === 'no-new-privileges' || option === 'disable') return undefined;
   const match = /^([^=:]*)[=:](.*)$/s.exec(option);

@@ -1,4 +1,4 @@
-/** Containers as `GET /containers/json` and `/containers/X/json` answer them. */
+/** Container responses for `GET /containers/json` and `/containers/X/json`. */
 import { HIDDEN_LIMITS, LAYER_OWNER, LIST_FILTER_ERRORS } from '../../../api/versions';
 import {
   filterExact,
@@ -42,7 +42,7 @@ export function statusText(core: EngineCore, container: Container): string {
   return `Exited (${container.exitCode}) ${ago(container.finishedAt)} ago`;
 }
 
-/** The command as lists show it: arguments with blanks or quotes in quotes. */
+/** The command as lists show it. Arguments that contain spaces or quotes are quoted. */
 function commandText(container: Container): string {
   const args = container.args.map((arg) => (/[ '"]/.test(arg) ? quoteArgument(arg) : arg));
   return [container.path, ...args].join(' ');
@@ -80,7 +80,7 @@ export function summarise(core: EngineCore, container: Container, size: boolean)
   };
 }
 
-/** Lists leave out what was asked of an endpoint, but for its address. */
+/** Lists omit an endpoint's requested settings, except for its address. */
 function shortly(networks: Readonly<Record<string, EndpointSettings>>) {
   const entries = Object.entries(networks);
   const none = { Links: null, Aliases: null, DriverOpts: null };
@@ -92,7 +92,7 @@ function shortly(networks: Readonly<Record<string, EndpointSettings>>) {
   );
 }
 
-/** A snapshot counts as `du` does, with its own folder. */
+/** The writable layer's size. A containerd snapshot is measured as `du` does, including its own directory. */
 export function writtenBytes({ disk }: EngineCore, { fs }: Container): number {
   return disk.usesSnapshots ? fs.upperBlocks() : fs.upperBytes();
 }
@@ -299,7 +299,7 @@ export function inspectContainer(
     Platform: 'linux',
     MountLabel: '',
     ProcessLabel: '',
-    // A start finds a host without AppArmor.
+    // Starting the container clears the profile, because the host has no AppArmor.
     AppArmorProfile: container.hasBeenStarted ? '' : appArmorProfile(container.hostConfig),
     ExecIDs: execIds(container),
     HostConfig: shownHostConfig(core, container),

@@ -1,4 +1,4 @@
-/** Mounts of the volume drivers while a container runs (moby `container.go: UnmountVolumes`). */
+/** Volume driver mounts for a running container (moby `container.go: UnmountVolumes`). */
 import type { ApiError } from '../../../api';
 import type { EngineCore } from '../core';
 import type { MountWaiter } from '../plugins/sshfs-mounts';
@@ -8,7 +8,10 @@ import type { Container } from './container';
 const volumesOf = (container: Container): string[] =>
   container.mounts.filter(({ kind }) => kind === 'volume').map(({ source }) => source);
 
-/** The one driver that can be installed mounts folders over ssh. False: the waiter is told when to ask again. */
+/**
+ * Whether all ssh servers have responded (the only installable driver mounts directories over ssh). If false,
+ * the waiter is notified when to ask again.
+ */
 export function haveServersAnswered(
   core: EngineCore,
   container: Container,
@@ -22,7 +25,7 @@ export function haveServersAnswered(
   });
 }
 
-/** On an error nothing is left of it. */
+/** Mounts the container's volumes. On an error, nothing stays mounted. */
 export function mountVolumes(core: EngineCore, container: Container): ApiError | undefined {
   const { volumes } = core;
   const done: string[] = [];

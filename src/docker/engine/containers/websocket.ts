@@ -1,6 +1,7 @@
 /**
- * A container's streams as messages of a WebSocket (`GET /containers/{name}/attach/ws`; RFC 6455, as
- * `golang.org/x/net/websocket` serves it): the handshake, and frames both ways. Output is never multiplexed.
+ * A container's streams over a WebSocket (`GET /containers/{name}/attach/ws`; RFC 6455, as
+ * `golang.org/x/net/websocket` serves it): the handshake, and frames in both directions. Output is never
+ * multiplexed.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { NO_BYTES, concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
@@ -14,13 +15,13 @@ const BINARY = 2;
 const CLOSE = 8;
 const PING = 9;
 const PONG = 10;
-/** The only frame of its message, or the first byte's bit for it. */
+/** The FIN bit in a frame's first byte, set when the frame is the only one of its message. */
 const FINAL = 0x80;
 const MASKED = 0x80;
 /** `DefaultMaxPayloadBytes` */
 const PAYLOAD_MAX = 32 << 20;
 
-/** Why this is no beginning of a WebSocket. */
+/** The reason a request is not a valid WebSocket handshake. */
 function handshakeFlaw({ headers }: ApiCall): string | undefined {
   const upgrades = (headers['connection'] ?? '').toLowerCase().includes('upgrade');
   if (headers['upgrade']?.toLowerCase() !== 'websocket' || !upgrades)
@@ -30,7 +31,7 @@ function handshakeFlaw({ headers }: ApiCall): string | undefined {
   return undefined;
 }
 
-/** Where the bytes of messages go. */
+/** Receives message payloads. */
 export type MessageReceiver = Pick<ApiReceiver, 'receive' | 'hangUp'>;
 
 /** One end of the connection, from the handshake on. */
@@ -40,7 +41,7 @@ export class WebSocketLink implements ApiReceiver {
 
   private constructor(private readonly call: ApiCall) {}
 
-  /** Undefined where the client did not ask for one; it has been told. */
+  /** Returns undefined if the request is not a WebSocket handshake. The client has then been sent an error. */
   static open(call: ApiCall): WebSocketLink | undefined {
     const flaw = handshakeFlaw(call);
     if (flaw !== undefined) {
@@ -56,7 +57,7 @@ export class WebSocketLink implements ApiReceiver {
     return link;
   }
 
-  /** A message; before 1.28 all of them were text. */
+  /** Sends a message. Before API 1.28, all messages were text. */
   write(data: Uint8Array): void {
     this.send(this.call.speaks('1.28') ? BINARY : TEXT, data);
   }
@@ -102,12 +103,12 @@ function lengthOf(length: number): number[] {
 
 interface Frame {
   readonly kind: number;
-  /** Undefined where it is longer than anybody reads, or not masked as a client has to. */
+  /** Undefined if the payload is too long, or is not masked as required of a client. */
   readonly data: Uint8Array | undefined;
   readonly end: number;
 }
 
-/** The first whole frame; undefined while it is not all there. */
+/** Reads the first frame; undefined until it is complete. */
 function readFrame(bytes: Uint8Array): Frame | undefined {
   if (bytes.length < 2) return undefined;
   const kind = bytes[0]! & 15;

@@ -1,6 +1,7 @@
 /**
- * What files take on a disk beyond their bytes, as `du` counts: a folder has a block, a file ends within one, a link
- * has none. The store of containerd tells sizes so (containerd `snapshots/overlay`, `fs.DiskUsage`).
+ * Disk usage of files beyond their byte size, as `du` counts it: a directory takes one block, a file is
+ * rounded up to a block, and a link takes none. The containerd store reports sizes this way (containerd
+ * `snapshots/overlay`, `fs.DiskUsage`).
  */
 import type { LayerNode } from '../../content';
 import type { UpperNode } from './union-inode';

@@ -1,10 +1,10 @@
-/** How a name shows through a stack of lower directories (overlayfs `ovl_lookup_layer`). */
+/** Name lookup through a stack of lower directories (overlayfs `ovl_lookup_layer`). */
 import type { LayerNode } from '../../content';
 
 /**
- * Nodes that show under a name, topmost first: one that is no directory, or all directories down to
- * an opaque one, a whiteout or something that is no directory. `underDir`: a directory of the upper
- * layer lies above, so that only directories can show.
+ * The nodes visible under a name, topmost first: either a single non-directory, or all directories down to an
+ * opaque one, a whiteout or a non-directory. `underDir` means the upper layer has a directory there, so only
+ * directories can be visible.
  */
 export function lowersUnder(
   stack: readonly LayerNode[],

@@ -14,7 +14,7 @@ import { UnionFs } from './union-fs';
 
 const NAMES = ['a', 'b', 'c', 'd'];
 
-/** What a filesystem shows, apart from numbers of inodes and directories' link counts. */
+/** A filesystem's visible contents, ignoring inode numbers and directory link counts. */
 function picture(fs: FileSystem, dir: Inode = fs.root, path = ''): string[] {
   return fs
     .entries(dir)
@@ -73,7 +73,7 @@ function copyInto(from: FileSystem, source: Inode, to: FileSystem, target: Inode
   }
 }
 
-it('shows what a plain filesystem would, but for directories that cannot be renamed', () => {
+it('behaves like a plain filesystem, except for directories that cannot be renamed', () => {
   for (let seed = 1; seed <= 12; seed++) {
     const random = new RandomSource(seed).stream('union');
     const pick = () => NAMES[random.below(NAMES.length)]!;

@@ -1,10 +1,10 @@
 /**
- * The union filesystem of a container: read-only image layers below, one writable directory above,
- * whiteouts for what was deleted and copy-up before the first change. Models Linux overlayfs
- * (fs/overlayfs) as Docker's overlay2 driver mounts it (no index, redirect_dir, metacopy, xino):
- * renaming a directory that has lower parts fails with EXDEV, and a copied-up hard link comes apart.
+ * A container's union filesystem: read-only image layers below, one writable directory above, whiteouts for
+ * deleted files, and copy-up before the first change. Models Linux overlayfs (fs/overlayfs) as Docker's
+ * overlay2 driver mounts it (no index, redirect_dir, metacopy, xino): renaming a directory that has lower
+ * parts fails with EXDEV, and copy-up breaks a hard link.
  *
- * Differs: times of access stay as they were set; a mapping made before a copy-up is not modelled.
+ * Differs: access times stay as they were set, and a memory mapping made before a copy-up is not modeled.
  */
 import { NO_BYTES, assert, encodeUtf8 } from '../../../lib/base';
 import {
@@ -28,10 +28,10 @@ import { lowersUnder } from './lower-lookup';
 import { UnionInode, UpperNode, type UpperSpec } from './union-inode';
 import { bytesBelow } from './upper-tree';
 
-/** Names that a directory remembers as absent. */
+/** Maximum number of negative lookups that a directory caches. */
 const MAX_ABSENT = 1024;
 
-/** Called when a file is copied up, for the X-ray. Class instance, no closure. */
+/** Notified when a file is copied up, for the X-ray. Must be a class instance, not a closure. */
 export interface CopyUpWatcher {
   copiedUp(fs: UnionFs, path: string, type: UnionInode['type'], bytes: number, us: number): void;
 }
@@ -42,9 +42,9 @@ export class UnionFs implements FileSystem {
   watcher: CopyUpWatcher | undefined;
   private nextIno = 1;
   private readonly watches = new Watches();
-  /** Numbers of lower files that have several names: all show the same. */
+  /** Inode numbers of hard-linked lower files, so that all their names report the same number. */
   private readonly linkedInos = new Map<LayerNode, number>();
-  /** All whiteouts of a mount are names of one node. */
+  /** All whiteouts of a mount are hard links to one node. */
   private whiteout: UpperNode | undefined;
 
   constructor(
@@ -54,12 +54,12 @@ export class UnionFs implements FileSystem {
     private clock: WallClock,
     private disk: Disk,
   ) {
-    // The driver makes the upper directory anew: the root shows its attributes, no lower root's.
+    // The driver creates a fresh upper directory, so the root has its attributes rather than a lower root's.
     const upper = this.newNode({ type: 'dir', mode: 0o755, uid: 0, gid: 0 });
     this.root = new UnionInode(this, 'dir', this.nextIno++, undefined, '', upper, layers);
   }
 
-  /** The machine was started anew: its clock and disk are other objects now. */
+  /** Rebinds after a node reboot, which replaces the clock and disk objects. */
   rebind(clock: WallClock, disk: Disk, watcher: CopyUpWatcher | undefined): void {
     this.clock = clock;
     this.disk = disk;
@@ -124,7 +124,7 @@ export class UnionFs implements FileSystem {
 
   entries(dir: Inode): readonly DirEntry[] {
     const at = dir as UnionInode;
-    // A directory of one layer only is listed as it is, whiteouts and all.
+    // A directory that exists in only one layer is listed as is, including whiteouts.
     return this.list(at, at.isMerged);
   }
 
@@ -166,17 +166,17 @@ export class UnionFs implements FileSystem {
     return (inode as UnionInode).top.xattrs ?? NO_XATTRS;
   }
 
-  // --- making and removing names
+  // --- creating and removing names
 
   create(dir: Inode, name: string, made: NewInode): UnionInode {
     const at = dir as UnionInode;
     this.requireLiving(at);
     if (this.lookup(at, name)) throw new SysError('EEXIST');
-    // A whiteout is made by deleting, by nobody else.
+    // Only deletion can create a whiteout.
     if (made.type === 'char' && made.rdev === 0) throw new SysError('EPERM');
     const parent = this.copyUp(at);
     const node = this.newNode(inherit(parent, made));
-    // Over a whiteout: must not show what that hides.
+    // A directory created over a whiteout is opaque, so that it does not reveal what the whiteout hid.
     if (made.type === 'dir') node.opaque = parent.children!.get(name)?.whiteout ?? false;
     parent.children!.set(name, node);
     this.touch(parent);
@@ -185,7 +185,7 @@ export class UnionFs implements FileSystem {
     return inode;
   }
 
-  /** A removed directory takes no new names. */
+  /** Entries cannot be created in a removed directory. */
   private requireLiving(dir: UnionInode): void {
     if (dir !== this.root && !dir.parent) throw new SysError('ENOENT');
   }
@@ -235,14 +235,14 @@ export class UnionFs implements FileSystem {
       upper.ctimeUs = this.clock.now();
       if (upper.nlink === 0 && upper.content) this.disk.store(-upper.content.stored());
     }
-    // A lower file lives on as it is for who has it open.
+    // A lower file stays unchanged for processes that have it open.
     if (inode.type === 'dir' || !upper) inode.parent = undefined;
     dir.known.delete(name);
     this.whiteOut(dir, name);
     this.touch(parent);
   }
 
-  /** Hides what lower layers show under this name. */
+  /** Hides the lower layers' entries with this name. */
   private whiteOut(dir: UnionInode, name: string): void {
     if (lowersUnder(dir.lowers, name, false).length === 0) return;
     const nowUs = this.clock.now();
@@ -268,7 +268,8 @@ export class UnionFs implements FileSystem {
     const node = this.copyUp(inode);
     const source = this.copyUp(from);
     const parent = this.copyUp(to);
-    // Stays even where the upper filesystem then refuses, because its directory is not empty.
+    // The opaque flag stays set even if the upper filesystem then rejects the rename because its directory is
+    // not empty.
     if (inode.type === 'dir' && to.lowers.length > 0) node.opaque = true;
     if (target?.type === 'dir') this.rmdir(to, toName);
     else if (target) this.unlink(to, toName);
@@ -327,7 +328,7 @@ export class UnionFs implements FileSystem {
     this.watches.written(node, inode);
   }
 
-  /** A file without a name has given its room back. */
+  /** Charges disk space, except for an unlinked file, whose space was already released. */
   private takeRoom(node: UpperNode, bytes: number): void {
     if (node.nlink > 0) this.disk.store(bytes);
   }
@@ -341,27 +342,27 @@ export class UnionFs implements FileSystem {
     return { totalBytes: this.disk.totalBytes, freeBytes: this.disk.freeBytes };
   }
 
-  /** What the upper layer takes: `SizeRw`. */
+  /** The size of the upper layer: `SizeRw`. */
   upperBytes(): number {
     return bytesBelow(this.root.upper!);
   }
 
-  /** The same in blocks of the disk. */
+  /** The size of the upper layer, counted in whole disk blocks. */
   upperBlocks(): number {
     return this.upperBytes() + paddingBelow(this.root.upper!);
   }
 
-  /** Gives the disk back what the upper layer holds; the filesystem is not used again. */
+  /** Releases the upper layer's disk space. The filesystem must not be used afterward. */
   release(): void {
     this.disk.store(-bytesBelow(this.root.upper!, false));
   }
 
-  /** The node of the upper layer that stands for this inode, copied up if it was not there. */
+  /** Returns the inode's upper-layer node, copying it up if needed. */
   private copyUp(inode: UnionInode, withData = true): UpperNode {
     if (inode.upper) return inode.upper;
     const above: UnionInode[] = [];
     for (let at = inode; !at.upper; at = at.parent) {
-      // Its place in the upper directory is another's now, or nobody's.
+      // The inode was unlinked, so its name in the upper directory is gone or belongs to another file.
       if (!at.parent) throw new SysError(at.type === 'dir' ? 'ENOENT' : 'EEXIST');
       above.push(at);
     }
@@ -369,7 +370,7 @@ export class UnionFs implements FileSystem {
     return this.copyUpInto(inode, withData);
   }
 
-  /** The directory above has been copied up. */
+  /** Copies up an inode whose parent directory has already been copied up. */
   private copyUpInto(inode: UnionInode, withData: boolean): UpperNode {
     const above = inode.parent!.upper!;
     const lower = inode.lowers[0]!;
@@ -403,7 +404,7 @@ function isWithin(inside: UnionInode, outer: UnionInode): boolean {
   return false;
 }
 
-/** A set-gid directory gives its group to what is made in it (`inode_init_owner`). */
+/** A setgid directory passes its group to entries created in it (`inode_init_owner`). */
 function inherit(parent: UpperNode, made: NewInode): NewInode {
   if ((parent.mode & 0o2000) === 0) return made;
   const mode = made.type === 'dir' ? made.mode | 0o2000 : made.mode;
@@ -419,7 +420,7 @@ function copyOf(lower: LayerNode, nowUs: number, withData: boolean): UpperNode {
   });
 }
 
-/** As ext4 shows directories. */
+/** Directory size as ext4 reports it. */
 const DIRECTORY_BYTES = 4096;
 
 function sizeOf(node: UpperNode | LayerNode, type: UnionInode['type']): number {

@@ -1,11 +1,11 @@
 /**
- * What a union filesystem is made of: nodes of the writable upper layer, and the merged inodes that
+ * The building blocks of a union filesystem: nodes of the writable upper layer, and the merged inodes that
  * processes see. Models `struct ovl_inode` and the upper directory's files.
  */
 import type { FileContent, FileSystem, FileType, Inode } from '../../../linux/kernel';
 import type { LayerNode } from '../../content';
 
-/** What a node of the upper directory is made with. */
+/** Initial attributes of an upper-directory node. */
 export interface UpperSpec {
   readonly type: FileType;
   readonly mode: number;
@@ -19,7 +19,7 @@ export interface UpperSpec {
   readonly xattrs?: ReadonlyMap<string, string> | undefined;
 }
 
-/** A node of the upper directory; names that are hard links of each other hold the same node. */
+/** A node of the upper directory. Hard links share the same node. */
 export class UpperNode {
   readonly type: FileType;
   mode: number;
@@ -30,7 +30,7 @@ export class UpperNode {
   atimeUs: number;
   /** `trusted.overlay.opaque`: no lower directory shows through. */
   opaque = false;
-  /** Names that it has; of a directory always 1. */
+  /** Hard link count; always 1 for a directory. */
   nlink = 1;
   readonly content: FileContent | undefined;
   readonly target: string | undefined;
@@ -40,7 +40,7 @@ export class UpperNode {
 
   constructor(
     spec: UpperSpec,
-    /** A name that is deleted; the other fields say nothing then. */
+    /** Marks a deleted name. The other fields are then meaningless. */
     readonly whiteout = false,
   ) {
     this.type = spec.type;
@@ -58,21 +58,21 @@ export class UpperNode {
   }
 }
 
-/** A file as it shows: from the upper layer, from the first lower layer that has it, or merged. */
+/** A file as processes see it: from the upper layer, from the first lower layer that has it, or merged. */
 export class UnionInode implements Inode {
   upper: UpperNode | undefined;
-  /** Lower nodes that show, topmost first; more than one only for directories. */
+  /** The visible lower nodes, topmost first. Only directories have more than one. */
   lowers: readonly LayerNode[];
-  /** Undefined once it is removed. */
+  /** Undefined once the inode is removed. */
   parent: UnionInode | undefined;
   name: string;
-  /** Stays over copy-up, unless the lower file had several names. */
+  /** The inode number, which is preserved across copy-up unless the lower file was hard-linked. */
   ino: number;
-  /** Inodes of names that were looked up: the same file is the same object. */
+  /** Cache of looked-up names, so that the same file is always the same object. */
   readonly known = new Map<string, UnionInode>();
   /**
-   * Names that were looked for and that no lower layer shows, as the kernel's negative dentries: programs look
-   * for the same ones all along their paths. Lower layers do not change, so this stays true.
+   * Cache of names that no lower layer has, like the kernel's negative dentries. Programs look up the same
+   * names repeatedly along their search paths. Lower layers never change, so entries stay valid.
    */
   readonly absentBelow = new Set<string>();
 
@@ -92,12 +92,12 @@ export class UnionInode implements Inode {
     this.lowers = lowers;
   }
 
-  /** The node that its attributes come from: the topmost one. */
+  /** The topmost node, which supplies the attributes. */
   get top(): UpperNode | LayerNode {
     return this.upper ?? this.lowers[0]!;
   }
 
-  /** More than one directory makes it up (`OVL_TYPE_MERGE`). */
+  /** True if it merges more than one directory (`OVL_TYPE_MERGE`). */
   get isMerged(): boolean {
     return this.upper ? this.lowers.length > 0 : this.lowers.length > 1;
   }

@@ -1,9 +1,9 @@
-/** The upper directory of a container as a whole: what it takes, and frozen as a layer's tree. */
+/** Operations on a container's whole upper directory: measuring its size and freezing it into a layer tree. */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { LayerNode } from '../../content';
 import type { UpperNode } from './union-inode';
 
-/** Bytes of regular files, hard links once, and of symbolic links (moby `directory.Size`). */
+/** Total size of regular files and symbolic links, counting hard links once (moby `directory.Size`). */
 export function bytesBelow(top: UpperNode, withHoles = true): number {
   const seen = new Set<UpperNode>();
   let bytes = 0;
@@ -21,7 +21,7 @@ export function bytesBelow(top: UpperNode, withHoles = true): number {
   return bytes;
 }
 
-/** The tree of a layer that has what this upper directory has now. Hard links stay one node. */
+/** Snapshots the upper directory as a layer tree. Hard links remain a single node. */
 export function freezeUpper(top: UpperNode): LayerNode {
   const frozen = new Map<UpperNode, LayerNode>();
   function* freeze(node: UpperNode): Descent<LayerNode> {
@@ -34,7 +34,7 @@ export function freezeUpper(top: UpperNode): LayerNode {
   return descend(freeze(top));
 }
 
-/** What has been written there as a layer's tree; undefined if nothing has. */
+/** The written files as a layer tree; undefined if nothing was written. */
 export function writtenIn(top: UpperNode | undefined): LayerNode | undefined {
   return top?.children && top.children.size > 0 ? freezeUpper(top) : undefined;
 }

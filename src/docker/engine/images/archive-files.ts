@@ -1,4 +1,4 @@
-/** The files of an archive of images by name (moby `image/tarexport/load.go`), whatever its layout. */
+/** File lookup by name in an image archive of any layout (moby `image/tarexport/load.go`). */
 import { decodeUtf8 } from '../../../lib/base';
 import { decodeWholeJson, isJsonFailure } from '../../../lib/go-compat';
 import { plainArchive, ArchiveError, readTar, safePath } from '../../content';
@@ -18,7 +18,7 @@ export function readJson(file: Uint8Array): unknown {
 
 const PLACE = '/var/lib/docker/tmp/docker-import-';
 
-/** Files of the outer archive by clean path. */
+/** Files of the outer archive, keyed by normalized path. */
 export class ArchiveFiles {
   private readonly files = new Map<string, Uint8Array>();
   private readonly links = new Map<string, string>();
@@ -26,7 +26,7 @@ export class ArchiveFiles {
 
   constructor(
     bytes: Uint8Array,
-    /** Nine digits, as the engine's temporary folder has. */
+    /** The nine digits in the name of the engine's temporary directory. */
     private readonly place: string,
   ) {
     for (const entry of processing(() => readTar(plainArchive(bytes)))) {
@@ -47,7 +47,7 @@ export class ArchiveFiles {
 
   find(path: string): Uint8Array | undefined {
     let at = path;
-    // A layer that several images share is a link to the first one's.
+    // A layer shared by several images is a link to the first image's copy.
     for (let hops = 0; hops < 8; hops++) {
       const file = this.files.get(at);
       if (file) return file;
@@ -87,7 +87,7 @@ function processingError(message: string): ArchiveError {
   return new ArchiveError(`Error processing tar file(exit status 1): ${message}`);
 }
 
-/** What the unpacking process says is passed on with this in front. */
+/** Adds the daemon's prefix to errors from the unpacking process. */
 export function processing<T>(work: () => T): T {
   try {
     return work();

@@ -1,4 +1,4 @@
-/** `/images/get`, `/images/X/get` and `/images/load` of the API. */
+/** The `/images/get`, `/images/X/get` and `/images/load` API routes. */
 import {
   isApiError,
   isReferenceError,
@@ -46,7 +46,7 @@ function save(core: EngineCore, call: ApiCall, texts: readonly string[]): void {
   call.end();
 }
 
-/** A bare repository means all its tags. */
+/** A repository without a tag means all of its tags. */
 function namesOf(core: EngineCore, text: string): readonly string[] {
   const reference = parseReference(text);
   if (isReferenceError(reference) || reference.tag !== undefined || reference.digest !== undefined)
@@ -55,7 +55,7 @@ function namesOf(core: EngineCore, text: string): readonly string[] {
   return tags.length === 0 ? [text] : tags.map((tag) => `${text}:${tag}`);
 }
 
-/** By name: under that name. By id: under none. */
+/** An image requested by name is saved under that name; one requested by ID is saved unnamed. */
 function findSaved(core: EngineCore, text: string): SavedImage | ApiError {
   const { images } = core.disk;
   const image = images.find(text);
@@ -82,7 +82,9 @@ function knownLayers(core: EngineCore): Map<string, Layer> {
   return known;
 }
 
-/** A `docker load`: the archive is read, the host hashes its files, then the images are checked and added. */
+/**
+ * A running `docker load`: reads the archive, has the host hash its files, then verifies and adds the images.
+ */
 class Loading implements HashesTaker {
   private files: ArchiveFiles | undefined;
 
@@ -106,7 +108,7 @@ class Loading implements HashesTaker {
       const { core, call } = this;
       const known = knownLayers(core);
       const loaded = readImages(this.files!, known);
-      // Without the word it is quiet, too.
+      // Quiet is also the default when the parameter is missing.
       if (call.query.get('quiet') === '0')
         for (const layer of newLayers(loaded, known))
           for (const line of progressOf(layer)) this.say(line);
@@ -140,7 +142,7 @@ function newLayers(loaded: readonly LoadedImage[], known: ReadonlyMap<string, La
   return [...added.values()];
 }
 
-/** Its first bytes and its last. */
+/** Progress lines for a layer: one for the first read and one for the last. */
 function progressOf(layer: Layer): object[] {
   const total = Math.max(layer.size, layerTar(layer).length);
   return [Math.min(total, READ_BYTES), total].map((current) => ({
@@ -151,7 +153,7 @@ function progressOf(layer: Layer): object[] {
   }));
 }
 
-/** Lines to show. */
+/** Adds the images to the store and returns the lines to print. */
 function addLoaded(core: EngineCore, loaded: readonly LoadedImage[]): string[] {
   const lines: string[] = [];
   const ids: string[] = [];

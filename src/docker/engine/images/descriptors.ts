@@ -1,7 +1,8 @@
 /**
- * What the store of containerd tells of an image beyond its configuration: the blobs by which it is known (moby
- * `daemon/containerd/image_list.go`, `image_manifest.go`). An image that BuildKit made is a list, of its manifest and
- * of a statement about how it was made; any other is a manifest, since machines pull for their own platform.
+ * Image metadata that the containerd image store reports beyond the config: the blobs that identify the image
+ * (moby `daemon/containerd/image_list.go`, `image_manifest.go`). An image built by BuildKit is an index of
+ * its manifest and a provenance attestation. Any other image is a single manifest, since nodes pull only
+ * their own platform.
  */
 import { encodeUtf8 } from '../../../lib/base';
 import { digestOf, type Image } from '../../content';
@@ -24,13 +25,13 @@ function manifestOf(image: Image): Descriptor {
   return { mediaType, digest: digestOf(text), size: encodeUtf8(text).length };
 }
 
-/** Of what the image's id is the digest. */
+/** Descriptor of the blob whose digest is the image ID. */
 export function descriptorOf(store: ImageStore, image: Image): Descriptor {
   const list = store.lists.get(image.id);
   return list ? { mediaType: LIST, digest: image.id, size: list.bytes } : manifestOf(image);
 }
 
-/** `ImageManifestDescriptor` of a container: what of the image it runs. */
+/** A container's `ImageManifestDescriptor`: the platform manifest that it runs. */
 export function platformManifest(store: ImageStore, id: string): object {
   const image = store.keepsManifests ? store.images.get(id) : undefined;
   if (!image) return {};
@@ -38,7 +39,7 @@ export function platformManifest(store: ImageStore, id: string): object {
   return { ImageManifestDescriptor: { ...manifestOf(image), platform: { architecture, os } } };
 }
 
-/** `Manifests` of an image, each with what it takes. */
+/** An image's `Manifests`, each with its size. */
 export function manifestsOf(store: ImageStore, image: Image, containers: readonly string[]) {
   const { architecture, os } = image;
   const own = manifestOf(image);
@@ -67,7 +68,10 @@ export function manifestsOf(store: ImageStore, image: Image, containers: readonl
   return manifests;
 }
 
-/** Blobs that go with an image, but for those that others have: `isHeld` by what was built of it. */
+/**
+ * Blobs deleted along with an image, except those shared with other images. `isHeld`: the build cache still
+ * holds one of its layers.
+ */
 export function blobsGone(store: ImageStore, image: Image, isHeld: boolean): Descriptor[] {
   const list = store.lists.get(image.id);
   const own = manifestOf(image);
@@ -75,7 +79,7 @@ export function blobsGone(store: ImageStore, image: Image, isHeld: boolean): Des
     (other) => other.id !== image.id && manifestOf(other).digest === own.digest,
   );
   const manifest = shared ? [] : [own];
-  // A step of the older builder is nobody's base.
+  // An intermediate image of the legacy builder is never held as a base image.
   if (!list) return isHeld && image.parent === '' ? [] : manifest;
   const { attestation } = list;
   return [

@@ -1,7 +1,7 @@
 /**
- * The parts of the engine that read what others made, as plain functions, for who throws hostile input at
- * them: Dockerfiles, build contexts, archives, file operations. Each answers false where the input is
- * refused in the real system's words; anything else that is thrown is our mistake.
+ * Fuzzing entry points: the engine's handling of untrusted input (Dockerfiles, build contexts, archives, file
+ * operations) as plain functions. Each returns false if the input is rejected with real Docker's error
+ * message; any other exception is a simulator bug.
  */
 import { SysError } from '../../../linux/kernel';
 import { readTree } from '../build/dockerfile/context-tar';
@@ -59,7 +59,7 @@ function imageOf(tree: LayerNode): Image {
 }
 
 export const hostileLab = {
-  /** Both builders' reading of a Dockerfile, up to the definition of what would be done. */
+  /** Parses a Dockerfile with both builders, up to the build definition. */
   dockerfile(text: string, buildArgs: ReadonlyMap<string, string>, heredocs: boolean): boolean {
     return accepted(() => {
       const { lines, escape } = parseDockerfile(text, { heredocs });
@@ -90,7 +90,7 @@ export const hostileLab = {
       if (plan.target.node) nodesOf(plan.target.node);
     });
   },
-  /** A build's context, and what COPY would look at in it. */
+  /** Reads a build context and the paths in it that COPY would access. */
   context(bytes: Uint8Array, path: string, fs: (tree: LayerNode) => UnionFs): boolean {
     return accepted(() => {
       const selector = { path, wildcard: true, follow: true };
@@ -105,14 +105,14 @@ export const hostileLab = {
     const options = { source: '-', message: '', created: CREATED, engineVersion: '', config };
     return accepted(() => void importImage(bytes, options));
   },
-  /** An archive that `load` takes. */
+  /** Creates an archive that `load` accepts. */
   saved(tree: LayerNode): Uint8Array {
     return saveArchive([{ image: imageOf(tree), names: [] }]);
   },
   tar: (tree: LayerNode): Uint8Array => treeTar(tree),
-  /** One operation of a process. */
+  /** Runs one file operation of a process. */
   attempt: accepted,
-  /** The upper directory as a layer's archive, and that archive read again: both must agree. */
+  /** Round trip: writes the upper directory as a layer archive and reads it back. Both must match. */
   layerAgrees(fs: UnionFs): boolean {
     const tar = treeTar(freezeUpper(fs.root.upper!));
     const again = treeTar(unpackLayer(readTar(tar)));
@@ -120,7 +120,7 @@ export const hostileLab = {
   },
 };
 
-/** Of whiteouts only the names say something. */
+/** For whiteouts, only the name is significant. */
 function described(tar: Uint8Array): string {
   const lines = readTar(tar).map((entry) => {
     const { name, type, mode, uid, gid, linkname, data } = entry;

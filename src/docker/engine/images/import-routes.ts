@@ -1,6 +1,6 @@
 /**
- * `POST /images/create?fromSrc=`: an archive in the request, or at an address that the daemon fetches itself
- * (moby `daemon/images/image_import.go`).
+ * `POST /images/create?fromSrc=`: imports an archive from the request body or from a URL that the daemon
+ * downloads (moby `daemon/images/image_import.go`).
  */
 import { isApiError, type ApiCall, type ApiError, type ImageReference } from '../../../api';
 import { refusePlatform, systemOf } from '../build/dockerfile/platform';
@@ -47,7 +47,7 @@ export function importFromRequest(core: EngineCore, call: ApiCall): void {
   call.end();
 }
 
-/** The new image's id. */
+/** Returns the new image's ID. */
 function importArchive(
   core: EngineCore,
   archive: Uint8Array,
@@ -68,7 +68,7 @@ function importArchive(
   }
 }
 
-/** An import whose archive is on its way. */
+/** An import whose archive is still downloading. */
 class WebImport implements DownloadEnd {
   constructor(
     private readonly core: EngineCore,

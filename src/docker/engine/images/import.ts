@@ -1,4 +1,7 @@
-/** `docker import` of an archive in the request (moby daemon/images/image_import.go): one flat layer. */
+/**
+ * `docker import` of an archive in the request body (moby daemon/images/image_import.go). The result has a
+ * single layer.
+ */
 import {
   plainArchive,
   emptyConfig,
@@ -13,7 +16,7 @@ import {
 } from '../../content';
 
 export interface ImportOptions {
-  /** Of the archive, '-' for the request's body. */
+  /** Source of the archive; '-' for the request body. */
   readonly source: string;
   readonly message: string;
   readonly created: string;
@@ -42,7 +45,7 @@ export function importImage(archive: Uint8Array, options: ImportOptions): Image 
   });
 }
 
-/** A process of its own unpacks it, and the daemon quotes that. */
+/** Real Docker unpacks in a separate process, and the daemon quotes that process's error. */
 function untar(tar: Uint8Array): Layer {
   try {
     return layerFromTar(tar, unpackLayer(readTar(tar)));

@@ -1,4 +1,4 @@
-/** Archives and digests as plain functions, for who checks them against recordings or looks into them. */
+/** Archive and digest operations as plain functions, for inspection and for comparison with recordings. */
 import { familiarString } from '../../../api';
 import {
   chainIdOf,
@@ -20,17 +20,17 @@ import { chainsOf } from './store';
 
 export const layersLab = {
   digest: digestOf,
-  /** The archive of a layer's tree, in parts. */
+  /** The archive of a layer tree, in chunks. */
   parts: treeParts,
   readTar: (bytes: Uint8Array): ReadEntry[] => readTar(bytes),
-  /** With the names of owners that the engine's machine knows. */
+  /** Adds the owner names known to the engine's host. */
   writeTar: (entries: readonly TarEntry[]): Uint8Array => writeTar(entries.map(withNames)),
   chainIds(diffIds: readonly string[]): string[] {
     const chains: string[] = [];
     for (const diffId of diffIds) chains.push(chainIdOf(chains.at(-1), diffId));
     return chains;
   },
-  /** A configuration read and written again. */
+  /** Parses a config and serializes it again. */
   rewriteConfig(text: string): string {
     const { image, diffIds } = readConfig(text);
     const blank = { size: 0, blobDigest: '', blobSize: 0 };
@@ -38,7 +38,7 @@ export const layersLab = {
     const layers = diffIds.map((diffId) => ({ diffId, ...blank, tree }));
     return configTextOf({ ...image, layers });
   },
-  /** The image of an archive that has the name, and the archive that all of them are saved as. */
+  /** Loads an archive. Returns the image with the given name, and all of its images saved as a new archive. */
   load(bytes: Uint8Array, name: string) {
     const loaded = readImages(new ArchiveFiles(bytes, '0'), new Map());
     const isMeant = ({ names }: LoadedImage) => names.some((each) => familiarString(each) === name);

@@ -1,12 +1,12 @@
 /**
- * An OCI image layout, which the engine of 20.10 itself would not load: read as later ones do, so that
- * an archive of any tool can be looked into. Digests of manifests, configurations and blobs are checked.
+ * Loader for OCI image layouts. Docker 20.10 can't load these, but we read them as later versions do, so that
+ * archives from any tool can be inspected. Manifest, config and blob digests are verified.
  */
 import { recordOf } from '../../../lib/base';
 import { digestOf, ArchiveError } from '../../content';
 import { readJson, type ArchiveFiles, type ManifestItem } from './archive-files';
 
-/** What the layout says of a blob, as far as it is of its kind. */
+/** A blob descriptor from the layout, limited to fields of the expected type. */
 interface Descriptor {
   readonly digest: string;
   readonly annotations: Readonly<Record<string, unknown>>;
@@ -21,7 +21,7 @@ function descriptorsOf(value: unknown): Descriptor[] {
   return Array.isArray(value) ? (value as unknown[]).map(descriptorOf) : [];
 }
 
-/** The images of `index.json`; undefined where the archive has none. */
+/** The images listed in `index.json`; undefined if the archive has no such file. */
 export function ociIndex(files: ArchiveFiles): readonly ManifestItem[] | undefined {
   const file = files.find('index.json');
   if (!file) return undefined;

@@ -20,7 +20,7 @@ interface Parts {
   readonly diffId?: string;
 }
 
-/** An archive of one image with one layer. */
+/** Builds an archive with a single one-layer image. */
 function archive({ layer = [file('a', 'x')], outer = [], diffId }: Parts = {}): Uint8Array {
   const tar = writeTar(layer);
   const config = JSON.stringify({
@@ -49,7 +49,7 @@ function refusal(bytes: Uint8Array): string {
 }
 
 describe('load', () => {
-  it('reads what save writes, to the same ids', () => {
+  it('loads what save writes and keeps the IDs', () => {
     const [first] = readImages(new ArchiveFiles(archive(), '1'), new Map());
     const [again] = readImages(new ArchiveFiles(saveArchive([first!]), '1'), new Map());
     expect(again!.image.id).toBe(first!.image.id);
@@ -80,11 +80,11 @@ describe('load', () => {
       /invalid symlink "x" -> "\/etc\/shadow"/,
     ],
     ['another layer than promised', { diffId: digestOf('other') }, /invalid diffID for layer 0/],
-  ] as const)('refuses %s', (_what, parts, message) => {
+  ] as const)('rejects %s', (_what, parts, message) => {
     expect(refusal(archive(parts as Parts))).toMatch(message);
   });
 
-  it('refuses every archive that is cut off, and sizes that lie', () => {
+  it('rejects every truncated archive and incorrect sizes', () => {
     const whole = archive();
     for (let length = 1; length <= whole.length - 1536; length += 511)
       expect(refusal(whole.subarray(0, length))).not.toBe('');

@@ -1,6 +1,6 @@
 /**
- * `docker load` (moby image/tarexport/load.go): reads the whole archive and checks all of it before the
- * first image or name is added, so that a bad one changes nothing.
+ * `docker load` (moby image/tarexport/load.go). Reads and validates the whole archive before adding any image
+ * or name, so a bad archive changes nothing.
  */
 import { decodeUtf8, deepFreeze } from '../../../lib/base';
 import { isReferenceError, parseReference, type ImageReference } from '../../../api';
@@ -22,15 +22,15 @@ import {
 import { processing, readJson, type ArchiveFiles, type ManifestItem } from './archive-files';
 import { ociIndex } from './load-oci';
 
-/** An image of the archive, checked. */
+/** A validated image from the archive. */
 export interface LoadedImage {
   readonly image: Image;
   readonly names: readonly ImageReference[];
-  /** Id of its parent, where the archive says so. */
+  /** Parent image ID, if the archive specifies one. */
   readonly parent: string;
 }
 
-/** Layers that are here already, by chain id: their archives need not be unpacked. */
+/** Layers already present, by chain ID. Their archives don't need to be unpacked. */
 export type KnownLayers = ReadonlyMap<string, Layer>;
 
 /** Throws ArchiveError. */
@@ -45,7 +45,7 @@ function manifestOf(files: ArchiveFiles): readonly ManifestItem[] {
   if (!file) {
     const index = ociIndex(files);
     if (index) return index;
-    // An archive of the time before manifests: only `repositories` would tell its names.
+    // A legacy archive that predates manifests: its names would only be in `repositories`.
     files.get('repositories');
     throw new ArchiveError('not simulated: archives of images without a manifest.json');
   }

@@ -1,6 +1,6 @@
 /**
- * `docker pull` (moby distribution/pull_v2.go): from the simulated Hub, which is data, or from a registry
- * on the network, which is asked. The manifest first, then its layers (pulling.ts).
+ * `docker pull` (moby distribution/pull_v2.go), either from the simulated Hub, which is static data, or from
+ * a registry on the network. Gets the manifest first, then its layers (pulling.ts).
  */
 import { deepFreeze, type Wakeable } from '../../../lib/base';
 import {
@@ -30,7 +30,7 @@ import { unresolved } from './remote-words';
 export interface RegistryState {
   /** The registry-down fault. */
   down: boolean;
-  /** The registry-limit fault: only who has logged in gets images. */
+  /** The registry-limit fault: only logged-in users can pull. */
   limited: boolean;
 }
 
@@ -64,7 +64,7 @@ export class Puller implements Wakeable {
     return this.runtime.now;
   }
 
-  /** Ends in `pullDone`, never before this returns. */
+  /** Completes by calling `pullDone`, always asynchronously. */
   pull(
     reference: ImageReference,
     watcher: PullWatcher,
@@ -88,14 +88,17 @@ export class Puller implements Wakeable {
     pull.watchers.add(watcher);
   }
 
-  /** Every tag of a repository, one after the other. */
+  /** Pulls every tag of a repository in sequence. */
   pullAll(repository: ImageReference, watcher: PullWatcher, auth: BasicAuth): void {
     const all = new AllTags(this, repository, watcher, auth);
     if (!this.isData(repository)) return new TagReader(this.host, repository, auth, all).begin();
     this.runtime.setTimer(this.hub.resolveUs, this, 'tags', all);
   }
 
-  /** Whether the registry is the Hub or one that its data also tells of; others are on the network. */
+  /**
+   * Whether the registry is the Hub or another one served from its static data. All others are reached over
+   * the network.
+   */
   isData({ domain }: ImageReference): boolean {
     return this.hub.isRegistry(domain);
   }
@@ -107,13 +110,13 @@ export class Puller implements Wakeable {
     return [...hubTags(this.hub, repository), ...pushed].sort();
   }
 
-  /** Before anybody is asked: a Dockerfile's word for no image is none (`ValidateRepoName`). */
+  /** Rejects the reserved name scratch before contacting any registry (`ValidateRepoName`). */
   private validated(reference: ImageReference): Manifest | ApiError {
     if (familiarName(reference) !== 'scratch') return this.lookUp(reference);
     return { status: 400, message: "'scratch' is a reserved name" };
   }
 
-  /** What the registry says of a reference, in the words of its errors. */
+  /** Looks up a reference; failures use the registry's own error messages. */
   lookUp(reference: ImageReference): Manifest | ApiError {
     if (!this.isData(reference)) return unreachableRegistry(reference.domain);
     if (!isHubName(reference)) {
@@ -157,7 +160,7 @@ export class Puller implements Wakeable {
     this.begin(pull, { digest, imageId: image.id, layers, source: { manifest } });
   }
 
-  /** A registry on the network has answered. */
+  /** Called when a registry on the network returns the manifest. */
   found(pull: Pull, read: ReadManifest): void {
     const { diffIds } = read.image;
     const layers = read.layers.map((layer, i) => ({ ...layer, diffId: diffIds[i]! }));
@@ -178,7 +181,7 @@ export class Puller implements Wakeable {
     this.runtime.setTimer(Math.max(1, delayUs), this, 'step', pull);
   }
 
-  /** All layers are here: the image gets its names. */
+  /** Tags the image once all layers have arrived. */
   complete(pull: Pull, plan: PullPlan, layers: readonly Layer[]): void {
     const { reference } = pull;
     const image = this.store.add(
@@ -213,7 +216,7 @@ export class Puller implements Wakeable {
   }
 }
 
-/** One pull after the other, until one fails. */
+/** Runs pulls in sequence and stops at the first failure. */
 class AllTags implements PullWatcher, TagListener {
   private pending: string[] = [];
   private fresh = false;
@@ -252,7 +255,7 @@ class AllTags implements PullWatcher, TagListener {
   }
 }
 
-/** Brings what a registry answers to its pull. */
+/** Forwards a registry's responses to the pull that requested them. */
 class ReaderOf implements ManifestReader {
   constructor(
     private readonly puller: Puller,
@@ -281,10 +284,10 @@ export const HUB_UNREACHABLE =
   'Get "https://registry-1.docker.io/v2/": net/http: request canceled while waiting for ' +
   'connection (Client.Timeout exceeded while awaiting headers)';
 
-/** The LAN's name server, as the host's /etc/resolv.conf has it. */
+/** The LAN's DNS server, as listed in the host's /etc/resolv.conf. */
 const NAME_SERVER = '192.168.0.100:53';
 
-/** Nobody answers at the address of a registry that this LAN does not have. */
+/** The error for a registry that doesn't exist on this LAN. */
 export function unreachableRegistry(domain: string): ApiError {
   const insecure = /^(127\.|192\.168\.0\.|localhost(:|$))/.test(domain);
   const url = `${insecure ? 'http' : 'https'}://${domain}/v2/`;

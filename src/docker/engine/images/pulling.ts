@@ -1,7 +1,6 @@
 /**
- * One pull in virtual time: layers download three at a time and unpack one after the other, with the
- * progress lines of the real one (moby distribution/xfer). Pulls of the same reference at the same time
- * share it.
+ * One pull in virtual time. Layers download three at a time and are extracted in sequence, with real Docker's
+ * progress lines (moby distribution/xfer). Concurrent pulls of the same reference share one instance.
  */
 import { MILLISECOND_US } from '../../../lib/base';
 import { type ApiError, type ImageReference } from '../../../api';
@@ -18,9 +17,9 @@ import type { Descriptor, ReadManifest, RegistryReader } from '../registry/reade
 import { shortId } from '../ids';
 import { chainsOfDiffIds, type ImageStore } from './store';
 
-/** What a class room's line gives to one layer; three at a time share 300 Mbit/s. */
+/** Per-layer bandwidth of a classroom connection: three parallel downloads share 300 Mbit/s. */
 const DOWNLOAD_BYTES_PER_SECOND = 12_500_000;
-/** Unpacking onto the disk. */
+/** Speed of extraction to disk. */
 const EXTRACT_BYTES_PER_SECOND = 80_000_000;
 export const SMALLEST_STEP_US = 8 * MILLISECOND_US;
 /** Time between two progress lines of a layer (moby `pkg/progress`, 100 ms). */
@@ -28,7 +27,7 @@ const PROGRESS_US = 100 * MILLISECOND_US;
 /** `maxConcurrentDownloads` */
 const DOWNLOADS_MAX = 3;
 
-/** Told of a pull. `line` values are JSON objects of the stream. */
+/** Listener for a pull. `line` values are the JSON objects of the progress stream. */
 export interface PullWatcher {
   pullLine(line: Readonly<Record<string, unknown>>): void;
   pullDone(result: Image | ApiError): void;
@@ -38,7 +37,9 @@ export interface PlannedLayer extends Descriptor {
   readonly diffId: string;
 }
 
-/** What is to be pulled: of the Hub's images all is known, of others the layers are still to come. */
+/**
+ * The image to pull. Hub images are fully known up front; for others, the layers still have to be downloaded.
+ */
 export interface PullPlan {
   readonly digest: string;
   readonly imageId: string;
@@ -54,10 +55,10 @@ interface LayerPull extends PlannedLayer {
   endsAt: number;
 }
 
-/** Who runs pulls, as a pull sees it. */
+/** The interface a pull uses to call its owner. */
 export interface PullHost {
   readonly now: number;
-  /** Calls `advance` after so long. */
+  /** Calls `advance` after the delay. */
   step(pull: Pull, delayUs: number): void;
   complete(pull: Pull, plan: PullPlan, layers: readonly Layer[]): void;
   fail(pull: Pull, error: ApiError): void;
@@ -66,9 +67,9 @@ export interface PullHost {
 export class Pull {
   readonly watchers = new Set<PullWatcher>();
   readonly lines: Readonly<Record<string, unknown>>[] = [];
-  /** Of a registry on the network. */
+  /** Set when pulling from a registry on the network. */
   reader: RegistryReader | undefined;
-  /** Who asks for it has logged in. */
+  /** Whether the requester is logged in. */
   isKnown = false;
   private plan: PullPlan | undefined;
   private layers: LayerPull[] = [];
@@ -77,7 +78,7 @@ export class Pull {
     private readonly host: PullHost,
     readonly reference: ImageReference,
     readonly key: string,
-    /** It is one of all tags of its repository: the status is told of them together. */
+    /** Part of an all-tags pull, which reports one status for all tags. */
     readonly isPart: boolean,
   ) {}
 
@@ -92,11 +93,11 @@ export class Pull {
     const { tag, digest, domain, path } = this.reference;
     const id = digest === undefined ? tag : `${domain}/${path}@${digest}`;
     this.emit({ status: `Pulling from ${path}`, id });
-    // An image that is here is not looked at layer by layer.
+    // If the image is already present, skip the per-layer checks.
     if (!store.images.has(plan.imageId)) this.layers = this.layersOf(plan, store, now);
     for (const { state, id } of this.layers)
       if (state !== 'exists') this.layerLine('Pulling fs layer', id);
-      // containerd says nothing of what it has.
+      // containerd doesn't report layers that it already has.
       else if (!store.keepsManifests) this.layerLine('Already exists', id);
     const waiting = this.layers.filter((layer) => layer.state === 'waiting');
     for (const layer of waiting.slice(DOWNLOADS_MAX)) this.layerLine('Waiting', layer.id);
@@ -120,7 +121,7 @@ export class Pull {
     });
   }
 
-  /** One tick: what is over by now goes on, what is under way says how far it is. */
+  /** One tick: advances finished steps and reports progress for the rest. */
   advance(): void {
     const { now } = this.host;
     for (const layer of this.layers) {
@@ -144,7 +145,7 @@ export class Pull {
       );
   }
 
-  /** A registry has given a layer. */
+  /** Called when a layer arrives from a registry. */
   arrived(digest: string, bytes: Uint8Array): void {
     for (const layer of this.layers) {
       if (layer.digest !== digest || layer.layer) continue;
@@ -163,7 +164,7 @@ export class Pull {
     }
   }
 
-  /** In order, one at a time. */
+  /** Extracts layers in order, one at a time. */
   private extract(now: number): void {
     for (const pull of this.layers) {
       if (pull.state === 'exists' || pull.state === 'done') continue;
@@ -214,7 +215,7 @@ export class Pull {
   }
 }
 
-/** How far something is that takes from `startedAt` to `endsAt`. */
+/** Progress line for a step that runs from `startedAt` to `endsAt`. */
 export function progressLine(
   status: string,
   id: string,
@@ -232,7 +233,7 @@ export function duration(bytes: number, perSecond: number): number {
   return SMALLEST_STEP_US + Math.round((bytes / perSecond) * 1_000_000);
 }
 
-/** `JSONProgress.String()` at a width of 200: the bar is 50 wide. */
+/** `JSONProgress.String()` at a width of 200, where the bar is 50 characters wide. */
 export function progressBar(current: number, total: number): string {
   const filled =
     total === 0 ? 50 : Math.min(50, Math.floor(Math.floor((current / total) * 100) / 2));

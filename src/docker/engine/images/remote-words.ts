@@ -1,11 +1,11 @@
-/** What a registry refuses, in the words of containerd's resolver: BuildKit has them, and the store of containerd. */
+/** Registry errors as worded by containerd's resolver, which BuildKit and the containerd image store use. */
 import { withDefaultTag, type ApiError, type ImageReference } from '../../../api';
 
 const NO_ACCESS =
   'access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';
 export const NO_PUSH = `push ${NO_ACCESS}`;
 
-/** containerd's resolver speaks otherwise than the daemon's own. */
+/** containerd's resolver words its errors differently from the daemon's. */
 export function remoteWords(
   reference: ImageReference,
   error: ApiError,
@@ -30,13 +30,13 @@ function hostOf(domain: string): string {
   return domain === 'docker.io' ? 'registry-1.docker.io' : domain;
 }
 
-/** Why an image did not come into the store of containerd. */
+/** The error for a failed pull into the containerd image store. */
 export function unresolved(reference: ImageReference, error: ApiError): ApiError {
   const denied = /^(pull access denied for .* may require 'docker login'): /.exec(error.message);
   if (denied) return { ...error, message: denied[1]! };
   const { domain, path, tag = 'latest', digest } = reference;
   const name = `${domain}/${path}${digest === undefined ? `:${tag}` : `@${digest}`}`;
-  // The daemon's own resolver falls back to HTTP only where HTTP answers.
+  // The daemon's own resolver falls back to HTTP only if the registry responds over HTTP.
   const words = remoteWords(reference, error, false);
   const message = `failed to resolve reference "${name}": ${words}`;
   return { ...error, message };

@@ -1,6 +1,7 @@
 /**
- * `docker rmi` in the store of containerd (moby `daemon/containerd/image_delete.go`): a name of many goes, the last one
- * takes the image along, and containers stand in the way of both. Differs: no image has other platforms.
+ * `docker rmi` for the containerd image store (moby `daemon/containerd/image_delete.go`). Removing one of
+ * several names only untags the image; removing the last name deletes it. Containers can block both.
+ * Difference from Docker: images have no other platforms.
  */
 import {
   familiarName,
@@ -29,7 +30,7 @@ export interface ImageUser {
   readonly running: boolean;
 }
 
-/** Soft conflicts that count. */
+/** The soft conflicts to check for. */
 interface Care {
   readonly names: boolean;
   readonly stopped: boolean;
@@ -56,7 +57,7 @@ export class ManifestRemover {
     if (same.length < all.length) return same.map((one) => this.untag(image, one));
     const user = this.users.find(({ imageId }) => imageId === image.id);
     if (!user) return this.deleteAll(image, { names: !force && all.length < 2, stopped: !force });
-    // It stays without a name.
+    // The image remains, untagged.
     if (force) return [this.untag(image, name)];
     const using = `container ${shortId(user.id)} is using its referenced image ${shortId(image.id)}`;
     return refusal(familiarString(name), 'must be forced', using);
@@ -88,7 +89,7 @@ export class ManifestRemover {
   }
 }
 
-/** A digest stands for all names of its repository. */
+/** A digest matches every name in its repository. */
 function isSame(name: ImageReference, other: ImageReference): boolean {
   if (familiarName(name) !== familiarName(other)) return false;
   return name.digest !== undefined || name.tag === other.tag;

@@ -1,7 +1,7 @@
 /**
- * `docker rmi` and the prune of images (moby `daemon/images/image_delete.go`). Containers that use an
- * image stand in the way as they do there: a name may go while another remains, an id only without
- * containers.
+ * `docker rmi` and image pruning (moby `daemon/images/image_delete.go`). As in Docker, containers that use an
+ * image block its removal: a name can be removed while another remains, but removal by ID requires that no
+ * container uses the image.
  */
 import {
   familiarName,
@@ -25,23 +25,23 @@ import { blobsGone } from './descriptors';
 import { ManifestRemover, type ImageUser, type RemovedImage } from './remove-manifest';
 import { chainsOf, type ImageStore } from './store';
 
-/** What stands in the way of an image's end. Soft ones give way to force. */
+/** A conflict that blocks deleting an image. Force overrides soft conflicts. */
 interface Conflict {
   readonly hard: boolean;
-  /** A container uses it. */
+  /** Whether a container uses the image. */
   readonly used: boolean;
   readonly reason: string;
 }
 
 export class ImageRemover {
-  /** Bytes of layers that are gone. */
+  /** Total size of the deleted layers, in bytes. */
   private freed = 0;
 
   constructor(
     private readonly store: ImageStore,
     private readonly events: Events,
     private readonly users: readonly ImageUser[],
-    /** Chain ids of layers that stay for somebody else. */
+    /** Chain IDs of layers that are kept because the build cache holds them. */
     private readonly held: ReadonlySet<string>,
   ) {}
 
@@ -62,7 +62,7 @@ export class ImageRemover {
     return this.deleteImage(image, { force, prune, quiet: !byId }, removed) ?? removed;
   }
 
-  /** Only a forced removal takes the last name of an image that containers use. */
+  /** Removing the last name of an image that containers use requires force. */
   private removeReference(
     image: Image,
     text: string,
@@ -80,7 +80,7 @@ export class ImageRemover {
     const reference = withDefaultTag(parsed);
     removed.push(this.untag(image, reference));
     if (reference.digest !== undefined) return undefined;
-    // The digests of a repository go with its last tag there, and no event says so.
+    // Removing the image's last tag in a repository also removes its digests there, without an event.
     const repository = familiarName(reference);
     const same = this.store.namesOf(image.id).filter((name) => familiarName(name) === repository);
     if (same.every((name) => name.digest !== undefined))
@@ -91,7 +91,10 @@ export class ImageRemover {
     return undefined;
   }
 
-  /** `checkImageDeleteConflict`: without `force` soft ones count, names among them with `names`. */
+  /**
+   * `checkImageDeleteConflict`. Soft conflicts count only without `force`; remaining names are one of them if
+   * `names` is set.
+   */
   private conflictOf(image: Image, force: boolean, names = true): Conflict | undefined {
     const mine = this.users.filter(({ imageId }) => imageId === image.id);
     const running = mine.find((user) => user.running);
@@ -122,7 +125,7 @@ export class ImageRemover {
     for (const name of this.store.namesOf(image.id)) removed.push(this.untag(image, name));
   }
 
-  /** `imageDeleteHelper`: the image, then its parents as long as nobody needs them. */
+  /** `imageDeleteHelper`: deletes the image, then its parents as long as they are unused. */
   private deleteImage(
     image: Image,
     how: { readonly force: boolean; readonly prune: boolean; readonly quiet: boolean },
@@ -153,7 +156,7 @@ export class ImageRemover {
       removed.push({ Deleted: chain });
       this.freed += image.layers[i]?.size ?? 0;
     }
-    // It is gone, and its labels with it.
+    // The image is already deleted, so the event has no labels.
     this.events.publish('image', 'delete', image.id, { name: image.id });
   }
 
@@ -176,7 +179,7 @@ export class ImageRemover {
       if (hasFilter(filters, 'label!') && filterLabels(filters, 'label!', image.config.Labels))
         continue;
       const names = this.store.namesOf(image.id);
-      // What a swarm pulled by digest has no tag, and goes.
+      // An image that a swarm pulled by digest has no tag, so it is pruned.
       if (danglingOnly && names.some(({ tag }) => tag !== undefined)) continue;
       const texts = names.length === 0 ? [image.id.slice(7)] : names.map(familiarString);
       if (this.store.keepsManifests) removed.push(...this.pruneManifest(image, texts));
@@ -189,7 +192,7 @@ export class ImageRemover {
     return { removed, bytes: this.freed };
   }
 
-  /** Names go, and with the last one the blobs that nobody else needs. */
+  /** Removes the names and, with the last one, any blobs that nothing else uses. */
   private pruneManifest(image: Image, texts: readonly string[]): RemovedImage[] {
     const isHeld = chainsOf(image).some((chain) => this.held.has(chain));
     const blobs = blobsGone(this.store, image, isHeld);
@@ -200,21 +203,21 @@ export class ImageRemover {
     });
     if (removed.length === 0) return [];
     const untagged = removed.filter(({ Untagged }) => Untagged !== undefined);
-    // One without a name is called by its digest.
+    // An unnamed image is reported by its digest.
     const names = untagged.length > 0 ? untagged : [{ Untagged: image.id }];
     if (this.store.images.has(image.id)) return names;
     this.freed += blobs.reduce((sum, { size }) => sum + size, 0);
     return [...names, ...blobs.map(({ digest }) => ({ Deleted: digest }))];
   }
 
-  /** Intermediate images go with those that were built on them. */
+  /** Intermediate images are deleted along with the images built on them. */
   private mayPrune(image: Image, danglingOnly: boolean): boolean {
     if (this.store.keepsManifests || !this.hasChildren(image)) return true;
     return !danglingOnly && this.store.namesOf(image.id).length > 0;
   }
 }
 
-/** All names in one repository, with at most one tag. */
+/** Whether all names are in one repository, with at most one tag. */
 function isSingleReference(names: readonly ImageReference[]): boolean {
   if (names.length <= 1) return names.length === 1;
   if (names.filter(({ digest }) => digest === undefined).length > 1) return false;

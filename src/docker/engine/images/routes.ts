@@ -1,4 +1,4 @@
-/** `/images` and `/distribution` of the API (moby `api/server/router/image`, `distribution`). */
+/** The `/images` and `/distribution` API routes (moby `api/server/router/image`, `distribution`). */
 import {
   familiarString,
   filterValues,
@@ -40,7 +40,9 @@ import { withUsage } from './usage';
 import { inspectedFor, listedFor } from './versions';
 import { IMAGE_FILTERS, imageHistory, inspectImage, listImages } from './view';
 
-/** A pull's stream to one client: an error before the first line is a plain answer. */
+/**
+ * Streams a pull's progress to one client. An error before the first line is sent as a plain error response.
+ */
 class PullStream implements PullWatcher {
   private begun = false;
   constructor(
@@ -63,7 +65,10 @@ class PullStream implements PullWatcher {
     this.call.end();
   }
 
-  /** An image for one platform only is taken for any; 20.10 looks for it without its tag here. */
+  /**
+   * A single-platform image is accepted for any requested platform. For this warning, 20.10 looks the image
+   * up without its tag.
+   */
   private warnOfPlatform(): void {
     const { call } = this;
     const text = call.query.get('fromImage') ?? '';
@@ -76,7 +81,7 @@ class PullStream implements PullWatcher {
   }
 }
 
-/** `fromImage` and `tag` as one reference. */
+/** Combines `fromImage` and `tag` into one reference. */
 export function pullReference(
   image: string,
   tag: string,
@@ -104,7 +109,7 @@ function pull(core: EngineCore, call: ApiCall): void {
   else core.puller.pull(reference, new PullStream(core, call), auth);
 }
 
-/** What `filter` was before there were several. */
+/** Supports the legacy `filter` parameter, which predates multiple filters. */
 function withName(call: ApiCall, filters: Filters): Filters {
   const name = call.speaks('1.41') ? '' : (call.query.get('filter') ?? '');
   if (name === '') return filters;
@@ -134,7 +139,7 @@ function list(core: EngineCore, call: ApiCall): void {
   );
 }
 
-/** What the store of containerd adds to an item of the list. */
+/** Extra fields that the containerd image store adds to a list item. */
 function blobsFor({ disk }: EngineCore, call: ApiCall, id: string): object {
   const image = disk.images.images.get(id);
   if (!image || !disk.usesSnapshots || !call.speaks('1.48')) return {};
@@ -184,14 +189,14 @@ function tag(core: EngineCore, call: ApiCall, params: RouteParams): void {
   const named = withDefaultTag(wanted === '' ? reference : { ...reference, tag: wanted });
   core.disk.images.setName(named, image.id);
   core.disk.images.noteTagged(image.id, core.unixUs);
-  // The name as it was asked for: the command line says its tag, others need not.
+  // Report the name as requested: the CLI always includes the tag, but other clients may not.
   const said = wanted === '' ? reference : named;
   const attributes = { ...image.config.Labels, name: familiarString(said) };
   core.events.publish('image', 'tag', image.id, attributes);
   call.empty(201);
 }
 
-/** The name first; one that is none is no error of anybody. */
+/** Validates the new name first. An empty name is not an error. */
 function tagStrictly(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void {
   const reference = nameOf(call.query.get('repo') ?? '', call.query.get('tag') ?? '', call);
   if (!reference) return call.empty(200);

@@ -1,6 +1,7 @@
 /**
- * `docker save` since 25 (moby `image/tarexport/save.go`): an OCI layout whose blobs are found by what older
- * engines read, too: manifest.json and repositories. The walk is sorted, as of a directory.
+ * `docker save` since Docker 25 (moby `image/tarexport/save.go`): an OCI layout whose blobs are also
+ * referenced from manifest.json and repositories, which older engines read. Entries are sorted as in a
+ * directory walk.
  */
 import { encodeUtf8 } from '../../../lib/base';
 import { familiarName, familiarString, fullName, withDefaultTag } from '../../../api';
@@ -81,7 +82,7 @@ export function saveLayout(images: readonly SavedImage[]): Uint8Array {
   return sortedTar(files);
 }
 
-/** The layers and the configurations that came with them before there were manifests. */
+/** Saves the layers along with their legacy (pre-manifest) configs. */
 function saveLayers(files: SavedFiles, image: SavedImage['image']): Descriptor[] {
   const mtimeSeconds = seconds(image.created);
   addFolder(files, 'blobs/', mtimeSeconds);

@@ -1,6 +1,6 @@
 /**
- * `docker save` (moby image/tarexport/save.go): the archive with each layer in a folder of its version 1
- * id, the configurations, manifest.json and repositories. The walk is sorted, as of a directory.
+ * `docker save` (moby image/tarexport/save.go). The archive holds each layer in a directory named after its
+ * v1 ID, plus the configs, manifest.json and repositories. Entries are sorted as in a directory walk.
  */
 import { encodeUtf8 } from '../../../lib/base';
 import { familiarName, type ImageReference } from '../../../api';
@@ -63,7 +63,7 @@ export function sortedTar(files: SavedFiles): Uint8Array {
   return writeTar([...files.keys()].sort().map((name) => files.get(name)!));
 }
 
-/** Maps as Go writes them. */
+/** Sorts map keys as Go does when encoding. */
 export function sortedMaps(maps: ReadonlyMap<string, ReadonlyMap<string, string>>): object {
   const out: Record<string, Record<string, string>> = {};
   for (const name of [...maps.keys()].sort())
@@ -75,7 +75,7 @@ export function seconds(time: string): number {
   return Math.floor((parseRfc3339(time) ?? 0) / 1_000_000);
 }
 
-/** What an archive is made of, by its path. */
+/** Archive entries by path. */
 export type SavedFiles = Map<string, TarEntry>;
 
 export function addFolder(files: SavedFiles, name: string, mtimeSeconds: number): void {
@@ -97,14 +97,14 @@ export function addFile(
   );
 }
 
-/** A layer as the engines before 1.10 knew images: each had an id and a configuration. */
+/** A layer as engines before 1.10 saw it: an image with its own ID and config. */
 export interface OldImage {
   readonly id: string;
   readonly json: string;
   readonly layer: Layer;
 }
 
-/** The lowest first. */
+/** Ordered from the bottom layer up. */
 export function oldImagesOf(image: Image): OldImage[] {
   const images: OldImage[] = [];
   chainsOf(image).forEach((chain, i) => {
@@ -118,11 +118,11 @@ export function oldImagesOf(image: Image): OldImage[] {
   return images;
 }
 
-/** Version 1 ids of the layers, lowest first. */
+/** Returns the layers' v1 IDs, bottom layer first. */
 function saveLayers(image: Image, files: SavedFiles): string[] {
   const mtimeSeconds = seconds(image.created);
   return oldImagesOf(image).map(({ id, json, layer }) => {
-    // Another image's, with its time.
+    // Already saved for another image; keep that image's timestamp.
     if (files.has(`${id}/`)) return id;
     addFolder(files, `${id}/`, mtimeSeconds);
     addFile(files, `${id}/VERSION`, encodeUtf8('1.0'), mtimeSeconds);
@@ -134,7 +134,7 @@ function saveLayers(image: Image, files: SavedFiles): string[] {
 
 type VersionOne = Readonly<Record<string, string | ContainerConfig>>;
 
-/** Fields of `image.V1Image` in their order; empty ones are left out. */
+/** The fields of `image.V1Image` in struct order; empty ones are omitted. */
 function topFields(image: Image): VersionOne {
   const fields: [string, string | ContainerConfig][] = [
     ['comment', image.comment],
@@ -150,13 +150,13 @@ function topFields(image: Image): VersionOne {
   return Object.fromEntries(fields.filter(([, value]) => value !== ''));
 }
 
-/** What the engines before 1.10 find in a layer that is not the top one. */
+/** The config that engines before 1.10 see for every layer but the top one. */
 const LOWER_FIELDS: VersionOne = Object.freeze({
   created: '1970-01-01T00:00:00Z',
   container_config: configInOrder(emptyConfig()),
 });
 
-/** `v1.CreateID`: over the same fields sorted by key, with the layer's chain id. */
+/** `v1.CreateID`: hashes the same fields, sorted by key, together with the layer's chain ID. */
 function versionOneId(fields: VersionOne, chain: string, parent: string | undefined): string {
   const all = {
     ...fields,

@@ -1,6 +1,6 @@
 /**
- * The images that a machine has, and their names (moby `image/store.go`, `reference/store.go`). Part
- * of the machine's disk: it survives a loss of power.
+ * A node's image store: images and their names (moby `image/store.go`, `reference/store.go`). It is part of
+ * the node's disk, so it survives a power loss.
  */
 import {
   DEFAULT_DOMAIN,
@@ -21,19 +21,22 @@ import { manifestText } from '../../hub';
 import { layerPadding } from '../files/blocks';
 import { OLDEST, valueIn, type ByRelease, type Release } from '../../../api/versions';
 
-/** A name that would read like the beginning of a digest (moby `reference/store.go: addReference`). */
+/**
+ * The error for a name that could be mistaken for the start of a digest (moby `reference/store.go:
+ * addReference`).
+ */
 export function ambiguousName(reference: ImageReference): string | undefined {
   if (familiarName(reference) !== 'sha256') return undefined;
   return 'refusing to create an ambiguous tag using digest algorithm as name';
 }
 
-/** What BuildKit gave beside the manifest: the list that the image is known by, and the statement in it. */
+/** BuildKit's output besides the manifest: the index that identifies the image, and the attestation in it. */
 export interface ImageList {
   readonly bytes: number;
   readonly attestation: { readonly digest: string; readonly bytes: number };
 }
 
-/** What an image's blobs take. */
+/** Total size of an image's blobs. */
 export function packedBytes(image: Image): number {
   const layers = image.layers.reduce((sum, layer) => sum + blobOf(layer).size, 0);
   return layers + describingBytes(image);
@@ -46,17 +49,17 @@ function describingBytes(image: Image): number {
 
 export class ImageStore implements ReferenceReader {
   constructor(
-    /** The store of containerd: an image is its manifest there, and its blobs are kept. */
+    /** True for the containerd image store, which identifies an image by its manifest and keeps its blobs. */
     readonly keepsManifests = false,
   ) {}
 
-  /** Of the engine that runs on this disk. */
+  /** Release of the engine that runs on this disk. */
   release: Release = OLDEST;
   readonly images = new Map<string, Image>();
-  /** `docker.io/library/nginx:1.12` or `...@sha256:...` to the image's id. */
+  /** Maps `docker.io/library/nginx:1.12` or `...@sha256:...` to the image ID. */
   private readonly names = new Map<string, string>();
   private readonly tagTimes = new Map<string, number>();
-  /** Of the images that BuildKit made, where manifests are kept. */
+  /** Indexes of images built by BuildKit (containerd image store only). */
   readonly lists = new Map<string, ImageList>();
   private readonly blobSources = new Map<string, readonly string[]>();
 
@@ -64,7 +67,7 @@ export class ImageStore implements ReferenceReader {
     return valueIn(this.release, difference);
   }
 
-  /** `GetImage`: by name, digest, id or the unique beginning of one. */
+  /** `GetImage`: finds an image by name, digest, ID or unique ID prefix. */
   find(text: string): Image | ApiError {
     if (isFullId(text)) {
       const id = text.startsWith('sha256:') ? text : `sha256:${text}`;
@@ -82,7 +85,7 @@ export class ImageStore implements ReferenceReader {
     return { status: 404, message };
   }
 
-  /** By the beginning of an id, if only one image has it. */
+  /** Finds an image by unique ID prefix. */
   private search(text: string): Image | undefined {
     const prefix = text.replace(/^sha256:/, '');
     if (!/^[a-f0-9]{1,64}$/.test(prefix)) return undefined;
@@ -90,12 +93,15 @@ export class ImageStore implements ReferenceReader {
     return found.length === 1 ? found[0] : undefined;
   }
 
-  /** Id that a name stands for here. */
+  /** Resolves a name to a local image ID. */
   resolveName(reference: ImageReference): string | undefined {
     return this.names.get(keyOf(withDefaultTag(reference)));
   }
 
-  /** The image as it is kept here. `manifest`: its digest in the registry that it came from, or of its list. */
+  /**
+   * Adds an image and returns it as stored. `manifest` is its digest in the source registry, or the digest of
+   * its index.
+   */
   add(image: Image, manifest?: string, list?: ImageList): Image {
     const { id } = image;
     const own = this.keepsManifests
@@ -116,23 +122,26 @@ export class ImageStore implements ReferenceReader {
     return image.layers.reduce((sum, layer) => sum + this.layerSize(layer), 0);
   }
 
-  /** Bytes that it takes: unpacked, and packed too where its blobs are kept. */
+  /** Disk usage in bytes: the unpacked size, plus the compressed size if blobs are kept. */
   sizeOf(image: Image): number {
     const unpacked = this.unpackedBytes(image);
     return this.keepsManifests ? unpacked + packedBytes(image) : unpacked;
   }
 
-  /** Gives a name (with tag or digest) to an image that is here. */
+  /** Assigns a name (with tag or digest) to a local image. */
   setName(reference: ImageReference, id: string): void {
     this.names.set(keyOf(reference), id);
   }
 
-  /** What it was pulled or pushed by; where manifests are kept, an image is known by that anyway. */
+  /**
+   * Records the digest that an image was pulled or pushed with. The containerd image store already identifies
+   * images by it.
+   */
   setDigest(reference: ImageReference, digest: string, id: string): void {
     if (!this.keepsManifests) this.setName({ ...reference, tag: undefined, digest }, id);
   }
 
-  /** `docker tag` is remembered with its time, a pull is not. */
+  /** Records the time of a `docker tag`; pulls don't set it. */
   noteTagged(id: string, atUs: number): void {
     this.tagTimes.set(id, atUs);
   }
@@ -145,13 +154,13 @@ export class ImageStore implements ReferenceReader {
     return this.tagTimes.get(id);
   }
 
-  /** Names of an image, sorted as the API sorts them. */
+  /** An image's names, sorted as in the API. */
   namesOf(id: string): ImageReference[] {
     const keys = [...this.names].filter(([, image]) => image === id).map(([key]) => key);
     return keys.sort().map((key) => parseReference(key) as ImageReference);
   }
 
-  /** Tags that a repository has here. */
+  /** A repository's local tags. */
   tagsOf(reference: ImageReference): string[] {
     const prefix = `${fullName(reference)}:`;
     const keys = [...this.names.keys()].filter((key) => key.startsWith(prefix));
@@ -164,14 +173,14 @@ export class ImageStore implements ReferenceReader {
     this.tagTimes.delete(id);
   }
 
-  /** Chain ids of all layers that an image here has. */
+  /** Chain IDs of all layers of local images. */
   chainIds(): Set<string> {
     const chains = new Set<string>();
     for (const image of this.images.values()) for (const id of chainsOf(image)) chains.add(id);
     return chains;
   }
 
-  /** Layers that an image here has, by chain id. */
+  /** The layers of local images, by chain ID. */
   layersByChain(): Map<string, Layer> {
     const layers = new Map<string, Layer>();
     for (const image of this.images.values())
@@ -179,24 +188,24 @@ export class ImageStore implements ReferenceReader {
     return layers;
   }
 
-  /** The repository is known to have a blob (moby distribution/metadata). */
+  /** Records that the repository has a blob (moby distribution/metadata). */
   noteSource(digest: string, { domain, path }: ImageReference): void {
     const before = this.blobSources.get(digest) ?? [];
     const entry = `${domain}/${path}`;
     this.blobSources.set(digest, [...before.filter((other) => other !== entry), entry]);
   }
 
-  /** Repositories known to have a blob, the latest last. */
+  /** Repositories known to have a blob, most recent last. */
   sourcesOf(digest: string): readonly string[] {
     return this.blobSources.get(digest) ?? [];
   }
 
-  /** True if a layer of that chain id is here. */
+  /** True if a layer with this chain ID is present. */
   hasChain(chain: string): boolean {
     return this.chainIds().has(chain);
   }
 
-  /** Bytes of all layers, shared ones once; with all blobs where those are kept. */
+  /** Total size of all layers, counting shared ones once. Includes all blobs if those are kept. */
   layerBytes(): number {
     const sizes = new Map<string, number>();
     for (const image of this.images.values()) {
@@ -210,7 +219,7 @@ export class ImageStore implements ReferenceReader {
   }
 }
 
-/** Chain ids of an image's layers, lowest first. */
+/** Chain IDs of an image's layers, bottom layer first. */
 export function chainsOf(image: Image): string[] {
   return chainsOfDiffIds(image.layers.map(({ diffId }) => diffId));
 }
@@ -226,7 +235,7 @@ function keyOf(reference: ImageReference): string {
   return `${fullName(reference)}:${reference.tag ?? 'latest'}`;
 }
 
-/** True for names of the Hub. */
+/** True for Docker Hub names. */
 export function isHubName(reference: ImageReference): boolean {
   return reference.domain === DEFAULT_DOMAIN;
 }

@@ -1,4 +1,4 @@
-/** What images share, and how many containers use them (moby `daemon/images/image_list.go`). */
+/** Image usage: shared size and container counts (moby `daemon/images/image_list.go`). */
 import type { ImageSummary } from '../../../api';
 import type { EngineCore } from '../core';
 import { chainsOf } from './store';

@@ -1,6 +1,6 @@
 /**
- * Images as each version of the API shows them (moby `api/server/router/image/image_routes.go`,
- * `inspect_response.go`): what was deprecated is left out, what came later is not told to older clients.
+ * Image responses for each API version (moby `api/server/router/image/image_routes.go`,
+ * `inspect_response.go`). Deprecated fields are omitted, and newer fields are hidden from older clients.
  */
 import type { ApiCall, ImageSummary } from '../../../api';
 import type { ContainerConfig } from '../../content';
@@ -14,7 +14,7 @@ export function summaryFor(call: ApiCall, summary: ImageSummary): Partial<ImageS
   return shown;
 }
 
-/** The list names what has neither tags nor digests. */
+/** The list gives placeholder names to images that have neither tags nor digests. */
 export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSummary> {
   const { RepoTags: tags, RepoDigests: digests } = summary;
   const isNameless = tags === null && digests === null;
@@ -28,7 +28,7 @@ export function listedFor(call: ApiCall, summary: ImageSummary): Partial<ImageSu
   };
 }
 
-/** Fields that the settings of an image always had, by the first version that shows no others. */
+/** Fields that always appear in an image config, keyed by the first API version that shows no others. */
 const CONFIG_FIELDS = {
   '1.50': {
     ...{ Cmd: null, Entrypoint: null, Env: null, Labels: null, OnBuild: null },
@@ -40,7 +40,7 @@ const CONFIG_FIELDS = {
   },
 };
 
-/** `GET /images/{name}/json`. `config` is what the image says itself. */
+/** `GET /images/{name}/json`. `config` is the image's own config. */
 export function inspectedFor(
   call: ApiCall,
   shown: Readonly<Record<string, unknown>>,

@@ -1,4 +1,4 @@
-/** Images as `GET /images/json`, `/images/NAME/json` and `/images/NAME/history` answer them. */
+/** Response bodies for `GET /images/json`, `/images/NAME/json` and `/images/NAME/history`. */
 import { LinearRegExp } from '../../../lib/base';
 import {
   familiarName,
@@ -39,7 +39,7 @@ export function digestsOf(
     .map((name) => `${familiarName(name)}@${name.digest!}`);
 }
 
-/** Filters of `docker images` and of prune's list. */
+/** Filters accepted by `docker images` and by the list that prune uses. */
 export const IMAGE_FILTERS = ['dangling', 'label', 'before', 'since', 'reference'] as const;
 
 export interface ListedImage {
@@ -131,14 +131,14 @@ export function imageSummary(
   };
 }
 
-/** `reference.FamiliarMatch`: a shell pattern on `name`, `name:tag`, `name@digest`. */
+/** `reference.FamiliarMatch`: matches a glob against `name`, `name:tag` and `name@digest`. */
 function matchesReference(pattern: string, name: ImageReference): boolean {
   return (
     matchesPattern(pattern, familiarString(name)) || matchesPattern(pattern, familiarName(name))
   );
 }
 
-/** Go's `path.ErrBadPattern`: a class that does not end, or a backslash with nothing behind it. */
+/** False where Go returns `path.ErrBadPattern`: an unterminated character class or a trailing backslash. */
 function isPattern(pattern: string): boolean {
   return /^(?:[^[\\]|\\.|\[\^?(?:[^\]\\]|\\.)+\])*$/s.test(pattern);
 }
@@ -160,12 +160,12 @@ export function matchesPattern(pattern: string, text: string): boolean {
   return new LinearRegExp(`^${source}$`).test(text);
 }
 
-/** Folder name of a layer in overlay2: random in the real system, here from its chain id. */
+/** A layer's directory name in overlay2. Random in real Docker; here it is derived from the chain ID. */
 export function layerFolder(chain: string): string {
   return `/var/lib/docker/overlay2/${sha256Hex(`overlay2 ${chain}`)}`;
 }
 
-/** Where containerd has the layers it does not say. */
+/** containerd doesn't report where it stores the layers. */
 export const SNAPSHOT_DRIVER = Object.freeze({ Data: null, Name: 'overlayfs' });
 
 export function graphDriver(
@@ -188,7 +188,7 @@ export function graphDriver(
 
 export function inspectImage(store: ImageStore, image: Image): Record<string, unknown> {
   const names = store.namesOf(image.id);
-  // What it takes unpacked is only told by the list.
+  // With containerd, only the image list reports the unpacked size.
   const size = store.keepsManifests ? packedBytes(image) : store.sizeOf(image);
   const folders = chainsOf(image).map(layerFolder).reverse();
   return {
@@ -211,7 +211,7 @@ export function inspectImage(store: ImageStore, image: Image): Record<string, un
       ? SNAPSHOT_DRIVER
       : graphDriver(folders.slice(1), folders[0] ?? ''),
     RootFS: { Type: 'layers', Layers: image.layers.map((layer) => layer.diffId) },
-    // Told since 1.48.
+    // Reported since API 1.48.
     ...(store.keepsManifests ? { Descriptor: descriptorOf(store, image) } : {}),
     Metadata: { LastTagTime: formatTime(store.lastTagged(image.id)) },
   };
@@ -232,7 +232,7 @@ export function imageHistory(store: ImageStore, image: Image): Record<string, un
     };
   });
   lines.reverse();
-  // Ids go as far down as the parents are known here.
+  // IDs are shown only as far down as the parent images are known locally.
   let at: Image | undefined = image;
   for (const line of lines) {
     if (!at) break;

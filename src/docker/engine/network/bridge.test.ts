@@ -9,7 +9,7 @@ function one() {
 }
 
 describe('bridge networks', () => {
-  test('give the lowest free address and names on user networks', () => {
+  test('assign the lowest free address and resolve names on user-defined networks', () => {
     const { lab, engine } = one();
     expect(engine.api('POST', '/networks/create', { Name: 'app' }).status).toBe(201);
     const web = engine.run('aa', {
@@ -29,7 +29,7 @@ describe('bridge networks', () => {
     expect(lab.ask(engine, engine.stack.host, '172.18.0.2', 80, servers)).toBe(
       'web sees 172.18.0.1',
     );
-    // Bridges are kept apart.
+    // Bridges are isolated from each other.
     expect(lab.ask(engine, plain, '172.18.0.2', 80, servers)).toBe('ETIMEDOUT');
     engine.stop('web');
     expect(lab.resolve(engine, other, 'web')).toBe('ENOTFOUND');
@@ -99,7 +99,7 @@ describe('bridge networks', () => {
     expect(lab.ask(engine, host, '127.0.0.1', 8080, servers)).toBe('ECONNREFUSED');
   });
 
-  test('refuse a port twice with the words of the driver', () => {
+  test("reject a port that is already allocated with the driver's error message", () => {
     const { engine } = one();
     const publish = {
       exposedPorts: ['80/tcp'],

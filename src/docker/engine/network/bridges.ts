@@ -1,6 +1,6 @@
 /**
- * Bridge networks (libnetwork `drivers/bridge`): the predefined ones, those of users, and
- * docker_gwbridge, which is made when a sandbox on an overlay network first needs a way out.
+ * Bridge networks (libnetwork `drivers/bridge`): the predefined ones, user-defined ones, and docker_gwbridge,
+ * which is created when a sandbox on an overlay network first needs external connectivity.
  */
 import type { ApiError, Labels } from '../../../api';
 import { isApiError } from '../../../api';
@@ -15,7 +15,7 @@ import type { NetworkConfiguration } from './network-configuration';
 import type { SavedNetwork } from './network-disk';
 import type { NetworkRecord } from './records';
 
-/** What makes networks. */
+/** Dependencies for creating networks. */
 export interface BridgeMaker {
   readonly runtime: Runtime;
   readonly stack: NetworkStack;
@@ -37,12 +37,12 @@ export const GWBRIDGE_OPTIONS: Labels = Object.freeze({
   'com.docker.network.bridge.name': 'docker_gwbridge',
 });
 
-/** A network with its addresses and, for a bridge, its device and rules. */
+/** Creates a network with its address pool and, for a bridge, its device and rules. */
 export function makeNetwork(
   maker: BridgeMaker,
   configuration: NetworkConfiguration,
   saved?: SavedNetwork,
-  /** What the driver has against it; asked once it has its addresses. */
+  /** Driver validation, called after the addresses are allocated. */
   flawOf?: (configuration: NetworkConfiguration) => ApiError | undefined,
 ): NetworkRecord | ApiError {
   const id = saved?.id ?? newId(maker.runtime.random('networks'));
@@ -75,7 +75,7 @@ export function makeNetwork(
   return network;
 }
 
-/** Addresses that are somebody else's (libnetwork `network.go: ipamAllocateVersion`). */
+/** Reserves auxiliary addresses, which belong to other hosts (libnetwork `network.go: ipamAllocateVersion`). */
 function takeAuxiliary(network: string, pool: AddressPool, given: Labels): ApiError | undefined {
   for (const [key, address] of Object.entries(given)) {
     const pair = `(${key}:${address})`;
@@ -173,14 +173,14 @@ function buildBridge(maker: BridgeMaker, network: NetworkRecord): void {
   stack.host.natRules.push({ kind: 'masquerade', subnet, bridge: network.bridgeName });
 }
 
-/** Takes the addresses, the device and the rules back. */
+/** Releases the network's addresses, device and rules. */
 export function unmakeNetwork(maker: BridgeMaker, network: NetworkRecord): void {
   if (!network.pool) return;
   maker.pools.release(network.pool);
   removeBridge(maker, network);
 }
 
-/** The device and the rules go. */
+/** Removes the device and the rules. */
 export function removeBridge(maker: BridgeMaker, network: NetworkRecord): void {
   const { host } = maker.stack;
   const device = host.named(network.bridgeName);
@@ -190,7 +190,7 @@ export function removeBridge(maker: BridgeMaker, network: NetworkRecord): void {
   );
 }
 
-/** True for an address that lies in the subnet that a user gave for the network. */
+/** True if the address is in the network's user-specified subnet. */
 export function inUserSubnet(network: NetworkRecord, address: string): boolean {
   if (network.pool) return network.pool.has(address);
   return network.ipamConfig.some(({ Subnet }) => {

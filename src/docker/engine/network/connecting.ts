@@ -1,6 +1,6 @@
 /**
- * Connecting containers to networks and taking them off again (moby
- * `daemon/container_operations.go` ConnectToNetwork, DisconnectFromNetwork).
+ * Connecting containers to networks and disconnecting them (moby `daemon/container_operations.go`
+ * ConnectToNetwork, DisconnectFromNetwork).
  */
 import { type ApiError, type EndpointSettings } from '../../../api';
 import { STAYS_ON_HOST, valueIn } from '../../../api/versions';
@@ -26,7 +26,7 @@ export interface ConnectHost extends SandboxHost {
   event(action: string, network: NetworkRecord, container?: string): void;
   refreshFiles(state: ContainerState): void;
   readonly swarm: SwarmNetworks | undefined;
-  /** Is that a network for which a plain container has to ask the swarm? */
+  /** Whether a standalone container must ask the swarm to join this network. */
   isOfSwarm(state: ContainerState, reference: string): boolean;
 }
 
@@ -42,8 +42,8 @@ function findState(
 }
 
 /**
- * A network of the swarm gives a running container its address first (`findAndAttachNetwork`); false
- * where nothing has to be asked for.
+ * On a swarm network, a running container first gets its address from the swarm (`findAndAttachNetwork`).
+ * Returns false if no request is needed.
  */
 export function attachContainer(
   on: ConnectHost,
@@ -169,7 +169,7 @@ export function disconnectContainer(
   state.attachments.delete(network.name);
   if (attachment.granted) on.swarm?.detach(attachment.granted.taskId);
   if (face.running) on.refreshFiles(state);
-  // Of a running container it has been told before: the real daemon says it twice.
+  // For a running container this event was already emitted; the real daemon emits it twice.
   on.event('disconnect', network, face.id);
   return undefined;
 }

@@ -1,6 +1,4 @@
-/**
- * /etc/hosts and /etc/resolv.conf of containers (libnetwork `etchosts`, `resolvconf`).
- */
+/** Containers' /etc/hosts and /etc/resolv.conf (libnetwork `etchosts`, `resolvconf`). */
 import { IPV6_HOSTS, RESOLV_CONF_NOTES, valueIn, type Release } from '../../../api/versions';
 import type { ContainerDirectory } from './contract';
 import type { ContainerState } from './records';
@@ -30,7 +28,10 @@ export function hostsFile(
   return `${lines.join('\n')}\n`;
 }
 
-/** The embedded server on user networks; else the host's file with the container's own wishes. */
+/**
+ * Points to the embedded DNS server on user-defined networks; otherwise the host's file with the container's
+ * DNS options applied.
+ */
 export function resolvConf(
   container: ContainerState,
   embedded: boolean,
@@ -54,7 +55,7 @@ export function resolvConf(
   return valueIn(release, RESOLV_CONF_NOTES)(`${lines.join('\n')}\n`, embedded, servers);
 }
 
-/** `--link` on the default network: address, alias, id and name of the other container. */
+/** Hosts entries for `--link` on the default network: the other container's address, alias, ID and name. */
 export function linkLines(
   state: ContainerState,
   directory: ContainerDirectory,

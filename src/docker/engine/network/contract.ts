@@ -1,8 +1,8 @@
 /**
- * What the engine and its network part say to each other: the signature of `NetworkController` and
- * the interfaces that it needs from its neighbours. Models the boundary between dockerd and libnetwork
- * (`daemon/container_operations.go`, `daemon/network.go`); differs in that the settings of a container's
- * endpoints live here, not in the container's record.
+ * The contract between the engine and its network subsystem: the interface of `NetworkController` and the
+ * interfaces it depends on. Models the boundary between dockerd and libnetwork
+ * (`daemon/container_operations.go`, `daemon/network.go`), except that a container's endpoint settings live
+ * here, not in the container record.
  */
 import type {
   ApiCall,
@@ -15,47 +15,47 @@ import type {
   PortSummary,
 } from '../../../api';
 
-/** What the network part asks of the engine's containers. */
+/** The network subsystem's interface to the engine's containers. */
 export interface ContainerDirectory {
-  /** By name, id or unique prefix of an id. */
+  /** Finds a container by name, ID or unique ID prefix. */
   findContainer(reference: string): ContainerFace | undefined;
-  /** Files of a running container have changed: /etc/hosts, and /etc/resolv.conf where given. */
+  /** Called when a running container's /etc/hosts changes, along with /etc/resolv.conf if given. */
   filesChanged(containerId: string, hosts: string, resolvConf: string | undefined): void;
 }
 export interface ContainerFace {
   readonly id: string;
-  /** Without the slash. */
+  /** The name without its leading slash. */
   readonly name: string;
   readonly running: boolean;
   /** "running", "exited", ... */
   readonly state?: string;
 }
 
-/** An event of type `network` (`create`, `connect`, `disconnect`, `destroy`). */
+/** Receives events of type `network` (`create`, `connect`, `disconnect`, `destroy`). */
 export interface NetworkEventSink {
   networkEvent(action: string, networkId: string, attributes: Labels): void;
 }
 
-/** Swarm side of /networks; node/ connects it to the swarm part. */
+/** The swarm side of /networks; node/ wires it to the swarm subsystem. */
 export interface SwarmNetworks {
-  /** 'manager' answers for overlay networks; else the sentence that refuses. */
+  /** Only a 'manager' handles requests for overlay networks; other roles return an error. */
   role(): 'inactive' | 'worker' | 'manager';
-  /** Networks of the cluster as the store has them; [] on a worker. */
+  /** The cluster's networks from the store; [] on a worker. */
   networks(): readonly Network[];
-  /** What stands in the store for `bridge` and `host` of each node. */
+  /** The store's placeholders for each node's `bridge` and `host` networks. */
   standIns(): readonly Network[];
-  /** Takes over a whole exchange that concerns a swarm network (create, delete). */
+  /** Handles an entire request that concerns a swarm network (create, delete). */
   handle(call: ApiCall): void;
-  /** The refusal of a node that is no manager. */
+  /** The error returned by a node that is not a manager. */
   notManager(): ApiError;
   /**
-   * A plain container wants to join a network of the swarm, at that address unless it is '': ends in the
-   * refusal, or after `updateAttachment`.
+   * Requests that a standalone container join a swarm network, at the given address unless it is ''.
+   * Completes with an error, or after `updateAttachment`.
    */
   attach(network: string, containerId: string, address: string, end: AttachEnd): void;
-  /** The container has left; `taskId` is what `updateAttachment` said. */
+  /** Called when the container has left; `taskId` is the one passed to `updateAttachment`. */
   detach(taskId: string): void;
-  /** Asks for the removal of each in turn; those in use stay. */
+  /** Tries to remove each network in turn; those in use are kept. */
   removeUnused(networks: readonly Network[], end: RemovalEnd): void;
 }
 
@@ -63,20 +63,20 @@ export interface RemovalEnd {
   removed(names: readonly string[]): void;
 }
 
-/** Shows docker-proxy in the machine's process table; node/ provides it. */
+/** Shows docker-proxy in the node's process table; provided by node/. */
 export interface ProxyProcesses {
   startProxy(argv: readonly string[]): number;
   endProxy(pid: number): void;
 }
 
-/** Told of the end of an attachment; `error` undefined where the container may go on. */
+/** Callback for a finished attach request; `error` is undefined if the container may proceed. */
 export interface AttachEnd {
   done(error: ApiError | undefined): void;
 }
 
 /**
- * Gossiped tables as libnetwork uses them (`networkdb`); node/ connects them to gossip/. Changes of
- * other nodes come back through `NetworkController.onRecord`.
+ * Gossiped tables as libnetwork uses them (`networkdb`); node/ wires them to gossip/. Changes from other
+ * nodes arrive through `NetworkController.onRecord`.
  */
 export interface EndpointTables {
   joinNetwork(networkId: string): void;
@@ -84,7 +84,7 @@ export interface EndpointTables {
   create(table: TableName, networkId: string, key: string, value: unknown): void;
   update(table: TableName, networkId: string, key: string, value: unknown): void;
   remove(table: TableName, networkId: string, key: string): void;
-  /** Nodes that are in the network, this one first. */
+  /** The nodes on the network, this one first. */
   peers(networkId: string): readonly { readonly name: string; readonly address: string }[];
 }
 export type TableName = 'endpoint_table' | 'overlay_peer_table';
@@ -93,27 +93,27 @@ export interface TableEvent {
   readonly table: TableName;
   readonly networkId: string;
   readonly key: string;
-  /** The last value for a delete. */
+  /** For a delete, the last value. */
   readonly value: unknown;
 }
 
-/** Value in `endpoint_table` (libnetwork `EndpointRecord`). Plain data, never changed. */
+/** A value in `endpoint_table` (libnetwork `EndpointRecord`). Immutable plain data. */
 export interface EndpointRecord {
   readonly name: string;
   readonly serviceName: string;
   readonly serviceId: string;
-  /** '' without one (dnsrr, plain containers). */
+  /** '' if there is no virtual IP (dnsrr, standalone containers). */
   readonly virtualIp: string;
   readonly endpointIp: string;
   readonly ingressPorts: readonly PortConfig[];
   readonly aliases: readonly string[];
   readonly taskAliases: readonly string[];
-  /** Known, but takes no new connections. */
+  /** The endpoint is still known but accepts no new connections. */
   readonly serviceDisabled: boolean;
-  /** Container, for the X-ray. */
+  /** The container, for the X-ray views. */
   readonly container: string;
 }
-/** Value in `overlay_peer_table`: which node has an address. */
+/** A value in `overlay_peer_table`: maps an address to its node. */
 export interface PeerRecord {
   readonly address: string;
   readonly mac: string;
@@ -126,7 +126,7 @@ export type PortBindings = Readonly<
   Record<string, readonly { readonly HostIp?: string; readonly HostPort?: string }[] | null>
 >;
 
-/** What `containers/create` says of networks. */
+/** The network settings of a `containers/create` request. */
 export interface ContainerNetworking {
   readonly containerId: string;
   readonly name: string;
@@ -148,31 +148,31 @@ export interface ContainerNetworking {
   readonly extraHosts: readonly string[];
   /** "container:alias" of `--link` */
   readonly links: readonly string[];
-  /** Of a task: what the mesh and the DNS need. */
+  /** For a task: the data that the routing mesh and DNS need. */
   readonly service?: ServiceBinding;
-  /** A step of a build: its comings and goings are no events. */
+  /** Set for build steps, whose connects and disconnects emit no events. */
   readonly quiet?: boolean;
 }
 /** Service side of a task's container (libnetwork `SandboxOptions` of swarm services). */
 export interface ServiceBinding {
   readonly serviceId: string;
   readonly serviceName: string;
-  /** Task name "web.1.ID" is the container's name. Aliases by network id. */
+  /** Aliases by network ID. The task name "web.1.ID" is the container's name. */
   readonly aliases: Readonly<Record<string, readonly string[]>>;
-  /** Virtual address (without prefix length) by network id; none in dnsrr mode. */
+  /** Virtual IP (without prefix length) by network ID; none in dnsrr mode. */
   readonly virtualIps: Readonly<Record<string, string>>;
   /** Ports published in ingress mode. */
   readonly ingressPorts: readonly PortConfig[];
 }
 
-/** What a started sandbox gives to the kernel and to the container's files. */
+/** The result of starting a sandbox, used by the kernel and for the container's files. */
 export interface StartedSandbox {
   /** Network namespace (of kernel/net's `NetworkStack`) that the first process runs in. */
   readonly namespace: number;
-  /** Text of /etc/hosts; undefined where another container's or the host's is used. */
+  /** Contents of /etc/hosts; undefined if the container uses the host's or another container's file. */
   readonly hosts: string | undefined;
   readonly resolvConf: string | undefined;
-  /** Host-mode ports with the numbers that were chosen, for a task's status. */
+  /** Host-mode ports with their assigned numbers, for the task status. */
   readonly ports: readonly {
     readonly target: number;
     readonly published: number;
@@ -180,7 +180,7 @@ export interface StartedSandbox {
   }[];
 }
 
-/** `NetworkSettings` of container inspect, complete. */
+/** The complete `NetworkSettings` of container inspect. */
 export interface NetworkSettings {
   Bridge: string;
   SandboxID: string;
@@ -202,43 +202,55 @@ export interface NetworkSettings {
   Networks: Record<string, EndpointSettings>;
 }
 
-/** A network of the swarm that this node needs, with the node's own address in it. */
+/** A swarm network that this node needs, with the node's own address on it. */
 export interface NodeAttachment {
   readonly network: Network;
-  /** CIDR notation: the node's load balancer address. */
+  /** The node's load balancer address, in CIDR notation. */
   readonly address: string;
 }
 
-/** The signature of `NetworkController` (controller.ts). */
+/** The interface of `NetworkController` (controller.ts). */
 export interface Networks {
-  /** Makes bridge, host and none, or what the disk has; called once when the daemon starts. */
+  /** Creates bridge, host and none, or restores the networks from disk. Called once when the daemon starts. */
   boot(): void;
-  /** Orderly end of the daemon, after its containers: devices and rules go from the host. */
+  /** Graceful daemon shutdown, after its containers have stopped: removes devices and rules from the host. */
   shutdown(): void;
 
   // --- containers
-  /** Called by containers/create. An error (unknown network and the like are found at start only). */
+  /**
+   * Called by containers/create. May return an error, but unknown networks and the like are detected only at
+   * start.
+   */
   addContainer(config: ContainerNetworking): ApiError | undefined;
   /** Called when the container's name changes. */
   renameContainer(containerId: string, name: string): void;
   /**
-   * Called by start: sandbox, endpoints, ports. On an error nothing remains allocated. The message is
-   * the driver's; wrap it no further (start answers it with its status).
+   * Called by start: sets up the sandbox, endpoints and ports. On error, nothing stays allocated. The message
+   * is the driver's and must not be wrapped further (start returns it with its status).
    */
   startContainer(containerId: string): StartedSandbox | ApiError;
-  /** Its sandbox alone; `startContainer` follows. One that shares somebody's networks has them at once. */
+  /**
+   * Creates only the sandbox; `startContainer` follows. A container that shares another network namespace has
+   * its networks immediately.
+   */
   openContainer(containerId: string): StartedSandbox | ApiError;
-  /** Called before start: gets it addresses on networks of the swarm, if it needs any. */
+  /** Called before start: requests the container's addresses on swarm networks, if it needs any. */
   findAndAttachNetworks(containerId: string, end: AttachEnd): void;
-  /** Microseconds until its overlay networks stand on this node: the first container has them made. */
+  /**
+   * Microseconds until the container's overlay networks are ready on this node. The first container triggers
+   * their creation.
+   */
   waitForNetworks(containerId: string): number;
-  /** The swarm gave a plain container this address (CIDR notation) for a run. */
+  /** Called when the swarm assigns a standalone container this address (CIDR notation) for one run. */
   updateAttachment(containerId: string, network: Network, address: string, taskId: string): void;
-  /** Called when the container's first process has ended: endpoints, ports and namespace go. */
+  /** Called when the container's main process has exited: releases its endpoints, ports and namespace. */
   stopContainer(containerId: string): void;
   /** Called by remove. */
   removeContainer(containerId: string): void;
-  /** As `docker network connect` and `disconnect`; a created container is connected at its start. */
+  /**
+   * Implements `docker network connect` and `disconnect`. A container that is only created is connected when
+   * it starts.
+   */
   connect(
     networkRef: string,
     containerRef: string,
@@ -248,28 +260,30 @@ export interface Networks {
   networkSettings(containerId: string): NetworkSettings;
   portSummary(containerId: string): PortSummary[];
 
-  // --- API: true if the call was one of /networks and is being answered
+  // --- API: returns true if the call is a /networks request and is being handled
   handle(call: ApiCall): boolean;
   list(): NetworkResource[];
-  /** By id, name or unique prefix of an id. */
+  /** Finds a network by ID, name or unique ID prefix. */
   inspect(reference: string): NetworkResource | ApiError;
   /** `docker system prune` and `POST /networks/prune`. */
   prune(filters: ReadonlyMap<string, readonly string[]>): string[];
 
   // --- swarm
-  /** Gossip runs (or ends): what this node has is told to it. */
+  /** Called when gossip starts or stops. On start, publishes this node's records. */
   connectTables(tables: EndpointTables | undefined): void;
-  /** Ingress and the other networks of this node, whenever the dispatcher says so. */
+  /** Sets ingress and this node's other networks, on every update from the dispatcher. */
   setNodeAttachments(attachments: readonly NodeAttachment[]): void;
-  /** Makes the networks of a task known before its container is created. */
+  /** Registers a task's networks before its container is created. */
   addTaskNetworks(networks: readonly Network[]): void;
   /** Removes swarm networks that no container uses (called after a task's container is removed). */
   sweepTaskNetworks(networks: readonly Network[]): void;
-  /** The task runs (and is healthy): DNS and mesh records appear. */
+  /** Called when the task is running (and healthy): publishes its DNS and routing mesh records. */
   activateService(containerId: string): void;
-  /** About to stop: DNS records go, the mesh makes no new connections to it. */
+  /**
+   * Called before the task stops: removes its DNS records, and the routing mesh sends it no new connections.
+   */
   deactivateService(containerId: string): void;
-  /** The node left the swarm. */
+  /** Called when the node leaves the swarm. */
   leaveSwarm(): void;
   onRecord(event: TableEvent): void;
 }

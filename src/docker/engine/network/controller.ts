@@ -1,7 +1,7 @@
 /**
- * The network side of one engine: networks, containers' endpoints, and the node's part of swarm
- * networks. Models libnetwork's `controller.go` with moby's `daemon/network.go` and
- * `daemon/container_operations.go` around it.
+ * The network subsystem of one engine: networks, container endpoints, and this node's part of swarm networks.
+ * Models libnetwork's `controller.go`, along with moby's `daemon/network.go` and
+ * `daemon/container_operations.go`.
  */
 import {
   FORGETS_SANDBOX,
@@ -88,14 +88,14 @@ export interface NetworkOptions {
   readonly clock: WallClock;
   readonly containers: ContainerDirectory;
   readonly events: NetworkEventSink;
-  /** LAN address of the machine, without prefix length: its VTEP. */
+  /** The node's LAN address without prefix length; also its VTEP. */
   readonly address: string;
-  /** Text of the host's /etc/resolv.conf. */
+  /** Contents of the host's /etc/resolv.conf. */
   readonly hostResolvConf: string;
-  /** Kept over a loss of power; new and empty if not given. */
+  /** State that survives a power loss; defaults to an empty disk. */
   readonly disk?: NetworkDisk;
   readonly proxies?: ProxyProcesses;
-  /** Of the engine; the oldest if not given. */
+  /** The engine release; defaults to the oldest. */
   readonly release?: Release;
 }
 
@@ -107,7 +107,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   readonly pools: PoolBook;
   readonly ports: PortBook;
   readonly address: string;
-  /** Set by node/ when the swarm parts stand. */
+  /** Set by node/ once the swarm components are ready. */
   swarm: SwarmNetworks | undefined;
   tables: EndpointTables | undefined;
   readonly networks = new Map<string, NetworkRecord>();
@@ -159,12 +159,12 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     for (const network of this.networks.values()) if (network.pool) removeBridge(this, network);
   }
 
-  /** For a network that was refused after it had an id. */
+  /** For networks that are rejected after an ID was assigned. */
   nextNetworkId(): string {
     return newId(this.runtime.random('networks'));
   }
 
-  /** Makes a network of this machine and writes it down. */
+  /** Creates a local network and persists it. */
   addNetwork(configuration: NetworkConfiguration): NetworkRecord | ApiError {
     const made = makeNetwork(this, configuration, undefined, (one) => driverFlaw(this, one));
     if (isApiError(made)) return made;
@@ -190,7 +190,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return this.addNetwork({ ...configuration, options: GWBRIDGE_OPTIONS });
   }
 
-  // --- looking up
+  // --- lookup
   networkById(id: string): NetworkRecord | undefined {
     return this.networks.get(id);
   }
@@ -200,7 +200,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return undefined;
   }
 
-  /** By id, name, or a prefix of an id that only one has. */
+  /** Finds a network by ID, name or unique ID prefix. */
   findNetwork(reference: string): NetworkRecord | undefined {
     const exact = this.networks.get(reference) ?? this.networkNamed(reference);
     if (exact || reference === '') return exact;
@@ -208,7 +208,10 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return matches.length === 1 ? matches[0] : undefined;
   }
 
-  /** Two networks of one name are told apart by their ids alone: how many were found, and by what. */
+  /**
+   * Describes an ambiguous reference: how many networks match, and by what. Networks with the same name can
+   * only be distinguished by ID.
+   */
   ambiguity(reference: string): string | undefined {
     if (this.networks.has(reference)) return undefined;
     const all = [...this.networks.values()];
@@ -254,7 +257,8 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     };
     this.states.set(config.containerId, state);
     const main = networkOfMode(config.networkMode);
-    // What is named replaces the network of the mode; a task has that one first.
+    // Explicitly listed networks replace the network mode's network. A task always gets the mode's network
+    // first.
     if (main !== undefined && (names.length === 0 || names.includes(main) || config.service))
       this.updateNetworkSettings(state, main);
     if (main !== undefined)
@@ -305,7 +309,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     if (mode === 'host') return this.startOnHost(state);
     if (!state.sandbox) openSandbox(this, state);
     for (const [name, attachment] of state.attachments) {
-      // After its first start a container means that very network, not another of its name.
+      // After its first start, a container is bound to that exact network, not to another with the same name.
       const { networkId } = attachment;
       const network = networkId === '' ? this.findNetwork(name) : this.networks.get(networkId);
       if (!isPredefined(network?.name ?? name))
@@ -350,7 +354,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     end.done(undefined);
   }
 
-  /** Is that a network for which a plain container has to ask the swarm? */
+  /** Whether a standalone container must ask the swarm to join this network. */
   isOfSwarm(state: ContainerState, reference: string): boolean {
     const { networkMode, service } = state.config;
     if (service || networkMode.startsWith('container:')) return false;
@@ -368,7 +372,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     }
   }
 
-  /** A container on an overlay network that gave it no address. */
+  /** The error for a container on an overlay network that assigned it no address. */
   private attachRefusal(reference: string, state: ContainerState): ApiError | undefined {
     if (state.config.service || state.attachments.get(reference)?.granted) return undefined;
     const local = this.findNetwork(reference);
@@ -395,7 +399,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     };
   }
 
-  /** Its network files are written again; once asked, the embedded DNS stays in them. */
+  /** Rewrites the container's network files. Once enabled, the embedded DNS server stays in them. */
   refreshFiles(state: ContainerState): void {
     const embedded = hasUserNetwork(this, state);
     const resolv = embedded
@@ -466,7 +470,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     this.detachNetworks(state);
   }
 
-  /** Gives addresses back to the swarm. */
+  /** Releases addresses back to the swarm. */
   private detachNetworks(state: ContainerState): void {
     for (const attachment of state.attachments.values()) {
       if (!attachment.granted) continue;
@@ -525,7 +529,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
     return network ? this.view(network) : this.notFound(reference);
   }
 
-  /** With its containers and, for an overlay, the nodes that share it. */
+  /** The network with its containers and, for an overlay, its peer nodes. */
   view(network: NetworkRecord): NetworkResource {
     const peers = network.overlay ? this.tables?.peers(network.id) : undefined;
     return networkView(network, true, this.release, peers);
@@ -578,7 +582,7 @@ export class NetworkController implements Networks, NetworkHost, SandboxHost, Br
   }
 }
 
-/** One network after the other. */
+/** Attaches a container to its networks one at a time. */
 class NetworkAttacher implements AttachEnd {
   constructor(
     private readonly controller: NetworkController,

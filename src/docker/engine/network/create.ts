@@ -1,6 +1,6 @@
 /**
- * `POST /networks/create` (moby `daemon/network.go` createNetwork, libnetwork `controller.go`
- * NewNetwork), for networks of this machine.
+ * `POST /networks/create` for local networks (moby `daemon/network.go` createNetwork, libnetwork
+ * `controller.go` NewNetwork).
  */
 import { type ApiCall, type ApiError, type Labels, decodeBody, isApiError } from '../../../api';
 import type { Shape } from '../../../lib/go-compat';
@@ -74,7 +74,7 @@ interface CreateBody {
   readonly Name?: string;
 }
 
-/** How long the engine looks for a plugin of that name. */
+/** How long the engine searches for a plugin with the driver's name. */
 const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
 export function createNetwork(on: NetworkHost, call: ApiCall): void {
@@ -88,7 +88,7 @@ export function createNetwork(on: NetworkHost, call: ApiCall): void {
     return call.fail({ status: 403, message });
   }
   const role = on.swarm?.role() ?? 'inactive';
-  // No name fits every network that there is.
+  // An empty name matches every existing network.
   const known = name === '' ? on.networkNamed('none') : on.networkNamed(name);
   const inSwarm = role === 'manager' && on.swarm!.networks().some(({ Spec }) => Spec.Name === name);
   const { checksIpam, isNameUnique } = valueIn(on.release, NEW_NETWORK);
@@ -241,7 +241,10 @@ function configurationOf(
   return configFrom === '' ? configuration : fromConfig(configuration, on.findNetwork(configFrom));
 }
 
-/** The first free one of this machine's own (`deriveULABaseNetwork`; here of its address, not of the engine's id). */
+/**
+ * The first free subnet in this node's ULA range (`deriveULABaseNetwork`; here derived from the node's
+ * address, not the engine ID).
+ */
 function freeSubnet6(on: NetworkHost): IpamConfig {
   const machine = BigInt(`0xfd${sha256Hex(on.address).slice(0, 10)}`);
   const taken = [...on.networks.values()].flatMap(({ six }) => (six ? [six.prefix.base] : []));
@@ -250,7 +253,7 @@ function freeSubnet6(on: NetworkHost): IpamConfig {
   return { Subnet: `${formatAddress6(base)}/64`, Gateway: formatAddress6(base + 1n) };
 }
 
-/** Without the fields that were not given. */
+/** Omits the fields that were not specified. */
 function shownConfig(config: IpamConfig): IpamConfig {
   const { Subnet = '', IPRange = '', Gateway = '', AuxiliaryAddresses = {} } = config;
   return {
@@ -261,7 +264,7 @@ function shownConfig(config: IpamConfig): IpamConfig {
   };
 }
 
-/** `--config-from`: addresses, options and labels of a network that is only a configuration. */
+/** `--config-from`: takes addresses, options and labels from a config-only network. */
 function fromConfig(
   configuration: NetworkConfiguration,
   config: NetworkRecord | undefined,
@@ -282,7 +285,7 @@ function fromConfig(
   };
 }
 
-/** No plugin will ever be found, but the engine looks for a while. */
+/** No plugin is ever found, but the engine keeps searching for a while. */
 class PluginSearch implements Wakeable {
   constructor(
     private readonly call: ApiCall,

@@ -1,6 +1,6 @@
 /**
- * What a driver refuses of a new network (libnetwork `drivers/bridge/bridge.go`: validate and
- * conflicts, `drivers/macvlan/macvlan_network.go`).
+ * Driver validation of new networks (libnetwork `drivers/bridge/bridge.go`: validate and conflicts,
+ * `drivers/macvlan/macvlan_network.go`).
  */
 import type { ApiError, Labels } from '../../../api';
 import { parseCidr } from '../../../linux/kernel';
@@ -9,7 +9,7 @@ import type { NetworkConfiguration } from './network-configuration';
 import type { NetworkHost } from './network-host';
 
 const BRIDGE_NAME = 'com.docker.network.bridge.name';
-/** IFNAMSIZ without the final zero. */
+/** IFNAMSIZ without the terminating NUL. */
 const INTERFACE_NAME_MAX = 15;
 
 export function driverFlaw(
@@ -76,7 +76,7 @@ function optionFlaw(key: string, value: string): string | undefined {
   return `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`;
 }
 
-/** The modes that the two drivers know; the first is their default. */
+/** The modes that the two drivers support; the first is the default. */
 const MODES = {
   macvlan: ['bridge', 'private', 'passthru', 'vepa'],
   ipvlan: ['l2', 'l3'],
@@ -90,7 +90,10 @@ function modeFlaw(driver: 'macvlan' | 'ipvlan', options: Labels): ApiError | und
   return { status: 500, message: `${what}, '${known[0]!}' mode is the ${driver} driver default` };
 }
 
-/** The interface that a macvlan or ipvlan network hangs on, or a VLAN of it that will be made. */
+/**
+ * Validates the parent interface of a macvlan or ipvlan network, or the VLAN subinterface to be created on
+ * it.
+ */
 function parentFlaw(
   on: NetworkHost,
   { driver, options }: NetworkConfiguration,
@@ -99,7 +102,7 @@ function parentFlaw(
   const mode = modeFlaw(driver, options);
   if (mode) return mode;
   const { parent = '' } = options;
-  // The kernel of the recorded machines has neither dummy devices nor VLANs.
+  // The kernel of the recorded hosts supports neither dummy devices nor VLANs.
   if (parent === '') return { status: 500, message: 'operation not supported' };
   if (parent === 'lo') {
     const message = `loopback interface is not a valid ${driver} parent link`;

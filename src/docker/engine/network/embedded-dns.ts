@@ -1,12 +1,13 @@
 /**
- * The server at 127.0.0.11 of a container on user-defined networks (libnetwork `resolver.go`,
- * `sandbox.go` ResolveName): names of its own networks, everything else goes to the LAN's server.
+ * The embedded DNS server at 127.0.0.11 in containers on user-defined networks (libnetwork `resolver.go`,
+ * `sandbox.go` ResolveName). Resolves names on the container's own networks and forwards everything else to
+ * the LAN's DNS server.
  */
 import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from '../../../linux/kernel';
 import type { ContainerState, NetworkRecord } from './records';
 
-/** What it needs of the controller. */
+/** The part of the controller that the DNS server needs. */
 export interface NameSource {
   readonly runtime: Runtime;
   networkById(id: string): NetworkRecord | undefined;
@@ -36,14 +37,14 @@ export class EmbeddedDns implements NameServer {
     return this.source.upstreamLookup(address, 'PTR');
   }
 
-  /** `--link NAME:ALIAS` on a user's network: the alias is a name for this container alone. */
+  /** `--link NAME:ALIAS` on a user-defined network: the alias resolves only in this container. */
   private linked(alias: string): string | undefined {
     for (const { links } of this.container.attachments.values())
       for (const link of links ?? []) if (link.split(':')[1] === alias) return link.split(':')[0];
     return undefined;
   }
 
-  /** a.b.c: in any network, then a.b in network c, then a in network b.c. */
+  /** For a.b.c, tries the full name in any network, then a.b in network c, then a in network b.c. */
   private resolve(asked: string): string[] | undefined {
     const name = this.linked(asked) ?? asked;
     const networks = this.searchOrder();
@@ -60,7 +61,7 @@ export class EmbeddedDns implements NameServer {
     return undefined;
   }
 
-  /** User overlays, then ingress, then local networks. */
+  /** User-defined overlays, then ingress, then local networks. */
   private searchOrder(): NetworkRecord[] {
     const networks: NetworkRecord[] = [];
     for (const { networkId, endpoint } of this.container.attachments.values()) {
@@ -72,7 +73,7 @@ export class EmbeddedDns implements NameServer {
     return networks.sort((a, b) => rank(a) - rank(b));
   }
 
-  /** Several answers come in changing order. */
+  /** Multiple addresses are returned in random order. */
   private shuffle(addresses: readonly string[]): readonly string[] {
     if (addresses.length < 2) return addresses;
     return this.source.runtime.random('dns').shuffle(addresses);

@@ -1,6 +1,6 @@
 /**
- * What may be connected to what, in the words of moby `daemon/container_operations.go` and
- * `runconfig/errors.go`.
+ * Rules for connecting containers to networks, with the error messages of moby
+ * `daemon/container_operations.go` and `runconfig/errors.go`.
  */
 import type { ApiError, EndpointSettings } from '../../../api';
 import { TELLS_ALL_FLAWS, valueIn, type Release } from '../../../api/versions';
@@ -43,13 +43,13 @@ const NO_ALIAS: ApiError = Object.freeze({
 
 export { isPredefined };
 
-/** Name of the network that a network mode means; undefined where it is no network. */
+/** The name of the network that a network mode refers to; undefined if the mode is not a network. */
 export function networkOfMode(mode: string): string | undefined {
   if (mode.startsWith('container:')) return undefined;
   return mode === '' || mode === 'default' ? 'bridge' : mode;
 }
 
-/** May a container that has these networks get another? */
+/** Checks whether a container on these networks may join another. */
 export function checkMix(
   container: ContainerState,
   network: NetworkRecord,
@@ -68,7 +68,7 @@ export function checkMix(
   return undefined;
 }
 
-/** Are the wishes for this endpoint possible on the network? */
+/** Checks whether the network supports the requested endpoint settings. */
 export function checkEndpoint(
   network: NetworkRecord,
   attachment: Attachment,
@@ -100,7 +100,7 @@ export function checkEndpoint(
   return ipv6 !== undefined && network.six?.has(ipv6) === false ? invalid(ipv6) : undefined;
 }
 
-/** In a user's network a container goes by its short id and its host name, too (`updateNetworkConfig`). */
+/** On a user-defined network, a container's short ID and hostname are aliases too (`updateNetworkConfig`). */
 export function withOwnNames(
   aliases: readonly string[] | null,
   { containerId, hostname }: Pick<ContainerNetworking, 'containerId' | 'hostname'>,
@@ -108,7 +108,7 @@ export function withOwnNames(
   return [...new Set([...(aliases ?? []), containerId.slice(0, 12), hostname])];
 }
 
-/** The settings of a request as an attachment. */
+/** Converts a request's endpoint settings to an attachment. */
 export function newAttachment(settings: Partial<EndpointSettings> | null | undefined): Attachment {
   const ipamConfig = settings?.IPAMConfig ?? null;
   return {

@@ -1,5 +1,5 @@
 /**
- * What is wrong with the wishes for one endpoint, all of it at once (moby `daemon/container_operations.go:
+ * Endpoint settings validation that reports all errors at once (moby `daemon/container_operations.go:
  * validateEndpointSettings`, `api/types/network/endpoint.go`).
  */
 import type { ApiError, EndpointSettings } from '../../../api';
@@ -18,7 +18,7 @@ const NO_SUBNET =
 const MAC =
   /^(?:[\da-f]{2}([:-])[\da-f]{2}(?:\1[\da-f]{2}){4}(?:(?:\1[\da-f]{2}){2}|(?:\1[\da-f]{2}){14})?|[\da-f]{4}(?:\.[\da-f]{4}){2}(?:\.[\da-f]{4}|(?:\.[\da-f]{4}){7})?)$/i;
 
-/** `isOfAll`: a network that every machine has. `network` is undefined where there is none of that name. */
+/** `isOfAll`: the network is predefined on every node. `network` is undefined if no network has that name. */
 export function settingsFlaw(
   settings: Partial<EndpointSettings>,
   isOfAll: boolean,
@@ -47,7 +47,7 @@ function outside(address: string, isStatic: boolean, isInside: boolean): string[
   return isInside ? [] : [`no configured subnet or ip-range contain the IP address ${address}`];
 }
 
-/** Why a container cannot be made with these wishes. */
+/** The error that prevents creating a container with these endpoint settings. */
 export function refuseEndpoints(
   { endpoints, service }: ContainerNetworking,
   release: Release,
@@ -77,7 +77,7 @@ export function isPredefined(name: string): boolean {
   return ['bridge', 'host', 'none', 'default'].includes(name);
 }
 
-/** Several flaws as moby joins them; the lines of one are indented below it. */
+/** Joins errors as moby does, indenting the continuation lines of each. */
 export function joined(flaws: readonly string[]): string {
   if (flaws.length === 1) return flaws[0]!.trim();
   return `* ${flaws.map((flaw) => flaw.replaceAll('\n', '\n\t')).join('\n* ')}`;

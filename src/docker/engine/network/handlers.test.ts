@@ -1,4 +1,4 @@
-/** Exchanges as recorded from a real engine. */
+/** Requests and responses recorded from a real engine. */
 import { expect, test } from 'vitest';
 import { Lab } from './harness';
 
@@ -8,7 +8,7 @@ function one() {
 }
 const message = (text: string) => ({ message: text });
 
-test('create answers and refuses', () => {
+test('create accepts valid requests and rejects invalid ones', () => {
   const { lab, engine } = one();
   const create = (body: unknown) => engine.api('POST', '/networks/create', body);
   expect(create({ Name: 'n1', CheckDuplicate: true })).toMatchObject({

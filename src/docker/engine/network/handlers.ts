@@ -1,6 +1,6 @@
 /**
- * The API's /networks (moby `api/server/router/network`). Swarm networks are listed and inspected
- * here too; creating and removing them is the swarm part's.
+ * The /networks API routes (moby `api/server/router/network`). Swarm networks are also listed and inspected
+ * here, but the swarm subsystem creates and removes them.
  */
 import { NETWORK_IN_USE } from '../../../api/versions';
 import {
@@ -75,7 +75,7 @@ export const NETWORK_ROUTES: Router<NetworkHost> = [
   route('DELETE /networks/{id:.*}', remove),
 ];
 
-/** Networks of the cluster that this manager knows. */
+/** The cluster's networks known to this manager. */
 function swarmNetworks(on: NetworkHost): readonly Network[] {
   return on.swarm?.role() === 'manager' ? on.swarm.networks() : [];
 }
@@ -87,7 +87,7 @@ function list(on: NetworkHost, call: ApiCall): void {
   if (unknown) return call.fail(unknown);
   const views = allViews(on).filter((view) => passes(view, filters) && isAsked(on, view, filters));
   if (compareVersions(call.version, '1.28') >= 0) return call.json(200, views);
-  // Before, a list told of the containers too.
+  // In older API versions, the list included each network's containers.
   const whole = (view: NetworkResource) => {
     const network = on.networks.get(view.Id);
     return network ? on.view(network) : view;
@@ -95,14 +95,14 @@ function list(on: NetworkHost, call: ApiCall): void {
   call.json(200, views.map(whole));
 }
 
-/** The store finds networks by whole names; a part of one finds what this node has itself. */
+/** The store matches networks by full name only; a partial name matches only networks present on this node. */
 function isAsked(on: NetworkHost, { Id, Name }: NetworkResource, filters: Filters): boolean {
   const names = filterValues(filters, 'name');
   if (names.length === 0 || on.networks.has(Id)) return true;
   return names.some((name) => name.toLowerCase() === Name.toLowerCase());
 }
 
-/** All networks that this node knows; those of the swarm as the managers have them. */
+/** All networks known to this node, with swarm networks in the managers' version. */
 export function allViews(on: NetworkHost): NetworkResource[] {
   const cluster = swarmNetworks(on);
   const views = cluster.map((network) => swarmNetworkView(network, on.release));
@@ -132,7 +132,7 @@ function passes(view: NetworkResource, filters: Filters): boolean {
   const types = filterValues(filters, 'type');
   if (types.length > 0 && !types.includes(builtin ? 'builtin' : 'custom')) return false;
   if (!hasFilter(filters, 'dangling')) return true;
-  // The list is filtered before its containers are looked up, so every user's network counts.
+  // The list is filtered before containers are looked up, so every user-defined network counts as dangling.
   const wanted = filterValues(filters, 'dangling').some((value) => ['true', '1'].includes(value));
   return builtin !== wanted;
 }
@@ -161,7 +161,7 @@ function inspect(on: NetworkHost, call: ApiCall, params: RouteParams): void {
   call.json(200, { ...on.view(network), ...(services ? { Services: services } : {}) });
 }
 
-/** Local networks come first; then those that only the managers know. */
+/** Searches local networks first, then those known only to the managers. */
 function findAny(
   on: NetworkHost,
   reference: string,
@@ -170,7 +170,7 @@ function findAny(
   const local = on.findNetwork(reference);
   if (local && (scope === '' || scope === local.scope)) return local;
   if (scope !== '' && scope !== 'swarm') return undefined;
-  // Services may also ask for the stand-ins of each node's own networks.
+  // Services can also refer to the placeholders for each node's local networks.
   const hidden = scope === 'swarm' && on.swarm?.role() === 'manager' ? on.swarm.standIns() : [];
   const cluster = [...swarmNetworks(on), ...hidden];
   const exact = cluster.find(({ ID, Spec }) => ID === reference || Spec.Name === reference);
@@ -253,7 +253,7 @@ function prune(on: NetworkHost, call: ApiCall): void {
   if (unknown) return call.fail(unknown);
   const until = untilFilter(filters, on.clock.now());
   if (typeof until === 'object') return call.fail({ status: 500, ...until });
-  // Who still uses a network of the swarm only its removal tells.
+  // The only way to learn whether a swarm network is still in use is to try removing it.
   const unwanted = swarmNetworks(on)
     .filter(({ Spec }) => Spec.Ingress !== true)
     .filter(({ Spec, CreatedAt }) => isChosen(Spec.Labels, CreatedAt, filters, on.clock.now()))
@@ -263,7 +263,7 @@ function prune(on: NetworkHost, call: ApiCall): void {
   else on.swarm!.removeUnused(unwanted, end);
 }
 
-/** First the swarm's, then those of this machine. */
+/** Prunes swarm networks first, then local ones. */
 class Pruning implements RemovalEnd {
   constructor(
     private readonly on: NetworkHost,

@@ -1,6 +1,6 @@
 /**
- * For tests: a few engines' network parts on one wire, with tables that all nodes share at once. Not
- * part of the product.
+ * Test harness: the network subsystems of a few engines on one LAN, with tables shared instantly between all
+ * nodes. Not part of the product.
  */
 import { type Runtime, type Wakeable, deepClone } from '../../../lib/base';
 import {
@@ -76,7 +76,7 @@ export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTab
     });
   }
 
-  /** The daemon starts again on what is on its disk. */
+  /** Restarts the daemon from its on-disk state. */
   restart(): this {
     this.net = this.controller(this.net.disk);
     this.net.boot();
@@ -125,7 +125,7 @@ export class Engine implements ContainerDirectory, NetworkEventSink, EndpointTab
 
   claim(): void {}
 
-  /** Creates and starts a container; its namespace. */
+  /** Creates and starts a container, and returns its namespace. */
   run(id: string, config: Partial<ContainerNetworking> = {}): NetNamespace {
     const result = this.tryRun(id, config);
     if ('status' in result) throw new Error(result.message);
@@ -232,7 +232,9 @@ export class Lab implements Wakeable {
       .filter((report): report is HopRecord => report.kind === 'hop');
   }
 
-  /** A server that answers each connection with its name and whom it sees; asks once. */
+  /**
+   * Makes one request to a server that answers each connection with its name and the client address it sees.
+   */
   ask(
     from: Engine,
     ns: NetNamespace,

@@ -1,4 +1,4 @@
-/** What is wrong with the addresses that a new network is to have, all of it at once (moby `api/types/network/ipam.go`). */
+/** IPAM validation for new networks that reports all errors at once (moby `api/types/network/ipam.go`). */
 import { formatAddress, formatAddress6, parseAddress, parseAddress6 } from '../../../linux/kernel';
 import { joined } from './endpoint-settings';
 import type { IpamConfig } from './network-configuration';
@@ -86,7 +86,7 @@ function configFlaws(config: IpamConfig, enableIPv6: boolean): string[] {
   ];
 }
 
-/** Undefined where nothing is. */
+/** Returns undefined if the config is valid. */
 export function ipamFlaw(configs: readonly IpamConfig[], enableIPv6: boolean): string | undefined {
   const flaws = configs.flatMap((config) => configFlaws(config, enableIPv6));
   return flaws.length === 0 ? undefined : `invalid network config:\n${joined(flaws)}`;

@@ -1,7 +1,7 @@
 /**
- * Address pools of local networks (libnetwork `ipam/allocator.go`, `ipamutils`): which subnets are
- * taken, and the lowest free address of each. Swarm networks get their subnets and addresses from the
- * managers; their pools only stand here so that no local network overlaps them.
+ * Address pools of local networks (libnetwork `ipam/allocator.go`, `ipamutils`): tracks the subnets in use
+ * and the lowest free address of each. Swarm networks get their subnets and addresses from the managers;
+ * their pools are registered here only to keep local networks from overlapping them.
  */
 import type { ApiError } from '../../../api';
 import {
@@ -15,7 +15,7 @@ import {
   type Prefix,
 } from '../../../linux/kernel';
 
-/** 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 in pieces of /20. */
+/** 172.17.0.0/16 to 172.31.0.0/16, then 192.168.0.0/16 in /20 blocks. */
 export function predefinedPools(): Prefix[] {
   const pools: Prefix[] = [];
   for (let second = 17; second <= 31; second++)
@@ -51,7 +51,7 @@ export class AddressPool {
 
   constructor(
     readonly prefix: Prefix,
-    /** Where addresses are chosen from; the subnet itself, or `--ip-range`. */
+    /** The range to allocate from: the whole subnet, or `--ip-range`. */
     readonly range: Prefix,
   ) {
     if (prefix.length >= 31) return;
@@ -59,7 +59,7 @@ export class AddressPool {
     this.taken.add(prefix.base + prefixSize(prefix.length) - 1);
   }
 
-  /** The lowest free address of the range. */
+  /** Allocates the lowest free address in the range. */
   takeLowest(): string | ApiError {
     const end = this.range.base + prefixSize(this.range.length);
     for (let value = this.range.base; value < end; value++) {
@@ -70,7 +70,7 @@ export class AddressPool {
     return EXHAUSTED;
   }
 
-  /** This very address; undefined when it was taken for the caller. */
+  /** Allocates a specific address; returns undefined on success. */
   takeThis(address: string): ApiError | undefined {
     const value = parseAddress(address);
     if (value === undefined || !prefixHas(this.prefix, value)) return OUT_OF_RANGE;
@@ -94,16 +94,16 @@ export class AddressPool {
   }
 }
 
-/** All subnets in use on this machine. */
+/** All subnets in use on this node. */
 export class PoolBook {
   private readonly used: Prefix[] = [];
-  /** Where the search goes on: what was given back is not given out again before its turn. */
+  /** Where the next search starts. A released pool is not reused until the search wraps around to it. */
   private next = 0;
 
-  /** A subnet that exists outside of Docker (the LAN); predefined pools avoid it. */
+  /** Takes the subnets that exist outside Docker (the LAN), which predefined pools avoid. */
   constructor(private readonly foreign: readonly Prefix[]) {}
 
-  /** One of the predefined pools, or the given subnet with an optional range. */
+  /** Allocates a predefined pool, or the given subnet with an optional range. */
   request(subnet: string | undefined, range: string | undefined): AddressPool | ApiError {
     if (subnet === undefined || subnet === '') return this.requestPredefined();
     const parsed = parseCidr(subnet);
@@ -139,7 +139,7 @@ export class PoolBook {
   }
 }
 
-/** The first that is no CIDR notation, as the engine refuses it before it asks the swarm. */
+/** Reports the first subnet that is not valid CIDR notation. The engine rejects it before asking the swarm. */
 export function checkSubnets(
   configs: readonly { readonly Subnet?: string; readonly IPRange?: string }[],
 ): ApiError | undefined {

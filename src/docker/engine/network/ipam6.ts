@@ -1,4 +1,4 @@
-/** IPv6 subnets of networks and their addresses, handed out as the IPv4 ones are (libnetwork `ipam`). */
+/** IPv6 subnets and addresses of networks, allocated the same way as IPv4 ones (libnetwork `ipam`). */
 import type { ApiError } from '../../../api';
 import {
   formatAddress6,
@@ -25,7 +25,7 @@ export class Subnet6 {
     private readonly range: Prefix6,
     { Gateway: gateway = '', AuxiliaryAddresses: others = {} }: IpamConfig,
   ) {
-    // The first address means all routers of the subnet.
+    // The first address is the subnet-router anycast address.
     this.taken.add(formatAddress6(prefix.base));
     for (const text of Object.values(others)) this.takeThis(text);
     const value = parseAddress6(gateway);
@@ -53,7 +53,7 @@ export class Subnet6 {
     return EXHAUSTED;
   }
 
-  /** This very address, in its one form. */
+  /** Allocates a specific address and returns it in canonical form. */
   takeThis(text: string): string | ApiError {
     const address = formatAddress6(parseAddress6(text) ?? 0n);
     if (this.taken.has(address)) return IN_USE;
@@ -68,7 +68,7 @@ export class Subnet6 {
 
 export const isIPv6 = ({ Subnet = '' }: IpamConfig): boolean => Subnet.includes(':');
 
-/** Of the configuration that a user gave; undefined where none is for IPv6. */
+/** The IPv6 subnet in the user's IPAM config; undefined if there is none. */
 export function subnet6Of(configs: readonly IpamConfig[]): Subnet6 | undefined {
   const config = configs.find(isIPv6);
   const parsed = config && parseCidr6(config.Subnet!);

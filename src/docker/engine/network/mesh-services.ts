@@ -1,8 +1,7 @@
 /**
- * Services on this node's networks: names in DNS, and destinations in IPVS (libnetwork
- * `service_common.go`, `service_linux.go`, `agent.go`). Records of this node's tasks go out through
- * the endpoint table; records of others come in through it. A request that meets these rules is walked
- * by `linux/kernel/net/path.ts`.
+ * Services on this node's networks: DNS names and IPVS destinations (libnetwork `service_common.go`,
+ * `service_linux.go`, `agent.go`). The endpoint table carries records of this node's tasks out and records of
+ * other nodes' tasks in. `linux/kernel/net/path.ts` routes requests through these rules.
  */
 import type { PortConfig } from '../../../api';
 import {
@@ -30,14 +29,14 @@ interface Balancer {
   readonly virtualIp: string;
   readonly ports: readonly PortConfig[];
   readonly service: IpvsService;
-  /** By endpoint id. */
+  /** Keyed by endpoint ID. */
   readonly backends: Map<string, string>;
   programmed: boolean;
 }
 
 interface Named {
   readonly record: EndpointRecord;
-  /** Told to stop: only its service's name is left. */
+  /** The task is stopping: only its service name still resolves. */
   readonly withdrawn: boolean;
 }
 
@@ -46,17 +45,17 @@ interface OpenPort {
   users: number;
 }
 
-/** Marks count from here (libnetwork `fwMarkCtr`). */
+/** The first firewall mark (libnetwork `fwMarkCtr`). */
 const FIRST_MARK = 256;
 
 export class ServiceRegistry {
   /** "network/service/ports" */
   private readonly balancers = new Map<string, Balancer>();
-  /** Records that gave names to DNS, by "network/endpoint". */
+  /** Records that added DNS names, keyed by "network/endpoint". */
   private readonly named = new Map<string, Named>();
-  /** How many backends gave a service its plain name: "network/name/address". */
+  /** Number of backends that registered a service's plain name, keyed by "network/name/address". */
   private readonly serviceNames = new Map<string, number>();
-  /** Published ports of the mesh: "tcp/80". */
+  /** Ports published on the routing mesh, keyed like "tcp/80". */
   private readonly openPorts = new Map<string, OpenPort>();
   private nextMark = FIRST_MARK;
 
@@ -72,7 +71,7 @@ export class ServiceRegistry {
     });
   }
 
-  /** `full`: its endpoints are about to go. */
+  /** `full`: the container's endpoints are about to be removed. */
   deactivate(container: ContainerState, full: boolean): void {
     const before = container.serviceState;
     if (before === 'hidden' || (before === 'draining' && !full)) return;
@@ -88,7 +87,7 @@ export class ServiceRegistry {
     });
   }
 
-  /** Tells the tables of this node's tasks again. */
+  /** Republishes this node's tasks to the tables. */
   announce(): void {
     for (const container of this.on.states.values()) {
       if (container.serviceState !== 'active') continue;
@@ -109,7 +108,7 @@ export class ServiceRegistry {
     }
   }
 
-  /** A plain container on an attachable network: names only. */
+  /** Adds a standalone container on an attachable network, which gets DNS names only. */
   addPlain(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void {
     const attachment = container.attachments.get(network.name);
     const record = recordOf(container, network, endpoint, attachment?.aliases ?? []);
@@ -123,7 +122,7 @@ export class ServiceRegistry {
     if (record) this.remove(network, endpoint.id, record, true);
   }
 
-  /** A record of another node came, changed or went. */
+  /** Handles a created, updated or deleted record from another node. */
   onEndpoint(event: TableEvent): void {
     const network = this.on.networkById(event.networkId);
     if (!network?.overlay) return;
@@ -194,7 +193,7 @@ export class ServiceRegistry {
     }
   }
 
-  /** A task that is told to stop loses its names at once; the service's own stands until it is gone. */
+  /** A stopping task loses its own names immediately; the service name stays until the task is gone. */
   private removeNames(network: NetworkRecord, id: string, full: boolean): void {
     const key = `${network.id}/${id}`;
     const known = this.named.get(key);
@@ -263,8 +262,8 @@ export class ServiceRegistry {
     return views;
   }
 
-  // --- IPVS and the mesh
-  /** The network's load balancer stands now: what is known goes into it. */
+  // --- IPVS and the routing mesh
+  /** Programs the known services into the network's load balancer once it is ready. */
   programNetwork(network: NetworkRecord): void {
     for (const balancer of this.balancers.values())
       if (balancer.networkId === network.id) this.program(network, balancer);
@@ -306,7 +305,7 @@ export class ServiceRegistry {
     return this.on.stack.namespaceOf(network.overlay?.balancerNamespaceId ?? 0);
   }
 
-  /** DNAT of the port on this node, and a socket of dockerd that holds it. */
+  /** Adds a DNAT rule for the port on this node, and a dockerd socket that reserves the port. */
   private openPort(protocol: 'tcp' | 'udp', port: number): void {
     const key = `${protocol}/${port}`;
     const open = this.openPorts.get(key);
@@ -336,7 +335,7 @@ export class ServiceRegistry {
     );
   }
 
-  /** The network leaves this node. */
+  /** Called when the network is removed from this node. */
   dropNetwork(network: NetworkRecord): void {
     for (const [key, balancer] of this.balancers) {
       if (balancer.networkId !== network.id) continue;
@@ -354,7 +353,7 @@ function serviceNamesOf({ serviceId, serviceName, aliases }: EndpointRecord): re
   return serviceId === '' ? [] : [serviceName, ...aliases];
 }
 
-/** Service and its set of ports, on one network (libnetwork `serviceKey`). */
+/** Key for a service and its set of ports on one network (libnetwork `serviceKey`). */
 function balancerKey(network: NetworkRecord, record: EndpointRecord): string {
   const ports = record.ingressPorts
     .map((port) => `${port.Protocol ?? 'tcp'}:${port.PublishedPort ?? 0}:${port.TargetPort ?? 0}`)

@@ -7,7 +7,7 @@ const PORTS = [
   { Protocol: 'tcp', TargetPort: 80, PublishedPort: 8080, PublishMode: 'ingress' } as const,
 ];
 
-/** Three nodes in a swarm; `web` runs on nodes 2 and 3, in ingress and in `app`. */
+/** A three-node swarm; `web` runs on nodes 2 and 3, attached to ingress and `app`. */
 function swarm() {
   const lab = new Lab(3);
   const ingress = swarmNetwork('ingressid', 'ingress', '10.0.0.0/24', 4096);
@@ -61,14 +61,14 @@ test('a published port answers on every node, round robin', () => {
   ]);
   expect(ask(one, '127.0.0.1')).toBe('web.2 sees 10.0.0.2');
   expect(ask(one, '127.0.0.1')).toBe('web.1 sees 10.0.0.2');
-  // Through another node, and back to a task on the node that asks.
+  // Through another node and back to a task on the requesting node.
   expect(ask(two, '192.168.0.11')).toBe('web.2 sees 10.0.0.2');
   expect(ask(two, '192.168.0.11')).toBe('web.1 sees 10.0.0.2');
   expect(ask(two, '127.0.0.1')).toBe('web.1 sees 10.0.0.3');
   for (const engine of lab.engines) expect(engine.stack.connections.tracks.size).toBeLessThan(20);
 });
 
-test('names and the virtual address work inside the network', () => {
+test('names and the virtual IP work inside the network', () => {
   const { lab, servers } = swarm();
   const two = lab.engines[1]!;
   const ns = two.stack.namespaceOf(two.net.states.get('c1'.padEnd(64, '0'))!.sandbox!.namespaceId)!;
@@ -79,7 +79,7 @@ test('names and the virtual address work inside the network', () => {
   expect(lab.ask(two, ns, '10.0.1.4', 80, servers)).toBe('web.2 sees 10.0.1.3');
 });
 
-test('a task that stops gets no new connections, then goes', () => {
+test('a stopping task gets no new connections and is then removed', () => {
   const { lab, servers, ingress, app } = swarm();
   const [one, two, three] = lab.engines as (typeof lab.engines)[0][];
   const ask = () => lab.ask(one!, one!.stack.host, '127.0.0.1', 8080, servers);
@@ -106,7 +106,7 @@ test('a task that stops gets no new connections, then goes', () => {
   expect(two!.net.networkNamed('ingress')).toBeUndefined();
 });
 
-test('ingress stands on docker_gwbridge as in a real engine', () => {
+test('ingress is attached to docker_gwbridge as in a real engine', () => {
   const { lab } = swarm();
   const engine = lab.engines[0]!;
   expect(engine.api('GET', '/networks/docker_gwbridge').body).toMatchObject({
@@ -136,7 +136,7 @@ test('ingress stands on docker_gwbridge as in a real engine', () => {
   ]);
 });
 
-test('a plain container needs an attachable network', () => {
+test('a standalone container needs an attachable network', () => {
   const { lab } = swarm();
   const two = lab.engines[1]!;
   expect(two.tryRun('zz', { networkMode: 'app' })).toEqual({
@@ -154,7 +154,7 @@ test('a plain container needs an attachable network', () => {
   });
 });
 
-test('a clone goes on apart', () => {
+test('a clone runs independently of the original', () => {
   const { lab, servers } = swarm();
   const copy = deepClone({ lab, servers });
   const one = copy.lab.engines[0]!;

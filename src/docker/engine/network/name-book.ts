@@ -1,9 +1,9 @@
 /**
- * The names of one network (libnetwork `svcInfo`: `svcMap` and `ipMap`): several holders may have the
- * same name and address, so each pair is counted.
+ * DNS records of one network (libnetwork `svcInfo`: `svcMap` and `ipMap`). Several owners can register the
+ * same name and address, so each pair is reference counted.
  */
 export class NameBook {
-  /** Lower-case name to address to count. */
+  /** Maps lowercase name to address to reference count. */
   private readonly byName = new Map<string, Map<string, number>>();
   private readonly byAddress = new Map<string, string>();
 
@@ -24,7 +24,7 @@ export class NameBook {
     if (holders.size === 0) this.byName.delete(key);
   }
 
-  /** The name that a reverse lookup of the address gives. */
+  /** Sets the name that a reverse lookup of the address returns. */
   setReverse(address: string, name: string): void {
     this.byAddress.set(address, name);
   }

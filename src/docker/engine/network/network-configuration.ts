@@ -1,7 +1,7 @@
-/** What a network of this machine is made from (libnetwork `drivers/bridge` networkConfiguration). */
+/** Configuration of a local network (libnetwork `drivers/bridge` networkConfiguration). */
 import type { Labels } from '../../../api';
 
-/** An entry of `IPAM.Config`; what was not given is not there. */
+/** An entry of `IPAM.Config`; unspecified fields are absent. */
 export interface IpamConfig {
   readonly Subnet?: string;
   readonly IPRange?: string;
@@ -26,7 +26,7 @@ export interface NetworkConfiguration {
   readonly createdUs: number;
 }
 
-/** One with nothing special in it. */
+/** A configuration with default settings. */
 export function plainConfiguration(
   name: string,
   driver: NetworkConfiguration['driver'],

@@ -1,6 +1,6 @@
 /**
- * What of the network part survives a loss of power (/var/lib/docker/network): networks of this
- * machine, and what its containers are to be connected to.
+ * Network state that survives a power loss (/var/lib/docker/network): local networks, and the networks each
+ * container should be connected to.
  */
 import type { NetworkConfiguration } from './network-configuration';
 import type { ContainerState } from './records';
@@ -17,7 +17,7 @@ export class NetworkDisk {
   readonly networks = new Map<string, SavedNetwork>();
   readonly containers = new Map<string, ContainerState>();
 
-  /** The machine has come up again: whatever stood in the kernel is gone. */
+  /** Called after a reboot, when all kernel state is gone. */
   forgetRuntime(): void {
     for (const state of this.containers.values()) {
       state.sandbox = undefined;

@@ -1,4 +1,4 @@
-/** What the routes of `/networks` and the drivers' rules ask of the controller. */
+/** The controller interface used by the `/networks` routes and by driver validation. */
 import { type Release } from '../../../api/versions';
 import type { ApiError, NetworkResource } from '../../../api';
 import type { ConnectHost } from './connecting';
@@ -7,16 +7,16 @@ import type { PruneHost } from './prune';
 import type { NetworkRecord } from './records';
 
 export interface NetworkHost extends ConnectHost, PruneHost {
-  /** Of the engine. */
+  /** The engine release. */
   readonly release: Release;
-  /** Of this machine on the LAN. */
+  /** This node's LAN address. */
   readonly address: string;
   event(action: string, network: NetworkRecord, container?: string): void;
-  /** Makes a network of this machine and writes it down. */
+  /** Creates a local network and persists it. */
   addNetwork(configuration: NetworkConfiguration): NetworkRecord | ApiError;
-  /** For a network that was refused after it had an id. */
+  /** For networks that are rejected after an ID was assigned. */
   nextNetworkId(): string;
-  /** With its containers and, for an overlay, the nodes that share it. */
+  /** The network with its containers and, for an overlay, its peer nodes. */
   view(network: NetworkRecord): NetworkResource;
   /** `docker network inspect --verbose`. */
   serviceViews(network: NetworkRecord): Record<string, unknown> | undefined;

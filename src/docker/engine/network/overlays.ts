@@ -1,8 +1,8 @@
 /**
- * Overlay networks on this node (libnetwork `drivers/overlay`, `network.go`
- * createLoadBalancerSandbox): each has a namespace with a bridge and a VXLAN device, and a load
- * balancer's namespace with the node's own address. Ingress stands as long as the node is in the
- * swarm; others only while a container here uses them.
+ * Overlay networks on this node (libnetwork `drivers/overlay`, `network.go` createLoadBalancerSandbox). Each
+ * has a namespace with a bridge and a VXLAN device, and a load balancer namespace with the node's own
+ * address. Ingress exists as long as the node is in the swarm; other overlays exist only while a local
+ * container uses them.
  */
 import { type Network, isApiError } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
@@ -13,20 +13,20 @@ import { NameBook } from './name-book';
 import type { ContainerState, EndpointState, NetworkRecord } from './records';
 import { type SandboxHost, plug, unplug } from './sandboxes';
 
-/** The services on the overlays, and the mesh: `mesh-services.ts`. */
+/** Services on the overlays and the routing mesh; see `mesh-services.ts`. */
 export interface OverlayServices {
-  /** Names of a container that is no task. */
+  /** Registers the names of a standalone container. */
   addPlain(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
   removePlain(network: NetworkRecord, endpoint: EndpointState): void;
-  /** Tells the other nodes of this one's tasks. */
+  /** Announces this node's tasks to the other nodes. */
   announce(): void;
-  /** The network's load balancer stands now: what is known goes into it. */
+  /** Programs the known services into the network's load balancer once it is ready. */
   programNetwork(network: NetworkRecord): void;
-  /** The network leaves this node. */
+  /** Called when the network is removed from this node. */
   dropNetwork(network: NetworkRecord): void;
 }
 
-/** What the overlays need of the controller. */
+/** The part of the controller that overlays need. */
 export interface OverlayHost extends SandboxHost {
   readonly networks: Map<string, NetworkRecord>;
   /** LAN address of this node. */
@@ -36,7 +36,7 @@ export interface OverlayHost extends SandboxHost {
 }
 
 export const VXLAN_IDS = 'com.docker.network.driver.overlay.vxlanid_list';
-/** Bridge, VXLAN device and the load balancer's sandbox, as the recorded engines took for them. */
+/** Time to create the bridge, VXLAN device and load balancer sandbox, as measured on the recorded engines. */
 const MAKING_US = SECOND_US;
 const INGRESS_SANDBOX = 'ingress-sbox';
 
@@ -69,7 +69,7 @@ export class Overlays {
       if (network.ingress && network.id !== ingressId) this.remove(network);
   }
 
-  /** Makes the network on this node, if it is not there yet. */
+  /** Creates the network on this node if it doesn't exist yet. */
   ensure(network: Network): NetworkRecord {
     const known = this.on.networks.get(network.ID);
     if (known) return known;
@@ -80,7 +80,10 @@ export class Overlays {
     return made;
   }
 
-  /** The first container has it made: how long it has to wait, as do those that come meanwhile. */
+  /**
+   * How long a container must wait for the network. The first container triggers its creation; those arriving
+   * meanwhile wait too.
+   */
   waitFor({ overlay }: NetworkRecord): number {
     if (!overlay) return 0;
     const { now } = this.on.runtime;
@@ -110,7 +113,7 @@ export class Overlays {
     this.on.services.programNetwork(network);
   }
 
-  /** ingress-sbox has a second leg on docker_gwbridge, where the host's traffic comes in. */
+  /** ingress-sbox has a second interface on docker_gwbridge, where traffic from the host arrives. */
   private openIngress(sandbox: { namespaceId: number; nextDevice: number }): void {
     const bridge = this.on.gatewayBridge();
     if (isApiError(bridge)) return;
@@ -154,7 +157,7 @@ export class Overlays {
     if (!container.config.service) this.on.services.removePlain(network, endpoint);
   }
 
-  /** Tells the tables what this node has, when they begin to stand. */
+  /** Publishes this node's records to the tables once they are available. */
   announce(): void {
     for (const network of this.on.networks.values()) {
       if (!network.overlay) continue;
@@ -173,7 +176,7 @@ export class Overlays {
     this.on.tables?.create('overlay_peer_table', network.id, endpoint.id, record);
   }
 
-  /** A peer of another node came, changed or went. */
+  /** Handles a created, updated or deleted peer record from another node. */
   onPeer(event: TableEvent): void {
     const overlay = this.on.networks.get(event.networkId)?.overlay;
     if (!overlay) return;
@@ -191,7 +194,7 @@ export class Overlays {
     ns.overlayNeighbours.set(record.address, { mac: record.mac, vtep: record.vtep });
   }
 
-  // --- the end
+  // --- teardown
   /** Removes the network when only its load balancer is left. */
   sweep(id: string): void {
     const network = this.on.networks.get(id);

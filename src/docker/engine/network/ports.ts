@@ -1,6 +1,6 @@
 /**
- * Published ports of containers (libnetwork `portallocator`, `portmapper`, `bridge/port_mapping.go`):
- * a DNAT rule, and docker-proxy, which takes what no rule catches (localhost, other bridges).
+ * Published container ports (libnetwork `portallocator`, `portmapper`, `bridge/port_mapping.go`). Each gets a
+ * DNAT rule, plus a docker-proxy for traffic that the rule misses (localhost, other bridges).
  */
 import { PORT_NOT_BOUND, valueIn, type Release } from '../../../api/versions';
 import type { ApiError } from '../../../api';
@@ -19,7 +19,7 @@ const EPHEMERAL_LAST = 60999;
 /** `maxAllocatePortAttempts` */
 const ATTEMPTS_MAX = 10;
 
-/** What a container asks for, one binding of one port. */
+/** One requested binding of one container port. */
 export interface PortRequest {
   /** "80/tcp" */
   readonly key: string;
@@ -27,7 +27,7 @@ export interface PortRequest {
   readonly privatePort: number;
   /** '' for all addresses. */
   readonly hostIp: string;
-  /** 0: any. Otherwise the first free one from `first` to `last`. */
+  /** 0 means any port. Otherwise, the first free port from `first` to `last`. */
   readonly first: number;
   readonly last: number;
 }
@@ -40,7 +40,7 @@ export interface PortTarget {
 export class PortBook {
   /** "tcp/0.0.0.0/80" */
   private readonly taken = new Set<string>();
-  /** Last ephemeral port by "tcp/0.0.0.0". */
+  /** The last ephemeral port allocated, keyed like "tcp/0.0.0.0". */
   private readonly last = new Map<string, number>();
 
   constructor(
@@ -50,8 +50,8 @@ export class PortBook {
   ) {}
 
   /**
-   * Maps one port. One for all addresses has an IPv6 side too, with a number of its own where any would
-   * do: the two are counted apart.
+   * Maps one port. A binding on all addresses also gets an IPv6 mapping. If any port will do, that mapping
+   * gets its own number, because IPv4 and IPv6 are allocated separately.
    */
   map(request: PortRequest, target: PortTarget): PortMapping[] | ApiError {
     const anywhere = request.hostIp === '' || request.hostIp === '0.0.0.0';
@@ -66,7 +66,10 @@ export class PortBook {
     return [mapping, { ...mapping, hostIp: '::', publicPort, proxy: undefined, proxyPid }];
   }
 
-  /** Of a port that the machine itself uses only an ephemeral one is tried again (libnetwork `allocatePort`). */
+  /**
+   * If the host itself is using the port, only an ephemeral allocation is retried (libnetwork
+   * `allocatePort`).
+   */
   private mapOne(request: PortRequest, hostIp: string, target: PortTarget): PortMapping | ApiError {
     for (let tries = 1; ; tries++) {
       const port = this.allocate(request, hostIp);
@@ -182,7 +185,7 @@ export class PortBook {
   }
 }
 
-/** The bindings of a container as single wishes, exposed ports in sorted order. */
+/** Flattens a container's bindings into individual requests, with exposed ports in sorted order. */
 export function portRequests(
   exposed: readonly string[],
   bindings: Readonly<
@@ -212,11 +215,11 @@ export function portRequests(
         last: 0,
       });
   }
-  // `go-connections: nat.SortPortMap`: given host ports first, the highest of them before the others.
+  // `go-connections: nat.SortPortMap`: explicit host ports come first, in descending order.
   return options.sort((a, b) => b.first - a.first || a.privatePort - b.privatePort);
 }
 
-/** What is no address counts as every address, as Go's ParseIP makes it. */
+/** An invalid address means all addresses, as a result of Go's ParseIP. */
 function validHostIp(text: string): string {
   return /^\d+\.\d+\.\d+\.\d+$/.test(text) ? text : '';
 }

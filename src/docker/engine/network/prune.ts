@@ -16,7 +16,7 @@ export interface PruneHost extends BridgeMaker {
   prunedEvent(): void;
 }
 
-/** Removes local networks without endpoints; answers their names. */
+/** Removes local networks without endpoints and returns their names. */
 export function pruneNetworks(on: PruneHost, filters: Filters): string[] {
   const removed: string[] = [];
   for (const network of [...on.networks.values()]) {
@@ -30,7 +30,7 @@ export function pruneNetworks(on: PruneHost, filters: Filters): string[] {
   return removed;
 }
 
-/** `created`: Unix microseconds, or the text of a network of the swarm. */
+/** `created`: Unix microseconds, or a timestamp string for a swarm network. */
 export function isChosen(
   labels: Labels | null,
   created: number | string,

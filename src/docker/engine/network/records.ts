@@ -1,6 +1,6 @@
 /**
- * What the network part remembers: networks, endpoints, and the network side of containers. Plain
- * data, owned by `NetworkController` and changed by its parts.
+ * State of the network subsystem: networks, endpoints, and containers' network state. Plain data, owned by
+ * `NetworkController` and mutated by its components.
  */
 import type { Labels } from '../../../api';
 import type { ListenSocket } from '../../../linux/kernel';
@@ -14,7 +14,7 @@ export interface NetworkRecord {
   readonly id: string;
   readonly name: string;
   readonly driver: 'bridge' | 'host' | 'null' | 'overlay' | 'macvlan' | 'ipvlan';
-  /** Unix microseconds; text for a swarm network, as the store has it. */
+  /** Unix microseconds; for a swarm network, the store's timestamp string. */
   readonly created: number | string;
   readonly scope: 'local' | 'swarm';
   readonly internal: boolean;
@@ -28,35 +28,35 @@ export interface NetworkRecord {
   readonly ipamDriver: string;
   readonly ipamOptions: Labels | null;
   readonly ipamConfig: readonly IpamConfig[];
-  /** The subnet was given by the user, so containers may ask for addresses. */
+  /** The user specified the subnet, so containers may request static addresses. */
   readonly userSubnet: boolean;
-  /** Of networks with addresses that this machine hands out. */
+  /** Set for networks whose addresses this node allocates. */
   readonly pool: AddressPool | undefined;
-  /** Address of the bridge; '' without one. */
+  /** Address of the bridge; '' if there is none. */
   readonly gateway: string;
   readonly prefixLength: number;
-  /** Undefined without `EnableIPv6`, even where a subnet is given. */
+  /** Undefined without `EnableIPv6`, even if a subnet is specified. */
   readonly six: Subnet6 | undefined;
   readonly bridgeName: string;
   readonly endpoints: Map<string, EndpointState>;
-  /** What its embedded DNS knows. */
+  /** The network's records for the embedded DNS server. */
   readonly names: NameBook;
   readonly overlay: OverlayState | undefined;
 }
 
-/** Of an overlay network on this node. */
+/** State of an overlay network on this node. */
 export interface OverlayState {
   readonly vni: number;
   /** Namespace with the bridge and the VXLAN device. */
   readonly namespaceId: number;
-  /** The node's load balancer: its address without prefix length, and its namespace; 0 before. */
+  /** The node's load balancer: its address without prefix length, and its namespace (0 until it is created). */
   balancerAddress: string;
   balancerNamespaceId: number;
   /** Endpoint id of the balancer in the peer table. */
   balancerEndpoint: string;
-  /** When it can take containers; undefined before the first one asks. */
+  /** When the network is ready for containers; undefined until the first one requests it. */
   readyAt: number | undefined;
-  /** Of other nodes, by key. */
+  /** Peer records from other nodes, by key. */
   readonly peers: Map<string, PeerRecord>;
 }
 
@@ -84,51 +84,54 @@ export interface PortMapping {
   readonly privatePort: number;
   readonly hostIp: string;
   readonly publicPort: number;
-  /** docker-proxy; undefined for the IPv6 side, which has none here. */
+  /** The docker-proxy socket; undefined for the IPv6 mapping, which has no proxy here. */
   readonly proxy: ListenSocket | undefined;
-  /** Process of its docker-proxy. */
+  /** PID of the mapping's docker-proxy. */
   readonly proxyPid: number | undefined;
 }
 
-/** A container's wish for one network, and its endpoint while it runs. */
+/** A container's requested settings for one network, and its endpoint while it runs. */
 export interface Attachment {
   networkId: string;
   readonly ipv4: string | undefined;
   readonly ipv6: string | undefined;
   readonly ipamConfig: { IPv4Address?: string; IPv6Address?: string } | null;
   readonly links: readonly string[] | null;
-  /** As given until it is started; then with its short id and host name. */
+  /** The requested aliases; the short ID and hostname are added at start. */
   aliases: readonly string[] | null;
   readonly driverOpts: Labels | null;
-  /** As asked for; shown until the first start. */
+  /** The requested MAC address, shown until the first start. */
   mac: string;
-  /** The same, for good. */
+  /** The requested MAC address, kept permanently. */
   readonly wantedMac: string;
   endpoint: EndpointState | undefined;
-  /** Address on an overlay that the swarm gave to a plain container for one run. */
+  /** The overlay address that the swarm assigned to a standalone container for one run. */
   granted?: { readonly address: string; readonly taskId: string } | undefined;
 }
 
 export interface ContainerState {
   readonly config: ContainerNetworking;
   name: string;
-  /** By network name, in the order of connection. */
+  /** Keyed by network name, in connection order. */
   readonly attachments: Map<string, Attachment>;
   sandbox: SandboxState | undefined;
-  /** Stays after a stop, as in the real engine. */
+  /** Kept after a stop, as in the real engine. */
   sandboxId: string;
   sandboxKey: string;
   readonly mappings: PortMapping[];
-  /** Are the service records of its endpoints out? `draining`: known, no new connections. */
+  /**
+   * Whether the endpoints' service records are published. `draining`: still known, but accepting no new
+   * connections.
+   */
   serviceState: 'hidden' | 'active' | 'draining';
 }
 
 export interface SandboxState {
   readonly namespaceId: number;
-  /** Joined another container's or the host's. */
+  /** Whether the sandbox belongs to the host or to another container. */
   readonly borrowed: boolean;
   nextDevice: number;
-  /** Its own lines in /etc/hosts. */
+  /** The container's own lines in /etc/hosts. */
   readonly hosts: string[];
   /** Endpoint on docker_gwbridge. */
   gateway: EndpointState | undefined;

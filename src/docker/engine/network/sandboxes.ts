@@ -1,7 +1,7 @@
 /**
- * Containers' sandboxes: namespace, endpoints, routes, published ports (libnetwork `sandbox.go`,
- * `endpoint.go`, `default_gateway.go`). The order of interfaces is the order of joining; the way out
- * is the first bridge by name, or docker_gwbridge where all networks are overlays.
+ * Container sandboxes: namespace, endpoints, routes and published ports (libnetwork `sandbox.go`,
+ * `endpoint.go`, `default_gateway.go`). Interfaces are numbered in join order. The default route uses the
+ * first bridge by name, or docker_gwbridge if all networks are overlays.
  */
 import { MAC_FOLLOWS_IP, MAC_IS_OF_ENDPOINT, valueIn, type Release } from '../../../api/versions';
 import { type ApiError, isApiError } from '../../../api';
@@ -27,22 +27,22 @@ import type {
   SandboxState,
 } from './records';
 
-/** What the sandboxes need of the controller. */
+/** The part of the controller that sandboxes need. */
 export interface SandboxHost extends NameSource {
-  /** Of the engine. */
+  /** The engine release. */
   readonly release: Release;
   readonly runtime: Runtime;
   readonly stack: NetworkStack;
   readonly ports: PortBook;
   networkById(id: string): NetworkRecord | undefined;
-  /** docker_gwbridge, made when it is first needed. */
+  /** Returns docker_gwbridge, creating it on first use. */
   gatewayBridge(): NetworkRecord | ApiError;
-  /** An endpoint stands on an overlay network: its peer record goes out; the reverse on leaving. */
+  /** Publishes the peer record when an endpoint joins an overlay network; leaving withdraws it. */
   overlayJoined(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
   overlayLeft(network: NetworkRecord, endpoint: EndpointState, container: ContainerState): void;
 }
 
-/** A new sandbox with nothing but lo. */
+/** Creates a sandbox with only the lo interface. */
 export function openSandbox(on: SandboxHost, container: ContainerState): SandboxState {
   const ns = on.stack.makeNamespace(shownName(container.name), container.config.containerId);
   const id = newId(on.runtime.random('sandboxes'));
@@ -59,15 +59,15 @@ export function openSandbox(on: SandboxHost, container: ContainerState): Sandbox
   return sandbox;
 }
 
-/** "nginx1.2" of a task's "nginx1.2.ID". */
+/** Shortens a task name such as "nginx1.2.ID" to "nginx1.2". */
 export function shownName(name: string): string {
   return name.replace(/^(.*\.[^.]+)\.[0-9a-z]{25}$/, '$1');
 }
 
-/** Linux' `BR_MAX_PORTS`, of which number 0 is none. */
+/** Linux's `BR_MAX_PORTS`, minus the unused port 0. */
 const BRIDGE_PORTS = 1023;
 
-/** Gives a running container an endpoint on a network. On an error nothing is left of it. */
+/** Gives a running container an endpoint on a network. Rolls back completely on error. */
 export function joinNetwork(
   on: SandboxHost,
   container: ContainerState,
@@ -86,7 +86,7 @@ export function joinNetwork(
         status: 403,
         message: `endpoint with name ${container.name} already exists in network ${network.name}`,
       };
-  // The kernel of the recorded machines has no ipvlan either.
+  // The kernel of the recorded hosts doesn't support ipvlan either.
   if (network.driver === 'ipvlan')
     return { status: 500, message: 'failed to create the ipvlan port: operation not supported' };
   if (network.driver === 'bridge' && network.endpoints.size >= BRIDGE_PORTS) {
@@ -118,7 +118,7 @@ export function joinNetwork(
   return chooseGateway(on, container);
 }
 
-/** `--mac-address` is for the network that the container was started with. */
+/** `--mac-address` applies to the network that the container was started with. */
 function wantedMac(
   { release }: SandboxHost,
   { config }: ContainerState,
@@ -148,12 +148,12 @@ function takeAddress6({ six }: NetworkRecord, { ipv6 }: Attachment): string | Ap
 function newMac(on: SandboxHost, network: NetworkRecord, address: string): string {
   if (network.overlay || valueIn(on.release, MAC_FOLLOWS_IP)) return dockerMac(address);
   const random = on.runtime.random('macs');
-  // Of one interface, and of nobody's making.
+  // A unicast, locally administered address.
   const first = ((random.uint32() & 0xfc) | 0x02) >>> 0;
   return `${hexBytes(first, 1)}:${hexBytes(random.uint32(), 4)}:${hexBytes(random.uint32() & 0xff, 1)}`;
 }
 
-/** The veth pair and the record of an endpoint. */
+/** Creates an endpoint's veth pair and record. */
 export function plug(
   on: SandboxHost,
   sandbox: Pick<SandboxState, 'namespaceId'> & { nextDevice: number },
@@ -221,7 +221,7 @@ function plugInto(
   return on.stack.addVeth(ns, device, outside, bridge, `veth${endpointId.slice(0, 7)}`);
 }
 
-/** The interface speaks IPv6 from now on, and with it the sandbox. */
+/** Enables IPv6 on the interface, and therefore in the sandbox. */
 function addIPv6(on: SandboxHost, ns: NetNamespace, device: NetInterface, cidr: string): void {
   const lo = ns.named('lo');
   if (lo && !lo.addresses.includes('::1/128')) lo.addresses.push('::1/128');
@@ -229,7 +229,7 @@ function addIPv6(on: SandboxHost, ns: NetNamespace, device: NetInterface, cidr: 
   on.stack.addAddress(ns, device, `${linkLocalOf(device.mac)}/64`);
 }
 
-/** Takes an endpoint off its network again. */
+/** Removes an endpoint from its network. */
 export function unplug(
   on: SandboxHost,
   sandbox: Pick<SandboxState, 'namespaceId'>,
@@ -243,13 +243,13 @@ export function unplug(
   if (ns && endpoint.deviceIndex > 0) on.stack.removeDevice(ns, endpoint.deviceIndex);
 }
 
-/** Networks of this machine with addresses, names and a way out. */
+/** True for local networks that provide addresses, names and a gateway. */
 const isNamed = ({ driver }: NetworkRecord) => driver === 'bridge' || driver === 'macvlan';
 
 const addressesOf = ({ address, address6 }: EndpointState) =>
   address6 === '' ? [address] : [address, address6];
 
-/** DNS of a bridge network of a user: name, aliases, short id. */
+/** Registers the name, aliases and short ID in a user-defined bridge network's DNS. */
 function nameEndpoint(
   network: NetworkRecord,
   container: ContainerState,
@@ -285,7 +285,7 @@ export function hasUserNetwork(on: SandboxHost, container: ContainerState): bool
   return false;
 }
 
-/** Takes the container off one network. */
+/** Disconnects the container from one network. */
 export function leaveNetwork(
   on: SandboxHost,
   container: ContainerState,
@@ -299,16 +299,16 @@ export function leaveNetwork(
   else if (isNamed(network)) unnameEndpoint(network, attachment, endpoint);
   unplug(on, sandbox, network, endpoint);
   attachment.endpoint = undefined;
-  // The lines are found by the container's name, so those of its other networks go with them; the
-  // default network keeps no names to look for.
+  // Hosts entries are matched by container name, so those for its other networks are removed too. The default
+  // network keeps no names to match.
   if (network.name !== 'bridge') sandbox.hosts.length = 0;
   const gone = chooseGateway(on, container);
   if (gone) dropMappings(on, container);
 }
 
 /**
- * Points the default route at the right network, and moves the published ports there. An error is
- * one of the ports.
+ * Points the default route at the right network and moves the published ports there. Any error comes from
+ * mapping the ports.
  */
 function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | undefined {
   const { sandbox } = container;
@@ -324,7 +324,7 @@ function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | u
       overlays++;
       if (network.internal) internalOverlays++;
     } else if (isNamed(network)) {
-      // An internal one leads to the machine itself, and no further.
+      // An internal network reaches only the host itself.
       const isBetter = !best || rankOf(network) < rankOf(best.network);
       if (isBetter) best = { network, endpoint };
     }
@@ -339,7 +339,7 @@ function chooseGateway(on: SandboxHost, container: ContainerState): ApiError | u
   return setGateway(on, container, ns, best);
 }
 
-/** Way out: by name, internal networks last. */
+/** Sort key for choosing the gateway: by name, with internal networks last. */
 function rankOf(network: NetworkRecord): string {
   return `${network.internal ? 1 : 0}${network.name}`;
 }
@@ -415,7 +415,7 @@ function dropMappings(on: SandboxHost, container: ContainerState): void {
   for (const mapping of container.mappings.splice(0)) on.ports.unmap(mapping);
 }
 
-/** All endpoints, ports and the namespace go. */
+/** Releases all endpoints, ports and the namespace. */
 export function closeSandbox(on: SandboxHost, container: ContainerState): void {
   const { sandbox } = container;
   if (!sandbox) return;

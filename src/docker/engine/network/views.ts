@@ -1,6 +1,4 @@
-/**
- * Networks and the network side of containers in the Engine API's shapes.
- */
+/** Engine API representations of networks and container network settings. */
 import {
   NETWORK_ADDRESSES,
   NETWORK_FIELDS,
@@ -84,7 +82,7 @@ function containersOf(network: NetworkRecord): Record<string, EndpointResource> 
   return containers;
 }
 
-/** A network of the swarm as a manager shows it. */
+/** A swarm network as a manager shows it. */
 export function swarmNetworkView(network: Network, release: Release): NetworkResource {
   const configs = network.IPAMOptions?.Configs ?? [];
   return {
@@ -92,7 +90,7 @@ export function swarmNetworkView(network: Network, release: Release): NetworkRes
     Id: network.ID,
     Created: network.CreatedAt,
     Scope: 'swarm',
-    // None until the allocator has found it a subnet.
+    // Empty until the allocator assigns a subnet.
     Driver: network.DriverState.Name ?? '',
     ...valueIn(release, NETWORK_FIELDS),
     EnableIPv6: network.Spec.IPv6Enabled ?? false,
@@ -186,7 +184,7 @@ export function settingsView(
   };
 }
 
-/** True where exposed and published ports are shown: a running container with ports of its own. */
+/** True if exposed and published ports are shown, which requires a running container with its own ports. */
 function showsPorts(container: ContainerState): boolean {
   if (!container.sandbox || container.sandbox.borrowed) return false;
   return [...container.attachments.values()].some(
@@ -194,7 +192,7 @@ function showsPorts(container: ContainerState): boolean {
   );
 }
 
-/** `80` and `80/tcp` are one port. */
+/** `80` and `80/tcp` are the same port. */
 function plainKey(key: string): string {
   const port = parsePort(key);
   return port ? `${port.number}/${port.protocol}` : '';

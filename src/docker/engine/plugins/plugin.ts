@@ -1,6 +1,6 @@
 /**
- * Engine plugins that are installed (moby `plugin/store.go`, `api/types/plugin.go`). The Hub of this world has
- * one, the volume driver of the tutorials; what its program does is in sshfs-mounts.ts.
+ * Installed engine plugins (moby `plugin/store.go`, `api/types/plugin.go`). The simulated Hub has one plugin,
+ * the volume driver used in tutorials; its behavior is in sshfs-mounts.ts.
  */
 import { familiarString, isReferenceError, parseReference, withDefaultTag } from '../../../api';
 import { sha256Hex } from '../../content';
@@ -12,7 +12,7 @@ export interface Plugin {
   readonly reference: string;
   enabled: boolean;
   env: string[];
-  /** Source by the mount's name. */
+  /** Mount sources by mount name. */
   mounts: Record<string, string>;
 }
 
@@ -25,7 +25,7 @@ const MOUNTS = [
 ];
 const SETTABLE_ENV = ['DEBUG'];
 
-/** What it asks for when it is installed. */
+/** The privileges that the plugin requests at install time. */
 export const PRIVILEGES: readonly { Name: string; Description: string; Value: string[] }[] = [
   { Name: 'network', Description: 'permissions to access a network', Value: ['host'] },
   ...MOUNTS.map(({ source }) => ({
@@ -51,13 +51,16 @@ export function newPlugin(id: string, name: string): Plugin {
   return { id, name, reference, enabled: false, env: ['DEBUG=0'], mounts };
 }
 
-/** `vieux/sshfs` is `vieux/sshfs:latest`. */
+/** Expands `vieux/sshfs` to `vieux/sshfs:latest`. */
 export function pluginName(text: string): string {
   const reference = parseReference(text);
   return isReferenceError(reference) ? text : familiarString(withDefaultTag(reference));
 }
 
-/** "DEBUG=1", "state.source=/tmp"; the sentence about a setting that there is not. */
+/**
+ * Applies a setting such as "DEBUG=1" or "state.source=/tmp". Returns an error message if the setting doesn't
+ * exist.
+ */
 export function changeSetting(plugin: Plugin, text: string): string | undefined {
   const mark = text.indexOf('=');
   const [name, value] = mark < 0 ? [text, ''] : [text.slice(0, mark), text.slice(mark + 1)];
@@ -114,7 +117,7 @@ export function pluginView(plugin: Plugin): Record<string, unknown> {
   };
 }
 
-/** Where the driver says that it has a volume. */
+/** The mount point that the driver reports for a volume. */
 export function pluginMountpoint(volume: string): string {
   return `/mnt/volumes/${sha256Hex(volume).slice(0, 32)}`;
 }

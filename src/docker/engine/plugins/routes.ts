@@ -1,4 +1,4 @@
-/** `/plugins` of the API (moby `api/server/router/plugin`, `plugin/backend_linux.go`). */
+/** The `/plugins` API routes (moby `api/server/router/plugin`, `plugin/backend_linux.go`). */
 import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
 import {
   decodeBody,
@@ -33,9 +33,9 @@ import {
   type Plugin,
 } from './plugin';
 
-/** The download of its 5 MB. */
+/** Time to download the 5 MB plugin. */
 const PULL_US = 900 * MILLISECOND_US;
-/** Until it listens on its socket. */
+/** Time until the plugin listens on its socket. */
 const ENABLE_US = 300 * MILLISECOND_US;
 
 function find(core: EngineCore, text: string): Plugin | ApiError {
@@ -74,7 +74,7 @@ function inspect(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): v
   else call.json(200, pluginView(plugin));
 }
 
-/** Why a reference leads to no plugin; undefined where it does. */
+/** The error for a reference that doesn't resolve to a plugin; undefined if it does. */
 function refuseRemote(core: EngineCore, remote: string): ApiError | undefined {
   if (core.hub.hasPlugins && isOffered(remote)) return undefined;
   const reference = parseReference(remote, core);
@@ -93,7 +93,7 @@ function refuseRemote(core: EngineCore, remote: string): ApiError | undefined {
 
 function privileges(core: EngineCore, call: ApiCall): void {
   const refusal = refuseRemote(core, call.query.get('remote') ?? '');
-  // What cannot be fetched asks for nothing: the pull will say why.
+  // A plugin that can't be pulled requests no privileges; the pull reports the error.
   if (refusal?.message.startsWith('error resolving')) call.json(200, []);
   else if (refusal) call.fail(refusal);
   else call.json(200, PRIVILEGES);
@@ -128,7 +128,7 @@ class Pull implements Wakeable {
   }
 }
 
-/** Something that only an installed plugin can be asked; `change` answers why not. */
+/** Builds a handler for an operation on an installed plugin; `change` returns an error on failure. */
 function changing(
   change: (core: EngineCore, call: ApiCall, plugin: Plugin) => ApiError | undefined,
 ) {

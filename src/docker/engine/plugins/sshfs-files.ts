@@ -1,9 +1,10 @@
 /**
- * A folder of another machine as a filesystem (sshfs 3, `sshfs.c`). Each name is asked of the server; writes are sent
- * without waiting, as sshfs does by default.
+ * A remote directory mounted as a filesystem (sshfs 3, `sshfs.c`). Every name lookup goes to the server;
+ * writes are asynchronous, as in sshfs by default.
  *
- * Knowingly different: a file is fetched whole when it is opened, so who keeps it open does not see what other
- * machines write; permissions are checked here too (`default_permissions`); there are no hard links.
+ * Known differences: a file is downloaded in full when opened, so a process that keeps it open doesn't see
+ * writes from other nodes; permissions are also checked locally (`default_permissions`); there are no hard
+ * links.
  */
 import type { SftpRequest } from '../../../api';
 import { fromBase64, NO_BYTES, toBase64 } from '../../../lib/base';
@@ -27,11 +28,11 @@ export const SSHFS = 'fuse.sshfs';
 
 class RemoteInode implements Inode, Asker {
   readonly type: FileType;
-  /** Those that have been looked up, so that a file stays the same object. */
+  /** Cache of looked-up children, so that a file keeps its object identity. */
   readonly children = new Map<string, RemoteInode>();
   content: FileContent | undefined;
   target = '';
-  /** Of a write that nobody waited for; the next one gets it. */
+  /** Error from an asynchronous write, reported by the next write. */
   failure: Errno | undefined;
 
   constructor(
@@ -146,7 +147,7 @@ export class SshFileSystem implements FileSystem {
 
   setAttributes(inode: Inode, attributes: Attributes): void {
     const node = remote(inode);
-    // The time of `touch` is another one each time that the call is made again.
+    // The key omits the attributes, because the time set by `touch` changes each time the call is retried.
     const key = `${this.dev} setstat ${node.path}`;
     const { stat, errno } = askRemote<Answer>(this.kernel, key, (question) =>
       this.server.send({ op: 'setstat', path: node.path, ...attributes }, question),
@@ -188,7 +189,7 @@ export class SshFileSystem implements FileSystem {
     if (node.failure) throw new SysError(node.failure);
   }
 
-  /** sshfs says this of a server that does not tell. */
+  /** The values that sshfs reports when the server provides no usage data. */
   usage() {
     return { totalBytes: 1000 * 2 ** 30, freeBytes: 1000 * 2 ** 30 };
   }

@@ -1,4 +1,7 @@
-/** The way from an sshfs to its server: an `ssh -s HOST sftp` of its own, as sshfs(1) starts one. */
+/**
+ * The connection from an sshfs mount to its server: a dedicated `ssh -s HOST sftp` process, as sshfs(1)
+ * starts.
+ */
 import type { Labels, SftpAnswer, SftpRequest } from '../../../api';
 import { decodeUtf8, encodeUtf8, concatBytes } from '../../../lib/base';
 import type {
@@ -16,7 +19,10 @@ export interface Asker {
   settle(answer: Answer): void;
 }
 
-/** The plugin has no keys but those of the folder that its setting `sshkey.source` names. */
+/**
+ * Authentication options. The plugin's only keys are those in the directory named by its `sshkey.source`
+ * setting.
+ */
 function proofOf(password: string | undefined, keyFolder: string): string[] {
   if (password !== undefined || keyFolder === '')
     return ['-o', `PreferredAuthentications=${password === undefined ? 'none' : 'password'}`];
@@ -26,7 +32,7 @@ function proofOf(password: string | undefined, keyFolder: string): string[] {
 
 export class SshfsLink implements OutputListener {
   private readonly input: InputPipe;
-  /** In the order in which they are answered. */
+  /** Pending requests, in response order. */
   private readonly askers: Asker[] = [];
   private unfinished: Uint8Array[] = [];
   isBroken = false;
@@ -59,7 +65,7 @@ export class SshfsLink implements OutputListener {
     this.input.feed(encodeUtf8(`${JSON.stringify(request)}\n`));
   }
 
-  /** What has been sent still arrives. */
+  /** Data that was already sent is still delivered. */
   end(): void {
     this.input.end();
   }

@@ -1,6 +1,6 @@
 /**
- * What the plugin vieux/sshfs does when containers use its volumes: the first one has the folder mounted, the last one
- * takes it away.
+ * Volume mounts of the vieux/sshfs plugin: the first container that uses a volume mounts the remote
+ * directory, and the last one unmounts it.
  */
 import type { ApiError, Labels } from '../../../api';
 import { errnoText, type Kernel, type Mount } from '../../../linux/kernel';
@@ -13,7 +13,9 @@ export interface MountWaiter {
 }
 
 class Connection implements Asker {
-  /** Of the folder; undefined until the server has answered or ssh has ended. */
+  /**
+   * The server's first response, for the mounted directory; undefined until the server responds or ssh exits.
+   */
   first: Answer | undefined;
   readonly waiters: MountWaiter[] = [];
   mount: Mount | undefined;
@@ -30,7 +32,7 @@ class Connection implements Asker {
 
   settle(answer: Answer): void {
     this.first = answer;
-    // Not within the call of ssh that has brought it.
+    // Defer, so that waiters don't run inside the ssh call that delivered the response.
     this.kernel.runtime.setTimer(0, this, 'answered');
   }
 
@@ -44,7 +46,10 @@ export class SshfsMounts {
 
   constructor(private readonly kernel: Kernel) {}
 
-  /** Calls the server, if nobody has. False: it has not answered yet, and the waiter will be told. */
+  /**
+   * Connects to the server unless already connecting. Returns false if there is no response yet; the waiter
+   * is then notified later.
+   */
   isAnswered(volume: string, options: Labels, keyFolder: string, waiter: MountWaiter): boolean {
     let connection = this.connections.get(volume);
     if (!connection) {
@@ -58,7 +63,7 @@ export class SshfsMounts {
     return connection.first !== undefined;
   }
 
-  /** One more container uses it. */
+  /** Mounts the volume for one more container. */
   mount(volume: string, path: string): ApiError | undefined {
     const { kernel } = this;
     const connection = this.connections.get(volume);

@@ -1,6 +1,6 @@
 /**
- * What the daemon does with one registry in one go: finds out where it answers (ping of /v2/), then asks
- * one request after the other (moby distribution/registry.go, docker/distribution registry/client).
+ * One session between the daemon and a registry: finds a working endpoint (by pinging /v2/), then sends
+ * requests one at a time (moby distribution/registry.go, docker/distribution registry/client).
  */
 import { decodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
 import type { ApiError } from '../../../api';
@@ -15,7 +15,7 @@ import {
   type HttpTarget,
 } from './http-exchange';
 
-/** What a conversation needs of the machine. */
+/** The node services that a registry session needs. */
 export interface RegistryHost {
   readonly kernel: Kernel;
   readonly stack: Dialler;
@@ -23,7 +23,7 @@ export interface RegistryHost {
   readonly insecureRegistries: readonly string[];
 }
 
-/** Base64 of `user:password`, '' for nobody. */
+/** Base64 of `user:password`; '' for anonymous access. */
 export type BasicAuth = string;
 
 export abstract class Conversation implements HttpListener {
@@ -40,12 +40,12 @@ export abstract class Conversation implements HttpListener {
     this.endpoints = registryEndpoints(host.kernel, domain, host.insecureRegistries);
   }
 
-  /** Never ends before this returns. */
+  /** Always completes asynchronously. */
   begin(): void {
     this.ask('ping', { method: 'GET', path: '/v2/' });
   }
 
-  /** The registry answers: what is wanted may be asked. */
+  /** Called once the registry responds to the ping, so requests can be sent. */
   protected abstract reached(): void;
   protected abstract answered(tag: string, answer: HttpAnswer): void;
   protected abstract failed(error: ApiError): void;
@@ -65,7 +65,7 @@ export abstract class Conversation implements HttpListener {
     return this.endpoints[this.at]!;
   }
 
-  /** Gives up whatever is under way. */
+  /** Aborts any request in progress. */
   abandon(): void {
     for (const exchange of this.exchanges) exchange.close();
   }
@@ -116,7 +116,7 @@ export function errorText(answer: HttpAnswer): string {
   return `${code.toLowerCase().replaceAll('_', ' ')}: ${String(first['message'])}`;
 }
 
-/** Words of status lines. */
+/** HTTP reason phrases. */
 export const REASONS: Readonly<Record<number, string>> = {
   400: 'Bad Request',
   403: 'Forbidden',

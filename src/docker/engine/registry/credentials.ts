@@ -1,4 +1,6 @@
-/** What a client sends as X-Registry-Auth (api/types/registry AuthConfig, base64url of JSON). */
+/**
+ * Credentials from a client's X-Registry-Auth header (api/types/registry AuthConfig, base64url-encoded JSON).
+ */
 import {
   decodeUtf8,
   encodeUtf8,
@@ -15,7 +17,7 @@ export interface Credentials {
   readonly password: string;
 }
 
-/** Nobody's, where the header has none or is not decodable. */
+/** Returns anonymous credentials if the header has none or can't be decoded. */
 export function credentialsOf(call: ApiCall): Credentials {
   const header = call.headers['x-registry-auth'] ?? '';
   const value = recordOf(decodeGoJson(textOf(header)));
@@ -29,7 +31,7 @@ export function basicAuth({ username, password }: Credentials): BasicAuth {
   return username === '' ? '' : toBase64(encodeUtf8(`${username}:${password}`));
 }
 
-/** Of either alphabet, with or without padding; '' for what is not base64. */
+/** Decodes either base64 alphabet, with or without padding; '' for invalid input. */
 function textOf(encoded: string): string {
   const bare = encoded.replaceAll('-', '+').replaceAll('_', '/').replace(/=+$/, '');
   const bytes = fromBase64(bare + '='.repeat((4 - (bare.length % 4)) % 4));

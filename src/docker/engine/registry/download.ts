@@ -1,17 +1,17 @@
 /**
- * One file from an address, as the daemon fetches it for `docker import URL` and `ADD URL` (moby
- * `builder/remotecontext/remote.go: GetWithStatusError`), over the machine's own network.
+ * File download from a URL over the node's own network, as the daemon does for `docker import URL` and `ADD
+ * URL` (moby `builder/remotecontext/remote.go: GetWithStatusError`).
  */
 import { decodeUtf8, type Wakeable } from '../../../lib/base';
 import type { ApiError } from '../../../api';
 import { REASONS, type RegistryHost } from './conversation';
 import { HttpExchange, type HttpAnswer, type HttpListener } from './http-exchange';
 
-/** Go's client follows so many. */
+/** The redirect limit of Go's HTTP client. */
 const REDIRECTS_MAX = 10;
 
 export interface DownloadEnd {
-  /** Never before `begin` has returned. */
+  /** Never called before `begin` returns. */
   downloaded(answer: HttpAnswer | ApiError): void;
 }
 
@@ -63,7 +63,7 @@ export class Download implements HttpListener, Wakeable {
   }
 
   private fail(reason: string): void {
-    // Go writes no slashes where neither a host nor a path follows.
+    // Go omits the slashes if neither a host nor a path follows.
     const url = this.url.replace(/^(https?:)\/\/(?=[?#]|$)/, '$1');
     this.end.downloaded({ status: 500, message: `Get "${url}": ${reason}` });
   }

@@ -1,7 +1,7 @@
 /**
- * Where a registry is looked for (moby registry/config.go, service_v2.go): over TLS, and where it counts
- * as insecure without it when that has failed. Insecure are loopback addresses, the machines' own
- * network, which the daemon is started with, and what daemon.json names at the daemon's start.
+ * Registry endpoint selection (moby registry/config.go, service_v2.go): TLS first, then plain HTTP if that
+ * fails and the registry is insecure. Insecure registries are loopback addresses, the nodes' own network
+ * (which the daemon is started with), and those listed in daemon.json when the daemon starts.
  */
 import type { Kernel } from '../../../linux/kernel';
 import { readHostFile } from './host-file';

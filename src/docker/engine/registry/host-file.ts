@@ -1,10 +1,10 @@
-/** Files of the machine's own root that the daemon reads: hosts, resolv.conf, daemon.json, certificates. */
+/** Host files that the daemon reads: hosts, resolv.conf, daemon.json and certificates. */
 import { decodeUtf8 } from '../../../lib/base';
 import { attempt, SysError, type Kernel } from '../../../linux/kernel';
 
 const BYTES_MAX = 65536;
 
-/** Names in a folder; none where there is none. */
+/** Lists a directory; empty if it doesn't exist. */
 export function listHostFolder(kernel: Kernel, path: string): readonly string[] {
   const names = attempt(() => {
     const { inode } = kernel.find(path);
@@ -13,7 +13,7 @@ export function listHostFolder(kernel: Kernel, path: string): readonly string[] 
   return names instanceof SysError ? [] : names;
 }
 
-/** Its text; '' where there is none. */
+/** Returns the file's contents; '' if it doesn't exist. */
 export function readHostFile(kernel: Kernel, path: string): string {
   const text = attempt(() => {
     const { inode } = kernel.find(path);

@@ -1,7 +1,7 @@
 /**
- * One HTTP/1.1 request of the daemon over the simulated network, in the host's network namespace: name
- * look-up, connection, request, answer (Go's net/http, one connection a request). A server that answers
- * a TLS greeting in plain HTTP is noticed as there. Certificates of clients are not shown.
+ * One HTTP/1.1 request from the daemon over the simulated network, in the host's network namespace: DNS
+ * lookup, connection, request and response (Go's net/http, one connection per request). As in Go, a server
+ * that answers a TLS handshake with plain HTTP is detected. Client certificates are not sent.
  */
 import { concatBytes, decodeUtf8, encodeUtf8, type Wakeable } from '../../../lib/base';
 import {
@@ -19,16 +19,16 @@ import { goFaultText, readCertificates, TlsClient } from '../../../lib/pki';
 import { listHostFolder, readHostFile } from './host-file';
 
 export interface HttpTarget {
-  /** As in the URL: a name or an address, with its port where one is given. */
+  /** As in the URL: a hostname or address, with an optional port. */
   readonly host: string;
   readonly secure: boolean;
-  /** Any certificate will do. */
+  /** Accept any certificate. */
   readonly skipsVerify?: boolean;
 }
 
 export interface HttpAsk {
   readonly method: string;
-  /** With the query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Uint8Array;
@@ -36,19 +36,19 @@ export interface HttpAsk {
 
 export interface HttpAnswer {
   readonly status: number;
-  /** Names in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Uint8Array;
 }
 
-/** Told once, never before the exchange's constructor has returned. */
+/** Called once, and never before the exchange's constructor returns. */
 export interface HttpListener {
   httpAnswered(tag: string, answer: HttpAnswer): void;
-  /** `reason` is Go's text after the URL. */
+  /** `reason` is the part of Go's error message after the URL. */
   httpFailed(tag: string, reason: string): void;
 }
 
-/** What the exchange needs of the network stack. */
+/** The part of the network stack that the exchange needs. */
 export interface Dialler {
   connect(
     namespace: NetworkNamespace,
@@ -73,9 +73,9 @@ export interface Dialler {
 
 const DIAL_TIMEOUT_US = 30_000_000;
 const OWNER = { pid: 0, program: 'dockerd' } as const;
-/** The head of a TLS record with a ClientHello, as much as a server that speaks HTTP reads of it. */
+/** The start of a TLS ClientHello record: as much as a plain HTTP server reads. */
 const CLIENT_HELLO = encodeUtf8('\u0016\u0003\u0001\u0000\u0005\u0001\r\n\r\n');
-/** The first byte of a server that speaks HTTP. */
+/** The first byte of a plain HTTP response. */
 const LETTER_H = 72;
 
 const ERRNO_TEXT: Readonly<Partial<Record<Errno, string>>> = {
@@ -98,10 +98,10 @@ export class HttpExchange implements Waiter, Wakeable {
   private readonly outgoing: Uint8Array[];
   private readonly received: Uint8Array[] = [];
   private scheduled = false;
-  /** Bytes that the answer has at least. */
+  /** Minimum length of the response, in bytes. */
   private needed = 0;
   private over = false;
-  /** From the first record of a server that speaks TLS on. */
+  /** Set when the first TLS record arrives from the server. */
   private tls: TlsClient | undefined;
   private isOpen: boolean;
 
@@ -172,7 +172,7 @@ export class HttpExchange implements Waiter, Wakeable {
     this.wakeUp();
   }
 
-  /** Undefined while the name is looked up or the connection is made. */
+  /** Undefined during the DNS lookup and while connecting. */
   private connected(): StreamSocket | undefined {
     const { name, port } = splitHost(this.target);
     this.lookUp ??= this.net.resolve(this.namespace, {
@@ -206,14 +206,14 @@ export class HttpExchange implements Waiter, Wakeable {
       )?.[1];
       return `dial tcp: lookup ${name} on ${server ?? '127.0.0.1'}:53: no such host`;
     }
-    // Go tries the first address of the name, ::1, too, and reports that.
+    // Go also tries the name's first address, ::1, and reports that one.
     const shown = name === 'localhost' ? '[::1]' : this.address;
     const peer = `${shown}:${port}`;
     if (this.socket) return `read tcp ${peer}: read: connection reset by peer`;
     return `dial tcp ${peer}: ${ERRNO_TEXT[errno] ?? errno}`;
   }
 
-  /** True if the answer is complete. */
+  /** True if the response is complete. */
   private finishedBody(): boolean {
     const length = this.received.reduce((sum, part) => sum + part.length, 0);
     if (length < this.needed) return false;
@@ -244,7 +244,7 @@ export class HttpExchange implements Waiter, Wakeable {
     this.listener.httpFailed(this.tag, reason);
   }
 
-  /** Gives up; nobody is told. */
+  /** Aborts without notifying the listener. */
   close(): void {
     this.over = true;
     this.socket?.close();
@@ -255,7 +255,7 @@ export class HttpExchange implements Waiter, Wakeable {
   }
 }
 
-/** PEM of the machine's authorities, and of those that the daemon is given for that registry. */
+/** PEM certificates of the host's CAs, plus those configured in the daemon for this registry. */
 function trustedFor(kernel: Kernel, host: string): string {
   const folder = `/etc/docker/certs.d/${host}`;
   const own = listHostFolder(kernel, folder).filter((name) => name.endsWith('.crt'));
@@ -280,7 +280,7 @@ function requestBytes(target: HttpTarget, ask: HttpAsk): Uint8Array[] {
   return body && body.length > 0 ? [head, body] : [head];
 }
 
-/** Undefined while it is not complete; with `closed` what is there has to do. */
+/** Returns undefined while the response is incomplete. With `closed`, parses whatever has arrived. */
 export function parseAnswer(
   bytes: Uint8Array,
   method: string,
@@ -308,7 +308,7 @@ export function parseAnswer(
   return { status, headers, body: rest.subarray(0, Number(length)) };
 }
 
-/** Length of the whole answer, as far as its head tells. */
+/** Length of the whole response, as far as its headers reveal it. */
 function lengthOf(bytes: Uint8Array): number {
   const end = headEnd(bytes);
   if (end < 0) return 0;
@@ -316,7 +316,7 @@ function lengthOf(bytes: Uint8Array): number {
   return end + 4 + Number(/\r\ncontent-length: *(\d+)/i.exec(head)?.[1] ?? '0');
 }
 
-/** Where the empty line after the head begins; -1 before it has come. */
+/** Offset of the blank line after the headers; -1 until it arrives. */
 export function headEnd(bytes: Uint8Array): number {
   for (let i = 0; i + 3 < bytes.length; i++)
     if (bytes[i] === 13 && bytes[i + 1] === 10 && bytes[i + 2] === 13 && bytes[i + 3] === 10)
@@ -324,7 +324,7 @@ export function headEnd(bytes: Uint8Array): number {
   return -1;
 }
 
-/** Undefined while the last chunk has not come. */
+/** Returns undefined until the last chunk arrives. */
 export function chunkedBody(bytes: Uint8Array): Uint8Array | undefined {
   const parts: Uint8Array[] = [];
   for (let at = 0; ;) {

@@ -1,9 +1,8 @@
 /**
- * What people have put on the simulated Hub: accounts and the images of their repositories. The world
- * outside tells every machine of each change, so every machine knows all of it.
+ * User content on the simulated Hub: accounts and the images in their repositories. The outside world
+ * broadcasts every change, so each node has a full copy.
  *
- * Knowingly different: an account comes to be with the first login under a name that nobody has; all
- * repositories are public.
+ * Known differences: the first login with an unused name creates an account; all repositories are public.
  */
 import { deepFreeze } from '../../../lib/base';
 import type { ImageReference } from '../../../api';
@@ -17,7 +16,7 @@ export type HubRecord =
       readonly kind: 'image';
       /** `alice/app` */
       readonly path: string;
-      /** None where only its digest names it. */
+      /** Undefined if the image is referenced only by digest. */
       readonly tag: string | undefined;
       readonly manifest: Manifest;
     };
@@ -31,7 +30,7 @@ export class HubContents {
   private readonly accounts = new Map<string, string>();
   private readonly repositories = new Map<string, Repository>();
 
-  /** A record, of this machine or of another one. */
+  /** Applies a record from this node or another one. */
   take(value: unknown): void {
     const record = value as HubRecord;
     if (record.kind === 'account') {
@@ -46,7 +45,7 @@ export class HubContents {
     this.repositories.set(path, repository);
   }
 
-  /** Undefined where nobody has pushed to the repository. */
+  /** Returns undefined if nothing was pushed to the repository. */
   find(reference: ImageReference): Manifest | HubRefusal | undefined {
     const repository = this.repositories.get(reference.path);
     if (!repository) return undefined;
@@ -59,12 +58,12 @@ export class HubContents {
     return [...(this.repositories.get(path)?.tags.keys() ?? [])];
   }
 
-  /** Repositories, in the order in which they came to be. */
+  /** Repositories in creation order. */
   paths(): readonly string[] {
     return [...this.repositories.keys()];
   }
 
-  /** True if a manifest of the repository names the blob. */
+  /** True if a manifest in the repository references the blob. */
   hasBlob(path: string, digest: string): boolean {
     for (const { image } of this.repositories.get(path)?.digests.values() ?? [])
       if (image.id === digest || image.layers.some((layer) => layer.blobDigest === digest))
@@ -83,12 +82,12 @@ export function secretOf({ username, password }: Credentials): string {
   return sha256Hex(`${username}:${password}`);
 }
 
-/** Docker IDs: 4 to 30 small letters and digits. */
+/** A Docker ID has 4 to 30 characters, each a-z or 0-9. */
 export function isDockerId(name: string): boolean {
   return /^[a-z0-9]{4,30}$/.test(name);
 }
 
-/** What came from another machine is frozen anew, so that clones share it. */
+/** Data from another node is frozen again, so that clones can share it. */
 function frozen(manifest: Manifest): Manifest {
   const { image } = manifest;
   for (const { tree } of image.layers) freezeTree(tree);

@@ -1,8 +1,8 @@
 /**
- * `docker search` (moby registry/search.go): what the simulated Hub has, with descriptions and stars of
- * the end of 2023, and what people have pushed there.
+ * `docker search` (moby registry/search.go). Searches the simulated Hub's repositories, with descriptions and
+ * stars from late 2023, and those that users have pushed.
  *
- * Knowingly different: only repositories that can also be pulled are found.
+ * Known difference: only repositories that can also be pulled are found.
  */
 import { filterValues, type ApiError, type Filters } from '../../../api';
 import { parseAtoi } from '../../../lib/go-compat';
@@ -28,7 +28,7 @@ function everything(core: EngineCore): SearchResult[] {
   }));
 }
 
-/** What a filter allows; undefined for everything. */
+/** The values that the filters allow; undefined allows everything. */
 interface Wanted {
   readonly automated: boolean | undefined;
   readonly official: boolean | undefined;
@@ -65,7 +65,7 @@ export function searchHub(
 ): readonly SearchResult[] | ApiError {
   const wanted = wantedOf(filters);
   if ('status' in wanted) return wanted;
-  // The engine passes on what the Hub refuses with.
+  // The engine passes on the Hub's error message.
   const { searchRefusal } = core.hub;
   if (searchRefusal !== undefined) return { status: 500, message: searchRefusal };
   if (core.registry.down) {
@@ -86,7 +86,9 @@ export function searchHub(
     .filter((result) => result.star_count >= wanted.stars);
 }
 
-/** 0 for the name itself, 1 for a part of it, 2 for a word of the description, 3 for nothing. */
+/**
+ * Match rank: 0 for the exact name, 1 for part of the name, 2 for a word in the description, 3 for no match.
+ */
 function rank({ name, description }: SearchResult, word: string): number {
   if (name === word) return 0;
   if (name.includes(word)) return 1;

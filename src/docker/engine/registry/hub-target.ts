@@ -1,4 +1,4 @@
-/** The simulated Hub as the target of a push, with the time that the real one takes. */
+/** The simulated Hub as a push target, with realistic latency. */
 import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
 import type { ImageReference } from '../../../api';
 import { blobOf, digestOf, MANIFEST_TYPE, type Image } from '../../content';
@@ -9,10 +9,10 @@ import { NO_PUSH } from '../images/remote-words';
 import type { Credentials } from './credentials';
 import type { Offered, PushSink, PushTarget } from './pusher';
 
-/** One question to the Hub. */
+/** Latency of one request to the Hub. */
 const ANSWER_US = 140 * MILLISECOND_US;
 
-/** Only an account's own repositories may be written. */
+/** An account can write only to its own repositories. */
 export function refusalOf(
   core: EngineCore,
   { path }: ImageReference,
@@ -49,7 +49,7 @@ export class HubTarget implements PushTarget, Wakeable {
 
   offer(digest: string, _bytes: Uint8Array, mayExist: boolean, sources: readonly string[]): void {
     const refusal = refusalOf(this.core, this.reference, this.credentials);
-    // What was pulled from there is found there, by everybody; only the manifest is refused then.
+    // Anyone can see that layers pulled from this repository exist there; only the manifest is then denied.
     if (refusal !== undefined && mayExist && isHubRepository(this.core.hub, this.reference.path))
       return this.later({ kind: 'offered', digest, offered: 'exists' });
     if (refusal !== undefined)
@@ -58,7 +58,7 @@ export class HubTarget implements PushTarget, Wakeable {
     if (hub.hasBlob(this.reference.path, digest))
       return this.later({ kind: 'offered', digest, offered: 'exists' });
     const from = sources.findLast(
-      // What is known to come from there does not go away.
+      // Blobs known to come from a Hub repository never disappear from it.
       (path) => isHubRepository(this.core.hub, path) || hub.hasBlob(path, digest),
     );
     const offered = from === undefined ? 'uploaded' : { mountedFrom: from };

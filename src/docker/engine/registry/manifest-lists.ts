@@ -1,9 +1,9 @@
 /**
- * What `docker manifest` asks of registries (docker/cli cli/registry/client): manifests with the platforms
- * of their images, and manifests to be stored, whose blobs are mounted from other repositories.
+ * Registry operations for `docker manifest` (docker/cli cli/registry/client): reading manifests with their
+ * images' platforms, and storing manifests whose blobs are mounted from other repositories.
  *
- * Knowingly different: the real client speaks to registries itself; here the daemon does it for the
- * client, on two routes that the real one does not have.
+ * Known difference: the real client talks to registries directly. Here the daemon does so on its behalf,
+ * through two routes that the real daemon doesn't have.
  */
 import { decodeUtf8, encodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
 import {
@@ -28,7 +28,7 @@ import { basicAuth, credentialsOf } from './credentials';
 import { refusalOf } from './hub-target';
 import type { HttpAnswer } from './http-exchange';
 
-/** A manifest of one image, or an entry of a list with the platform that the list gives it. */
+/** A single-image manifest, or a manifest list entry with the platform that the list gives it. */
 interface Found {
   readonly text: string;
   readonly platform: unknown;
@@ -51,7 +51,7 @@ function shown(reference: ImageReference): string {
 
 const noSuch = (reference: ImageReference) => `no such manifest: ${shown(reference)}`;
 
-/** One call's talk with a registry on the network; the first ping that fails ends it. */
+/** One API call's session with a registry on the network. It ends at the first failed ping. */
 abstract class ClientTalk extends Conversation {
   constructor(
     core: EngineCore,
@@ -93,7 +93,7 @@ class ManifestFetch extends ClientTalk {
   private readonly found: Found[] = [];
   private entries: { readonly digest: string; readonly platform: unknown }[] | undefined;
   private text = '';
-  /** The list itself; undefined for a single image. */
+  /** The manifest list; undefined for a single image. */
   private list: string | undefined;
 
   protected begun(): void {
@@ -144,7 +144,7 @@ class ManifestFetch extends ClientTalk {
 
 const ACCEPTED = `application/vnd.docker.distribution.manifest.v2+json, ${LIST_TYPE}`;
 
-/** What a manifest list names; undefined for any other manifest. */
+/** The entries of a manifest list; undefined for any other manifest. */
 function entriesOf(text: string): { digest: string; platform: unknown }[] | undefined {
   const { manifests } = recordOf(decodeGoJson(text));
   if (!Array.isArray(manifests)) return undefined;
@@ -223,7 +223,7 @@ function hubRefusal({ message }: ApiError, reference: ImageReference): string {
   return `errors:\n${denied}\nunauthorized: authentication required\n`;
 }
 
-/** A list stands for the image that this machine would pull by it. */
+/** A manifest list is represented by the image that this node would pull from it. */
 function storeOnHub(core: EngineCore, call: ApiCall, target: ImageReference, order: Order): object {
   const { text, blobs } = order;
   const digest = digestOf(text);
@@ -264,7 +264,7 @@ const ORDER: Shape = {
   },
 };
 
-/** An order as it comes: anything may be missing. */
+/** An unvalidated request; any field may be missing. */
 interface Sent extends Partial<Omit<Order, 'blobs'>> {
   readonly blobs?: readonly Partial<Order['blobs'][number]>[];
 }

@@ -1,4 +1,6 @@
-/** A registry on the network as the target of a push: HEAD, mount, POST, PATCH and PUT of its API. */
+/**
+ * A registry on the network as a push target, using the HEAD, mount, POST, PATCH and PUT requests of its API.
+ */
 import { encodeUtf8 } from '../../../lib/base';
 import type { ApiError } from '../../../api';
 import { MANIFEST_TYPE } from '../../content';
@@ -8,12 +10,12 @@ import type { Offered, PushSink, PushTarget } from './pusher';
 
 interface Offer {
   readonly bytes: Uint8Array;
-  /** Repositories that are still to be tried. */
+  /** Repositories not yet tried. */
   readonly sources: string[];
   mounting: string | undefined;
 }
 
-/** Attempts at mounting a blob (moby: maxMountAttempts of small layers). */
+/** Maximum attempts to mount a blob (moby: maxMountAttempts for small layers). */
 const MOUNTS_MAX = 4;
 
 export class NetworkTarget extends Conversation implements PushTarget {
@@ -92,7 +94,7 @@ export class NetworkTarget extends Conversation implements PushTarget {
     this.ask(`mount ${digest}`, { method: 'POST', path });
   }
 
-  /** A registry that cannot mount has begun an upload instead. */
+  /** A registry that can't mount the blob starts an upload instead. */
   private mounted(digest: string, answer: HttpAnswer): void {
     const { mounting = '' } = this.offers.get(digest)!;
     if (answer.status === 201) this.done(digest, { mountedFrom: mounting });

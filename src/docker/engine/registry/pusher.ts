@@ -1,6 +1,6 @@
 /**
- * `docker push` (moby distribution/push_v2.go): layers five at a time, each looked for in the repository,
- * mounted from another one or uploaded; then the configuration and the manifest.
+ * `docker push` (moby distribution/push_v2.go). Pushes layers five at a time: each is found in the
+ * repository, mounted from another one, or uploaded. The config and the manifest follow.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../lib/base';
 import type { ApiError, ImageReference } from '../../../api';
@@ -14,10 +14,10 @@ const UPLOADS_MAX = 5;
 const UPLOAD_BYTES_PER_SECOND = 12_500_000;
 const PROGRESS_US = 100 * MILLISECOND_US;
 
-/** What happened to a layer that was offered. */
+/** The outcome of pushing a layer. */
 export type Offered = 'exists' | 'uploaded' | { readonly mountedFrom: string };
 
-/** Where a push goes: a registry on the network, or the simulated Hub. Answers come later. */
+/** The destination of a push: a registry on the network or the simulated Hub. Responses are asynchronous. */
 export interface PushTarget {
   open(sink: PushSink): void;
   /** `sources` are repositories of the same registry that are known to have the blob. */
@@ -33,7 +33,7 @@ export interface PushSink {
   pushFailed(error: ApiError): void;
 }
 
-/** Told of a push. */
+/** Listener for a push. */
 export interface PushWatcher {
   pushLine(line: Readonly<Record<string, unknown>>): void;
   pushDone(error: ApiError | undefined): void;
@@ -43,7 +43,7 @@ interface LayerPush {
   readonly layer: Layer;
   readonly id: string;
   state: 'waiting' | 'offered' | 'uploading' | 'done';
-  /** What came of it, told when its time is over. */
+  /** The result, reported once the layer's simulated time has elapsed. */
   outcome: Offered | undefined;
   startedAt: number;
   endsAt: number;
@@ -101,7 +101,7 @@ export class Push implements PushSink, Wakeable {
     if (active === 0) this.sendConfig();
   }
 
-  /** Whether this repository has had the blob, and which others of the registry have. */
+  /** Whether this repository is known to have the blob, and which other repositories in the registry are. */
   private sourcesOf(digest: string): { here: boolean; others: string[] } {
     const { domain, path } = this.reference;
     const all = this.store.sourcesOf(digest).filter((entry) => entry.startsWith(`${domain}/`));

@@ -1,6 +1,6 @@
 /**
- * Reads an image's manifest and configuration from a registry, and blobs (moby distribution/pull_v2.go).
- * What does not have the digest that it is asked by is refused.
+ * Registry reader for an image's manifest, config and blobs (moby distribution/pull_v2.go). Content that
+ * doesn't match the requested digest is rejected.
  */
 import { decodeUtf8, recordOf } from '../../../lib/base';
 import { familiarString, type ApiError, type ImageReference } from '../../../api';
@@ -34,7 +34,7 @@ export interface ReadManifest {
 
 export interface ManifestReader {
   manifestRead(result: ReadManifest | ApiError): void;
-  /** `error` is the daemon's sentence. */
+  /** `error` is the daemon's error message. */
   blobRead(digest: string, result: Uint8Array | ApiError): void;
 }
 
@@ -45,12 +45,12 @@ const ACCEPT = [
   'application/vnd.oci.image.index.v1+json',
 ].join(', ');
 
-/** Kinds of manifests that name others, one a platform. */
+/** Media types of manifest lists, which reference one manifest per platform. */
 const LIST = /manifest\.list|image\.index/;
 
 export class RegistryReader extends Conversation {
   private manifest: Omit<ReadManifest, 'configText' | 'image'> | undefined;
-  /** The list by which the manifest was found: its digest is the image's. */
+  /** The manifest list that led to the manifest. Its digest is the image's digest. */
   private list: Pick<ReadManifest, 'digest' | 'size' | 'mediaType'> | undefined;
 
   constructor(
@@ -123,7 +123,7 @@ export class RegistryReader extends Conversation {
     this.ask('config', { method: 'GET', path });
   }
 
-  /** The manifest for this machine out of a list. */
+  /** Picks the manifest for this node's platform from a list. */
   private choose(value: Readonly<Record<string, unknown>>): void {
     const list = Array.isArray(value['manifests']) ? (value['manifests'] as unknown[]) : [];
     for (const entry of list) {
@@ -172,7 +172,7 @@ function descriptorOf(value: unknown): Descriptor | undefined {
   return { digest, size: typeof size === 'number' ? size : 0 };
 }
 
-/** Another registry's answer may hold anything under any name. */
+/** A third-party registry's response can have any type in any field. */
 function textOf(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
 }

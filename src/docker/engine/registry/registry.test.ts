@@ -22,7 +22,7 @@ interface Line {
   readonly error?: string;
 }
 
-/** A machine with a registry at port 5000 and an image that is named after it. */
+/** A node with a registry on port 5000 and an image tagged for that registry. */
 class RegistryMachine extends TestMachine {
   constructor() {
     super('stand-in');
@@ -55,13 +55,13 @@ class RegistryMachine extends TestMachine {
     );
   }
 
-  /** Folder of the registry's volume on the host. */
+  /** Host directory of the registry's volume. */
   get volume(): string {
     const { value } = this.json('GET', '/v1.41/containers/reg/json');
     return (value as { Mounts: { Source: string }[] }).Mounts[0]!.Source;
   }
 
-  /** Changes the bytes of a blob behind the registry's back. */
+  /** Corrupts a blob without the registry noticing. */
   alter(digest: string): void {
     const hex = digest.slice(7);
     const path = `${this.volume}/${BLOBS}/${hex.slice(0, 2)}/${hex}/data`;
@@ -78,7 +78,7 @@ describe('a registry on the network', () => {
   if (typeof found === 'string') throw new Error(found);
   const layer = found.image.layers[0]!;
 
-  test('takes an image once, then has it, then gives it to its other repositories', () => {
+  test('uploads an image once, then reports that it exists, then mounts it into other repositories', () => {
     const machine = new RegistryMachine();
     expect(without(machine.push('localhost:5000/mine', '1'))).toEqual([
       'The push refers to repository [localhost:5000/mine]',
@@ -92,7 +92,7 @@ describe('a registry on the network', () => {
     expect(machine.push('localhost:5000/other', '1')).toContain('Mounted from mine');
   });
 
-  test('refuses to push what is not there', () => {
+  test('refuses to push a missing image', () => {
     const machine = new RegistryMachine();
     expect(machine.push('localhost:5000/mine', '2').at(-1)).toBe(
       'tag does not exist: localhost:5000/mine:2',
@@ -102,7 +102,7 @@ describe('a registry on the network', () => {
     );
   });
 
-  test('gives back what was pushed, sizes too', () => {
+  test('returns what was pushed, including sizes', () => {
     const machine = new RegistryMachine();
     machine.push('localhost:5000/mine', '1');
     const { images } = machine.engine.core.disk.images;
@@ -119,11 +119,11 @@ describe('a registry on the network', () => {
     );
   });
 
-  test('a layer that was altered is refused', () => {
+  test('rejects a tampered layer', () => {
     const machine = new RegistryMachine();
     machine.push('localhost:5000/mine', '1');
     machine.alter(layer.blobDigest);
-    // Nothing that is here makes the download needless.
+    // Clear local images so that the layer has to be downloaded.
     machine.engine.core.disk.images.images.clear();
     const lines = machine.lines('POST', '/v1.41/images/create?fromImage=localhost:5000/mine&tag=1');
     expect(lines.at(-1)?.error).toBe(
@@ -131,7 +131,7 @@ describe('a registry on the network', () => {
     );
   });
 
-  test('an altered manifest is refused where its digest is asked for', () => {
+  test('rejects a tampered manifest when pulling by digest', () => {
     const machine = new RegistryMachine();
     const stored = machine
       .push('localhost:5000/mine', '1')
@@ -144,7 +144,7 @@ describe('a registry on the network', () => {
     });
   });
 
-  test('where nobody listens', () => {
+  test('fails when nothing is listening', () => {
     const machine = new RegistryMachine();
     const path = '/v1.41/images/create?fromImage=localhost:5001/x&tag=1';
     expect(machine.json('POST', path, {}).value).toEqual({
@@ -152,7 +152,7 @@ describe('a registry on the network', () => {
     });
   });
 
-  test('a secure one that speaks plain HTTP is not asked further', () => {
+  test('does not fall back to plain HTTP for a secure registry', () => {
     const machine = new RegistryMachine();
     const path = '/v1.41/images/create?fromImage=172.17.0.2:5000/x&tag=1';
     expect(machine.json('POST', path, {}).value).toEqual({
@@ -160,7 +160,7 @@ describe('a registry on the network', () => {
     });
   });
 
-  test('login asks it', () => {
+  test('login contacts the registry', () => {
     const machine = new RegistryMachine();
     const login = { username: 'a', password: 'b', serveraddress: 'localhost:5000' };
     expect(machine.json('POST', '/v1.41/auth', login).value).toEqual({
@@ -170,7 +170,7 @@ describe('a registry on the network', () => {
   });
 });
 
-test('what counts as insecure', () => {
+test('classifies registries as secure or insecure', () => {
   const { kernel } = new TestMachine('stand-in');
   const secure = (domain: string, more: string[] = []) =>
     registryEndpoints(kernel, domain, more).length === 1;
@@ -182,7 +182,7 @@ test('what counts as insecure', () => {
   expect(secure('hub.example.com', ['hub.example.com'])).toBe(false);
 });
 
-test('a layer goes through its blob and back', () => {
+test('a layer survives a round trip through its blob', () => {
   const manifest = findManifest(hubNamed('real'), { ...ALPINE });
   if (typeof manifest !== 'object') throw new Error(manifest);
   const [layer] = manifest.image.layers;
@@ -197,7 +197,7 @@ test('a layer goes through its blob and back', () => {
   expect([...again.tree.children!.keys()]).toEqual([...layer!.tree.children!.keys()]);
 });
 
-test('answers are read as they come', () => {
+test('parses responses incrementally', () => {
   const bytes = encodeUtf8('HTTP/1.1 200 OK\r\nContent-Length: 3\r\n\r\nabc');
   expect(parseAnswer(bytes.subarray(0, 20), 'GET', false)).toBeUndefined();
   expect(parseAnswer(bytes.subarray(0, bytes.length - 1), 'GET', false)).toBeUndefined();

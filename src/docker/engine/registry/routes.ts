@@ -1,6 +1,6 @@
 /**
- * What of the API has to do with registries: search, push, distribution and the check of credentials
- * (moby api/server/router/image, distribution, system).
+ * Registry-related API routes: search, push, distribution and credential checks (moby
+ * api/server/router/image, distribution, system).
  */
 import { MILLISECOND_US, type Wakeable } from '../../../lib/base';
 import {
@@ -107,7 +107,7 @@ function push(core: EngineCore, call: ApiCall, { name = '' }: RouteParams): void
   new PushRound(core, call, reference, tags, stream).next(undefined);
 }
 
-/** All tags of a repository, one after the other. */
+/** Pushes all tags of a repository in sequence. */
 class PushRound implements PushWatcher {
   private readonly pending: string[];
 
@@ -183,7 +183,7 @@ function distribution(core: EngineCore, call: ApiCall, { name = '' }: RouteParam
   });
 }
 
-/** The registry's own words here, not those of pull. */
+/** This route uses the registry's own error messages, not those of pull. */
 function distributionError(error: ApiError): ApiError {
   if (error.message.startsWith('pull access denied')) {
     const lines = [
@@ -213,7 +213,7 @@ const AUTH_SHAPE: Shape = {
   },
 };
 
-/** A registry that answers its ping with these credentials takes them. */
+/** Credentials are valid if the registry accepts a ping that carries them. */
 class Login extends Conversation {
   constructor(
     core: EngineCore,

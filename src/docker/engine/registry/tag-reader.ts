@@ -1,4 +1,4 @@
-/** The list of a repository's tags, as a pull of all of them asks for it. */
+/** Reader for a repository's tag list, used when pulling all tags. */
 import { decodeUtf8, decodeGoJson, recordOf } from '../../../lib/base';
 import { familiarName, type ApiError, type ImageReference } from '../../../api';
 import { Conversation, errorText, type BasicAuth, type RegistryHost } from './conversation';

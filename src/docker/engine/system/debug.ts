@@ -1,23 +1,23 @@
 /**
- * `GET /debug/vars`: what Go's `expvar` tells of a program, its command line and its memory. The memory is that of
- * a small engine, grown by what this one keeps; profiles are not simulated.
+ * `GET /debug/vars`: the command line and memory statistics that Go's `expvar` reports. Memory is that of a
+ * small engine, plus an amount for each object this one holds. Profiles are not simulated.
  */
 import { SECOND_US } from '../../../lib/base';
 import { notSimulated, route, type ApiCall, type Router } from '../../../api';
 import type { EngineCore } from '../core';
 
-/** Bytes of an engine that has just started, and of each thing that it keeps. */
+/** Memory of a freshly started engine, and of each object it holds, in bytes. */
 const IDLE_BYTES = 9_400_000;
 const CONTAINER_BYTES = 48_000;
 const IMAGE_BYTES = 12_000;
 const OBJECT_BYTES = 168;
-/** The heap grows by arenas of so many bytes. */
+/** The heap grows in arenas of this size. */
 const ARENA_BYTES = 4 << 20;
-/** Go collects its garbage after so long at the latest. */
+/** Maximum interval between Go's garbage collections. */
 const COLLECT_US = 120 * SECOND_US;
 const PAUSES = 256;
 
-/** Go's size classes (`runtime/sizeclasses.go`), as far as `BySize` tells of them. */
+/** The Go size classes (`runtime/sizeclasses.go`) that `BySize` reports. */
 const SIZE_CLASSES = [
   ...[0, 8, 16, 24, 32, 48, 64, 80, 96, 112, 128, 144, 160, 176, 192, 208, 224, 240, 256, 288],
   ...[320, 352, 384, 416, 448, 480, 512, 576, 640, 704, 768, 896, 1024, 1152, 1280, 1408, 1536],
@@ -95,7 +95,7 @@ function vars(core: EngineCore, call: ApiCall): void {
   call.end();
 }
 
-/** Older engines have them only where they are told to. */
+/** Older engines serve these routes only when configured to. */
 const SINCE = '1.42';
 
 export const DEBUG_ROUTES: Router<EngineCore> = [

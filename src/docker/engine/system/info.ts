@@ -81,7 +81,7 @@ export function systemInfo(core: EngineCore): SystemInfo & Record<string, unknow
     LoggingDriver: 'json-file',
     CgroupDriver: 'cgroupfs',
     CgroupVersion: '1',
-    // The swarm listens for each task that it has here.
+    // The swarm has one event listener for each task on this node.
     NEventsListener: core.events.listeners + containers.filter(isRunningTask).length,
     KernelVersion: UNAME.release,
     OperatingSystem: OPERATING_SYSTEM,
@@ -173,14 +173,14 @@ export function systemVersion(core: EngineCore): Record<string, unknown> {
   };
 }
 
-/** As the engine has it; `usageFor` makes the answer of it. */
+/** The engine's internal form; `usageFor` converts it to the response. */
 export interface DiskUsage {
   readonly LayersSize: number;
   readonly Images: readonly ImageSummary[];
   readonly Containers: readonly unknown[];
   readonly Volumes: readonly unknown[];
   readonly BuildCache: readonly CacheUsage[];
-  /** Shared layers count for the images. */
+  /** Shared layers count toward the images. */
   readonly BuilderSize: number;
 }
 
@@ -189,11 +189,12 @@ export function diskUsage(core: EngineCore): DiskUsage {
   const newestFirst = [...images.images.values()].sort((a, b) =>
     a.created < b.created ? 1 : a.created > b.created ? -1 : 0,
   );
-  // Steps of builds are not counted, as `docker images` does not list them.
+  // Intermediate build images are not counted, since `docker images` doesn't list them.
   const parents = new Set(newestFirst.map(({ parent }) => parent));
   const top = newestFirst.filter(({ id }) => !parents.has(id) || images.namesOf(id).length > 0);
   const cache = cacheUsage(core);
-  // To containerd what containers and builds wrote are snapshots like the layers; an image that was built has its own.
+  // In containerd, data written by containers and builds is stored in snapshots, like layers. A built image
+  // has its own snapshots.
   const written = [...containers.values()].map((container) => writtenBytes(core, container));
   const snapshots = [...written, ...cache.map(({ Size }) => Size)].reduce((a, b) => a + b, 0);
   return {

@@ -1,4 +1,4 @@
-/** The system's part of the API (moby `api/server/router/system`, `session`). */
+/** The system API routes (moby `api/server/router/system`, `session`). */
 import { PING_TELLS_SWARM } from '../../../api/versions';
 import { route, type ApiCall, type Router } from '../../../api';
 import type { EngineCore } from '../core';

@@ -1,4 +1,4 @@
-/** What runc says that it can do (`runc features`), as the engine passes it on. */
+/** The features that runc reports (`runc features`), as the engine passes them on. */
 import { CAPABILITIES } from '../../../linux/kernel';
 import type { EngineCore } from '../core';
 import { BUILDS } from '../../../api/versions';

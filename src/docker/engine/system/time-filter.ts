@@ -1,8 +1,11 @@
-/** `until` of the prune calls (moby `getUntilFromPruneFilters`): an instant, or a duration before now. */
+/**
+ * The `until` filter of the prune routes (moby `getUntilFromPruneFilters`): a timestamp, or a duration before
+ * now.
+ */
 import { filterValues, type Filters } from '../../../api';
 import { parseInstant } from '../../../lib/go-compat';
 
-/** Unix microseconds; undefined where none is given. */
+/** Returns Unix microseconds; undefined if the filter is not set. */
 export function untilFilter(
   filters: Filters,
   nowUs: number,

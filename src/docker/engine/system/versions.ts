@@ -1,7 +1,7 @@
 /**
- * `GET /info` and `/system/df` for clients of older versions of the API (moby
- * `api/server/router/system/system_routes.go`). The engine tells all that it knows; here is left out what came
- * later, and brought back what is gone.
+ * `GET /info` and `/system/df` for clients of older API versions (moby
+ * `api/server/router/system/system_routes.go`). The engine reports everything it knows; this file omits
+ * fields added later and restores fields that were removed.
  */
 import type { ApiCall } from '../../../api';
 import { FOLLOWS_CLIENT } from '../../../api/versions';
@@ -35,11 +35,11 @@ export function infoFor(call: ApiCall, info: Readonly<Fields>): Fields {
     for (const gone of ['BridgeNfIptables', 'BridgeNfIp6tables']) delete shown[gone];
     return shown;
   }
-  // What has fields of old is a Go map by now, and those are sorted.
+  // A response with legacy fields passes through a Go map, so its keys are sorted.
   return sortedDeeply({ ...shown, BridgeNfIptables: false, BridgeNfIp6tables: false }) as Fields;
 }
 
-/** Then security options had no fields, and execution drivers had been a thing. */
+/** In these API versions, security options were plain names and execution drivers were still reported. */
 function beforeFields(call: ApiCall, info: Readonly<Fields>): Fields {
   const options = info['SecurityOptions'] as readonly string[];
   const names = options.map((option) => /name=([^,]+)/.exec(option)?.[1] ?? option);
@@ -54,7 +54,10 @@ const KINDS = {
   'build-cache': ['BuildCache'],
 } as const;
 
-/** What is left of it where a client asks for some kinds only, or the kind that there is not. */
+/**
+ * Filters the usage to the object types that the client asked for. Returns an error message for an unknown
+ * type.
+ */
 export function usageFor(
   call: ApiCall,
   asked: readonly string[],
@@ -78,7 +81,10 @@ export function usageFor(
   return whole;
 }
 
-/** Of its parents only later versions know. The blank is the engine's own slip. */
+/**
+ * Only later API versions report a record's parents. The leading space in the key is a typo in the real
+ * engine.
+ */
 function recordFor(call: ApiCall, record: CacheUsage): Fields {
   const { ID, Parent: parent, ...more } = record;
   const parents = parent === '' || !call.speaks('1.42') ? {} : { ' Parents': [parent] };

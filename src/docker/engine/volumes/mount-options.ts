@@ -1,10 +1,10 @@
 /**
- * The options of mount(8) as the daemon hands them to mount(2): words that are flags, and the rest as
- * data for the filesystem (moby/sys `mount/flags_linux.go`).
+ * Conversion of mount(8) options for mount(2), as the daemon does it: known words become flags, and the rest
+ * is passed to the filesystem as data (moby/sys `mount/flags_linux.go`).
  */
 import { wordTable } from '../../../lib/base';
 
-/** A bit, by the word that clears it and the word that sets it. */
+/** Flag bits, keyed by the option that clears the bit and the option that sets it. */
 const BITS: Readonly<Record<string, number>> = wordTable({
   'rw ro': 0x1,
   'suid nosuid': 0x2,
@@ -25,7 +25,7 @@ const BITS: Readonly<Record<string, number>> = wordTable({
 
 export interface MountOptions {
   readonly flags: number;
-  /** What the filesystem itself is to read. */
+  /** Options for the filesystem itself to parse. */
   readonly data: string;
 }
 

@@ -1,4 +1,4 @@
-/** `/volumes` of the API (moby `api/server/router/volume`). */
+/** The `/volumes` API routes (moby `api/server/router/volume`). */
 import { PRUNE_KEEPS_NAMED_VOLUMES } from '../../../api/versions';
 import { SECOND_US, type Wakeable } from '../../../lib/base';
 import {
@@ -33,10 +33,10 @@ const CREATE: Shape = {
   },
 };
 
-/** A plugin that is not there is looked for this long. */
+/** How long the engine searches for a missing plugin. */
 const PLUGIN_SEARCH_US = 15 * SECOND_US;
 
-/** Answers an error once the search for a plugin is given up. */
+/** Responds with an error once the plugin search times out. */
 class LateRefusal implements Wakeable {
   constructor(
     private readonly call: ApiCall,
@@ -108,7 +108,7 @@ function prune(core: EngineCore, call: ApiCall): void {
   const keeps = core.inRelease(PRUNE_KEEPS_NAMED_VOLUMES);
   const filters = readFilters(call, ['label', 'label!', ...(keeps ? ['all'] : [])]);
   if ('status' in filters) return call.fail(filters);
-  // Older clients mean all of them.
+  // For older clients, prune always covers all volumes.
   const all =
     compareVersions(call.version, '1.42') < 0 ||
     filterValues(filters, 'all').some((value) => /^(1|t|true)$/i.test(value));

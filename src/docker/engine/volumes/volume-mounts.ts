@@ -1,7 +1,7 @@
 /**
- * Volumes with `type`, `device` and `o`: the local driver mounts them while a container uses them, as
- * mount(2) would (moby `volume/local/local_unix.go`). Like the recorded machines' the kernel has no
- * filesystem of the network (nfs, cifs): it says "no such device".
+ * Volumes with `type`, `device` and `o` options. The local driver mounts them while a container uses them, as
+ * mount(2) would (moby `volume/local/local_unix.go`). As on the recorded hosts, the kernel has no network
+ * filesystems (nfs, cifs) and reports "no such device".
  */
 import type { ApiError, Labels } from '../../../api';
 import { attempt, SysError, type Errno, type Kernel, type Mount } from '../../../linux/kernel';
@@ -21,7 +21,7 @@ const REASONS: Readonly<Partial<Record<Errno, string>>> = {
   ENOTDIR: 'not a directory',
 };
 
-/** Filesystems that lie on a block device. */
+/** Filesystems backed by a block device. */
 const ON_DISKS = ['ext4', 'ext3', 'ext2'];
 
 export class VolumeMounts {
@@ -29,7 +29,7 @@ export class VolumeMounts {
 
   constructor(private readonly kernel: Kernel) {}
 
-  /** One more container uses the volume at that path. */
+  /** Mounts the volume at this path for one more container. */
   mount(path: string, options: Labels | null): ApiError | undefined {
     const { device, o = '', type = '' } = options ?? {};
     if (device === undefined) return undefined;
@@ -56,7 +56,7 @@ export class VolumeMounts {
     return undefined;
   }
 
-  /** A container is done with it; the last one takes a tmpfs with all its files along. */
+  /** Releases one container's use. The last release discards a tmpfs with all its files. */
   unmount(path: string): void {
     const known = this.mounted.get(path);
     if (!known || --known.users > 0) return;
@@ -64,7 +64,7 @@ export class VolumeMounts {
     this.kernel.namespaces.mnt.unmount(known.mount);
   }
 
-  /** Why the server's name leads nowhere; undefined for an address, a known name or none. */
+  /** The error for a server name that doesn't resolve; undefined for an address, a known name or no name. */
   private unknownHost(options: string): string | undefined {
     const name = /(?:^|,)addr=([^,]*)/.exec(options)?.[1] ?? '';
     if (name === '' || /^[\d.]+$|:/.test(name)) return undefined;
@@ -83,7 +83,7 @@ export class VolumeMounts {
     if (type === 'tmpfs') return this.tmpfs(path, options.data, readOnly);
     if (!ON_DISKS.includes(type)) throw new SysError('ENODEV');
     const { inode } = kernel.find(device);
-    // The machine has one disk, and that is in use.
+    // The node has only one disk, and it is in use.
     throw new SysError(inode.type === 'block' ? 'EBUSY' : 'ENOTBLK');
   }
 

@@ -1,6 +1,6 @@
 /**
- * Volumes of the local driver: directories under /var/lib/docker/volumes of the machine's own disk
- * (moby `volume/local`, `volume/service`). Which containers use one is known from their mounts.
+ * Volumes of the local driver: directories under /var/lib/docker/volumes on the node's own disk (moby
+ * `volume/local`, `volume/service`). Volume usage is derived from the containers' mounts.
  */
 import {
   filterExact,
@@ -41,7 +41,7 @@ export interface Volume {
 const ROOT = '/var/lib/docker/volumes';
 const OPTIONS = ['type', 'o', 'device', 'size'];
 
-/** Volumes as they stand on the machine's disk. */
+/** The volumes stored on the node's disk. */
 export class VolumeStore {
   readonly volumes = new Map<string, Volume>();
 }
@@ -55,7 +55,7 @@ export function mountpointOf(name: string): string {
   return `${ROOT}/${name}/_data`;
 }
 
-/** The error for a name that the local driver does not take. */
+/** The error for a name that the local driver rejects. */
 export function refuseVolumeName(name: string): ApiError | undefined {
   if (name.length === 1) {
     const text = 'volume name is too short, names should be at least two alphanumeric characters';
@@ -68,7 +68,7 @@ export function refuseVolumeName(name: string): ApiError | undefined {
   return { status: 400, message: `create ${name}: ${text}` };
 }
 
-/** `validateOpts` and `setOpts`; the machine's disk has no quotas. */
+/** `validateOpts` and `setOpts`; the node's disk has no quota support. */
 function optionFlaw(options: Labels): string | undefined {
   const bad = Object.keys(options).find((key) => !OPTIONS.includes(key));
   if (bad !== undefined) return `invalid option: "${bad}"`;
@@ -91,7 +91,7 @@ export class Volumes {
     private readonly disk: VolumeDisk,
     private readonly events: Events,
     private readonly random: RandomStream,
-    /** What a volume without a name of its own is marked with. */
+    /** The labels that mark an anonymous volume. */
     private readonly anonymous: Labels | null,
     private readonly createdAgain: boolean,
   ) {
@@ -107,7 +107,7 @@ export class Volumes {
     return this.store.volumes.get(name);
   }
 
-  /** An existing one of that name is answered as it is, with an event all the same. */
+  /** If the name already exists, returns that volume unchanged and still emits an event. */
   create(
     name: string,
     driver: string,
@@ -143,7 +143,7 @@ export class Volumes {
     return volume;
   }
 
-  /** The driver keeps what it is told; sshfs wants to know whom to call. */
+  /** The driver stores the options it is given; sshfs requires the server to connect to. */
   private createByPlugin(
     name: string,
     driver: string,
@@ -216,7 +216,7 @@ export class Volumes {
     );
   }
 
-  /** Volumes with options and those in use stay. One event tells of all that go. */
+  /** Keeps volumes that have options or are in use. Emits one event for all removed volumes. */
   prune(
     filters: Filters,
     inUse: ReadonlySet<string>,
@@ -241,7 +241,7 @@ export class Volumes {
     return Object.keys(this.anonymous ?? {}).some((key) => key in (labels ?? {}));
   }
 
-  /** Bytes of all files below its mount point. */
+  /** Total size of the files under the volume's mount point. */
   bytes(name: string): number {
     const bytes = attempt(() => bytesBelow(this.kernel.find(mountpointOf(name)).inode));
     return bytes instanceof SysError ? 0 : bytes;
@@ -262,7 +262,7 @@ function bytesBelow(top: Inode): number {
   return bytes;
 }
 
-/** Of several values the true one counts; another word is refused. */
+/** With multiple values, true wins. Any other word is rejected. */
 function readDangling(filters: Filters): boolean | undefined | ApiError {
   const values = filterValues(filters, 'dangling');
   if (values.length === 0) return undefined;
@@ -271,7 +271,7 @@ function readDangling(filters: Filters): boolean | undefined | ApiError {
   return { status: 400, message: `Invalid filter 'dangling=[${values.join(' ')}]'` };
 }
 
-/** As the API shows it; whole seconds. */
+/** The API representation of a volume, with timestamps in whole seconds. */
 export function describeVolume(volume: Volume): Record<string, unknown> {
   const { driver, name } = volume;
   const isLocal = driver === 'local';
@@ -286,7 +286,7 @@ export function describeVolume(volume: Volume): Record<string, unknown> {
   };
 }
 
-/** Go's maps are written in the order of their keys. */
+/** Go encodes maps in key order. */
 function sorted(labels: Labels): Labels {
   return Object.fromEntries(Object.entries(labels).sort(([a], [b]) => compareText(a, b)));
 }

@@ -1,9 +1,9 @@
-/** Root filesystems of the Hub, on which other images stand: each is one archive and a shell. */
+/** The Hub's base images, which other images build on. Each is one root filesystem archive and a shell. */
 import { alpineRoot, busyboxRoot, debianRoot, redhatRoot } from '../../content';
 import type { Values } from './layer-files';
 import type { Family, Flavour } from './recipe';
 
-/** These were made by the classic builder for as long as Docker 20.10 lived. */
+/** These images were built with the classic builder throughout the life of Docker 20.10. */
 const BUILDER = '20.10.23';
 
 function root(shell: string, ending = ''): Flavour {
@@ -69,7 +69,7 @@ sid unstable; 2026-01-13; root: 121/49.8; slim: 79.1/30; NAME=forky
 `,
 };
 
-/** What is not released yet has no number. */
+/** An unreleased Debian has no version number. */
 function debianRelease({ V = '', NAME = '' }: Values): string {
   const major = V.split('.')[0]!;
   const site = 'https://www.debian.org/';
@@ -154,12 +154,12 @@ const busybox: Family = {
 `,
 };
 
-/** Made by a tool of its own, which writes one line of history. */
+/** Built with a custom tool that writes a single history line. */
 function busyboxOf(library: string): string {
   return `= BusyBox %V% (${library}\n  rest &root`;
 }
 
-/** Red Hat's relatives: a release's NAME is what /etc/os-release calls it. */
+/** The Red Hat family. A release's NAME is its name in /etc/os-release. */
 function redhat(name: string, shell: string, releases: string): Family {
   return {
     name,

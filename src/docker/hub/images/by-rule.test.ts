@@ -13,7 +13,7 @@ function pulled(name: string) {
   return manifest.image;
 }
 
-/** Tags of public Dockerfiles, with a word of the image's environment. */
+/** Tags from public Dockerfiles, each with a string expected in the image's environment. */
 test.each([
   ['node:18.20.4-alpine3.19', 'NODE_VERSION=18.20.4'],
   ['node:19.5.0-alpine', 'NODE_VERSION=19.5.0'],
@@ -71,7 +71,7 @@ test.each([
   ['public.ecr.aws/docker/library/python:3.12-slim', 1e8],
   ['quay.io/prometheus/node-exporter:v1.1.2', 1e7],
   ['alpine:3.14@sha256:eb3e4e175ba6d212ba1d6e04fc0782916c08e1c9d7b45892e9796141b1d379ae', 5e6],
-])('%s exists, in its size', (name, size) => {
+])('%s exists and has the right size', (name, size) => {
   expect(imageSize(pulled(name))).toBeGreaterThan(size);
 });
 
@@ -88,11 +88,11 @@ test.each([
   'mcr.microsoft.com/dotnet/sdk:8.7',
   'prom/prometheus:2.13.1',
   'nginxinc/nginx-unprivileged:1.23-slim',
-])('%s never was', (name) => {
+])('%s never existed', (name) => {
   expect(found(name)).toBe('manifest-unknown');
 });
 
-test('an image stands on the base that its tag names', () => {
+test('an image is built on the base that its tag names', () => {
   for (const [name, base] of [
     ['node:18.20.4-alpine3.19', 'alpine:3.19'],
     ['python:3.12.4-slim-bookworm', 'debian:bookworm-slim'],
@@ -101,14 +101,14 @@ test('an image stands on the base that its tag names', () => {
     expect(pulled(name).layers[0]!.diffId).toBe(pulled(base).layers[0]!.diffId);
 });
 
-test('a digest is found by its tag, and an unknown one at once', () => {
+test('a digest is found through its tag, and an unknown digest fails quickly', () => {
   const manifest = found('node:18.20.4');
   if (typeof manifest !== 'object') throw new Error(manifest);
   expect(found(`node:18.20.4@${manifest.digest}`)).toBe(manifest);
   expect(found(`redis@sha256:${'0'.repeat(64)}`)).toBe('manifest-unknown');
 });
 
-test('every image of the table can be made', () => {
+test('every image in the table can be built', () => {
   for (const name of ['alpine', 'redis', 'nginx']) {
     const offers = offersByRule(`library/${name}`);
     expect(offers.length).toBeGreaterThan(0);

@@ -1,34 +1,34 @@
 /**
- * Images of the tables of official releases (hub/official) that no recipe's own table has. Each is made as
- * the nearest release that is written down: of the same kind, on the base that its tag names.
+ * Images from the official release tables (hub/official) that no recipe's own table lists. Each is modeled on
+ * the nearest explicitly listed release of the same variant, on the base that its tag names.
  *
- * Knowingly different: such an image has the size and the tools of that release, and its base if the tag
- * names none. Later releases than the machines' clocks know count as of the last day before them.
+ * Known differences: such an image has the size and tools of that release, and also its base if the tag names
+ * none. Releases newer than the nodes' clocks are dated to the last day before those clocks start.
  */
 import type { CatalogueImage } from '../catalogue';
 import type { OfficialImage } from '../official';
 import { imageOf, type BaseFinder, type Family, type Offered } from './recipe';
 import { linesOf, releasesOf, valuesFor, type Build, type Release } from './releases';
 
-/** A release in a flavour, after which others are made. */
+/** A release in one flavor that serves as the template for others. */
 interface Model {
   readonly family: Family;
   readonly release: Release;
   readonly build: Build;
-  /** What kind of image it is, besides version and base: `fpm`, `slim`. */
+  /** The image variant, apart from version and base: `fpm`, `slim`. */
   readonly kinds: readonly (readonly string[])[];
 }
 
-/** Where an image finds what it stands on. */
+/** Base image lookup. */
 export interface Bases {
   readonly has: (name: string) => boolean;
   readonly named: BaseFinder;
 }
 
-/** Two days before the machines' clocks begin: no image is from their future. */
+/** Two days before the nodes' clocks start, so that no image is dated in their future. */
 const LAST_DAY = '2026-01-13';
 
-/** As names of bases, they say nothing of the kind. */
+/** These are names of base images, so they don't identify a variant. */
 const CODENAMES = new Set(
   (
     'wheezy jessie stretch buster bullseye bookworm trixie forky precise trusty vivid wily xenial ' +
@@ -37,7 +37,7 @@ const CODENAMES = new Set(
   ).split(' '),
 );
 
-/** An image of the table, made when it is first asked for. */
+/** An image from the table, built on first request. */
 class OfficialOffer implements Offered {
   private made: CatalogueImage | undefined;
 
@@ -57,14 +57,14 @@ class OfficialOffer implements Offered {
     const { version, date, endings } = this.official;
     const { family, release, build } = nearest(this.models(), this.official);
     const on = this.baseIn(endings, family.flavours[build.flavour]!.base) ?? build.on;
-    // Named by its day, it is the same version as the one that is written down.
+    // An image named by date has the same version as the explicitly listed release.
     const number = /^[a-z]/.test(version) ? release.version : version;
     const day = date < LAST_DAY ? date : LAST_DAY;
     const own = { version: number, date: day, tags: this.tags, values: valuesFor(release, number) };
     return imageOf(family, { ...own, builds: [] }, { ...build, on }, this.tags, this.bases.named);
   }
 
-  /** What stands for `%` in the name of the base: `bookworm`, `3.19`. */
+  /** The value of `%` in the base image name: `bookworm`, `3.19`. */
   private baseIn(endings: readonly string[], base: string): string | undefined {
     return endings
       .flatMap((ending) => ending.split('-'))
@@ -73,7 +73,7 @@ class OfficialOffer implements Offered {
   }
 }
 
-/** What the table has beyond `written`, the offers of the recipes' own tables. */
+/** The table's images other than those in `written`, which come from the recipes' own tables. */
 export function officialOffers(
   images: readonly OfficialImage[],
   families: readonly Family[],
@@ -82,7 +82,7 @@ export function officialOffers(
 ): OfficialOffer[] {
   let models: readonly Model[] | undefined;
   const modelsOnce = () => (models ??= families.flatMap(modelsOf));
-  // Of what is named by its day, a release with that name has to be written down.
+  // An image named by date requires an explicitly listed release with that name.
   const isKnown = ({ version }: OfficialImage) =>
     !/^[a-z]/.test(version) || written.has(version.replace(/-\d+$/, ''));
   return images.filter(isKnown).flatMap((image) => {
@@ -109,7 +109,7 @@ const kindOf = (words: readonly string[]) =>
     .map((word) => word.replace(/[\d.%]+$/, ''))
     .filter((word) => word !== '' && !CODENAMES.has(word));
 
-/** Of the likest kind; of these, the one with the nearest version. */
+/** Picks the most similar variant, then the nearest version. */
 function nearest(models: readonly Model[], { version, endings }: OfficialImage): Model {
   const kinds = endings.map((ending) => kindOf(ending.split('-')));
   let best = models[0]!;
@@ -132,7 +132,10 @@ function difference(one: readonly string[], other: readonly string[]): number {
   return missing(one, other) + missing(other, one);
 }
 
-/** Number by number; what is named by its day is near what has its name among its tags. */
+/**
+ * Compares versions component by component. An image named by date is near any release that has its name as a
+ * tag.
+ */
 function distanceOf({ version, tags }: Release, wanted: string): number[] {
   if (/^[a-z]/.test(wanted)) return [tags.includes(wanted.replace(/-\d+$/, '')) ? 0 : 1];
   const own = version.split(/\D+/).map(Number);

@@ -1,12 +1,12 @@
 /**
- * Repositories that have the images of other ones: mirrors of the Hub, vendors' own registries, official
- * images by their architecture, and the bases that courses publish under a name of their own.
+ * Repositories that serve another repository's images: Hub mirrors, vendor registries, per-architecture
+ * official images, and base images that courses republish under their own names.
  *
- * Knowingly different: an image of another architecture is that of amd64; ordinary machines emulate the
- * others.
+ * Known difference: an image for another architecture is really the amd64 image; typical hosts emulate the
+ * other architectures.
  */
 
-/** `$1` is what the brackets hold. */
+/** `$1` is the captured group. */
 const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
   [/^public\.ecr\.aws\/docker\/library\/([^/]+)$/, 'library/$1'],
   [/^mirror\.gcr\.io\/(.+)$/, '$1'],
@@ -27,7 +27,7 @@ const REPOSITORIES: readonly (readonly [RegExp, string])[] = [
   [/^mcr\.microsoft\.com\/dotnet\/core\/(.+)$/, 'mcr.microsoft.com/dotnet/$1'],
 ];
 
-/** The repository whose images a repository has; itself, if they are its own. */
+/** The repository that a repository's images come from; the repository itself if they are its own. */
 export function originalOf(repository: string): string {
   for (const [pattern, original] of REPOSITORIES)
     if (pattern.test(repository)) return originalOf(repository.replace(pattern, original));
@@ -53,7 +53,7 @@ mhart/alpine-node 6.9.4=node:6.9.4-alpine
 teamcloudyuga/python alpine=python:3.6-alpine
 `;
 
-/** Tags that are other images under a further name. */
+/** Tags that are aliases for other images. */
 export function copiedTags(repository: string): readonly (readonly [tag: string, image: string])[] {
   const line = TAGS.split('\n').find((own) => own.startsWith(`${repository} `));
   const words = line?.split(' ').slice(1) ?? [];

@@ -1,11 +1,11 @@
-/** Images that well-known courses brought along: DockerCoins, docker-curriculum.com, Docker Mastery. */
+/** Images from well-known courses: DockerCoins, docker-curriculum.com, Docker Mastery. */
 import type { Family } from './recipe';
 import { FLASK_APPS } from './flask-apps';
 import { STATIC_SITE } from './lesson-pages';
 import { PACKAGED_SITE } from './nginx';
 import { plain } from './tutorials';
 
-/** A program of `/app` that an interpreter runs. */
+/** A program in `/app` that is run by an interpreter. */
 const coins = (name: string, base: string, path: string, words: string, size: string): Family =>
   plain(
     `dockercoins/${name}`,

@@ -1,4 +1,7 @@
-/** The official postgres, mysql, mariadb, mongo and rabbitmq images. Their entry scripts are programs. */
+/**
+ * The official postgres, mysql, mariadb, mongo and rabbitmq images. Their entrypoint scripts are simulated as
+ * programs.
+ */
 import type { LayerBuilder } from '../../content';
 import type { Values } from './layer-files';
 import { onAlpine, onDebian, type Family, type Flavour } from './recipe';
@@ -157,10 +160,10 @@ const mysql: Family = {
 `,
 };
 
-/** Whatever it is asked to look at, it looks whether the server answers. */
+/** Ignores the requested checks and only tests whether the server responds. */
 const HEALTH_CHECK = '#!/bin/sh\nexec mariadb-admin ping > /dev/null 2>&1\n';
 
-/** The names of MySQL went with version 11. */
+/** The MySQL command names were removed in version 11. */
 function oldNames(layer: LayerBuilder, { V = '' }: Values): void {
   if (Number.parseInt(V, 10) > 10) return;
   layer.symlink('/usr/sbin/mysqld', 'mariadbd').symlink('/usr/bin/mysql', 'mariadb');
@@ -278,7 +281,7 @@ CMD ["mongod"]`,
 `,
 };
 
-/** The old shell went with version 6. */
+/** The legacy shell was removed in version 6. */
 function mongoShell(layer: LayerBuilder, { V = '' }: Values): void {
   if (Number.parseInt(V, 10) < 6) layer.program('/usr/bin/mongo');
   if (Number.parseInt(V, 10) > 4) layer.program('/usr/bin/mongosh');

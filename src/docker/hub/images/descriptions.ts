@@ -1,4 +1,4 @@
-/** What `docker search` says of the Hub's repositories: stars and a sentence, end of 2023. */
+/** `docker search` data for the Hub's repositories: stars and a description, as of late 2023. */
 import { repositories } from '.';
 import { linesOf } from './releases';
 
@@ -173,7 +173,7 @@ export interface Described {
   readonly description: string;
 }
 
-/** Those without an owner are official; most of the smaller ones tell nothing of themselves. */
+/** Repositories without an owner are official. Most of the smaller ones have no description. */
 export function describedRepositories(): Described[] {
   const described = linesOf(TABLE).map((line) => {
     const [name = '', stars = '0', ...words] = line.split(' ');

@@ -1,9 +1,9 @@
-/** Google's images without a distribution: a program's libraries, its users, and for `debug` a shell. */
+/** Google's distroless images: runtime libraries and users, plus a shell in the `debug` variants. */
 import { wordTable } from '../../../lib/base';
 import { plain } from './tutorials';
 import type { Family } from './recipe';
 
-/** What a kind adds, its size, and the Debian releases that it is named with. */
+/** For each variant: what it adds, its size, and the Debian releases that appear in its name. */
 const KINDS: readonly (readonly [name: string, adds: string, size: string, debians: string])[] = [
   ['static', '', '2.4/1.1', '10 11 12 13'],
   ['base', '', '20.7/8.5', '10 11 12 13'],

@@ -1,6 +1,6 @@
 /**
- * The image `docker`: the client, for containers that are given the machine's socket. Its own daemon, Docker in
- * Docker, is not simulated and says so.
+ * The `docker` image: the CLI, for containers that mount the host's socket. Its own daemon (Docker in Docker)
+ * is not simulated and reports that.
  */
 import type { Family } from './recipe';
 

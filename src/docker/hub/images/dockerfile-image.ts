@@ -1,8 +1,8 @@
 /**
- * An image of the Hub out of the instructions of its Dockerfile and what their layers hold. History
- * lines and the configuration follow from the instructions, in the words of the builder that made it.
+ * Builder of Hub images from Dockerfile instructions and the contents of their layers. The history and config
+ * are derived from the instructions, in the format of the builder that made the image.
  *
- * Knowingly different: files are few; the sizes are stated.
+ * Known differences: only a few files exist, and sizes are declared rather than measured.
  */
 import { parseDate } from '../../../lib/base';
 import type { CatalogueImage, CatalogueStep } from '../catalogue';
@@ -17,7 +17,7 @@ export type LayerFacts = readonly [
 
 export interface DockerfileStep {
   readonly instruction: string;
-  /** Of an instruction that makes a layer. */
+  /** Set for an instruction that creates a layer. */
   readonly layer?: LayerFacts;
 }
 
@@ -27,11 +27,11 @@ export interface DockerfileImage {
   readonly created: string;
   readonly base: CatalogueImage;
   readonly steps: readonly DockerfileStep[];
-  /** Version of the classic builder that made it; none for BuildKit. */
+  /** Version of the classic builder that built the image; undefined for BuildKit. */
   readonly classic: string | undefined;
 }
 
-/** Only BuildKit makes an empty layer for a folder to work in. `= TEXT` is a tool's own line of history. */
+/** Only BuildKit creates an empty layer for WORKDIR. `= TEXT` is a history line written by another tool. */
 export function makesLayer(instruction: string, classic: string | undefined): boolean {
   const isFolder = instruction.startsWith('WORKDIR ') && classic === undefined;
   return isFolder || /^(RUN|COPY|ADD|=) /.test(instruction);
@@ -40,7 +40,7 @@ export function makesLayer(instruction: string, classic: string | undefined): bo
 export function dockerfileImage(image: DockerfileImage): CatalogueImage {
   const { repository, tags, created, base, classic } = image;
   const config: Partial<ContainerConfig> = { ...base.config };
-  // The base that is in the table may have been made anew after this image was.
+  // The base image in the table may have been rebuilt after this image was created.
   const baseCreated = (step: CatalogueStep) => {
     const own = step.created ?? base.created;
     return own < created ? own : created;
@@ -102,7 +102,7 @@ function modern(line: string): string {
   }
 }
 
-/** The same by the classic builder. */
+/** An instruction as the classic builder writes it into the history. */
 function classicLine(line: string): string {
   const [word, rest] = wordAndRest(line);
   if (word === 'RUN') return `/bin/sh -c ${rest}`;
@@ -112,7 +112,7 @@ function classicLine(line: string): string {
   return `/bin/sh -c #(nop) ${word} file:${sum} in ${target} `;
 }
 
-/** Lists and health checks stand in histories as Go prints them. */
+/** Lists and health checks appear in the history in Go's print format. */
 function asGoPrints(line: string, word: string): string {
   if (word === 'HEALTHCHECK')
     return `${word} &{["CMD-SHELL" "${line.slice(word.length + 1)}"] "0s" "0s" "0s" '\\x00'}`;
@@ -162,7 +162,7 @@ function apply(config: Partial<ContainerConfig>, word: string, rest: string): vo
 
 const beforeSign = (setting: string) => setting.slice(0, setting.indexOf('='));
 
-/** `A=1 B=2` are two; a value with spaces is written alone. */
+/** `A=1 B=2` is two settings; a value with spaces gets an instruction of its own. */
 function settingsIn(rest: string): string[] {
   const words = rest.split(' ');
   return words.every((word) => /^\w+=/.test(word)) ? words : [rest];

@@ -1,4 +1,7 @@
-/** .NET of Microsoft's registry, and of the Hub, where it was before: `dotnet` itself is not simulated. */
+/**
+ * .NET images from Microsoft's registry and from their former home on the Hub. `dotnet` itself is not
+ * simulated.
+ */
 import type { Family, Flavour } from './recipe';
 
 const SETTINGS = `
@@ -36,7 +39,7 @@ const flavours = (recipe: string) => ({
   alpine: on('alpine:%', ['-alpine', '-alpine%'], recipe),
 });
 
-/** Patches of a series came once a month. `%` is the size. */
+/** Each series got a patch release once a month. `%` is the size. */
 function releases(bands: readonly (readonly [string, string, string])[], sizes: string): string {
   const [debian, alpine] = sizes.split(' ');
   return bands
@@ -99,7 +102,7 @@ const microsofts = (
   releases: releases(table, sizes),
 });
 
-/** As they were called on the Hub until 2019: the kind is the end of the tag. */
+/** The names used on the Hub until 2019, where the variant is the tag's suffix. */
 const hubs = (kind: string, recipe: string, lines: string): Family => ({
   name: 'microsoft/dotnet',
   flavours: {

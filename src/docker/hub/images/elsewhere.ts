@@ -1,6 +1,6 @@
 /**
- * Popular images of publishers of their own, on the Hub and on other registries, in the lines of others.ts.
- * `X@A..B` in a list of tags is every whole number from A to B after X.
+ * Popular third-party images on the Hub and other registries, in the line format of others.ts. In a tag list,
+ * `X@A..B` expands to X followed by each integer from A to B.
  */
 import { familyOf } from './others';
 import type { Family } from './recipe';
@@ -169,7 +169,7 @@ function withRanges(line: string): string {
   );
 }
 
-/** Applications of a book whose chapters build on each other: name, what runs it, port. */
+/** Applications from a book whose chapters build on each other: name, runtime, port. */
 const DIAMOL = `
 ch02-hello-diamol alpine:3.9 /bin/sh
 ch02-hello-diamol-web httpd:2.4-alpine /usr/local/bin/httpd-foreground=httpd 80
@@ -205,7 +205,7 @@ ch21-todo-api debian:buster-slim /usr/bin/dotnet 80
 ch21-todo-list debian:buster-slim /usr/bin/dotnet 80
 `;
 
-/** Applications that a course or a demonstration published, each a server: name, tags, port. */
+/** Server applications published by a course or demo: name, tags, port. */
 const APPS = `
 weaveworksdemos/carts 0.4.8 80
 weaveworksdemos/catalogue 0.3.5 80
@@ -287,7 +287,10 @@ function application(line: string): Family {
   return familyOf(`${name}; ${tags.replaceAll(',', ' ')}; ${rest}; ${port}`);
 }
 
-/** Who builds on a language's own image, a tag a version: name; before the version; versions; base; size; port. */
+/**
+ * Images built on an official language image, with one tag per version: name; tag prefix; versions; base;
+ * size; port.
+ */
 const VERSIONED = `
 tiangolo/uvicorn-gunicorn-fastapi; python; 3.6 3.7 3.8 3.9 3.10 3.11; python; 1060/390; 80
 tiangolo/uvicorn-gunicorn; python; 3.6 3.7 3.8 3.9 3.10 3.11; python; 1040/385; 80

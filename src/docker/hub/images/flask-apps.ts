@@ -1,4 +1,4 @@
-/** The applications of two lessons about Flask, written anew: the simulated Python runs them. */
+/** Reimplementations of the apps from two Flask tutorials, which run on the simulated Python. */
 import type { Fills } from './layer-files';
 
 const GREETING = `import os

@@ -1,9 +1,10 @@
 /**
- * The configuration that the httpd images bring along: the directives of the real one in their order, also
- * those behind a `#`, which people take away with an editor or `sed`. The comments are our own.
+ * The default configuration of the httpd images. It has the real file's directives in the same order,
+ * including those commented out with `#`, which users enable with an editor or `sed`. The comments are our
+ * own.
  */
 
-/** Modules in the order of the file; those with a plus are loaded. */
+/** Modules in file order; those marked with a plus are loaded. */
 const MODULES = `
 +mpm_event mpm_prefork mpm_worker +authn_file authn_dbm authn_anon authn_dbd authn_socache
 +authn_core +authz_host +authz_groupfile +authz_user authz_dbm authz_owner authz_dbd +authz_core
@@ -26,7 +27,7 @@ speling userdir +alias rewrite
 
 const nameOf = (module: string) => module.replace('+', '');
 
-/** Files of modules; that of Windows alone is not there. */
+/** Module files, except for the Windows-only module. */
 export const MODULE_FILES: readonly string[] = MODULES.map(nameOf)
   .filter((name) => name !== 'isapi')
   .map((name) => `mod_${name}.so`);
@@ -35,7 +36,7 @@ const loadLine = (module: string) => {
   const name = nameOf(module);
   return `${module.startsWith('+') ? '' : '#'}LoadModule ${name}_module modules/mod_${name}.so`;
 };
-/** Which of the two runs scripts depends on how httpd runs itself. */
+/** The MPM in use determines which of the two CGI modules runs scripts. */
 const CGI = `<IfModule !mpm_prefork_module>
 	${loadLine('cgid')}
 </IfModule>
@@ -395,7 +396,7 @@ CustomLog /proc/self/fd/1 \\
 </VirtualHost>
 `;
 
-/** By their names in conf/extra. */
+/** Keyed by file name in conf/extra. */
 export const EXTRA_CONFS: readonly (readonly [string, string])[] = [
   ['httpd-vhosts.conf', VHOSTS],
   ['httpd-default.conf', DEFAULT],

@@ -21,26 +21,26 @@ function pulled(name: string) {
   return found.image;
 }
 
-test('no tag of a repository is given twice', () => {
+test('no repository lists a tag twice', () => {
   const names = EVERYTHING.flatMap(({ name, tags }) => tags.map((tag) => `${name}:${tag}`));
   const seen = new Set<string>();
   expect(names.filter((name) => seen.size === seen.add(name).size)).toEqual([]);
 });
 
-test('every image that is written down can be made', () => {
+test('every listed image can be built', () => {
   for (const name of repositories())
     for (const offer of offersIn(name.includes('/') ? name : `library/${name}`))
       expect(offer.image().steps.length, `${name}:${offer.tags[0]}`).toBeGreaterThan(0);
 });
 
-test("`docker search` tells of every repository of the Hub, and not of other registries'", () => {
+test('`docker search` lists every Hub repository and none from other registries', () => {
   const described = describedRepositories().map(({ name }) => name);
   const own = repositories().filter((name) => !name.split('/')[0]!.includes('.'));
   expect(described.sort()).toEqual([...own].sort());
   expect(own.length).toBeLessThan(repositories().length);
 });
 
-test('the python image of the lab', () => {
+test('the python image used in the lab', () => {
   const image = pulled('python:3.10.5-alpine');
   expect(image.config.Cmd).toEqual(['python3']);
   expect(image.config.Env).toEqual([
@@ -67,11 +67,11 @@ test.each([
   ['registry:2', 5],
   ['haproxy', 5],
   ['debian:bookworm-slim', 1],
-])('%s has %i layers, on a base that others share', (name, count) => {
+])('%s has %i layers and shares its base with other images', (name, count) => {
   expect(pulled(name).layers).toHaveLength(count);
 });
 
-test('images of one base share its layers', () => {
+test('images with the same base share its layers', () => {
   const base = pulled('alpine:3.18').layers[0]!.diffId;
   for (const name of ['node:18-alpine', 'registry:2', 'python:3.12-alpine', 'haproxy:alpine'])
     expect(pulled(name).layers[0]!.diffId).toBe(base);

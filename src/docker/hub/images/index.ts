@@ -1,7 +1,7 @@
 /**
- * The Hub of the page and of `serve`: images with the histories and sizes of the real ones (amd64, as of
- * the autumn of 2023, when Docker 20.10 was still about, and some that lessons have named since). An
- * image is made when its repository is first asked for.
+ * The Hub used by the web page and by `serve`. Its images have the histories and sizes of the real ones
+ * (amd64, as of fall 2023, when Docker 20.10 was still in use, plus some newer ones that tutorials mention).
+ * An image is built when its repository is first requested.
  */
 import { assert, wordTable } from '../../../lib/base';
 import type { CatalogueImage } from '../catalogue';
@@ -46,7 +46,7 @@ const FAMILIES: readonly Family[] = [
   ...LINUXKIT,
 ];
 
-/** By repository; the same on all machines. */
+/** Cache by repository, shared by all nodes. */
 const OFFERS = new Map<string, readonly Offered[]>();
 const OFFERS_BY_RULE = new Map<string, readonly Offered[]>();
 
@@ -58,7 +58,7 @@ const SCRATCH: CatalogueImage = {
   config: { Env: [PATH] },
   steps: [],
 };
-/** busybox has a command without a line of history that tells of it. */
+/** busybox has a default command but no history line for it. */
 const SCRATCH_WITH_SHELL = { ...SCRATCH, config: { Env: [PATH], Cmd: ['sh'] } };
 
 const familiesOf = (repository: string) => {
@@ -66,7 +66,7 @@ const familiesOf = (repository: string) => {
   return FAMILIES.filter((family) => family.name === name);
 };
 
-/** What is written down of a repository (`library/nginx`); nothing if the Hub does not have it. */
+/** The explicitly listed images of a repository (`library/nginx`); empty if the Hub doesn't have it. */
 export function offersIn(repository: string): readonly Offered[] {
   const name = originalOf(repository);
   let offers = OFFERS.get(name);
@@ -78,7 +78,10 @@ export function offersIn(repository: string): readonly Offered[] {
   return offers;
 }
 
-/** What else there has been of an official image: thousands, so ask only for a tag that `offersIn` has not. */
+/**
+ * All other releases of an official image. There are thousands, so call this only for a tag that `offersIn`
+ * doesn't have.
+ */
 export function offersByRule(repository: string): readonly Offered[] {
   const name = originalOf(repository);
   let offers = OFFERS_BY_RULE.get(name);
@@ -98,7 +101,7 @@ export function offersByRule(repository: string): readonly Offered[] {
   return offers;
 }
 
-/** Repositories that have an image on each one of another repository. */
+/** Repositories that have a derived image for each image of another repository. */
 const FOLLOWED: Readonly<Record<string, string>> = wordTable({
   'nginxinc/nginx-unprivileged': 'library/nginx',
 });
@@ -119,7 +122,7 @@ class Follower implements Offered {
   }
 }
 
-/** A further name of an image. */
+/** An alias for an image. */
 class Copy implements Offered {
   readonly tags: readonly string[];
 
@@ -155,7 +158,7 @@ const BASES_OF_RULE = {
   named: baseNamed,
 };
 
-/** Repositories as the command line names them. */
+/** Repository names as written on the command line. */
 export function repositories(): readonly string[] {
   return [...new Set(FAMILIES.map((family) => family.name))];
 }

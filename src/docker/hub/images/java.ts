@@ -1,4 +1,4 @@
-/** What Java's projects are built and served with. The programs say that they are not simulated. */
+/** Build tools and servers for Java projects. Their programs report that they are not simulated. */
 import { jdk } from './languages';
 import type { Family, Flavour } from './recipe';
 

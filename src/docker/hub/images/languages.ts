@@ -1,4 +1,4 @@
-/** Compilers and runtimes besides python and node: golang, openjdk and its successor, ruby, php, rust. */
+/** Compilers and runtimes other than python and node: golang, openjdk and its successor, ruby, php, rust. */
 import { wordTable } from '../../../lib/base';
 import { onAlpine, type Family, type Flavour } from './recipe';
 
@@ -54,7 +54,7 @@ RUN apk add --no-cache ca-certificates
 `,
 };
 
-/** What is compiled here by name only: the programs say that they are not simulated. */
+/** The compilers are placeholders that report that they are not simulated. */
 export function jdk(name: string, releases: string): Family {
   const recipe = `
 ENV JAVA_HOME=/opt/java/openjdk
@@ -76,7 +76,7 @@ CMD ["jshell"]`;
       amazon: {
         base: 'amazonlinux:%',
         endings: ['', '-al%', '-al%-jdk'],
-        // `alternatives` makes this link.
+        // `alternatives` creates this link.
         recipe: withFiles('/usr/lib/jvm/java->/opt/java/openjdk'),
       },
       ubuntu: {
@@ -90,7 +90,7 @@ CMD ["jshell"]`;
   };
 }
 
-/** An interpreter that is one program and its library. */
+/** An interpreter that consists of one program and its library. */
 function interpreter(
   name: string,
   program: string,
@@ -115,7 +115,7 @@ CMD ["${program}"]`;
   };
 }
 
-/** Flags alone are for the interpreter, as in the real script. */
+/** Arguments that start with a flag go to the interpreter, as in the real script. */
 const PHP_ENTRYPOINT =
   '#!/bin/sh\nset -e\n\nif [ "${1#-}" != "$1" ]; then\n\tset -- php "$@"\nfi\n\nexec "$@"\n';
 
@@ -142,7 +142,7 @@ ${end}`,
 const PHP_TOOLS = ['ext-install', 'ext-enable', 'ext-configure', 'source']
   .map((name) => `/usr/local/bin/docker-php-${name}`)
   .join(' ');
-/** Of the pool that answers at port 9000, and of the interpreter. */
+/** Settings for the pool that listens on port 9000, and for the interpreter. */
 const PHP_SETTINGS: Readonly<Record<string, string>> = wordTable({
   'php-fpm.conf': '[global]\ninclude=etc/php-fpm.d/*.conf\n',
   'php-fpm.d/www.conf':
@@ -155,7 +155,7 @@ const PHP_INI = '[PHP]\nengine = On\nshort_open_tag = Off\nmemory_limit = 128M\n
 const PHP_APACHE =
   'STOPSIGNAL SIGWINCH\nWORKDIR /var/www/html\nEXPOSE 80\nCMD ["apache2-foreground"]';
 const PHP_FPM = 'WORKDIR /var/www/html\nSTOPSIGNAL SIGQUIT\nEXPOSE 9000\nCMD ["php-fpm"]';
-/** What projects change in it: who the processes are, and how many. */
+/** The pool settings that projects change: the user that the processes run as, and their number. */
 const PHP_POOL = `[www]
 user = www-data
 group = www-data

@@ -1,6 +1,6 @@
-/** Pages that the images of lessons serve. */
+/** Web pages served by tutorial images. */
 
-/** In place of Docker's tutorial, whose text is not ours to show. */
+/** Replaces Docker's tutorial, whose text we have no right to show. */
 export const GETTING_STARTED = `<!doctype html>
 <html lang="en">
 <head><meta charset="utf-8"><title>Getting Started</title></head>
@@ -12,7 +12,7 @@ export const GETTING_STARTED = `<!doctype html>
 </html>
 `;
 
-/** nginxdemos/hello tells who it is, and what was asked. */
+/** nginxdemos/hello shows the server's identity and the request. */
 export const HELLO_SITE = `server {
     listen 80;
     location / {
@@ -22,7 +22,7 @@ export const HELLO_SITE = `server {
 }
 `;
 
-/** Its author's name takes the place of the word Docker. */
+/** The author's name replaces the word Docker. */
 export const STATIC_SITE = `<!DOCTYPE html>
 <html>
 <head><meta charset="utf-8"><title>Hello</title></head>

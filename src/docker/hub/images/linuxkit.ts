@@ -1,8 +1,9 @@
 /**
- * The packages of LinuxKit's own examples, under the tags that those name: hashes of their sources. A label says how
- * each wants to be run.
+ * The packages in LinuxKit's own examples, under the tags those examples use (hashes of their sources). A
+ * label specifies how each one should be run.
  *
- * Knowingly different: sizes are guesses, the labels name no devices, and kernel and programs are stand-ins.
+ * Known differences: sizes are estimates, the labels list no devices, and the kernel and programs are
+ * placeholders.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { writeTar } from '../../../lib/go-compat';
@@ -18,7 +19,7 @@ const MODULES = ['lib/', 'lib/modules/', `lib/modules/${KERNEL}-linuxkit/`].map(
 
 const PROGRAMS = /(?<=\s)!(\S+)/g;
 
-/** `!PATH` among the files is a program that says, when it is started, that it is not simulated. */
+/** `!PATH` in the file list is a program that reports that it is not simulated when run. */
 function kit(name: string, tag: string, size: string, files: string, more = '', fills: Fills = {}) {
   const programs = [...` ${files}`.matchAll(PROGRAMS)].map(([, path]) => path!);
   const recipe = `COPY /out/ /\n  rest &programs${` ${files}`.replace(PROGRAMS, '')}\n${more}`;
@@ -33,7 +34,7 @@ function kit(name: string, tag: string, size: string, files: string, more = '', 
 const runs = (command: readonly string[], config: object) =>
   `CMD ${JSON.stringify(command)}\nLABEL org.mobyproject.config=${JSON.stringify(config)}`;
 
-/** What a shell for the whole machine sees of it. */
+/** Settings that give a login shell access to the whole host. */
 const FOR_LOGINS = {
   pid: 'host',
   capabilities: ['all'],

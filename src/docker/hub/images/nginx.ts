@@ -1,4 +1,4 @@
-/** The official nginx images, from 1.7 of 2014 to the ones of today. */
+/** The official nginx images, from 1.7 (2014) to current releases. */
 import { wordTable } from '../../../lib/base';
 import { initScript, type LayerBuilder } from '../../content';
 import type { Values } from './layer-files';
@@ -6,7 +6,7 @@ import { onAlpine, onDebian, type Family } from './recipe';
 
 const MAINTAINER = 'LABEL maintainer=NGINX Docker Maintainers <docker-maint@nginx.com>';
 
-/** What both flavours end with. Entry scripts came with 1.19. */
+/** The final instructions of both flavors. Entrypoint scripts were added in 1.19. */
 const ENDING = `
 until 1.18: RUN ln -sf /dev/stdout /var/log/nginx/access.log \t&& ln -sf /dev/stderr \
 /var/log/nginx/error.log
@@ -188,7 +188,7 @@ types {
     application/zip                                  zip;
 }
 `;
-/** What upstreams of other protocols are told: the parameter and its value. */
+/** Parameters passed to upstreams that use other protocols: name and value. */
 const PARAMS = `
 QUERY_STRING $query_string
 REQUEST_METHOD $request_method
@@ -219,7 +219,7 @@ const NOT_IN: Readonly<Record<string, RegExp>> = wordTable({
   scgi: /^(SCRIPT_NAME|PATH_INFO|GATEWAY|SERVER_SOFTWARE|SERVER_ADDR)/,
 });
 
-/** `fastcgi_params` and its two kin. */
+/** `fastcgi_params` and its two sibling files. */
 function paramsFile(protocol: string): string {
   const lines = PARAMS.split('\n').filter((line) => !NOT_IN[protocol]!.test(line));
   const text = lines.map((line) => {
@@ -232,7 +232,7 @@ function paramsFile(protocol: string): string {
   return text.join('\n').replaceAll('\n\n\n', '\n\n') + (protocol === 'fastcgi' ? php : '');
 }
 
-/** The site that the package brings. */
+/** The package's default site. */
 export const PACKAGED_SITE = `server {
     listen       80;
     server_name  localhost;
@@ -255,7 +255,7 @@ export const PACKAGED_SITE = `server {
 }
 `;
 
-/** Of 1.16 and later the page follows the browser's colours and nginx counts its processors. */
+/** From 1.21 on, the page follows the browser's color scheme and nginx detects the number of CPUs. */
 function isNewer({ MINOR = '' }: Values): boolean {
   return Number(MINOR.split('.')[1]) >= 21;
 }
@@ -276,7 +276,7 @@ function siteFiles(layer: LayerBuilder, values: Values): void {
   layer.file('/usr/share/nginx/html/50x.html', ERROR_PAGE);
 }
 
-/** Since 1.19 the links of the logs are no layer of their own, and curl is there. */
+/** Since 1.19, the log symlinks no longer have their own layer, and curl is included. */
 function laterFiles(layer: LayerBuilder, { MINOR = '' }: Values): void {
   if (Number(MINOR.split('.')[1]) < 19) return;
   layer.symlink('/var/log/nginx/access.log', '/dev/stdout');

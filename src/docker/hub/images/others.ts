@@ -1,10 +1,10 @@
 /**
- * Images that lessons also name. But for traefik's, their programs are not simulated: they are found,
- * pulled, looked through and scheduled like others. A container of a server runs and says what it is, one
- * of a tool says so and ends.
+ * Other images that tutorials mention. They can be found, pulled, inspected and scheduled like any other, but
+ * except for traefik and those in `SIMULATED`, their programs are not simulated. A server's container keeps
+ * running and reports what it is; a tool's container reports that and exits.
  *
- * A line: name; tags; date; size in MB (unpacked/compressed); base; the program that runs, with its
- * words; ports; volumes.
+ * Line format: name; tags; date; size in MB (unpacked/compressed); base; the command with its arguments;
+ * ports; volumes.
  */
 import { parseDate, wordTable } from '../../../lib/base';
 import type { Family } from './recipe';
@@ -98,10 +98,10 @@ progrium/stress; latest; 2014-07-28; 282/105; ubuntu:14.04; /usr/bin/stress
 swarm; 1.2.9 latest; 2018-05-18; 13/5.4; scratch; /swarm --help; 2375
 `;
 
-/** They have ports, but no server that runs by itself. */
+/** Images that expose ports but don't run a server by default. */
 const TOOLS = ['traefik', 'certbot/certbot', 'swarm'];
 
-/** Those whose programs run here. */
+/** Images whose programs are simulated. */
 const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'alpine/git': '/usr/bin/git',
   'alpine/socat': '/usr/bin/socat',
@@ -112,7 +112,7 @@ const SIMULATED: Readonly<Record<string, string>> = wordTable({
   'kennethreitz/httpbin': '/usr/local/bin/gunicorn=httpbin',
 });
 
-/** Programs of the base, which such an image starts with. */
+/** Shells from the base image that these images use as their command. */
 const SHELLS = /^\/(?:usr\/)?bin\/(?:ba)?sh$/;
 
 export function familyOf(line: string): Family {
@@ -121,7 +121,7 @@ export function familyOf(line: string): Family {
   const [program = '', ...words] = run.split(' ');
   const open = ports.split(' ').filter((port) => /^\d+$/.test(port));
   const isServer = open.length > 0 && !TOOLS.includes(name) && SIMULATED[name] === undefined;
-  // A tool's program may have the name of one that is simulated, but is not what it would run here.
+  // A tool's program may share its name with a simulated one without being the same program.
   const real = name === 'traefik' ? program : SIMULATED[name];
   const own = real ?? `${program}=${name.replace(/.*\//, '')}-image`;
   const isShell = SHELLS.test(program) && !isServer;
@@ -143,8 +143,8 @@ export function familyOf(line: string): Family {
 }
 
 /**
- * Releases of the first and last day that are told, the last patch of every series; a series' earlier ones
- * were there too.
+ * For each image: the dates of the first and last listed release, then the last patch of every series.
+ * Earlier patches of a series exist too.
  */
 const SERIES = `
 prom/prometheus v 2016-07-18 2024-10-22 1.0.2 1.1.3 1.2.3 1.3.1 1.4.1 1.5.3 1.6.3 1.7.2 1.8.2 \

@@ -1,4 +1,4 @@
-/** The official python and node images, and buildpack-deps, on which their largest flavours stand. */
+/** The official python and node images, and buildpack-deps, the base of their largest flavors. */
 import type { LayerBuilder } from '../../content';
 import type { Values } from './layer-files';
 import { onAlpine, type Family, type Flavour } from './recipe';
@@ -54,7 +54,7 @@ wheezy 7; 2018-06-05; curl:wheezy 118.4/46.8; scm:wheezy 212.6/82.9; full:wheezy
 const PYTHON_START = `
 ENV PATH=/usr/local/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
 ENV LANG=C.UTF-8`;
-/** Python 2 and 3.9 and earlier have other builders; what a learner sees of it is the same. */
+/** Python 2 and versions up to 3.9 are built differently, but look the same to a learner. */
 const PYTHON_END = `
 ENV GPG_KEY=%GPG%
 ENV PYTHON_VERSION=%V%
@@ -83,7 +83,7 @@ RUN set -eux; \tapt-get update; \tapt-get install -y --no-install-recommends \t\
 \t\tnetbase \t\ttzdata \t; \trm -rf /var/lib/apt/lists/*
   9209344 3507200 /etc/ssl/certs/:0 /usr/share/zoneinfo/:0${PYTHON_END}`;
 
-/** The older ones are on the Debian before: only a tag that names it gets them. */
+/** The older flavors use the previous Debian release and are selected only by a tag that names it. */
 export const python: Family = {
   name: 'python',
   flavours: {
@@ -112,7 +112,7 @@ RUN set -eux; \tapk add --no-cache \t\tca-certificates \t\ttzdata \t;
 `,
 };
 
-/** The interpreter: a program that the simulator knows by the name `python3`, or `python2`, which it does not. */
+/** The interpreter: `python3`, which the simulator implements, or `python2`, which it doesn't. */
 function interpreter(layer: LayerBuilder, { MINOR: short = '' }: Values): void {
   const lib = `/usr/local/lib/python${short}`;
   const major = short[0]!;
@@ -155,7 +155,7 @@ function distribution(layer: LayerBuilder, folder: string, name: string, version
     .file(`${info}/INSTALLER`, 'pip\n');
 }
 
-/** What is not a command of the system is for node, as the real script has it. */
+/** Anything that is not a system command is passed to node, as in the real script. */
 const NODE_ENTRYPOINT = `#!/bin/sh
 set -e
 
@@ -225,7 +225,7 @@ RUN addgroup -g 1000 node     && adduser -u 1000 -G node -s /bin/sh -D node     
 `,
 };
 
-/** node, npm and npx: programs that the simulator knows by name. */
+/** node, npm and npx, which the simulator implements as named programs. */
 function nodeRuntime(layer: LayerBuilder, { NPM = '', V = '' }: Values): void {
   const modules = '/usr/local/lib/node_modules';
   layer

@@ -1,10 +1,10 @@
 /**
- * The tables of releases (recipe.ts). A line: version and tags (`0..11`: its earlier patches are there
- * too); date; then for each flavour that it came in `FLAVOUR:BASE`, with the image's size in MB
- * (unpacked/compressed); and at last the values for the gaps of the recipe.
+ * Parser for release tables (recipe.ts). Each line has the version and tags (`0..11` means its earlier
+ * patches exist too); the date; `FLAVOUR:BASE` for each flavor, with the image size in MB
+ * (unpacked/compressed); and finally the values for the recipe's placeholders.
  *
- * Knowingly different: the time of day of a release, the days of earlier patches, and that these have the
- * values of the last one, without its checksums.
+ * Known differences: a release's time of day; the dates of earlier patches; earlier patches reuse the values
+ * of the last one, without its checksums.
  */
 import { parseDate } from '../../../lib/base';
 export interface Release {
@@ -24,7 +24,7 @@ export function linesOf(text: string): string[] {
   return text.split('\n').filter((line) => line.trim() !== '');
 }
 
-/** The release of a line, and the patches that went before it. */
+/** The release on a line, and its earlier patches. */
 export function releasesOf(line: string): Release[] {
   const [names = '', date = '', ...rest] = line.split(';').map((part) => part.trim());
   const words = names.split(/\s+/);
@@ -48,7 +48,7 @@ function withVersion(values: Release['values'], version: string): Release['value
   return { ...values, V: version, MINOR: version.split('.').slice(0, 2).join('.') };
 }
 
-/** What a release has for another version that is made after it: its checksums are its own. */
+/** A release's values, adapted for another version modeled on it. Checksums don't carry over. */
 export function valuesFor({ values }: Release, version: string): Release['values'] {
   if (version === values['V']) return values;
   const { SHA: _, SUM: __, ROOT: ___, MAJOR, ...kept } = values;
@@ -57,7 +57,7 @@ export function valuesFor({ values }: Release, version: string): Release['values
   return withVersion(MAJOR === undefined ? kept : { ...kept, MAJOR: series }, version);
 }
 
-/** About one a month, as most projects have them. */
+/** Earlier patches, dated about a month apart, as in most projects. */
 function earlier(release: Release, range: string): Release[] {
   const [first = 0, last = 0] = range.split('..').map(Number);
   const { version, date, values } = release;

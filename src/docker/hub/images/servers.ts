@@ -51,7 +51,7 @@ const httpd: Family = {
 `,
 };
 
-/** Flags alone are for the server, and the server does not run as root. */
+/** Arguments that start with a flag go to the server, which doesn't run as root. */
 const REDIS_ENTRYPOINT = `#!/bin/sh
 set -e
 
@@ -157,7 +157,7 @@ RUN set -eux; \taddgroup -g 11211 memcache; \tadduser -D -u 11211 -G memcache me
 `,
 };
 
-/** The usual entry script: flags alone are for the server. */
+/** The typical entrypoint script: arguments that start with a flag go to the server. */
 function flagsFor(server: string): string {
   return `#!/bin/sh\nset -e\n\ncase "$1" in\n\t-*) set -- ${server} "$@" ;;\nesac\n\nexec "$@"\n`;
 }
@@ -302,7 +302,10 @@ CMD ["/etc/docker/registry/config.yml"]`,
 `,
 };
 
-/** What a `# syntax` line names; BuildKit runs it, a container of it finds no builder to talk to. */
+/**
+ * The frontend image named in a `# syntax` line. BuildKit runs it; as a plain container, it finds no builder
+ * to talk to.
+ */
 const frontend: Family = {
   name: 'docker/dockerfile',
   flavours: {

@@ -1,10 +1,10 @@
-/** Images that lessons made known: demonstrations, Docker's own example applications, a learner's tools. */
+/** Images popularized by tutorials: demos, Docker's own sample applications, and tools for learners. */
 import { FLASK_APPS } from './flask-apps';
 import type { Fills } from './layer-files';
 import type { Family } from './recipe';
 import { GETTING_STARTED, HELLO_SITE, STATIC_SITE } from './lesson-pages';
 
-/** An image of one flavour, whose tags are as they stand. */
+/** A single-flavor image whose tags are used verbatim. */
 export function plain(
   name: string,
   base: string,
@@ -27,7 +27,7 @@ LABEL org.opencontainers.image.version=%V%
 ENTRYPOINT ["/whoami"]
 EXPOSE 80`;
 
-/** One program in an empty image or on a base. */
+/** A single program in an empty image or on a base image. */
 const alone = (path: string, program: string, port: string) => `
 COPY ${path.slice(1)} ${path}
   rest ${path}=${program}
@@ -115,7 +115,7 @@ export const TUTORIALS: readonly Family[] = [
       `1.10.1 latest v1.10.1 v1.10; 2023-04-12T14:13:41Z; on: 6.62/2.9`,
     ),
   ),
-  // Every library of Testcontainers asks for a release of its own.
+  // Each Testcontainers library requests a different release.
   plain(
     'testcontainers/ryuk',
     'scratch',

@@ -1,4 +1,4 @@
-/** What official images there have been, by the name of their family. */
+/** Release tables of official images, by family name. */
 import { wordTable } from '../../../lib/base';
 import { BASES } from './bases';
 import { BUILDERS } from './builders';

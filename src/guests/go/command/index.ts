@@ -1,4 +1,4 @@
-/** Go's own command (`cmd/go`). */
+/** The go command (`cmd/go`). */
 import type { ProcessStart, Sys } from '../../../linux/kernel';
 import { err, out, refuse } from '../../builders/stand-in';
 import { build, run } from './build';

@@ -1,4 +1,4 @@
-/** All that the library asks for by a function without a body. */
+/** Native implementations of all library functions that are declared without a body. */
 import type { Native } from '../native';
 import { BASICS } from './basics';
 import { JSONS } from './json';

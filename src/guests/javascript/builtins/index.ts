@@ -1,4 +1,4 @@
-/** Everything that the language itself has, put into a new machine. */
+/** The language's built-ins, installed into a new VM. */
 import { describe } from '../iteration';
 import { defineHidden } from '../properties';
 import { Realm, functionOf, native } from '../realm';

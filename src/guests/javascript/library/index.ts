@@ -1,4 +1,4 @@
-/** The texts of Node's library, by the names of its modules. Those that begin with a line are its own affair. */
+/** Sources of Node's standard library, by module name. Names that start with an underscore are internal. */
 import { wordTable } from '../../../lib/base';
 import TEXTS from '../texts.json';
 import { KNOWN, SMALL } from './small-modules';

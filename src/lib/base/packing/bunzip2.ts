@@ -1,4 +1,4 @@
-/** Unpacks what bzip2 made: one file, or several that follow each other. */
+/** The bzip2 decompressor, for a single stream or several concatenated ones. */
 import {
   BLOCK_MAGIC,
   crcOfBlocks,
@@ -14,7 +14,7 @@ import { PackingError } from './packing-error';
 
 const broken = () => new PackingError('data integrity error');
 
-/** Bits, the highest one first. */
+/** Reads bits, most significant first. */
 class BitReader {
   private held = 0;
   private count = 0;
@@ -30,7 +30,7 @@ class BitReader {
     return value;
   }
 
-  /** The next bits, with zeros behind the end. */
+  /** Returns the next bits without consuming them, zero-padded past the end. */
   peek(bits: number): number {
     while (this.count < bits) {
       this.held = (this.held << 8) | (this.data[this.at++] ?? 0);
@@ -48,14 +48,14 @@ class BitReader {
     return this.read(16) * 65536 + this.read(16);
   }
 
-  /** What is left of this byte means nothing. */
+  /** Skips to the next byte boundary. */
   toByte(): void {
     this.at -= this.count >> 3;
     this.count = 0;
   }
 }
 
-/** Codes of each length: where they begin, and their symbols. */
+/** A Huffman decoding table: the first code of each length, and the symbols. */
 interface Codes {
   readonly limits: readonly number[];
   readonly offsets: readonly number[];
@@ -157,7 +157,10 @@ function lastColumn(input: BitReader, size: number): Uint8Array {
   }
 }
 
-/** The text whose sorted rotations end with this column; `first` is the place of the text itself. */
+/**
+ * Inverse Burrows-Wheeler transform of the last column. `first` is the original text's index among the sorted
+ * rotations.
+ */
 function textOf(column: Uint8Array, first: number): Uint8Array {
   const begins = new Int32Array(257);
   for (const byte of column) begins[byte + 1]!++;
@@ -173,7 +176,10 @@ function textOf(column: Uint8Array, first: number): Uint8Array {
   return text;
 }
 
-/** Four equal bytes are followed by how many more there are. Returns the checksum of what is added. */
+/**
+ * Run-length decoding: four equal bytes are followed by a repeat count. Returns the checksum of the added
+ * bytes.
+ */
 function addWithRuns(out: Growing, text: Uint8Array): number {
   let crc = -1;
   let equal = 0;
@@ -193,7 +199,7 @@ function addWithRuns(out: Growing, text: Uint8Array): number {
 
 function readBlock(input: BitReader, size: number, out: Growing): number {
   const crc = input.word();
-  // Of versions before 1.0, which nobody has.
+  // Randomized blocks come from versions before 1.0, which nobody uses.
   if (input.read(1) === 1) throw broken();
   const first = input.read(24);
   const column = lastColumn(input, size);
@@ -205,7 +211,7 @@ function readBlock(input: BitReader, size: number, out: Growing): number {
 export const isBzip2 = (data: Uint8Array): boolean =>
   data[0] === 0x42 && data[1] === 0x5a && data[2] === 0x68 && data[3]! >= 0x31 && data[3]! <= 0x39;
 
-/** Throws PackingError. What follows the last file is left alone, as bzip2 does. */
+/** Throws PackingError. Ignores trailing data after the last stream, as bzip2 does. */
 export function bunzip2(data: Uint8Array, bytesMax = Infinity): Uint8Array {
   if (!isBzip2(data)) throw new PackingError('bad magic number');
   const out = new Growing(bytesMax);

@@ -1,12 +1,12 @@
 /**
- * How long the Huffman code of each symbol is. Ties are settled as bzip2 settles them (a heap of weights, of
- * which the deeper tree is the heavier one), so that the same data gives the same file.
+ * Huffman code lengths. Ties are broken as in bzip2 (a heap of weights, in which the deeper tree is heavier),
+ * so that the same data produces the same file.
  */
 
-/** A weight and, below it, the depth of the tree. */
+/** Each value packs a weight with the tree depth in its low bits. */
 const DEPTHS = 256;
 
-/** A heap of nodes, the lightest one first. */
+/** A min-heap of nodes by weight. */
 class Heap {
   private readonly nodes: number[] = [];
   constructor(private readonly weights: readonly number[]) {}
@@ -47,7 +47,7 @@ class Heap {
   }
 }
 
-/** The depth of each leaf in the tree of these weights. */
+/** The depth of each leaf in the Huffman tree for these weights. */
 function depths(leaves: readonly number[]): number[] {
   const weights = leaves.map((weight) => weight * DEPTHS);
   const parents: number[] = [];
@@ -66,7 +66,7 @@ function depths(leaves: readonly number[]): number[] {
   return found.slice(0, leaves.length);
 }
 
-/** None is longer than `max`: rare symbols count for more until that holds. */
+/** Limits code lengths to `max` by increasing the weight of rare symbols until they fit. */
 export function codeLengths(frequencies: ArrayLike<number>, max: number): number[] {
   let weights = Array.from(frequencies, (frequency) => Math.max(1, frequency));
   for (;;) {
@@ -76,7 +76,7 @@ export function codeLengths(frequencies: ArrayLike<number>, max: number): number
   }
 }
 
-/** Codes of equal length stand in the order of their symbols, shorter ones before longer ones. */
+/** Canonical Huffman codes: shorter codes first, and codes of equal length in symbol order. */
 export function codesOf(lengths: readonly number[]): number[] {
   const codes: number[] = Array.from({ length: lengths.length }, () => 0);
   let code = 0;

@@ -1,11 +1,11 @@
-/** What writers and readers of bzip2 both know. */
+/** Definitions shared by the bzip2 compressor and decompressor. */
 
 export const BLOCK_MAGIC = [0x314159, 0x265359] as const;
 export const END_MAGIC = [0x177245, 0x385090] as const;
-/** A table of codes is chosen anew for each group of so many symbols. */
+/** A Huffman table is selected for each group of this many symbols. */
 export const GROUP = 50;
 export const LENGTH_MAX = 20;
-/** Runs of the first place are written as a number of these two digits. */
+/** Runs of move-to-front index 0 are encoded as a number with these two digits. */
 export const RUN_A = 0;
 export const RUN_B = 1;
 
@@ -15,10 +15,10 @@ const TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
   return value;
 });
 
-/** The checksum with one more byte; it begins with -1 and ends inverted. */
+/** Updates the CRC with one byte. The CRC starts at -1 and is inverted at the end. */
 export const crcWith = (crc: number, byte: number): number =>
   (crc << 8) ^ TABLE[(crc >>> 24) ^ byte]!;
 
-/** The checksum of a file out of those of its blocks. */
+/** Combines block CRCs into the file's CRC. */
 export const crcOfBlocks = (file: number, block: number): number =>
   (((file << 1) | (file >>> 31)) ^ block) >>> 0;

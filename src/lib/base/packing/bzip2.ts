@@ -1,14 +1,17 @@
-/** Compresses as bzip2 1.0 does, to the same bytes but for texts that repeat themselves from end to end. */
+/**
+ * The bzip2 compressor. Its output is byte-identical to that of bzip2 1.0, except for input that is periodic
+ * from start to end.
+ */
 import { codeLengths, codesOf } from './bzip2-code-lengths';
 import { BLOCK_MAGIC, crcOfBlocks, crcWith, END_MAGIC, GROUP, RUN_A, RUN_B } from './bzip2-format';
 import { sortedRotations } from './rotations';
 
-/** Longest code that is written; readers take longer ones. */
+/** The longest code that is written; decompressors accept longer ones. */
 const CODE_MAX = 17;
 const ROUNDS = 4;
 const RUN_MAX = 255;
 
-/** Bits, the highest one first. */
+/** Writes bits, most significant first. */
 class BitWriter {
   private bytes = new Uint8Array(4096);
   private length = 0;
@@ -51,7 +54,7 @@ interface Block {
   readonly crc: number;
 }
 
-/** Blocks of at most `size` bytes, in which runs of four and more are four and a number. */
+/** Splits data into blocks of at most `size` bytes, encoding runs of four or more as four bytes and a count. */
 function* blocksOf(data: Uint8Array, size: number): Generator<Block> {
   const text = new Uint8Array(size + 24);
   let length = 0;
@@ -71,7 +74,10 @@ function* blocksOf(data: Uint8Array, size: number): Generator<Block> {
   }
 }
 
-/** Each symbol by its place among those lately seen; runs of the first place as numbers. The last symbol is the end. */
+/**
+ * Move-to-front transform, with runs of index 0 encoded as numbers. The last symbol marks the end of the
+ * block.
+ */
 function movedToFront(last: Uint8Array, used: readonly number[]): number[] {
   const recent = Uint8Array.from(used);
   const symbols: number[] = [];
@@ -101,7 +107,7 @@ function counted(symbols: readonly number[], alphabet: number): number[] {
   return counts;
 }
 
-/** At first each table is good for a part of the alphabet that is as frequent as the others. */
+/** Initial tables: each favors a slice of the alphabet, and the slices have equal total frequency. */
 function firstTables(symbols: readonly number[], alphabet: number): number[][] {
   const count = [200, 600, 1200, 2400].filter((length) => symbols.length >= length).length + 2;
   const frequencies = counted(symbols, alphabet);
@@ -122,7 +128,7 @@ function firstTables(symbols: readonly number[], alphabet: number): number[][] {
   return tables;
 }
 
-/** The tables of codes, and which of them each group of symbols takes. */
+/** Returns the Huffman tables, and the table selected for each group of symbols. */
 function bestTables(symbols: readonly number[], alphabet: number): [number[][], number[]] {
   let tables = firstTables(symbols, alphabet);
   let choices: number[] = [];

@@ -1,4 +1,4 @@
-/** CRC-32 and CRC-64 as gzip and xz reckon them. */
+/** CRC-32 and CRC-64 as gzip and xz compute them. */
 
 const TABLE_32 = Int32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;
@@ -26,7 +26,7 @@ const TABLE_64 = Array.from({ length: 256 }, (_, byte) => {
 const LOW = Int32Array.from(TABLE_64, ([low]) => low);
 const HIGH = Int32Array.from(TABLE_64, ([, high]) => high);
 
-/** Its eight bytes, the lowest one first. */
+/** Returns the CRC as eight little-endian bytes. */
 export function crc64(bytes: Uint8Array): Uint8Array {
   let [low, high] = [-1, -1];
   for (const byte of bytes) {

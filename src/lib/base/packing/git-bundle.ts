@@ -10,7 +10,7 @@ export interface GitObject {
 }
 
 export interface GitBundle {
-  /** Ids by `HEAD`, `refs/heads/main`. */
+  /** Object IDs by ref name: `HEAD`, `refs/heads/main`. */
   readonly refs: ReadonlyMap<string, string>;
   readonly objects: ReadonlyMap<string, GitObject>;
 }
@@ -19,10 +19,10 @@ const TYPES = ['commit', 'tree', 'blob', 'tag'] as const;
 const OFFSET_DELTA = 6;
 const NAME_DELTA = 7;
 const NAME_BYTES = 20;
-/** Larger files are no lab's. */
+/** No lab has larger files. */
 const OBJECT_MAX = 64 << 20;
 
-/** Throws a PackingError whose message is a sentence. */
+/** Throws a PackingError with a readable message. */
 export function readGitBundle(bytes: Uint8Array): GitBundle {
   const pack = indexOf(bytes, encodeUtf8('\n\nPACK'), 0) + 2;
   const head = decodeUtf8(bytes.subarray(0, Math.max(pack, 0))).split('\n');
@@ -73,7 +73,10 @@ function readPack(bytes: Uint8Array, start: number): Map<string, GitObject> {
   return byName;
 }
 
-/** Adler-32, with which a zlib stream ends: the pack does not tell how long its streams are. */
+/**
+ * The Adler-32 checksum that ends a zlib stream. Needed because a pack doesn't record the length of its
+ * streams.
+ */
 function checksum(bytes: Uint8Array): Uint8Array {
   let [a, b] = [1, 0];
   for (const byte of bytes) {
@@ -89,10 +92,10 @@ function indexOf(bytes: Uint8Array, wanted: Uint8Array, from: number): number {
   return -1;
 }
 
-/** Pieces of the base, and new bytes between them. */
+/** A delta consists of ranges copied from the base, and inserted bytes. */
 function applyDelta(base: Uint8Array, delta: Uint8Array): Uint8Array {
   let at = 0;
-  // The sizes of both come first.
+  // The delta starts with the sizes of the base and the result.
   for (let sizes = 0; sizes < 2; at++) if (!(delta[at]! & 128)) sizes++;
   const parts: Uint8Array[] = [];
   while (at < delta.length) {

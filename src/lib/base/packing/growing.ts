@@ -1,4 +1,4 @@
-/** Bytes that are added one by one, up to a limit: a small file may unpack to more than there is memory. */
+/** A growable byte buffer with a size limit, since a small file can decompress to more than fits in memory. */
 import { PackingError } from './packing-error';
 
 export class TooLarge extends PackingError {}
@@ -8,7 +8,7 @@ export class Growing {
   length = 0;
   constructor(private readonly bytesMax = Infinity) {}
 
-  /** Makes room for so many more. */
+  /** Reserves space for this many more bytes. */
   reserve(count: number): void {
     const needed = this.length + count;
     if (needed > this.bytesMax) throw new TooLarge('too large');
@@ -29,7 +29,7 @@ export class Growing {
     this.length += bytes.length;
   }
 
-  /** Once more what was added so far back. */
+  /** Copies earlier output from the given distance back. */
   repeat(distance: number, count: number): void {
     this.reserve(count);
     const { data } = this;

@@ -1,16 +1,17 @@
 /**
- * What LZMA says and how likely it thinks each bit is. Writers and readers go through the same steps: a writer's coder
- * takes the values that it is given, a reader's finds them in its bytes and returns them.
+ * The LZMA model: its symbols and the probability of each bit. Encoder and decoder run the same steps: the
+ * encoder's coder writes the values that it is given, and the decoder's reads them from its input and returns
+ * them.
  */
 
 export interface BitCoder {
-  /** One bit, for which `odds[at]` tells how likely a zero is. */
+  /** Codes one bit; `odds[at]` is the probability of a zero. */
   bit(odds: Uint16Array, at: number, value: number): number;
-  /** Bits that are as likely as not, the highest one first. */
+  /** Codes direct (equiprobable) bits, most significant first. */
   plain(bits: number, value: number): number;
 }
 
-/** An even chance. */
+/** A probability of one half. */
 const EVEN = 1024;
 const STATES = 12;
 const POSITIONS = 16;
@@ -20,7 +21,7 @@ export const LENGTH_MAX = 273;
 
 const evenOdds = (count: number) => new Uint16Array(count).fill(EVEN);
 
-/** The highest bit first; each has odds that depend on those before it. */
+/** Bit tree, most significant bit first. Each bit's probability depends on the preceding bits. */
 function tree(coder: BitCoder, odds: Uint16Array, at: number, bits: number, value: number): number {
   let node = 1;
   for (let bit = bits - 1; bit >= 0; bit--)
@@ -28,7 +29,7 @@ function tree(coder: BitCoder, odds: Uint16Array, at: number, bits: number, valu
   return node - (1 << bits);
 }
 
-/** The lowest bit first. */
+/** Bit tree, least significant bit first. */
 function reverseTree(
   coder: BitCoder,
   odds: Uint16Array,
@@ -62,7 +63,7 @@ class Lengths {
   }
 }
 
-/** How many bits of a distance its first six tell: the slot counts bits, and has the second one. */
+/** The six-bit distance slot, which encodes the distance's bit length and its second-highest bit. */
 function slotOf(distance: number): number {
   if (distance < 4) return distance;
   const bits = 31 - Math.clz32(distance);
@@ -70,17 +71,17 @@ function slotOf(distance: number): number {
 }
 
 export interface LzmaSettings {
-  /** How many bits of the byte before a letter count. */
+  /** Number of bits of the previous byte that form a literal's context (lc). */
   readonly before: number;
-  /** How many bits of its position count for a letter, and for all else. */
+  /** Number of position bits in the context of a literal (lp), and of everything else (pb). */
   readonly letterPosition: number;
   readonly position: number;
 }
 
 export class LzmaModel {
-  /** What the last steps were: 0 to 6 after a letter, more after a repetition. */
+  /** State that summarizes the last steps: 0 to 6 after a literal, higher after a match. */
   state = 0;
-  /** The last distances, each less one; the latest first. */
+  /** The most recent match distances, each minus one, latest first. */
   distances: [number, number, number, number] = [0, 0, 0, 0];
 
   private readonly isMatch = evenOdds(STATES * POSITIONS);
@@ -102,12 +103,14 @@ export class LzmaModel {
     return this.state * POSITIONS + (at & ((1 << this.settings.position) - 1));
   }
 
-  /** Whether a repetition comes, not a letter. */
+  /** Codes whether a match or a literal comes next. */
   match(coder: BitCoder, at: number, value: number): boolean {
     return coder.bit(this.isMatch, this.place(at), value) === 1;
   }
 
-  /** `expected` is the byte at the last distance, which a letter after a repetition is not. */
+  /**
+   * Codes a literal. `expected` is the byte at the last distance, which a literal after a match never equals.
+   */
   letter(coder: BitCoder, at: number, before: number, expected: number, value: number): number {
     const { settings, letters, state } = this;
     const position = at & ((1 << settings.letterPosition) - 1);
@@ -130,8 +133,8 @@ export class LzmaModel {
   }
 
   /**
-   * A repetition: returns its length, and leaves its distance in `distances[0]`. A writer says which of the last
-   * distances it is, or -1 and the new one.
+   * Codes a match: returns its length and leaves its distance in `distances[0]`. An encoder passes the index
+   * of a recent distance, or -1 and the new distance.
    */
   repetition(coder: BitCoder, at: number, known: number, distance: number, length: number): number {
     const { state, distances: last } = this;

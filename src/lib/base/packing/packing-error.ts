@@ -1,2 +1,2 @@
-/** What is wrong with compressed bytes, in a few words. */
+/** Error for invalid compressed data, with a short message. */
 export class PackingError extends Error {}

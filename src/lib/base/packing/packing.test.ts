@@ -2,35 +2,35 @@ import { describe, expect, test } from 'vitest';
 import { bunzip2, bzip2, PackingError, TooLarge, unxz, xz } from '.';
 import REAL from './testdata/real.json';
 
-/** Files that bzip2 1.0.8 and XZ Utils 5.4 made. */
+/** Files created by bzip2 1.0.8 and XZ Utils 5.4. */
 const bytes = (base64: string) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
 
 describe.each(REAL)('$name', ({ plain, ...packed }) => {
   const text = bytes(plain);
 
-  test('is unpacked as bzip2 and xz packed it', () => {
+  test('is decompressed from the output of real bzip2 and xz', () => {
     expect(bunzip2(bytes(packed.bzip2))).toEqual(text);
     expect(unxz(bytes(packed.xz))).toEqual(text);
   });
 
-  test('is packed to the same file as by bzip2', () => {
+  test('compresses to the same file as real bzip2', () => {
     expect(bzip2(text)).toEqual(bytes(packed.bzip2));
   });
 
-  test('comes back out of xz', () => {
+  test('round-trips through xz', () => {
     const made = xz(text);
     expect(unxz(made)).toEqual(text);
     expect(made.length).toBeLessThan(bytes(packed.xz).length * 1.4 + 16);
   });
 });
 
-describe('a file that is not whole', () => {
+describe('a damaged file', () => {
   const { bzip2: a, xz: b } = REAL.at(-2)!;
 
   test.each([
     ['bzip2', bunzip2, bytes(a)],
     ['xz', unxz, bytes(b)],
-  ] as const)('is refused by %s, wherever it ends or differs', (_, unpack, data) => {
+  ] as const)('is rejected by %s, wherever it is truncated or altered', (_, unpack, data) => {
     for (let length = 0; length < data.length; length += 97)
       expect(() => unpack(data.subarray(0, length))).toThrow(PackingError);
     for (let at = 0; at < data.length; at += 61) {
@@ -40,21 +40,21 @@ describe('a file that is not whole', () => {
     }
   });
 
-  test('ends where it would take too much memory', () => {
+  test('fails when it would use too much memory', () => {
     const zeros = new Uint8Array(3_000_000);
     expect(() => bunzip2(bzip2(zeros), 1_000_000)).toThrow(TooLarge);
     expect(() => unxz(xz(zeros), 1_000_000)).toThrow(TooLarge);
   });
 });
 
-test('files that follow each other are one', () => {
+test('concatenated files decompress as one', () => {
   const text = bytes(REAL[1]!.plain);
   const twice = (data: Uint8Array) => Uint8Array.of(...data, ...data);
   expect(bunzip2(twice(bzip2(text)))).toEqual(twice(text));
   expect(unxz(twice(xz(text)))).toEqual(twice(text));
 });
 
-test('a long text takes several pieces and blocks', () => {
+test('a long text spans several chunks and blocks', () => {
   let state = 1;
   const text = Uint8Array.from({ length: 130_000 }, (_, i) => {
     state = Math.imul(state, 1103515245) + 12345;

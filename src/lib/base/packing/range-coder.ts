@@ -1,4 +1,7 @@
-/** Range coding: a bit costs as much as it is unlikely. Odds are of 2048, and learn from each bit. */
+/**
+ * Range coder: the less likely a bit is, the more it costs. Probabilities are out of 2048 and adapt after
+ * each bit.
+ */
 import type { BitCoder } from './lzma-model';
 import { Growing } from './growing';
 import { PackingError } from './packing-error';
@@ -64,7 +67,10 @@ export class RangeReader implements BitCoder {
 export class RangeWriter implements BitCoder {
   private readonly out = new Growing();
   private range = -1 >>> 0;
-  /** It may be one bit longer than the range: the last bytes wait until it is known whether they grow. */
+  /**
+   * May be one bit wider than the range. The last bytes are held back until it is known whether a carry
+   * reaches them.
+   */
   private low = 0;
   private held = 0;
   private waiting = 1;

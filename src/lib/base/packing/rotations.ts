@@ -1,6 +1,6 @@
-/** The Burrows-Wheeler transform: a text's rotations in the order of the alphabet, found by doubling what is compared. */
+/** The Burrows-Wheeler transform: sorts a text's rotations lexicographically by prefix doubling. */
 
-/** Where each rotation begins, the smallest one first. */
+/** Returns the start offset of each rotation, in sorted order. */
 export function sortedRotations(text: Uint8Array): Int32Array {
   const { length } = text;
   let order = new Int32Array(length);
@@ -17,7 +17,7 @@ export function sortedRotations(text: Uint8Array): Int32Array {
     classes[order[i]!] = different - 1;
   }
   for (let half = 1; half < length && different < length; half *= 2) {
-    // What is sorted by the second half is sorted by the first one, and keeps its order.
+    // The rotations are already sorted by their second half; stable-sort them by the first.
     counts.fill(0, 0, different + 1);
     for (let i = 0; i < length; i++) counts[classes[i]! + 1]!++;
     for (let i = 0; i < different; i++) counts[i + 1]! += counts[i]!;

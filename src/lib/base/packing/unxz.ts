@@ -1,7 +1,7 @@
 /**
- * Unpacks what xz made: one file, or several that follow each other.
+ * The xz decompressor, for a single stream or several concatenated ones.
  *
- * Knowingly different: the check SHA-256 is not looked at, and filters for programs of one processor are refused.
+ * Known differences: SHA-256 checks are not verified, and architecture-specific (BCJ) filters are rejected.
  */
 import { crc32, crc64 } from './checks';
 import { Growing } from './growing';
@@ -47,7 +47,7 @@ class ByteReader {
     return value;
   }
 
-  /** Seven bits a byte, the lowest ones first. */
+  /** Reads a varint: seven bits per byte, least significant first. */
   number(): number {
     let value = 0;
     for (let i = 0; i < 7; i++) {
@@ -58,14 +58,14 @@ class ByteReader {
     throw corrupt();
   }
 
-  /** The bytes up to here have their checksum behind them. */
+  /** Verifies the checksum that follows the bytes read so far. */
   checked(from: number): void {
     const own = crc32(this.data.subarray(from, this.at));
     if (this.little32() !== own) throw corrupt();
   }
 }
 
-/** One packed piece, up to `end` bytes of output; positions count from `begin`. */
+/** Decodes one compressed chunk, up to `end` bytes of output. Positions are relative to `begin`. */
 function readPacked(
   coder: RangeReader,
   model: LzmaModel,
@@ -128,7 +128,7 @@ function readLzma2(input: ByteReader, out: Growing): void {
   }
 }
 
-/** The header of a block, whose filter can only be LZMA2. */
+/** Reads a block header. LZMA2 is the only supported filter. */
 function readBlockHeader(input: ByteReader): void {
   const from = input.at;
   const end = from + 4 * input.byte();
@@ -151,7 +151,7 @@ function readCheck(input: ByteReader, kind: number, data: Uint8Array): void {
   if (kind === CRC64 && crc64(data).some((byte, i) => byte !== own[i])) throw corrupt();
 }
 
-/** The list of blocks at the end, and what follows it. */
+/** Reads the block index at the end of a stream, and the footer after it. */
 function readIndex(input: ByteReader, from: number, kind: number): void {
   for (let left = 2 * input.number(); left > 0; left--) input.number();
   input.at = from + padded(input.at - from);
@@ -164,7 +164,7 @@ function readIndex(input: ByteReader, from: number, kind: number): void {
   for (const byte of END_MAGIC) if (input.byte() !== byte) throw corrupt();
 }
 
-/** Throws PackingError, in the words of xz. */
+/** Throws PackingError with xz's error messages. */
 export function unxz(data: Uint8Array, bytesMax = Infinity): Uint8Array {
   if (!isXz(data)) throw new PackingError('File format not recognized');
   const out = new Growing(bytesMax);

@@ -1,9 +1,9 @@
-/** What writers and readers of xz both know. */
+/** Definitions shared by the xz compressor and decompressor. */
 
 export const MAGIC = [0xfd, 0x37, 0x7a, 0x58, 0x5a, 0] as const;
 export const END_MAGIC = [0x59, 0x5a] as const;
 export const LZMA2 = 0x21;
-/** The checks by their number, and how long they are. */
+/** Length of each integrity check, by check ID. */
 export const CHECK_LENGTHS = [0, 4, 4, 4, 8, 8, 8, 16, 16, 16, 32, 32, 32, 64, 64, 64] as const;
 export const CRC32 = 1;
 export const CRC64 = 4;

@@ -1,7 +1,7 @@
 /**
- * Compresses to the format of xz, with LZMA2 and the check CRC-64.
+ * The xz compressor, using LZMA2 and a CRC-64 check.
  *
- * Knowingly different: it looks for repetitions less hard than xz does, so files are a little larger.
+ * Known difference: it searches for matches less thoroughly than xz, so files are slightly larger.
  */
 import { concatBytes } from '../bytes';
 import { crc32, crc64 } from './checks';
@@ -20,17 +20,17 @@ import {
 
 const SETTINGS = { before: 3, letterPosition: 0, position: 2 };
 const SETTINGS_BYTE = (SETTINGS.position * 5 + SETTINGS.letterPosition) * 9 + SETTINGS.before;
-/** How far back repetitions may lie: 8 MiB, as the byte 0x16 says. */
+/** Dictionary size, the maximum match distance: 8 MiB, encoded as the byte 0x16. */
 const WINDOW = 1 << 23;
 const WINDOW_BYTE = 0x16;
-/** A piece of LZMA2 holds no more; the last step before the end may still take some bytes. */
+/** Size limit of an LZMA2 chunk, with a margin because the last step may add a few bytes. */
 const PIECE_PACKED = 65536 - 64;
 const PIECE_PLAIN = 2 ** 21 - LENGTH_MAX;
-/** How many earlier places are looked at. */
+/** Maximum number of earlier positions to try. */
 const TRIES = 48;
 const HASH_BITS = 16;
 
-/** Where the next three bytes stood before. */
+/** Hash chains of the earlier positions where the next three bytes occurred. */
 class MatchPositions {
   private readonly latest = new Int32Array(1 << HASH_BITS).fill(-1);
   private readonly earlier: Int32Array;
@@ -46,7 +46,7 @@ class MatchPositions {
     return Math.imul(word, 0x9e3779b1) >>> (32 - HASH_BITS);
   }
 
-  /** All before `at` become known. */
+  /** Indexes all positions before `at`. */
   learn(at: number): void {
     for (; this.known < at; this.known++) {
       const hash = this.hash(this.known);
@@ -55,7 +55,7 @@ class MatchPositions {
     }
   }
 
-  /** The longest repetition, as its length and distance less one. */
+  /** Returns the longest match as its length and its distance minus one. */
   longest(at: number): readonly [number, number] {
     this.learn(at);
     let [best, found] = [0, 0];
@@ -78,10 +78,13 @@ class MatchPositions {
   }
 }
 
-/** A step: which of the last distances (-1 for a new one), the distance less one, the length; a letter has length 0. */
+/**
+ * One step: the index of a recent distance (-1 for a new one), the distance minus one, and the length. A
+ * literal has length 0.
+ */
 type Step = readonly [known: number, distance: number, length: number];
 
-/** What to say at `at`. Last distances cost less than new ones, and those less than letters. */
+/** Chooses what to encode at `at`. Recent distances cost less than new ones, which cost less than literals. */
 function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
   let known: Step = [0, 0, 0];
   for (const [i, distance] of model.distances.entries()) {
@@ -90,7 +93,7 @@ function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
   }
   const [length, distance] = places.longest(at);
   if (known[2] >= 2 && known[2] + 2 >= length) return known;
-  // Three letters cost less than three bytes from far away.
+  // Three literals cost less than a distant three-byte match.
   if (length >= 4 || (length === 3 && distance < 1 << 14)) {
     const [next] = places.longest(at + 1);
     if (next <= length + 1) return [-1, distance, length];
@@ -98,11 +101,14 @@ function stepAt(places: MatchPositions, model: LzmaModel, at: number): Step {
   return known[0] === 0 && known[2] === 1 ? known : [0, 0, 0];
 }
 
-/** What a piece of LZMA2 makes its reader forget: the window, the settings and the odds; the last two; nothing. */
+/**
+ * LZMA2 chunk reset modes: reset dictionary, properties and probabilities; reset only the last two; reset
+ * nothing.
+ */
 const FORGET_ALL = 0x60;
 const FORGET_SETTINGS = 0x40;
 
-/** One piece from `at` on: where it ends, and what it became. */
+/** Encodes one chunk starting at `begin`; returns its end position and its compressed bytes. */
 function pieceFrom(
   places: MatchPositions,
   model: LzmaModel,
@@ -135,7 +141,7 @@ function lzma2(data: Uint8Array): Uint8Array {
     const [length, size] = [plain.length - 1, packed.length - 1];
     at = end;
     if (size >= length) {
-      // It did not become smaller. The odds that it taught are lost to the reader.
+      // The chunk didn't shrink, so store it uncompressed. The decoder never sees its probability updates.
       const control = forget === FORGET_ALL ? PLAIN_AND_FORGET : PLAIN;
       parts.push(Uint8Array.of(control, length >> 8, length & 0xff), plain);
       model = new LzmaModel(SETTINGS);
@@ -154,14 +160,14 @@ function little32(value: number): number[] {
   return [value & 0xff, (value >>> 8) & 0xff, (value >>> 16) & 0xff, value >>> 24];
 }
 
-/** With its checksum behind it, after zeros up to a multiple of four. */
+/** Pads with zeros to a multiple of four, then appends the checksum. */
 function checked(bytes: readonly number[]): Uint8Array {
   const whole = new Uint8Array(padded(bytes.length));
   whole.set(bytes);
   return concatBytes([whole, Uint8Array.from(little32(crc32(whole)))]);
 }
 
-/** Seven bits a byte, the lowest ones first. */
+/** Encodes a varint: seven bits per byte, least significant first. */
 function number(value: number): number[] {
   return value < 128 ? [value] : [(value % 128) + 128, ...number(Math.floor(value / 128))];
 }

@@ -1,6 +1,6 @@
-/** A pattern that refers back, or looks around, and would take too long. */
+/** Error for a pattern with backreferences or lookarounds that would take too long to match. */
 export class EndlessMatch extends RangeError {
-  /** What it is that is not simulated. */
+  /** Description of the feature that is not simulated. */
   readonly what = 'a regular expression with that many ways to match';
   override readonly message = `not simulated: ${this.what}`;
 }

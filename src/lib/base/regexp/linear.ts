@@ -1,23 +1,23 @@
 /**
- * A RegExp for patterns that people type. The browser's own tries all ways through a text and can hold its
- * thread for ever (`(a+)+$`); this one answers in time, and by POSIX's rule if asked to. It goes wherever a
- * RegExp does, as `replace`, `matchAll` and `split` ask its `exec`. Where there are few ways the browser's
- * own is asked, which is faster.
+ * A linear-time RegExp for user-supplied patterns. The browser's own backtracks through every path and can
+ * block its thread forever (`(a+)+$`). This one finishes in bounded time, and optionally follows POSIX
+ * leftmost-longest rules. It works wherever a RegExp does, because `replace`, `matchAll` and `split` call its
+ * `exec`. When little backtracking is possible, it delegates to the faster native matcher.
  */
 import { power } from '../elementary';
 import { compileProgram, varies, waysOf, type Program, type Ways } from './program';
 import { Matcher, Search } from './search';
 import { SyntaxReader, portable, type Node } from './syntax';
 
-/** As many ways may the browser's own try. */
+/** Maximum number of backtracking paths allowed for the native matcher. */
 const WAYS_MAX = 10_000;
 
-/** What is known of a pattern; its copies share it. */
+/** Analysis of a pattern, shared by its copies. */
 interface Plan {
   readonly tree: Node;
   readonly names: readonly string[];
   readonly ways: Ways;
-  /** Whether the first match that is found is the longest, too. */
+  /** Whether the first match found is also the longest. */
   readonly oneLength: boolean;
   program?: Program;
 }
@@ -26,9 +26,9 @@ export class LinearRegExp extends RegExp {
   private readonly longest: boolean;
   private readonly plan: Plan;
 
-  /** `longest`: among the matches that begin first the longest one, as grep, sed and awk want it. */
+  /** `longest`: use leftmost-longest matching, as grep, sed and awk do. */
   constructor(pattern: string | RegExp, flags?: string, longest = false) {
-    // The browser's own reader ends where its stack does, so it may not see what is nested deeper.
+    // The native parser is limited by its stack, so it must not be given deeply nested patterns.
     super(typeof pattern === 'string' ? portable(pattern) : pattern, flags);
     if (pattern instanceof LinearRegExp && bare(pattern.flags) === bare(this.flags)) {
       this.longest = pattern.longest;
@@ -46,7 +46,7 @@ export class LinearRegExp extends RegExp {
   }
 
   override test(text: string): boolean {
-    // Which match it is matters only where its end is kept.
+    // The choice of match matters only if its end position is stored.
     if (!this.global && !this.sticky && this.isQuick(text)) return super.exec(text) !== null;
     return this.exec(text) !== null;
   }
@@ -59,7 +59,7 @@ export class LinearRegExp extends RegExp {
       const first = super.exec(text);
       const end = first ? first.index + first[0].length : 0;
       if (!first || !this.longest || this.plan.oneLength || end === text.length) return first;
-      // The longest match begins there, too.
+      // The longest match starts at the same position.
       from = first.index;
       only = true;
     }
@@ -110,7 +110,7 @@ export class LinearRegExp extends RegExp {
   }
 }
 
-/** The flags that change what matches. */
+/** Keeps only the flags that affect what matches. */
 function bare(flags: string): string {
   return flags.replace(/[dgy]/g, '');
 }

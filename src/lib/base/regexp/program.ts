@@ -1,31 +1,34 @@
 /**
- * A regular expression's tree as steps for the matcher, after Thompson and Pike, and how many ways through
- * a text a backtracking matcher may have to try for it.
+ * Compiler from a regular expression's syntax tree to matcher instructions, after Thompson and Pike. Also
+ * estimates how many paths a backtracking matcher may have to try.
  */
 import { EndlessMatch } from './endless-match';
 import type { Edge, Node } from './syntax';
 
-/** All have the same fields, which lets the browser make one fast function of the matcher's loop. */
+/**
+ * An instruction. All have the same fields, so that the JIT can optimize the matcher loop as monomorphic
+ * code.
+ */
 export interface Step {
   readonly does:
-    /** Takes one character. */
+    /** Consumes one character. */
     | 'letter'
-    /** Goes on at `next`; where that fails, at `other`. Forks are counted in `slot`. */
+    /** Continues at `next`, or at `other` if that fails. `slot` numbers the forks. */
     | 'fork'
     | 'jump'
-    /** Keeps the place in the text. */
+    /** Saves the current position in the text. */
     | 'keep'
-    /** Fails where nothing was matched since `keep`: a loop around nothing never ends. */
+    /** Fails if nothing was matched since `keep`, because a loop over an empty match would never end. */
     | 'moved'
-    /** The text of a group once more; `flag`: in either case. */
+    /** Backreference to a group's text; `flag`: ignore case. */
     | 'again'
     /**
-     * Looks ahead or behind with `inner`, which has to match or, without `flag`, must not; behind, it
-     * begins between `next` and `other` characters back.
+     * Lookahead or lookbehind with `inner`, which must match, or must not match if `flag` is unset. A
+     * lookbehind starts between `next` and `other` characters back.
      */
     | 'ahead'
     | 'behind'
-    /** Edges of the text or of words; `flag`: lines have them, too. */
+    /** Text or word boundaries; `flag`: line boundaries count too. */
     | Edge
     | 'end';
   next: number;
@@ -40,17 +43,20 @@ export interface Program {
   readonly steps: readonly Step[];
   readonly forks: number;
   readonly slots: number;
-  /** With back-references a place's outcome depends on the way there, so it cannot be remembered. */
+  /**
+   * Whether results can be memoized. With backreferences they can't, because the outcome at a position
+   * depends on the path there.
+   */
   readonly remembers: boolean;
 }
 
-/** A pattern that repeats repeats can unfold to more than a machine would hold. */
+/** Nested repetition can expand to more instructions than fit in memory. */
 const STEPS_MAX = 50_000;
 
-/** One character out of a set. The browser's own matcher says which; each answer is asked for once. */
+/** A character class. The native matcher decides membership, and each result is cached. */
 export class Letters {
   private readonly one: RegExp;
-  /** By code: 0 not asked yet, 1 in the set, 2 not in it. */
+  /** By character code: 0 not tested yet, 1 in the set, 2 not in the set. */
   private readonly low = new Uint8Array(256);
   private readonly high = new Map<number, boolean>();
 
@@ -132,7 +138,7 @@ class Writer {
         return;
       default: {
         const inner = new Writer(flags, this.slots, this.remembers, this.sets).finish(node.body);
-        // Behind, what may match begins no farther back than it can be long.
+        // A lookbehind starts no farther back than its maximum length.
         const [least, most] = node.behind ? widthOf(node.body) : [0, 0];
         const does = node.behind ? 'behind' : 'ahead';
         this.put(does, { inner, flag: !node.not, next: least, other: most });
@@ -162,7 +168,7 @@ class Writer {
     for (let i = 0; i < min; i++) this.write(body);
     const forks: Step[] = [];
     const loop = this.steps.length;
-    // An open end is one fork that is come back to; otherwise each round more has its own.
+    // An unbounded repeat loops back to a single fork; otherwise each optional iteration has its own.
     for (let i = min; i < (max === Infinity ? min + 1 : max); i++) {
       const inside = this.steps.length + 1;
       forks.push(this.put('fork', { slot: this.forks++, next: inside, other: inside }));
@@ -188,7 +194,7 @@ export function compileProgram(node: Node, groups: number, flags: string): Progr
   return new Writer(flags, 2 * groups + 2, !refersBack(node)).finish(node);
 }
 
-/** How many characters it takes, at least and at most; above U+FFFF one counts as two. */
+/** Minimum and maximum match length. Characters above U+FFFF count as two. */
 function widthOf(node: Node): readonly [least: number, most: number] {
   if (node.kind === 'letter') return [1, 2];
   if (node.kind === 'again') return [0, Infinity];
@@ -211,7 +217,7 @@ function refersBack(node: Node): boolean {
   return node.kind === 'again' || parts(node).some(refersBack);
 }
 
-/** Ways to match: `choices` times the text's length to the power of `loops`. */
+/** Number of backtracking paths: `choices` times the text's length to the power of `loops`. */
 export interface Ways {
   readonly choices: number;
   readonly loops: number;
@@ -219,7 +225,7 @@ export interface Ways {
 
 const MANY: Ways = { choices: 1, loops: Infinity };
 
-/** How many ways a backtracking matcher has, at most, from one place of a text. */
+/** Upper bound on the paths that a backtracking matcher tries from one position. */
 export function waysOf(node: Node): Ways {
   if (node.kind === 'again' || node.kind === 'look') return MANY;
   const inner = parts(node).map(waysOf);
@@ -229,14 +235,14 @@ export function waysOf(node: Node): Ways {
   const choices = inner.reduce((product, w) => product * w.choices, 1);
   if (node.kind !== 'repeat') return { choices, loops };
   if (node.min === node.max && choices === 1 && loops === 0) return { choices, loops };
-  // What has ways of its own has them again in each round.
+  // A body with multiple paths multiplies them on each iteration.
   if (choices > 1 || loops > 0) return node.max === 1 ? { choices: choices + 1, loops } : MANY;
   return node.max === Infinity
     ? { choices, loops: 1 }
     : { choices: node.max - node.min + 1, loops };
 }
 
-/** How many things in it may match more or less text; an alternative counts as two. */
+/** Counts the variable-length constructs in a node; an alternation counts as two. */
 export function varies(node: Node): number {
   const own = node.kind === 'either' ? 2 : node.kind === 'repeat' && node.min < node.max ? 1 : 0;
   return parts(node).reduce((sum, part) => sum + varies(part), own);

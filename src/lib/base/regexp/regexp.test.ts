@@ -1,16 +1,16 @@
-/** Patterns that a backtracking matcher would try for years, and those on which both have to agree. */
+/** Patterns with catastrophic backtracking, and patterns on which our matcher and the native one must agree. */
 import { expect, test } from 'vitest';
 import { EndlessMatch, LinearRegExp } from '.';
 
 const LONG = 'a'.repeat(5000);
 
-test('no pattern takes for ever', () => {
+test('no pattern takes forever', () => {
   for (const source of ['(a+)+$', '(a|a)*b', '(a*)*b', '^(a?){50}b', '(.*)(.*)(.*)(.*)(.*)x'])
     expect(new LinearRegExp(source).test(`${LONG}c`), source).toBe(false);
   expect(() => new LinearRegExp('(a*)*\\1b').test(LONG)).toThrow(EndlessMatch);
 });
 
-test('a text too long for the browser gives the same answer', () => {
+test('a text too long for the native matcher gives the same result', () => {
   const tail = ' ab=12, bcd=3; x\nfoo(bar) ABBA é\r\nk=v w\r\nl=\u2028m';
   const patterns: [string, string][] = [
     ['(\\w+)=(\\d+)', 'g'],
@@ -31,7 +31,7 @@ test('a text too long for the browser gives the same answer', () => {
   }
 });
 
-test('the longest match, as POSIX wants it', () => {
+test('finds the longest match, as POSIX requires', () => {
   const longest = (source: string, text: string) => [
     ...new LinearRegExp(source, '', true).exec(text)!,
   ];
@@ -39,7 +39,7 @@ test('the longest match, as POSIX wants it', () => {
   expect(longest('(a*)(ab)?', 'aab')).toEqual(['aab', 'a', 'ab']);
 });
 
-test('groups are nested to a depth of our own, not to that of the stack', () => {
+test('group nesting is limited by our own maximum, not by the stack', () => {
   const nested = (depth: number) => `${'('.repeat(depth)}a${'|b)*c?'.repeat(depth)}`;
   expect(new LinearRegExp(nested(500)).test('aaa')).toBe(true);
   for (const source of [nested(501), nested(20_000), '('.repeat(20_000), '(?:[(]|'.repeat(20_000)])

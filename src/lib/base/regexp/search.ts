@@ -1,24 +1,24 @@
 /**
- * The matcher: backtracking that remembers where it has been. From a fork at a place of the text the rest
- * matches or it does not, however the way there went; so no way is tried twice, and the time is at most the
- * length of the text times that of the pattern.
+ * The matcher: backtracking with memoization. Whether the rest matches from a given fork and position doesn't
+ * depend on the path there. So no path is tried twice, and the time is at most the length of the text times
+ * that of the pattern.
  */
 import { EndlessMatch } from './endless-match';
 import type { Program, Step } from './program';
 
-/** Forks taken for one search: a second or so. */
+/** Maximum forks per search, about one second's worth. */
 const EFFORT_MAX = 1 << 26;
-/** The same where nothing can be remembered, and where real matchers take their time as well. */
+/** The limit without memoization, a case in which real matchers are slow too. */
 const BLIND_EFFORT_MAX = 1 << 23;
 
-/** What one search and all that it looks around for share. */
+/** State shared by one search and all of its lookarounds. */
 export class Search {
   private effort: number;
 
   constructor(
     readonly text: string,
     readonly unicode: boolean,
-    /** The longest match instead of the first that is found: POSIX's rule. */
+    /** Find the longest match instead of the first one, as POSIX requires. */
     readonly longest: boolean,
     remembers: boolean,
   ) {
@@ -32,30 +32,33 @@ export class Search {
 }
 
 export class Matcher {
-  /** A bit for each fork at each place, in pages of 32 places, made when one of them is visited. */
+  /** Visited set: one bit per fork and position, in lazily allocated pages of 32 positions. */
   private readonly been: Uint32Array[] = [];
   private readonly slots: number[] = [];
-  /** Pairs: a step and a place to try it at; or the complement of a slot and what was in it. */
+  /**
+   * Backtrack stack of pairs: an instruction and the position to try it at, or a slot's complement and its
+   * previous value.
+   */
   private readonly pending: number[] = [];
 
   constructor(
     private readonly program: Program,
     private readonly search: Search,
-    /** Where the part of the text begins that is looked at. */
+    /** Start of the searched range of the text. */
     private readonly from: number,
-    /** Matches have to end here; -1: anywhere. */
+    /** Position where matches must end; -1 for anywhere. */
     private readonly end = -1,
   ) {
     for (let i = 0; i < program.slots; i++) this.slots.push(-1);
   }
 
-  /** Where groups begin and end, of the match that begins at `start`. */
+  /** Returns the group boundaries of the match that starts at `start`. */
   matchAt(start: number): readonly number[] | undefined {
     const { search, slots, pending } = this;
     const longest = search.longest && this.program.remembers;
     let best: number[] | undefined;
     pending.push(0, start);
-    // Once all ways are tried, the slots are as they were.
+    // After all paths are tried, the slots are back to their original values.
     while (pending.length > 0) {
       const at = pending.pop()!;
       const step = pending.pop()!;
@@ -73,7 +76,7 @@ export class Matcher {
     return best;
   }
 
-  /** Goes one way until it ends; returns the place, or -1 where it fails. */
+  /** Follows one path to its end; returns the position, or -1 on failure. */
   private follow(first: number, from: number): number {
     const { slots, pending, search } = this;
     const { steps } = this.program;
@@ -114,7 +117,7 @@ export class Matcher {
     }
   }
 
-  /** Steps that are rare: the place behind them, or -1. */
+  /** Runs the less common instructions; returns the position after them, or -1. */
   private condition(step: Step, at: number): number {
     const { search, slots } = this;
     const { text } = search;
@@ -140,7 +143,7 @@ export class Matcher {
     return false;
   }
 
-  /** Whether a fork was not yet taken at this place; it is now. */
+  /** Returns whether a fork is unvisited at this position, and marks it visited. */
   private isNew(fork: number, at: number): boolean {
     this.search.spend(1);
     const { forks, remembers } = this.program;
@@ -159,7 +162,7 @@ export class Matcher {
   }
 }
 
-/** As ECMAScript has it (12.3), which knows more ends of lines than a line feed. */
+/** Line terminators per ECMAScript (12.3), which has more of them than just line feed. */
 const isLineEnd = (text: string, at: number) => '\n\r\u2028\u2029'.includes(text[at]!);
 
 function isAt(step: Step, text: string, at: number): boolean {

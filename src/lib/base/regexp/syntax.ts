@@ -1,11 +1,11 @@
 /**
- * Regular expressions as trees. Reads JavaScript's syntax, which `new RegExp` has accepted before, so
- * nothing here can be wrong. What one character may be stays text: the browser itself judges that.
+ * Regular expression parser. It reads JavaScript syntax that `new RegExp` has already accepted, so there are
+ * no syntax errors to handle. Character classes stay as source text for the native matcher to evaluate.
  */
 import { Nesting } from '../nesting';
 
 export type Node =
-  /** One character out of a set: `a`, `.`, `\d`, `[^a-z]`. */
+  /** A single character or character class: `a`, `.`, `\d`, `[^a-z]`. */
   | { readonly kind: 'letter'; readonly source: string }
   | { readonly kind: 'sequence'; readonly items: readonly Node[] }
   | { readonly kind: 'either'; readonly items: readonly Node[] }
@@ -23,7 +23,7 @@ export type Node =
 
 export type Edge = '^' | '$' | 'b' | 'B';
 
-/** Those of groups; escapes and sets are skipped. */
+/** Finds group parentheses, skipping escapes and character classes. */
 const BRACKETS = /\\[^]|\[(?:\\[^]|[^\]\\])*\]|[()]/g;
 const QUANTIFIER = /([*+?]|\{(\d+)(,?)(\d*)\})(\??)/y;
 const CLASS = /\[(?:\\[^]|[^\]\\])*\]/y;
@@ -33,13 +33,16 @@ const REFERENCE = /\\(?:([1-9]\d*)|k<([^>]+)>)/y;
 const ESCAPE =
   /\\(?:u\{[0-9a-fA-F]+\}|u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|c[A-Za-z]|[pP]\{[^}]*\}|0[0-7]{0,2}|[^])/y;
 
-/** Groups within groups. */
+/** Maximum group nesting depth. */
 const DEPTH_MAX = 500;
 
-/** Groups with flags, `(?i:a)`, and the names of groups; escapes and sets are skipped. */
+/** Finds groups with flags, `(?i:a)`, and group names, skipping escapes and character classes. */
 const SPECIAL_GROUPS = /\\[^]|\[(?:\\[^]|[^\]\\])*\]|\(\?(?:([ims-]+:)|<([^=!>][^>]*)>)/g;
 
-/** The pattern, if every engine accepts it. Node 20 has neither groups with flags nor duplicate names. */
+/**
+ * Returns the pattern if every JavaScript engine accepts it. Node 20 supports neither groups with flags nor
+ * duplicate names.
+ */
 export function portable(source: string): string {
   const names = new Set<string>();
   for (const [, flags, name] of source.includes('(?') ? source.matchAll(SPECIAL_GROUPS) : []) {
@@ -50,7 +53,7 @@ export function portable(source: string): string {
   return withinDepth(source);
 }
 
-/** The pattern, unless it is nested too deeply: then it is refused as one that is too large. */
+/** Returns the pattern, or rejects it as too large if it is nested too deeply. */
 function withinDepth(source: string): string {
   const nesting = new Nesting(
     DEPTH_MAX,
@@ -65,7 +68,7 @@ function withinDepth(source: string): string {
 export class SyntaxReader {
   private at = 0;
   private opened = 0;
-  /** Of each group, '' where it has none. */
+  /** The name of each group; '' for an unnamed one. */
   readonly names: readonly string[];
 
   constructor(
@@ -123,7 +126,7 @@ export class SyntaxReader {
     }
     if (ch === '[') return { kind: 'letter', source: this.take(CLASS)![0] };
     if (ch === '\\') return this.escape();
-    // Above U+FFFF a character is two of JavaScript's, and with the flag u one.
+    // A character above U+FFFF is two UTF-16 code units, but one character with the u flag.
     const letter = this.unicode ? String.fromCodePoint(this.source.codePointAt(this.at)!) : ch;
     this.at += letter.length;
     return { kind: 'letter', source: '{}]/'.includes(letter) ? `\\${letter}` : letter };
@@ -141,7 +144,7 @@ export class SyntaxReader {
       const group =
         reference[2] === undefined ? Number(reference[1]) : this.names.indexOf(reference[2]) + 1;
       if (group > 0 && group <= this.names.length) return { kind: 'again', group };
-      // More than there are groups: a character by its octal number.
+      // A number greater than the group count is an octal escape.
       this.at = from;
     }
     const octal = /\\[0-7]{1,3}/y;

@@ -1,6 +1,6 @@
 /**
- * Runs a parsed template on a value (text/template/exec.go of Go 1.19), with Go's error
- * sentences: what failed, at which byte of which line, in which piece of the template.
+ * Template execution (text/template/exec.go of Go 1.19), with Go's error messages: what failed, the line and
+ * byte offset, and the template fragment.
  */
 import { goQuote } from '../quote';
 import { Nesting, encodeUtf8 } from '../../base';
@@ -10,22 +10,19 @@ import { nodeText } from './nodes';
 import { TemplateError, type ParsedTemplate } from './parser';
 import { NO_FIELD, isGoObject, isMap, isTrue, printValue, typeName } from './values';
 
-/**
- * How much one template may print and how often it may loop: our own bound against runaway
- * input.
- */
+/** Limits on a template's output and iterations: our own guard against runaway input. */
 const STEPS_MAX = 1_000_000;
 const TEXT_MAX = 1 << 24;
-/** Go's own is 100,000, which the host's stack does not hold. */
+/** Go's limit is 100,000, which would overflow the host's stack. */
 const DEPTH_MAX = 250;
 
 export interface ExecOptions {
   readonly functions: ReadonlyMap<string, TemplateFunction>;
-  /** A missing key of a map is an error, not `<no value>` (`missingkey=error`). */
+  /** A missing map key is an error rather than `<no value>` (`missingkey=error`). */
   readonly missingKeyIsError: boolean;
 }
 
-/** Signals of {{break}} and {{continue}}, which travel as values, not as exceptions. */
+/** Control flow signals for {{break}} and {{continue}}, passed as return values rather than exceptions. */
 type Flow = 'next' | 'break' | 'continue';
 
 class Executor {
@@ -122,7 +119,7 @@ class Executor {
     const names = statement.pipe.declares;
     const items = rangeItems(value);
     if (!items) this.fail(`range can't iterate over ${printValue(value)}`);
-    // The pipeline declared the variables once; each turn has its own.
+    // The pipeline declared the variables once; each iteration gets its own.
     const base = this.vars.length;
     for (const [key, item] of items) {
       if (++this.steps > STEPS_MAX) this.fail('exceeded the number of steps of this simulation');
@@ -242,7 +239,7 @@ class Executor {
     return current;
   }
 
-  /** `inside`: the value came out of a map or struct, where its static type is an interface. */
+  /** `inside`: the value came from a map or struct, where its static type is an interface. */
   private field(value: unknown, name: string, inside: boolean): unknown {
     if (value === undefined) {
       if (this.options.missingKeyIsError) this.fail(`nil data; no entry for key "${name}"`);
@@ -294,14 +291,14 @@ class Executor {
     }
   }
 
-  /** Texts that double with every turn would soon be larger than the host can hold. */
+  /** Strings that double on every iteration would soon exceed what the host can hold. */
   private checkSize(values: readonly unknown[]): void {
     let size = 0;
     for (const value of values) if (typeof value === 'string') size += value.length;
     if (size > TEXT_MAX) this.fail('exceeded the length of a text of this simulation');
   }
 
-  /** `and` and `or` stop at the first argument that decides. */
+  /** `and` and `or` short-circuit. */
   private lazy(
     name: 'and' | 'or',
     command: Command,
@@ -322,7 +319,7 @@ class Executor {
   }
 }
 
-/** The text that the template makes of `data`, or a TemplateError. */
+/** Renders the template with `data`, or throws a TemplateError. */
 export function execute(template: ParsedTemplate, data: unknown, options: ExecOptions): string {
   return new Executor(template, options, data).run(data);
 }

@@ -1,6 +1,6 @@
 /**
- * The functions a template may call: Go's own and the ones that Docker's client adds (docker/cli:
- * templates/templates.go). A function throws a plain Error with Go's words; exec.ts says where.
+ * Template functions: Go's built-ins and those that the Docker CLI adds (docker/cli: templates/templates.go).
+ * A function throws a plain Error with Go's message, and exec.ts adds the location.
  */
 import { wordTable } from '../../base';
 import { compareText } from '../strings';
@@ -19,7 +19,7 @@ import {
 
 export type TemplateFunction = (...args: readonly unknown[]) => unknown;
 
-/** A function's own complaint; the executor adds place and name. */
+/** An error from a template function; the executor adds the location and function name. */
 export class FunctionError extends Error {
   override readonly name = 'FunctionError';
 }
@@ -43,7 +43,7 @@ function blanks(count: unknown): string {
   return ' '.repeat(number);
 }
 
-/** `fmt.Sprint`: blanks between operands where neither is a string. */
+/** `fmt.Sprint`: adds spaces between operands when neither is a string. */
 function sprint(args: readonly unknown[]): string {
   let out = '';
   args.forEach((arg, i) => {
@@ -72,7 +72,7 @@ function index(item: unknown, ...keys: readonly unknown[]): unknown {
     } else if (isMap(value)) {
       if (typeof key !== 'string')
         throw new FunctionError(`value has type ${typeName(key)}; should be string`);
-      // A map of texts, as labels are, has an empty one for every other key.
+      // A map of strings, such as labels, returns an empty string for a missing key.
       const zero = Object.values(value).every((item) => typeof item === 'string') ? '' : undefined;
       value = Object.hasOwn(value, key) ? value[key] : zero;
     } else if (value === null || value === undefined) {
@@ -176,13 +176,13 @@ const DOCKER_FUNCTIONS: Readonly<Record<string, TemplateFunction>> = wordTable({
   truncate: (value, count) => text(value).slice(0, Math.max(0, whole(count))),
 });
 
-/** All functions for rows of data. */
+/** All functions available for data rows. */
 export const FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(GO_FUNCTIONS),
   ...Object.entries(DOCKER_FUNCTIONS),
 ]);
 
-/** For the header of a table: Docker's functions leave the title as it is. */
+/** Functions for a table header, where Docker's functions leave the title unchanged. */
 export const HEADER_FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
   ...Object.entries(GO_FUNCTIONS),
   ...Object.keys(DOCKER_FUNCTIONS).map((name): [string, TemplateFunction] => [
@@ -194,7 +194,7 @@ export const HEADER_FUNCTIONS: ReadonlyMap<string, TemplateFunction> = new Map([
 /** Names that the parser accepts: the functions, and the two that evaluate lazily. */
 export const FUNCTION_NAMES: ReadonlySet<string> = new Set([...FUNCTIONS.keys(), 'and', 'or']);
 
-/** Items of a `range`, with their key; undefined for what cannot be ranged over. */
+/** The items of a `range` with their keys; undefined if the value is not iterable. */
 export function rangeItems(value: unknown): readonly (readonly [unknown, unknown])[] | undefined {
   if (value === null || value === undefined) return [];
   if (Array.isArray(value)) return value.map((item, i): [unknown, unknown] => [i, item]);

@@ -1,7 +1,6 @@
 /**
- * Go's text/template, with the functions of Docker's client: what `--format` and `inspect -f`
- * take. `new Template(text)` parses, `run` executes; both throw a TemplateError whose message
- * is Go's.
+ * Go's text/template with the Docker CLI's functions, as used by `--format` and `inspect -f`. `new
+ * Template(text)` parses and `run` executes; both throw a TemplateError with Go's message.
  */
 import { execute } from './exec';
 import { FUNCTION_NAMES, FUNCTIONS, HEADER_FUNCTIONS, type TemplateFunction } from './functions';
@@ -31,7 +30,7 @@ export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 export class Template {
   private readonly parsed: ParsedTemplate;
 
-  /** `name` stands in its errors; `own` are functions beside the usual ones. */
+  /** `name` appears in error messages; `own` adds functions to the default set. */
   constructor(
     text: string,
     name = '',
@@ -46,7 +45,7 @@ export class Template {
     return execute(this.parsed, data, { functions, missingKeyIsError });
   }
 
-  /** The header line of a table: functions leave titles as they are. */
+  /** Renders a table's header line, where functions leave titles unchanged. */
   runHeader(data: unknown): string {
     return execute(this.parsed, data, { functions: HEADER_FUNCTIONS, missingKeyIsError: false });
   }

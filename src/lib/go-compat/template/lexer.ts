@@ -1,6 +1,6 @@
 /**
- * Tokens of a Go template (text/template/parse/lex.go of Go 1.19). The whole text is cut in one
- * pass; an error is a last token of kind 'error', which the parser reports when it reaches it.
+ * Lexer for Go templates (text/template/parse/lex.go of Go 1.19). The whole text is tokenized in one pass. An
+ * error becomes a final token of kind 'error', which the parser reports when it reaches it.
  */
 import { goQuote } from '../quote';
 
@@ -101,7 +101,7 @@ class Lexer {
     return false;
   }
 
-  /** Text up to `open`, then the action that begins there. */
+  /** Lexes the text up to `open`, then the action that starts there. */
   private literal(open: number): boolean {
     const trim = this.text[open + 2] === '-' && isSpace(this.text[open + 3]);
     let end = open;
@@ -197,7 +197,7 @@ class Lexer {
     return end;
   }
 
-  /** What may follow a name (`atTerminator`). */
+  /** Whether the character at this position may follow a name (`atTerminator`). */
   private mayEnd(end: number): boolean {
     const ch = this.text[end];
     return (

@@ -1,6 +1,6 @@
 /**
- * The tree of a parsed Go template, and how a node reads in an error message ("at <.Names>").
- * Names follow text/template/parse/node.go.
+ * The syntax tree of a Go template, and the formatting of nodes in error messages ("at <.Names>"). Names
+ * follow text/template/parse/node.go.
  */
 import { goQuote } from '../quote';
 
@@ -56,7 +56,7 @@ export type Statement =
 
 export type TemplateNode = Operand | Command | Statement;
 
-/** The source of a node as Go's `String()` gives it. */
+/** A node's source text, as Go's `String()` returns it. */
 export function nodeText(node: TemplateNode): string {
   switch (node.kind) {
     case 'identifier':

@@ -1,6 +1,6 @@
 /**
- * From tokens to the tree, with Go's own words for what is wrong (text/template/parse/parse.go
- * of Go 1.19). Recursive descent, as deep as the host's stack surely is.
+ * Parser for Go templates, with Go's error messages (text/template/parse/parse.go of Go 1.19). Uses recursive
+ * descent, limited to a depth that is safe for the host's stack.
  */
 import { Nesting } from '../../base';
 import { parseFloat64, parseInteger } from '../numbers';
@@ -18,7 +18,7 @@ export interface ParsedTemplate {
   readonly name: string;
   readonly text: string;
   readonly list: readonly Statement[];
-  /** From `{{define}}` and `{{block}}`. */
+  /** Templates defined with `{{define}}` and `{{block}}`. */
   readonly defined: ReadonlyMap<string, readonly Statement[]>;
 }
 

@@ -1,7 +1,6 @@
 /**
- * Go's fmt verbs, as far as templates on a command line use them: %v %s %d %q %t %x %X %o %b %c
- * %f %e %g %T %U with flags, width and precision. Mistakes print as Go prints them
- * (`%!d(string=x)`).
+ * The Go fmt verbs that command-line templates use: %v %s %d %q %t %x %X %o %b %c %f %e %g %T %U, with flags,
+ * width and precision. Format errors print as they do in Go (`%!d(string=x)`).
  */
 import { formatFloat, formatSignificant } from '../numbers';
 import { goQuote, goQuoteRune } from '../quote';
@@ -146,7 +145,7 @@ function hexVerb(verb: Verb, value: unknown): string | undefined {
   return verb.letter === 'X' ? text.toUpperCase() : text;
 }
 
-/** The host gives at most this many digits; what follows them is shown as zeros. */
+/** The host produces at most this many digits; any further digits are shown as zeros. */
 const DIGITS_MAX = 100;
 
 function floatVerb(verb: Verb, value: unknown): string | undefined {

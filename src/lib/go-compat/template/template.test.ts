@@ -49,7 +49,7 @@ describe('templates', () => {
     ['{{pad "x" 1 2}}{{truncate "abcdef" 3}}', {}, ' x  abc'],
   ])('%s', (text, data, expected) => check(text, data, expected));
 
-  test('errors are those of Go', () => {
+  test("errors match Go's", () => {
     check('{{', {}, 'template: :1: unclosed action');
     check('{{.Id', {}, 'template: :1: unclosed action');
     check(

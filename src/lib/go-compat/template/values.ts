@@ -1,8 +1,8 @@
 /**
- * Go values as templates see them, and how fmt prints them. JSON data stands for Go's maps,
- * slices and scalars; a `GoObject` stands for a struct (or a formatter with methods), a
- * `GoDuration`, a `GoTime` and a `GoFileMode` for those types, a Uint8Array for `[]byte`. undefined is a value that is not there (`<no
- * value>`), null a nil.
+ * Go values as templates see them, and their fmt formatting. JSON data represents Go's maps, slices and
+ * scalars. A `GoObject` represents a struct (or a formatter with methods); `GoDuration`, `GoTime` and
+ * `GoFileMode` represent those types, and a Uint8Array represents `[]byte`. undefined is a missing value
+ * (`<no value>`), and null is nil.
  */
 import { toBase64 } from '../../base';
 import { formatDuration } from '../duration';
@@ -10,24 +10,22 @@ import { escapeHtml, goJsonString } from '../json-text';
 import { formatFloat } from '../numbers';
 import { compareText } from '../strings';
 
-/**
- * A struct or an object with methods. `get` answers NO_FIELD for a name that it does not have.
- */
+/** A struct or an object with methods. `get` returns NO_FIELD for an unknown name. */
 export interface GoObject {
   readonly goType: string;
   get(name: string): unknown;
-  /** What `json` prints. */
+  /** The value that `json` prints. */
   toJson(): unknown;
-  /** True where the object encodes itself, with Go's HTML escapes. */
+  /** True if the object marshals itself, with Go's HTML escapes. */
   readonly escapesHtml?: true;
   /** Field values in order, for `{{.}}`. */
   values(): readonly unknown[];
   readonly isGoObject: true;
   /** A nil pointer: it prints as `<nil>` and has no fields. */
   readonly isNil?: true;
-  /** It is reached by a pointer, which inside other values prints as this. */
+  /** Set if the object is behind a pointer: the address that is printed when it is nested in another value. */
   readonly address?: string | undefined;
-  /** Of a type with a `String()` of its own. */
+  /** Set for a type with its own `String()` method. */
   readonly text?: string | undefined;
 }
 
@@ -42,7 +40,7 @@ export class GoDuration {
   constructor(readonly nanoseconds: number) {}
 }
 
-/** `os.FileMode` of an ordinary file. */
+/** `os.FileMode` of a regular file. */
 export class GoFileMode {
   constructor(readonly bits: number) {}
   toString(): string {
@@ -54,7 +52,7 @@ export class GoFileMode {
 /** `time.Time`, kept as RFC 3339 text in UTC. */
 export class GoTime {
   constructor(readonly text: string) {}
-  /** As `Time.String()` shows it. */
+  /** Formats like `Time.String()`. */
   toString(): string {
     return goTimeText(this.text);
   }
@@ -68,7 +66,7 @@ export function goTimeText(rfc3339: string): string {
   return `${match[1]!} ${match[2]!}${fraction} +0000 UTC`;
 }
 
-/** True for a map of Go: a plain JSON object. */
+/** True for a Go map, which is represented as a plain JSON object. */
 export function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
   return (
     typeof value === 'object' &&
@@ -82,16 +80,16 @@ export function isMap(value: unknown): value is Readonly<Record<string, unknown>
   );
 }
 
-/** What Go calls nil: they print as an empty slice or map, but are null as JSON. */
+/** Nil slices and maps, which print as empty but encode as null in JSON. */
 export const NIL_LIST: readonly unknown[] = Object.freeze([]);
 export const NIL_MAP: Readonly<Record<string, unknown>> = Object.freeze({});
 
-/** Go sorts the keys of a map wherever it walks through one. */
+/** Go sorts a map's keys whenever it iterates over one here. */
 export function sortedKeys(map: Readonly<Record<string, unknown>>): string[] {
   return Object.keys(map).sort(compareText);
 }
 
-/** A value that a template prints: pointers are followed once. */
+/** Formats a value that a template prints. Pointers are dereferenced once. */
 export function printValue(value: unknown): string {
   if (value === undefined || value === null) return '<nil>';
   if (typeof value === 'string') return value;
@@ -112,26 +110,29 @@ export function printValue(value: unknown): string {
   return '<nil>';
 }
 
-/** A value within another one. */
+/** Formats a value nested in another. */
 function printInside(value: unknown): string {
   const pointer = isGoObject(value) && value.text === undefined && value.address;
   return pointer ? pointer : printValue(value);
 }
 
-/** `%v` of what a function is given: a pointer to a struct shows itself as one. */
+/** `%v` of a function argument. A pointer to a struct is shown as a pointer. */
 export function printArgument(value: unknown): string {
   const isPointer = isGoObject(value) && value.text === undefined && value.address !== undefined;
   return `${isPointer ? '&' : ''}${printValue(value)}`;
 }
 
-/** Integers and what came as JSON keep their digits; very large and small ones get exponents as `%v` does. */
+/**
+ * Integers and numbers from JSON keep their digits; very large and very small ones get an exponent, as with
+ * `%v`.
+ */
 export function printNumber(value: number): string {
   const size = Math.abs(value);
   const isPlain = Number.isInteger(value) || size >= 1e-4;
   return isPlain && size < 1e21 ? String(value) : formatFloat(value);
 }
 
-/** Go's notion of an empty value, for `if`, `and`, `or`. */
+/** Go's truthiness (non-empty values), for `if`, `and` and `or`. */
 export function isTrue(value: unknown): boolean {
   if (value === undefined || value === null) return false;
   if (typeof value === 'string') return value !== '';
@@ -166,7 +167,7 @@ export function toJsonText(value: unknown): string {
   return JSON.stringify(value);
 }
 
-/** Members in the order given: a struct. */
+/** Encodes a struct, keeping its fields in the given order. */
 function objectJson(value: unknown): string {
   if (!isMap(value)) return toJsonText(value);
   const parts = Object.entries(value).map(

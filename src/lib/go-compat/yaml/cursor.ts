@@ -1,29 +1,29 @@
-/** A place in a YAML text, and what go-yaml says when something is wrong there. */
+/** A cursor in a YAML text, and go-yaml's error messages for its position. */
 
-/** Lines and columns from 0 on. */
+/** Lines and columns are zero-based. */
 export interface Mark {
   readonly index: number;
   readonly line: number;
   readonly column: number;
 }
 
-/** A text that is no YAML. Which of its two lines is named differs between versions of go-yaml. */
+/** A YAML syntax error. Versions of go-yaml differ in which of its two lines they report. */
 export class YamlError extends Error {
   constructor(
     readonly words: string,
-    /** Where the thing began that could not be read to its end; 0 is not known. */
+    /** The line where the failed construct started; 0 if unknown. */
     readonly contextLine: number = 0,
     readonly problemLine: number = 0,
   ) {
     super(words);
   }
 
-  /** As go-yaml v3 prints it. */
+  /** The message as go-yaml v3 prints it. */
   get text(): string {
     return this.inLine(this.contextLine || this.problemLine);
   }
 
-  /** As v2 prints it. */
+  /** The message as go-yaml v2 prints it. */
   get oldText(): string {
     return this.inLine(this.problemLine || this.contextLine);
   }
@@ -33,7 +33,7 @@ export class YamlError extends Error {
   }
 }
 
-/** Behind the last character. */
+/** Sentinel for positions past the last character. */
 export const END = '\0';
 
 export const isBlank = (ch: string): boolean => ch === ' ' || ch === '\t';
@@ -61,14 +61,14 @@ export class Cursor implements Mark {
     this.column += count;
   }
 
-  /** Passes a character and answers it. */
+  /** Consumes and returns one character. */
   read(): string {
     const ch = this.char();
     this.skip();
     return ch;
   }
 
-  /** Passes the end of a line and answers what it counts as; nothing if none is here. */
+  /** Consumes a line break and returns its normalized form; empty if there is none here. */
   readBreak(): string {
     const ch = this.char();
     if (!isBreak(ch)) return '';
@@ -85,7 +85,7 @@ export class Cursor implements Mark {
     return (mark === '---' || mark === '...') && isBlankOrEnd(this.char(3));
   }
 
-  /** The scanner counts lines from 1 on when it complains. */
+  /** Scanner errors use one-based line numbers. */
   refuse(words: string, context: Mark = this): YamlError {
     return new YamlError(
       words,

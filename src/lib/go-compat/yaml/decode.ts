@@ -1,4 +1,7 @@
-/** Nodes as values that no Go type asked for (go-yaml v3, decode.go): merges, aliases, and keys that stand twice. */
+/**
+ * Decoding of nodes into untyped values (go-yaml v3, decode.go), including merges, aliases and duplicate
+ * keys.
+ */
 import { NO_BYTES, Nesting, decodeUtf8, fromBase64 } from '../../base';
 import { goQuote } from '../quote';
 import { YamlError } from './cursor';
@@ -6,7 +9,7 @@ import type { YamlNode } from './nodes';
 import { GoDate, GoFloat, resolveScalar, type YamlScalarValue } from './resolve';
 import { YAML_DEPTH_MAX, YAML_TOO_DEEP } from './scanner';
 
-/** A mapping with a key that is no text is a Map. */
+/** A mapping with a non-string key becomes a Map. */
 export type YamlData = YamlScalarValue | YamlData[] | YamlDict | Map<YamlScalarValue, YamlData>;
 export interface YamlDict {
   [key: string]: YamlData;
@@ -15,12 +18,15 @@ export interface YamlDict {
 const MERGES = 'map merge requires map or sequence of maps as the value';
 const RESOLVED = ['!!bool', '!!int', '!!float', '!!null', '!!timestamp'];
 
-/** Without a prototype, so that any key can be asked for. */
+/** Has no prototype, so that any key is safe to look up. */
 export function newDict(): YamlDict {
   return Object.create(null) as YamlDict;
 }
 
-/** How much of a large document may come out of aliases: nearly all of a small one, a tenth of a huge one. */
+/**
+ * The fraction of a document that may come from alias expansion: nearly all of a small one, a tenth of a huge
+ * one.
+ */
 export function aliasShare(decoded: number): number {
   const [low, high] = [400_000, 4_000_000];
   if (decoded <= low) return 0.99;
@@ -31,7 +37,7 @@ export const isMergeKey = ({ kind, value, tag }: YamlNode): boolean =>
   kind === 'scalar' && value === '<<' && tag === '!!merge';
 
 export class NodeDecoder {
-  /** "line N: ..." each; go-yaml goes on and says all at once. */
+  /** Errors of the form "line N: ...". go-yaml keeps going and reports them all at once. */
   private readonly complaints: string[] = [];
   private readonly nesting = new Nesting(YAML_DEPTH_MAX, () => new YamlError(YAML_TOO_DEEP));
   private decoded = 0;
@@ -39,7 +45,7 @@ export class NodeDecoder {
   private aliasDepth = 0;
   private readonly open = new Set<YamlNode>();
 
-  /** Refuses a text in which something was wrong. */
+  /** Throws if any errors were collected. */
   finish(): void {
     if (this.complaints.length === 0) return;
     throw new YamlError(`unmarshal errors:\n  ${this.complaints.join('\n  ')}`);
@@ -55,7 +61,7 @@ export class NodeDecoder {
     });
   }
 
-  /** A text under a key, where all the rest is passed over; '' if it is not there. */
+  /** Decodes the string under one key and ignores the rest; '' if the key is missing. */
   field(node: YamlNode, name: string, type: string): string {
     if (node.tag === '!!null') return '';
     if (node.kind !== 'mapping') {
@@ -107,7 +113,7 @@ export class NodeDecoder {
     return dict;
   }
 
-  /** What is there already stays, so a mapping's own keys count before merged ones. */
+  /** Existing entries are kept, so a mapping's own keys take precedence over merged ones. */
   private fill(entries: Map<YamlScalarValue, YamlData>, node: YamlNode): void {
     if (!this.areUnique(node)) return;
     let merged: YamlNode | undefined;

@@ -1,17 +1,17 @@
-/** Values as go-yaml v3 writes them (encode.go and libyaml's emitter). */
+/** YAML output that matches go-yaml v3 (encode.go and libyaml's emitter). */
 import { encodeUtf8, wordTable } from '../../base';
 import type { GoOutput } from '../output';
 import { GoDate, GoFloat, resolveScalar } from './resolve';
 
 const KEY_BYTES_MAX = 128;
 const OLD_BOOLEANS = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/;
-/** Numbers to the base of sixty, which YAML 1.1 had. */
+/** YAML 1.1's base-60 numbers. */
 const BASE_60 = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const BREAK = /[\n\r\u0085\u2028\u2029]/;
-/** go-yaml takes characters beyond 16 bits for such, too. */
+/** go-yaml also treats characters beyond 16 bits as unprintable. */
 const UNPRINTED = /[^\n -~\u00a0-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
 
-/** What may be done to a text. */
+/** The scalar styles that are allowed for a string. */
 interface Analysis {
   readonly isPlain: boolean;
   readonly isSingle: boolean;
@@ -70,12 +70,12 @@ function doubleQuoted(text: string): string {
   return `"${out}"`;
 }
 
-/** Behind the line ends that only Unicode knows the emitter indents, too. */
+/** The emitter also indents after Unicode-only line breaks. */
 function indented(text: string, indent: string): string {
   return text.replace(/([\u2028\u2029])(?![\n\u2028\u2029]|$)/g, `$1${indent}`);
 }
 
-/** `|` with its lines; empty ones are not indented. */
+/** Emits a `|` block with its lines; empty lines are not indented. */
 function literal(text: string, indent: string): string {
   const hint = /^[ \n\r\u0085\u2028\u2029]/.test(text) ? '2' : '';
   const isKept = /(?:^|[\n\u2028\u2029])[\n\u2028\u2029]$/.test(text);
@@ -108,13 +108,13 @@ function scalar(value: Scalar, indent: string, isKey = false): string {
 const isMap = (value: GoOutput): value is ReadonlyMap<string, GoOutput> => value instanceof Map;
 const isList = (value: GoOutput): value is readonly GoOutput[] => Array.isArray(value);
 
-/** A key as the emitter writes it; one that is long or has several lines stands by itself. */
+/** Formats a key as the emitter does. A long or multiline key uses the explicit key syntax. */
 function keyText(key: string, indent: string): string {
   const isSimple = encodeUtf8(key).length <= KEY_BYTES_MAX && !BREAK.test(key);
   return isSimple ? `${scalar(key, indent, true)}:` : `? ${scalar(key, `${indent}  `)}\n${indent}:`;
 }
 
-/** The lines of a collection; the first one is not indented, since something stands before it. */
+/** Emits a collection's lines. The first is not indented, since it continues an existing line. */
 function block(value: GoOutput, indent: string, step: string): string {
   const inner = indent + step;
   const lines: string[] = [];
@@ -135,7 +135,7 @@ function block(value: GoOutput, indent: string, step: string): string {
   return lines.join(`\n${indent}`);
 }
 
-/** A document, with the line feed at its end. */
+/** Marshals a document, with a trailing line feed. */
 export function marshalYaml(value: GoOutput, indent = 2): string {
   return `${block(value, '', ' '.repeat(indent))}\n`;
 }
@@ -147,7 +147,7 @@ function isLetter(code: number): boolean {
   return /^\p{L}$/u.test(String.fromCodePoint(code));
 }
 
-/** The order of a Go map's keys in YAML: numbers within them count as such. */
+/** The sort order of Go map keys in YAML: embedded numbers compare numerically. */
 export function compareYamlKeys(one: string, other: string): number {
   let at = 0;
   while (at < one.length && one.charCodeAt(at) === other.charCodeAt(at)) at++;

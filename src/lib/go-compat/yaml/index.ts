@@ -1,4 +1,4 @@
-/** go-yaml v3: what it reads, says and writes. */
+/** go-yaml v3: parsing, error messages and output. */
 export { YamlError } from './cursor';
 export { NodeDecoder, aliasShare, newDict, type YamlData, type YamlDict } from './decode';
 export { YamlDocuments, type YamlNode } from './nodes';

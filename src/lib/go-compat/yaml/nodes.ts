@@ -1,4 +1,4 @@
-/** The documents of a YAML text as trees of nodes (libyaml's parser under go-yaml v3's `Node`). */
+/** Parser that turns YAML documents into node trees (libyaml's parser under go-yaml v3's `Node`). */
 import { Nesting } from '../../base';
 import { YamlError, type Mark } from './cursor';
 import { resolveScalar } from './resolve';
@@ -13,16 +13,16 @@ import {
 
 export interface YamlNode {
   readonly kind: 'scalar' | 'mapping' | 'sequence' | 'alias';
-  /** Short, as `!!str`: the one that was written, or what the text is taken for. */
+  /** The short tag, such as `!!str`: either explicit or inferred from the text. */
   readonly tag: string;
-  /** The one that was written, or nothing. */
+  /** The explicit tag, or empty. */
   readonly givenTag: string;
-  /** Of scalars, and the name of an alias. */
+  /** A scalar's text, or an alias's name. */
   readonly value: string;
   readonly style: ScalarStyle;
   /** From 1 on. */
   readonly line: number;
-  /** Of mappings keys and values in turn. Who reads a tree may take things out of it. */
+  /** For mappings, alternating keys and values. Consumers of the tree may remove entries. */
   content: YamlNode[];
   readonly target?: YamlNode;
 }
@@ -50,7 +50,7 @@ export class YamlDocuments {
     this.scanner = new Scanner(text, version === 3 ? 3 : 1);
   }
 
-  /** Nothing behind the last one. */
+  /** Returns undefined after the last document. */
   next(): YamlNode | undefined {
     const { scanner } = this;
     if (this.is('stream-start')) scanner.next();
@@ -155,7 +155,10 @@ export class YamlDocuments {
     return node;
   }
 
-  /** What an opening token begins. Its line is that of the collection when it is not ended. */
+  /**
+   * Parses the collection that an opening token starts. If it is unterminated, the error uses that token's
+   * line.
+   */
   private collect(
     kind: 'mapping' | 'sequence',
     properties: Properties,
@@ -196,7 +199,7 @@ export class YamlDocuments {
     return prefix + suffix;
   }
 
-  // --- what stands in collections; a generator each, so that all are filled alike
+  // --- collection contents: one generator each, so that all are filled the same way
 
   private *blockSequence(from: Mark): Iterable<YamlNode> {
     while (this.is('-')) {
@@ -207,7 +210,7 @@ export class YamlDocuments {
     this.scanner.next();
   }
 
-  /** A list whose dashes stand under the first letter of its key. */
+  /** A sequence whose dashes are at the same indentation as its key. */
   private *indentless(): Iterable<YamlNode> {
     while (this.is('-')) {
       const { end } = this.scanner.next();
@@ -241,7 +244,7 @@ export class YamlDocuments {
     this.scanner.next();
   }
 
-  /** `[a: b]`, a mapping of one pair. */
+  /** `[a: b]`, a single-pair mapping. */
   private pair(): YamlNode {
     const { start } = this.scanner.next();
     const pair = this.make('mapping', { start, tag: '', anchor: '' });

@@ -1,4 +1,4 @@
-/** What a plain scalar is to go-yaml v3 (resolve.go), and the Go values that JavaScript has no type for. */
+/** Resolution of plain scalars in go-yaml v3 (resolve.go), and the Go values that have no JavaScript type. */
 import { formatFloat, parseFloat64 } from '../numbers';
 
 /** A floating-point number: `1.0` is not the integer 1. */
@@ -14,7 +14,7 @@ export class GoFloat {
   }
 }
 
-/** A date, which plain scalars may be. */
+/** A date, which a plain scalar can resolve to. */
 export class GoDate {
   constructor(
     /** RFC 3339 */
@@ -85,7 +85,7 @@ function dateOf(text: string): GoDate | undefined {
   );
 }
 
-/** Of a scalar without a tag. */
+/** Resolves an untagged scalar. */
 export function resolveScalar(text: string): Resolved {
   const word = WORDS.get(text);
   if (word) return word;

@@ -1,8 +1,8 @@
-/** The four ways to write a YAML scalar (libyaml's scanner): quoted, plain, literal and folded. */
+/** Scanning of the four YAML scalar styles (libyaml's scanner): quoted, plain, literal and folded. */
 import { wordTable } from '../../base';
 import { Cursor, END, isBlank, isBlankOrEnd, isBreak, type Mark } from './cursor';
 
-/** White space within a scalar: blanks on one line stay, line ends are folded. */
+/** Whitespace within a scalar: spaces on one line are kept, and line breaks are folded. */
 class Gap {
   private blanks = '';
   private first = '';
@@ -22,7 +22,7 @@ class Gap {
     }
   }
 
-  /** A line end that was escaped joins its lines without a blank. */
+  /** An escaped line break joins its lines without a space. */
   escapedEnd(): void {
     this.isBroken = true;
   }
@@ -31,7 +31,7 @@ class Gap {
     return !this.isBroken && this.blanks === '';
   }
 
-  /** What it is worth, once more text follows. */
+  /** Returns the folded whitespace once more text follows. */
   take(): string {
     let text = this.blanks;
     if (this.isBroken) {
@@ -125,7 +125,7 @@ export function scanQuoted(cursor: Cursor, quote: '"' | "'"): string {
 
 const FLOW_MARKS = ',?[]{}';
 
-/** Answers the text, and whether it ended behind a line end, so that a key may follow. */
+/** Returns the text, and whether it ended after a line break, in which case a key may follow. */
 export function scanPlain(
   cursor: Cursor,
   indent: number,
@@ -154,7 +154,7 @@ export function scanPlain(
   return { text, endsLine: gap.isBroken };
 }
 
-/** `|` and `>`; `indent` is that of what it stands in. */
+/** Scans `|` and `>` scalars; `indent` is the parent's indentation. */
 export function scanBlock(cursor: Cursor, indent: number): string {
   const start = cursor.mark();
   const isLiteral = cursor.read() === '|';
@@ -198,7 +198,7 @@ function blockHeader(cursor: Cursor, start: Mark): { chomping: string; extra: nu
   return { chomping, extra };
 }
 
-/** Passes indentation and empty lines; the first line with text tells how far it is indented. */
+/** Skips indentation and empty lines. The first line with text determines the block's indentation. */
 function emptyLines(cursor: Cursor, own: { indent: number }, outer: number, start: Mark): string {
   let breaks = '';
   let deepest = 0;

@@ -1,6 +1,6 @@
 /**
- * The tokens of a YAML text (libyaml's scanner, as go-yaml v3 has it). A key is known as one only at its colon, so
- * tokens wait until it is certain that none has to be put in front of them.
+ * The YAML tokenizer (libyaml's scanner, as in go-yaml v3). A key is recognized only at its colon, so tokens
+ * are queued until it is certain that no token has to be inserted before them.
  */
 import { Cursor, END, YamlError, isBlankOrEnd, isBreak, type Mark } from './cursor';
 import { scanBlock, scanPlain, scanQuoted } from './scalars';
@@ -34,9 +34,9 @@ export interface Token {
   readonly type: TokenType;
   readonly start: Mark;
   readonly end: Mark;
-  /** Text of a scalar, name of an anchor, handle of a tag, number of a version. */
+  /** A scalar's text, an anchor's name, a tag's handle, or a version number. */
   readonly value: string;
-  /** Of tags, what stands behind the handle. */
+  /** For tags, the part after the handle. */
   readonly suffix: string;
   readonly style: ScalarStyle;
 }
@@ -44,12 +44,12 @@ export interface Token {
 interface SimpleKey {
   isPossible: boolean;
   readonly isRequired: boolean;
-  /** Number of the token that begins it. */
+  /** Index of the key's first token. */
   readonly token: number;
   readonly mark: Mark;
 }
 
-/** go-yaml's own limit is 10,000, which the host's stack does not hold. */
+/** go-yaml's limit is 10,000, which would overflow the host's stack. */
 export const YAML_DEPTH_MAX = 250;
 export const YAML_TOO_DEEP = 'exceeded max depth of 10000';
 const KEY_LENGTH_MAX = 1024;
@@ -62,17 +62,17 @@ export class Scanner {
   private readonly cursor: Cursor;
   private readonly tokens: Token[] = [];
   private taken = 0;
-  /** Nothing can come in front of the first token any more. */
+  /** True once no token can be inserted before the first one. */
   private isCertain = false;
   private indent = -1;
   private readonly indents: number[] = [];
-  /** One for the block and one for each open flow collection. */
+  /** One for the block context and one for each open flow collection. */
   private readonly keys: SimpleKey[] = [NO_KEY];
   private mayBeKey = true;
 
   constructor(
     text: string,
-    /** How many tokens are known before one is given: go-yaml v3 looks ahead for remarks. */
+    /** Number of lookahead tokens; go-yaml v3 looks ahead for comments. */
     private readonly ahead = 3,
   ) {
     this.cursor = new Cursor(text);
@@ -152,7 +152,7 @@ export class Scanner {
     }
   }
 
-  // --- keys, which are seen at their colon
+  // --- simple keys, recognized at their colon
 
   private isValid(key: SimpleKey): boolean {
     if (!key.isPossible) return false;
@@ -206,7 +206,7 @@ export class Scanner {
     }
   }
 
-  // --- one token each
+  // --- individual tokens
 
   private fetchEnd(): void {
     const { cursor } = this;

@@ -9,8 +9,8 @@ function appended(content: FileContent, ...parts: readonly string[]): FileConten
   return content;
 }
 
-describe('the content of a file', () => {
-  it('grows on apart in a clone, from the same last piece', () => {
+describe('file content', () => {
+  it('grows independently in a clone that shares the last chunk', () => {
     const content = appended(new FileContent(), 'one ', 'two ', 'three ');
     const copy = deepClone(content);
     appended(content, 'here ', 'too');
@@ -21,7 +21,7 @@ describe('the content of a file', () => {
     ]);
   });
 
-  it('leaves what was read as it was, also when the file is cut and goes on', () => {
+  it('leaves previously read data unchanged, even after truncating and appending', () => {
     const content = appended(new FileContent(), 'one ', 'two ', 'three');
     const before = content.read(0, 100);
     content.truncate(4);
@@ -29,7 +29,7 @@ describe('the content of a file', () => {
     expect([decodeUtf8(before), textOf(content)]).toEqual(['one two three', 'one zwei drei']);
   });
 
-  it('takes no room where nothing was written', () => {
+  it('uses no space for holes', () => {
     const content = appended(new FileContent(), 'begin');
     content.truncate(10e9);
     content.write(5e9, encodeUtf8('middle'));
@@ -39,7 +39,7 @@ describe('the content of a file', () => {
     expect(() => content.roomToTruncate(2 ** 60)).toThrow('EFBIG');
   });
 
-  it('is written over in its middle', () => {
+  it('can be overwritten in the middle', () => {
     const content = appended(new FileContent(), 'one two three');
     const before = content.read(0, 100);
     content.write(4, encodeUtf8('TWO'));

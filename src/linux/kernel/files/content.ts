@@ -1,19 +1,19 @@
 /**
- * Bytes of a file as a list of pieces that never change, so that a clone of the machine shares them.
- * Many small appends (a log) cost little: they fill up the room that is kept behind the last piece.
- * Where nothing was ever written there is a hole, which reads as zeros and takes no room.
+ * File contents as a list of immutable chunks, so that clones of a node can share them. Many small appends (a
+ * log) are cheap, because they fill the spare capacity after the last chunk. A range that was never written
+ * is a hole, which reads as zeros and takes no space.
  */
 import { CLONE, NO_BYTES, concatBytes, type CopyValue } from '../../../lib/base';
 import { SysError } from '../syscalls';
 
-/** Pieces below this are joined with the next append. */
+/** Chunks smaller than this are merged with the next append. */
 const PIECE_BYTES = 4096;
-/** ext4's with blocks of 4 KiB. */
+/** The maximum file size of ext4 with 4 KiB blocks. */
 const FILE_BYTES_MAX = 2 ** 44 - 4096;
-/** What one read can bring into memory: a part of the machine may ask for all of a file. */
+/** The most that one read can load into memory, since a node component may request a whole file. */
 const READ_BYTES_MAX = 2 ** 29;
 
-/** A hole is the number of its bytes. */
+/** A hole is represented by its length in bytes. */
 type Piece = Uint8Array | number;
 
 const lengthOf = (piece: Piece) => (typeof piece === 'number' ? piece : piece.length);
@@ -25,10 +25,13 @@ function partOf(piece: Piece, from: number, to: number): Piece {
 
 export class FileContent {
   private pieces: Piece[] = [];
-  /** Where each piece begins. */
+  /** Start offset of each chunk. */
   private starts: number[] = [];
   private length = 0;
-  /** Begins with the last piece; what is behind that nobody has seen yet. Undefined: there is no room. */
+  /**
+   * A buffer that starts with the last chunk; the rest is spare capacity that no reader has seen. Undefined
+   * if there is no spare capacity.
+   */
   private room: Uint8Array | undefined;
 
   constructor(bytes: Uint8Array = NO_BYTES) {
@@ -39,21 +42,21 @@ export class FileContent {
     return this.length;
   }
 
-  /** Bytes within these that take room on the disk. */
+  /** Number of bytes in this range that take up disk space. */
   stored(from = 0, to = this.length): number {
     let bytes = 0;
     for (const piece of this.parts(from, to)) if (typeof piece !== 'number') bytes += piece.length;
     return bytes;
   }
 
-  /** Room that a write will take; throws EFBIG. */
+  /** Disk space that a write will take; throws EFBIG. */
   roomToWrite(offset: number, bytes: number): number {
     const end = offset + bytes;
     if (end > FILE_BYTES_MAX) throw new SysError('EFBIG');
     return bytes - this.stored(offset, Math.min(this.length, end));
   }
 
-  /** Room that another size will take, which is none, or give back. */
+  /** Change in disk space from resizing: zero when growing, or negative when space is freed. */
   roomToTruncate(size: number): number {
     if (size > FILE_BYTES_MAX) throw new SysError('EFBIG');
     return 0 - this.stored(size);
@@ -130,7 +133,7 @@ export class FileContent {
     return this.room.subarray(0, length);
   }
 
-  /** Index of the piece that holds the byte at `offset`. */
+  /** Index of the chunk that holds the byte at `offset`. */
   private pieceAt(offset: number): number {
     let low = 0;
     let high = this.starts.length - 1;
@@ -142,7 +145,7 @@ export class FileContent {
     return low;
   }
 
-  /** The two share their pieces, so neither may go on in the room behind the last one. */
+  /** Both copies share their chunks, so neither may append into the spare capacity after the last one. */
   [CLONE](copy: CopyValue, remember: (made: unknown) => void): FileContent {
     const made = new FileContent();
     remember(made);

@@ -13,12 +13,12 @@ import { WaitQueue } from '../wait-queue';
 
 export type DeviceName = 'null' | 'zero' | 'full' | 'random' | 'urandom';
 
-/** Most that one read of a random or zero device gives. */
+/** Maximum size of one read from a random or zero device. */
 const READ_BYTES_MAX = 1 << 20;
-/** Whoever reads zeros shares them: a file of them takes no memory. */
+/** Shared by all readers, so that a file of zeros takes no memory. */
 const ZEROS = new Uint8Array(READ_BYTES_MAX);
 
-/** Device number as `stat` has it. */
+/** The device number as `stat` reports it. */
 export function deviceNumber(major: number, minor: number): number {
   return (major << 8) | minor;
 }
@@ -34,7 +34,7 @@ const BY_NUMBER: ReadonlyMap<number, DeviceName> = new Map([
   [deviceNumber(1, 9), 'urandom'],
 ]);
 
-/** Nodes that every /dev has, with their numbers (also those of a container). */
+/** Device nodes in every /dev, including a container's, with their numbers. */
 export const DEVICE_NODES: readonly { readonly name: string; readonly rdev: number }[] = [
   { name: 'null', rdev: deviceNumber(1, 3) },
   { name: 'zero', rdev: deviceNumber(1, 5) },
@@ -44,7 +44,7 @@ export const DEVICE_NODES: readonly { readonly name: string; readonly rdev: numb
   { name: 'tty', rdev: TTY },
 ];
 
-/** What a machine's own /dev has besides. Nothing drives them here: opening one is ENXIO. */
+/** Additional devices in a node's own /dev. They have no driver here, so opening one fails with ENXIO. */
 export const MACHINE_DEVICES: readonly {
   readonly name: string;
   readonly type: 'char' | 'block';
@@ -58,7 +58,7 @@ export const MACHINE_DEVICES: readonly {
   { name: 'sda1', type: 'block', rdev: deviceNumber(8, 1), mode: 0o660 },
 ];
 
-/** Links that every /dev has. */
+/** Symlinks in every /dev. */
 export const DEVICE_LINKS: readonly (readonly [string, string])[] = [
   ['fd', '/proc/self/fd'],
   ['stdin', '/proc/self/fd/0'],
@@ -66,7 +66,7 @@ export const DEVICE_LINKS: readonly (readonly [string, string])[] = [
   ['stderr', '/proc/self/fd/2'],
 ];
 
-/** Opens a device node. ENXIO for what nothing drives. */
+/** Opens a device node. Throws ENXIO if the device has no driver. */
 export function openDevice(
   kernel: Kernel,
   rdev: number,
@@ -145,6 +145,6 @@ export class DeviceFile implements OpenFile {
   }
 
   close(): void {
-    // Nothing is held.
+    // Nothing to release.
   }
 }

@@ -1,4 +1,4 @@
-/** The filesystem of pseudo-terminals, /dev/pts (`fs/devpts/inode.c`). */
+/** The pseudo-terminal filesystem, /dev/pts (`fs/devpts/inode.c`). */
 import { NO_BYTES } from '../../../lib/base';
 import { SysError } from '../syscalls';
 import type { DirEntry, FileStat, FileType } from '../syscalls';
@@ -73,7 +73,7 @@ export class DevPts implements FileSystem {
   write = refuse;
 
   setAttributes(): void {
-    // Owner and mode of a terminal are not kept.
+    // A terminal's owner and mode are not stored.
   }
 
   openInode(inode: Inode): Inode {
@@ -85,7 +85,7 @@ export class DevPts implements FileSystem {
   }
 
   truncate(): void {
-    // As for all devices, nothing to cut.
+    // As with all devices, there is nothing to truncate.
   }
 
   usage(): { readonly totalBytes: number; readonly freeBytes: number } {

@@ -4,7 +4,7 @@ import { WallClock } from '../wall-clock';
 import { Disk, STORED_BYTES_MAX } from './disk';
 import { MemoryFileSystem } from './memory';
 
-test('a disk is full when a page could hold no more, though its size says otherwise', () => {
+test("a disk is full at the page's memory limit, regardless of its nominal size", () => {
   const disk = new Disk(40e9);
   const clock = new WallClock(new Runtime(1, 'node1'), 0);
   const fs = new MemoryFileSystem({ type: 'ext4', dev: 1, clock, disk });

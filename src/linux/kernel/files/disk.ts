@@ -1,17 +1,17 @@
-/** The disk of a machine: how much room its filesystems share, and the disk-full fault. */
+/** A node's disk: the space that its filesystems share, and the disk-full fault. */
 import { SysError } from '../syscalls';
 
-/** What files of a machine may hold: a page has less memory than a machine has disk. */
+/** Limit on a node's stored file data, since a page has less memory than a node has disk space. */
 export const STORED_BYTES_MAX = 2 ** 30;
 
 export class Disk {
   usedBytes = 0;
-  /** Of those, what was written here and is held in memory. */
+  /** The part of the used space that was written here and is held in memory. */
   storedBytes = 0;
   /** The disk-full fault: nothing can be added. */
   full = false;
 
-  /** Work that was done for the call at hand (copy-up) and that its process has yet to pay for. */
+  /** Time spent on the current call (copy-up) that has not yet been charged to its process. */
   private workUs = 0;
 
   constructor(readonly totalBytes: number) {}
@@ -20,25 +20,25 @@ export class Disk {
     return this.full ? 0 : Math.max(0, this.totalBytes - this.usedBytes);
   }
 
-  /** Takes room, or throws ENOSPC. Negative gives it back. */
+  /** Allocates space, or throws ENOSPC. A negative amount frees space. */
   take(bytes: number): void {
     if (bytes > 0 && bytes > this.freeBytes) throw new SysError('ENOSPC');
     this.usedBytes += bytes;
   }
 
-  /** Takes room for bytes that are written, or throws ENOSPC. Negative gives it back. */
+  /** Allocates space for written bytes, or throws ENOSPC. A negative amount frees space. */
   store(bytes: number): void {
     if (bytes > 0 && this.storedBytes + bytes > STORED_BYTES_MAX) throw new SysError('ENOSPC');
     this.take(bytes);
     this.storedBytes += bytes;
   }
 
-  /** Somebody made it work for so long. */
+  /** Records time spent on disk work. */
   addWork(us: number): void {
     this.workUs += us;
   }
 
-  /** What there was to do since the last time it was asked. */
+  /** Returns the work time accumulated since the last call. */
   takeWork(): number {
     const us = this.workUs;
     this.workUs = 0;

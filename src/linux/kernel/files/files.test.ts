@@ -5,7 +5,7 @@ import { listenUnix } from '../host-files';
 import * as sys from '../sys';
 import { SysError, type Sys } from '../syscalls';
 
-/** Runs a body as a process and answers what it returned, or the errno that it ended with. */
+/** Runs a body as a process and returns its result, or the errno that it failed with. */
 function run<T>(body: () => Sys<T>, bench = new Bench({}), uid = 0): T | string {
   let result: T | string = 'did not end';
   function* program(): Sys<number> {
@@ -25,7 +25,7 @@ function run<T>(body: () => Sys<T>, bench = new Bench({}), uid = 0): T | string 
   return result;
 }
 
-/** Runs steps one after another and lists what each gave. */
+/** Runs steps in sequence and lists the result of each. */
 function* each(steps: readonly (() => Sys<unknown>)[]): Sys<string> {
   const results: string[] = [];
   for (const step of steps) {
@@ -43,7 +43,7 @@ function* each(steps: readonly (() => Sys<unknown>)[]): Sys<string> {
 const RW = { read: true, write: true, create: true } as const;
 
 describe('files', () => {
-  it('are written, sought, appended, cut and read', () => {
+  it('support write, seek, append, truncate and read', () => {
     const text = run(function* () {
       const fd = yield* sys.open('/tmp/a', RW);
       yield* sys.write(fd, 'hello world');
@@ -59,7 +59,7 @@ describe('files', () => {
     expect(text).toBe('there!');
   });
 
-  it('have sparse gaps of zeros, and many small appends', () => {
+  it('support zero-filled sparse gaps and many small appends', () => {
     const size = run(function* () {
       const fd = yield* sys.open('/tmp/a', RW);
       yield* sys.lseek(fd, 10, 'set');
@@ -71,7 +71,7 @@ describe('files', () => {
     expect(size).toEqual(['\0abc', 9010]);
   });
 
-  it('answer the errors of open(2)', () => {
+  it('return the errors of open(2)', () => {
     const results = run(() =>
       each([
         () => sys.mkdir('/tmp/d'),
@@ -97,7 +97,7 @@ describe('files', () => {
     );
   });
 
-  it('answer the errors of names', () => {
+  it('return the errors of name operations', () => {
     const results = run(() =>
       each([
         () => sys.mkdir('/tmp/d'),
@@ -130,7 +130,7 @@ describe('files', () => {
     );
   });
 
-  it('have hard links, and live on without names while open', () => {
+  it('support hard links, and survive unlinking while open', () => {
     const result = run(function* () {
       yield* sys.writeFile('/tmp/f', 'data');
       yield* sys.link('/tmp/f', '/tmp/g');
@@ -144,7 +144,7 @@ describe('files', () => {
     expect(result).toEqual([2, 'data', '/tmp/f (deleted)']);
   });
 
-  it('are found through links and dots', () => {
+  it('are resolved through symlinks and dot components', () => {
     const result = run(function* () {
       yield* sys.mkdir('/tmp/a');
       yield* sys.mkdir('/tmp/a/b');
@@ -161,7 +161,7 @@ describe('files', () => {
     expect(result).toEqual(['/tmp/a/b', '/tmp/c/b', '1', '2']);
   });
 
-  it('are guarded by permissions', () => {
+  it('are protected by permissions', () => {
     const bench = new Bench({});
     bench.kernel.find('/tmp').inode.fs.setAttributes(bench.kernel.find('/tmp').inode, {
       mode: 0o1777,
@@ -188,14 +188,14 @@ describe('files', () => {
     );
   });
 
-  it('hold nothing below them, for the daemon neither', () => {
+  it('cannot have children, even for the daemon', () => {
     const bench = new Bench({});
     bench.put('/tmp/file', 'x');
     expect(() => bench.kernel.makeDirectories('/tmp/file/x')).toThrow('ENOTDIR');
     expect(() => listenUnix(bench.kernel, '/tmp/file/socket', 0o660, 0)).toThrow('ENOTDIR');
   });
 
-  it('know umask, times and a full disk', () => {
+  it('respect umask, timestamps and a full disk', () => {
     const bench = new Bench({});
     const result = run(function* () {
       yield* sys.umask(0o077);
@@ -216,7 +216,7 @@ describe('files', () => {
 });
 
 describe('mounts', () => {
-  it('bind directories and files, and refuse writing where read-only', () => {
+  it('bind directories and files, and reject writes when read-only', () => {
     const result = run(function* () {
       yield* sys.mkdir('/tmp/a');
       yield* sys.mkdir('/tmp/b');
@@ -247,7 +247,7 @@ describe('mounts', () => {
     ]);
   });
 
-  it('of an unshared namespace are its own', () => {
+  it('in an unshared namespace are private to it', () => {
     const bench = new Bench({});
     const result = run(function* () {
       yield* sys.chdir('/tmp');
@@ -260,7 +260,7 @@ describe('mounts', () => {
     expect(() => bench.kernel.find('/tmp/x')).toThrow('ENOENT');
   });
 
-  it('keep a changed root closed', () => {
+  it('prevent escaping from a chroot', () => {
     const result = run(function* () {
       yield* sys.mkdir('/tmp/r');
       yield* sys.mkdir('/tmp/r/in');
@@ -278,7 +278,7 @@ describe('mounts', () => {
 });
 
 describe('special files', () => {
-  it('of /dev', () => {
+  it('in /dev', () => {
     const result = run(function* () {
       const zero = yield* sys.open('/dev/zero', { read: true });
       const full = yield* sys.open('/dev/full', { write: true });
@@ -300,7 +300,7 @@ describe('special files', () => {
     expect(result).toEqual(['0,0,0', 16, 0, 'ENOSPC ENXIO "/proc/self/fd" false ENOTTY']);
   });
 
-  it('pipes block when full and tell their readiness', () => {
+  it('pipes block when full and report readiness', () => {
     const result = run(function* () {
       const [read, write] = yield* sys.pipe();
       yield* sys.write(write, new Uint8Array(65536));
@@ -324,7 +324,7 @@ describe('special files', () => {
     expect(result).toEqual([[], true, 2, 57344, 'ESPIPE']);
   });
 
-  it('FIFOs open when both sides are there', () => {
+  it('FIFOs open once both ends are present', () => {
     const bench = new Bench({
       writer: function* (): Sys<number> {
         yield* sys.sleep(5000);
@@ -341,7 +341,7 @@ describe('special files', () => {
     expect(result).toEqual(['through', 'fifo']);
   });
 
-  it('of /proc tell of processes and namespaces', () => {
+  it('in /proc describe processes and namespaces', () => {
     const result = run(function* () {
       const status = yield* sys.readText('/proc/self/status');
       const net = yield* sys.readlink('/proc/self/ns/uts');
@@ -359,7 +359,7 @@ describe('special files', () => {
     ]);
   });
 
-  it('of control groups', () => {
+  it('for cgroups', () => {
     const bench = new Bench({});
     const group = bench.kernel.rootCgroup.child('docker').child('abc');
     group.limits = { memoryBytes: 1 << 20 };

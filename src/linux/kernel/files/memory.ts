@@ -1,7 +1,7 @@
 /**
- * A filesystem held in memory: the machine's ext4 root, tmpfs, devtmpfs, volumes, and the writable
- * layer below the engine's union filesystem. Directories list in the order in which names were
- * made; reading does not touch the time of access (noatime).
+ * An in-memory filesystem, used for the node's ext4 root, tmpfs, devtmpfs, volumes, and the writable layer of
+ * the engine's union filesystem. Directories list entries in creation order. Reads don't update the access
+ * time (noatime).
  */
 import { NO_BYTES } from '../../../lib/base';
 import { SysError } from '../syscalls';
@@ -13,7 +13,7 @@ import type { Disk } from './disk';
 import type { Attributes, FileSystem, Inode, NewInode } from './filesystem';
 import { Watches } from './watches';
 
-/** Size that a directory shows: one block of ext4; tmpfs and mqueue count names, '.' and '..' among them. */
+/** A directory's reported size: one block on ext4. tmpfs and mqueue count entries, including '.' and '..'. */
 const DIRECTORY_BYTES = 4096;
 const TMPFS_ENTRY_BYTES = 20;
 /** ext4's limit of hard links. */
@@ -23,7 +23,7 @@ export class MemoryInode implements Inode {
   nlink = 1;
   content: FileContent | undefined;
   entries: Map<string, MemoryInode> | undefined;
-  /** Of a directory: the one that holds it; undefined when it was removed. */
+  /** For a directory: its parent; undefined after it is removed. */
   parent: MemoryInode | undefined;
   atimeUs: number;
   mtimeUs: number;
@@ -55,7 +55,7 @@ export interface MemoryFileSystemOptions {
   readonly type: string;
   readonly dev: number;
   readonly clock: WallClock;
-  /** Room is taken from here; none is counted without it. */
+  /** The disk to allocate space from. Without one, usage is not tracked. */
   readonly disk?: Disk;
   /** Permission bits of the root directory. */
   readonly rootMode?: number;
@@ -67,7 +67,7 @@ export class MemoryFileSystem implements FileSystem {
   readonly root: MemoryInode;
   private clock: WallClock;
   private disk: Disk | undefined;
-  /** Room that it takes of its disk. */
+  /** Space used on the filesystem's disk. */
   private usedBytes = 0;
   private lastIno = 1;
   private readonly watches = new Watches();
@@ -81,7 +81,7 @@ export class MemoryFileSystem implements FileSystem {
     this.root.parent = this.root;
   }
 
-  /** Its machine has booted anew: another clock, another count of the disk. */
+  /** Rebinds to a new clock and new disk accounting after the node reboots. */
   rebind(clock: WallClock, disk: Disk | undefined): void {
     this.clock = clock;
     this.disk = disk;
@@ -170,7 +170,7 @@ export class MemoryFileSystem implements FileSystem {
     return node;
   }
 
-  /** A removed directory takes no new names. */
+  /** A removed directory accepts no new entries. */
   private writableDirectory(dir: Inode): MemoryInode {
     const node = dir as MemoryInode;
     if (!node.parent) throw new SysError('ENOENT');
@@ -289,7 +289,7 @@ export class MemoryFileSystem implements FileSystem {
     this.touch(node);
   }
 
-  /** A file without a name no longer counts. */
+  /** An unlinked file no longer counts toward disk usage. */
   private grow(node: MemoryInode, bytes: number): void {
     if (node.nlink > 0) this.take(bytes);
   }

@@ -1,12 +1,12 @@
 /**
- * Mounts and mount namespaces: which filesystem shows at which place. Models `struct mount` and
- * `mnt_namespace`; propagation is always private, as Docker sets it for containers.
+ * Mounts and mount namespaces: which filesystem is visible at which path. Models `struct mount` and
+ * `mnt_namespace`. Propagation is always private, as Docker sets it for containers.
  */
 import { assert } from '../../../lib/base';
 import { SysError } from '../syscalls';
 import type { FileSystem, Inode } from './filesystem';
 
-/** A node as seen through a mount (`struct path`). */
+/** An inode as seen through a mount (`struct path`). */
 export interface VfsPath {
   readonly mount: Mount;
   readonly inode: Inode;
@@ -20,21 +20,23 @@ export interface MountOptions {
   readonly readOnly?: boolean;
   /** First column of /proc/mounts: a device, "overlay", "tmpfs". */
   readonly source: string;
-  /** Further options as /proc/mounts shows them: "lowerdir=...,upperdir=...". */
+  /** Additional options as /proc/mounts shows them: "lowerdir=...,upperdir=...". */
   readonly options?: string;
-  /** What of the filesystem shows; its root if not given. */
+  /** The inode of the filesystem to mount; defaults to its root. */
   readonly root?: Inode;
-  /** Its path there, for /proc/PID/mountinfo. */
+  /** That inode's path within the filesystem, for /proc/PID/mountinfo. */
   readonly rootPath?: string;
   /** Absolute path of the mount point in its namespace. */
   readonly path?: string;
-  /** Part of the filesystem around it, for all that a process can tell. */
+  /** Whether the mount appears to processes as part of the surrounding filesystem. */
   readonly isHidden?: boolean;
 }
 
 export class Mount {
   readonly fs: FileSystem;
-  /** What shows at the mount point: the filesystem's root or, of a bind mount, a part or a file. */
+  /**
+   * The inode visible at the mount point: the filesystem's root or, for a bind mount, a subdirectory or file.
+   */
   readonly root: Inode;
   readonly rootPath: string;
   readOnly: boolean;
@@ -45,7 +47,7 @@ export class Mount {
 
   constructor(
     readonly id: number,
-    /** Mount that holds the mount point; undefined at the root of a namespace. */
+    /** The mount that contains the mount point; undefined at the root of a namespace. */
     readonly parent: Mount | undefined,
     readonly mountPoint: Inode | undefined,
     fs: FileSystem,
@@ -66,7 +68,7 @@ export class Mount {
   }
 }
 
-/** Ids as in /proc/PID/mountinfo, one sequence for a machine. */
+/** Mount IDs as in /proc/PID/mountinfo, one sequence per node. */
 export class MountIds {
   private last = 20;
   next(): number {
@@ -90,7 +92,7 @@ export class MountNamespace {
     if (rootFs) this.list.push(new Mount(ids.next(), undefined, undefined, rootFs, options));
   }
 
-  /** Those that are told of. */
+  /** The mounts that are not hidden. */
   get mounts(): readonly Mount[] {
     return this.list.filter(({ isHidden }) => !isHidden);
   }
@@ -99,7 +101,7 @@ export class MountNamespace {
     return this.list[0]!;
   }
 
-  /** The place that shows when one steps onto `place`: the root of what is mounted there. */
+  /** Follows mounts at `place`, returning the root of whatever is mounted there. */
   enter(place: VfsPath): VfsPath {
     let at = place;
     for (;;) {
@@ -113,7 +115,7 @@ export class MountNamespace {
     return this.covering.get(place.inode)?.some((m) => m.parent === place.mount) ?? false;
   }
 
-  /** Mounts on a place, which must be one that `enter` answered. */
+  /** Mounts a filesystem at a location, which must have been returned by `enter`. */
   mount(at: VfsPath, fs: FileSystem, options: MountOptions): Mount {
     const mount = new Mount(this.idFor(options), at.mount, at.inode, fs, options);
     assert(this.list.includes(at.mount), 'the place belongs to this namespace');
@@ -134,7 +136,7 @@ export class MountNamespace {
     else this.covering.set(point, [mount]);
   }
 
-  /** EBUSY while something is mounted below; EINVAL for the root. */
+  /** Throws EBUSY while there are submounts, and EINVAL for the root. */
   unmount(mount: Mount): void {
     const point = mount.mountPoint;
     if (!point) throw new SysError('EINVAL');
@@ -145,7 +147,7 @@ export class MountNamespace {
     else this.covering.set(point, covers);
   }
 
-  /** A copy for a new namespace (`copy_mnt_ns`); `moved` tells which mount became which. */
+  /** Copies the mounts for a new namespace (`copy_mnt_ns`); `moved` maps each old mount to its copy. */
   copy(id: number, moved: Map<Mount, Mount>): MountNamespace {
     const made = new MountNamespace(id, this.ids, undefined, { source: '' });
     for (const mount of this.list) {
@@ -157,7 +159,7 @@ export class MountNamespace {
     return made;
   }
 
-  /** One step up, through mount points; the root of the namespace is its own parent. */
+  /** Goes up one level, crossing mount points. The root of the namespace is its own parent. */
   parentOf(place: VfsPath): VfsPath | undefined {
     let at = place;
     while (at.inode === at.mount.root) {

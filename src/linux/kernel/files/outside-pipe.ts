@@ -1,6 +1,6 @@
 /**
- * Pipes whose other end is not a process but the daemon: it collects what a container writes and
- * feeds what a client sends (containerd-shim's FIFOs in the real system).
+ * Pipes with the daemon, rather than a process, at the other end. The daemon collects a container's output
+ * and feeds it a client's input (containerd-shim's FIFOs in real Docker).
  */
 import { NO_BYTES } from '../../../lib/base';
 import type { OpenFile, Readiness } from '../open-file';
@@ -9,11 +9,11 @@ import type { FileStat } from '../syscalls';
 import { WaitQueue } from '../wait-queue';
 import { ByteQueue } from './pipe';
 
-/** The daemon's end of a pipe that a process writes. */
+/** The daemon's end of a pipe that a process writes to. */
 export interface OutputListener {
-  /** `tag` is what the pipe was opened with ("stdout"). */
+  /** `tag` is the label the pipe was opened with ("stdout"). */
   onOutput(tag: string, data: Uint8Array): void;
-  /** The last descriptor of it was closed. */
+  /** Called when the pipe's last descriptor is closed. */
   onOutputEnd(tag: string): void;
 }
 
@@ -22,7 +22,7 @@ function pipeStat(ino: number): FileStat {
   return { type: 'fifo', dev: 13, ino, mode: 0o600, ...zero };
 }
 
-/** Takes everything at once and hands it to its listener. */
+/** An output pipe that never blocks: each write goes straight to its listener. */
 export class OutputPipe implements OpenFile {
   readonly waitQueue = new WaitQueue();
 
@@ -58,7 +58,7 @@ export class OutputPipe implements OpenFile {
   }
 }
 
-/** Fed from outside; a process reads it. */
+/** An input pipe that the daemon feeds and a process reads. */
 export class InputPipe implements OpenFile {
   readonly waitQueue = new WaitQueue();
   private readonly bytes = new ByteQueue();
@@ -73,13 +73,13 @@ export class InputPipe implements OpenFile {
     this.waitQueue.wakeAll();
   }
 
-  /** No more will come: readers see the end of the file. */
+  /** Ends the input: readers see EOF. */
   end(): void {
     this.ended = true;
     this.waitQueue.wakeAll();
   }
 
-  /** Nobody can read it any more. */
+  /** True once the pipe has no readers left. */
   get isClosed(): boolean {
     return this.closed;
   }

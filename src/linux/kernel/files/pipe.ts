@@ -1,6 +1,6 @@
 /**
- * Pipes and FIFOs: 64 KiB between a writer and a reader (`fs/pipe.c`). Writes of up to 4096 bytes
- * are never mixed with others' (PIPE_BUF).
+ * Pipes and FIFOs: a 64 KiB buffer between writer and reader (`fs/pipe.c`). Writes of up to 4096 bytes are
+ * atomic (PIPE_BUF).
  */
 import { NO_BYTES } from '../../../lib/base';
 import type { OpenFile, Readiness } from '../open-file';
@@ -11,7 +11,7 @@ import { WaitQueue } from '../wait-queue';
 export const PIPE_BYTES = 65536;
 const ATOMIC_BYTES = 4096;
 
-/** First in, first out; the pieces are shared with who wrote them. */
+/** A FIFO byte queue. Chunks are shared with the writer, not copied. */
 export class ByteQueue {
   private pieces: Uint8Array[] = [];
   private head = 0;
@@ -23,7 +23,7 @@ export class ByteQueue {
     this.size += data.length;
   }
 
-  /** At most `max` bytes, without more copying than needed. */
+  /** Dequeues at most `max` bytes, copying only when necessary. */
   take(max: number): Uint8Array {
     const want = Math.min(max, this.size);
     if (want === 0) return NO_BYTES;
@@ -40,7 +40,7 @@ export class ByteQueue {
     return out;
   }
 
-  /** Bytes up to `last`, it included, or all; at most `max`. */
+  /** Number of bytes up to and including the byte `last`, or all of them if it is absent; at most `max`. */
   lengthTo(last: number, max: number): number {
     let length = 0;
     for (let i = this.head; i < this.pieces.length && length < max; i++) {
@@ -58,7 +58,7 @@ export class ByteQueue {
       return first.subarray(0, count);
     }
     this.head++;
-    // What was read must not be kept from being freed.
+    // Drop consumed chunks so they can be garbage collected.
     if (this.head === this.pieces.length) {
       this.pieces = [];
       this.head = 0;
@@ -75,14 +75,14 @@ export class Pipe {
   readonly bytes = new ByteQueue();
   readers = 0;
   writers = 0;
-  /** Ends ever opened: an opener of a FIFO waits for the count of the other side to move. */
+  /** Total opens of each end. Opening a FIFO blocks until the other end's count changes. */
   readersEver = 0;
   writersEver = 0;
 
   constructor(
     /** Inode number as in "pipe:[123]". */
     readonly ino: number,
-    /** Stat of the FIFO it belongs to; undefined for a pipe without a name. */
+    /** Stat of the backing FIFO; undefined for an anonymous pipe. */
     readonly stat: FileStat | undefined,
     readonly path: string,
     readonly createdUs: number,

@@ -9,7 +9,7 @@ import type { Inode } from './filesystem';
 import type { MountNamespace, VfsPath } from './mounts';
 import { pathOf } from './walk';
 
-/** Where a file was opened, to tell its path when somebody asks. */
+/** Where a file was opened, so its path can be reported on demand. */
 export interface OpenedAt {
   readonly namespace: MountNamespace;
   readonly root: VfsPath;
@@ -17,14 +17,16 @@ export interface OpenedAt {
   readonly name: string;
 }
 
-/** Files are always ready, so nobody ever waits here; one queue serves all. */
+/**
+ * An open regular file. Files are always ready and nothing ever blocks on them, so all share one wait queue.
+ */
 export class RegularFile implements OpenFile {
   readonly waitQueue = new WaitQueue();
   private offset = 0;
 
   constructor(
     readonly place: VfsPath,
-    /** What is read and written: a layer's inode, where the filesystem is a union. */
+    /** The inode used for reads and writes; on a union filesystem, the layer's inode. */
     private readonly data: Inode,
     private readonly appends: boolean,
     private readonly openedAt: OpenedAt,
@@ -62,12 +64,12 @@ export class RegularFile implements OpenFile {
     return { read: true, write: true };
   }
 
-  /** Has more or less than was read of it. */
+  /** True if the file's size differs from the current offset. */
   get hasChanged(): boolean {
     return this.stat().size !== this.offset;
   }
 
-  /** For the next change, where the filesystem tells of it. */
+  /** A wait queue for the next change, if the filesystem supports watching. */
   watch(): WaitQueue | undefined {
     return this.data.fs.watch?.(this.data);
   }
@@ -100,11 +102,11 @@ export class RegularFile implements OpenFile {
   }
 
   close(): void {
-    // Inodes without names are freed when nothing refers to them.
+    // Unlinked inodes are freed once nothing refers to them.
   }
 }
 
-/** A file whose bytes were made when it was opened (procfs). */
+/** A file whose contents are generated when it is opened (procfs). */
 export class GeneratedFile implements OpenFile {
   readonly waitQueue = new WaitQueue();
   private offset = 0;
@@ -146,6 +148,6 @@ export class GeneratedFile implements OpenFile {
   }
 
   close(): void {
-    // Nothing is held.
+    // Nothing to release.
   }
 }

@@ -1,16 +1,16 @@
 /**
- * Lets a filesystem wait for an answer from elsewhere, as FUSE does (`fs/fuse/dev.c`). Its methods cannot wait,
- * so a system call that needs an answer is broken off and made again when that has come; what it has asked
- * before is then answered from memory.
+ * Lets a filesystem wait for a remote reply, as FUSE does (`fs/fuse/dev.c`). Filesystem methods cannot block,
+ * so a system call that needs a reply is aborted and restarted when the reply arrives. Its earlier requests
+ * are then served from a cache.
  */
 import type { Kernel } from '../kernel';
 import { SysError, type Syscall } from '../syscalls';
 import { WaitQueue } from '../wait-queue';
 
-/** Breaks a system call off; its process is in the queue of the answer. */
+/** Aborts a system call. The process is already on the reply's wait queue. */
 export class Unanswered extends Error {}
 
-/** One question to the other side. */
+/** One request to the remote side. */
 export class Question<Answer> {
   readonly waitQueue = new WaitQueue();
   answer: Answer | undefined;
@@ -21,14 +21,16 @@ export class Question<Answer> {
   }
 }
 
-/** Calls that change nothing before their paths are walked: only these can be made again. */
+/** Calls with no side effects before path resolution. Only these can be restarted. */
 const REPEATABLE: ReadonlySet<Syscall['call']> = new Set([
   ...(['open', 'stat', 'statfs', 'readdir', 'mkdir', 'rmdir', 'unlink', 'rename', 'link'] as const),
   ...(['symlink', 'readlink', 'mknod', 'chmod', 'chown', 'utimes', 'access', 'chdir'] as const),
   ...(['getcwd', 'spawn', 'exec'] as const),
 ]);
 
-/** `send` is called once for each key and system call. ENOTSUP for who cannot wait, like the daemon. */
+/**
+ * `send` is called once per key and system call. Callers that cannot block, such as the daemon, get ENOTSUP.
+ */
 export function askRemote<Answer>(
   kernel: Kernel,
   key: string,

@@ -1,8 +1,8 @@
-/** What the daemon does with whole folders of a filesystem, without system calls and however deep they are. */
+/** Operations the daemon performs on whole directory trees, without system calls and at any depth. */
 import { descend, down, type Descent } from '../../../lib/base';
 import type { Inode } from './filesystem';
 
-/** `rm -rf` of one name. */
+/** `rm -rf` for one directory entry. */
 export function removeTree(dir: Inode, name: string): void {
   descend(remove(dir, name));
 }

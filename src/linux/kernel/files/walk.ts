@@ -1,6 +1,6 @@
 /**
- * Walks paths: components, '.', '..', symbolic links, mounts, permission to search. Models
- * `fs/namei.c`, including its limits: 40 symbolic links, names of 255 and paths of 4096 bytes.
+ * Path resolution: components, '.', '..', symlinks, mounts, search permission. Models `fs/namei.c`, including
+ * its limits: 40 symlinks, 255 bytes per name and 4096 per path.
  */
 import { capable } from '../capabilities';
 import type { Description } from '../descriptors';
@@ -13,7 +13,7 @@ const LINKS_MAX = 40;
 export const NAME_BYTES_MAX = 255;
 const PATH_BYTES_MAX = 4096;
 
-/** From where and as whom a path is walked. */
+/** The starting point and credentials for path resolution. */
 export interface Walker {
   readonly namespace: MountNamespace;
   readonly root: VfsPath;
@@ -21,17 +21,17 @@ export interface Walker {
   readonly credentials: Credentials;
 }
 
-/** Where a path leads. */
+/** The result of resolving a path. */
 export interface Walked {
-  /** Undefined: there is nothing of that name in `parent`. */
+  /** Undefined if `parent` has no entry with that name. */
   readonly place: VfsPath | undefined;
-  /** Directory of the last component, for making and removing names. */
+  /** Directory containing the last component, for creating and removing entries. */
   readonly parent: VfsPath;
-  /** Last component; '.', '..' and '' (the root) name nothing that could be made or removed. */
+  /** Last component; '.', '..' and '' (the root) cannot be created or removed. */
   readonly name: string;
-  /** The path ended in a slash: only a directory will do. */
+  /** The path ended in a slash, so it must be a directory. */
   readonly trailingSlash: boolean;
-  /** A link of procfs led to an open file that has no place. */
+  /** Set when a procfs link led to an open file that is not in any filesystem. */
   readonly description?: Description;
 }
 
@@ -40,7 +40,7 @@ export const READ = 4;
 export const WRITE = 2;
 export const EXECUTE = 1;
 
-/** True if these credentials may do that (generic_permission with root's capabilities). */
+/** True if the credentials allow the requested access (generic_permission with root's capabilities). */
 export function permits(stat: FileStat, who: Credentials, want: AccessMask): boolean {
   if (capable(who, 'DAC_OVERRIDE')) {
     const needsBit = (want & EXECUTE) !== 0 && stat.type !== 'dir';
@@ -61,7 +61,7 @@ interface WalkState {
   description: Description | undefined;
 }
 
-/** Where a path leads; `follow` says whether a link at its very end is followed. */
+/** Resolves a path. `follow` says whether to follow a symlink in the last component. */
 export function walk(walker: Walker, path: string, follow: boolean): Walked {
   if (path === '') throw new SysError('ENOENT');
   if (path.length >= PATH_BYTES_MAX) throw new SysError('ENAMETOOLONG');
@@ -105,7 +105,7 @@ function walkFrom(
       return { place: undefined, parent, name, trailingSlash, description: state.description };
     if (state.description) throw new SysError('ENOTDIR');
     if (!led.place) {
-      // A dangling link: O_CREAT makes what it points at.
+      // A dangling symlink: O_CREAT creates its target.
       if (last) return { ...led, trailingSlash: trailingSlash || led.trailingSlash };
       throw new SysError('ENOENT');
     }
@@ -145,14 +145,14 @@ function stepUp(walker: Walker, at: VfsPath): VfsPath {
   return up ? walker.namespace.enter(up) : at;
 }
 
-/** The place of a path that must exist. */
+/** Resolves a path that must exist. */
 export function find(walker: Walker, path: string, follow = true): VfsPath {
   const walked = walk(walker, path, follow);
   if (!walked.place) throw new SysError('ENOENT');
   return walked.place;
 }
 
-/** The path that a symbolic link at the end of `path` leads to. */
+/** Follows symlinks in the last component of `path` and returns the final path. */
 export function behindLinks(walker: Walker, path: string): string {
   let file = path;
   for (let links = 0; links < LINKS_MAX; links++) {
@@ -164,7 +164,7 @@ export function behindLinks(walker: Walker, path: string): string {
   return file;
 }
 
-/** Absolute path of a directory or, with the name known, of anything; undefined if unreachable. */
+/** Absolute path of a directory, or of any file whose name is known; undefined if unreachable. */
 export function pathOf(
   namespace: MountNamespace,
   root: VfsPath,
@@ -185,9 +185,7 @@ export function pathOf(
   return undefined;
 }
 
-/**
- * The inode that a place has in the directory above: the mount point, where it is a mount's root.
- */
+/** The inode as its parent directory sees it: for the root of a mount, the mount point. */
 function uncover(place: VfsPath): VfsPath {
   let at = place;
   while (at.inode === at.mount.root && at.mount.parent && at.mount.mountPoint)

@@ -1,17 +1,17 @@
-/** Who waits for files of one filesystem to be written (inotify's IN_MODIFY). */
+/** Watchers waiting for writes to the files of one filesystem (inotify's IN_MODIFY). */
 import { WaitQueue } from '../wait-queue';
 
 export class Watches {
   private readonly queues = new Map<object, WaitQueue>();
 
-  /** Woken once. */
+  /** The file's wait queue, which is woken only once. */
   of(file: object): WaitQueue {
     const queue = this.queues.get(file) ?? new WaitQueue();
     this.queues.set(file, queue);
     return queue;
   }
 
-  /** All names of one file. */
+  /** Wakes the watchers of a file that was written. Pass every alias of the file. */
   written(...files: readonly object[]): void {
     if (this.queues.size === 0) return;
     for (const file of files) {

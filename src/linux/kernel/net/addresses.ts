@@ -1,10 +1,8 @@
-/**
- * IPv4 arithmetic: addresses and prefixes as text at every border, as 32-bit numbers inside.
- */
+/** IPv4 arithmetic. Addresses and prefixes are strings at every API boundary and 32-bit numbers internally. */
 
 import { formatPrefix6, parseAddress6, parseCidr6, prefixHas6 } from './ipv6';
 
-/** 192.168.0.11 as a number, or undefined where it is no dotted quad. */
+/** Parses an address such as 192.168.0.11 into a number; undefined if it is not a dotted quad. */
 export function parseAddress(text: string): number | undefined {
   const parts = text.split('.');
   if (parts.length !== 4) return undefined;
@@ -29,12 +27,12 @@ export interface Prefix {
   readonly length: number;
 }
 
-/** How many addresses a prefix of that length has. */
+/** Number of addresses in a prefix of this length. */
 export function prefixSize(length: number): number {
   return 2 ** (32 - length);
 }
 
-/** "10.0.0.5/24": the prefix and the address itself; undefined where it is no CIDR notation. */
+/** Parses "10.0.0.5/24" into prefix and address; undefined if it is not CIDR notation. */
 export function parseCidr(text: string): { prefix: Prefix; address: number } | undefined {
   const slash = text.indexOf('/');
   if (slash < 0) return undefined;
@@ -63,7 +61,7 @@ export function prefixesOverlap(a: Prefix, b: Prefix): boolean {
   return prefixHas(a, b.base) || prefixHas(b, a.base);
 }
 
-/** Does the address lie in the subnet? Of either family. */
+/** True if the address is in the subnet. Supports IPv4 and IPv6. */
 export function cidrHas(cidr: string, address: string): boolean {
   if (cidr.includes(':') || address.includes(':')) {
     const prefix = parseCidr6(cidr)?.prefix;
@@ -75,7 +73,7 @@ export function cidrHas(cidr: string, address: string): boolean {
   return prefix !== undefined && value !== undefined && prefixHas(prefix, value);
 }
 
-/** The subnet of an interface's address, in CIDR notation. Of either family. */
+/** The subnet of an interface's address, in CIDR notation. Supports IPv4 and IPv6. */
 export function subnetOf(cidr: string): string | undefined {
   const prefix6 = parseCidr6(cidr)?.prefix;
   if (prefix6) return formatPrefix6(prefix6);
@@ -88,7 +86,7 @@ export function isLoopback(address: string): boolean {
   return address.startsWith('127.');
 }
 
-/** The MAC address that Docker gives to an interface: 02:42 and the four bytes of the address. */
+/** The MAC address Docker assigns to an interface: 02:42 followed by the four bytes of the IP address. */
 export function dockerMac(address: string): string {
   const value = parseAddress(address) ?? 0;
   return `02:42:${hexBytes(value, 4)}`;

@@ -1,6 +1,6 @@
 /**
- * All connections of one machine: attempts, the table of ways, segments between sockets and over the
- * LAN. Models the transport layer together with conntrack; the ways themselves are found by path.ts.
+ * All connections of one node: connection attempts, the conntrack table, and segments between sockets and
+ * over the LAN. Models the transport layer together with conntrack; path.ts does the routing.
  */
 import { assert } from '../../../lib/base';
 import type { Runtime, Wakeable } from '../../../lib/base';
@@ -15,27 +15,27 @@ import { SiteConnection } from './site';
 import { StreamSocket, type SegmentCarrier } from './stream-socket';
 import { TrackTable, type Track, type TrackEnd } from './track';
 
-/** Where what leaves the machine goes; the machine puts it on the simulated LAN. */
+/** The outlet for traffic leaving the node, which the node puts on the simulated LAN. */
 export interface LanPort {
   send(envelope: Envelope): void;
-  /** What is sent to that address comes here, or no longer. */
+  /** Starts or stops receiving the LAN traffic for an address. */
   claim(address: string, held: boolean): void;
 }
 
-/** What the connections need of the stack around them. */
+/** The parts of the network stack that connections depend on. */
 export interface ConnectionHost extends PathHost {
   readonly runtime: Runtime;
   readonly lan: LanPort;
   takeInode(): number;
-  /** True when something has come from that LAN address since the machine started. */
+  /** True if any traffic has arrived from that LAN address since the node started. */
   isKnownNeighbour(address: string): boolean;
-  /** True for the LAN's router, which is no machine of the cluster. */
+  /** True for the LAN's router, which is not a cluster node. */
   isGateway(address: string): boolean;
-  /** What is behind the LAN's router. */
+  /** The simulated Internet behind the LAN's router. */
   readonly internet: Internet | undefined;
-  /** The LAN's name server: there, and listening nowhere else. */
+  /** True for the LAN's DNS server, which is reachable but listens on no other port. */
   isNameServer(address: string): boolean;
-  /** The namespace that has the VXLAN device with that identifier. */
+  /** The namespace that holds the VXLAN device with this VNI. */
   overlayOf(vni: number): NetNamespace | undefined;
 }
 
@@ -110,7 +110,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
   }
 
-  /** Through the LAN's router. */
+  /** Sends a connection attempt out through the LAN's router. */
   private leave(pending: PendingConnect, packet: Packet): void {
     const { request } = pending;
     const found = this.on.internet?.echo(request.address, this.runtime);
@@ -129,7 +129,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     this.runtime.setTimer(track.costUs, this, 'arrive', track.key);
   }
 
-  /** Remembers the way and sends the first packet on. */
+  /** Records the path in conntrack and forwards the first packet. */
   private open(
     flow: string,
     leg: number,
@@ -186,7 +186,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     });
   }
 
-  // --- attempts under way
+  // --- pending connection attempts
   retryConnect(pending: PendingConnect): void {
     const track = this.tracks.get(pending.trackKey);
     if (!track) return;
@@ -229,7 +229,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (track) this.deliver(track, due.toServer, due.segment);
   }
 
-  /** A first packet is at its listener. */
+  /** Handles a connection's first packet when it reaches the listener. */
   private arrive(track: Track): void {
     if (track.server.kind === 'site') return this.toward(track, false, { kind: 'accepted' });
     if (track.server.kind !== 'listener') return;
@@ -259,7 +259,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
 
   private refuse(track: Track): void {
     this.toward(track, false, { kind: 'reset', refused: true });
-    // An end on this machine is told by a timer, which still needs the entry.
+    // A local endpoint is notified by a timer, which still needs the entry.
     if (track.client.kind === 'lan') this.tracks.delete(track.key);
   }
 
@@ -269,7 +269,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     if (track) this.toward(track, socket.isClient, segment);
   }
 
-  /** Sends a segment one way. */
+  /** Sends a segment in one direction. */
   private toward(track: Track, toServer: boolean, segment: Segment): void {
     const end = toServer ? track.server : track.client;
     if (segment.kind === 'data' && segment.fin) {
@@ -288,7 +288,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
   }
 
-  /** A segment has come to its end on this machine, or passes through it. */
+  /** Delivers a segment to its local endpoint, or forwards it. */
   private deliver(track: Track, toServer: boolean, segment: Segment): void {
     const end = toServer ? track.server : track.client;
     if (end.kind === 'lan') this.toward(track, toServer, segment);
@@ -337,11 +337,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     track.client = { kind: 'socket', socket };
     if (overLan) socket.setRoundTrip(this.runtime.now - pending.startedAt);
     pending.succeed(socket);
-    // Data may have overtaken the word that the connection stands.
+    // Data may have overtaken the segment that confirms the connection.
     if (segment.kind !== 'accepted') this.deliver(track, false, segment);
   }
 
-  /** Entries without a socket of this machine end with what they see pass. */
+  /** Ends an entry that has no local socket when a reset or both FINs pass through. */
   private noteEnd(track: Track, segment: Segment): void {
     if (track.client.kind !== 'lan' || track.server.kind !== 'lan') return;
     const over = segment.kind === 'reset' || (track.clientFin && track.serverFin);
@@ -375,7 +375,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     }
   }
 
-  /** A packet from the LAN enters by the network card, or, unwrapped, by a VXLAN device. */
+  /** A packet from the LAN enters through the NIC or, once decapsulated, through a VXLAN device. */
   walkArrived(packet: Packet, vni: number | undefined): Verdict {
     if (vni === undefined) {
       const { host } = this.on;
@@ -397,7 +397,7 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     return { kind: 'dropped' };
   }
 
-  /** The first packet came again: its answer was lost, or it is on its way. */
+  /** Handles a retransmitted first packet: the reply was lost or is still in flight. */
   private repeatConnect(track: Track): void {
     if (track.server.kind === 'lan') this.sendConnect(track, track.server);
     else if (track.server.kind === 'socket') this.toward(track, false, { kind: 'accepted' });
@@ -423,11 +423,11 @@ export class Connections implements SegmentCarrier, ConnectHost, Wakeable {
     });
   }
 
-  /** The host at that address is up but knows nothing of its connections any more. */
+  /** The host at that address is up but has lost all its connection state. */
   peerReset(address: string): void {
     const reset: Segment = { kind: 'reset', refused: true };
     for (const track of [...this.tracks.values()]) {
-      // What travels in a VXLAN gets no answer from the node itself.
+      // VXLAN traffic gets no reply from the node itself.
       if (leadsTo(track.server, address)) this.deliver(track, false, reset);
       else if (leadsTo(track.client, address)) this.deliver(track, true, reset);
     }

@@ -1,6 +1,6 @@
 /**
- * Echo requests (ping): answered by whichever namespace has the address, over bridges, overlays and
- * the LAN. The LAN's router answers too.
+ * Echo requests (ping). The namespace that owns the address replies, across bridges, overlays and the LAN.
+ * The LAN's router replies too.
  */
 import { NEIGHBOUR_TIMEOUT_US } from './pending-connect';
 import type { PendingCall, PingRequest } from '../network-calls';
@@ -15,10 +15,10 @@ export interface EchoAnswer {
   readonly ttl: number;
   readonly from: string;
 }
-/** Round trip to the LAN's router. */
+/** Round-trip time to the LAN's router. */
 const GATEWAY_ROUND_TRIP_US = 310;
 const TTL_FIRST = 64;
-/** Headers of an echo packet on Ethernet. */
+/** Header size of an echo packet on Ethernet. */
 const ECHO_HEADER_BYTES = 42;
 
 interface EchoUnderWay {
@@ -66,7 +66,7 @@ export class Echoes {
     return pending;
   }
 
-  /** To the router itself, or to somebody behind it. */
+  /** Pings the router itself or a host behind it. */
   private passRouter(
     pending: PendingAnswer<EchoAnswer>,
     packet: Packet,
@@ -145,7 +145,7 @@ export class Echoes {
   }
 }
 
-/** Whichever comes first: the caller's patience, or the wire's word that nobody is there. */
+/** Fails with whichever comes first: the caller's timeout or EHOSTUNREACH. */
 function failOr(
   pending: PendingAnswer<EchoAnswer>,
   timeoutUs: number,

@@ -1,7 +1,7 @@
 /**
- * The filter table as Docker fills it (libnetwork `drivers/bridge/setup_ip_tables.go`,
- * `firewall_linux.go`), in the order and form of `iptables -S`. It follows from the bridges and the
- * published ports; what lets packets through is in path.ts.
+ * The iptables filter table as Docker populates it (libnetwork `drivers/bridge/setup_ip_tables.go`,
+ * `firewall_linux.go`), in the order and format of `iptables -S`. It is derived from the bridges and
+ * published ports; the actual filtering is in path.ts.
  */
 import type { NetInterface } from './namespace';
 import type { NatRule } from './nat';
@@ -17,7 +17,7 @@ interface Bridge {
 
 const ESTABLISHED = '-m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT';
 
-/** Each network puts its rules before those of the others. */
+/** Each network inserts its rules ahead of the existing ones. */
 function bridgesOf(interfaces: readonly NetInterface[]): Bridge[] {
   return interfaces
     .filter((device) => device.policy !== undefined)
@@ -65,7 +65,7 @@ function amongRule({ name, icc }: Bridge): string {
   return `-A FORWARD -i ${name} -o ${name} -j ${icc ? 'ACCEPT' : 'DROP'}`;
 }
 
-/** Without `icc` the last of them stands behind those of all networks. */
+/** FORWARD rules of a bridge. Without `icc`, the last one is placed after the rules of all networks instead. */
 function forwardRules(bridge: Bridge): string[] {
   const { name, internal, icc } = bridge;
   const among = icc ? [amongRule(bridge)] : [];

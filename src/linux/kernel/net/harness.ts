@@ -1,5 +1,6 @@
 /**
- * For tests: a few stacks on one wire with one clock. Not part of the product; the real wire is sim/.
+ * Test harness: a few network stacks sharing one wire and one clock. Not part of the product, whose LAN is in
+ * sim/.
  */
 import { Runtime, decodeUtf8, deepClone, encodeUtf8, type Wakeable } from '../../../lib/base';
 import type { Envelope } from '../../../api';
@@ -10,17 +11,17 @@ import type { LanPort } from './connections';
 import { NetworkStack } from './stack';
 import { SysError } from '../syscalls';
 
-/** Delay of the wire. */
+/** Latency of the wire. */
 export const WIRE_US = 200;
 
 export class Wire implements Wakeable {
   readonly runtime = new Runtime(1, 'wire');
   readonly stacks = new Map<string, NetworkStack>();
-  /** Addresses whose traffic is swallowed. */
+  /** Addresses whose traffic is dropped. */
   readonly cut = new Set<string>();
-  /** Addresses where the daemon is gone. */
+  /** Addresses whose daemon is gone. */
   readonly dead = new Set<string>();
-  /** Of so many messages, one is lost. */
+  /** Drops every Nth message. */
   loseEvery = 0;
   sent: Envelope[] = [];
 
@@ -50,7 +51,7 @@ export class Wire implements Wakeable {
     else this.stacks.get(envelope.to)?.receive(from, deepClone(envelope.payload));
   }
 
-  /** Lets time pass. */
+  /** Advances virtual time. */
   run(us: number): void {
     const end = this.runtime.now + us;
     for (let at = this.runtime.nextAt(); at <= end; at = this.runtime.nextAt()) {

@@ -1,14 +1,14 @@
 /**
- * What is behind the LAN's router: a few well-known hosts that lessons ping. They have names and answer
- * echo requests, each from its own distance.
+ * The Internet behind the LAN's router: a few well-known hosts that lessons ping. They have DNS names and
+ * reply to echo requests, each with its own latency.
  *
- * Knowingly different: nothing else answers there but a small page by plain HTTP (site.ts). Docker Hub is reached
- * by the engine alone.
+ * Known differences: the only other thing served is a small page over plain HTTP (site.ts). Only the engine
+ * can reach Docker Hub.
  */
 import type { Runtime } from '../../../lib/base';
 import type { NameAnswer, NameServer, RecordType } from './names';
 
-/** Name, address, round trip in milliseconds, time to live that is left. */
+/** Name, address, round-trip time in milliseconds, remaining TTL. */
 const HOSTS: readonly (readonly [string, string, number, number])[] = [
   ['docker.com', '141.193.213.20', 9, 57],
   ['www.docker.com', '141.193.213.20', 9, 57],
@@ -33,7 +33,7 @@ const HOSTS: readonly (readonly [string, string, number, number])[] = [
   ['one.one.one.one', '1.0.0.1', 8, 57],
   ['dns9.quad9.net', '9.9.9.9', 10, 57],
 ];
-/** Routers are never equally busy. */
+/** Latency jitter, since router load varies. */
 const JITTER_US = 900;
 
 export class Internet implements NameServer {
@@ -48,7 +48,7 @@ export class Internet implements NameServer {
     return { addresses: type === 'A' ? found.map(([, address]) => address) : [] };
   }
 
-  /** How an echo request comes back; undefined where nobody answers. */
+  /** The reply to an echo request; undefined if no host replies. */
   echo(
     address: string,
     runtime: Runtime,

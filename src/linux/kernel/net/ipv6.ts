@@ -1,11 +1,11 @@
 /**
- * IPv6 arithmetic: text at every border, 128 bits inside. Text is always in the one form that Go and glibc
- * print (RFC 5952), so that equal addresses are equal texts.
+ * IPv6 arithmetic. Addresses are strings at every API boundary and 128-bit numbers internally. Strings always
+ * use the canonical form that Go and glibc print (RFC 5952), so equal addresses are equal strings.
  */
 
 const GROUPS = 8;
 
-/** Undefined where it is no IPv6 address. */
+/** Returns undefined if the text is not an IPv6 address. */
 export function parseAddress6(text: string): bigint | undefined {
   const halves = text.split('::');
   if (halves.length > 2 || !text.includes(':')) return undefined;
@@ -25,7 +25,7 @@ export function formatAddress6(value: bigint): string {
   const groups: string[] = [];
   for (let i = GROUPS - 1; i >= 0; i--)
     groups.push(((value >> BigInt(16 * i)) & 0xffffn).toString(16));
-  // The longest run of zeros, the first of equal ones, is left out.
+  // Compress the longest run of zeros; on a tie, the first.
   const runs = [...groups.join(':').matchAll(/(?<![0-9a-f])0(?::0(?![0-9a-f]))+/g)];
   const longest = runs.reduce((best, [run]) => (run.length > best.length ? run : best), '');
   if (longest === '') return groups.join(':');
@@ -41,7 +41,7 @@ export interface Prefix6 {
   readonly length: number;
 }
 
-/** "fd00::5/64": the prefix and the address itself. */
+/** Parses "fd00::5/64" into prefix and address. */
 export function parseCidr6(text: string): { prefix: Prefix6; address: bigint } | undefined {
   const [, host = '', digits = ''] = /^([^/]+)\/(\d{1,3})$/.exec(text) ?? [];
   const address = parseAddress6(host);
@@ -60,7 +60,7 @@ export function prefixHas6({ base, length }: Prefix6, address: bigint): boolean 
   return address >> bits === base >> bits;
 }
 
-/** The address that an interface gives itself on its link, from its MAC (EUI-64). */
+/** An interface's link-local address, derived from its MAC (EUI-64). */
 export function linkLocalOf(mac: string): string {
   const bytes = mac.split(':').map((byte) => parseInt(byte, 16));
   const id = [bytes[0]! ^ 2, bytes[1]!, bytes[2]!, 0xff, 0xfe, bytes[3]!, bytes[4]!, bytes[5]!];

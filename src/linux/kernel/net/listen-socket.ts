@@ -1,7 +1,7 @@
 /**
- * A listening socket: connections that have arrived wait in its backlog. Models `inet_csk_accept` and
- * the accept queue. UDP sockets are listeners too here: each peer's datagrams come as a connection of
- * their own, and boundaries between datagrams are not kept.
+ * A listening socket, with a backlog of incoming connections. Models `inet_csk_accept` and the accept queue.
+ * UDP sockets are listeners here too: each peer's datagrams arrive as a separate connection, and datagram
+ * boundaries are not preserved.
  */
 import { Listener } from '../listener';
 import type { AcceptedFile } from '../open-file';
@@ -11,7 +11,7 @@ import type { NetNamespace } from './namespace';
 import { socketStat } from './socket-file';
 import type { StreamSocket } from './stream-socket';
 
-/** Connections that may wait (net.core.somaxconn). */
+/** Maximum backlog length (net.core.somaxconn). */
 export const BACKLOG_MAX = 4096;
 
 export class ListenSocket extends Listener<StreamSocket> {
@@ -22,13 +22,13 @@ export class ListenSocket extends Listener<StreamSocket> {
     readonly address: string,
     readonly port: number,
     readonly owner: SocketOwner | undefined,
-    /** Set for docker-proxy: where it hands connections on to. */
+    /** Set for docker-proxy: the address it forwards connections to. */
     readonly proxyTo: SocketAddress | undefined,
   ) {
     super(inode);
   }
 
-  /** A connection has arrived; false when the backlog is full. */
+  /** Queues an incoming connection. Returns false if the backlog is full. */
   offer(socket: StreamSocket): boolean {
     if (this.closed || this.backlog.length >= BACKLOG_MAX) return false;
     this.arrived(socket);
@@ -44,7 +44,7 @@ export class ListenSocket extends Listener<StreamSocket> {
     return socketStat(this.inode);
   }
 
-  /** Nobody will accept what waits: it is reset. */
+  /** Resets the connections still in the backlog, since nothing will accept them. */
   close(): void {
     if (this.closed) return;
     this.closed = true;

@@ -1,14 +1,14 @@
 /**
- * Name lookups as glibc and musl do them: /etc/hosts, then the name servers of /etc/resolv.conf. A
- * namespace may have a server of its own at 127.0.0.11 (Docker's embedded DNS); every other server
- * is the one of the LAN, which knows no names unless the machine gives it some.
+ * Name resolution as in glibc and musl: /etc/hosts, then the name servers in /etc/resolv.conf. A namespace
+ * may have its own server at 127.0.0.11 (Docker's embedded DNS). Any other server is the LAN's, which knows
+ * only the names the node gives it.
  */
 
 export type RecordType = 'A' | 'AAAA' | 'PTR';
 
 /**
- * Answers of a name server: addresses (none for a name that exists without such a record), or
- * undefined where the name does not exist. `fromUpstream`: it asked the server of the LAN.
+ * A DNS server. A lookup returns addresses (none if the name exists but has no such record), or undefined if
+ * the name does not exist. `fromUpstream` means the query was forwarded to the LAN's server.
  */
 export interface NameServer {
   lookup(name: string, type: RecordType): NameAnswer | undefined;
@@ -17,7 +17,7 @@ export interface NameAnswer {
   readonly addresses: readonly string[];
 }
 
-/** What /etc/hosts says; undefined where it says nothing. */
+/** Looks a name up in /etc/hosts; undefined if there is no entry. */
 export function searchHosts(text: string, name: string, type: RecordType): string[] | undefined {
   const wanted = name.toLowerCase().replace(/\.$/, '');
   const found: string[] = [];
@@ -48,7 +48,7 @@ export function nameServersOf(resolvConf: string): string[] {
   return servers;
 }
 
-/** Suffixes that a resolver tries for a name without enough dots. */
+/** Search domains that the resolver appends to a name with too few dots. */
 export function searchListOf(resolvConf: string): string[] {
   let list: string[] = [];
   for (const line of resolvConf.split('\n')) {

@@ -1,8 +1,8 @@
 /**
- * One network namespace: interfaces, routes, neighbours of an overlay, rules, listeners. Models what
- * the kernel keeps in `struct net`, at the level of connections. Differs: interface indexes come from
- * one counter of the machine (lo is 1 everywhere), IPv6 is there where an address was given, and a bridge
- * learns nothing: it looks at its ports' far ends.
+ * One network namespace: interfaces, routes, overlay neighbors, rules, listeners. Models the kernel's `struct
+ * net` at the connection level. Differences: interface indexes come from one counter per node (lo is always
+ * 1), IPv6 exists only where an address was assigned, and a bridge does no MAC learning but inspects the far
+ * ends of its ports.
  */
 import type { NetworkNamespace } from '../network-calls';
 import { cidrHas, isLoopback, parseAddress, parseCidr, prefixHas } from './addresses';
@@ -20,23 +20,23 @@ export interface NetInterface {
   mac: string;
   mtu: number;
   up: boolean;
-  /** Index of the bridge in the same namespace that it is a port of. */
+  /** Index of the bridge, in the same namespace, that this interface is a port of. */
   master?: number;
   /** The other end of a veth pair. */
   peer?: { readonly namespace: number; readonly index: number };
-  /** Of a macvlan: index of the machine's interface that it sits on. */
+  /** For a macvlan: index of its parent interface on the node. */
   parent?: number;
-  /** CIDR notation; the first is the one that packets leave with. */
+  /** Addresses in CIDR notation; the first is the source address of outgoing packets. */
   addresses: string[];
   /** VXLAN network identifier. */
   vni?: number;
-  /** Bridges made by the engine: what its firewall rules let through. */
+  /** For bridges created by the engine: the traffic that its firewall rules allow. */
   policy?: BridgePolicy;
 }
 export interface BridgePolicy {
-  /** No way in or out of the subnet at all (`--internal`). */
+  /** No traffic enters or leaves the subnet (`--internal`). */
   readonly internal: boolean;
-  /** Containers of this bridge reach each other (`enable_icc`). */
+  /** Containers on this bridge can reach each other (`enable_icc`). */
   readonly icc: boolean;
 }
 
@@ -48,7 +48,7 @@ export interface Route {
   readonly source?: string;
 }
 
-/** Where an address of an overlay network lives; libnetwork's peer database in the kernel's tables. */
+/** The location of an overlay address: libnetwork's peer database as programmed into the kernel's tables. */
 export interface OverlayNeighbour {
   readonly mac: string;
   /** LAN address of the node. */
@@ -59,22 +59,22 @@ export class NetNamespace implements NetworkNamespace {
   readonly settings = new Map<string, string>();
   readonly interfaces = new Map<number, NetInterface>();
   routes: Route[] = [];
-  /** Of a namespace with a vxlan device: by address. */
+  /** Overlay neighbors by address, for a namespace with a VXLAN device. */
   readonly overlayNeighbours = new Map<string, OverlayNeighbour>();
-  /** Addresses that were spoken to on the wire, with the device. */
+  /** The neighbor table: addresses contacted on the link, with the device used. */
   readonly neighbours = new Map<string, string>();
   natRules: NatRule[] = [];
   markRules: MarkRule[] = [];
-  /** By firewall mark. */
+  /** IPVS services by firewall mark. */
   readonly ipvs = new Map<number, IpvsService>();
   readonly listeners = new Set<ListenSocket>();
   readonly sockets = new Set<StreamSocket>();
-  /** Forwards between its interfaces (`ip_forward`). */
+  /** Whether packets are forwarded between its interfaces (`ip_forward`). */
   forwarding = false;
-  /** What answers at 127.0.0.11. */
+  /** The DNS server at 127.0.0.11. */
   nameServer: NameServer | undefined;
   nextPort = 32768;
-  /** For the X-ray: whose namespace it is ("nginx1.2", "ingress-sbox"), and the container's id. */
+  /** For the X-ray: the namespace's owner ("nginx1.2", "ingress-sbox") and the container ID. */
   label: string;
   container: string | undefined;
 
@@ -106,7 +106,7 @@ export class NetNamespace implements NetworkNamespace {
     return device;
   }
 
-  /** Takes an interface away, with the routes over it. */
+  /** Removes an interface and the routes through it. */
   removeInterface(index: number): void {
     const device = this.interfaces.get(index);
     if (!device) return;
@@ -119,7 +119,7 @@ export class NetNamespace implements NetworkNamespace {
     return undefined;
   }
 
-  /** The interface that has this very address, if one has. */
+  /** The interface with exactly this address, if any. */
   holder(address: string): NetInterface | undefined {
     for (const device of this.interfaces.values()) {
       if (!device.up) continue;
@@ -131,7 +131,7 @@ export class NetNamespace implements NetworkNamespace {
     return undefined;
   }
 
-  /** Longest prefix first; routes of devices that are down do not count. */
+  /** Longest-prefix match, ignoring routes whose device is down. */
   lookup(address: string): Route | undefined {
     if (address.includes(':')) return this.lookup6(address);
     const value = parseAddress(address);
@@ -157,7 +157,7 @@ export class NetNamespace implements NetworkNamespace {
     return direct ?? up.find((route) => route.gateway?.includes(':') === true);
   }
 
-  /** The address that packets over this device to `target` carry; '' without one. */
+  /** Source address for packets to `target` through this device; '' if there is none. */
   sourceOf(device: string, target: string, route?: Route): string {
     if (route?.source !== undefined) return route.source;
     const own = this.named(device)?.addresses ?? [];
@@ -165,7 +165,7 @@ export class NetNamespace implements NetworkNamespace {
     return found?.split('/')[0] ?? '';
   }
 
-  /** A port for a connection that did not ask for one: every second of 32768 to 60999. */
+  /** Allocates an ephemeral port: every other one from 32768 to 60999. */
   takePort(): number {
     const port = this.nextPort;
     this.nextPort = port + 2 > 60999 ? 32768 : port + 2;

@@ -1,7 +1,7 @@
 /**
- * Address translation: the rules that Docker writes into iptables' nat and mangle tables, and IPVS.
- * Rules are records of what Docker writes, not a general language; `printNatRules` prints them as
- * `iptables -t nat -S` would.
+ * NAT: the rules Docker writes to the iptables nat and mangle tables, and IPVS. Rules are records that cover
+ * only what Docker writes, not a general rule language; `printNatRules` prints them as `iptables -t nat -S`
+ * would.
  */
 
 export type TransportProtocol = 'tcp' | 'udp';
@@ -25,14 +25,14 @@ export type NatRule =
       readonly kind: 'ingress';
       readonly protocol: TransportProtocol;
       readonly port: number;
-      /** Address of ingress-sbox on docker_gwbridge; the port stays. */
+      /** Address of ingress-sbox on docker_gwbridge; the port is unchanged. */
       readonly to: string;
     }
-  /** Traffic of a bridge's subnet that leaves by another device. */
+  /** Traffic from a bridge's subnet that leaves through another device. */
   | { readonly kind: 'masquerade'; readonly subnet: string; readonly bridge: string }
-  /** Traffic of the host itself into docker_gwbridge, so that answers find back. */
+  /** Traffic from the host itself into docker_gwbridge, masqueraded so that replies can return. */
   | { readonly kind: 'masquerade-local'; readonly bridge: string }
-  /** In a task's namespace: published port to target port on its ingress address. */
+  /** In a task's namespace: redirects the published port to the target port on its ingress address. */
   | {
       readonly kind: 'redirect';
       readonly protocol: TransportProtocol;
@@ -40,7 +40,7 @@ export type NatRule =
       readonly port: number;
       readonly toPort: number;
     }
-  /** In a load balancer's namespace: what IPVS sends out carries the node's own address. */
+  /** In a load balancer's namespace: SNATs outgoing IPVS traffic to the node's own address. */
   | { readonly kind: 'ipvs-snat'; readonly subnet: string; readonly source: string };
 
 /** A rule of the mangle table that marks a connection for IPVS. */
@@ -55,11 +55,11 @@ export type MarkRule =
 
 export interface IpvsDestination {
   readonly address: string;
-  /** 0: gets no new connections. */
+  /** A destination with weight 0 gets no new connections. */
   weight: number;
 }
 
-/** One virtual service: scheduler rr of the kernel's `ip_vs_rr.c`. */
+/** One IPVS virtual service, with the kernel's round-robin scheduler (`ip_vs_rr.c`). */
 export class IpvsService {
   readonly destinations: IpvsDestination[] = [];
   /** Index of the destination that was last chosen. */
@@ -85,7 +85,7 @@ export class IpvsService {
     if (at <= this.last) this.last--;
   }
 
-  /** The next destination in turn whose weight is not 0. */
+  /** The next destination with a nonzero weight, in round-robin order. */
   next(): IpvsDestination | undefined {
     const count = this.destinations.length;
     for (let step = 1; step <= count; step++) {
@@ -101,7 +101,7 @@ export class IpvsService {
 
 const LOCAL = '-m addrtype --dst-type LOCAL';
 
-/** The rules in the order and form of `iptables -t nat -S`. */
+/** Prints the rules in the order and format of `iptables -t nat -S`. */
 export function printNatRules(rules: readonly NatRule[]): string[] {
   const chains = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'];
   const lines = chains.map((chain) => `-P ${chain} ACCEPT`);
@@ -115,7 +115,7 @@ export function printNatRules(rules: readonly NatRule[]): string[] {
   if (ingress) lines.push(`-A OUTPUT ${LOCAL} -j DOCKER-INGRESS`);
   if (docker) lines.push(`-A OUTPUT ! -d 127.0.0.0/8 ${LOCAL} -j DOCKER`);
   const kinds: readonly NatRule['kind'][] = ['masquerade-local', 'masquerade', 'ipvs-snat'];
-  // Each network puts its rules before those of the others.
+  // Each network inserts its rules ahead of the existing ones.
   const newestFirst = [...rules].reverse();
   for (const kind of kinds)
     for (const rule of newestFirst) if (rule.kind === kind) lines.push(printRule(rule));

@@ -1,13 +1,11 @@
-/**
- * What `ip`, `ss`, `iptables` and `ipvsadm` show of a namespace.
- */
+/** A network namespace's state as shown by `ip`, `ss`, `iptables` and `ipvsadm`. */
 import type { NetInfo } from '../syscalls';
 import { dockerMac, parseAddress } from './addresses';
 import { printFilterRules } from './filter-rules';
 import type { NetNamespace, Route } from './namespace';
 import { printNatRules } from './nat';
 
-/** What is known beyond the namespace itself. */
+/** Neighbor information from outside the namespace. */
 export interface NeighbourSource {
   readonly host: NetNamespace;
   knownNeighbours(): readonly string[];
@@ -61,7 +59,7 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
     local: { address: socket.address, port: socket.port },
     ...socket.owner,
   }));
-  // docker-proxy listens for IPv6 too, which is not simulated beyond that.
+  // docker-proxy also listens on IPv6. The socket is listed but not otherwise simulated.
   const also = listening
     .filter(({ program, local }) => program === 'docker-proxy' && local.address === '0.0.0.0')
     .map((socket) => ({ ...socket, local: { ...socket.local, address: '::' } }));
@@ -75,7 +73,7 @@ function socketsOf(ns: NetNamespace): NetInfo['sockets'] {
   return [...listening, ...also, ...resolverSockets(ns), ...connected];
 }
 
-/** The embedded DNS listens at a port of its own, to which the namespace's port 53 is redirected. */
+/** The embedded DNS server listens on its own port, and the namespace's port 53 is redirected to it. */
 function resolverSockets(ns: NetNamespace): NetInfo['sockets'] {
   if (!ns.nameServer) return [];
   const protocols = ['tcp', 'udp'] as const;

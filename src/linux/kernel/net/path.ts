@@ -1,8 +1,8 @@
 /**
- * The way of a first packet through one machine: NAT rules, routes, bridges, IPVS, until it reaches a
- * socket's namespace, leaves over the LAN, or is refused. Models the chain of netfilter hooks around
- * `ip_route_output`, `ip_rcv` and `br_handle_frame`. What follows on a connection is not walked
- * again: the stack remembers the way (conntrack). The rules of the routing mesh that it meets are set by
+ * Routing of a connection's first packet through one node: NAT rules, routes, bridges and IPVS, until it
+ * reaches a socket's namespace, leaves over the LAN, or is refused. Models the netfilter hooks around
+ * `ip_route_output`, `ip_rcv` and `br_handle_frame`. Later segments are not routed again, because the stack
+ * remembers the path (conntrack). The routing mesh rules are installed by
  * `docker/engine/network/mesh-services.ts`.
  */
 import { assert } from '../../../lib/base';
@@ -13,33 +13,33 @@ import type { NatRule } from './nat';
 import type { NetInterface, NetNamespace, Route } from './namespace';
 import type { Packet } from './segment';
 
-/** Time that one namespace or bridge takes on the way. */
+/** Latency added by each namespace or bridge on the path. */
 export const HOP_US = 12;
-/** More than any way that exists; a loop of routes ends here. */
+/** Longer than any real path; stops routing loops. */
 const HOPS_MAX = 32;
 
 export type Verdict =
-  /** At its end: `listener` takes the connection (never set for an echo). */
+  /** The packet reached its destination: `listener` takes the connection (never set for an echo). */
   | {
       readonly kind: 'deliver';
       readonly namespace: NetNamespace;
       readonly listener: ListenSocket | undefined;
     }
   | { readonly kind: 'lan'; readonly to: string; readonly vni: number | undefined }
-  /** Nobody listens, or IPVS has no destination. */
+  /** Nothing is listening, or IPVS has no destination. */
   | { readonly kind: 'refused' }
-  /** A firewall swallows it. */
+  /** A firewall dropped the packet. */
   | { readonly kind: 'dropped' }
-  /** Nobody has that address on the wire: EHOSTUNREACH after three seconds. */
+  /** No host on the link has that address: EHOSTUNREACH after three seconds. */
   | { readonly kind: 'no-neighbour' }
-  /** ENETUNREACH at once. */
+  /** ENETUNREACH immediately. */
   | { readonly kind: 'no-route' };
 
-/** What the walk needs of the stack. */
+/** The parts of the network stack that routing depends on. */
 export interface PathHost {
   namespaceOf(id: number): NetNamespace | undefined;
   readonly host: NetNamespace;
-  /** The macvlan device on that interface of the machine that has the address. */
+  /** Finds the macvlan device with this address on the given parent interface. */
   childHolding(
     parent: number,
     address: string,
@@ -47,7 +47,7 @@ export interface PathHost {
   hop(flow: string, step: HopStep): void;
 }
 
-/** A packet that a process of `ns` sends. */
+/** Routes a packet sent by a process in `ns`. */
 export function walkOutput(on: PathHost, ns: NetNamespace, packet: Packet, depth = 0): Verdict {
   if (depth > HOPS_MAX) return { kind: 'dropped' };
   if (packet.kind === 'connect') translateOutput(on, ns, packet);
@@ -61,7 +61,7 @@ export function walkOutput(on: PathHost, ns: NetNamespace, packet: Packet, depth
   return leave(on, ns, packet, route, depth);
 }
 
-/** A packet that comes in over `device` of `ns`. */
+/** Routes a packet that arrives on `device` in `ns`. */
 export function walkInput(
   on: PathHost,
   ns: NetNamespace,
@@ -82,7 +82,7 @@ export function walkInput(
   packet.ttl--;
   if (packet.ttl <= 0) return { kind: 'dropped' };
   const route = ns.lookup(packet.dst);
-  // What ICMPv6 says of it is not waited for.
+  // For IPv6, drop the packet instead of waiting for the ICMPv6 error.
   if (!route) return { kind: packet.dst.includes(':') ? 'dropped' : 'no-route' };
   const out = ns.named(route.device);
   assert(out, 'a route has its device');
@@ -118,7 +118,7 @@ function translateInput(
       toIngress(on, packet, rule);
       return;
     }
-    // The engine's own bridges return early from chain DOCKER (its userland proxy serves them).
+    // Traffic from the engine's own bridges returns early from chain DOCKER (the userland proxy handles it).
     if (rule.kind === 'publish' && !device.policy && matchesPublish(rule, packet)) {
       toPublished(on, packet, rule);
       return;
@@ -155,7 +155,7 @@ function toPublished(on: PathHost, packet: Packet, rule: NatRule & { kind: 'publ
   packet.accepted = true;
 }
 
-/** IPVS at local input: marked connections get a destination, and the node's own address as source. */
+/** IPVS on local input: marked connections get a destination, and the node's own address as their source. */
 function balance(on: PathHost, ns: NetNamespace, packet: Packet): 'local' | 'none' | 'sent' {
   if (ns.ipvs.size === 0 || packet.kind !== 'connect') return 'local';
   const rule = ns.markRules.find((one) =>
@@ -201,7 +201,7 @@ function walkBalanced(on: PathHost, ns: NetNamespace, packet: Packet, depth: num
   return route ? leave(on, ns, packet, route, depth) : { kind: 'no-route' };
 }
 
-/** The packet is for this namespace. */
+/** Delivers a packet addressed to this namespace. */
 function walkLocal(on: PathHost, ns: NetNamespace, packet: Packet, depth: number): Verdict {
   if (packet.kind === 'echo') return { kind: 'deliver', namespace: ns, listener: undefined };
   const listener = ns.listenerFor(packet.protocol, packet.dst, packet.dstPort);
@@ -226,20 +226,20 @@ function walkLocal(on: PathHost, ns: NetNamespace, packet: Packet, depth: number
   packet.dstPort = target.port;
   const verdict = walkOutput(on, ns, packet, depth + 1);
   if (verdict.kind !== 'refused' || packet.protocol === 'udp') return verdict;
-  // By then docker-proxy itself has taken the connection.
+  // The container refused, but docker-proxy has already accepted the connection by then.
   Object.assign(packet, { src, srcPort, dst, dstPort });
   return { kind: 'deliver', namespace: ns, listener };
 }
 
-/** Docker's rules in the filter table between its bridges and the world. */
+/** Applies Docker's filter table rules between its bridges and the outside. */
 function mayForward(from: NetInterface, to: NetInterface): boolean {
   if (from.policy?.internal === true || to.policy?.internal === true) return false;
   if (from.policy && to.policy) return from === to;
-  // Into a bridge from outside only by a DNAT rule; containers reach the world.
+  // Outside traffic enters a bridge only through a DNAT rule; outbound traffic from containers is allowed.
   return to.policy === undefined;
 }
 
-/** POSTROUTING, then out over the route's device. */
+/** Applies POSTROUTING, then sends the packet through the route's device. */
 function leave(
   on: PathHost,
   ns: NetNamespace,
@@ -283,7 +283,7 @@ function transmit(
   const parent = device.parent ?? device.index;
   if (device.kind === 'ethernet' || device.parent !== undefined) {
     const child = on.childHolding(parent, nextHop);
-    // The interface and what sits on it share the wire, but do not hear each other.
+    // A parent interface and its macvlan devices share the wire but cannot reach each other.
     if (
       child ? device.parent === undefined : device.parent !== undefined && on.host.holder(nextHop)
     )
@@ -303,7 +303,7 @@ function transmit(
   return walkInput(on, other, peer, packet, depth + 1);
 }
 
-/** A frame on a bridge: to the bridge itself, to the port that has the next hop, or into a VXLAN. */
+/** Forwards a frame on a bridge: to the bridge itself, to the port with the next hop, or into a VXLAN. */
 export function bridgeForward(
   on: PathHost,
   ns: NetNamespace,

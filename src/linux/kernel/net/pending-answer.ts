@@ -1,6 +1,4 @@
-/**
- * Calls that end with an answer at a known instant or when a message comes: pings and name lookups.
- */
+/** Pending calls that complete at a known time or when a message arrives: pings and DNS lookups. */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { PendingCall } from '../network-calls';
 import { SysError, type Errno } from '../syscalls';

@@ -1,7 +1,7 @@
 /**
- * A connection attempt: sends its first packet again after 1, 2, 4, ... seconds while it crosses the
- * LAN, and gives up as Linux does (tcp_syn_retries 6: 127 s), or after three seconds where nobody at
- * all answers at an address of the LAN (ARP).
+ * A connection attempt. If it crosses the LAN, it retransmits its first packet after 1, 2, 4, ... seconds. It
+ * gives up as Linux does (tcp_syn_retries 6: 127 s), or after three seconds if no host answers ARP at that
+ * LAN address.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -15,12 +15,12 @@ export const CONNECT_TIMEOUT_US = 127 * SECOND_US;
 /** Three ARP requests, a second apart. */
 export const NEIGHBOUR_TIMEOUT_US = 3_060_000;
 
-/** What an attempt asks of the stack. */
+/** The parts of the network stack that a connection attempt depends on. */
 export interface ConnectHost {
   readonly runtime: Runtime;
-  /** Sends the first packet again; false where it has found nobody on the wire. */
+  /** Retransmits the first packet. */
   retryConnect(pending: PendingConnect): void;
-  /** Nobody waits for it any more. */
+  /** Drops an attempt that nothing is waiting for anymore. */
   dropConnect(pending: PendingConnect, timedOut: boolean): void;
 }
 
@@ -45,19 +45,19 @@ export class PendingConnect implements PendingCall<StreamSocket>, Wakeable {
     this.startedAt = on.runtime.now;
   }
 
-  /** Starts the clock of the whole attempt. */
+  /** Starts the timeout for the whole attempt. */
   startDeadline(): void {
     const given = this.request.timeoutUs ?? CONNECT_TIMEOUT_US;
     const delay = Math.min(given, CONNECT_TIMEOUT_US);
     this.deadline = this.on.runtime.setTimer(delay, this, 'deadline');
   }
 
-  /** The first packet was sent over the LAN. */
+  /** Starts retransmission once the first packet has been sent over the LAN. */
   startRetries(): void {
     this.retry = this.on.runtime.setTimer(SECOND_US * 2 ** this.retries, this, 'retry');
   }
 
-  /** Nobody has been heard at that address so far. */
+  /** Starts the ARP timeout for an address that has not been heard from yet. */
   expectNeighbour(): void {
     this.unreachable = this.on.runtime.setTimer(NEIGHBOUR_TIMEOUT_US, this, 'unreachable');
   }

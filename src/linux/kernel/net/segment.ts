@@ -1,29 +1,29 @@
 /**
- * What travels: the first packet of a connection, which finds the way, and the segments that follow
- * it. Also the payloads that cross the LAN between two machines' stacks.
+ * Types of network traffic: a connection's first packet, which determines the path, and the segments that
+ * follow it. Also the payloads that cross the LAN between two nodes' stacks.
  */
 import type { TransportProtocol } from './nat';
 
-/** A packet on its way through namespaces. Changed by rules as it goes. */
+/** A packet being routed through namespaces. Rules modify it in place. */
 export interface Packet {
   readonly kind: 'connect' | 'echo';
   readonly protocol: TransportProtocol;
-  /** Id of the connection, the same on every machine. */
+  /** Connection ID, the same on every node. */
   readonly flow: string;
   src: string;
   srcPort: number;
   dst: string;
   dstPort: number;
   ttl: number;
-  /** What the hops so far took on this machine. */
+  /** Latency accumulated by the hops on this node so far. */
   costUs: number;
-  /** A DNAT rule of Docker let it through: the firewall between bridges does not apply. */
+  /** Set when one of Docker's DNAT rules matched, so the firewall between bridges does not apply. */
   accepted: boolean;
-  /** What IPVS chose last, to see later whether that destination is still there. */
+  /** The latest IPVS destination, kept to check later that it still exists. */
   balanced?: { readonly namespace: number; readonly mark: number; readonly address: string };
 }
 
-/** After the first packet. `toServer` says the direction, from the connecting side to the other. */
+/** Traffic after the first packet. `toServer` gives the direction, from client to server. */
 export type Segment =
   | { readonly kind: 'accepted' }
   | { readonly kind: 'reset'; readonly refused: boolean }
@@ -31,12 +31,12 @@ export type Segment =
       readonly kind: 'data';
       readonly seq: number;
       readonly data: Uint8Array;
-      /** No more data follows: takes one number of the sequence. */
+      /** FIN: no more data follows. Consumes one sequence number. */
       readonly fin: boolean;
     }
   | { readonly kind: 'ack'; readonly ack: number; readonly window: number };
 
-/** Payloads between machines. `leg` numbers the crossings of the LAN, so a flow may come back. */
+/** Payloads between nodes. `leg` counts LAN crossings, so a flow can return to a node it has already passed. */
 export type NetPayload =
   | {
       readonly net: 'connect';
@@ -67,5 +67,5 @@ export type NetPayload =
 
 /** Ethernet, IP and TCP headers. */
 export const HEADER_BYTES = 66;
-/** What VXLAN puts around a frame. */
+/** VXLAN encapsulation overhead per frame. */
 export const VXLAN_BYTES = 50;

@@ -1,11 +1,11 @@
 /**
- * A web site on the Internet, for those who look whether a machine gets out: plain HTTP, one small page of
- * our own. What its real pages say is not simulated, and the page says so.
+ * A placeholder website for checking a node's Internet access: one small page of our own, over plain HTTP.
+ * The real site's content is not simulated, and the page says so.
  */
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import type { Segment } from './segment';
 
-/** Who sends its visitors elsewhere. */
+/** Hosts that respond with a redirect. */
 const MOVED: ReadonlyMap<string, string> = new Map([
   ['google.com', 'http://www.google.com/'],
   ['docker.com', 'https://www.docker.com/'],
@@ -39,13 +39,13 @@ function answerTo(head: string): { readonly text: string; readonly ends: boolean
   return { text: `${lines.join('\r\n')}\r\n\r\n${method === 'HEAD' ? '' : body}`, ends };
 }
 
-/** The far end of one connection. */
+/** The server side of one connection. */
 export class SiteConnection {
   private asked = '';
   private sent = 0;
   private isOver = false;
 
-  /** What comes back for what came. */
+  /** Handles an incoming segment and returns the reply segments. */
   take(segment: Segment): Segment[] {
     if (segment.kind !== 'data' || this.isOver) return [];
     this.asked += decodeUtf8(segment.data);

@@ -1,6 +1,4 @@
-/**
- * What connected and listening sockets have in common as open files.
- */
+/** File behavior shared by connected and listening sockets. */
 import type { FileStat } from '../syscalls';
 
 /** `fstat` of a socket. */

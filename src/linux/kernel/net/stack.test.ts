@@ -16,7 +16,7 @@ const ask = (address: string, port: number, timeoutUs?: number) => ({
 });
 
 describe('loopback', () => {
-  test('carries a request and its answer, then both ends close', () => {
+  test('carries a request and its response, then closes both ends', () => {
     const { wire, one } = pair();
     const server = one.listen(one.host, '0.0.0.0', 80, 'tcp', OWNER);
     const client = connectNow(wire, one, '127.0.0.1', 80);
@@ -38,7 +38,7 @@ describe('loopback', () => {
     expect(wire.sent).toEqual([]);
   });
 
-  test('refuses at once where nobody listens, and twice the same port', () => {
+  test('refuses a connection to a closed port immediately, and a second bind to the same port', () => {
     const { wire, one } = pair();
     const pending = one.connect(one.host, ask('127.0.0.1', 81), OWNER);
     wire.run(1000);
@@ -48,7 +48,7 @@ describe('loopback', () => {
     expect(() => one.listen(one.host, '1.2.3.4', 82, 'tcp', OWNER)).toThrow('EADDRNOTAVAIL');
   });
 
-  test('takes 64 KiB and no more until the other side reads', () => {
+  test('buffers at most 64 KiB until the peer reads', () => {
     const { wire, one } = pair();
     const server = one.listen(one.host, '0.0.0.0', 80, 'tcp', OWNER);
     const client = connectNow(wire, one, '127.0.0.1', 80);
@@ -69,7 +69,7 @@ describe('loopback', () => {
 });
 
 describe('the LAN', () => {
-  test('carries a connection and a clone of it goes on alike', () => {
+  test('carries a connection, and a clone of it continues identically', () => {
     const { wire, one, two } = pair();
     const server = two.listen(two.host, '0.0.0.0', 80, 'tcp', OWNER);
     const client = connectNow(wire, one, '192.168.0.12', 80);
@@ -89,7 +89,7 @@ describe('the LAN', () => {
     }
   });
 
-  test('repairs loss', () => {
+  test('recovers from packet loss', () => {
     const { wire, one, two } = pair();
     const server = two.listen(two.host, '0.0.0.0', 80, 'tcp', OWNER);
     wire.loseEvery = 7;
@@ -109,7 +109,7 @@ describe('the LAN', () => {
     expect(got === text).toBe(true);
   });
 
-  test('knows refused, unreachable and timed out apart', () => {
+  test('distinguishes refused, unreachable and timed out', () => {
     const { wire, one } = pair();
     const refused = one.connect(one.host, ask('192.168.0.12', 80), OWNER);
     wire.run(2 * WIRE_US + 200);
@@ -134,7 +134,7 @@ describe('the LAN', () => {
     expect(wire.runtime.nextAt()).toBe(Infinity);
   });
 
-  test('tells of a host whose processes are gone', () => {
+  test('reports a host whose processes are gone', () => {
     const { wire, one, two } = pair();
     const server = two.listen(two.host, '0.0.0.0', 80, 'tcp', OWNER);
     const client = connectNow(wire, one, '192.168.0.12', 80);
@@ -166,7 +166,7 @@ describe('the LAN', () => {
   });
 });
 
-test('names come from the hosts file first', () => {
+test('resolves names from the hosts file first', () => {
   const { one, wire } = pair();
   const request = {
     name: 'Node2',

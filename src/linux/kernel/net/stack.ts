@@ -1,9 +1,9 @@
 /**
- * The network stack of one machine: its namespaces and devices, its connections, and its place on the
- * LAN. It answers the system calls of linux/kernel/network-calls.ts and is built upon by engine/network.
+ * The network stack of one node: its namespaces, devices and connections, and its link to the LAN. It
+ * implements the system calls in linux/kernel/network-calls.ts, and engine/network builds on it.
  *
- * Differs from Linux: whole connections and messages travel, not packets; IPv6 is on bridges alone; beyond
- * the LAN's router there is nothing.
+ * Differences from Linux: it simulates whole connections and messages, not packets; IPv6 works only on
+ * bridges; there is nothing beyond the LAN's router.
  */
 import type { Runtime } from '../../../lib/base';
 import type { HopRecord, HopStep } from '../../../api';
@@ -43,25 +43,25 @@ export interface StackOptions {
   readonly lan: LanPort;
   /** Inode number of the host's network namespace. */
   readonly hostNamespaceId: number;
-  /** Host name, for the X-ray. */
+  /** Hostname, for the X-ray. */
   readonly name: string;
   /** CIDR notation: 192.168.0.11/24. */
   readonly address: string;
-  /** The LAN's router; no machine of the cluster. */
+  /** The LAN's router, which is not a cluster node. */
   readonly gateway: string | undefined;
   /** Address of the LAN's name server. */
   readonly nameServer?: string;
-  /** What is behind the router; nothing if not given. */
+  /** The simulated Internet behind the router. Defaults to none. */
   readonly internet?: Internet;
 }
 
-/** Inode numbers of namespaces that the engine makes, apart from the kernel's own. */
+/** First inode number for namespaces the engine creates, kept separate from the kernel's own. */
 const FIRST_NAMESPACE_ID = 4026533000;
-/** What a lookup at the embedded server and at the LAN's server takes. */
+/** Lookup latency of the embedded DNS server and of the LAN's server. */
 const EMBEDDED_LOOKUP_US = 150;
 const UPSTREAM_LOOKUP_US = 900;
 
-/** A program asks for IPv6 addresses, too, where it has one itself; those come first (RFC 6724). */
+/** A program also queries IPv6 addresses if its namespace has one; those are preferred (RFC 6724). */
 function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly RecordType[] {
   if (type !== 'host') return [type];
   for (const { addresses } of ns.interfaces.values())
@@ -70,7 +70,7 @@ function recordsFor(ns: NetNamespace, type: ResolveRequest['type']): readonly Re
   return ['A'];
 }
 
-/** An address is its own answer. */
+/** A numeric address resolves to itself. */
 function numericAddress(name: string): string | undefined {
   if (parseAddress(name) !== undefined) return name;
   const value = parseAddress6(name);
@@ -83,7 +83,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   readonly host: NetNamespace;
   readonly connections: Connections;
   readonly echoes: Echoes;
-  /** The server of the LAN; it knows no names unless the machine gives it some. */
+  /** The simulated Internet behind the LAN's router, if any. */
   readonly internet: Internet | undefined;
   private readonly namespaces = new Map<number, NetNamespace>();
   private readonly heardFrom = new Set<string>();
@@ -139,7 +139,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return this.listenFor(this.mine(namespace), { address, port }, protocol, owner, undefined);
   }
 
-  /** Listens for docker-proxy where `proxyTo` is given. Throws EADDRINUSE, EADDRNOTAVAIL. */
+  /** Listens on behalf of docker-proxy if `proxyTo` is given. Throws EADDRINUSE, EADDRNOTAVAIL. */
   listenFor(
     ns: NetNamespace,
     at: SocketAddress,
@@ -229,7 +229,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   }
 
   // --- the LAN
-  /** A payload of another machine's stack. */
+  /** Receives a payload from another node's stack. */
   receive(from: string, data: unknown): void {
     this.heard(from);
     const payload = data as NetPayload;
@@ -239,12 +239,12 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     else this.echoes.receiveReply(from, payload);
   }
 
-  /** Something of any kind came from that LAN address: its neighbour entry is good. */
+  /** Marks a LAN address's neighbor entry as valid after any traffic from it. */
   heard(from: string): void {
     this.heardFrom.add(from);
   }
 
-  /** The host at that address is up, its daemon and processes are gone. */
+  /** The host at that address is up, but its daemon and processes are gone. */
   peerReset(from: string): void {
     this.connections.peerReset(from);
   }
@@ -266,7 +266,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
   }
 
   // --- devices
-  /** Another network card (the first is made with the stack). */
+  /** Adds another NIC (the first is created with the stack). */
   addLanInterface(name: string, cidr: string): void {
     const parsed = parseCidr(cidr);
     const address = cidr.split('/')[0]!;
@@ -288,7 +288,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
       });
   }
 
-  /** A namespace of the engine: a sandbox, an overlay network, a load balancer. */
+  /** Creates a namespace for the engine: a sandbox, an overlay network or a load balancer. */
   makeNamespace(label: string, container?: string): NetNamespace {
     const ns = this.newNamespace(this.nextNamespaceId++);
     ns.label = label;
@@ -297,7 +297,10 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return ns;
   }
 
-  /** What its processes left open is reset; the far ends of its veth pairs go with it. */
+  /**
+   * Deletes a namespace. Sockets its processes left open are reset, and the far ends of its veth pairs are
+   * removed.
+   */
   deleteNamespace(id: number): void {
     const ns = this.namespaces.get(id);
     if (!ns || ns === this.host) return;
@@ -344,7 +347,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     });
   }
 
-  /** A veth pair: `inside` in a sandbox, the other end a port of `bridge`. */
+  /** Adds a veth pair with `inside` in a sandbox and the other end as a port of `bridge`. */
   addVeth(
     inside: NetNamespace,
     device: {
@@ -387,7 +390,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return made;
   }
 
-  /** A container's own place on the LAN, on the machine's interface of that name. */
+  /** Puts a container directly on the LAN with a macvlan device on the named parent interface. */
   addMacvlan(
     inside: NetNamespace,
     {
@@ -418,7 +421,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     return undefined;
   }
 
-  /** One more address of a device, with the route to its neighbours. */
+  /** Adds an address to a device, along with the route to its subnet. */
   addAddress(ns: NetNamespace, device: NetInterface, cidr: string): void {
     device.addresses.push(cidr);
     const destination = subnetOf(cidr);
@@ -426,7 +429,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     if (destination !== undefined) ns.routes.push({ destination, device: device.name, ...source });
   }
 
-  /** A device goes, and with it the other end of its pair. */
+  /** Removes a device and its veth peer. */
   removeDevice(ns: NetNamespace, index: number): void {
     const device = ns.interfaces.get(index);
     if (!device) return;
@@ -437,7 +440,7 @@ export class NetworkStack implements NetworkCalls, ConnectionHost {
     this.namespaces.get(device.peer.namespace)?.removeInterface(device.peer.index);
   }
 
-  // --- for the parts of the stack
+  // --- for the stack's components
   namespaceOf(id: number): NetNamespace | undefined {
     return this.namespaces.get(id);
   }

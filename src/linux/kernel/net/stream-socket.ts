@@ -1,8 +1,8 @@
 /**
- * One end of a connection: buffers, sequence numbers, windows, orderly close and reset. Models
- * `tcp_sock` at the level of messages: no congestion control, segments of up to 16 KiB. On a way that
- * crosses the LAN, where messages may be lost, doubled or overtaken, segments are acknowledged and
- * sent again after a time-out that doubles; within one machine nothing is lost and neither is done.
+ * One end of a TCP connection: buffers, sequence numbers, windows, orderly close and reset. Models `tcp_sock`
+ * at the message level: no congestion control, segments of up to 16 KiB. Across the LAN, where messages can
+ * be lost, duplicated or reordered, segments are acknowledged and retransmitted with exponential backoff.
+ * Within one node nothing is lost, so both are skipped.
  */
 import { MILLISECOND_US, SECOND_US, concatBytes } from '../../../lib/base';
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
@@ -14,7 +14,7 @@ import type { NetNamespace } from './namespace';
 import type { Segment } from './segment';
 import { socketStat } from './socket-file';
 
-/** Bytes that wait in one direction on each side. */
+/** Buffer size per direction on each side. */
 export const BUFFER_BYTES = 65536;
 const SEGMENT_BYTES_MAX = 16384;
 /** TCP_RTO_MIN, TCP_RTO_MAX and tcp_retries2 of Linux. */
@@ -22,12 +22,12 @@ const RETRANSMIT_US_MIN = 200 * MILLISECOND_US;
 const RETRANSMIT_US_MAX = 120 * SECOND_US;
 const RETRANSMITS_MAX = 15;
 
-/** Where segments go: the stack, which knows the connection's way. */
+/** The transport for segments: the stack, which knows the connection's path. */
 export interface SegmentCarrier {
   readonly runtime: Runtime;
-  /** False where the way is gone. */
+  /** Sends a segment, or drops it if the connection's path is gone. */
   carry(socket: StreamSocket, segment: Segment): void;
-  /** Both directions are over: the connection may be forgotten. */
+  /** Called when both directions are closed and the connection can be forgotten. */
   socketDone(socket: StreamSocket): void;
 }
 
@@ -39,17 +39,17 @@ interface SentSegment {
 
 export class StreamSocket implements OpenFile, Wakeable {
   readonly waitQueue = new WaitQueue();
-  /** Set while a process may still use it. */
+  /** True while a process still has the socket open. */
   private openHere = true;
   private error: Errno | undefined;
   // --- receiving
   private readonly received: Uint8Array[] = [];
   private receivedBytes = 0;
-  /** Next number of the sequence that is expected. */
+  /** Next expected sequence number. */
   private expected = 0;
   private readonly ahead = new Map<number, SentSegment>();
   private finReceived = false;
-  /** The right edge of the window that the other side knows of. */
+  /** The right edge of the window last advertised to the peer. */
   private advertised = BUFFER_BYTES;
   // --- sending
   private readonly queued: Uint8Array[] = [];
@@ -59,7 +59,7 @@ export class StreamSocket implements OpenFile, Wakeable {
   private peerEdge = BUFFER_BYTES;
   private finWanted = false;
   private finSent = false;
-  /** Sent over the LAN and not yet acknowledged. */
+  /** Segments in flight: sent over the LAN and not yet acknowledged. */
   private readonly flying: SentSegment[] = [];
   private timer: TimerHandle | undefined;
   private retransmitUs = RETRANSMIT_US_MIN;
@@ -71,13 +71,13 @@ export class StreamSocket implements OpenFile, Wakeable {
     readonly namespace: NetNamespace,
     readonly inode: number,
     readonly protocol: 'tcp' | 'udp',
-    /** Of the conntrack entry that its segments follow. */
+    /** Key of the conntrack entry that routes its segments. */
     readonly trackKey: string,
     /** True on the connecting side. */
     readonly isClient: boolean,
     readonly local: SocketAddress,
     readonly peer: SocketAddress,
-    /** The way crosses the LAN. */
+    /** True if the path crosses the LAN. */
     readonly overLan: boolean,
     readonly owner: SocketOwner | undefined,
   ) {
@@ -142,7 +142,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     return `socket:[${this.inode}]`;
   }
 
-  /** Closes the sending side: what was written still arrives. */
+  /** Closes the sending side. Data already written is still delivered. */
   shutdown(): void {
     if (this.error !== undefined) throw new SysError('ENOTCONN');
     if (this.finWanted) return;
@@ -150,7 +150,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.push();
   }
 
-  /** The last descriptor is closed. Unread data makes it a reset, as in Linux. */
+  /** Called when the last descriptor is closed. Unread data causes a reset, as in Linux. */
   close(): void {
     if (!this.openHere) return;
     this.openHere = false;
@@ -163,20 +163,22 @@ export class StreamSocket implements OpenFile, Wakeable {
     this.finishIfOver();
   }
 
-  // --- what the stack calls
-  /** The established side may send; round trip of the handshake where the LAN is crossed. */
+  // --- called by the stack
+  /**
+   * Sets the retransmission timeout from the handshake's round-trip time, for connections that cross the LAN.
+   */
   setRoundTrip(roundTripUs: number): void {
     this.retransmitUs = Math.max(RETRANSMIT_US_MIN, 2 * roundTripUs);
   }
 
-  /** Reset from here: the other side is told. */
+  /** Resets the connection from this end and notifies the peer. */
   abort(): void {
     if (this.done) return;
     this.carrier.carry(this, { kind: 'reset', refused: false });
     this.fail('ECONNRESET');
   }
 
-  /** The connection is broken; whoever reads or writes gets this error once. */
+  /** Marks the connection as broken. The next read or write gets this error, once. */
   fail(error: Errno): void {
     if (this.done) return;
     this.error = error;
@@ -198,7 +200,7 @@ export class StreamSocket implements OpenFile, Wakeable {
 
   private takeData(segment: SentSegment): void {
     if (this.done) {
-      // It is over here; the other side may not know that its last segment arrived.
+      // This end is done, but the peer may not know that its last segment arrived.
       if (this.overLan && this.error === undefined) this.acknowledge();
       return;
     }
@@ -238,7 +240,7 @@ export class StreamSocket implements OpenFile, Wakeable {
       while (this.flying.length > 0 && endOf(this.flying[0]!) <= ack) this.flying.shift();
       this.carrier.runtime.cancelTimer(this.timer);
       this.timer = undefined;
-      // What was sent with the lost segment may be lost too.
+      // Segments sent along with the lost one may be lost too.
       if (repaired) this.repeatOldest();
     }
     this.push();
@@ -296,7 +298,7 @@ export class StreamSocket implements OpenFile, Wakeable {
     if (this.done) return;
     if (++this.retransmits > RETRANSMITS_MAX) return this.fail('ETIMEDOUT');
     if (this.flying.length === 0) {
-      // Nothing flies but the window is shut: ask whether it still is.
+      // Nothing is in flight but the window is closed: send a zero window probe.
       this.carrier.carry(this, {
         kind: 'data',
         seq: this.next,
@@ -315,13 +317,13 @@ export class StreamSocket implements OpenFile, Wakeable {
 
   private takeError(): Errno {
     const error = this.error!;
-    // A reset is told once; after it the stream is simply at its end.
+    // A reset is reported once; after that the stream just returns EOF.
     this.finReceived = true;
     this.error = undefined;
     return error;
   }
 
-  /** Over when both sides have said so, and (over the LAN) ours was heard. */
+  /** Finishes once both sides have sent FIN and (over the LAN) ours has been acknowledged. */
   private finishIfOver(): void {
     if (this.done || !this.finSent || !this.finReceived || this.openHere) return;
     if (this.flying.length === 0) this.finish();

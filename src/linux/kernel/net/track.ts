@@ -1,6 +1,6 @@
 /**
- * The table of connections that pass this machine (conntrack): for each, where its two directions
- * lead. An entry is made by the first packet; segments never look at rules again.
+ * The conntrack table: the connections passing through this node, and where each direction leads. The first
+ * packet creates an entry; later segments skip the rules.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { ListenSocket } from './listen-socket';
@@ -9,7 +9,7 @@ import type { Packet } from './segment';
 import type { SiteConnection } from './site';
 import type { StreamSocket } from './stream-socket';
 
-/** Where one direction of a connection leads on this machine. */
+/** Where one direction of a connection leads on this node. */
 export type TrackEnd =
   | { readonly kind: 'pending'; readonly pending: PendingConnect }
   | { readonly kind: 'listener'; readonly listener: ListenSocket }
@@ -19,7 +19,7 @@ export type TrackEnd =
       readonly kind: 'lan';
       readonly address: string;
       readonly vni: number | undefined;
-      /** Number of the crossing, as the machine there knows it. */
+      /** The number of this LAN crossing, as the remote node knows it. */
       readonly leg: number;
     };
 
@@ -27,27 +27,30 @@ export interface Track {
   readonly key: string;
   readonly flow: string;
   readonly leg: number;
-  /** The first packet as it left the rules of this machine. */
+  /** The first packet after this node's rules were applied. */
   readonly packet: Packet;
   client: TrackEnd;
   server: TrackEnd;
   readonly costUs: number;
-  /** The first data towards the client was seen. */
+  /** True once data toward the client has been seen. */
   answered: boolean;
-  /** docker-proxy took it, but nobody listens in the container: it is reset at the first word. */
+  /**
+   * docker-proxy accepted the connection but nothing listens in the container, so it is reset on the first
+   * data.
+   */
   forsaken?: boolean;
   clientFin: boolean;
   serverFin: boolean;
 }
 
-/** Entries of finished connections stay so long, for segments that are sent again (TIME_WAIT). */
+/** How long entries of finished connections are kept, to handle retransmitted segments (TIME_WAIT). */
 const LINGER_US = 120 * SECOND_US;
 /** net.netfilter.nf_conntrack_max */
 const TRACKS_MAX = 65536;
 
 export class TrackTable {
   private readonly tracks = new Map<string, Track>();
-  /** Finished ones, oldest first. */
+  /** Finished connections, oldest first. */
   private readonly finished: { readonly key: string; readonly at: number }[] = [];
 
   static key(flow: string, leg: number): string {
@@ -72,7 +75,7 @@ export class TrackTable {
     this.tracks.delete(key);
   }
 
-  /** It is over: forgotten later, or at once where nothing can be sent again. */
+  /** Marks a connection as finished. It is removed later, or immediately if nothing can be retransmitted. */
   finish(track: Track, now: number): void {
     const local = track.client.kind !== 'lan' && track.server.kind !== 'lan';
     if (local) this.tracks.delete(track.key);

@@ -1,8 +1,7 @@
 /**
- * The control group filesystem, version 1 (`kernel/cgroup/cgroup-v1.c`): a hierarchy a controller,
- * one directory a group, with the files that show members, limits and counters. All hierarchies
- * show the same tree of groups, as Docker arranges them. Writing limits by hand is not modelled;
- * the engine sets them.
+ * The cgroup v1 filesystem (`kernel/cgroup/cgroup-v1.c`): one hierarchy per controller and one directory per
+ * cgroup, with files for members, limits and counters. All hierarchies show the same cgroup tree, as Docker
+ * arranges it. Writing limits by hand is not modeled; the engine sets them.
  */
 import { wordTable } from '../../../lib/base';
 import { CPU_PERIOD_US, type Cgroup } from '../cgroup';
@@ -11,15 +10,15 @@ import { SysError } from '../syscalls';
 import type { DirEntry } from '../syscalls';
 import { GeneratedTree, type TreeNode, type TreeSource } from './generated-tree';
 
-/** Undefined at the top, which only lists the controllers. */
+/** Undefined for the top directory, which only lists the controllers. */
 type Group = Cgroup | undefined;
 type Node = TreeNode<Group>;
 
-/** "No limit" of the memory controller: the largest number of whole pages. */
+/** The memory controller's "no limit" value: the largest multiple of the page size. */
 const NO_MEMORY_LIMIT = '9223372036854771712';
 const DEFAULT_SHARES = 1024;
 
-/** By number of the hierarchy in /proc/PID/cgroup. */
+/** Controllers, ordered by hierarchy ID in /proc/PID/cgroup. */
 export const CONTROLLERS: readonly string[] = Object.freeze([
   'cpu',
   'cpuacct',
@@ -61,7 +60,7 @@ function filesOf(controller: string): readonly string[] {
 
 export class CgroupSource implements TreeSource<Group> {
   readonly type = 'cgroup';
-  /** Node of each directory and file, by path; groups that are gone are dropped when looked for. */
+  /** Directory and file nodes by path. Nodes of deleted cgroups are dropped on lookup. */
   private readonly nodes = new Map<string, Node>();
 
   constructor(private readonly kernel: Kernel) {}
@@ -191,7 +190,7 @@ function freezerText(group: Cgroup, name: string): string {
   return frozen ? '1\n' : '0\n';
 }
 
-/** "0-1": the processors that the group may use. */
+/** The CPUs the cgroup may use, such as "0-1". */
 export function cpuList(kernel: Kernel, group: Cgroup): string {
   for (let at: Cgroup | undefined = group; at; at = at.parent)
     if (at.limits.cpuSet !== undefined) return at.limits.cpuSet;

@@ -1,6 +1,6 @@
 /**
- * A filesystem whose files are made when they are read: what procfs and cgroupfs have in common.
- * The tree behind it is a `TreeSource`; nothing in it can be made, removed or renamed.
+ * A filesystem whose files are generated on read; the common base of procfs and cgroupfs. A `TreeSource`
+ * supplies the tree. Nothing in it can be created, removed or renamed.
  */
 import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
 import type { FileSystem, Inode, MagicTarget, NewInode } from '../files/filesystem';
@@ -10,9 +10,7 @@ import { SysError } from '../syscalls';
 import type { DirEntry, FileStat, FileType } from '../syscalls';
 import type { WallClock } from '../wall-clock';
 
-/**
- * One file or directory of the tree. Sources subclass nothing: they put their own data in `data`.
- */
+/** One file or directory in the tree. Sources store their own data in `data` instead of subclassing. */
 export class TreeNode<D> implements Inode {
   constructor(
     readonly fs: GeneratedTree<D>,
@@ -32,17 +30,17 @@ export class TreeNode<D> implements Inode {
 
 export interface TreeSource<D> {
   readonly type: string;
-  /** The node of that name; the same object each time for the same thing. */
+  /** Looks up a child by name. Always returns the same object for the same entry. */
   child(dir: TreeNode<D>, name: string): TreeNode<D> | undefined;
   children(dir: TreeNode<D>): readonly DirEntry[];
   /** Content of a file. */
   text(node: TreeNode<D>): string;
-  /** Where it is no text. */
+  /** Content of a binary file. */
   bytes?(node: TreeNode<D>): Uint8Array;
-  /** Target of a link; '' where it leads nowhere. */
+  /** Target of a symlink; '' if it has none. */
   target(node: TreeNode<D>): string;
   magic(node: TreeNode<D>): MagicTarget | undefined;
-  /** Permission bits and owner; the length only where it is not 0. */
+  /** Permission bits and owner, plus the size if it is not 0. */
   owner(node: TreeNode<D>): {
     readonly mode: number;
     readonly uid: number;
@@ -50,7 +48,7 @@ export interface TreeSource<D> {
     readonly size?: number;
     readonly mtimeUs?: number;
   };
-  /** A write to a control file; throws EACCES or EINVAL. */
+  /** Writes to a control file. Throws EACCES or EINVAL. */
   write(node: TreeNode<D>, text: string): void;
 }
 
@@ -123,7 +121,7 @@ export class GeneratedTree<D> implements FileSystem {
     return new GeneratedFile(this.bytesOf(node), node, `/${node.path}`);
   }
 
-  /** /proc knows no names but its own; elsewhere it is a matter of rights. */
+  /** In /proc, creating a name fails with ENOENT; elsewhere it is a permission error. */
   create(_dir: Inode, _name: string, { type }: NewInode): never {
     if (this.type === 'proc') throw new SysError('ENOENT');
     throw new SysError(type === 'dir' ? 'EPERM' : 'EACCES');
@@ -134,7 +132,7 @@ export class GeneratedTree<D> implements FileSystem {
   rename = refuse;
 
   setAttributes(): void {
-    // Nothing is kept.
+    // Nothing is stored.
   }
 
   openInode(inode: Inode): Inode {
@@ -155,7 +153,7 @@ export class GeneratedTree<D> implements FileSystem {
   }
 
   truncate(): void {
-    // Control files have no length of their own.
+    // Control files have no stored length.
   }
 
   usage(): { readonly totalBytes: number; readonly freeBytes: number } {

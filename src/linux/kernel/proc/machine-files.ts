@@ -1,4 +1,4 @@
-/** Text of the files of /proc that tell of the machine (`fs/proc/meminfo.c`, `uptime.c`, ...). */
+/** Contents of the system-wide files in /proc (`fs/proc/meminfo.c`, `uptime.c`, ...). */
 import { SECOND_US, wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
 import type { PidNamespace } from '../namespaces';
@@ -6,11 +6,11 @@ import { UNAME } from '../uname';
 import { NETWORK_FILES, networkText } from './network-files';
 import { SYSCTLS, readSysctl } from './sysctl';
 
-/** What the kernel itself and the daemons that are not simulated as processes hold. */
+/** Memory used by the kernel itself and by daemons that are not simulated as processes. */
 const SYSTEM_MEMORY_BYTES = 210 << 20;
 const CACHE_BYTES = 320 << 20;
 
-/** Paths below /proc. */
+/** Paths relative to /proc. */
 export const MACHINE_FILES: readonly string[] = [
   'acpi/wakeup',
   'cmdline',
@@ -122,7 +122,7 @@ function hundredths(us: number): string {
   return `${Math.floor(total / 100)}.${String(total % 100).padStart(2, '0')}`;
 }
 
-/** Processor times are in hundredths of a second (USER_HZ). */
+/** CPU times are in hundredths of a second (USER_HZ). */
 function machineStat(kernel: Kernel): string {
   const busy = Math.floor(kernel.scheduler.busyUs / 10_000);
   const us = kernel.runtime.now - kernel.bootedAt;

@@ -1,6 +1,7 @@
 /**
- * /proc/net of the reader's network namespace, as far as people read it themselves (`net/core/net-procfs.c`,
- * `net/ipv4/fib_trie.c`, `arp.c`, `tcp_ipv4.c`). Addresses stand there as the processor keeps them: backwards.
+ * /proc/net for the reader's network namespace, limited to the files people read by hand
+ * (`net/core/net-procfs.c`, `net/ipv4/fib_trie.c`, `arp.c`, `tcp_ipv4.c`). Addresses appear in host byte
+ * order, so they read backward.
  */
 import { wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';

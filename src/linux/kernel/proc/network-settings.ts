@@ -1,7 +1,7 @@
 /**
- * What a new network namespace has below /proc/sys/net (`net/ipv4/sysctl_net_ipv4.c`, `devinet.c`,
- * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`): those that people look at or tune. Each
- * interface has a folder in `conf`; here all have the same four.
+ * Default /proc/sys/net settings of a new network namespace (`net/ipv4/sysctl_net_ipv4.c`, `devinet.c`,
+ * `net/ipv6/addrconf.c`, `net/core/sysctl_net_core.c`), limited to those people inspect or tune. In Linux
+ * each interface has a directory in `conf`; here every namespace has the same four.
  */
 const CORE =
   'optmem_max=131072 rmem_default=212992 rmem_max=212992 somaxconn=4096 wmem_default=212992 ' +
@@ -36,7 +36,7 @@ function below(folder: string, text: string): (readonly [string, string])[] {
   });
 }
 
-/** By path below /proc/sys. */
+/** Keyed by path relative to /proc/sys. */
 export const NETWORK_SETTINGS: Readonly<Record<string, string>> = Object.freeze(
   Object.fromEntries([
     ...below('net/core', CORE),

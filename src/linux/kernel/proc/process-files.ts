@@ -41,11 +41,11 @@ export const NAMESPACE_LINKS: readonly string[] = [
   'uts',
 ];
 
-/** `init_time_ns`: Docker 20.10 makes no others. */
+/** `init_time_ns`: Docker 20.10 creates no other time namespaces. */
 const TIME_NAMESPACE = 4026531834;
 
 const PAGE_BYTES = 4096;
-/** Virtual size against resident size, roughly what small C programs show. */
+/** Ratio of virtual size to resident size, roughly as in small C programs. */
 const VIRTUAL_FACTOR = 4;
 
 /** "net:[4026531992]" */
@@ -119,7 +119,7 @@ function parentNumber(namespace: PidNamespace, process: Process): number {
   return process.parent ? process.parent.pid.in(namespace) : 0;
 }
 
-/** A line a hierarchy, the newest first; 0 is that of version 2, which only counts members. */
+/** One line per hierarchy, newest first. Hierarchy 0 is cgroup v2, which only tracks membership. */
 function cgroups(kernel: Kernel, process: Process): string {
   const path = cgroupPath(kernel, process);
   const line = (name: string, i: number) =>
@@ -127,7 +127,7 @@ function cgroups(kernel: Kernel, process: Process): string {
   return `${CONTROLLERS.map(line).reverse().join('')}0::${path}\n`;
 }
 
-/** Path of the control group below the root of the reader's cgroup namespace. */
+/** The cgroup's path relative to the root of the reader's cgroup namespace. */
 function cgroupPath(kernel: Kernel, process: Process): string {
   const root = (kernel.scheduler.current ?? process).namespaces.cgroup.root.path;
   const { path } = process.cgroup;

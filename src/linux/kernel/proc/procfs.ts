@@ -1,7 +1,6 @@
 /**
- * /proc of a pid namespace (`fs/proc`): processes with the numbers that the namespace gives them,
- * and the state of the machine. Which files there are is here; their text is in machine-files.ts
- * and process-files.ts.
+ * /proc for one PID namespace (`fs/proc`): its processes under their namespace PIDs, and the node's state.
+ * This file defines the tree; the contents come from machine-files.ts and process-files.ts.
  */
 import { wordTable } from '../../../lib/base';
 import { attempt } from '../attempt';
@@ -18,13 +17,13 @@ import { MACHINE_FILES, machineText } from './machine-files';
 import { writeSysctl } from './sysctl';
 import { NAMESPACE_LINKS, PROCESS_FILES, namespaceLink, processText } from './process-files';
 
-/** The process that a node belongs to; undefined for files of the machine. */
+/** The process that a tree node belongs to; undefined for system-wide files. */
 type Owner = Process | undefined;
 type Node = TreeNode<Owner>;
 
 /** OOM_SCORE_ADJ_MAX */
 const OOM_SCORE_MAX = 1000;
-/** What a link in /proc/PID/fd shows as its length. */
+/** The size reported for a symlink in /proc/PID/fd. */
 const DESCRIPTOR_LINK_BYTES = 64;
 const PROCESS_LINKS = ['cwd', 'exe', 'root'];
 const PROCESS_DIRECTORIES = ['fd', 'ns'];
@@ -153,7 +152,7 @@ export class ProcSource implements TreeSource<Owner> {
   }
 }
 
-/** A link to an open file tells by its permissions how that was opened. */
+/** The permissions of a link to an open file reflect the mode it was opened in. */
 function linkMode(node: Node): { readonly mode: number; readonly size?: number } {
   const description = node.parent?.name === 'fd' && node.data?.descriptors.find(Number(node.name));
   if (!description) return { mode: 0o777 };
@@ -170,7 +169,7 @@ function linkOf(kernel: Kernel, process: Process, name: string): string {
   return kernel.pathFor(process, name === 'cwd' ? process.cwd : process.root);
 }
 
-/** The file itself: of an applet of BusyBox, /bin/busybox. */
+/** The executable with symlinks resolved: /bin/busybox for a BusyBox applet. */
 function executableOf({ exe, root, cwd, credentials, namespaces }: Process): string {
   if (exe === '') return '';
   const known = attempt(() =>

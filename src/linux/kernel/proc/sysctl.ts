@@ -1,6 +1,6 @@
 /**
- * Settings in /proc/sys (`kernel/sysctl.c`, `ipc/ipc_sysctl.c`, `net/core/sysctl_net_core.c`): which
- * there are, what they are at first, and which namespace has its own. Few have an effect here.
+ * The sysctls in /proc/sys (`kernel/sysctl.c`, `ipc/ipc_sysctl.c`, `net/core/sysctl_net_core.c`): their
+ * names, their defaults, and which are namespaced. Few have any effect here.
  */
 import { wordTable } from '../../../lib/base';
 import type { Kernel } from '../kernel';
@@ -9,7 +9,7 @@ import { SysError } from '../syscalls';
 import { UNAME } from '../uname';
 import { NETWORK_SETTINGS as NETWORK } from './network-settings';
 
-/** Of the whole machine. */
+/** Node-wide settings. */
 const MACHINE: Readonly<Record<string, string>> = wordTable({
   'fs/file-max': '9223372036854775807',
   'fs/inotify/max_user_instances': '128',
@@ -38,7 +38,7 @@ const IPC: Readonly<Record<string, string>> = wordTable({
 });
 const UTS = ['kernel/domainname', 'kernel/hostname'];
 
-/** Paths below /proc/sys. */
+/** Paths relative to /proc/sys. */
 export const SYSCTLS: readonly string[] = Object.freeze(
   [...Object.keys({ ...MACHINE, ...IPC, ...NETWORK }), ...UTS, 'kernel/random/boot_id'].sort(),
 );
@@ -47,7 +47,7 @@ function readerOf(kernel: Kernel) {
   return kernel.scheduler.current?.namespaces ?? kernel.namespaces;
 }
 
-/** The map that keeps a setting, for the reader's namespaces. */
+/** The map that stores a setting for the reader's namespaces. */
 function storeOf(kernel: Kernel, name: string): Map<string, string> | undefined {
   const { ipc, net } = readerOf(kernel);
   if (name in IPC) return ipc.settings;
@@ -79,7 +79,7 @@ function setNumbers(store: Map<string, string> | undefined, name: string, value:
   store?.set(name, value.replace(/[ \t]+/g, '\t'));
 }
 
-/** Sets one of a network's or an IPC namespace's own settings from outside, as runc does. */
+/** Sets a sysctl of a network or IPC namespace from outside, as runc does. */
 export function presetSysctl(
   { net, ipc }: Pick<Namespaces, 'net' | 'ipc'>,
   name: string,

@@ -1,6 +1,6 @@
 /**
- * /sys as far as people look into it: network interfaces (`net/core/net-sysfs.c`) and processors. The
- * interfaces are those of the reader's network namespace.
+ * The commonly inspected parts of /sys: network interfaces (`net/core/net-sysfs.c`) and CPUs. The interfaces
+ * are those of the reader's network namespace.
  */
 import type { Kernel } from '../kernel';
 import { SysError } from '../syscalls';

@@ -10,7 +10,7 @@ function typed(text: string, discipline = new LineDiscipline()): LineDiscipline 
   return discipline;
 }
 
-it('hands out a megabyte that was typed ahead byte by byte', () => {
+it('delivers a megabyte of type-ahead byte by byte', () => {
   const text = 'echo a line of a long paste\n'.repeat(40_000);
   const discipline = typed(text);
   discipline.configure(RAW);
@@ -19,7 +19,7 @@ it('hands out a megabyte that was typed ahead byte by byte', () => {
   expect(decodeUtf8(Uint8Array.from(bytes))).toBe(text);
 });
 
-it('makes one line of what a raw reader left and what came after it', () => {
+it('joins what a raw reader left and later input into one line', () => {
   const discipline = typed('one\n');
   discipline.configure(RAW);
   expect(decodeUtf8(discipline.read(2)!)).toBe('on');

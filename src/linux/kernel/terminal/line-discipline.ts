@@ -1,7 +1,7 @@
 /**
- * The line discipline of terminals: what becomes of typed bytes (line editing, signals, echo) and
- * of written ones (LF to CR LF). Models `drivers/tty/n_tty.c` with the settings that a login has
- * (IUTF8, ECHOE, ECHOCTL, ECHOKE, IEXTEN); flow control by ^S and ^Q is not modelled.
+ * The terminal line discipline: processing of input (line editing, signals, echo) and output (LF to CR LF).
+ * Models `drivers/tty/n_tty.c` with the settings of a login (IUTF8, ECHOE, ECHOCTL, ECHOKE, IEXTEN). Flow
+ * control with ^S and ^Q is not modeled.
  */
 import { concatBytes } from '../../../lib/base';
 import type { Signal, Termios } from '../syscalls';
@@ -28,7 +28,7 @@ const CTRL_BACKSLASH = 28;
 const DELETE = 127;
 const BACKSPACE = 8;
 const SPACE = 32;
-/** A line takes no more than this (N_TTY_BUF_SIZE); what is typed beyond is lost with a bell. */
+/** Maximum line length (N_TTY_BUF_SIZE). Further input is dropped with a bell. */
 const LINE_BYTES_MAX = 4095;
 
 const SIGNAL_KEYS: Readonly<Record<number, Signal>> = Object.freeze({
@@ -37,11 +37,11 @@ const SIGNAL_KEYS: Readonly<Record<number, Signal>> = Object.freeze({
   [CTRL_BACKSLASH]: 'QUIT',
 });
 
-/** Where the discipline sends what it makes. */
+/** Receives the line discipline's output and signals. */
 export interface LineDriver {
   /** Bytes for the screen. */
   show(bytes: Uint8Array): void;
-  /** A key made a signal for the foreground group. */
+  /** Sends a key's signal to the foreground group. */
   raise(signal: Signal): void;
 }
 
@@ -49,17 +49,17 @@ const NOTHING: Uint8Array = new Uint8Array(0);
 
 export class LineDiscipline {
   settings: Termios = COOKED;
-  /** Whole lines, or what was there when the mode changed; an empty one is an end of file. */
+  /** Complete lines, or the input buffered when the mode changed. An empty entry means EOF. */
   private lines: Uint8Array[] = [];
   /** The line that is being typed. */
   private editing: number[] = [];
-  /** What a raw read left; it stands before `editing`. A shell reads a long paste byte by byte. */
+  /** Input left over from a raw read, which comes before `editing`. A shell reads a long paste byte by byte. */
   private unread = NOTHING;
-  /** After ^V: the next byte is taken as it is. */
+  /** Set after ^V: the next byte is taken literally. */
   private literalNext = false;
-  /** Column of the cursor, as far as the discipline can know; for erasing tabs. */
+  /** The cursor column, as far as the line discipline can track it. Used to erase tabs. */
   private column = 0;
-  /** Column at which the line that is being typed began. */
+  /** The column where the current line started. */
   private lineColumn = 0;
 
   /** Bytes from the keyboard. */
@@ -97,7 +97,7 @@ export class LineDiscipline {
     return undefined;
   }
 
-  /** Line editing; false if the byte is an ordinary one. */
+  /** Applies a line editing key. Returns false for an ordinary byte. */
   private edit(byte: number, echo: number[]): boolean {
     switch (byte) {
       case DELETE:
@@ -158,7 +158,7 @@ export class LineDiscipline {
   private eraseOne(echo: number[]): void {
     let byte = this.editing.pop();
     if (byte === undefined) return;
-    // A character of several bytes goes as a whole.
+    // Erase a multibyte character as a whole.
     while (byte !== undefined && isContinuation(byte) && this.editing.length > 0)
       byte = this.editing.pop();
     if (!this.settings.echo || byte === undefined) return;
@@ -167,7 +167,7 @@ export class LineDiscipline {
     else eraseColumns(1, echo);
   }
 
-  /** Goes back to where the line stood before the tab. */
+  /** Moves the cursor back to where it was before the tab. */
   private eraseTab(echo: number[]): void {
     let column = this.lineColumn;
     for (const byte of this.editing) column = this.columnAfter(column, byte);
@@ -191,7 +191,7 @@ export class LineDiscipline {
     }
   }
 
-  /** Bytes that a program wrote, as they go to the screen. */
+  /** Converts a program's output for the screen. */
   output(bytes: Uint8Array): Uint8Array {
     let feeds = 0;
     for (const byte of bytes) {
@@ -215,13 +215,13 @@ export class LineDiscipline {
     else if (byte >= SPACE && byte !== DELETE && !isContinuation(byte)) this.column++;
   }
 
-  /** True if `read` has something, be it the end of the file. */
+  /** True if `read` would return data or EOF. */
   get readable(): boolean {
     if (this.lines.length > 0 || this.unread.length > 0) return true;
     return !this.settings.icanon && this.editing.length > 0;
   }
 
-  /** At most a line, or in raw mode all there is; undefined if nothing; empty at ^D. */
+  /** Returns at most one line, or all input in raw mode; undefined if there is none, empty on ^D. */
   read(max: number): Uint8Array | undefined {
     if (!this.settings.icanon) return this.readRaw(max);
     const line = this.lines[0];
@@ -245,7 +245,7 @@ export class LineDiscipline {
   }
 
   configure(settings: Termios): void {
-    // What was typed in raw mode and not read becomes readable as it is (n_tty_set_termios).
+    // Unread raw-mode input becomes readable as is (n_tty_set_termios).
     if (settings.icanon && !this.settings.icanon) {
       const rest = concatBytes([this.unread, Uint8Array.from(this.editing)]);
       if (rest.length > 0) this.lines.push(rest);
@@ -266,7 +266,7 @@ function isContinuation(byte: number): boolean {
   return (byte & 0xc0) === 0x80;
 }
 
-/** Letters, digits, underscore, and all bytes beyond ASCII. */
+/** True for alphanumerics, underscore and all non-ASCII bytes. */
 function isWordByte(byte: number): boolean {
   return (
     (byte >= 48 && byte <= 57) ||

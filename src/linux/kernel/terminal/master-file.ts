@@ -1,4 +1,4 @@
-/** The master end of a pseudo-terminal in the hands of a process, as sshd holds it (`drivers/tty/pty.c`). */
+/** The master end of a pseudo-terminal when a process such as sshd holds it (`drivers/tty/pty.c`). */
 import { NO_BYTES } from '../../../lib/base';
 import { ByteQueue } from '../files/pipe';
 import type { Kernel } from '../kernel';
@@ -12,7 +12,7 @@ import {
   type TerminalRegistry,
 } from './terminal';
 
-/** Writers of a terminal never wait, so of what nobody reads only so much is kept. */
+/** Writes to a terminal never block, so unread output is capped at this size. */
 const UNREAD_MAX = 4 << 20;
 
 export class MasterFile implements OpenFile, TerminalListener {

@@ -4,7 +4,7 @@ import { Bench } from '../harness';
 import * as sys from '../sys';
 import { SysError, type Program, type Sys } from '../syscalls';
 
-/** Reads lines and tells of each; ends at the end of the input. */
+/** Reads and reports lines until EOF. */
 function* lines(): Sys<number> {
   for (;;) {
     const line = yield* sys.read(0);
@@ -15,7 +15,7 @@ function* lines(): Sys<number> {
   return 0;
 }
 
-/** Like a line editor: raw mode, answers each key. */
+/** Responds to each key in raw mode, like a line editor. */
 function* keys(): Sys<number> {
   const settings = yield* sys.tcgetattr(0);
   yield* sys.tcsetattr(0, { ...settings, icanon: false, echo: false, isig: false, icrnl: false });
@@ -31,7 +31,7 @@ function* spin(): Sys<number> {
   for (;;) yield* sys.getpid();
 }
 
-/** A shell that runs one job and tells how it changed, then brings it back. */
+/** A shell that runs one job, reports its state changes, then brings it back to the foreground. */
 function* jobs(): Sys<number> {
   for (const signal of ['INT', 'TSTP', 'TTOU', 'TTIN'] as const)
     yield* sys.sigaction(signal, 'ignore');
@@ -57,7 +57,7 @@ function* jobs(): Sys<number> {
   return 0;
 }
 
-/** Starts a reader in the background: it is stopped by SIGTTIN until it is brought to the front. */
+/** Starts a background reader, which SIGTTIN stops until it is moved to the foreground. */
 function* background(): Sys<number> {
   yield* sys.sigaction('TTOU', 'ignore');
   const fds = [
@@ -102,7 +102,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
   tty,
 };
 
-/** Types into a program that reads lines and compares the screen. */
+/** Types into a program that reads lines, and checks the screen output. */
 function check(typed: string, screen: string): void {
   const bench = new Bench(PROGRAMS);
   const { terminal } = bench.startOnTerminal('lines');
@@ -113,18 +113,18 @@ function check(typed: string, screen: string): void {
 }
 
 describe('line discipline', () => {
-  it('gives whole lines with echo', () => check('ab\r', 'ab\r\n<"ab\\n">\r\n'));
+  it('delivers whole lines and echoes them', () => check('ab\r', 'ab\r\n<"ab\\n">\r\n'));
   it('erases a character', () => check('abc\x7f\r', 'abc\b \b\r\n<"ab\\n">\r\n'));
-  it('erases a character of several bytes', () => check('aé\x7fb\r', 'aé\b \bb\r\n<"ab\\n">\r\n'));
-  it('erases a control character with both columns', () =>
+  it('erases a multibyte character', () => check('aé\x7fb\r', 'aé\b \bb\r\n<"ab\\n">\r\n'));
+  it('erases both columns of a control character', () =>
     check('a\x01\x7f\r', 'a^A\b \b\b \b\r\n<"a\\n">\r\n'));
   it('erases a word', () => check('one two\x17x\r', 'one two\b \b\b \b\b \bx\r\n<"one x\\n">\r\n'));
   it('kills the line', () => check('ab\x15c\r', 'ab\b \b\b \bc\r\n<"c\\n">\r\n'));
   it('reprints the line', () => check('ab\x12\r', 'ab^R\r\nab\r\n<"ab\\n">\r\n'));
-  it('takes the next key as it is', () => check('\x16\x03\r', '^\b^C\r\n<"\\u0003\\n">\r\n'));
-  it('ends the input at ^D', () => check('\x04', 'end\r\n'));
-  it('gives a part of a line at ^D', () => check('ab\x04\x04', 'ab<"ab">\r\nend\r\n'));
-  it('echoes and interrupts at ^C', () => {
+  it('takes the next key literally', () => check('\x16\x03\r', '^\b^C\r\n<"\\u0003\\n">\r\n'));
+  it('signals EOF on ^D', () => check('\x04', 'end\r\n'));
+  it('delivers a partial line on ^D', () => check('ab\x04\x04', 'ab<"ab">\r\nend\r\n'));
+  it('echoes and interrupts on ^C', () => {
     const bench = new Bench(PROGRAMS);
     const { pid, terminal } = bench.startOnTerminal('lines');
     bench.run();
@@ -135,7 +135,7 @@ describe('line discipline', () => {
 });
 
 describe('terminal', () => {
-  it('answers keys in raw mode without virtual time', () => {
+  it('responds to keys in raw mode without virtual time passing', () => {
     const bench = new Bench(PROGRAMS);
     const { pid, terminal } = bench.startOnTerminal('keys');
     bench.run();
@@ -149,7 +149,7 @@ describe('terminal', () => {
     expect(bench.runtime.nextAt()).toBe(Infinity);
   });
 
-  it('kills an endless loop at ^C', () => {
+  it('kills an infinite loop on ^C', () => {
     const bench = new Bench(PROGRAMS);
     const { pid, terminal } = bench.startOnTerminal('spin');
     bench.run(5000);
@@ -169,7 +169,7 @@ describe('terminal', () => {
     expect(bench.recorder.screen).toBe('^Zstopped TSTP\r\ncontinued true\r\n^\\ended QUIT\r\n');
   });
 
-  it('stops a background reader until it is in front', () => {
+  it('stops a background reader until it is in the foreground', () => {
     const bench = new Bench(PROGRAMS);
     const { terminal } = bench.startOnTerminal('background');
     bench.run();
@@ -179,7 +179,7 @@ describe('terminal', () => {
     expect(bench.recorder.screen).toBe('stopped TTIN\r\nx\r\n<"x\\n">\r\nend\r\n');
   });
 
-  it('tells of a new size', () => {
+  it('reports a new window size', () => {
     const bench = new Bench(PROGRAMS);
     const { terminal } = bench.startOnTerminal('size');
     bench.run();

@@ -1,7 +1,7 @@
 /**
- * A pseudo-terminal: its master end is the screen and keyboard outside (a pane of the page, a
- * docker client's connection), its other end the files that processes hold. Models
- * `drivers/tty/pty.c` and the job control of `tty_jobctrl.c`.
+ * A pseudo-terminal. Its master end is the external screen and keyboard (a pane on the page, a Docker
+ * client's connection); its other end is the files that processes hold. Models `drivers/tty/pty.c` and the
+ * job control in `tty_jobctrl.c`.
  */
 import { NO_BYTES, encodeUtf8 } from '../../../lib/base';
 import type { OpenFile, Readiness } from '../open-file';
@@ -16,9 +16,9 @@ import { LineDiscipline, type LineDriver } from './line-discipline';
 export const PTS_MAJOR = 136;
 
 export interface TerminalListener {
-  /** Bytes for the screen; a character of UTF-8 may be split over two of them. */
+  /** Bytes for the screen. A UTF-8 character may be split across two calls. */
   onTerminalOutput(terminal: Terminal, data: Uint8Array): void;
-  /** No process has it open any more. */
+  /** Called when no process has the terminal open anymore. */
   onTerminalLeft?(): void;
 }
 
@@ -26,9 +26,9 @@ export interface TerminalOptions {
   readonly listener: TerminalListener;
   readonly cols: number;
   readonly rows: number;
-  /** The owner's own name for it. */
+  /** A label chosen by the terminal's owner. */
   readonly tag?: string;
-  /** Where it shows (/dev/pts of a container); the machine's own if not given. */
+  /** The devpts it appears in (a container's /dev/pts). Defaults to the node's own. */
   readonly registry?: TerminalRegistry;
 }
 
@@ -52,14 +52,14 @@ export class Terminal implements LineDriver {
   readonly waitQueue = new WaitQueue();
   readonly index: number;
   readonly tag: string;
-  /** Unix time at which it was made. */
+  /** Creation time, in Unix time. */
   readonly createdUs: number;
   cols: number;
   rows: number;
   session: Session | undefined;
   foreground: ProcessGroup | undefined;
   hungUp = false;
-  /** Files open on it. */
+  /** Number of open files on the terminal. */
   openCount = 0;
   private readonly discipline = new LineDiscipline();
   private readonly listener: TerminalListener;
@@ -93,7 +93,7 @@ export class Terminal implements LineDriver {
     if (--this.openCount === 0) this.listener.onTerminalLeft?.();
   }
 
-  /** Keys. The readers get their turn at once, without virtual time passing, until they block. */
+  /** Feeds keystrokes. Readers run immediately, without virtual time passing, until they block. */
   input(data: string | Uint8Array): void {
     if (this.hungUp) return;
     const { scheduler } = this.kernel;
@@ -110,7 +110,7 @@ export class Terminal implements LineDriver {
     if (this.foreground) this.kernel.signalling.toGroup(this.foreground, 'WINCH');
   }
 
-  /** The other side is gone: the session gets SIGHUP, reads end, writes fail. */
+  /** Hangs up when the master is gone: the session gets SIGHUP, reads return EOF and writes fail. */
   hangUp(): void {
     if (this.hungUp) return;
     this.hungUp = true;
@@ -134,7 +134,7 @@ export class Terminal implements LineDriver {
     session.terminal = this;
   }
 
-  /** The session is over or gave it up. */
+  /** Called when the session ends or gives up the terminal. */
   disown(): void {
     if (this.session) this.session.terminal = undefined;
     this.session = undefined;
@@ -175,8 +175,8 @@ export class Terminal implements LineDriver {
   }
 
   /**
-   * Job control: a background process that touches its terminal is stopped with its whole group and
-   * tries again when it is continued (tty_check_change, job_control).
+   * Job control: a background process that accesses its terminal is stopped along with its group, and retries
+   * when continued (tty_check_change, job_control).
    */
   mayUse(caller: Process, signal: 'TTIN' | 'TTOU'): boolean {
     const { session } = caller;
@@ -192,7 +192,7 @@ export class Terminal implements LineDriver {
   }
 }
 
-/** A descriptor's end of a terminal (/dev/pts/N, /dev/tty). */
+/** The process side of a terminal, as an open file (/dev/pts/N, /dev/tty). */
 export class TerminalFile implements OpenFile {
   readonly waitQueue: WaitQueue;
 

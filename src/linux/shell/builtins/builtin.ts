@@ -1,19 +1,19 @@
-/** What a builtin is, and the complaints that builtins share. */
+/** The builtin interface, and error messages shared by builtins. */
 import type { Sys } from '../../kernel';
 import type { Assign, Dialect, Word } from '../syntax';
 import type { Shell } from '../exec/shell';
 
 export interface Builtin {
   readonly name: string;
-  /** Special in POSIX: errors end a script of the ash family, assignments before it last. */
+  /** A POSIX special builtin: its errors end a script in the ash family, and assignments before it persist. */
   readonly special?: boolean;
-  /** The dialects that have it; absent: all. */
+  /** The dialects that have this builtin. Defaults to all. */
   readonly only?: readonly Dialect[];
   /** `words` is the command as written, for arrays in declarations. */
   run(sh: Shell, argv: readonly string[], words: readonly (Word | Assign)[]): Sys<number>;
 }
 
-/** A wrong option: bash adds the usage, the ash family has its own words. */
+/** Reports an invalid option. bash adds the usage line; the ash family has its own wording. */
 export function* invalidOption(sh: Shell, option: string, usage: string): Sys<number> {
   if (sh.isBash) {
     yield* sh.complain(`${option}: invalid option`);
@@ -26,7 +26,7 @@ export function* invalidOption(sh: Shell, option: string, usage: string): Sys<nu
   return 2;
 }
 
-/** Splits leading single-letter options off; undefined if a letter is not in `letters`. */
+/** Parses leading single-letter options; undefined if one is not in `letters`. */
 export function parseLetters(
   argv: readonly string[],
   letters: string,

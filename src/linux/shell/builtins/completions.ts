@@ -1,4 +1,4 @@
-/** compgen, and complete as far as it only takes notes. Models bash `complete.def`. */
+/** compgen, and a complete that only accepts rules without applying them. Models bash `complete.def`. */
 import { wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { glob, listDirectory } from '../exec/glob';
@@ -82,7 +82,7 @@ function* compgen(sh: Shell, argv: readonly string[]): Sys<number> {
   return fitting.length > 0 ? 0 : 1;
 }
 
-/** Rules for the editor's completion are accepted; the editor completes by its own. */
+/** Completion rules are accepted, but the line editor uses its own. */
 // eslint-disable-next-line require-yield -- a builtin that calls nothing
 function* complete(): Sys<number> {
   return 0;

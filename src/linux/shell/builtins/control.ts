@@ -1,4 +1,4 @@
-/** Builtins that steer execution: eval, source, exec, exit, break, return, shift, true, ... */
+/** Control flow builtins: eval, source, exec, exit, break, return, shift, true, ... */
 import { sys, SysError, type Sys } from '../../kernel';
 import { isInFunction } from '../exec/call-stack';
 import { complainExec } from '../exec/complaints';
@@ -17,7 +17,7 @@ function* evalText(sh: Shell, argv: readonly string[]): Sys<number> {
   return yield* named(sh, 'eval', sh.interp.runText(sh, text));
 }
 
-/** Runs with the name under which the ash family complains. */
+/** Runs the work with the command name that the ash family uses in error messages. */
 function* named(sh: Shell, name: string, work: Sys<number>): Sys<number> {
   const { commandName } = sh;
   sh.traceLevel++;
@@ -30,7 +30,7 @@ function* named(sh: Shell, name: string, work: Sys<number>): Sys<number> {
   }
 }
 
-/** Finds the file of `.`: PATH for a plain name, then (bash) the current directory. */
+/** Finds the file for `.`: in PATH for a plain name, then (bash) in the current directory. */
 function* sourcePath(sh: Shell, name: string): Sys<string | undefined> {
   if (name.includes('/')) return name;
   for (const dir of (sh.vars.get('PATH') ?? '').split(':')) {
@@ -151,14 +151,14 @@ function* execCommand(sh: Shell, argv: readonly string[]): Sys<number> {
     );
     if (!(failed instanceof SysError)) return failed;
     yield* refuseBinary(sh, found.path, failed);
-    // A script without a header is this shell's.
+    // A script without a shebang is run by this shell.
     const shell = sh.isBash ? '/bin/bash' : '/bin/sh';
     return yield* sys.exec(shell, [shell.slice(5), found.path, ...args.slice(1)], env);
   });
   throw new ShellExit(yield* complainExec(sh, name, error));
 }
 
-/** What the shell catches is default again in the program that replaces it. */
+/** Resets the signals the shell catches to their defaults for the program that replaces it. */
 function* resetSignals(sh: Shell): Sys<void> {
   if (!sh.interactive) return;
   for (const signal of ['INT', 'TERM', 'QUIT', 'TSTP', 'TTIN', 'TTOU', 'WINCH'] as const) {

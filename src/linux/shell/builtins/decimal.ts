@@ -1,18 +1,18 @@
 /**
- * Decimal digits of binary numbers as C's printf gives them: exact, ties to even. bash and coreutils
- * read numbers into 80-bit `long double`, the others into `double`; the difference shows in `%.2f` of
+ * Exact decimal formatting of binary floats as in C's printf, with ties rounded to even. bash and coreutils
+ * parse numbers into an 80-bit `long double`, the others into a `double`; the difference shows in `%.2f` of
  * 2.005. Models glibc's `vfprintf` for %e, %f and %g.
  */
 import { writeFloat64 } from '../../../lib/base';
 import { room } from '../memory';
 
-/** A number that is not negative, as a fraction. */
+/** A non-negative number as a fraction. */
 export interface Fraction {
   readonly num: bigint;
   readonly den: bigint;
 }
 
-/** Digits that are worked out; the exact value of a double or long double has no more. */
+/** Maximum digits computed. The exact value of a double or long double never has more. */
 const DIGITS_MAX = 20_000;
 
 const ten = (power: number): bigint => 10n ** BigInt(power);
@@ -24,7 +24,7 @@ function roundedQuotient(num: bigint, den: bigint): bigint {
   return up ? whole + 1n : whole;
 }
 
-/** The exact value of a finite double's size. */
+/** The exact absolute value of a finite double. */
 export function fractionOf(value: number): Fraction {
   const view = new DataView(new ArrayBuffer(8));
   writeFloat64(view, 0, Math.abs(value));
@@ -38,7 +38,7 @@ export function fractionOf(value: number): Fraction {
     : { num: mantissa, den: 1n << BigInt(-shift) };
 }
 
-/** A decimal text rounded to the 64 bits of a `long double`'s mantissa. */
+/** Parses a decimal string, rounding to the 64-bit mantissa of a `long double`. */
 export function longDouble(text: string): Fraction | undefined {
   const match = /^[-+]?(\d*)\.?(\d*)(?:[eE]([-+]?\d{1,4}))?$/.exec(text);
   if (!match) return undefined;

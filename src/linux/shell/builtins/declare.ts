@@ -26,7 +26,7 @@ function flagsOf(variable: Variable): string {
   return letters === '' ? '--' : `-${letters}`;
 }
 
-/** `declare -p` of one variable. */
+/** Formats one variable as `declare -p` does. */
 function declaration(sh: Shell, name: string, variable: Variable): string {
   const quoted = (text: string) => doubleQuote(text, !countsBytes(sh));
   const head = `declare ${flagsOf(variable)} ${name}`;
@@ -168,7 +168,7 @@ function* local(
   return 0;
 }
 
-/** bash lists the local names; the ash family says nothing. */
+/** bash lists the local names; the ash family prints nothing. */
 function* listLocals(sh: Shell): Sys<number> {
   if (!sh.isBash) return 0;
   let text = '';
@@ -333,7 +333,7 @@ function* unset(sh: Shell, argv: readonly string[]): Sys<number> {
       continue;
     }
     if (!NAME.test(arg)) {
-      // Without -v bash takes it for a function's name.
+      // Without -v, bash treats the argument as a function name.
       if (sh.isBash && !flags.has('v')) removeFunction(sh, arg);
       else status = yield* badName(sh, arg);
       continue;

@@ -4,7 +4,7 @@ import { isDirectory } from '../exec/glob';
 import type { Shell } from '../exec/shell';
 import { invalidOption, parseLetters, type Builtin } from './builtin';
 
-/** Joins and cleans a path by its text alone. */
+/** Joins and normalizes a path lexically. */
 export function normalizePath(base: string, path: string): string {
   const whole = path.startsWith('/') ? path : `${base === '/' ? '' : base}/${path}`;
   const out: string[] = [];
@@ -13,11 +13,11 @@ export function normalizePath(base: string, path: string): string {
     if (part === '..') out.pop();
     else out.push(part);
   }
-  // Two slashes in front, no more and no fewer, are kept.
+  // Exactly two leading slashes are preserved.
   return `${/^\/\/(?!\/)/.test(whole) ? '/' : ''}/${out.join('/')}`;
 }
 
-/** Changes directory and the variables with it; answers false after a complaint. */
+/** Changes directory and updates the related variables. On failure, prints an error and returns false. */
 function* change(sh: Shell, target: string, physical: boolean): Sys<boolean> {
   const path = physical ? target : normalizePath(sh.cwd, target);
   const failed = yield* sys.attempt(sys.chdir(path));
@@ -35,7 +35,7 @@ function* change(sh: Shell, target: string, physical: boolean): Sys<boolean> {
   return true;
 }
 
-/** A directory found by CDPATH, with whether to print it. */
+/** Searches CDPATH for a directory, and says whether to print the result. */
 function* searchPath(sh: Shell, target: string): Sys<{ path: string; print: boolean }> {
   const cdpath = sh.vars.get('CDPATH');
   if (!cdpath || /^\.{0,2}\//.test(target) || target === '.' || target === '..') {
@@ -171,7 +171,7 @@ function symbolic(mask: number): string {
   return `u=${show(6)},g=${show(3)},o=${show(0)}`;
 }
 
-/** Applies `u=rwx,g-w` to the permissions that a mask leaves. */
+/** Applies a symbolic mode such as `u=rwx,g-w` to the permissions that a umask allows. */
 function applySymbolic(mask: number, text: string): number | undefined {
   let allowed = 0o777 & ~mask;
   for (const clause of text.split(',')) {

@@ -1,11 +1,11 @@
-/** What `echo` prints. Models bash `echo.def`, coreutils `echo.c`, BusyBox `echo.c` and dash. */
+/** Output of `echo`. Models bash `echo.def`, coreutils `echo.c`, BusyBox `echo.c` and dash. */
 
 import { wordTable } from '../../../lib/base';
 import { rawByte, unicodeEscape } from '../raw-bytes';
 
 /** `bash`: -n -e -E, no escapes by default. `dash`: -n only, always escapes. `ash`: like bash. */
 export type EchoStyle = 'bash' | 'xpg' | 'dash' | 'ash' | 'gnu';
-/** Where escapes stand: also in the `%b` of bash's printf. */
+/** Contexts that interpret escapes: the echo styles, and `%b` in bash's printf. */
 type EscapeStyle = EchoStyle | 'printf';
 
 const SIMPLE: Readonly<Record<string, string>> = wordTable({
@@ -19,7 +19,7 @@ const SIMPLE: Readonly<Record<string, string>> = wordTable({
   '\\': '\\',
 });
 
-/** Backslash escapes of echo; `stop` when `\c` was met. */
+/** Interprets echo's backslash escapes. `stop` is set if `\c` was found. */
 export function echoEscapes(
   text: string,
   style: EscapeStyle,
@@ -37,7 +37,7 @@ export function echoEscapes(
     else if (next === 'e' || (next === 'E' && style !== 'dash' && style !== 'ash')) out += '\x1b';
     else if (next === '0' || (/[1-7]/.test(next) && ['ash', 'dash', 'printf'].includes(style))) {
       let digits = /^[0-7]{0,3}/.exec(text.slice(next === '0' ? i + 1 : i))![0];
-      // BusyBox stops before the number leaves a byte.
+      // BusyBox stops before the number overflows a byte.
       if (style === 'ash' && parseInt(digits, 8) > 255) digits = digits.slice(0, 2);
       out += rawByte(parseInt(digits || '0', 8) & 255);
       i += next === '0' ? digits.length : digits.length - 1;
@@ -71,7 +71,7 @@ export function echoText(args: readonly string[], style: EchoStyle, isWide = tru
     for (; i < args.length && /^-[neE]+$/.test(args[i]!); i++) {
       for (const letter of args[i]!.slice(1)) {
         if (letter === 'n') newline = false;
-        // BusyBox knows -E, but it undoes nothing.
+        // BusyBox accepts -E, but it does not cancel -e.
         else if (letter === 'e' || style !== 'ash') escapes = letter === 'e';
       }
     }

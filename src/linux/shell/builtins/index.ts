@@ -33,7 +33,7 @@ const TABLE: ReadonlyMap<string, Builtin> = new Map(
   ].map((b) => [b.name, b]),
 );
 
-/** The builtin of that name in this shell, unless `enable -n` took it away. */
+/** Looks up a builtin in this shell, unless `enable -n` has disabled it. */
 export function builtinFor(sh: Shell, name: string): Builtin | undefined {
   const found = TABLE.get(name);
   if (!found || (found.only && !found.only.includes(sh.dialect))) return undefined;

@@ -70,7 +70,7 @@ function* jobs(sh: Shell, argv: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** The job that `fg` or `bg` means, or undefined after a complaint. */
+/** The job that `fg` or `bg` refers to, or undefined after printing an error. */
 function* pickJob(sh: Shell, spec: string | undefined): Sys<Job | undefined> {
   if (!sh.has('monitor') && sh.isBash) {
     yield* sh.complain('no job control');
@@ -174,7 +174,7 @@ function* waitAll(sh: Shell): Sys<number> {
   return 0;
 }
 
-/** A wait that a trapped signal ends, with 128 and its number. */
+/** A wait that a trapped signal can interrupt, giving status 128 plus the signal number. */
 function* interruptible(
   sh: Shell,
   work: Sys<number>,
@@ -218,7 +218,7 @@ function* waitNext(sh: Shell): Sys<number> {
     if (now.state !== 'done') continue;
     removeJob(sh, job.id);
     const status = jobStatus(now);
-    // ash has 129 for whatever failed.
+    // ash returns 129 for any failure.
     return sh.isBash || status === 0 ? status : 129;
   }
 }
@@ -252,7 +252,7 @@ function* waitOne(sh: Shell, arg: string): Sys<number> {
     const value = index >= 0 ? (ended.results[index] ?? 0) : jobStatus(ended);
     if (ended.signal && !sh.interactive && (!sh.isBash || ended.signal !== 'TERM'))
       yield* mourn(sh, ended);
-    // dash and ash still list it once.
+    // dash and ash still list the finished job once.
     if (sh.isBash) {
       replaceJob(sh, { ...ended, notified: !sh.interactive ? true : ended.notified });
       sweepJobs(sh);
@@ -297,7 +297,7 @@ function* listSignals(sh: Shell, args: readonly string[]): Sys<number> {
     return 0;
   }
   let status = 0;
-  // dash looks at one.
+  // dash uses only the first argument.
   for (const arg of sh.dialect === 'dash' ? args.slice(0, 1) : args) {
     const text = yield* listedSignal(sh, arg);
     if (text === undefined) status = sh.dialect === 'dash' ? 2 : 1;
@@ -306,7 +306,7 @@ function* listSignals(sh: Shell, args: readonly string[]): Sys<number> {
   return status;
 }
 
-/** What `kill -l` says of one number or name; undefined after a complaint. */
+/** The output of `kill -l` for one number or name; undefined after printing an error. */
 function* listedSignal(sh: Shell, arg: string): Sys<string | undefined> {
   if (/^[0-9]+$/.test(arg)) {
     const given = Number(arg);
@@ -327,7 +327,7 @@ function* listedSignal(sh: Shell, arg: string): Sys<string | undefined> {
   return undefined;
 }
 
-/** ash's kill is an applet within: it speaks under the shell's own name. */
+/** ash's kill is a built-in applet, so its messages use the shell's own name. */
 function applet(sh: Shell): string {
   return sh.applet;
 }
@@ -380,7 +380,7 @@ function* missingArgument(sh: Shell, option: string): Sys<number> {
   return sh.isBash ? 1 : sh.dialect === 'dash' ? 2 : 1;
 }
 
-/** Sends to one target; answers the status. */
+/** Signals one target and returns the exit status. */
 function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName>): Sys<number> {
   let target: number;
   const job = arg.startsWith('%') ? jobBySpec(sh, arg) : undefined;
@@ -389,7 +389,7 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
       yield* complainJob(sh, arg);
       return sh.isBash ? 1 : 2;
     }
-    // dash always means the group, which a job without control does not have.
+    // dash always signals the process group, which a job lacks without job control.
     target = job.controlled || sh.dialect === 'dash' ? -job.pgid : job.pids.at(-1)!;
   } else if (/^-?[0-9]+$/.test(arg)) target = Number(arg);
   else {
@@ -408,7 +408,7 @@ function* killOne(sh: Shell, arg: string, signal: ReturnType<typeof signalByName
   }
   if (job?.state === 'stopped' && sh.isBash && (signal === 'TERM' || signal === 'HUP')) {
     yield* sys.kill(target, 'CONT');
-    // A job that was continued just before is taken for running.
+    // A job that was just continued counts as running.
     const stopped = sh.interactive && !sh.killedJobs.has(job.id);
     if (stopped) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
   }

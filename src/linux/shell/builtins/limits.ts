@@ -6,9 +6,9 @@ import { invalidOption, type Builtin } from './builtin';
 interface Row {
   readonly letter: string;
   readonly resource: ResourceName;
-  /** Bytes or the like in one of what is shown. */
+  /** Size of one displayed unit, in bytes or the resource's base unit. */
   readonly unit: number;
-  /** Name and unit as `-a` has them. */
+  /** Name and unit as `-a` prints them. */
   readonly bash: readonly [string, string];
   readonly ash: string;
   readonly dash?: readonly [string, string];
@@ -55,7 +55,7 @@ const ROWS: readonly Row[] = [
   ]),
   row('x', 'locks', 1, ['file locks', ''], 'file locks', ['w', 'locks']),
 ];
-/** dash lists in an order of its own. */
+/** dash lists the limits in its own order. */
 const DASH_ORDER = ['t', 'f', 'd', 's', 'c', 'm', 'l', 'p', 'n', 'v', 'w', 'r'];
 const USAGE = 'ulimit [-SHabcdefiklmnpqrstuvxPRT] [limit]';
 
@@ -80,7 +80,7 @@ function* valueText(r: Row, hard: boolean): Sys<string> {
   return value === Infinity ? 'unlimited' : String(Math.floor(value / r.unit));
 }
 
-/** Options in any grouping, then at most one limit. */
+/** Accepts options in any grouping, followed by at most one limit. */
 function* ulimit(sh: Shell, argv: readonly string[]): Sys<number> {
   const rows = rowsOf(sh);
   const chosen: Row[] = [];

@@ -1,4 +1,4 @@
-/** type, command, builtin, enable: which names mean what. Models bash `type.def`, ash `exec.c`. */
+/** Command lookup builtins: type, command, builtin, enable. Models bash `type.def`, ash `exec.c`. */
 import { deeper, sys, type Sys } from '../../kernel';
 import { printFunction } from '../syntax';
 import { quoteAsh, singleQuote } from '../exec/quoting';
@@ -22,7 +22,7 @@ export function keywordsOf(sh: Shell): readonly string[] {
   return sh.dialect === 'ash' ? KEYWORDS_ASH : KEYWORDS_ASH.filter((k) => k !== 'function');
 }
 
-/** Meanings of a name in the order in which they are tried. */
+/** What a command name can resolve to, in lookup order. */
 type Meaning =
   | { readonly kind: 'alias'; readonly value: string }
   | { readonly kind: 'keyword' }
@@ -54,7 +54,7 @@ function* meanings(sh: Shell, name: string, all: boolean, noFunctions = false): 
   return out;
 }
 
-/** Set by the table, which stands above this file. */
+/** Looks up a builtin through the shell, because the builtin table imports this file. */
 function findBuiltin(sh: Shell, name: string): Builtin | undefined {
   return sh.lookupBuiltin(name);
 }
@@ -89,7 +89,7 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (bad) return yield* invalidOption(sh, bad, 'type [-afptP] name [name ...]');
   let status = 0;
   if (sh.dialect === 'ash' && rest[0]?.startsWith('-')) {
-    // Whatever the option is, it means the short form.
+    // Any option selects the short form.
     for (const name of rest.slice(1)) {
       const meaning = (yield* meanings(sh, name, false))[0];
       if (meaning) yield* sys.write(1, `${terse(sh, name, meaning)}\n`);
@@ -119,13 +119,13 @@ function* typeBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   return status;
 }
 
-/** The ash family remembers what it was asked about. */
+/** The ash family adds commands it looked up to its hash table. */
 function noteFound(sh: Shell, name: string, meaning: Meaning): void {
   if (sh.isBash || meaning.kind !== 'file' || rememberedPath(sh, name)) return;
   remember(sh, name, meaning.path, 0);
 }
 
-/** `command -v`: something that could be typed. */
+/** `command -v` output: a form that could be typed as a command. */
 function terse(sh: Shell, name: string, meaning: Meaning): string {
   if (meaning.kind === 'alias') {
     const quote = sh.isBash ? singleQuote : quoteAsh;
@@ -139,7 +139,7 @@ function* commandBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (bad) return yield* invalidOption(sh, bad, 'command [-pVv] command [arg ...]');
   if (flags.has('v') || flags.has('V')) {
     let status = rest.length === 0 ? 0 : sh.isBash ? 1 : 127;
-    // dash and ash look at one name.
+    // dash and ash use only the first name.
     for (const name of sh.isBash ? rest : rest.slice(0, 1)) {
       const meaning = (yield* meanings(sh, name, false))[0];
       if (!meaning) {
@@ -173,7 +173,7 @@ function* builtinBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   return yield* runAgain(sh, 'builtin', rest);
 }
 
-/** `command command ls` is `command ls`, however often it says so. */
+/** `command command ls` is the same as `command ls`, however often it is repeated. */
 function* runAgain(sh: Shell, own: string, words: readonly string[]): Sys<number> {
   const last = words.findIndex((word, i) => word !== own || /^(-|$)/.test(words[i + 1] ?? ''));
   const how = { functions: false, builtins: true };
@@ -192,7 +192,7 @@ function* enable(sh: Shell, argv: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** Where the running function or file was called, or the one INDEX calls further out. */
+/** Prints the call site of the running function or file, or of the one INDEX frames further up the stack. */
 function* caller(sh: Shell, argv: readonly string[]): Sys<number> {
   const stack = callStack(sh);
   const index = Number(argv[1] ?? 0);

@@ -103,7 +103,7 @@ function* switchOption(sh: Shell, name: OptionName, on: boolean): Sys<void> {
   noteOptions(sh);
 }
 
-/** Keeps SHELLOPTS and BASHOPTS as the options are. */
+/** Keeps SHELLOPTS and BASHOPTS in sync with the options. */
 export function noteOptions(sh: Shell): void {
   if (!sh.isBash) return;
   const on = BASH_OPTIONS.filter((name) => sh.has(name)).join(':');
@@ -112,7 +112,10 @@ export function noteOptions(sh: Shell): void {
   sh.vars.patch('BASHOPTS', { value: shopts, readonly: true });
 }
 
-/** Applies option words; answers where the positional parameters begin, or a status after a complaint. */
+/**
+ * Applies option arguments. Returns the index of the first positional parameter, or a status after printing
+ * an error.
+ */
 export function* applyOptions(
   sh: Shell,
   argv: readonly string[],
@@ -129,7 +132,7 @@ export function* applyOptions(
     }
     if (!/^[-+]/.test(arg) || arg === '+') break;
     const on = arg[0] === '-';
-    // bash looks at all letters before it does anything.
+    // bash validates all flags before applying any.
     const bad = sh.isBash ? [...arg.slice(1)].find((c) => c !== 'o' && !LETTERS[c]) : undefined;
     if (bad !== undefined) {
       const status = yield* invalidOption(sh, `${arg[0]!}${bad}`, SET_USAGE);
@@ -170,19 +173,19 @@ function* setBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
   if (argv.length === 1) return yield* listAll(sh);
   const result = yield* applyOptions(sh, argv, 1);
   if (result.status !== undefined) {
-    // An unknown name behind -o does not end BusyBox's shell, an unknown letter does.
+    // In BusyBox, an unknown name after -o does not exit the shell, but an unknown flag does.
     if (result.status === 2 && !sh.isBash) throw sh.fatal(2);
     return result.status;
   }
   if (result.explicit || result.next < argv.length) {
     sh.positional = argv.slice(result.next);
-    // To the ash family new arguments are read from the first.
+    // In the ash family, setting new arguments restarts getopts at the first one.
     if (!sh.isBash) sh.vars.set('OPTIND', '1');
   }
   return 0;
 }
 
-/** What `set` and `declare` show without arguments. */
+/** Prints the output of `set` and `declare` without arguments. */
 export function* listAll(sh: Shell): Sys<number> {
   let text = '';
   const isWide = !countsBytes(sh);
@@ -217,7 +220,7 @@ const SHOPTS = [
   ...['patsub_replacement', 'progcomp', 'progcomp_alias', 'promptvars', 'restricted_shell'],
   ...['shift_verbose', 'sourcepath', 'varredir_close', 'xpg_echo'],
 ];
-/** On from the start, as in bash 5.2. */
+/** Options enabled by default, as in bash 5.2. */
 export const SHOPT_DEFAULTS = [
   ...['checkwinsize', 'cmdhist', 'complete_fullquote', 'extquote', 'force_fignore'],
   ...['globasciiranges', 'globskipdots', 'hostcomplete', 'interactive_comments'],
@@ -270,7 +273,7 @@ function* getoptsUsage(sh: Shell): Sys<number> {
   return 2;
 }
 
-/** dash knows no OPTERR; in ash it acts as the colon does. */
+/** dash has no OPTERR; in ash it has the same effect as the leading colon. */
 function silence(sh: Shell, spec: string): { colon: boolean; silent: boolean } {
   const quiet = sh.dialect !== 'dash' && sh.vars.get('OPTERR') === '0';
   const colon = spec.startsWith(':') || (quiet && sh.dialect === 'ash');
@@ -367,7 +370,7 @@ function* complainOption(sh: Shell, letter: string, what: 'illegal' | 'missing')
 }
 
 function* history(sh: Shell, argv: readonly string[]): Sys<number> {
-  // ash always shows all of it.
+  // ash always prints the whole history.
   if (!sh.isBash) argv = argv.slice(0, 1);
   if (argv[1] === '-c') {
     sh.history = [];
@@ -395,7 +398,7 @@ function* history(sh: Shell, argv: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** `fc -l`: the last sixteen commands, or from one to another. Its editor is not simulated. */
+/** `fc -l`: lists the last sixteen commands, or a range. Its editor mode is not simulated. */
 function* fc(sh: Shell, argv: readonly string[]): Sys<number> {
   const { flags, rest, bad } = parseLetters(argv, 'e:lnrs0123456789');
   if (bad) return yield* invalidOption(sh, bad, 'fc [-e ename] [-lnr] [first] [last]');

@@ -11,7 +11,7 @@ export type PrintfStyle = 'bash' | 'dash' | 'ash' | 'gnu';
 
 export interface PrintfError {
   readonly text: string;
-  /** How much was printed before it, as far as one sees it then. */
+  /** Length of the output that has been flushed when the error appears. */
   readonly after: number;
 }
 
@@ -34,7 +34,7 @@ const SIMPLE: Readonly<Record<string, string>> = wordTable({
   "'": "'",
 });
 
-/** In dash and ash `\\"` stays as it is. */
+/** dash and ash leave `\\"` unchanged. */
 const knowsEscape = (next: string, style: PrintfStyle): boolean => {
   if (SIMPLE[next] === undefined) return false;
   if (next === "'") return style === 'bash';
@@ -45,9 +45,9 @@ class Formatter {
   out = '';
   readonly errors: PrintfError[] = [];
   private at = 0;
-  /** The number read last, in the shells that keep more digits than a double. */
+  /** The most recently parsed number, in shells with more precision than a double. */
   private exact: Fraction | undefined;
-  /** `\c` was met. */
+  /** True once `\c` has been found. */
   stopped = false;
   used = false;
   status = 0;
@@ -65,7 +65,10 @@ class Formatter {
     return this.args[this.at++];
   }
 
-  /** dash prints all at its end, bash whole lines, and BusyBox what there is. */
+  /**
+   * Records an error and its position in the output. dash flushes at the end, bash by line, BusyBox
+   * immediately.
+   */
   private complain(text: string): void {
     const { out, style } = this;
     const after = style === 'ash' ? out.length : style === 'bash' ? out.lastIndexOf('\n') + 1 : 0;
@@ -135,7 +138,7 @@ class Formatter {
     return at + 2;
   }
 
-  /** One `%` directive; answers where it ends, or -1 when the format is wrong. */
+  /** Formats one `%` directive. Returns its end position, or -1 if the format is invalid. */
   private directive(at: number): number {
     const { format } = this;
     if (format[at + 1] === '%') {
@@ -205,7 +208,7 @@ class Formatter {
       case 'gnu':
         return this.wrongDirective(`${format.slice(at, end)}: invalid conversion specification`);
       default: {
-        // BusyBox cuts the length modifiers out and shows the rest of the format.
+        // BusyBox strips the length modifiers and prints the rest of the format.
         const from = at + match[0].length - letter.length;
         return this.wrongDirective(`${beforeModifier(match)}${format.slice(from)}: invalid format`);
       }
@@ -327,7 +330,7 @@ class Formatter {
     return value;
   }
 
-  /** The number of the character behind a quote. */
+  /** The code of the character after a leading quote. */
   private codeOf(text: string): number {
     return (this.isWide ? text.codePointAt(1) : bytesOf(text)[1]) ?? 0;
   }
@@ -360,7 +363,7 @@ class Formatter {
   }
 }
 
-/** A directive up to its length modifier. */
+/** The part of a directive before its length modifier. */
 function beforeModifier(match: RegExpExecArray): string {
   return match[0].slice(0, match[0].length - match[4]!.length - (match[5]?.length ?? 0));
 }

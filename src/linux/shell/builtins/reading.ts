@@ -22,7 +22,7 @@ interface ReadOptions {
 const READ_USAGE =
   'read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]';
 
-/** Letters with and without argument, as each dialect has them. */
+/** Each dialect's options, with and without an argument. */
 function letters(sh: Shell): { plain: string; valued: string } {
   if (sh.isBash) return { plain: 'ers', valued: 'adinNptu' };
   return sh.dialect === 'dash' ? { plain: 'r', valued: 'p' } : { plain: 'rs', valued: 'dnptu' };
@@ -109,10 +109,10 @@ function* readValue(
   }
 }
 
-/** Why nothing more was read. */
+/** The reason reading stopped. */
 type Stop = 'end' | 'timeout' | 'interrupted';
 
-/** The next bytes, none of them behind the line. */
+/** Reads the next bytes, never past the end of the line. */
 function* readSome(
   sh: Shell,
   options: ReadOptions,
@@ -140,7 +140,7 @@ function* readSome(
 }
 
 interface Line {
-  /** Characters; `quoted` ones came after a backslash and do not split. */
+  /** The line's characters. `quoted` ones were escaped with a backslash and do not split fields. */
   readonly text: string;
   readonly quoted: ReadonlySet<number>;
   readonly ended: Stop | undefined;
@@ -188,7 +188,7 @@ function* readLine(sh: Shell, options: ReadOptions): Sys<Line> {
   return { text: whole(), quoted, ended: undefined };
 }
 
-/** Splits a line over names as field splitting does; the last takes the rest. */
+/** Splits a line among variables by field splitting; the last variable gets the remainder. */
 function splitLine(line: Line, ifs: string, count: number): string[] {
   const { text, quoted } = line;
   const isIfs = (i: number) => i < text.length && !quoted.has(i) && ifs.includes(text[i]!);
@@ -219,7 +219,7 @@ function lastField(
 ): string {
   let end = text.length;
   while (end > from && isSpace(end - 1)) end--;
-  // One closing delimiter belongs to a lone last field.
+  // If the remainder is a single field, drop its one trailing delimiter.
   if (end > from && isIfs(end - 1) && !isSpace(end - 1)) {
     let inner = false;
     for (let i = from; i < end - 1; i++) if (isIfs(i) && !isSpace(i)) inner = true;

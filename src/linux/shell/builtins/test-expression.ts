@@ -6,7 +6,7 @@ import { inBytes } from '../raw-bytes';
 import type { Shell } from '../exec/shell';
 import type { PrintfStyle } from './printf-format';
 
-/** A wrong expression; the text goes behind `test: ` or `[: `. */
+/** An invalid expression. The message follows `test: ` or `[: `. */
 export class TestFault extends Error {}
 
 const UNARY = /^-[abcdefghknoprstuvwxzGLNORS]$/;
@@ -39,7 +39,7 @@ class Test {
     private readonly patterns: boolean,
   ) {}
 
-  /** dash and BusyBox read all but the shortest expressions by their grammar. */
+  /** dash and BusyBox parse all but the shortest expressions with their grammar. */
   private get isAlmquist(): boolean {
     return this.style === 'dash' || this.style === 'ash';
   }
@@ -218,7 +218,7 @@ class Test {
       if (this.style === 'gnu' || BigInt.asIntN(64, value) === value) return value;
       if (this.style === 'ash') throw new TestFault(`${text}: out of range`);
     }
-    // musl's strtol, unlike glibc's, calls a text without digits an error.
+    // Unlike glibc's, musl's strtol treats a string without digits as an error.
     if (this.style === 'ash' && !digits) throw new TestFault(`${text}: out of range`);
     if (this.style === 'bash') throw new TestFault(`${text}: integer expression expected`);
     if (this.style === 'dash') throw new TestFault(`Illegal number: ${text}`);

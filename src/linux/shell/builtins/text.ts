@@ -1,4 +1,6 @@
-/** echo, printf, test and [ within the shell. The work is shared with the programs of these names. */
+/**
+ * The echo, printf, test and [ builtins. They share their implementation with the programs of the same names.
+ */
 import { sys, type Sys } from '../../kernel';
 import type { Shell } from '../exec/shell';
 import { countsBytes } from '../exec/locale';

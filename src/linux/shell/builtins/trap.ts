@@ -8,7 +8,7 @@ import { invalidOption, parseLetters, type Builtin } from './builtin';
 
 const PSEUDO = ['EXIT', 'ERR', 'DEBUG', 'RETURN'];
 
-/** The name under which a trap is kept; undefined if there is no such signal. */
+/** The key a trap is stored under; undefined if there is no such signal. */
 function trapName(sh: Shell, text: string): string | undefined {
   if (text === '0') return 'EXIT';
   if (sh.dialect === 'dash' && /^sig/i.test(text)) return undefined;
@@ -51,7 +51,7 @@ function* trapBuiltin(sh: Shell, argv: readonly string[]): Sys<number> {
     );
   }
   let [action, ...signals] = rest as [string, ...string[]];
-  // A lone signal, or a number in front, means: back to the default.
+  // A lone signal, or a number as the first argument, resets to the default action.
   if (signals.length === 0 || (/^[0-9]+$/.test(action) && trapName(sh, action) !== undefined)) {
     if (signals.length === 0 && trapName(sh, action) === undefined) {
       if (sh.isBash) yield* sh.stderr('trap: usage: trap [-lp] [[arg] signal_spec ...]\n');
@@ -95,7 +95,7 @@ export function* setTrap(sh: Shell, name: string, action: string): Sys<void> {
   yield* sys.sigaction(name as Signal, how);
 }
 
-/** bash runs its EXIT trap when a signal ends it, so it has to catch those. */
+/** bash runs its EXIT trap when a signal kills it, so it must catch those signals. */
 function* catchFatal(sh: Shell, on: boolean): Sys<void> {
   for (const signal of FATAL_SIGNALS) {
     if (!sh.traps.has(signal)) yield* sys.sigaction(signal, on ? 'catch' : 'default');

@@ -1,22 +1,22 @@
 /**
- * What Tab does with the candidates that a completer found. Models readline `complete.c` and BusyBox
- * `lineedit.c: input_tab, showfiles`.
+ * Tab completion: inserting and listing the candidates that a completer found. Models readline `complete.c`
+ * and BusyBox `lineedit.c: input_tab, showfiles`.
  */
 import type { Sys } from '../../kernel';
 import { largest } from '../lists';
 
 export interface Candidate {
-  /** What replaces the word, without quoting. */
+  /** The unquoted text that replaces the word. */
   readonly text: string;
-  /** What the list shows. */
+  /** The text shown in the candidate list. */
   readonly display: string;
-  /** Goes behind a lone candidate: a slash for a directory, else a space, or nothing. */
+  /** Appended to a sole candidate: a slash for a directory, otherwise a space or nothing. */
   readonly suffix: '' | ' ' | '/';
-  /** A variable: its dollar is one. */
+  /** Set for a variable, whose dollar sign must not be escaped. */
   readonly verbatim?: true;
 }
 export interface Completion {
-  /** Where the word begins in the line (behind an opening quote). */
+  /** Start of the word in the line (after any opening quote). */
   readonly start: number;
   readonly quote: '' | '"' | "'";
   readonly candidates: readonly Candidate[];
@@ -35,7 +35,7 @@ export function commonPrefix(texts: readonly string[]): string {
   return prefix;
 }
 
-/** Candidates in columns, filled downwards, as readline and BusyBox print them. */
+/** Lays out candidates in columns, top to bottom, as readline and BusyBox do. */
 export function columns(names: readonly string[], width: number): string[] {
   const longest = largest(names.map((n) => n.length));
   const cell = longest + 2;
@@ -54,7 +54,7 @@ export function columns(names: readonly string[], width: number): string[] {
   return lines;
 }
 
-/** Text of a candidate as it is typed within the given quotes. */
+/** Escapes a candidate for insertion inside the given quotes. */
 export function quoteCandidate(
   text: string,
   quote: Completion['quote'],

@@ -1,7 +1,7 @@
 /**
- * The line editor of bash (readline, emacs keys) and of BusyBox ash. Models readline `readline.c`,
- * `text.c`, `kill.c`, `isearch.c` and BusyBox `libbb/lineedit.c`. The terminal is raw while a line is
- * edited, and what is typed is echoed from here.
+ * The line editor of bash (readline, Emacs keys) and BusyBox ash. Models readline `readline.c`, `text.c`,
+ * `kill.c`, `isearch.c` and BusyBox `libbb/lineedit.c`. The terminal is in raw mode during editing, and the
+ * editor echoes input itself.
  */
 import { sys, SysError, type Sys, type Termios } from '../../kernel';
 import { inBytes, textOf } from '../raw-bytes';
@@ -17,7 +17,7 @@ export type EditorResult =
 
 export type EditorStyle = 'readline' | 'ash';
 
-/** Above this many candidates readline asks first. */
+/** readline asks for confirmation before listing more candidates than this. */
 const ASK_ABOVE = 100;
 
 export class LineEditor {
@@ -25,17 +25,17 @@ export class LineEditor {
   private at = 0;
   private readonly screen: Screen;
   private prompt = '';
-  /** Place in the history; its length means: the new line. */
+  /** Current history index. An index equal to the history's length means the new line. */
   private place: number;
-  /** Lines of the history as they were edited before Return. */
+  /** Edits made to history lines before Return is pressed. */
   private readonly drafts = new Map<number, string>();
-  /** What was cut out last; the next line's editor is given it. */
+  /** The kill buffer, which is passed on to the next line's editor. */
   killed = '';
-  /** What the last key, M-., has put in: from which line of the history, and how long it is. */
+  /** The text that M-. just inserted: its history index and length. */
   private lastArgument: { place: number; length: number } | undefined;
-  /** `stty -echo`: readline shows its prompt and the end of the line. */
+  /** Set by `stty -echo`: readline shows only its prompt and the final newline. */
   private isSilent = false;
-  /** Without a locale a key is its bytes, one by one. */
+  /** Without a locale, each byte of a key counts as a separate character. */
   countsBytes = false;
   private lastWasKill = false;
   private lastTab: 'none' | 'changed' | 'same' = 'none';
@@ -48,7 +48,7 @@ export class LineEditor {
     private readonly completer: Completer,
     private readonly onInterrupt?: {
       readonly trapped: boolean;
-      /** Runs the traps of signals that come while a line is edited. */
+      /** Runs the traps for signals that arrive during editing. */
       readonly runTraps?: () => Sys<boolean>;
     },
   ) {
@@ -85,7 +85,7 @@ export class LineEditor {
     yield* this.write(paste + head + this.drawFresh());
   }
 
-  /** First drawing: nothing to go up to or to clear. */
+  /** Draws for the first time, with no need to move up or clear. */
   private drawFresh(): string {
     this.screen.cursor = { row: 0, col: 0 };
     return this.screen.draw(this.line, this.at).replace(/^\r/, '').replace('\x1b[J', '');
@@ -113,16 +113,16 @@ export class LineEditor {
   }
 
   private *resized(): Sys<void> {
-    // readline runs traps while it waits; ash forgets the signal.
+    // readline runs traps while it waits; ash discards the signal.
     const { runTraps } = this.onInterrupt ?? {};
     if (!runTraps) yield* sys.sigpending();
     else if (yield* runTraps()) return;
-    // Also where the size is the old one again: so `docker attach` makes a prompt show itself.
+    // Redraw even if the size is unchanged: this is how `docker attach` makes a prompt appear.
     this.screen.cols = Math.max(2, (yield* sys.winsize(0)).cols);
     yield* this.redraw();
   }
 
-  /** Does what a key means; a result ends the line. */
+  /** Handles one key. Returning a result ends the line. */
   private *take(key: Key): Sys<EditorResult | undefined> {
     if (key.name !== 'tab') this.lastTab = 'none';
     if (!/^meta-[._]$/.test(key.name)) this.lastArgument = undefined;
@@ -202,7 +202,7 @@ export class LineEditor {
     yield* this.redraw();
   }
 
-  /** Cuts text out into the kill buffer; neighbouring cuts join. */
+  /** Cuts text into the kill buffer. Consecutive kills are joined. */
   private *kill(from: number, to: number, forward: boolean): Sys<void> {
     if (from >= to) return;
     const text = this.line.slice(from, to);
@@ -277,7 +277,7 @@ export class LineEditor {
         return yield* this.redraw();
       default:
         if (this.style === 'readline') yield* this.editMore(key);
-        // To ash an escape that begins nothing it knows is none.
+        // ash ignores an escape that starts no known sequence, and inserts the character.
         else if (/^meta-[ -~]$/.test(key.name)) yield* this.insert(key.name.slice(5));
     }
   }
@@ -339,7 +339,7 @@ export class LineEditor {
     }
   }
 
-  /** The last word of the line before; pressed again, of the one before that in its place. */
+  /** Inserts the last word of the previous line. Pressing again replaces it with that of the line before. */
   private *lastWord(): Sys<void> {
     const place = (this.lastArgument?.place ?? this.history.length) - 1;
     const word = this.history[place]?.split(/\s+/).findLast((w) => w !== '');
@@ -370,7 +370,7 @@ export class LineEditor {
     yield* this.redraw();
   }
 
-  /** Text between the brackets of a paste goes in as it is, line ends too. */
+  /** Bracketed paste: inserts the text verbatim, including newlines. */
   private *paste(): Sys<EditorResult | undefined> {
     let text = '';
     for (;;) {
@@ -379,7 +379,7 @@ export class LineEditor {
         yield* this.resized();
         continue;
       }
-      // The terminal makes a signal of it, wherever it stands.
+      // The terminal turns ^C into a signal even inside a paste.
       if (key.name === 'ctrl-c') return yield* this.interrupt();
       if (key.name === 'paste-end' || key.name === 'eof') break;
       text += key.text;
@@ -388,7 +388,7 @@ export class LineEditor {
     return undefined;
   }
 
-  /** ^R: a prompt of its own until a key that edits or ends the line. */
+  /** ^R search: shows its own prompt until a key edits or ends the line. */
   private *search(): Sys<EditorResult | undefined> {
     const before = { line: this.line, at: this.at, place: this.place };
     const lines = this.history.map((line) => this.units(line));
@@ -419,7 +419,7 @@ export class LineEditor {
   }
 
   private *complete(): Sys<void> {
-    // ash shows again what its last Tab found; readline looks anew.
+    // ash shows the candidates from its last Tab again; readline recomputes them.
     if (this.style === 'ash' && this.lastTab !== 'none') {
       if (this.lastNames.length > 1) yield* this.showCandidates(this.lastNames);
       return;

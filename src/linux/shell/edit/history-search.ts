@@ -1,9 +1,12 @@
-/** ^R: what is looked for in the history, and where it was found. Models readline `isearch.c`, BusyBox `lineedit.c`. */
+/**
+ * Reverse history search (^R): the search text and the current match. Models readline `isearch.c`, BusyBox
+ * `lineedit.c`.
+ */
 import type { EditorStyle } from './editor';
 
 export interface Found {
   readonly index: number;
-  /** Where in the line it begins. */
+  /** Offset of the match in the line. */
   readonly at: number;
 }
 
@@ -11,7 +14,7 @@ export class HistorySearch {
   private text = '';
   private failed = false;
   private from: number;
-  /** In that line readline looks no further right. */
+  /** The rightmost offset at which readline looks for a match in that line. */
   private limit = Infinity;
 
   constructor(
@@ -26,7 +29,7 @@ export class HistorySearch {
     return `(${this.failed ? 'failed ' : ''}reverse-i-search)\`${this.text}': `;
   }
 
-  /** One more character. Letters that are nowhere do not enter the search of ash. */
+  /** Adds a character to the search text. ash discards characters that produce no match. */
   add(typed: string): Found | undefined {
     const before = this.text;
     this.text += typed;
@@ -36,18 +39,20 @@ export class HistorySearch {
     return found;
   }
 
-  /** readline goes on from where it is; ash begins where it found something. */
+  /**
+   * Removes the last character. readline continues from its current position; ash starts from its last match.
+   */
   shorten(): Found | undefined {
     this.text = [...this.text].slice(0, -1).join('');
     this.limit = Infinity;
     if (this.style === 'ash') return this.find();
-    // What failed is not looked for again.
+    // A failed search is not retried.
     if (this.failed) return undefined;
     this.from = this.lines.length - 1;
     return this.find();
   }
 
-  /** The next older one. */
+  /** Finds the next older match. */
   again(cursor: number): Found | undefined {
     if (this.style === 'readline') {
       this.limit = cursor - 1;

@@ -1,3 +1,3 @@
-/** Door of the line editor. */
+/** Entry point of the line editor. */
 export { LineEditor, type EditorResult } from './editor';
 export type { Candidate, Completer, Completion } from './completing';

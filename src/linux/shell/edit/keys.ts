@@ -1,11 +1,11 @@
-/** Reads one key from the terminal: a character, a control, or an escape sequence by name. */
+/** Reads one key from the terminal: a character, a control key, or a named escape sequence. */
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 
 export interface Key {
   /** `char`, or a name: `up`, `home`, `ctrl-a`, `meta-f`, ... */
   readonly name: string;
-  /** For `char`: what was typed. */
+  /** For `char`: the typed character. */
   readonly text: string;
 }
 
@@ -54,7 +54,7 @@ function* readSequence(fd: number): Sys<Key> {
   }
 }
 
-/** The sequences behind an escape that BusyBox knows, from the shortest on (`read_key.c`). */
+/** The escape sequences that BusyBox recognizes, shortest first (`read_key.c`). */
 const BUSYBOX_KEYS: ReadonlyMap<string, string> = new Map([
   ['\x7f', 'meta-backspace'],
   ['\b', 'meta-backspace'],
@@ -72,12 +72,12 @@ const BUSYBOX_KEYS: ReadonlyMap<string, string> = new Map([
   ['[1;3C', 'meta-f'],
   ['[1;3D', 'meta-b'],
 ]);
-/** What belongs to an escape comes at once. */
+/** Timeout for the rest of an escape sequence, which normally arrives immediately. */
 const SEQUENCE_US = 50_000;
-/** Bytes behind an escape that it keeps. */
+/** Number of bytes BusyBox buffers after an escape. */
 const BUSYBOX_BUFFER = 15;
 
-/** As BusyBox reads keys: one that it does not know swallows what came with it. */
+/** Reads a key as BusyBox does: an unknown sequence swallows the bytes that arrived with it. */
 export function* readBusyboxKey(fd: number): Sys<Key> {
   for (;;) {
     const first = yield* readByte(fd);
@@ -89,7 +89,7 @@ export function* readBusyboxKey(fd: number): Sys<Key> {
       if ((yield* sys.poll([{ fd, read: true }], SEQUENCE_US)).length === 0) break;
       const byte = yield* readByte(fd);
       if (byte === undefined) return { name: 'eof', text: '' };
-      // Once it fits nothing that is known, nothing else will.
+      // Once the input is not a prefix of any known sequence, more bytes cannot make it match.
       const isLost = ![...BUSYBOX_KEYS.keys()].some((known) => known.startsWith(read));
       read += isLost ? '\0' : String.fromCharCode(byte);
     }
@@ -98,8 +98,8 @@ export function* readBusyboxKey(fd: number): Sys<Key> {
 }
 
 /**
- * The next key; `eof` when the terminal is gone. EINTR is thrown through. With `loneEscape` an escape
- * that nothing follows is a key of its own.
+ * Reads the next key; `eof` if the terminal is gone. EINTR propagates. With `loneEscape`, an escape followed
+ * by nothing is a key of its own.
  */
 export function* readKey(fd: number, loneEscape = false): Sys<Key> {
   const first = yield* readByte(fd);
@@ -116,7 +116,7 @@ export function* readKey(fd: number, loneEscape = false): Sys<Key> {
   return yield* plainKey(fd, first);
 }
 
-/** A control or a character. */
+/** Reads a control key or a character. */
 function* plainKey(fd: number, first: number | undefined): Sys<Key> {
   if (first === undefined) return { name: 'eof', text: '' };
   if (first === 13 || first === 10) return { name: 'enter', text: '\n' };

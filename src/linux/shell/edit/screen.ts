@@ -1,6 +1,6 @@
 /**
- * Where the characters of the line being edited stand on the screen, and what to send to draw them.
- * Models readline `display.c`; it redraws more than that, with the same picture.
+ * Screen layout of the line being edited, and the output that draws it. Models readline `display.c`; it
+ * redraws more than readline does, with the same result.
  */
 
 export interface Position {
@@ -8,7 +8,7 @@ export interface Position {
   readonly col: number;
 }
 
-/** Characters that take two columns: the wide ranges of East Asian text and pictures. */
+/** True for double-width characters: the East Asian wide ranges and emoji. */
 function isWide(code: number): boolean {
   return (
     code >= 0x1100 &&
@@ -22,10 +22,10 @@ function isWide(code: number): boolean {
   );
 }
 
-/** What a terminal of BusyBox is trusted with (`CONFIG_LAST_SUPPORTED_WCHAR`). */
+/** The highest code point BusyBox sends to the terminal (`CONFIG_LAST_SUPPORTED_WCHAR`). */
 const ASH_LAST = 767;
 
-/** A character as it is shown: controls as ^X, and bytes that make none by their numbers. */
+/** Display form of a character: control characters as ^X, invalid bytes as their numeric codes. */
 function shown(ch: string, isAsh: boolean): string {
   const code = ch.codePointAt(0)!;
   if (isAsh && code > ASH_LAST) return '?';
@@ -35,7 +35,7 @@ function shown(ch: string, isAsh: boolean): string {
   return code === 127 ? '^?' : ch;
 }
 
-/** Position behind `text` when it starts at `from`. */
+/** Cursor position after printing `text` starting at `from`. */
 export function advance(from: Position, text: string, cols: number): Position {
   let { row, col } = from;
   for (const ch of text) {
@@ -70,7 +70,7 @@ export function printable(prompt: string): string {
 }
 
 export class Screen {
-  /** Where the cursor is, counted from the start of the prompt's last line. */
+  /** Cursor position, relative to the start of the prompt's last line. */
   cursor: Position = { row: 0, col: 0 };
   private prompt = '';
   cols = 80;
@@ -93,7 +93,7 @@ export class Screen {
     return (this.cursor.row > 0 ? `\x1b[${this.cursor.row}A` : '') + '\r';
   }
 
-  /** Draws prompt and line anew with the cursor before character `at`. */
+  /** Redraws the prompt and line, with the cursor before character `at`. */
   draw(line: string, at: number): string {
     const { cols } = this;
     const start = advance({ row: 0, col: 0 }, visible(this.prompt), cols);
@@ -102,7 +102,7 @@ export class Screen {
     const end = advance(start, text, cols);
     const target = advance(start, before, cols);
     let out = this.home() + printable(this.prompt) + text.replace(/\n/g, '\r\n');
-    // A full row leaves the cursor behind its last column: make it go on to the next.
+    // A full row leaves the cursor past its last column, so force it to wrap.
     if (end.col === 0 && end.row > 0 && !text.endsWith('\n')) out += ' \r';
     out += '\x1b[J';
     out += this.move(end, target);
@@ -118,7 +118,7 @@ export class Screen {
     return out;
   }
 
-  /** A character appended at the end of the line: only itself, where it fits. */
+  /** Draws a character appended to the line, without a redraw if it fits. */
   append(ch: string): string {
     const text = this.shown(ch);
     const next = advance(this.cursor, text, this.cols);
@@ -127,7 +127,7 @@ export class Screen {
     return wraps && next.col === 0 ? `${text} \r` : text;
   }
 
-  /** Leaves the line: to its end. `blank`: an empty last row is the next one already. */
+  /** Moves the cursor to the end of the line to leave it. `blank` means it is already on an empty new row. */
   leave(line: string, at: number): { out: string; blank: boolean } {
     const text = this.shown(line.slice(at));
     const end = advance(this.cursor, text, this.cols);

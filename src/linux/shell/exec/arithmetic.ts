@@ -1,6 +1,6 @@
 /**
- * Shell arithmetic in 64 bits. Models bash `expr.c`, ash `math.c` and dash `arith_yacc.c`, each with
- * its complaints. The text comes with its expansions done; names are looked up here.
+ * 64-bit shell arithmetic. Models bash `expr.c`, ash `math.c` and dash `arith_yacc.c`, each with its own
+ * error messages. The text arrives already expanded; variable names are resolved here.
  */
 import { Nesting } from '../../../lib/base';
 import { callStack, isInFunction } from './call-stack';
@@ -9,11 +9,11 @@ import { largest } from '../lists';
 
 export class ArithmeticFault extends Error {}
 
-/** Expressions within expressions, and variables that hold some: bash stops at 1024 of these. */
+/** Maximum nesting of expressions, including variables that contain expressions. bash's limit is 1024. */
 const DEPTH_MAX = 150;
 const wrap = (value: bigint) => BigInt.asIntN(64, value);
 
-/** Operators of two operands by binding strength, weakest first. */
+/** Binary operators by precedence, lowest first. */
 const LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -60,7 +60,7 @@ class Evaluator {
   private at = 0;
   private token: Token;
   private previous: Token | undefined;
-  /** Above zero in a branch that is only read over. */
+  /** Greater than zero inside a branch that is parsed but not evaluated. */
   private skipping = 0;
 
   constructor(
@@ -110,7 +110,7 @@ class Evaluator {
     return { type: 'op', text: op, at };
   }
 
-  /** dash has no `++`, `--` and `**`; elsewhere `++` needs a name beside it, or is two signs. */
+  /** dash has no `++`, `--` or `**`. In the other shells `++` needs an adjacent name, or it is two signs. */
   private operatorAt(rest: string): string | undefined {
     const op = TOKENS.find((t) => rest.startsWith(t));
     if (op !== '++' && op !== '--' && op !== '**') return op;
@@ -308,7 +308,7 @@ class Evaluator {
   }
 
   private skipUnless(wanted: boolean, read: () => bigint): bigint {
-    // ash computes both sides whatever the left one says.
+    // ash does not short-circuit: it evaluates both sides.
     if (wanted || this.sh.dialect === 'ash') return read();
     this.skipping++;
     const value = read();
@@ -471,7 +471,7 @@ class Evaluator {
       );
     }
     const value = BigInt(text);
-    // dash reads numbers with strtoimax, which stops at the largest.
+    // dash parses numbers with strtoimax, which saturates at the maximum.
     const max = (1n << 63n) - 1n;
     return this.sh.dialect === 'dash' && value > max ? max : wrap(value);
   }
@@ -498,14 +498,14 @@ class Evaluator {
   }
 }
 
-/** `set -u` and a name in an expression. */
+/** An unset variable in an expression under `set -u`. */
 export class UnboundInArithmetic extends Error {
   constructor(readonly variable: string) {
     super(variable);
   }
 }
 
-/** Park and Miller's generator with its halves put together, as in bash 5.1 and later. */
+/** The Park-Miller generator with its two halves XORed, as in bash 5.1 and later. */
 function bashRandom(sh: Shell): number {
   const last = sh.randomState % 0x7fffffff || 123459876;
   const high = Math.floor(last / 127773);
@@ -519,7 +519,7 @@ function ashRandom(sh: Shell): number {
   return (sh.randomState >>> 16) & 32767;
 }
 
-/** Variables that are computed when they are read, as far as no system call is needed. */
+/** Dynamic variables, computed on read, that need no system call. */
 export function dynamicValue(sh: Shell, name: string): string | undefined {
   switch (name) {
     case 'RANDOM':

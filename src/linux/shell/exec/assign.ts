@@ -1,4 +1,6 @@
-/** Assignments: plain, appending, elements, whole arrays. Models bash `subst.c: do_assignment`. */
+/**
+ * Assignments: plain, appending, to array elements and to whole arrays. Models bash `subst.c: do_assignment`.
+ */
 import { room, roomForElements } from '../memory';
 import { sys, type Sys } from '../../kernel';
 import type { Assign, Word } from '../syntax';
@@ -8,10 +10,10 @@ import type { Shell } from './shell';
 import { ReadonlyFault, bytesIn, sortKeys, type Variable } from './variables';
 import { largest } from '../lists';
 
-/** From this length on the kernel is told of a value, for control groups have limits. */
+/** Values of this length or more are reported to the kernel, so that cgroup memory limits apply. */
 const BIG_VALUE = 64 * 1024;
 
-/** Carries one assignment out; answers what `set -x` shows. */
+/** Performs one assignment and returns the text that `set -x` shows. */
 export function* assign(sh: Shell, item: Assign): Sys<string> {
   const target = sh.vars.resolve(item.name);
   const old = sh.vars.raw(target);
@@ -75,7 +77,7 @@ interface Keyed {
   readonly value: Word;
 }
 
-/** `[key]=value` of an array's list; the reader marked the brackets with NULs. */
+/** Parses `[key]=value` in an array literal. The word reader has marked the brackets with NULs. */
 function keyedElement(word: Word): Keyed | undefined {
   const first = word.parts[0];
   if (first?.t !== 'lit' || first.s !== '\0[') return undefined;

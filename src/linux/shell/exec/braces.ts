@@ -1,10 +1,12 @@
-/** Brace expansion of bash (`braces.c`): `a{b,c}d` and `{1..5..2}`, on words before all else. */
+/**
+ * bash brace expansion (`braces.c`): `a{b,c}d` and `{1..5..2}`, applied to words before any other expansion.
+ */
 import { Nesting } from '../../../lib/base';
 import { MemoryExhausted } from '../memory';
 import type { ParamPart, Word, WordPart } from '../syntax';
 import { append } from '../lists';
 
-/** A word as units: single characters of literal text, a sequence's number, or whole parts. */
+/** A unit of a word: one character of literal text, a number from a sequence, or a whole word part. */
 type Unit = string | WordPart;
 
 function unitsOf(word: Word): Unit[] {
@@ -23,7 +25,7 @@ function wordFrom(units: readonly Unit[]): Word {
   for (const unit of units) {
     const before = parts.at(-1);
     if (typeof unit === 'string' && literal === '' && before && joinsName(before, unit)) {
-      // `$x{a,b}` is `$xa $xb`: braces come before all else.
+      // `$x{a,b}` is `$xa $xb`, because braces are expanded first.
       const name = before.name + unit;
       parts[parts.length - 1] = { ...before, name, text: `$${name}` };
       text += unit;
@@ -48,7 +50,7 @@ function joinsName(part: WordPart, unit: string): part is ParamPart {
   return /^[A-Za-z_]/.test(part.name) && /\w/.test(unit);
 }
 
-/** The words that one becomes, made as they are taken: there may be a million. */
+/** Expands one word lazily, since it may produce a million words. */
 export function* expandBraces(word: Word): Generator<Word, void, undefined> {
   const results = word.parts.some((p) => p.t === 'lit' && p.s.includes('{'))
     ? expandUnits(unitsOf(word), new Nesting(DEPTH_MAX, () => new MemoryExhausted(0)))
@@ -57,9 +59,9 @@ export function* expandBraces(word: Word): Generator<Word, void, undefined> {
   else for (const units of results) yield wordFrom(units);
 }
 
-/** Braces within braces and behind each other. */
+/** Maximum number of nested or consecutive brace groups. */
 const DEPTH_MAX = 200;
-/** Words that one expansion makes; for more the real one finds no memory. */
+/** Maximum words from one expansion. Real bash runs out of memory beyond this. */
 const WORDS_MAX = 1_000_000;
 const WORD_BYTES = 32;
 
@@ -97,7 +99,7 @@ function findGroup(
     else if (unit === ',' && depth === 1) cuts.push(i);
     else if (unit === '.' && depth === 1 && units[i + 1] === '.' && units[i + 2] !== '}')
       isSequence = true;
-    // Without a comma or a sequence before it, it is text.
+    // A closing brace with no comma or sequence before it is literal text.
     else if (unit === '}' && (depth > 1 || cuts.length > 0 || isSequence) && --depth === 0) {
       if (cuts.length > 0) {
         const edges = [open, ...cuts, i];
@@ -113,7 +115,7 @@ function findGroup(
   return undefined;
 }
 
-/** A longer sequence is text like any other. */
+/** A longer sequence is treated as literal text. */
 const SEQUENCE_MAX = 2 ** 31 - 3;
 
 function expandSequence(text: string): string[] | undefined {

@@ -1,6 +1,6 @@
 /**
- * The functions and sourced files that run. Models bash's arrays `FUNCNAME`, `BASH_SOURCE` and `BASH_LINENO`
- * (`execute_cmd.c: execute_function`, `builtins/evalfile.c`).
+ * The call stack of running functions and sourced files. Models bash's arrays `FUNCNAME`, `BASH_SOURCE` and
+ * `BASH_LINENO` (`execute_cmd.c: execute_function`, `builtins/evalfile.c`).
  */
 import type { Shell } from './shell';
 
@@ -8,13 +8,13 @@ export interface Call {
   /** The function's name; `source` for a file that `.` runs. */
   readonly name: string;
   readonly isFile: boolean;
-  /** Where the function was defined, or the file itself. */
+  /** The file that defines the function, or the sourced file itself. */
   readonly file: string;
-  /** Line it was called in. */
+  /** Line number of the call. */
   readonly line: number;
 }
 
-/** The innermost first; a script is `main`, called by nobody. */
+/** The call stack, innermost first. A script is `main` and has no caller. */
 export function callStack(sh: Shell): readonly Call[] {
   const calls = sh.calls.toReversed();
   const isScript = sh.named && !sh.commandString;
@@ -23,7 +23,7 @@ export function callStack(sh: Shell): readonly Call[] {
 
 export const isInFunction = (sh: Shell): boolean => sh.calls.some((call) => !call.isFile);
 
-/** What a function counts as defined in: bash has names for the places that are no files. */
+/** The source file recorded for a function. bash has special names for sources that are not files. */
 export function definingFile(sh: Shell): string {
   if (sh.sourceName !== undefined) return sh.sourceName;
   return sh.commandString ? 'environment' : sh.named ? sh.name : 'main';

@@ -1,9 +1,9 @@
-/** What the dialects say about commands that cannot be run. */
+/** Each dialect's error messages for commands that cannot be run. */
 import type { Sys, SysError } from '../../kernel';
 import type { Shell } from './shell';
 import type { Located } from './spawning';
 
-/** What a missing or forbidden command is answered with. */
+/** Prints the error for a missing or non-executable command and returns its status. */
 export function* complainMissing(sh: Shell, name: string, found: Located): Sys<number> {
   sh.builtin = undefined;
   if (sh.isBash) {
@@ -19,7 +19,7 @@ export function* complainMissing(sh: Shell, name: string, found: Located): Sys<n
   } else if (found.kind === 'directory' || found.kind === 'denied' || name === '') {
     yield* sh.complain(`${name}: Permission denied`);
   } else yield* sh.complain(`${name}: not found`);
-  // To dash, what PATH leads to and cannot be run is not found.
+  // dash treats a non-executable file found in PATH as not found.
   if (sh.dialect === 'dash' && !name.includes('/')) return 127;
   return found.kind === 'directory' || found.kind === 'denied' ? 126 : 127;
 }

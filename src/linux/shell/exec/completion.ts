@@ -1,7 +1,7 @@
 /**
- * What can stand where Tab was pressed: commands, files, variables, users, and for `docker` what
- * `docker __complete` answers. Models bash `bashline.c: attempt_shell_completion` and BusyBox
- * `lineedit.c: build_match_prefix, complete_cmd_dir_file`.
+ * Tab completion candidates: commands, files, variables, users, and for `docker` the output of `docker
+ * __complete`. Models bash `bashline.c: attempt_shell_completion` and BusyBox `lineedit.c:
+ * build_match_prefix, complete_cmd_dir_file`.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -15,14 +15,14 @@ import { locate, spawnFile } from './spawning';
 import { compareText } from './variables';
 import { waitResult } from './waiting';
 
-/** The word before the cursor with its quotes taken off. */
+/** The word before the cursor, with its quotes removed. */
 interface Typed {
   readonly start: number;
   readonly quote: Completion['quote'];
   readonly text: string;
-  /** Words of the same command before it. */
+  /** The preceding words of the same command. */
   readonly before: readonly string[];
-  /** Nothing but assignments before it. */
+  /** True if the word is in command position: only assignments precede it. */
   readonly command: boolean;
 }
 
@@ -78,11 +78,14 @@ function takeWord(line: string, at: number): Typed {
   return { start, quote, text, before, command };
 }
 
-/** A word begins anew behind `=`, to readline also behind `:`. ash looks for a command there where one may stand. */
+/**
+ * Starts a new word after `=`, and in readline also after `:`. ash completes a command there if the word is
+ * in command position.
+ */
 function behindBreak(sh: Shell, typed: Typed, line: string, at: number): Typed {
   const { start, text, quote } = typed;
   const cut = text.search(sh.isBash ? /[=:][^=:]*$/ : /=[^=]*$/) + 1;
-  // With quotes or backslashes in it the places of line and text differ.
+  // If the word has quotes or backslashes, offsets in the line and in the text differ.
   if (cut === 0 || quote !== '' || line.slice(start, at) !== text) return typed;
   return {
     ...typed,
@@ -158,7 +161,10 @@ function* variableCandidates(sh: Shell, text: string): Sys<Candidate[]> {
   return out;
 }
 
-/** Asks `docker __complete WORDS...`: one candidate a line, perhaps with a tab and what it means. */
+/**
+ * Runs `docker __complete WORDS...`, which prints one candidate per line, optionally followed by a tab and a
+ * description.
+ */
 function* dockerCandidates(
   sh: Shell,
   before: readonly string[],

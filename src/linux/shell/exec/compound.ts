@@ -78,7 +78,7 @@ function* runSubshell(
   fds: FdMap,
   run: Run,
 ): Sys<number> {
-  // A subshell process may itself become the subshell when nothing follows.
+  // If nothing follows, a subshell process can run the body itself without forking again.
   sh.line = node.line;
   if (sh.tailProcess && fds.length === 0 && sh.traps.size === 0) return yield* run(sh, node.body);
   const monitor = sh.has('monitor');
@@ -90,7 +90,7 @@ function* runSubshell(
   return status;
 }
 
-/** A list whose failure decides something, so `set -e` does not bite. */
+/** Runs a list as a condition, so `set -e` does not apply. */
 function* runTest(sh: Shell, list: ListNode, run: Run): Sys<boolean> {
   const tail = sh.tailProcess;
   sh.tailProcess = false;
@@ -110,7 +110,7 @@ function* runIf(sh: Shell, node: Extract<CompoundNode, { k: 'if' }>, run: Run): 
   return node.otherwise ? yield* run(sh, node.otherwise) : 0;
 }
 
-/** Runs a loop's body; answers its status, or undefined when the loop ends here. */
+/** Runs a loop body. Returns its status and whether the loop ends here. */
 function* runBody(sh: Shell, body: ListNode, run: Run): Sys<{ status: number; stop: boolean }> {
   try {
     return { status: yield* run(sh, body), stop: false };
@@ -270,7 +270,7 @@ function* runCase(sh: Shell, node: CaseNode, run: Run): Sys<number> {
   return status;
 }
 
-/** Reads one line from the standard input, byte by byte, as builtins must. */
+/** Reads one line from stdin, byte by byte, as builtins must. */
 export function* readLineBytes(fd: number): Sys<string | undefined> {
   const parts: Uint8Array[] = [];
   for (;;) {

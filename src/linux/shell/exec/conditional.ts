@@ -1,4 +1,4 @@
-/** `[[ ... ]]` of bash and the tests it shares with `test`. Models bash `test.c`. */
+/** bash's `[[ ... ]]` and the tests it shares with `test`. Models bash `test.c`. */
 import { RegexFault } from '../posix-regex-fault';
 import { compileRegex } from '../posix-regex';
 import { EndlessMatch, wordTable } from '../../../lib/base';
@@ -65,7 +65,7 @@ function* evaluateBinary(sh: Shell, op: string, left: Word, right: Word): Sys<bo
   return yield* testFilesOrText(op, value, other);
 }
 
-/** Quoted parts of a regular expression match themselves. */
+/** Quoted parts of a regular expression match literally. */
 function* regexSource(sh: Shell, word: Word): Sys<string> {
   let source = '';
   for (const part of word.parts) {
@@ -79,7 +79,7 @@ function* regexSource(sh: Shell, word: Word): Sys<string> {
   return source;
 }
 
-/** Not a regular expression, or one that would take for ever: the status is 2. */
+/** A regular expression that is invalid or would take too long. The status is 2. */
 export class ConditionFault extends Error {}
 
 function matchRegex(sh: Shell, value: string, source: string): boolean {
@@ -122,7 +122,7 @@ function* statOf(path: string, follow = true): Sys<FileStat | undefined> {
   return result instanceof SysError ? undefined : result;
 }
 
-/** `both`: a file that is not there is neither newer nor older (dash, ash). */
+/** With `both`, a missing file is neither newer nor older (dash, ash). */
 export function* testFilesOrText(
   op: string,
   left: string,
@@ -167,7 +167,7 @@ const TYPES: Readonly<Record<string, string>> = wordTable({
   S: 'socket',
 });
 
-/** File and text tests of one operand. `sh` is absent in the `test` program. */
+/** Unary file and string tests. `sh` is undefined in the `test` program. */
 export function* testUnary(sh: Shell | undefined, op: string, arg: string): Sys<boolean> {
   const letter = op[1]!;
   switch (letter) {

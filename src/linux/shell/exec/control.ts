@@ -1,6 +1,6 @@
 /**
- * How execution leaves a construct early. Real shells longjmp (bash `top_level`, ash `raise_exception`);
- * here these are thrown and caught in one place each.
+ * Exceptions for leaving a construct early. Real shells longjmp (bash `top_level`, ash `raise_exception`);
+ * here each of these is thrown, and caught in one place.
  */
 
 /** `break` and `continue`. */
@@ -27,7 +27,7 @@ export class ShellExit extends Error {
   }
 }
 
-/** An error or a signal that drops what was typed on this line, but not the shell. */
+/** An error or signal that aborts the current command line but not the shell. */
 export class LineAbort extends Error {
   constructor(readonly status: number) {
     super('abort');

@@ -1,5 +1,5 @@
 /**
- * `coproc`: a command in the background whose input and output the shell holds in an array. Models bash
+ * `coproc`: a background command whose input and output descriptors the shell keeps in an array. Models bash
  * `execute_cmd.c: execute_coproc`.
  */
 import { sys, type Sys } from '../../kernel';
@@ -9,7 +9,7 @@ import { addJob, replaceJob } from './jobs';
 import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 
-/** bash moves both pipes to the highest places that are free, then closes the two ends between. */
+/** bash moves both pipes to the highest free descriptors, then closes the middle two. */
 function* moveTop(sh: Shell, ends: readonly [number, number]): Sys<[number, number]> {
   const free: number[] = [];
   for (let place = 63; free.length < 4; place--) if (!sh.userFds.has(place)) free.push(place);

@@ -20,7 +20,7 @@ import type { Shell } from './shell';
 import { spawnSubshell } from './spawning';
 import { statusOf, takeSignals, waitResult } from './waiting';
 
-/** How expansion results are taken. */
+/** Options for handling expansion results. */
 export interface Mode {
   /** Split unquoted results at IFS. */
   readonly split: boolean;
@@ -40,13 +40,13 @@ export function ifsOf(sh: Shell): string {
   return unitsOf(sh, sh.vars.get('IFS') ?? ' \t\n');
 }
 
-/** The words of a command: all expansions, with globs. */
+/** Applies all expansions, including globs, to a command's words. */
 export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<string[]> {
   const out: string[] = [];
   oweFor(sh, words, 0.5);
   for (const word of words) {
     if (isAssign(word)) {
-      // Arguments of declaration builtins that hold arrays are handled by those.
+      // Declaration builtins expand their array arguments themselves.
       out.push(word.text);
       continue;
     }
@@ -57,7 +57,7 @@ export function* expandWords(sh: Shell, words: readonly (Word | Assign)[]): Sys<
   return out;
 }
 
-/** Bytes that a shell expands in a microsecond: it goes through them several times. */
+/** Bytes a shell expands per microsecond. It makes several passes over them. */
 const EXPANDED_PER_US = 200;
 
 function finished(sh: Shell, fields: Fields): Field[] {
@@ -102,7 +102,9 @@ function* expandPath(sh: Shell, field: Field): Sys<string[]> {
   return sh.shopt.has('nullglob') ? [] : [field.text];
 }
 
-/** One text without splitting or globs: assignments, redirections, subjects of `case`. */
+/**
+ * Expands to one string, without splitting or globs: for assignments, redirections and the subject of `case`.
+ */
 export function* expandText(sh: Shell, word: Word, assign = false): Sys<string> {
   const only = word.parts[0];
   if (word.parts.length === 0) return '';
@@ -137,7 +139,7 @@ function dialectPattern(sh: Shell, pattern: string): string {
   return sh.dialect === 'dash' ? pattern.replaceAll('[^', '[\\^') : pattern;
 }
 
-/** Text as within double quotes: here-documents, arithmetic, prompts. */
+/** Expands text as if in double quotes: here-documents, arithmetic, prompts. */
 export function* expandQuoted(sh: Shell, word: Word): Sys<string> {
   const fields = new Fields();
   yield* expandParts(sh, word.parts, fields, QUOTED);
@@ -146,7 +148,7 @@ export function* expandQuoted(sh: Shell, word: Word): Sys<string> {
     .join(' ');
 }
 
-/** Fields of a redirection's target in bash, which must be one. */
+/** Expands a redirection target into fields. bash requires exactly one. */
 export function* expandToFields(sh: Shell, word: Word): Sys<string[]> {
   return yield* expandFields(sh, word);
 }
@@ -186,7 +188,7 @@ export function* expandParts(
   }
 }
 
-/** What parameter expansion calls back for its operands. */
+/** Callbacks that parameter expansion uses for its operands. */
 const expansion = { expandParts, expandPattern, expandText, arithmetic };
 export type Expansion = typeof expansion;
 
@@ -238,13 +240,13 @@ function* expandLiteral(
   else out.literal(rest);
 }
 
-/** `~`, `~user`, `~+`, `~-` at the start of `text`; false if there is none. */
+/** Expands `~`, `~user`, `~+` or `~-` at the start of `text`. Returns false if there is none. */
 function* expandTilde(sh: Shell, text: string, last: boolean, out: Fields): Sys<boolean> {
   const match = /^~([^/:]*)/.exec(text);
   if (!match || (match[0].length === text.length && !last)) return false;
   const home = yield* homeOf(sh, match[1]!);
   if (home === undefined) {
-    // ash drops what follows the name of an unknown user.
+    // ash drops the text after an unknown username.
     if (sh.dialect !== 'ash') return false;
     out.literal(match[0]);
     return true;
@@ -262,20 +264,20 @@ export function* homeOf(sh: Shell, user: string): Sys<string | undefined> {
   return (yield* passwdRows()).find(([name]) => name === (user || 'root'))?.[5];
 }
 
-/** Computes `$((...))` and its like; complains and leaves the line when it is wrong. */
+/** Evaluates `$((...))` and similar forms. On error, prints a message and aborts the line. */
 export function* arithmetic(sh: Shell, inner: Word, command: string): Sys<bigint> {
   const text = yield* expandQuoted(sh, inner);
   return yield* arithmeticText(sh, text, command);
 }
 
-/** Puts the shell's age where expressions find it. */
+/** Updates SECONDS to the shell's age, so that expressions can read it. */
 function* secondsSoFar(sh: Shell): Sys<string> {
   const age = Math.floor(((yield* sys.clock()).monotonicUs - sh.secondsBase) / 1e6);
   sh.vars.set('SECONDS', String(age));
   return String(age);
 }
 
-/** `SECONDS=5`: it counts on from there. */
+/** Handles `SECONDS=5`: counting continues from the assigned value. */
 export function* restartSeconds(sh: Shell, seconds: number): Sys<void> {
   sh.secondsBase = (yield* sys.clock()).monotonicUs - seconds * 1e6;
 }
@@ -301,14 +303,14 @@ export function* arithmeticText(sh: Shell, text: string, command: string): Sys<b
   }
 }
 
-/** A wrong expression: bash drops the line, the others the script. */
+/** An invalid expression. bash aborts the line; the other shells abort the script. */
 export class ArithmeticAbort extends Error {
   constructor(readonly status: number) {
     super('arithmetic');
   }
 }
 
-/** `$(...)`: the output of a subshell without its last line ends. */
+/** `$(...)`: the output of a subshell, without trailing newlines. */
 function* substitute(sh: Shell, part: Extract<WordPart, { t: 'cmd' }>): Sys<string> {
   const quick = /^\s*<\s*([^\s;&|<>()`$"'*?[]+)\s*$/.exec(part.source);
   if (quick && sh.isBash) {
@@ -342,7 +344,7 @@ function* substitute(sh: Shell, part: Extract<WordPart, { t: 'cmd' }>): Sys<stri
   const bytes = yield* readInterruptibly(sh, high);
   yield* sys.close(high);
   const ended = yield* waitResult(sh, pid, false);
-  // As if ^C had met the shell itself (bash `command_substitute` sends it on).
+  // Act as if the shell itself got the ^C (bash's `command_substitute` forwards it).
   if (ended.termSignal === 'INT' && sh.interactive && !sh.subshell) yield* abandonLine(sh);
   if (!sh.isBash) yield* mournProcess(sh, ended);
   const result = statusOf(ended);
@@ -351,7 +353,7 @@ function* substitute(sh: Shell, part: Extract<WordPart, { t: 'cmd' }>): Sys<stri
   return readBytes(bytes).replace(/\0/g, '').replace(/\n+$/, '');
 }
 
-/** Keeps the shell's own descriptors out of the way of the user's. */
+/** Moves one of the shell's own descriptors out of the range that users use. */
 export function* moveHigh(fd: number): Sys<number> {
   if (fd >= 10) return fd;
   const high = yield* sys.dup(fd, 10);
@@ -373,7 +375,7 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
     yield* takeSignals(sh);
     const at = sh.pendingSignals.indexOf('INT');
     if (at < 0 || !sh.interactive || sh.subshell) continue;
-    // Who was left in the background of the substitution may hold its pipe for ever.
+    // A background process left by the substitution could hold its pipe open forever.
     sh.pendingSignals.splice(at, 1);
     yield* sys.close(fd);
     yield* abandonLine(sh);
@@ -387,7 +389,7 @@ function* readInterruptibly(sh: Shell, fd: number): Sys<Uint8Array> {
   return all;
 }
 
-/** `<(...)`: a pipe's end under /dev/fd. */
+/** `<(...)`: one end of a pipe, as a path under /dev/fd. */
 function* processSubstitution(sh: Shell, part: Extract<WordPart, { t: 'proc' }>): Sys<string> {
   const [readEnd, writeEnd] = yield* sys.pipe();
   // bash counts down from 63, ash up from 64.

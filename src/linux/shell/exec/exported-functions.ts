@@ -1,6 +1,6 @@
 /**
- * Functions that bash hands on to other bashes: variables of the environment that no name can be typed
- * for, with the function as their value. Models bash `variables.c: initialize_shell_variables`.
+ * Functions that bash exports to child bash processes. Each is the value of an environment variable whose
+ * name is not a valid identifier. Models bash `variables.c: initialize_shell_variables`.
  */
 import type { Sys } from '../../kernel';
 import { printFunction, type Node } from '../syntax';
@@ -8,7 +8,7 @@ import type { Shell } from './shell';
 
 const variableOf = (name: string): string => `BASH_FUNC_${name}%%`;
 
-/** `() {  echo a;⏎ echo b⏎}`: its text, one blank deep for each level. */
+/** A function's exported text, indented one space per level: `() {  echo a;⏎ echo b⏎}`. */
 function asValue(name: string, body: Node): string {
   const text = printFunction(name, body, ' ').trimEnd();
   return `() ${text.slice(text.indexOf('\n') + 1).replace(/^\{ ?\n/, '{ ')}`;
@@ -21,7 +21,7 @@ export function exportFunction(sh: Shell, name: string, on: boolean): void {
   } else sh.vars.unset(variableOf(name));
 }
 
-/** An exported function that is defined anew stays exported. */
+/** An exported function stays exported when it is redefined. */
 export function noteFunction(sh: Shell, name: string): void {
   if (sh.vars.raw(variableOf(name))) exportFunction(sh, name, sh.functions.has(name));
 }

@@ -1,6 +1,6 @@
 /**
- * Collects the fields that a word expands to: text, and the same text as a pattern in which quoted
- * characters are escaped. Models POSIX.1 2.6.5 field splitting.
+ * Collects the fields that a word expands to, both as text and as a pattern with quoted characters escaped.
+ * Models POSIX.1 2.6.5 field splitting.
  */
 import { inBytes, textOf } from '../raw-bytes';
 import { escapePattern } from './pattern';
@@ -8,16 +8,16 @@ import { escapePattern } from './pattern';
 export interface Field {
   text: string;
   pattern: string;
-  /** Has a quote in it, so it stays even if it is empty. */
+  /** True if the field contains quotes, so it is kept even when empty. */
   quoted: boolean;
-  /** Unquoted glob characters stand in it. */
+  /** True if the field contains unquoted glob characters. */
   magic: boolean;
 }
 
 export class Fields {
   readonly done: Field[] = [];
   private current: Field | undefined;
-  /** White space has just closed a field, so a delimiter now belongs to it. */
+  /** Whitespace has just ended a field, so a delimiter that follows is part of the same separator. */
   private afterSpace = false;
 
   private open(): Field {
@@ -33,7 +33,7 @@ export class Fields {
     field.pattern += escapePattern(text);
   }
 
-  /** Text of the program itself: globs live, no splitting. */
+  /** Adds literal source text: glob characters are active, but there is no splitting. */
   literal(text: string): void {
     if (text === '') return;
     const field = this.open();
@@ -75,7 +75,7 @@ export class Fields {
       k < text.length && ifs.includes(text[k]!) && ' \t\n'.includes(text[k]!);
     while (space(i)) i++;
     if (i < text.length && ifs.includes(text[i]!)) {
-      // A delimiter that is no white space closes a field, an empty one too, once.
+      // A non-whitespace delimiter ends exactly one field, even an empty one.
       if (!this.current && !this.afterSpace) this.open();
       this.close();
       this.afterSpace = false;
@@ -100,7 +100,7 @@ export class Fields {
   /** Ends the current field. */
   close(): void {
     if (this.current) {
-      // Halves of a character that expansions cut may have met again.
+      // Bytes of a character that expansions split apart may be adjacent again.
       this.current.text = textOf(this.current.text);
       this.current.pattern = textOf(this.current.pattern);
       this.done.push(this.current);

@@ -11,7 +11,7 @@ export interface GlobOptions {
   readonly ignoreCase: boolean;
   /** `.*` matches `.` and `..` too (dash, ash). */
   readonly dotEntries: boolean;
-  /** `?` is one byte. */
+  /** `?` matches one byte. */
   readonly countsBytes: boolean;
 }
 
@@ -30,7 +30,7 @@ function segments(pattern: string): string[] {
   return pattern.split('/');
 }
 
-/** Sorted names that match; empty when none does. */
+/** Returns the matching names, sorted; empty if none match. */
 export function* glob(pattern: string, options: GlobOptions): Sys<string[]> {
   const parts = segments(pattern);
   let found: string[] = [''];
@@ -80,7 +80,10 @@ function* step(base: string, part: string, last: boolean, options: GlobOptions):
   return names;
 }
 
-/** `**`: this directory and all below it, in a list and not by recursion: folders go as deep as people like. */
+/**
+ * `**`: this directory and everything below it. Iterative rather than recursive, since directories can nest
+ * to any depth.
+ */
 function* deep(base: string, last: boolean, { dotGlob }: GlobOptions): Sys<string[]> {
   const out: string[] = last && base === '' ? [] : [base];
   const waiting = [base];

@@ -1,4 +1,7 @@
-/** `!!`, `!3`, `!-2`, `!text`, `!$`, `^a^b`. Models readline `histexpand.c` for these forms. */
+/**
+ * History expansion: `!!`, `!3`, `!-2`, `!text`, `!$`, `^a^b`. Models readline `histexpand.c` for these
+ * forms.
+ */
 import type { Sys } from '../../kernel';
 import type { Shell } from './shell';
 
@@ -20,7 +23,7 @@ function words(line: string): string[] {
   return line.match(/(?:[^\s"']|"[^"]*"|'[^']*')+/g) ?? [];
 }
 
-/** `:0`, `:$`, `:^`, `:*`, `:n-m` of an event. */
+/** Applies a word designator to an event: `:0`, `:$`, `:^`, `:*`, `:n-m`. */
 function pickWords(line: string, designator: string): string | undefined {
   const list = words(line);
   const text = designator.replace(/^:/, '');
@@ -37,7 +40,7 @@ function pickWords(line: string, designator: string): string | undefined {
 const EVENT =
   /!(!|-?[0-9]+|\?[^?\n]+\??|[A-Za-z_./][^\s:;&|()<>"'!]*|(?=[$^*:]))(:?[$^*]|:[0-9]+(?:-[0-9$]+)?)?/y;
 
-/** The line with events replaced; undefined after a complaint. Shows what it became. */
+/** Expands the history events in a line and echoes the result. Returns undefined after printing an error. */
 export function* expandHistory(
   sh: Shell,
   line: string,

@@ -1,4 +1,7 @@
-/** The history file and what goes into the list. Models bash `bashhist.c` and BusyBox `lineedit.c`. */
+/**
+ * Command history: the history file and the rules for adding entries. Models bash `bashhist.c` and BusyBox
+ * `lineedit.c`.
+ */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import type { Shell } from './shell';
@@ -23,7 +26,7 @@ export function* loadHistory(sh: Shell): Sys<void> {
   sh.history = lines.filter((l) => l !== '' && !/^#[0-9]+$/.test(l)).slice(-SIZE_MAX);
 }
 
-/** Written at once, unlike in bash (at exit), so that a terminal that is just closed loses nothing. */
+/** Appends to the file immediately (bash does so at exit), so closing the terminal loses nothing. */
 function* appendLine(sh: Shell, line: string): Sys<void> {
   const path = historyPath(sh);
   if (path === undefined) return;
@@ -42,7 +45,7 @@ function isIgnored(sh: Shell, line: string): boolean {
   return !sh.isBash && line === last;
 }
 
-/** How bash joins a continuation line to the entry of its command. */
+/** The separator bash uses to join a continuation line to its command's history entry. */
 function joint(before: string): string {
   if (/(^|[;&|\s(])(then|do|else|elif|if|while|until|in|\{|\(|&&|\|\||\||!)\s*$/.test(before))
     return ' ';
@@ -63,7 +66,7 @@ function insideQuotes(text: string): boolean {
   return quote !== '' || /<<-?\s*\S+/.test(text);
 }
 
-/** Takes a line into the history; continuation lines join the entry that `entry` is. */
+/** Adds a line to the history. Continuation lines are appended to `entry`. */
 export function* rememberLine(sh: Shell, entry: string, line: string, whole: string): Sys<string> {
   if (line.trim() === '' && entry === '') return entry;
   if (!sh.isBash) {

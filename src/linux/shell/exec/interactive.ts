@@ -1,6 +1,6 @@
 /**
- * The loop at the prompt. Models bash `eval.c: reader_loop` with `parse.y: read_secondary_line` and ash
- * `main.c: cmdloop`. Its state is kept by a checkpoint before each prompt.
+ * The interactive prompt loop. Models bash `eval.c: reader_loop` with `parse.y: read_secondary_line` and ash
+ * `main.c: cmdloop`. Its state is checkpointed before each prompt.
  */
 import { sys, SysError, type Sys } from '../../kernel';
 import { SyntaxFault, type Unfinished, type ListNode } from '../syntax';
@@ -19,7 +19,7 @@ import { parseAll, readInputLine } from './standard-input';
 import { checkSignals, runTrap } from './traps';
 import { reap, takeSignals } from './waiting';
 
-/** `resumed`: in a copy, which goes on behind the checkpoint. */
+/** `resumed` is true in a clone, which resumes just after the checkpoint. */
 export function* runInteractive(sh: Shell, resumed = false): Sys<number> {
   if (!resumed && sh.history.length === 0) yield* loadHistory(sh);
   for (let first = resumed; ; first = false) {
@@ -52,7 +52,7 @@ function* beforePrompt(sh: Shell): Sys<void> {
   });
 }
 
-/** Puts back what an abandoned command may have left changed. */
+/** Restores state that an aborted command may have left changed. */
 function* resetAfterAbort(sh: Shell): Sys<void> {
   while (sh.vars.scopes.length > 0) sh.vars.popScope();
   sh.calls = [];
@@ -63,7 +63,7 @@ function* resetAfterAbort(sh: Shell): Sys<void> {
   yield* giveTerminal(sh, sh.ownPgid);
 }
 
-/** At the end of input: stopped jobs hold the shell once. */
+/** Handles EOF. If there are stopped jobs, the shell refuses to exit the first time. */
 function* mayLeave(sh: Shell): Sys<boolean> {
   const stopped = sh.jobs.some((j) => j.state === 'stopped');
   if (stopped && !sh.warnedJobs) {
@@ -77,7 +77,7 @@ function* mayLeave(sh: Shell): Sys<boolean> {
   return true;
 }
 
-/** One command with its continuation lines; complains about a wrong one and answers nothing. */
+/** Reads one command with its continuation lines. On a syntax error, prints it and returns no commands. */
 function* readCommand(sh: Shell): Sys<ListNode[] | 'eof'> {
   let text = '';
   let remembered = '';
@@ -134,7 +134,7 @@ function* endWithin(sh: Shell, text: string): Sys<ListNode[] | 'eof'> {
     if (!(error instanceof SyntaxFault)) throw error;
     if (sh.dialect === 'dash') yield* sh.stderr('\n');
     yield* complainSyntax(sh, error);
-    // bash takes the end for that of the quote alone: its next prompt is still the second.
+    // bash treats the EOF as ending only the quote, so its next prompt is still the secondary one.
     sh.promptsAgain = sh.isBash && error.unfinished?.kind === 'quote';
     sh.leavesNext = sh.promptsAgain;
     sh.status = 2;
@@ -154,7 +154,7 @@ function* promptCommand(sh: Shell): Sys<void> {
 function* readLine(sh: Shell, prompt: string): Sys<EditorResult> {
   if (sh.terminal === undefined || sh.dialect === 'dash') return yield* readPlain(sh, prompt);
   if (sh.dialect === 'ash') {
-    // After `stty -echo` ash does not edit.
+    // After `stty -echo`, ash does no line editing.
     const { echo, icanon } = yield* sys.tcgetattr(0);
     if (!echo && icanon) return yield* readPlain(sh, prompt);
   }
@@ -175,7 +175,7 @@ function* readLine(sh: Shell, prompt: string): Sys<EditorResult> {
   return result;
 }
 
-/** The traps of signals other than ^C, which the editor itself sees. */
+/** Runs the traps for signals other than ^C, which the editor handles itself. */
 function* runTrapsAtPrompt(sh: Shell): Sys<boolean> {
   yield* takeSignals(sh);
   const mine = sh.pendingSignals.filter((s) => s !== 'INT' && sh.traps.get(s));
@@ -186,7 +186,7 @@ function* runTrapsAtPrompt(sh: Shell): Sys<boolean> {
   return mine.length > 0 || sh.jobs.length < ended;
 }
 
-/** dash has no line editor: the terminal's own line discipline does what is done. */
+/** dash has no line editor and relies on the terminal's line discipline. */
 function* readPlain(sh: Shell, prompt: string): Sys<EditorResult> {
   yield* sh.stderr(prompt);
   const line = yield* sys.attempt(readInputLine(), 'EINTR');

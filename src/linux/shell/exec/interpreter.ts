@@ -1,5 +1,5 @@
 /**
- * Runs program text: reads one complete command, runs it, goes on. Models bash `eval.c: reader_loop`,
+ * The interpreter loop: parses one complete command, runs it, and repeats. Models bash `eval.c: reader_loop`,
  * `evalstring.c` and ash `main.c: cmdloop`.
  */
 import type { Sys } from '../../kernel';
@@ -53,7 +53,7 @@ function syntaxPrefix(sh: Shell, builtin: string | undefined): string {
   return `${name}: ${sh.commandString && sh.sourceDepth === 0 ? '-c: ' : ''}line ${sh.line}: `;
 }
 
-/** Runs all commands of a text within the shell (`eval`, `.`, traps). */
+/** Runs all commands in a string in the current shell (`eval`, `.`, traps). */
 function* runText(sh: Shell, text: string, line?: number): Sys<number> {
   const context = line === undefined && sh.runningTrap === 0 ? 'eval' : undefined;
   const lexer = makeLexer(sh, text, line ?? (sh.line || 1), true);
@@ -81,8 +81,8 @@ function* runText(sh: Shell, text: string, line?: number): Sys<number> {
 }
 
 /**
- * The last command of `-c` needs no process of its own. dash and ash see to that wherever it stands,
- * bash where it is a simple command.
+ * The last command of `-c` can replace the shell instead of forking. dash and ash do this wherever the
+ * command appears, bash only for a simple command.
  */
 function endsInProcess(sh: Shell, list: ListNode): boolean {
   const last = list.items.at(-1);
@@ -97,7 +97,7 @@ function* echoSource(sh: Shell, lexer: Lexer, from: number): Sys<void> {
   if (sh.has('verbose')) yield* sh.stderr(lexer.src.slice(from, lexer.pos));
 }
 
-/** Runs a whole script from its text, to its end. */
+/** Runs a whole script from its text. */
 export function* runScript(sh: Shell, text: string): Sys<number> {
   const lexer = makeLexer(sh, text, 1, true);
   let status = 0;
@@ -158,7 +158,7 @@ function* runWords(
   try {
     return yield* runSimple(sh, node);
   } catch (error) {
-    // A special builtin's error does not end the script behind `command`.
+    // A special builtin's error does not end the script when it runs through `command`.
     if (
       error instanceof ShellExit &&
       error.status === 2 &&

@@ -1,6 +1,6 @@
 /**
- * Jobs: process groups, the terminal's foreground, and notices. Models bash `jobs.c` and ash `jobs.c`
- * with their different layouts.
+ * Job control: process groups, the terminal's foreground group, and status notifications. Models bash
+ * `jobs.c` and ash `jobs.c`, with their different formats.
  */
 import { signalNumber, sys, type Sys, type WaitStatus } from '../../kernel';
 import { printNode, type Node } from '../syntax';
@@ -10,7 +10,7 @@ import { runTrap } from './traps';
 import { describeSignal, reap, recordResult, statusOf, takeSignals, waitResult } from './waiting';
 import { largest } from '../lists';
 
-/** The text under which a job is kept. */
+/** The command text stored with a job. */
 export function jobText(sh: Shell, node: Node): string {
   return printNode(node, sh.isBash ? 'job' : 'ash');
 }
@@ -44,7 +44,7 @@ export function replaceJob(sh: Shell, job: Job): void {
   sh.jobs = sh.jobs.map((j) => (j.id === job.id ? job : j));
 }
 
-/** The current job and the one before: stopped ones first, then the newest. */
+/** The current and previous jobs: stopped jobs first, then the newest. */
 export function currentJobs(sh: Shell): readonly [Job | undefined, Job | undefined] {
   const known = sh.jobs.length > 0 ? sh.jobs : sh.parentJobs;
   const alive = known.filter((j) => j.state !== 'done' || !j.notified);
@@ -82,7 +82,7 @@ export function jobStatus(job: Job): number {
 
 function stateText(sh: Shell, job: Job, withPid: boolean): string {
   if (job.state === 'running') return 'Running';
-  // bash tells why only `jobs -l`.
+  // bash shows the stop reason only in `jobs -l`.
   if (job.state === 'stopped')
     return describeSignal(sh.isBash && !withPid ? 'TSTP' : (job.signal ?? 'TSTP'));
   if (job.signal) return describeSignal(job.signal);
@@ -91,7 +91,7 @@ function stateText(sh: Shell, job: Job, withPid: boolean): string {
   return sh.isBash ? `Exit ${status}` : `Done(${status})`;
 }
 
-/** One line of `jobs`, without its end. */
+/** One line of `jobs` output, without the newline. */
 export function jobLine(sh: Shell, job: Job, withPid = false): string {
   const [now, before] = currentJobs(sh);
   const mark = job.id === now?.id ? '+' : job.id === before?.id ? '-' : ' ';
@@ -119,7 +119,7 @@ export function jobLine(sh: Shell, job: Job, withPid = false): string {
   ].join('\n');
 }
 
-/** Where ash writes the text of a job. */
+/** The column where ash prints a job's command text. */
 const ASH_COLUMN = 33;
 
 /** The text of each process of a job: one line of `jobs -l` for each. */
@@ -134,7 +134,7 @@ export function* giveTerminal(sh: Shell, pgid: number): Sys<void> {
   yield* sys.attempt(sys.tcsetpgrp(sh.terminal, pgid));
 }
 
-/** Waits for a job in the foreground; it may stop instead of end. */
+/** Waits for a foreground job, which may stop instead of exiting. */
 export function* waitForeground(sh: Shell, id: number): Sys<number> {
   const controlled = sh.has('monitor');
   const modes =
@@ -149,20 +149,20 @@ export function* waitForeground(sh: Shell, id: number): Sys<number> {
     if (!sh.isBash) yield* mournProcess(sh, result);
   }
   const job = findJob(sh, id)!;
-  // Killed or stopped in raw mode, a program leaves a terminal that nobody can type at.
+  // A program killed or stopped in raw mode leaves the terminal unusable.
   const broken = job.state === 'stopped' || job.results.some((result) => (result ?? 0) > 128);
   if (modes && broken && sh.terminal !== undefined) {
     yield* giveTerminal(sh, sh.ownPgid);
     yield* sys.tcsetattr(sh.terminal, modes);
   }
   if (job.state === 'stopped') {
-    // ash tells at its next prompt, on the line of the terminal's ^Z.
+    // ash reports this at its next prompt, on the same line as the terminal's ^Z.
     const later = sh.dialect === 'ash' && sh.interactive;
     replaceJob(sh, { ...job, notified: !later, background: false });
     if (!later) yield* sh.stderr(`\n${jobLine(sh, job)}\n`);
     const status = 128 + signalNumber(job.signal ?? 'TSTP');
     if (sh.isBash && controlled && sh.loopDepth > 0) {
-      // ^Z in a loop leaves all loops around it (bash `wait_for`, `breaking`).
+      // ^Z in a loop breaks out of all enclosing loops (bash `wait_for`, `breaking`).
       sh.brokenStatus = status;
       throw new LoopJump('break', sh.loopDepth);
     }
@@ -184,21 +184,21 @@ export function* abandonLine(sh: Shell): Sys<never> {
   if (action && !sh.isBash) yield* runTrap(sh, action);
   else yield* sh.stderr('\n');
   if (!action) {
-    // This was all that it meant: the next line has nothing to do with it.
+    // The interrupt is now handled; discard it so it does not affect the next line.
     yield* takeSignals(sh);
     sh.pendingSignals = sh.pendingSignals.filter((signal) => signal !== 'INT');
   }
   throw new LineAbort(128 + signalNumber('INT'));
 }
 
-/** dash and ash speak of each process of the foreground that was killed. */
+/** dash and ash report each foreground process that was killed. */
 export function* mournProcess(sh: Shell, result: WaitStatus): Sys<void> {
   const signal = result.termSignal;
   if (signal === undefined || signal === 'PIPE' || signal === 'INT') return;
   yield* sh.stderr(`${describeSignal(signal)}\n`);
 }
 
-/** What bash says when its foreground command was killed. */
+/** Prints bash's message for a foreground command that was killed. */
 export function* mournJob(sh: Shell, job: Job): Sys<void> {
   if (job.interrupted && sh.interactive && !sh.subshell) yield* abandonLine(sh);
   if (!sh.isBash || !job.signal || job.signal === 'PIPE' || job.signal === 'INT') return;
@@ -211,7 +211,7 @@ export function* mournJob(sh: Shell, job: Job): Sys<void> {
   yield* sh.stderr(`${sh.prefix(undefined)}${pid} ${text.padEnd(23)} ${job.text}\n`);
 }
 
-/** A script of bash tells of background jobs that a signal ended, but for those that are wanted. */
+/** A bash script reports background jobs killed by a signal, except for INT, TERM and PIPE. */
 export function* mournBackground(sh: Shell): Sys<void> {
   if (!sh.isBash || sh.interactive) return;
   for (const job of sh.jobs) {
@@ -222,7 +222,7 @@ export function* mournBackground(sh: Shell): Sys<void> {
   sweepJobs(sh);
 }
 
-/** Notices before a prompt; ended jobs leave the table. */
+/** Prints job notifications before a prompt and removes finished jobs from the table. */
 export function* notifyJobs(sh: Shell): Sys<void> {
   yield* reap(sh);
   for (const job of [...sh.jobs]) {
@@ -235,7 +235,7 @@ export function* notifyJobs(sh: Shell): Sys<void> {
   sweepJobs(sh);
 }
 
-/** Forgets ended jobs that have been shown; `wait` still knows their results. */
+/** Removes finished jobs that have been reported. `wait` can still get their exit statuses. */
 export function sweepJobs(sh: Shell): void {
   for (const job of sh.jobs) {
     if (job.state !== 'done' || !job.notified) continue;

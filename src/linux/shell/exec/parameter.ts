@@ -17,11 +17,11 @@ import { quoteForReuse } from './quoting';
 import type { Shell } from './shell';
 import { largest } from '../lists';
 
-/** What a parameter stands for: one text, a list (`$@`), or nothing. */
+/** A parameter's value: a string, a list (`$@`), or unset. */
 interface Value {
   readonly text: string | undefined;
   readonly list?: readonly string[];
-  /** `*` joins in quotes, `@` stays apart. */
+  /** In quotes, `*` joins the elements and `@` keeps them separate. */
   readonly kind?: '*' | '@';
 }
 
@@ -161,7 +161,7 @@ function* valueOf(sh: Shell, name: string, index: Word | undefined, ex: Expansio
   return { text: variable };
 }
 
-/** Puts a value out, as the mode says. */
+/** Appends a value to the output fields according to the mode. */
 function emit(sh: Shell, value: Value, out: Fields, mode: Mode): void {
   const ifs = unitsOf(sh, sh.vars.get('IFS') ?? ' \t\n');
   if (!value.list) {
@@ -246,7 +246,7 @@ export function* expandParameter(
   }
   const value = yield* valueOf(sh, name, index, ex);
   if (part.length) {
-    // To ash `${#@}` is the length of them all in one.
+    // In ash, `${#@}` is the length of all parameters joined together.
     const text = sh.dialect === 'ash' ? value.list?.join(' ') : undefined;
     const whole = text ?? value.list ?? value.text ?? '';
     const n = typeof whole === 'string' ? lengthOf(sh, whole) : whole.length;
@@ -262,7 +262,7 @@ export function* expandParameter(
   yield* operate(sh, { ...part, name }, value, out, mode, ex);
 }
 
-/** ash has the length in characters, though it cuts at bytes. */
+/** ash counts length in characters, although it slices by bytes. */
 function lengthOf(sh: Shell, text: string): number {
   return [...(sh.dialect === 'ash' ? text : unitsOf(sh, text))].length;
 }
@@ -372,7 +372,7 @@ function* operateDefault(
   emit(sh, { text: sh.vars.get(part.name) ?? text }, out, mode);
 }
 
-/** Removal, replacement, change of case: what happens to each text. */
+/** Returns the function applied to each string for removal, replacement or case conversion. */
 function* textChange(sh: Shell, part: ParamPart, ex: Expansion): Sys<(text: string) => string> {
   const op = part.op!;
   const pattern = unitsOf(sh, part.arg ? yield* ex.expandPattern(sh, part.arg) : '');
@@ -398,7 +398,7 @@ function* textChange(sh: Shell, part: ParamPart, ex: Expansion): Sys<(text: stri
   };
 }
 
-/** The replacement in pieces; between them stands what matched (`&` in bash 5.2). */
+/** The replacement as pieces. The matched text goes between them (`&` in bash 5.2). */
 function* replacementOf(sh: Shell, word: Word, ex: Expansion): Sys<string[]> {
   if (!sh.isBash) return [yield* ex.expandText(sh, word)];
   const pattern = yield* ex.expandPattern(sh, word);
@@ -457,7 +457,7 @@ function* slice(sh: Shell, part: ParamPart, value: Value, ex: Expansion): Sys<Va
     const end = length === undefined ? undefined : offset + length;
     return { ...value, list: list.slice(offset, end) };
   }
-  // ash joins a list and cuts the text.
+  // ash joins a list and slices the resulting string.
   const text = [...unitsOf(sh, value.list?.join(' ') ?? value.text ?? '')];
   if (offset < 0) offset += text.length;
   if (offset < 0 || offset > text.length) return { text: '' };
@@ -471,7 +471,7 @@ function* slice(sh: Shell, part: ParamPart, value: Value, ex: Expansion): Sys<Va
   return { text: text.slice(offset, end).join('') };
 }
 
-/** `${x@Q}` and the other letters. */
+/** `${x@Q}` and the other transformation operators. */
 function* transform(sh: Shell, part: ParamPart, value: Value, ex: Expansion): Sys<Value> {
   const letter = yield* ex.expandText(sh, part.arg!);
   const variable = sh.vars.lookup(part.name);

@@ -1,6 +1,6 @@
 /**
- * Shell patterns as regular expressions. Models POSIX.1 2.13 and bash's `glob/sm_loop.c` with extended
- * patterns. A pattern is text in which quoted characters carry a backslash.
+ * Translates shell patterns to regular expressions. Models POSIX.1 2.13 and bash's `glob/sm_loop.c` with
+ * extended patterns. In a pattern, quoted characters are escaped with a backslash.
  */
 import { LinearRegExp, wordTable } from '../../../lib/base';
 
@@ -20,12 +20,12 @@ export const CLASSES: Readonly<Record<string, string>> = wordTable({
   word: 'A-Za-z0-9_',
 });
 
-/** Protects text that must match itself. */
+/** Escapes text so that it matches literally. */
 export function escapePattern(text: string): string {
   return text.replace(/[\\*?[\]()|!+@^&-]/g, '\\$&');
 }
 
-/** Whether there is anything to match in it. */
+/** True if the pattern contains any wildcards. */
 export function hasMagic(pattern: string, extended: boolean): boolean {
   const lastClose = pattern.lastIndexOf(']');
   for (let i = 0; i < pattern.length; i++) {
@@ -42,7 +42,7 @@ export function unescapePattern(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, '$1');
 }
 
-/** `lastClose` is where the last `]` of all stands: many `[` that nothing closes are passed at once. */
+/** `lastClose` is the index of the pattern's last `]`, so many unclosed `[` can be skipped quickly. */
 function bracketEnd(pattern: string, at: number, lastClose: number): number | undefined {
   if (lastClose <= at) return undefined;
   let i = at + 1;
@@ -82,7 +82,7 @@ function bracketSource(body: string): string {
       i++;
       source += `\\${body[i]!}`.replace(/\\([A-Za-z0-9])/, '$1');
     } else if (ch === '-' && i > start && i < body.length - 1) {
-      // A range that runs backwards matches nothing.
+      // A reversed range matches nothing.
       const from = body[i - 1]!;
       const to = body[i + 1]!;
       source += from <= to && from !== ']' ? '-' : '\\-';
@@ -91,7 +91,7 @@ function bracketSource(body: string): string {
   return `${source}]`;
 }
 
-/** Extended patterns within each other; a pattern that goes deeper matches nothing. */
+/** Maximum nesting of extended patterns. A deeper pattern matches nothing. */
 const DEPTH_MAX = 100;
 
 /** The source of a regular expression for a pattern, without anchors. `lazy` for shortest match. */
@@ -108,7 +108,7 @@ export function patternSource(pattern: string, extended: boolean, lazy = false, 
           .map((a) => patternSource(a, true, false, depth + 1))
           .join('|');
         if (ch === '!') {
-          // It stands there twice, so few of these may follow each other.
+          // The rest appears twice in the regex, so allow only a few of these in a row.
           const rest = patternSource(pattern.slice(group.end), true, false, depth + 10);
           return `${source}(?!(?:${inner})${rest}$)[\\s\\S]*${rest}`;
         }
@@ -164,7 +164,7 @@ export function compilePattern(pattern: string, extended: boolean, ignoreCase = 
   try {
     return new LinearRegExp(`^(?:${patternSource(pattern, extended)})$`, ignoreCase ? 'i' : '');
   } catch {
-    // Brackets that no regular expression can say match nothing.
+    // A bracket expression that cannot be expressed as a regex matches nothing.
     return /^(?!)/;
   }
 }
@@ -178,7 +178,7 @@ export function matches(
   return compilePattern(pattern, extended, ignoreCase).test(text);
 }
 
-/** The same for patterns that are not extended, whose ends one search finds. */
+/** Prefix or suffix removal for non-extended patterns, where a single regex search finds the boundary. */
 function trimPlain(
   pattern: string,
   text: string,
@@ -199,7 +199,7 @@ function trimPlain(
   return side === 'prefix' ? text.slice(found[0].length) : found[1]!;
 }
 
-/** The text without what a pattern matches at its start or end, shortest or longest. */
+/** Removes the shortest or longest prefix or suffix that matches a pattern. */
 export function trimMatch(
   pattern: string,
   text: string,

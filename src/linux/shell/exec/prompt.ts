@@ -1,7 +1,7 @@
 /**
- * Prompts. Models bash `parse.y: decode_prompt_string` and BusyBox `lineedit.c: parse_and_put_prompt`:
- * escapes first, then the expansions of double quotes. `\[` and `\]` become \x01 and \x02, between
- * which nothing takes room on the screen.
+ * Prompt expansion. Models bash `parse.y: decode_prompt_string` and BusyBox `lineedit.c:
+ * parse_and_put_prompt`: escapes first, then the expansions that apply in double quotes. `\[` and `\]` become
+ * \x01 and \x02, and text between them has zero width on the screen.
  */
 import { wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
@@ -17,7 +17,7 @@ function shortPath(sh: Shell): string {
   return sh.cwd;
 }
 
-/** Protects what an escape yields from the expansions that follow. */
+/** Protects an escape's result from the expansions that follow. */
 function protect(text: string): string {
   return text.replace(/[\\$`"]/g, '\\$&');
 }

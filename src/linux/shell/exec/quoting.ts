@@ -22,7 +22,7 @@ function ansiC(text: string, isWide: boolean): string {
   return `$'${out}'`;
 }
 
-/** Controls, and without a locale what is no ASCII. */
+/** True if the text has control characters or, without a locale, non-ASCII characters. */
 function hasControls(text: string, isWide: boolean): boolean {
   // eslint-disable-next-line no-control-regex -- that is what is looked for
   return (isWide ? /[\x00-\x1f\x7f-\x9f\udc80-\udcff]/ : /[^\x20-\x7e]/).test(text);
@@ -32,7 +32,7 @@ export function quoteForReuse(text: string, isWide = false): string {
   return hasControls(text, isWide) ? ansiC(text, isWide) : singleQuote(text);
 }
 
-/** As bash's `set` and `declare -p` list a value: quotes only where needed. */
+/** Quotes a value only if needed, as bash's `set` and `declare -p` do. */
 export function quoteIfNeeded(text: string, isWide = false): string {
   if (text === '') return text;
   if (hasControls(text, isWide)) return ansiC(text, isWide);
@@ -41,7 +41,7 @@ export function quoteIfNeeded(text: string, isWide = false): string {
   return text;
 }
 
-/** As `set -x` of bash shows a word. */
+/** Quotes a word as bash's `set -x` does. */
 export function quoteForTrace(text: string, isWide = false): string {
   if (text === '') return "''";
   return quoteIfNeeded(text, isWide);
@@ -53,7 +53,7 @@ export function doubleQuote(text: string, isWide = false): string {
   return `"${text.replace(/[\\"$`]/g, '\\$&')}"`;
 }
 
-/** As ash quotes: `'a'"'"'b'`. */
+/** Quotes as ash does: `'a'"'"'b'`. */
 export function quoteAsh(text: string): string {
   let out = '';
   let rest = text;
@@ -71,7 +71,7 @@ export function quoteAsh(text: string): string {
   return out;
 }
 
-/** `printf %q` of bash. */
+/** Quotes as bash's `printf %q` does. */
 export function backslashQuote(text: string, isWide = false): string {
   if (text === '') return "''";
   if (hasControls(text, isWide)) return ansiC(text, isWide);

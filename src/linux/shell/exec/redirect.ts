@@ -1,6 +1,6 @@
 /**
- * Redirections: opens what they name and says which descriptor a command gets. Models bash `redir.c`
- * and ash `redir.c: openredirect`, with their complaints.
+ * Redirections: opens their targets and maps them to a command's descriptors. Models bash `redir.c` and ash
+ * `redir.c: openredirect`, including their error messages.
  */
 import { wordTable } from '../../../lib/base';
 import { sys, SysError, type FdMap, type OpenFlags, type Sys, isUnresolved } from '../../kernel';
@@ -8,13 +8,16 @@ import type { Redirect } from '../syntax';
 import { expandQuoted, expandText, expandToFields, moveHigh } from './expand';
 import type { Shell } from './shell';
 
-/** Redirections done: changes as [command's descriptor, ours], and what to close afterwards. */
+/**
+ * Prepared redirections: changes as [command's descriptor, shell's descriptor], and the descriptors to close
+ * afterward.
+ */
 export interface Plan {
   readonly changes: FdMap;
   readonly opened: readonly number[];
 }
 
-/** A redirection failed and has been complained about. */
+/** A failed redirection whose error has already been printed. */
 export class RedirectFault extends Error {}
 
 interface Draft {
@@ -37,10 +40,10 @@ export function* openRedirects(sh: Shell, redirects: readonly Redirect[]): Sys<P
   return { changes: [...draft.map], opened: draft.opened };
 }
 
-/** Above all descriptors that the command names, and the first ten. */
+/** The lowest descriptor above the first ten and above all those the command names. */
 const floorOf = (named: Iterable<number>) => Math.max(9, ...named) + 1;
 
-/** A file that stands where the command wants another (`exec 10>log`) moves out of the way. */
+/** Moves an opened file off a descriptor that the command wants for another file (`exec 10>log`). */
 function* makeRoom({ map, opened }: Draft): Sys<void> {
   for (const [i, fd] of opened.entries()) {
     if (!map.has(fd)) continue;
@@ -91,11 +94,11 @@ function* openOne(sh: Shell, redirect: Redirect, draft: Draft): Sys<void> {
 
 interface OpenedFile {
   readonly fd: number;
-  /** Ours to close. */
+  /** True if the shell must close it. */
   readonly own: boolean;
 }
 
-/** `{name}` and `{name[0]}` in front of a redirection. */
+/** Parses `{name}` or `{name[0]}` before a redirection. */
 function variableOf(fdName: string): { name: string; index?: string } {
   const [, name = fdName, index] = /^(\w+)\[(\w+)\]$/.exec(fdName) ?? [];
   return index === undefined ? { name } : { name, index };
@@ -140,7 +143,7 @@ function* documentText(sh: Shell, redirect: Redirect): Sys<string> {
   return redirect.body ? yield* expandQuoted(sh, redirect.body) : '';
 }
 
-/** A pipe that holds the text; a text larger than a pipe goes through a file that has no name. */
+/** A pipe containing the text. Text too large for a pipe goes through an unlinked file. */
 function* documentPipe(text: string): Sys<OpenedFile> {
   if (text.length < 16_000) {
     const [readEnd, writeEnd] = yield* sys.pipe();
@@ -270,13 +273,13 @@ function openText(sh: Shell, path: string, op: string, error: SysError): string 
   return `${verb} ${path}: ${reason}`;
 }
 
-/** What an applied plan must put back. */
+/** The descriptors to restore after a plan was applied. */
 export interface Saved {
   readonly fds: ReadonlyMap<number, number>;
   readonly visible: ReadonlySet<number>;
 }
 
-/** Carries a plan out within the shell itself; `restore` undoes it. */
+/** Applies a plan to the shell itself; `restore` undoes it. */
 export function* applyPlan(sh: Shell, plan: Plan): Sys<Saved> {
   const saved = new Map<number, number>();
   const floor = floorOf(plan.changes.map(([fd]) => fd));
@@ -310,7 +313,7 @@ export function* restoreSaved(sh: Shell, saved: Saved): Sys<void> {
   }
 }
 
-/** Makes an applied plan last (`exec > file`). */
+/** Makes an applied plan permanent (`exec > file`). */
 export function* keepSaved(saved: Saved): Sys<void> {
   for (const copy of saved.fds.values()) if (copy >= 0) yield* closeQuietly(copy);
 }

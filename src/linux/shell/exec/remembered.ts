@@ -1,16 +1,16 @@
 /**
- * The places of commands that a shell remembers, so that it need not search PATH again, and the order in
- * which hash tables list what is in them. Models bash `hashlib.c`, `hashcmd.c` and ash `exec.c: cmdtable`.
+ * The command hash table, which caches command paths to avoid searching PATH again, and the order in which
+ * hash tables list their entries. Models bash `hashlib.c`, `hashcmd.c` and ash `exec.c: cmdtable`.
  */
 import type { Shell } from './shell';
 
 export interface Remembered {
   readonly path: string;
-  /** How often it was run from here. */
+  /** Number of times the command was run from this path. */
   readonly hits: number;
 }
 
-/** bash's table of commands has this many chains, ash's tables of commands and aliases these. */
+/** Bucket counts: of bash's command table, then of ash's command and alias tables. */
 const BASH_CHAINS = 256;
 export const COMMAND_CHAINS = 31;
 export const ALIAS_CHAINS = 39;
@@ -27,14 +27,14 @@ function ashChain(name: string, chains: number): number {
   return hash % chains;
 }
 
-/** Names, given from the oldest to the newest, as the dialect lists them. */
+/** Sorts names, given oldest first, into the dialect's listing order. */
 export function inChainOrder(sh: Shell, names: Iterable<string>, chains: number): string[] {
   const list = [...names];
   if (sh.isBash) return list.reverse().sort((a, b) => bashChain(a) - bashChain(b));
   return list.sort((a, b) => ashChain(a, chains) - ashChain(b, chains));
 }
 
-/** Another PATH makes a shell forget. */
+/** Clears the cached paths if PATH has changed. */
 function refresh(sh: Shell): void {
   const path = sh.vars.get('PATH');
   if (sh.rememberedFor !== path) sh.remembered.clear();

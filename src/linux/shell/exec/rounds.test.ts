@@ -1,4 +1,4 @@
-/** Loops of scripts in a machine that is copied in their midst. */
+/** Tests for cloning a node in the middle of a script's loop. */
 import { expect, test } from 'vitest';
 import { decodeUtf8, deepClone, encodeUtf8, Runtime, SECOND_US } from '../../../lib/base';
 import { sample } from '../../../testing/sample';
@@ -47,7 +47,7 @@ class World implements OutputListener {
   }
 
   onOutputEnd(): void {
-    // The text is what counts.
+    // Only the text matters.
   }
 
   run(untilUs: number): void {
@@ -73,7 +73,7 @@ until [ $total -lt 10 ]; do total=$((total - 7)); done
 echo $total \${#seen[@]} $list | cksum
 `;
 
-test('a copy made within nested loops goes on like the original', () => {
+test('a clone made inside nested loops continues like the original', () => {
   const original = new World('bash', SCRIPT);
   const instants = Array.from({ length: 11 }, (_, i) => i + 1);
   for (const at of sample('copies of a looping shell', instants, { oneIn: 4 })) {
@@ -97,7 +97,7 @@ test('a copy made within nested loops goes on like the original', () => {
   expect(straight.text).toBe(original.text);
 });
 
-test.each(['bash', 'dash'])('an endless loop of %s keeps a short journal', (shell) => {
+test.each(['bash', 'dash'])('an infinite loop of %s keeps a short journal', (shell) => {
   const world = new World(shell, 'n=0; until false; do sleep 0.1; n=$((n + 1)); done');
   const lengths: number[] = [];
   for (let at = 1; at <= 10; at++) {
@@ -107,7 +107,7 @@ test.each(['bash', 'dash'])('an endless loop of %s keeps a short journal', (shel
   expect(Math.max(...lengths)).toBeLessThan(2 * Math.min(...lengths.slice(1)) + 600);
 });
 
-test('a loop over a pipe makes hardly more than a call a line, and hears of signals that it traps', () => {
+test('a loop over a pipe makes about one call per line and receives trapped signals', () => {
   const world = new World('bash', 'seq 2000 | while read line; do last=$line; done; echo over');
   world.run(SECOND_US);
   expect(world.text).toBe('over\n');

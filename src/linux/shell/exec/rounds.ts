@@ -1,20 +1,20 @@
 /**
- * Loops of scripts that go on for long. Every so many rounds a loop hands the kernel all that its body
- * can have changed, and the journal of the rounds before is forgotten: a copy of the machine goes on
- * from there. Real shells need nothing of the kind.
+ * Checkpoints for long-running shell loops. Every few iterations a loop gives the kernel all the state its
+ * body can have changed, and the journal of earlier iterations is discarded. A clone of the node resumes from
+ * there. Real shells need nothing like this.
  */
 import { sys, type Sys } from '../../kernel';
 import type { Shell, Snapshot } from './shell';
 
-/** Rounds between two such points: few enough to keep the journal short, many enough to cost little. */
+/** Iterations between checkpoints: few enough to keep the journal short, many enough to be cheap. */
 const ROUNDS_KEPT = 32;
-/** What bash was seen to take for a round of a short loop, beside its system calls: 2 to 5 us. */
+/** bash's measured time per iteration of a short loop, excluding system calls: 2 to 5 us. */
 const ROUND_US = 4;
 
-/** Commands, words or parts of a word that such a round has at most. */
+/** Maximum number of commands, words or word parts in an iteration that counts as short. */
 const SHORT = 16;
 
-/** A long body takes its time too, or no `timeout` would ever end its loop. */
+/** Charges extra CPU time for a long body. Otherwise `timeout` would never end its loop. */
 export function oweFor(sh: Shell, steps: readonly unknown[], eachUs: number): void {
   if (sh.loopDepth > 0 && steps.length > SHORT) sh.owedUs += Math.floor(steps.length * eachUs);
 }
@@ -25,7 +25,7 @@ interface Held<T> {
   readonly own: T;
 }
 
-/** One run of a loop. */
+/** One execution of a loop. */
 export class Rounds {
   private rounds = 0;
   private readonly key: string;
@@ -34,7 +34,9 @@ export class Rounds {
     this.key = `loop ${sh.loopSerial++}`;
   }
 
-  /** Called at the start of a round with the loop's own variables; answers those to go on with. */
+  /**
+   * Called at the start of each iteration with the loop's own variables. Returns the values to continue with.
+   */
   *next<T>(own: T): Sys<T> {
     this.rounds++;
     if (this.rounds % ROUNDS_KEPT !== 0) return own;
@@ -42,7 +44,7 @@ export class Rounds {
     this.sh.owedUs = 0;
     const given: Held<T> = { shell: this.sh.snapshot(), rounds: this.rounds, own };
     const held = yield* sys.turn(this.key, given, spentUs);
-    // In the run itself this is what was given; in a copy it is the state of the last such point.
+    // In the original run this is the value passed in; in a clone it is the state at the last checkpoint.
     if (held === given) return own;
     this.sh.restore(held.shell);
     this.rounds = held.rounds;

@@ -1,6 +1,6 @@
 /**
- * Runs trees: lists, pipelines, compound commands. Models bash `execute_cmd.c` and ash `eval.c`. `set
- * -e`, ERR traps and signals are looked at where those do.
+ * Executes syntax trees: lists, pipelines, compound commands. Models bash `execute_cmd.c` and ash `eval.c`.
+ * `set -e`, ERR traps and signals are checked at the same points as there.
  */
 import { EndlessMatch } from '../../../lib/base';
 import { atDepth, sys, type Sys } from '../../kernel';
@@ -30,10 +30,10 @@ import { definingFile, isInFunction } from './call-stack';
 import { noteFunction } from './exported-functions';
 import { ReadonlyFault } from './variables';
 
-/** Commands within commands: where a function without end has used up the real shell's stack. */
+/** Maximum command nesting: the depth at which infinite recursion overflows the real shell's stack. */
 const DEPTH_MAX = 8000;
 
-/** Runs any node and answers its status, which is in `$?` too. */
+/** Runs any node and returns its status, which is also stored in `$?`. */
 export function* run(sh: Shell, node: Node): Sys<number> {
   if (sh.depth >= DEPTH_MAX) yield* overflow(sh);
   sh.depth++;
@@ -80,7 +80,10 @@ function* outOfMemory(sh: Shell, error: MemoryExhausted | EndlessMatch): Sys<nev
   throw sh.fatal(2);
 }
 
-/** The real ones run out of stack; at a terminal that would end it, so there they say so. */
+/**
+ * Real shells crash with a stack overflow. That would end a terminal session, so an interactive shell prints
+ * an error instead.
+ */
 function* overflow(sh: Shell): Sys<never> {
   if (!sh.interactive) yield* sys.kill(sh.ownPid, 'SEGV');
   const name = sh.calls.at(-1)?.name ?? 'eval';
@@ -88,7 +91,7 @@ function* overflow(sh: Shell): Sys<never> {
   throw sh.fatal(1);
 }
 
-/** The DEBUG trap runs before a command; in functions only where it is inherited. */
+/** The DEBUG trap runs before a command; inside functions, only if it is inherited. */
 function* debugTrap(sh: Shell, line: number): Sys<void> {
   sh.line = line;
   yield* runPseudoTrap(sh, 'DEBUG');
@@ -103,7 +106,7 @@ function* defineFunction(sh: Shell, name: string, body: Node): Sys<number> {
   return 0;
 }
 
-/** Turns errors that drop a command into its status. */
+/** Converts errors that abort a command into its exit status. */
 function* guard(sh: Shell, work: Sys<number>): Sys<number> {
   try {
     return yield* work;
@@ -115,7 +118,7 @@ function* guard(sh: Shell, work: Sys<number>): Sys<number> {
     }
     if (error instanceof ArithmeticAbort) throw sh.fatal(error.status);
     if (error instanceof RedirectFault) return 1;
-    // From where no expression is expected: a variable that holds a number is given something else.
+    // An arithmetic error outside any explicit expression: an integer variable was assigned a non-number.
     if (error instanceof ArithmeticFault || error instanceof UnboundInArithmetic) {
       yield* sh.complain(error.message);
       throw sh.fatal(sh.isBash ? 1 : 2);
@@ -126,7 +129,7 @@ function* guard(sh: Shell, work: Sys<number>): Sys<number> {
   }
 }
 
-/** Sets `$?`; with `set -e` a failure ends the shell here. */
+/** Sets `$?`. With `set -e`, a failure exits the shell here. */
 export function* settle(sh: Shell, status: number): Sys<number> {
   sh.status = status;
   if (status === 0 || sh.noErrExit > 0) return status;
@@ -152,7 +155,7 @@ function* runList(sh: Shell, list: ListNode): Sys<number> {
   return status;
 }
 
-/** Only where the last of them runs does its failure count. */
+/** Runs an && or || list. A failure counts only if it comes from the last command. */
 function* runAndOr(sh: Shell, node: Extract<Node, { k: 'and-or' }>): Sys<number> {
   const tail = sh.tailProcess;
   const last = node.rest.at(-1);
@@ -170,7 +173,7 @@ function* runAndOr(sh: Shell, node: Extract<Node, { k: 'and-or' }>): Sys<number>
   return status;
 }
 
-/** `set -e` does not bite here. */
+/** Runs a node with `set -e` suspended. */
 function* untested(sh: Shell, node: Node): Sys<number> {
   sh.noErrExit++;
   try {

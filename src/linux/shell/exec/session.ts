@@ -1,6 +1,6 @@
 /**
- * The shells as programs: options, start-up files, the loop at the prompt, the way out. Models bash
- * `shell.c: main`, `eval.c: reader_loop` and ash `main.c`.
+ * The shells as programs: options, startup files, the prompt loop, exit. Models bash `shell.c: main`,
+ * `eval.c: reader_loop` and ash `main.c`.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import {
@@ -25,14 +25,14 @@ import { runPseudoTrap } from './traps';
 import { importFunctions } from './exported-functions';
 import { ReadonlyFault } from './variables';
 
-/** What an interactive shell keeps at each prompt. */
+/** The state an interactive shell checkpoints at each prompt. */
 export interface Resume {
   readonly snapshot: Snapshot;
-  /** What no subshell inherits. */
+  /** State that subshells do not inherit. */
   readonly own: Partial<Shell>;
 }
 
-/** A shell of that dialect as a program. */
+/** Returns the shell program for a dialect. */
 export function shellProgram(dialect: Dialect): Program {
   return (start) => onDeepStack(begin(dialect, start));
 }
@@ -46,7 +46,7 @@ function* begin(dialect: Dialect, start: ProcessStart): Sys<number> {
   return yield* finish(sh, startUp(sh, start));
 }
 
-/** Runs the shell's work; on the way out comes the EXIT trap. */
+/** Runs the shell's work, then the EXIT trap. */
 function* finish(sh: Shell, work: Sys<number>): Sys<number> {
   const status = yield* sys.attempt(leave(sh, work), 'EPIPE');
   if (status instanceof SysError) return 141;
@@ -134,7 +134,7 @@ function* startUp(sh: Shell, start: ProcessStart): Sys<number> {
   sh.login = args.login;
   if (args.command !== undefined) {
     sh.commandString = true;
-    // `-ic` is how one gets at the aliases of a .bashrc.
+    // `-ic` is the way to use the aliases from a .bashrc.
     const hasRc = args.interactive && sh.isBash;
     if (hasRc) sh.shopt.add('expand_aliases');
     if (hasRc && sh.vars.get('PS1') === undefined) sh.vars.set('PS1', '\\s-\\v\\$ ');
@@ -184,7 +184,7 @@ function* importEnvironment(sh: Shell, env: Readonly<Record<string, string>>): S
   yield* importBash(sh, env);
 }
 
-/** What dash and ash set when they start, interactive or not. */
+/** Sets the startup defaults of dash and ash, interactive or not. */
 function* ashDefaults(sh: Shell, env: Readonly<Record<string, string>>): Sys<void> {
   const root = (yield* sys.getuid()).uid === 0;
   const prompt = sh.dialect === 'ash' ? '\\w \\$ ' : root ? '# ' : '$ ';
@@ -244,7 +244,7 @@ function* importBash(sh: Shell, env: Readonly<Record<string, string>>): Sys<void
   sh.randomState = (sh.ownPid * 7919 + sh.secondsBase) >>> 0;
 }
 
-/** The shell of the user in /etc/passwd, which bash takes when SHELL is not set. */
+/** The user's shell from /etc/passwd, which bash uses if SHELL is not set. */
 function* loginShell(): Sys<string> {
   const { uid } = yield* sys.getuid();
   const own = (yield* passwdRows()).find((fields) => fields[2] === String(uid) && fields[6]);
@@ -286,7 +286,7 @@ function* badOption(sh: Shell, option: string): Sys<number> {
   return 2;
 }
 
-/** Reads options and operands; a number is the status to leave with. */
+/** Parses options and operands. Returning a number means exit with that status. */
 function* parseArguments(sh: Shell, start: ProcessStart, args: Arguments): Sys<number | undefined> {
   const { argv } = start;
   let i = 1;
@@ -376,7 +376,7 @@ function* longOption(sh: Shell, arg: string, args: Arguments): Sys<number | unde
 function* runScriptFile(sh: Shell, path: string): Sys<number> {
   const text = yield* readScript(path);
   if (text === undefined) {
-    // The others read nothing from it.
+    // The other shells read a directory as an empty script.
     if (!sh.isBash) return 0;
     yield* sh.stderr(`${path}: ${path}: Is a directory\n`);
     return 126;
@@ -397,11 +397,14 @@ function* runScriptFile(sh: Shell, path: string): Sys<number> {
   }
   sh.name = path;
   sh.named = true;
-  // Bytes that are 0 are no part of a script.
+  // NUL bytes in a script are ignored.
   return yield* runScript(sh, text.replace(/\0/g, ''));
 }
 
-/** Takes the terminal: own process group in the foreground, signals that do not end the shell. */
+/**
+ * Takes over the terminal: puts its own process group in the foreground and keeps signals from killing the
+ * shell.
+ */
 function* beginInteractive(sh: Shell): Sys<void> {
   sh.interactive = true;
   if (sh.isBash) {

@@ -1,13 +1,13 @@
 /**
- * What a shell hands on: subshells begin with it, and so does a copy of the machine. Each part is listed here
- * once; what only the running command needs is in shell.ts.
+ * Inheritable shell state, which subshells and clones of the node start from. Each field is listed here once;
+ * state needed only by the running command is in shell.ts.
  */
 import type { Signal } from '../../kernel';
 import type { Node } from '../syntax';
 import type { Call } from './call-stack';
 import type { Remembered } from './remembered';
 
-/** Options by long name. The letters of `$-` are in builtins/set. */
+/** Options by long name. The single-letter flags of `$-` are in builtins/set. */
 export type OptionName =
   | 'allexport'
   | 'braceexpand'
@@ -42,19 +42,19 @@ export interface Job {
   readonly pgid: number;
   readonly pids: readonly number[];
   readonly text: string;
-  /** What each process ended with; undefined while it runs. */
+  /** Exit status of each process; undefined while it is running. */
   readonly results: readonly (number | undefined)[];
   readonly state: 'running' | 'stopped' | 'done';
-  /** Signal that ended or stopped the last process, for the notice. */
+  /** The signal that killed or stopped the last process, for the notification. */
   readonly signal?: Signal;
-  /** ^C ended a process of it, not only the last: loops end with it. */
+  /** Set if ^C killed any of the job's processes, not just the last. Enclosing loops then end too. */
   readonly interrupted?: true;
   /** Started with `&` (or continued by `bg`). */
   readonly background: boolean;
-  /** The state has been shown. */
+  /** True once the current state has been reported. */
   readonly notified: boolean;
   readonly controlled: boolean;
-  /** Started by `coproc`: the array that holds our ends of its pipes. */
+  /** For a job started by `coproc`: the array that holds the shell's ends of its pipes. */
   readonly coprocess?: { readonly name: string; readonly fds: readonly number[] };
 }
 
@@ -67,7 +67,7 @@ export class ShellState {
   shopt = new Set<string>();
   traps = new Map<string, string>();
   aliases = new Map<string, string>();
-  /** Where commands were found, as long as PATH is what it was then. */
+  /** Cached command paths, valid as long as PATH is unchanged. */
   remembered = new Map<string, Remembered>();
   rememberedFor: string | undefined = undefined;
   cwd = '/';
@@ -76,56 +76,56 @@ export class ShellState {
   shellPid = 0;
   commandString = false;
   interactive = false;
-  /** Begun by a login: `logout` ends it. */
+  /** True for a login shell, which `logout` ends. */
   login = false;
   pipeStatus: readonly number[] = [0];
   /** Descriptors that commands see. */
   userFds = new Set<number>([0, 1, 2]);
   dirStack: readonly string[] = [];
   history: string[] = [];
-  /** What the line editor has cut out, for ^Y. */
+  /** The line editor's kill buffer, for ^Y. */
   killed = '';
   jobs: Job[] = [];
-  /** In a subshell: its parent's, which `jobs` lists and `kill` knows. */
+  /** In a subshell: the parent's jobs, which `jobs` lists and `kill` accepts. */
   parentJobs: readonly Job[] = [];
-  /** Ends of background processes that nobody has waited for. */
+  /** Exit statuses of background processes that have not been waited for. */
   finished = new Map<number, number>();
   line = 0;
-  /** Line up to which the script has been read: ash names it in complaints of its expansions. */
+  /** The last line of the script read so far. ash cites it in expansion errors. */
   readLine = 1;
-  /** `eval` or the file of `.` that runs: the ash family names it in complaints. */
+  /** The running `eval` or `.` file, which the ash family names in error messages. */
   commandName: string | undefined = undefined;
-  /** File of `.` that runs, which bash names instead of `$0`. */
+  /** The running `.` file, which bash names instead of `$0`. */
   sourceName: string | undefined = undefined;
-  /** What `trap` lists in a subshell until it sets one: its parent's. */
+  /** The parent's traps, which `trap` lists in a subshell until it sets its own. */
   parentTraps: ReadonlyMap<string, string> | undefined = undefined;
-  /** The outermost first. */
+  /** The call stack, outermost first. */
   calls: readonly Call[] = [];
-  /** The file of each function. */
+  /** The file that defines each function. */
   definedIn = new Map<string, string>();
-  /** Loops begun so far, which names each (see rounds.ts). */
+  /** Number of loops started so far, used to give each a unique key (see rounds.ts). */
   loopSerial = 0;
-  /** Processor time of a loop's commands that its next report to the kernel has to tell. */
+  /** CPU time of a loop's commands that has not yet been reported to the kernel. */
   owedUs = 0;
   sourceDepth = 0;
-  /** Substitutions, `eval` and `.` around the running command. */
+  /** Nesting depth of substitutions, `eval` and `.` around the running command. */
   traceLevel = 0;
   secondsBase = 0;
   randomState = 1;
-  /** Signals taken from the kernel whose trap has not run. */
+  /** Signals received from the kernel whose traps have not run yet. */
   pendingSignals: Signal[] = [];
   getoptsAt = 0;
   getoptsIndex = 1;
-  /** Builtins that `enable -n` took away. */
+  /** Builtins disabled with `enable -n`. */
   disabled = new Set<string>();
-  /** Under which name BusyBox was called: its applets within the shell speak as that. */
+  /** The name BusyBox was invoked as. Applets built into the shell use it in their messages. */
   applet = 'ash';
-  /** It runs a script file, or `-c` with a name. */
+  /** True when running a script file, or `-c` with a name. */
   named = false;
 }
 
 const KEPT = Object.keys(new ShellState()) as readonly (keyof ShellState)[];
-/** Long lists that are replaced, never changed: these need no copies. */
+/** Long lists that are replaced but never mutated, so they need not be copied. */
 const SHARED: ReadonlySet<keyof ShellState> = new Set([
   'positional',
   'pipeStatus',
@@ -140,7 +140,7 @@ function copyOf(value: unknown): unknown {
   return Array.isArray(value) ? [...(value as unknown[])] : value;
 }
 
-/** Makes all of `to` what it is in `from`; afterwards each goes its own way. */
+/** Copies all state from `from` to `to`. The two are independent afterward. */
 export function copyState<T extends ShellState>(from: ShellState, to: T): T {
   const target = to as Record<keyof ShellState, unknown>;
   for (const key of KEPT) target[key] = SHARED.has(key) ? from[key] : copyOf(from[key]);

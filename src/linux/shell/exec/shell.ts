@@ -1,7 +1,7 @@
 /**
- * The state of one running shell: variables, functions, options, jobs, and the way it complains.
- * Models bash's `variables.c`, `execute_cmd.c` globals and ash's `struct globals_*`. It lives inside a
- * process's generator; `snapshot` makes the plain data with which a subshell or a clone starts.
+ * The state of one running shell: variables, functions, options, jobs and error reporting. Models bash's
+ * `variables.c`, `execute_cmd.c` globals and ash's `struct globals_*`. It lives inside a process's generator;
+ * `snapshot` produces the plain data that a subshell or clone starts from.
  */
 import { deepFreeze } from '../../../lib/base';
 import { errnoText, sys, type Sys, SysError } from '../../kernel';
@@ -11,14 +11,14 @@ import { copyState, ShellState, type OptionName } from './shell-state';
 export type { Job, OptionName } from './shell-state';
 import { Variables, type Scope, type VariableTable } from './variables';
 
-/** All that another shell needs to go on from here. */
+/** Everything another shell needs to resume from this point. */
 export interface Snapshot {
   readonly state: ShellState;
   readonly variables: VariableTable;
   readonly scopes: readonly Scope[];
 }
 
-/** What the executor offers to builtins, which stand beside it. */
+/** The executor's interface for builtins, which are in a sibling module. */
 export interface Interpreter {
   run(sh: Shell, node: Node): Sys<number>;
   runText(sh: Shell, text: string, line?: number): Sys<number>;
@@ -33,38 +33,38 @@ export interface Interpreter {
 
 export class Shell extends ShellState {
   readonly vars: Variables;
-  /** Commands within commands that are under way. */
+  /** Current command nesting depth. */
   depth = 0;
-  /** Builtin that speaks, for the error texts of the ash family. */
+  /** The builtin named in the ash family's error messages. */
   builtin: string | undefined;
   loopDepth = 0;
-  /** Status of a loop that `break 0` left. */
+  /** Exit status of a loop ended by `break 0`. */
   brokenStatus = 0;
-  /** Above zero in places where `set -e` does not bite. */
+  /** Greater than zero where `set -e` does not apply. */
   noErrExit = 0;
   /** A subshell of another shell, with its traps reset. */
   subshell = false;
-  /** The terminal's descriptor of an interactive shell with job control. */
+  /** The terminal descriptor of an interactive shell with job control. */
   terminal: number | undefined;
   ownPgid = 0;
   runningTrap = 0;
-  /** Set when the shell is made: the table of builtins stands above this file. */
+  /** Injected when the shell is created, because the builtin table imports this file. */
   lookupBuiltin: (name: string) => import('../builtins/builtin').Builtin | undefined = () =>
     undefined;
   builtinNames: () => readonly string[] = () => [];
-  /** `exec` without a command: its redirections last. */
+  /** Set by `exec` without a command, whose redirections are permanent. */
   keepRedirects = false;
-  /** Ends of process substitutions, closed after the command. */
+  /** Pipe ends of process substitutions, closed after the command. */
   substitutedFds: number[] = [];
-  /** Status that a command substitution left for an assignment without command. */
+  /** Exit status of the last command substitution, for an assignment without a command. */
   substitutionStatus: number | undefined;
-  /** Warned once about leaving with stopped jobs. */
+  /** True once the shell has warned about exiting with stopped jobs. */
   warnedJobs = false;
-  /** The next prompt is the second one, though a new command begins. */
+  /** Shows the secondary prompt next, even though a new command starts. */
   promptsAgain = false;
-  /** bash ends at the line that follows an end of input within quotes. */
+  /** bash exits at the next line after an EOF inside quotes. */
   leavesNext = false;
-  /** Jobs that `kill` has just been sent to: real ones end after the next prompt. */
+  /** Jobs just signaled with `kill`. In real shells they finish only after the next prompt. */
   killedJobs = new Set<number>();
   /** The running program may be replaced by the last command (in a subshell process). */
   tailProcess = false;
@@ -98,7 +98,7 @@ export class Shell extends ShellState {
     this.vars.load(from.variables, from.scopes);
   }
 
-  /** What stands in front of an error, as each dialect writes it. */
+  /** The prefix of an error message, in each dialect's format. */
   prefix(...named: readonly (string | undefined)[]): string {
     const { dialect, line } = this;
     const builtin = (named.length > 0 ? named[0] : this.builtin) ?? this.commandName;
@@ -109,13 +109,13 @@ export class Shell extends ShellState {
       return `${this.sourceName ?? this.name}: line ${line}: ${inner}`;
     }
     if (dialect === 'dash') return `${this.name}: ${line}: ${inner}`;
-    // ash names the line only where it knows a command's or a script's name.
+    // ash shows the line number only if it knows a command or script name.
     const showsLine = this.named || builtin !== undefined;
     if (this.interactive || !showsLine) return `${this.name}: ${inner}`;
     return `${this.name}: ${inner}line ${this.commandString ? line - 1 : line}: `;
   }
 
-  /** A complaint on the standard error; by default the running builtin's. */
+  /** Prints an error message to stderr, attributed to the running builtin by default. */
   *complain(text: string, ...named: readonly (string | undefined)[]): Sys<void> {
     yield* this.stderr(`${this.prefix(...named)}${text}\n`);
   }
@@ -144,8 +144,8 @@ export interface SubshellImage {
   readonly node: Node | ListNode;
   /** Background job without job control: ^C does not reach it. */
   readonly asynchronous: boolean;
-  /** It is `$(...)`, in which ash too lists its parent's traps and jobs. */
+  /** True for `$(...)`, where ash also lists its parent's traps and jobs. */
   readonly substitution: boolean;
-  /** `jobs` in it shows those of its parent. */
+  /** True if `jobs` in the subshell lists the parent's jobs. */
   readonly listsJobs: boolean;
 }

@@ -1,5 +1,5 @@
 /**
- * Simple commands: assignments, redirections, and finding what a name is. Models bash `execute_cmd.c:
+ * Simple commands: assignments, redirections and command lookup. Models bash `execute_cmd.c:
  * execute_simple_command` and ash `eval.c: evalcommand`.
  */
 import { sys, SysError, type Sys } from '../../kernel';
@@ -28,7 +28,7 @@ import { runPseudoTrap } from './traps';
 import { ReadonlyFault, type Variable } from './variables';
 import { append } from '../lists';
 
-/** Functions within functions; Debian's dash counts them, the others do not. */
+/** Maximum function call depth. Debian's dash enforces one; the other shells do not. */
 const DASH_CALLS_MAX = 1000;
 const NO_PLAN: Plan = { changes: [], opened: [] };
 
@@ -41,7 +41,7 @@ export function* runSimple(sh: Shell, node: SimpleNode): Sys<number> {
     ? yield* expandDeclaration(sh, node.words)
     : yield* expandWords(sh, node.words);
   if (argv.length === 0) return yield* runBare(sh, node);
-  // `%1` alone is a command: it fetches the job.
+  // `%1` on its own is a command that brings the job to the foreground.
   if (sh.isBash && sh.has('monitor') && argv[0]!.startsWith('%')) argv.unshift('fg');
   const name = argv[0]!;
   const last = argv.at(-1)!;
@@ -51,7 +51,8 @@ export function* runSimple(sh: Shell, node: SimpleNode): Sys<number> {
   try {
     if (node.redirects.length > 0) plan = yield* openRedirects(sh, node.redirects);
   } catch (error) {
-    // A program's redirections are its own process's affair.
+    // An external program's redirections happen in its own process, so an error there does not exit the
+    // shell.
     if (!fn && !builtin && error instanceof ShellExit) return error.status;
     if (!(error instanceof RedirectFault)) throw error;
     return redirectFailure(sh, fn ? undefined : builtin);
@@ -80,7 +81,7 @@ function* closeSubstituted(sh: Shell): Sys<void> {
   }
 }
 
-/** Arguments of a declaration builtin: assignments among them are not split. */
+/** Expands the arguments of a declaration builtin. Assignments among them are not split. */
 function* expandDeclaration(sh: Shell, words: readonly (Word | Assign)[]): Sys<string[]> {
   const out: string[] = [];
   for (const word of words) {
@@ -95,7 +96,7 @@ function* expandDeclaration(sh: Shell, words: readonly (Word | Assign)[]): Sys<s
   return out;
 }
 
-/** Only assignments and redirections. */
+/** Runs a command that has only assignments and redirections. */
 function* runBare(sh: Shell, node: SimpleNode): Sys<number> {
   let saved: Saved | undefined;
   if (node.redirects.length > 0) {
@@ -118,7 +119,7 @@ function* runBare(sh: Shell, node: SimpleNode): Sys<number> {
 function* assignAll(sh: Shell, node: SimpleNode): Sys<number> {
   const traced: [string, string | undefined][] = [];
   for (const item of node.assigns) {
-    // bash shows a new PS4 behind the old one.
+    // bash traces an assignment to PS4 with the old PS4 as its prefix.
     const isPrompt = sh.isBash && item.name === 'PS4' && sh.has('xtrace');
     const before = isPrompt ? yield* tracePrompt(sh) : undefined;
     const shown = yield* assign(sh, item);
@@ -129,14 +130,17 @@ function* assignAll(sh: Shell, node: SimpleNode): Sys<number> {
   return sh.substitutionStatus ?? 0;
 }
 
-/** bash complains of a readonly variable before a command, and runs the command without it. */
+/**
+ * For an assignment to a readonly variable before a command, bash prints an error and runs the command
+ * without it.
+ */
 function* isLocked(sh: Shell, name: string): Sys<boolean> {
   if (!sh.vars.lookup(name)?.readonly) return false;
   yield* sh.complain(`${name}: readonly variable`, undefined);
   return true;
 }
 
-/** Runs with assignments that last as long as the command. */
+/** Runs with assignments that apply only for the duration of the command. */
 function* withEnvironment(
   sh: Shell,
   assigns: readonly Assign[],
@@ -167,7 +171,9 @@ function* withEnvironment(
   }
 }
 
-/** DEBUG and RETURN traps rest in a function unless `set -T` says otherwise; it may set its own. */
+/**
+ * DEBUG and RETURN traps are suspended inside a function unless `set -T` is on. The function may set its own.
+ */
 function hideTraps(sh: Shell): ReadonlyMap<string, string> {
   const hidden = new Map<string, string>();
   if (sh.has('functrace')) return hidden;
@@ -225,7 +231,7 @@ function* runBuiltin(
   plan: Plan,
 ): Sys<number> {
   let saved: Saved | undefined;
-  // What is traced goes where the shell's own errors go.
+  // Trace output goes to the shell's own stderr.
   const work = function* (): Sys<number> {
     if (plan.changes.length > 0) saved = yield* applyPlan(sh, plan);
     return yield* callBuiltin(sh, builtin, node, argv);
@@ -267,7 +273,7 @@ function* callBuiltin(
     else yield* sh.stderr(`${sh.applet}: write error: ${text}\n`);
     return 1;
   } catch (error) {
-    // Only a plain assignment to a readonly variable ends a command line of bash.
+    // In bash, only a plain assignment to a readonly variable aborts the command line.
     if (!(error instanceof ReadonlyFault) || !sh.isBash) throw error;
     const speaks = ['declare', 'typeset', 'local'].includes(argv[0]!);
     yield* sh.complain(`${error.variable}: readonly variable`, speaks ? argv[0] : undefined);
@@ -323,18 +329,18 @@ function* runExternal(
   return status instanceof SysError ? yield* complainExec(sh, name, status) : status;
 }
 
-/** A command by its name: where it was the last time, or where PATH leads to it. */
+/** Looks up a command by name, first in the hash table and then in PATH. */
 function* findCommand(sh: Shell, name: string, path: string | undefined): Sys<Located> {
-  // A PATH for this command alone is searched afresh.
+  // A PATH set just for this command bypasses the hash table.
   if (path !== sh.vars.get('PATH')) return yield* locate(sh, name, path);
   const known = rememberedPath(sh, name);
-  // bash does not search again when it is gone.
+  // bash does not search PATH again if the cached file is gone.
   const found = yield* locate(sh, known && sh.isBash ? known.path : name, path);
   if (found.kind === 'file') remember(sh, name, found.path, (known?.hits ?? 0) + 1);
   return found;
 }
 
-/** Replaces this process; a file without a header is read as a script. */
+/** Replaces this process. A file without a shebang is run as a script. */
 export function* becomeFile(
   sh: Shell,
   path: string,

@@ -9,21 +9,24 @@ import { readBytes } from '../raw-bytes';
 import { isBinary } from './read-files';
 import type { Shell, SubshellImage } from './shell';
 
-/** How a child relates to job control. */
+/** A child's job control settings. */
 export interface Placement {
-  /** Descriptors of the child that differ from the shell's own: [child, ours]; ours -1 closes. */
+  /**
+   * The child's descriptors that differ from the shell's, as [child, shell] pairs. A shell descriptor of -1
+   * closes it.
+   */
   readonly fds?: FdMap;
   readonly pgid?: number;
   readonly asynchronous?: boolean;
   readonly substitution?: boolean;
-  /** Part of a pipeline: it lists the jobs of its parent. */
+  /** Set for part of a pipeline, which lists its parent's jobs. */
   readonly listsJobs?: boolean;
 }
 
 export function childFds(sh: Shell, changes: FdMap = []): FdMap {
   const map = new Map<number, number>();
   for (const fd of sh.userFds) map.set(fd, fd);
-  // Only the shell itself speaks to its coprocesses.
+  // Children do not inherit the descriptors of the shell's coprocesses.
   for (const job of sh.jobs) for (const fd of job.coprocess?.fds ?? []) map.delete(fd);
   for (const [child, ours] of changes) {
     if (ours < 0) map.delete(child);
@@ -32,7 +35,7 @@ export function childFds(sh: Shell, changes: FdMap = []): FdMap {
   return [...map].sort((a, b) => a[0] - b[0]);
 }
 
-/** Signals that a child is started ignoring: those trapped with '' and, in the background, ^C. */
+/** Signals a child starts out ignoring: those trapped with '' and, in the background, ^C. */
 function ignoredSignals(sh: Shell, asynchronous: boolean): Signal[] {
   const list: Signal[] = [];
   for (const [name, action] of sh.traps) if (action === '') list.push(name as Signal);
@@ -49,10 +52,10 @@ function options(sh: Shell, place: Placement) {
   };
 }
 
-/** bash doubles its pauses up to this one before it gives up (`FORKSLEEP_MAX`). */
+/** bash doubles its retry delay up to this limit, then gives up (`FORKSLEEP_MAX`). */
 const FORK_PAUSE_MAX_US = 16_000_000;
 
-/** Where no more processes are allowed, bash tries again for a while; the others end the script. */
+/** At the process limit, bash retries for a while; the other shells end the script. */
 function* fork(sh: Shell, spawning: SpawnOptions): Sys<number> {
   for (let pauseUs = 1_000_000; ; pauseUs *= 2) {
     const result = yield* sys.attempt(sys.spawn(spawning), 'EAGAIN');
@@ -75,7 +78,7 @@ export function* spawnSubshell(sh: Shell, node: Node | ListNode, place: Placemen
   const substitution = place.substitution === true;
   const listsJobs = substitution || place.listsJobs === true;
   const snapshot = sh.snapshot();
-  // What it was given its own commands see too.
+  // The subshell's commands see all the descriptors it was given.
   snapshot.state.userFds = new Set(childFds(sh, place.fds).map(([fd]) => fd));
   const image: SubshellImage = {
     kind: 'subshell',
@@ -94,12 +97,12 @@ export function* spawnSubshell(sh: Shell, node: Node | ListNode, place: Placemen
   });
 }
 
-/** What a command name was found to be. */
+/** The result of a command lookup. */
 export type Located =
   | { readonly kind: 'file'; readonly path: string }
   | { readonly kind: 'missing' }
   | { readonly kind: 'denied'; readonly path: string }
-  /** A part of the path is a file. */
+  /** A directory component of the path is a file. */
   | { readonly kind: 'within file'; readonly path: string }
   | { readonly kind: 'directory'; readonly path: string };
 
@@ -115,7 +118,7 @@ function* check(path: string): Sys<Located> {
   return located.errno === 'EACCES' ? { kind: 'denied', path } : { kind: 'missing' };
 }
 
-/** Looks a command up in PATH; names with a slash are taken as they are. */
+/** Looks up a command in PATH. Names containing a slash are used as is. */
 export function* locate(sh: Shell, name: string, path = sh.vars.get('PATH')): Sys<Located> {
   if (name.includes('/')) return yield* check(name);
   if (name === '') return { kind: 'missing' };
@@ -128,7 +131,10 @@ export function* locate(sh: Shell, name: string, path = sh.vars.get('PATH')): Sy
   return denied ?? { kind: 'missing' };
 }
 
-/** Why a file that is no program is no script either; ash tries all of them. */
+/**
+ * Rethrows the exec error if the file is binary and so cannot be a script either. ash tries any file as a
+ * script.
+ */
 export function* refuseBinary(sh: Shell, path: string, error: SysError): Sys<void> {
   if (sh.dialect === 'ash') return;
   const fd = yield* sys.open(path, { read: true });
@@ -137,7 +143,7 @@ export function* refuseBinary(sh: Shell, path: string, error: SysError): Sys<voi
   if (isBinary(head)) throw error;
 }
 
-/** Starts an executable file; a file without a header is a script of this shell. */
+/** Starts an executable file. A file without a shebang is run as a script by this shell. */
 export function* spawnFile(
   sh: Shell,
   path: string,

@@ -1,6 +1,6 @@
 /**
- * A shell that reads its commands from a pipe: line by line and byte by byte, so that commands can
- * read on from the same place (`echo cmd | sh`).
+ * Reads shell commands from a pipe, line by line and byte by byte, so that the commands can continue reading
+ * from the same position (`echo cmd | sh`).
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
@@ -10,7 +10,7 @@ import { complainSyntax, makeLexer } from './interpreter';
 import { run } from './run';
 import type { Shell } from './shell';
 
-/** One line with its end; empty at the end of the input. */
+/** Reads one line, including its newline; empty at EOF. */
 export function* readInputLine(): Sys<string> {
   const bytes: number[] = [];
   for (;;) {
@@ -22,7 +22,7 @@ export function* readInputLine(): Sys<string> {
   return decodeUtf8(Uint8Array.from(bytes));
 }
 
-/** `warn` is told of here-documents that the end of the text closes. */
+/** `warn` is called for here-documents delimited by EOF. */
 export function parseAll(
   sh: Shell,
   text: string,

@@ -1,4 +1,4 @@
-/** What `time` tells when its pipeline ends. Models bash `execute_cmd.c: print_formatted_time`. */
+/** The report that `time` prints when its pipeline ends. Models bash `execute_cmd.c: print_formatted_time`. */
 import { powerOfTen } from '../../../lib/base';
 import type { Sys } from '../../kernel';
 import type { Shell } from './shell';
@@ -9,7 +9,7 @@ const PLAIN = '\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS';
 export function* reportTime(sh: Shell, style: 'bash' | 'posix', us: number): Sys<void> {
   const format = style === 'posix' ? POSIX : (sh.vars.get('TIMEFORMAT') ?? PLAIN);
   if (format === '') return;
-  // Processor time is not told apart: it counts as none.
+  // CPU time is not tracked separately, so it is reported as zero.
   const times: Readonly<Record<string, number>> = { R: us, U: 0, S: 0 };
   let text = '';
   for (const [part, places = '3', long, letter = ''] of format.matchAll(
@@ -28,7 +28,7 @@ export function* reportTime(sh: Shell, style: 'bash' | 'posix', us: number): Sys
   yield* sh.stderr(`${text}\n`);
 }
 
-/** Places that are not shown are cut off, not rounded. */
+/** Extra decimal places are truncated, not rounded. */
 function timeText(us: number, places: number, long: boolean): string {
   const minutes = long ? Math.floor(us / 60e6) : 0;
   const rest = us - minutes * 60e6;

@@ -1,4 +1,4 @@
-/** What `set -x` shows. Models bash `print_cmd.c: xtrace_print_*` and ash `eval.c: evalcommand`. */
+/** Trace output of `set -x`. Models bash `print_cmd.c: xtrace_print_*` and ash `eval.c: evalcommand`. */
 import type { Sys } from '../../kernel';
 import type { Assign } from '../syntax';
 import { countsBytes } from './locale';
@@ -11,7 +11,7 @@ export function* tracePrompt(sh: Shell): Sys<string> {
   const ps4 = sh.vars.get('PS4') ?? '+ ';
   let text = ps4;
   if (/[$`\\]/.test(ps4)) {
-    // Neither traced itself nor a part of the command it stands before.
+    // Expanding PS4 is not traced, and must not affect the status of the traced command.
     const { substitutionStatus } = sh;
     sh.options.delete('xtrace');
     text = yield* expandPrompt(sh, ps4);
@@ -26,7 +26,7 @@ export function* trace(sh: Shell, text: string, prompt?: string): Sys<void> {
 }
 
 export function traceAssign(sh: Shell, text: string, item?: Assign): string {
-  // What is put into an array bash shows as it was typed.
+  // bash shows an array assignment as it was typed.
   if (sh.isBash && item?.array) return item.text;
   const cut = text.indexOf('=');
   return `${text.slice(0, cut + 1)}${quoteTrace(sh, text.slice(cut + 1), true)}`;
@@ -58,7 +58,7 @@ const ASH_KEYWORDS = [
   'while',
 ];
 
-/** ash quotes what is no plain word, and its keywords. */
+/** ash quotes keywords and anything that is not a plain word. */
 function traceAsh(text: string): string {
   if (text === '') return text;
   if (ASH_KEYWORDS.includes(text)) return quoteAsh(text);

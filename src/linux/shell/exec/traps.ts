@@ -1,13 +1,13 @@
 /**
- * Traps and the signals of the shell itself. Models bash `trap.c`, `sig.c` and ash `trap.c`: a trap runs
- * between commands; an interactive shell drops its line on ^C.
+ * Traps and the shell's own signal handling. Models bash `trap.c`, `sig.c` and ash `trap.c`: traps run
+ * between commands, and an interactive shell discards its line on ^C.
  */
 import { signalNumber, sys, type Signal, type Sys } from '../../kernel';
 import { LineAbort } from './control';
 import type { Shell } from './shell';
 import { takeSignals } from './waiting';
 
-/** Runs after every command: takes signals and runs their traps. */
+/** Runs after every command: collects pending signals and runs their traps. */
 export function* checkSignals(sh: Shell): Sys<void> {
   yield* takeSignals(sh);
   while (sh.pendingSignals.length > 0) {
@@ -16,10 +16,10 @@ export function* checkSignals(sh: Shell): Sys<void> {
   }
 }
 
-/** Signals that end a shell; bash runs its EXIT trap before it goes. */
+/** Signals that kill a shell. bash runs its EXIT trap first. */
 export const FATAL_SIGNALS: readonly Signal[] = ['HUP', 'INT', 'USR1', 'USR2', 'ALRM', 'TERM'];
 
-/** The EXIT trap, then the same signal again, now with its default. */
+/** Runs the EXIT trap, then raises the same signal with its default action. */
 function* dieOf(sh: Shell, signal: Signal): Sys<void> {
   const action = sh.traps.get('EXIT');
   sh.traps.delete('EXIT');
@@ -43,7 +43,7 @@ function* handleSignal(sh: Shell, signal: Signal): Sys<void> {
   }
 }
 
-/** Runs a trap's commands; `$?` is as before afterwards. */
+/** Runs a trap's commands, preserving `$?`. */
 export function* runTrap(sh: Shell, action: string): Sys<void> {
   const { status, line, pipeStatus } = sh;
   sh.runningTrap++;
@@ -57,7 +57,7 @@ export function* runTrap(sh: Shell, action: string): Sys<void> {
   sh.pipeStatus = pipeStatus;
 }
 
-/** The trap of a pseudo-signal, if it is set and not running. */
+/** Runs a pseudo-signal's trap, if it is set and not already running. */
 export function* runPseudoTrap(sh: Shell, name: 'ERR' | 'EXIT' | 'DEBUG' | 'RETURN'): Sys<void> {
   const action = sh.traps.get(name);
   if (action === undefined || action === '' || sh.runningTrap > 0) return;

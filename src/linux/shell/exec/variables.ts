@@ -17,7 +17,7 @@ export interface Variable {
   readonly nameref?: boolean;
 }
 export type VariableTable = ReadonlyMap<string, Variable>;
-/** What a function's local names hid; undefined: there was none. */
+/** The variables that a function's locals shadow; undefined if there was none. */
 export type Scope = Map<string, Variable | undefined>;
 
 /** Assignment to a readonly variable. */
@@ -42,7 +42,7 @@ export class Variables {
     this.scopes = scopes.map((s) => new Map(s));
   }
 
-  /** The variable that a name stands for, through namerefs (at most eight). */
+  /** Resolves a name through namerefs (at most eight). */
   resolve(name: string): string {
     for (let i = 0; i < 8; i++) {
       const variable = this.map.get(name);
@@ -56,12 +56,12 @@ export class Variables {
     return this.map.get(this.resolve(name));
   }
 
-  /** The record itself, a nameref too. */
+  /** The variable's record, without following namerefs. */
   raw(name: string): Variable | undefined {
     return this.map.get(name);
   }
 
-  /** Value as `$name` sees it: element 0 of an array. */
+  /** The value of `$name`; for an array, element 0. */
   get(name: string): string | undefined {
     const variable = this.lookup(name);
     if (!variable) return undefined;
@@ -70,7 +70,7 @@ export class Variables {
     return variable.value;
   }
 
-  /** Characters of all plain values. */
+  /** Approximate total size of all values, including array elements. */
   get bytes(): number {
     let bytes = 0;
     for (const variable of this.map.values()) bytes += bytesIn(variable);
@@ -111,7 +111,7 @@ export class Variables {
     this.map.set(name, variable);
   }
 
-  /** Changes attributes, readonly or not. */
+  /** Changes attributes, even on a readonly variable. */
   patch(name: string, attributes: Partial<Variable>): void {
     const target = attributes.nameref === undefined ? this.resolve(name) : name;
     this.map.set(target, { ...this.map.get(target), ...attributes });
@@ -128,7 +128,7 @@ export class Variables {
     const old = this.map.get(target);
     if (!old) return;
     if (old.readonly) throw new ReadonlyFault(target);
-    // Counted from the end.
+    // A negative index counts from the end.
     if (old.array && Number(key) < 0) key = largest(old.array.keys()) + 1 + Number(key);
     if (old.assoc) {
       const assoc = new Map(old.assoc);
@@ -166,7 +166,7 @@ export class Variables {
     }
   }
 
-  /** Without exported functions, whose names end so. */
+  /** All variable names, excluding exported functions (whose names end in %%). */
   names(): string[] {
     return [...this.map.keys()].filter((name) => !name.endsWith('%%')).sort(compareText);
   }
@@ -188,7 +188,7 @@ export class Variables {
   }
 }
 
-/** dash and ash hand their variables on in the order of their hash table (`hashvar`). */
+/** dash and ash export their variables in hash table order (`hashvar`). */
 function bucketOf(name: string): number {
   let sum = name.charCodeAt(0) << 4;
   for (let i = 0; i < name.length; i++) sum += name.charCodeAt(i);

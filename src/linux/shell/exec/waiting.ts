@@ -1,6 +1,6 @@
 /**
- * Waiting for children and taking their results. Models bash `jobs.c: waitchld` and ash `jobs.c:
- * dowait`: a result of another child than the one wanted is kept for its `wait`.
+ * Waiting for child processes and collecting their statuses. Models bash `jobs.c: waitchld` and ash `jobs.c:
+ * dowait`: the status of any other child is saved for a later `wait`.
  */
 import {
   SIGNALS,
@@ -16,7 +16,7 @@ import type { Job, Shell } from './shell';
 
 export const SIGNAL_NAMES = SIGNALS.slice(1) as readonly Signal[];
 
-/** Names by number up to the last real-time signal; 32 and 33 belong to the C library. */
+/** Signal names by number, up to the last real-time signal. 32 and 33 are reserved by the C library. */
 export function signalNameByNumber(number: number): string | undefined {
   if (number < 34) return SIGNAL_NAMES[number - 1];
   if (number > 64) return undefined;
@@ -71,14 +71,14 @@ export function describeSignal(signal: Signal): string {
   return DESCRIPTIONS[signal] ?? signal;
 }
 
-/** `$?` of an ended or stopped process. */
+/** The `$?` value for an exited or stopped process. */
 export function statusOf(result: WaitStatus): number {
   if (result.exitCode !== undefined) return result.exitCode;
   const signal = result.termSignal ?? result.stopSignal;
   return signal === undefined ? 0 : 128 + signalNumber(signal);
 }
 
-/** Takes a result into the job that the process belongs to. */
+/** Records a wait status in the process's job. */
 export function recordResult(sh: Shell, result: WaitStatus): void {
   const index = sh.jobs.findIndex((job) => job.pids.includes(result.pid));
   if (index < 0) {
@@ -87,14 +87,14 @@ export function recordResult(sh: Shell, result: WaitStatus): void {
     }
     return;
   }
-  // The ash family does not ask for jobs that go on.
+  // The ash family does not ask to be notified of continued jobs.
   if (result.continued && !sh.isBash) return;
   const job = updateJob(sh.jobs[index]!, result);
   sh.jobs[index] = job;
   if (job.state === 'done' && job.coprocess) forgetCoprocess(sh, job.coprocess);
 }
 
-/** Its array goes when it has ended; the descriptors are closed behind the next command. */
+/** Unsets a finished coprocess's array. Its descriptors are closed after the next command. */
 function forgetCoprocess(sh: Shell, { name, fds }: NonNullable<Job['coprocess']>): void {
   sh.vars.unset(name);
   sh.vars.unset(`${name}_PID`);
@@ -135,23 +135,24 @@ export function* waitResult(sh: Shell, pid: number, untraced: boolean): Sys<Wait
   }
 }
 
-/** Takes the signals that have come; their traps run at the next command. */
+/** Collects pending signals. Their traps run at the next command. */
 export function* takeSignals(sh: Shell): Sys<void> {
-  // Real shells look at a flag. Who catches none need not ask, and a loop pays for its rounds together.
+  // Real shells just check a flag. A shell that catches no signals can skip the system call, and a loop's CPU
+  // time is charged in batches.
   const catches = (sh.interactive && !sh.subshell) || sh.traps.size > 0;
   if (sh.loopDepth > 0 && !catches) {
     sh.owedUs++;
     return;
   }
   if (sh.loopDepth === 0 && sh.owedUs > 0) {
-    // What follows the loop comes as late as it would have.
+    // Charge the loop's accumulated time so that the commands after it run at the right time.
     yield* sys.work(sh.owedUs, 0);
     sh.owedUs = 0;
   }
   for (const signal of yield* sys.sigpending()) sh.pendingSignals.push(signal);
 }
 
-/** Collects what has changed among the children, without waiting. */
+/** Collects status changes of children without blocking. */
 export function* reap(sh: Shell): Sys<void> {
   for (;;) {
     const result = yield* sys.attempt(sys.waitpidNow(-1, true));

@@ -1,26 +1,26 @@
 /**
- * The tree of a shell program: plain frozen data, so that a subshell gets its part of it as the
- * `image` of a spawned process and clones of a machine share it. Models the grammar of POSIX.1
- * (2.10) with bash's additions. Words keep their quoting; expansion happens in exec/.
+ * The shell's abstract syntax tree (AST). It is plain frozen data, so a subshell can receive its subtree as
+ * the `image` of a spawned process and clones of a node can share it. Models the POSIX.1 grammar (2.10) with
+ * bash's extensions. Words keep their quoting; expansion happens in exec/.
  */
 
-/** What a dialect's reader accepts and how it complains. */
+/** The shell dialect, which determines the accepted syntax and the error messages. */
 export type Dialect = 'bash' | 'dash' | 'ash';
 
 export interface Word {
   readonly parts: readonly WordPart[];
-  /** As written, for error texts and printed functions. */
+  /** The source text, for error messages and printed functions. */
   readonly text: string;
 }
 
 export type WordPart =
-  /** Unquoted text: tilde, globs and braces are alive in it. */
+  /** Unquoted text, subject to tilde, glob and brace expansion. */
   | { readonly t: 'lit'; readonly s: string }
-  /** Text whose quotes have been taken off. */
+  /** Quoted text, with the quotes removed. */
   | {
       readonly t: 'quoted';
       readonly s: string;
-      /** The same where the locale has no such characters. */
+      /** The text to use if the locale lacks these characters. */
       readonly narrow?: string;
     }
   | { readonly t: 'dq'; readonly parts: readonly WordPart[] }
@@ -29,7 +29,7 @@ export type WordPart =
       readonly t: 'cmd';
       readonly body: ListNode;
       readonly source: string;
-      /** What is wrong with it, if bash is to find out only when it runs this. */
+      /** A syntax error that bash reports only when it runs this part. */
       readonly fault?: { readonly line: number; readonly lines: readonly string[] };
     }
   /** `$((...))`; the inside is expanded as in double quotes, then computed. */
@@ -40,7 +40,7 @@ export interface ParamPart {
   readonly t: 'param';
   /** Name, digit(s) or one special character; empty when `bad`. */
   readonly name: string;
-  /** `[...]` behind an array's name. */
+  /** The `[...]` subscript after an array name. */
   readonly index?: Word;
   /** `${#x}` */
   readonly length?: boolean;
@@ -50,9 +50,9 @@ export interface ParamPart {
   readonly prefix?: '*' | '@';
   readonly op?: string;
   readonly arg?: Word;
-  /** Replacement of `/`, length of `:`. */
+  /** The replacement for `/`, or the length for `:`. */
   readonly arg2?: Word;
-  /** The whole text when it is no valid expansion. */
+  /** The whole text, if it is not a valid expansion. */
   readonly bad?: string;
   readonly text: string;
 }
@@ -89,7 +89,7 @@ export interface PipelineNode {
   readonly negate: boolean;
   readonly timed?: 'bash' | 'posix';
   readonly commands: readonly Node[];
-  /** `|&` behind command i. */
+  /** True at index i if `|&` follows command i. */
   readonly both: readonly boolean[];
   readonly line: number;
 }
@@ -126,7 +126,7 @@ export interface WhileNode extends Compound {
 export interface ForNode extends Compound {
   readonly k: 'for' | 'select';
   readonly name: string;
-  /** Absent: the positional parameters. */
+  /** Defaults to the positional parameters. */
   readonly words?: readonly Word[];
   readonly body: ListNode;
 }

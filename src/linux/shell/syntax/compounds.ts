@@ -1,6 +1,6 @@
 /**
- * The compound commands of the grammar: conditions, loops, `case`, groups. Models bash `parse.y` and
- * the ash family's `parser.c: parse_command`.
+ * Parser for compound commands: conditionals, loops, `case`, groups. Models bash `parse.y` and the ash
+ * family's `parser.c: parse_command`.
  */
 import type { CaseItem, CompoundNode, ListNode, Word } from './ast';
 import { SyntaxFault, unclosed } from './faults';

@@ -1,4 +1,4 @@
-/** The inside of `[[ ... ]]`. Models bash 5.2 `parse.y: cond_expr` and its complaints. */
+/** Parser for the contents of `[[ ... ]]`. Models bash 5.2 `parse.y: cond_expr` and its error messages. */
 import type { CompoundNode, CondExpr, Word } from './ast';
 import { SyntaxFault } from './faults';
 import type { Token } from './lexer';
@@ -14,12 +14,12 @@ const BINARY = new Set([
 function fault(token: Token, text: string): SyntaxFault {
   const { line } = token;
   if (token.type === 'eof') {
-    // The end of the text counts as the end of its line where something stood before.
+    // EOF after other tokens is reported as a newline.
     const unfinished = { kind: 'structure' } as const;
     return new SyntaxFault(line, [text.replace('%', 'newline')], unfinished);
   }
   const shown = token.type === 'newline' ? 'newline' : token.text;
-  // The script ends here with the status that it had.
+  // The script exits here with its previous status.
   return new SyntaxFault(line, text === '' ? [] : [text.replace('%', shown)], undefined, true);
 }
 

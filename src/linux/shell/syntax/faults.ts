@@ -1,6 +1,6 @@
 /**
- * Syntax errors in the words of each shell. Models bash 5.2 `parse.y: report_syntax_error`, dash
- * and BusyBox ash `parser.c: synexpect`.
+ * Syntax errors in each shell's wording. Models bash 5.2 `parse.y: report_syntax_error`, dash and BusyBox ash
+ * `parser.c: synexpect`.
  */
 import type { Dialect } from './ast';
 
@@ -8,28 +8,28 @@ import type { Dialect } from './ast';
 export interface Unfinished {
   /** `quote`: in quotes or an expansion; `structure`: in a command. */
   readonly kind: 'quote' | 'structure';
-  /** What the next line begins in, where that keeps `!` from meaning the history. */
+  /** The context the next line starts in, if it disables `!` history expansion. */
   readonly within?: 'here-document' | "'";
 }
 
 export const IN_HERE_DOCUMENT: Unfinished = { kind: 'structure', within: 'here-document' };
 
-/** Thrown by the reader. `lines` are complete sentences without the `$0: line N: ` in front. */
+/** Thrown by the parser. `lines` are complete messages without the `$0: line N: ` prefix. */
 export class SyntaxFault extends Error {
   override readonly name = 'SyntaxFault';
   constructor(
     readonly lineNumber: number,
     readonly lines: readonly string[],
-    /** Set when the end of the text caused it. */
+    /** Set if the error was caused by EOF. */
     readonly unfinished?: Unfinished,
-    /** bash leaves the script with the status that it had (errors within `[[ ]]`). */
+    /** bash exits the script with its previous status (errors inside `[[ ]]`). */
     readonly soft = false,
   ) {
     super(lines.join('; '));
   }
 }
 
-/** Kinds of tokens as far as complaints tell them apart. */
+/** The token kinds that error messages distinguish. */
 export interface Found {
   readonly type: 'word' | 'reserved' | 'op' | 'redirect' | 'newline' | 'eof';
   readonly text: string;
@@ -50,7 +50,7 @@ function describeAsh(found: Found): string {
   }
 }
 
-/** The complaint about `found`, where `expected` (a reserved word or operator) may be known. */
+/** The error for an unexpected token `found`. `expected` is the reserved word or operator, if known. */
 export function unexpectedToken(
   dialect: Dialect,
   found: Found,
@@ -79,7 +79,7 @@ export function unexpectedToken(
   return new SyntaxFault(line, [text], atEnd);
 }
 
-/** The complaint about quotes or brackets that the end of the text leaves open. */
+/** The error for quotes or brackets still open at EOF. */
 export function unclosed(
   dialect: Dialect,
   open: "'" | '"' | '`' | '${' | '$((' | '$(' | '(',
@@ -90,7 +90,7 @@ export function unclosed(
   if (dialect === 'bash') {
     const close = open === '${' ? '}' : open.endsWith('(') ? ')' : open;
     const text = `unexpected EOF while looking for matching \`${close}'`;
-    // A substitution is read as a script of its own, whose end is where it is missed.
+    // A substitution is parsed as a separate script, so the error is reported at its last line.
     return new SyntaxFault(open === '$(' ? endLine : startLine, [text], unfinished);
   }
   const capital = dialect === 'dash' ? 'Syntax' : 'syntax';

@@ -1,4 +1,4 @@
-/** Door of the reader: text in, trees or complaints out. */
+/** Entry point of the shell parser: text in, syntax trees or errors out. */
 export * from './ast';
 export * from './faults';
 export { Lexer } from './lexer';

@@ -1,8 +1,8 @@
 /**
- * Reads words and operators from program text. Models `parse.y: read_token` of bash and `parser.c:
- * xxreadtoken` of the ash family: quoting is kept in the word's parts, here-document bodies are taken
- * at the next line end, aliases are spliced into the text. The text is complete up to where it was
- * typed; an end inside a construct is thrown as an unfinished fault.
+ * The shell lexer: reads words and operators. Models bash's `parse.y: read_token` and the ash family's
+ * `parser.c: xxreadtoken`: quoting is kept in the word's parts, here-document bodies are read at the next
+ * newline, and aliases are spliced into the text. The text is whatever has been typed so far; if it ends
+ * inside a construct, an "unfinished" error is thrown.
  */
 import { Nesting } from '../../../lib/base';
 import type { Assign, Dialect, ListNode, Redirect, Word } from './ast';
@@ -15,7 +15,7 @@ export interface Token {
   readonly text: string;
   readonly word?: Word;
   readonly assign?: Assign;
-  /** Number in front of a redirection (`2>`), or `{name}`. */
+  /** The number before a redirection (`2>`), or `{name}`. */
   readonly fd?: number;
   readonly fdName?: string;
   readonly start: number;
@@ -23,7 +23,7 @@ export interface Token {
   readonly line: number;
 }
 
-/** A here-document whose body has still to be read; `fill` is told its body. */
+/** A here-document whose body has not been read yet. `fill` receives the body. */
 interface Pending {
   readonly delimiter: string;
   readonly quoted: boolean;
@@ -39,10 +39,10 @@ const OPERATORS: Readonly<Record<Dialect, readonly string[]>> = {
 };
 const REDIRECTS = ['<<<', '<<-', '<<', '>>', '<&', '>&', '<>', '>|', '<', '>'];
 
-/** Parses what stands in `$( )`: given by the parser, which stands above this file. */
+/** Parses the contents of `$( )`. Supplied by the parser, which imports this file. */
 export type ParseNested = (lexer: Lexer, close: ')' | undefined) => ListNode;
 
-/** Commands and expansions within each other; real readers go deeper, and fall over in the end. */
+/** Maximum nesting of commands and expansions. Real parsers go deeper, and eventually crash. */
 const DEPTH_MAX = 200;
 
 export class Lexer {
@@ -50,19 +50,19 @@ export class Lexer {
   src: string;
   /** `@(...)` and the like are one word: within `[[ ]]` and under `shopt -s extglob`. */
   extGlob = false;
-  /** bash's warnings about here-documents that the end of the text closes. */
+  /** bash's warnings about here-documents delimited by EOF. */
   readonly warnings: { line: number; text: string }[] = [];
-  /** Where the `$(` stands whose inside this reads. */
+  /** Line of the `$(` whose contents this lexer reads. */
   openLine: number | undefined;
   readonly nesting: Nesting;
   private readonly pending: Pending[] = [];
   private peeked: Token | undefined;
-  /** bash has ended a last line that has no end of its own. */
+  /** True once bash has supplied the missing newline for the last line. */
   private endedLast = false;
   private lineCache: { pos: number; line: number };
-  /** Aliases whose text is being read, with what will remain of `src` at their ends. */
+  /** Aliases being expanded, each with the length of `src` that will remain when it ends. */
   private expanding: { name: string; remaining: number }[] = [];
-  /** What remains of `src` behind an alias that ends in a blank: the next word may be one too. */
+  /** The length of `src` remaining after an alias that ends in a space. The next word may be an alias too. */
   private blankTail: number | undefined;
 
   constructor(
@@ -70,12 +70,12 @@ export class Lexer {
     readonly dialect: Dialect,
     pos: number,
     line: number,
-    /** Changes between commands. */
+    /** May change between commands. */
     public aliases: ReadonlyMap<string, string>,
     readonly parseNested: ParseNested,
-    /** True when no more text can come: here-documents end with it. */
+    /** True if no more input can come, so EOF ends here-documents. */
     readonly final: boolean,
-    /** Shared with the lexers of what stands within this text. */
+    /** Shared with the lexers for text nested in this one. */
     nesting?: Nesting,
   ) {
     this.src = src;
@@ -95,7 +95,7 @@ export class Lexer {
     return new Lexer(text, this.dialect, 0, line, aliases, this.parseNested, true, this.nesting);
   }
 
-  /** A lexer of the same text from `at` on, which knows no aliases. */
+  /** A lexer for the same text starting at `at`, without aliases. */
   from(at: number): Lexer {
     const line = this.lineAt(at);
     return new Lexer(
@@ -114,7 +114,7 @@ export class Lexer {
     return readWord(this, at, mode);
   }
 
-  /** Reads a stretch of the text as a word of its own. */
+  /** Reads a range of the text as a separate word. */
   subWord(start: number, end: number, mode: WordMode): Word {
     return this.over(this.src.slice(start, end), this.lineAt(start)).readWord(0, mode).word;
   }
@@ -131,7 +131,7 @@ export class Lexer {
     return line;
   }
 
-  /** The text of the line that holds `pos`, for bash's second line of complaint. */
+  /** The line containing `pos`, for the second line of bash's error message. */
   lineText(pos: number): string {
     const start = this.src.lastIndexOf('\n', pos - 1) + 1;
     const end = this.src.indexOf('\n', pos);
@@ -151,7 +151,7 @@ export class Lexer {
     return token;
   }
 
-  /** Forgets the token looked at and reads on from `pos`. */
+  /** Discards the lookahead token and continues from `pos`. */
   rewind(pos: number): void {
     this.peeked = undefined;
     this.pos = pos;
@@ -174,7 +174,7 @@ export class Lexer {
     return true;
   }
 
-  /** The word right behind an alias that ended in a blank; asked once. */
+  /** True for the word directly after an alias that ended in a space. Checked only once. */
   followsBlankAlias(token: Token): boolean {
     if (this.blankTail === undefined || this.src.length - token.start > this.blankTail)
       return false;
@@ -190,14 +190,14 @@ export class Lexer {
     return this.pending.length > 0;
   }
 
-  /** Skips blanks, line continuations and a comment. */
+  /** Skips whitespace, line continuations and a comment. */
   private skipBlanks(): void {
     for (;;) {
       const ch = this.src[this.pos];
       if (ch === ' ' || ch === '\t') this.pos++;
       else if (ch === '\\' && this.src[this.pos + 1] === '\n') {
         this.pos += 2;
-        // The line that was to go on is still to be typed.
+        // The continuation line has not been typed yet.
         if (this.pos >= this.src.length && !this.final) {
           throw new SyntaxFault(this.lineAt(this.pos), [], { kind: 'structure' });
         }
@@ -224,7 +224,7 @@ export class Lexer {
     return assign ? { ...token, assign } : token;
   }
 
-  /** bash reads a last line without an end as if it had one. */
+  /** bash treats a last line without a newline as if it had one. */
   private endToken(start: number, line: number): Token {
     const isOpen = this.dialect === 'bash' && this.final && /[^\n]$/.test(this.src);
     if (!isOpen) return { type: 'eof', text: '', start, end: start, line };
@@ -250,12 +250,12 @@ export class Lexer {
     return undefined;
   }
 
-  /** `2>`, `{name}>`: digits or a braced name right in front of a redirection. */
+  /** `2>`, `{name}>`: digits or a braced name directly before a redirection. */
   private redirectPrefix(start: number, line: number): Token | undefined {
     const match = /^(?:(\d+)|\{([A-Za-z_]\w*(?:\[\w+\])?)\})(?=[<>])/.exec(
       this.src.slice(start, start + 40),
     );
-    // dash knows descriptors of one digit.
+    // dash supports only single-digit descriptors.
     if (this.dialect === 'dash' && (match?.[1] ?? '').length > 1) return undefined;
     if (!match || (match[2] !== undefined && this.dialect !== 'bash')) return undefined;
     const operator = this.operatorAt(start + match[0].length);
@@ -303,7 +303,7 @@ export class Lexer {
   }
 }
 
-/** Makes a redirection's record; its here-document body, if any, is filled in later. */
+/** Creates a redirection record. Its here-document body, if any, is filled in later. */
 export function hereDocRedirect(
   lexer: Lexer,
   token: Token,

@@ -1,6 +1,6 @@
 /**
- * Reads `$name` and `${...}`. Models `subst.c: parameter_brace_expand` (bash) and `parser.c: parsesub`
- * (ash family): what is no valid expansion is kept as `bad` and complained about when it is expanded.
+ * Parser for `$name` and `${...}`. Models `subst.c: parameter_brace_expand` (bash) and `parser.c: parsesub`
+ * (ash family): an invalid expansion is kept as `bad` and reported when it is expanded.
  */
 import type { ParamPart, Word } from './ast';
 import { unclosed } from './faults';
@@ -9,7 +9,7 @@ import type { WordMode } from './word-reader';
 
 const SPECIAL = '@*#?$!-';
 
-/** The name behind a `$` without braces; undefined when there is none. */
+/** The name after a `$` without braces; undefined if there is none. */
 export function readSpecialParameter(src: string, at: number): string | undefined {
   const ch = src[at];
   if (ch === undefined) return undefined;
@@ -90,7 +90,7 @@ export function readBraceParameter(
   return { part, end: i + 1 };
 }
 
-/** `#` for the length and `!` for indirection, where they are not themselves the parameter. */
+/** Reads a `#` (length) or `!` (indirection) prefix, unless it is the parameter itself. */
 function readPrefix(lexer: Lexer, at: number, part: Draft): number {
   const { src, dialect } = lexer;
   const ch = src[at];

@@ -1,7 +1,7 @@
 /**
- * The grammar: one complete command at a time, so that what stands before an error still runs and
- * aliases defined on one line are known on the next. Models bash's `parse.y` and the recursive
- * descent of dash and BusyBox ash (`parser.c`), with their different complaints.
+ * The shell parser. It parses one complete command at a time, so commands before an error still run and
+ * aliases defined on one line apply on the next. Models bash's `parse.y` and the recursive descent of dash
+ * and BusyBox ash (`parser.c`), with their different error messages.
  */
 import type {
   Assign,
@@ -45,7 +45,7 @@ export class Parser {
     return this.lexer.dialect;
   }
 
-  /** The commands up to the end of the line; undefined at the end of the text. */
+  /** Parses the commands up to the end of the line; undefined at EOF. */
   completeCommand(): ListNode | undefined {
     const { lexer } = this;
     while (lexer.peek().type === 'newline') lexer.next();
@@ -277,7 +277,7 @@ export class Parser {
     return { k: 'list', items, line };
   }
 
-  /** A word in front of a compound command is the name. */
+  /** A word before a compound command is the coprocess's name. */
   private coprocess(): Node {
     const { lexer } = this;
     const { line } = lexer.next();
@@ -320,7 +320,7 @@ export class Parser {
       (this.isReserved(token) &&
         ['{', 'if', 'while', 'until', 'for', 'case', '[['].includes(token.text));
     if (!compound && this.dialect === 'bash') throw this.unexpected(token);
-    // A function may be the body of another without any brackets.
+    // A function definition can be the body of another, with no braces.
     const body = this.lexer.nesting.within(() => this.command());
     return { k: 'function', name, body, line };
   }

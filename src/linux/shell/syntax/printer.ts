@@ -1,12 +1,12 @@
 /**
- * Prints a command again: for `jobs`, and as `declare -f` and `type` show a function. Models bash 5.2
- * `print_cmd.c` and, for the ash family, `jobs.c: cmdtxt`.
+ * Prints a command from its syntax tree, for `jobs` and for functions shown by `declare -f` and `type`.
+ * Models bash 5.2 `print_cmd.c` and, for the ash family, `jobs.c: cmdtxt`.
  */
 import type { CompoundNode, CondExpr, ListNode, Node, Redirect, SimpleNode } from './ast';
 
 /**
- * `function`: bash's own layout, one command a line. `job`: the same for loops, but lists stay on a
- * line. `ash`: all on one line.
+ * `function`: bash's own layout, one command per line. `job`: the same for loops, but lists stay on one line.
+ * `ash`: everything on one line.
  */
 type Layout = 'function' | 'job' | 'ash';
 
@@ -17,7 +17,7 @@ function redirectText(r: Redirect): string {
   return ` ${implied}${r.op}${tight ? '' : ' '}${r.target.text}`;
 }
 
-/** A redirection as ash writes it, without a blank. */
+/** Prints a redirection as ash does, without a space. */
 function ashRedirect(r: Redirect): string {
   if (r.op.startsWith('<<')) return ` ${r.fd ?? ''}<<...`;
   return ` ${r.fd ?? ''}${r.op}${r.target.text}`;
@@ -39,7 +39,7 @@ function conditionText(expr: CondExpr): string {
 }
 
 class Printer {
-  /** `indent`: what each level stands further in. */
+  /** `indent` is the indentation added per level. */
   constructor(
     private readonly layout: Layout,
     private readonly indent = '    ',
@@ -64,7 +64,7 @@ class Printer {
     return line + this.documents(node.redirects);
   }
 
-  /** Commands one after another; `pad` stands before each that begins a line. */
+  /** Prints a sequence of commands, with `pad` before each one that starts a line. */
   list(node: ListNode, pad: string): string {
     let text = '';
     node.items.forEach((item, i) => {
@@ -168,7 +168,7 @@ export function printNode(node: Node, layout: 'job' | 'ash'): string {
 
 export function printFunction(name: string, body: Node, indent = '    '): string {
   const printer = new Printer('function', indent);
-  // bash puts braces around a body that is no group.
+  // bash wraps the body in braces if it is not already a group.
   const wrapped =
     body.k === 'brace' ? printer.node(body, '') : `{ \n${indent}${printer.node(body, indent)}\n}`;
   return `${name} () \n${wrapped}\n`;

@@ -11,9 +11,9 @@ import type { Lexer } from './lexer';
 import { findBracketEnd, readBraceParameter, readSpecialParameter } from './parameters';
 
 /**
- * Where a word stands: what ends it and which quotes live in it. `command`: an ordinary word;
- * `param`, `replace`, `slice`: in `${ }`; `param-dq`: there within double quotes; `heredoc`, `arith`,
- * `subscript`: to the end of the text; `regex`: right of `=~`.
+ * The context of a word, which determines what ends it and which quotes are active. `command`: an ordinary
+ * word; `param`, `replace`, `slice`: in `${ }`; `param-dq`: the same inside double quotes; `heredoc`,
+ * `arith`, `subscript`: up to the end of the text; `regex`: to the right of `=~`.
  */
 export type WordMode =
   | 'command'
@@ -35,7 +35,7 @@ export interface ReadWord {
 const META = new Set([' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')']);
 const NAME = /^[A-Za-z_]\w*/;
 
-/** Collects parts; joins neighbours of the same kind. */
+/** Collects word parts, merging adjacent ones of the same kind. */
 class Parts {
   readonly list: WordPart[] = [];
   private literal = '';
@@ -74,7 +74,7 @@ function endsWord(lexer: Lexer, at: number, mode: WordMode, depth: number): bool
   }
 }
 
-/** In these modes text is as in double quotes. */
+/** True for modes that treat text as if it were in double quotes. */
 function isQuotedMode(mode: WordMode): boolean {
   return mode === 'param-dq' || mode === 'heredoc' || mode === 'arith';
 }
@@ -135,7 +135,7 @@ function readPieces(lexer: Lexer, start: number, mode: WordMode): ReadWord {
   return { word, end: at };
 }
 
-/** One quote, expansion or character at `at`; answers where it ends. */
+/** Reads one quote, expansion or character at `at` and returns its end position. */
 function readPiece(
   lexer: Lexer,
   at: number,
@@ -158,7 +158,7 @@ function readPiece(
       plain(ch);
       return at + 1;
     }
-    // In `"${x-"a"}"` and `$(("1"))` the inner quotes vanish and change nothing.
+    // In `"${x-"a"}"` and `$(("1"))` the inner quotes are removed and have no effect.
     if (quotedMode) return at + 1;
     const { inner, end } = readDoubleQuoted(lexer, at + 1);
     parts.push({ t: 'dq', parts: inner });
@@ -170,7 +170,7 @@ function readPiece(
     return end;
   }
   if (ch === '$') return readDollar(lexer, at, quotedMode, parts);
-  // Runs of plain text in one go.
+  // Consume a run of plain text in one step.
   let end = at + 1;
   if (quotedMode)
     while (end < src.length && !'\\"`$'.includes(src[end]!) && !endsWord(lexer, end, mode, 0))
@@ -197,7 +197,7 @@ function readBackslash(lexer: Lexer, at: number, mode: WordMode, parts: Parts): 
   return at + 2;
 }
 
-/** The inside of double quotes from `at`; `end` is behind the closing one. */
+/** Reads the contents of double quotes starting at `at`. `end` is just past the closing quote. */
 export function readDoubleQuoted(
   lexer: Lexer,
   at: number,
@@ -289,7 +289,7 @@ function readDollar(lexer: Lexer, at: number, inQuotes: boolean, parts: Parts): 
   return at + 1;
 }
 
-/** Position of the `))` that closes `$((`; undefined if the brackets say it is none. */
+/** Position of the `))` that closes `$((`; undefined if the parentheses show it is not arithmetic. */
 export function findArithmeticEnd(src: string, at: number): number | undefined {
   let depth = 0;
   for (let i = at; i < src.length; i++) {
@@ -347,7 +347,7 @@ function readBackquote(
     const body = lexer.parseNested(inner, undefined);
     return { part: { t: 'cmd', body, source: text }, end: i + 1 };
   } catch (error) {
-    // bash reads what stands in backquotes when it runs it.
+    // bash parses the contents of backquotes only when it runs them.
     if (lexer.dialect !== 'bash' || !(error instanceof SyntaxFault)) throw error;
     const fault = { line: error.lineNumber, lines: error.lines };
     const body = { k: 'list', items: [], line: inner.lineAt(0) } as const;
@@ -369,7 +369,7 @@ const ANSI_C: Readonly<Record<string, string>> = wordTable({
   '?': '?',
 });
 
-/** `narrow` is the text where the locale has only ASCII. */
+/** `narrow` is the text to use in an ASCII-only locale. */
 function readAnsiC(lexer: Lexer, at: number): { text: string; narrow: string; end: number } {
   const { src, dialect } = lexer;
   let text = '';
@@ -399,7 +399,7 @@ function readAnsiC(lexer: Lexer, at: number): { text: string; narrow: string; en
   return { text: textOf(text), narrow: textOf(narrow), end: i + 1 };
 }
 
-/** What stands behind a backslash in `$'...'`; the length counts the backslash. */
+/** Decodes a backslash escape in `$'...'`. The length includes the backslash. */
 function ansiEscape(rest: string, dialect: Dialect): { text: string; length: number } {
   const octal = /^[0-7]{1,3}/.exec(rest);
   if (octal) return { text: rawByte(parseInt(octal[0], 8) & 255), length: 1 + octal[0].length };
@@ -431,7 +431,7 @@ function readExtGlob(lexer: Lexer, at: number, parts: Parts): number {
   return i + 1;
 }
 
-/** `name=`, `name+=` in front of a word: what it assigns. */
+/** Parses a word that starts with `name=` or `name+=` as an assignment. */
 function asAssign(word: Word, appends: boolean): Assign | undefined {
   const first = word.parts[0];
   if (!first || first.t !== 'lit') return undefined;
@@ -503,7 +503,7 @@ function readArrayAssign(lexer: Lexer, start: number, at: number): ReadWord | un
   return { word: { parts: [{ t: 'lit', s: text }], text }, end: i + 1, assign };
 }
 
-/** `[key]=value` in an array's list: kept as a word whose text begins with the bracket. */
+/** `[key]=value` in an array literal, kept as a word whose text starts with the bracket. */
 function readKeyed(lexer: Lexer, at: number): ReadWord | undefined {
   const close = findBracketEnd(lexer.src, at + 1);
   if (close === undefined || lexer.src[close + 1] !== '=') return undefined;

@@ -1,4 +1,4 @@
-/** dd and truncate: files by blocks and sizes. Models coreutils `dd.c`, `truncate.c` and BusyBox. */
+/** dd and truncate: block copies and file sizes. Models coreutils `dd.c`, `truncate.c` and BusyBox. */
 import { wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Errno, type Sys } from '../../kernel';
 import { statOrNone } from './paths';
@@ -22,7 +22,7 @@ const UNITS: Readonly<Record<string, number>> = wordTable({
   GB: 1e9,
 });
 
-/** `4k`, `1M`, `2x512`; undefined when it is no number. */
+/** Parses a size such as `4k`, `1M` or `2x512`; undefined if it is not a number. */
 function sizeOf(text: string): number | undefined {
   let total = 1;
   for (const part of text.split('x')) {
@@ -44,9 +44,9 @@ function scaled(bytes: number, base: number, names: readonly string[]): string {
 const SI = ['B', 'kB', 'MB', 'GB', 'TB'];
 const BINARY = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
 
-/** Most that one read gives. */
+/** Maximum bytes returned by one read. */
 const READ_BYTES_MAX = 1 << 20;
-/** Up to here a block costs the calls, not the copying (PIPE_BUF). */
+/** Up to this size, a block's cost is the system calls rather than the copying (PIPE_BUF). */
 const SMALL_BYTES = 4096;
 
 interface Counts {
@@ -154,7 +154,7 @@ function* openFile(tool: Context, path: string, output: boolean, keep: boolean):
   );
 }
 
-/** Passes a block over; false at the end of the input. */
+/** Skips a block. Returns false at EOF. */
 function* skipBlock(fd: number, size: number): Sys<boolean> {
   for (let left = size; left > 0;) {
     const got = (yield* sys.read(fd, Math.min(left, READ_BYTES_MAX))).length;
@@ -165,9 +165,9 @@ function* skipBlock(fd: number, size: number): Sys<boolean> {
   return true;
 }
 
-/** What a block of this size takes of memory may be too much. */
+/** A block of this size may need more memory than is available. */
 const LARGE_BYTES = 2 ** 20;
-/** What no machine here has. */
+/** More memory than any simulated node has. */
 const BUFFER_BYTES_MAX = 2 ** 36;
 
 const CONVERSIONS = 'notrunc sync noerror fsync fdatasync swab ucase lcase excl nocreat sparse';
@@ -212,7 +212,7 @@ function* runDd(tool: Context): Sys<number> {
   const isSmall = block <= SMALL_BYTES && !/case|swab/.test(conversions.join());
   let counts: Counts = { fullIn: 0, partIn: 0, fullOut: 0, partOut: 0, bytes: 0 };
   if (block >= LARGE_BYTES && count > 0) yield* sys.memory(block);
-  /** Of the present block: a large one goes through in pieces. */
+  /** Bytes done in the current block. A large block is copied in pieces. */
   let done = 0;
   for (let i = 0; i < count;) {
     ({ i, counts, done } = yield* sys.turn('dd', { i, counts, done }));
@@ -233,7 +233,7 @@ function* runDd(tool: Context): Sys<number> {
     if (bytes.length === 0 && done === 0) break;
     done += bytes.length;
     const full = done === block ? 1 : 0;
-    // A pipe that gave less ends its block.
+    // A short read from a pipe ends the block.
     const ends = full === 1 || bytes.length < READ_BYTES_MAX;
     if (ends) {
       counts = { ...counts, fullIn: counts.fullIn + full, partIn: counts.partIn + 1 - full };
@@ -315,7 +315,7 @@ function* runTruncate(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** CRC of POSIX cksum: polynomial 04C11DB7, the length behind the bytes. */
+/** The CRC of POSIX cksum: polynomial 04C11DB7, with the length appended to the data. */
 function crc(bytes: Uint8Array): number {
   let value = 0;
   const take = (byte: number) => {

@@ -9,7 +9,7 @@ const cannot = (tool: Context) => (tool.busybox ? "can't" : 'cannot');
 
 function* copyAttributes(tool: Context, path: string, stat: FileStat): Sys<void> {
   yield* sys.chown(path, stat.uid, stat.gid, false);
-  // To BusyBox a link has neither a mode nor a time.
+  // BusyBox sets neither mode nor timestamps on a symlink.
   if (stat.type === 'symlink' && tool.busybox) return;
   if (stat.type !== 'symlink') yield* sys.chmod(path, stat.mode);
   yield* sys.utimes(path, stat.atimeUs, stat.mtimeUs, false);
@@ -91,7 +91,7 @@ function* copyLink(from: string, to: string, exists: boolean): Sys<void> {
   yield* sys.symlink(yield* sys.readlink(from), to);
 }
 
-/** Sources and where each goes; complains about a target that cannot be. */
+/** Pairs each source with its destination. Prints an error for an invalid target. */
 function* destinations(
   tool: Context,
   operands: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * cpio: archives of the files that standard input names, as initial ram disks are. Models GNU cpio 2.13 and
- * BusyBox `cpio.c`. Differs: everything is written in the format `newc`, also where the real one has another.
+ * cpio: archives of the files named on stdin, as used for initial RAM disks. Models GNU cpio 2.13 and BusyBox
+ * `cpio.c`. Difference: it always writes the `newc` format, even where real cpio uses another.
  */
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
@@ -24,7 +24,7 @@ interface Member {
   readonly data: Uint8Array;
 }
 
-/** Filled up to a multiple of 4. */
+/** Pads to a multiple of 4 bytes. */
 const padded = (bytes: Uint8Array) =>
   concatBytes([bytes, new Uint8Array((4 - (bytes.length % 4)) % 4)]);
 
@@ -35,7 +35,7 @@ function written({ name, mode, mtime, data }: Member, ino: number): Uint8Array {
   return concatBytes([padded(concatBytes([encodeUtf8(`070701${head}`), own])), padded(data)]);
 }
 
-/** Undefined for what is no archive of cpio. */
+/** Returns undefined if the data is not a cpio archive. */
 function membersOf(bytes: Uint8Array): Member[] | undefined {
   const found: Member[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -93,7 +93,7 @@ function* packed(tool: Context, isTold: boolean): Sys<Uint8Array> {
   return closed(parts);
 }
 
-/** Of folders, files and symbolic links; other kinds are passed over. */
+/** Builds an archive of directories, files and symlinks. Other file types are skipped. */
 export function cpioArchive(members: readonly (Member & { readonly type: string })[]): Uint8Array {
   const known = members.filter(({ type }) => type in KINDS);
   return closed(

@@ -1,6 +1,6 @@
 /**
- * df: how full filesystems are. Models coreutils `df.c` and BusyBox's. The simulated filesystems count bytes, not
- * inodes: there is one for every 16 KiB, as mke2fs makes them, and a file is taken to have 32 KiB.
+ * df: filesystem usage. Models coreutils `df.c` and BusyBox's. The simulated filesystems count bytes, not
+ * inodes, so df assumes one inode per 16 KiB, as mke2fs creates, and 32 KiB per file.
  */
 import { wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
@@ -13,7 +13,7 @@ interface Filled {
   readonly source: string;
   readonly type: string;
   readonly target: string;
-  /** As it was asked for; '-' where a filesystem was. */
+  /** The file named on the command line; '-' for a row listed as a filesystem. */
   readonly file: string;
   readonly total: number;
   readonly free: number;
@@ -37,7 +37,7 @@ function share(part: number, whole: number, none: string): string {
   return whole === 0 ? none : `${Math.ceil((part / whole) * 100)}%`;
 }
 
-/** By the names of `--output`. */
+/** Columns, keyed by their `--output` names. */
 const COLUMNS: Readonly<Record<string, Column>> = wordTable({
   source: { title: 'Filesystem', least: 14, isLeft: true, value: (one) => one.source },
   fstype: { title: 'Type', least: 4, isLeft: true, value: (one) => one.type },
@@ -110,7 +110,7 @@ function* chosenColumns(tool: Context, options: Options): Sys<readonly Column[]>
   };
   return names.map((name) => {
     const column = COLUMNS[name]!;
-    // Without -h the size has four columns at least.
+    // Without -h, the size column is at least four characters wide.
     const least = name === 'size' && !isHuman ? 4 : column.least;
     return { ...column, title: titles[name] ?? column.title, least };
   });

@@ -6,7 +6,7 @@ import { mounts } from './mounts';
 import { busyboxHuman, humanSize } from './sizes';
 import type { Context, Options, Tool } from '../tool';
 
-/** Space on disk: whole blocks of 4 KiB. A directory takes one, a short symbolic link none. */
+/** Disk space in whole 4 KiB blocks. A directory takes one block, a short symlink none. */
 function diskBytes(stat: FileStat): number {
   if (stat.type === 'dir') return Math.max(4096, Math.ceil(stat.size / 4096) * 4096);
   return stat.type === 'file' ? Math.ceil(stat.size / 4096) * 4096 : 0;

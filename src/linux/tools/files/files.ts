@@ -56,7 +56,7 @@ function* runMkdir(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** GNU's answer to several files for a place that is no folder. */
+/** GNU's error for several files with a target that is not a directory. */
 export function* refuseTarget(tool: Context, path: string): Sys<never> {
   const stat = yield* sys.attempt(sys.stat(path));
   const reason = errnoText(stat instanceof SysError ? stat.errno : 'ENOTDIR');

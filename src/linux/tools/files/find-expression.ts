@@ -1,4 +1,4 @@
-/** Reads the expression of find into a test. Models findutils `parser.c` and BusyBox `find.c`. */
+/** Parses a find expression into a predicate. Models findutils `parser.c` and BusyBox `find.c`. */
 import { wordTable } from '../../../lib/base';
 import { deeper, errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
 import { RegexFault, compilePattern, linearRegex, room, translateRegex } from '../../shell';
@@ -73,7 +73,7 @@ export class ExpressionReader {
     return test;
   }
 
-  /** A word that is none of the expression: most often the shell has put names in a pattern's place. */
+  /** Reports a word that does not belong in the expression, usually because the shell expanded a pattern. */
   private *misplaced(word: string): Sys<never> {
     const { tool, args } = this;
     const pattern = args.slice(0, this.at).findLast((a) => /^-i?(name|path|wholename)$/.test(a));
@@ -272,7 +272,7 @@ export class ExpressionReader {
     }
   }
 
-  /** What steers the walk, and the actions. */
+  /** Parses traversal options and actions. */
   private *walkOption(word: string): Sys<Test> {
     const { plan } = this;
     switch (word) {

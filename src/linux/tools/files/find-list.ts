@@ -1,4 +1,4 @@
-/** The line of `find -ls`. */
+/** The output line of `find -ls`. */
 import type { FileStat, Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { modeText } from './mode';

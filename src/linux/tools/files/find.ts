@@ -1,4 +1,4 @@
-/** find: the walk through the tree. Models findutils and BusyBox. */
+/** find: the directory traversal. Models findutils and BusyBox. */
 import { deeper, errnoText, sys, SysError, type Sys } from '../../kernel';
 import { ExpressionReader, type Item, type Plan, type Test } from './find-expression';
 import { joinPath, statOrNone } from './paths';

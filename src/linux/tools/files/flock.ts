@@ -30,7 +30,7 @@ Options:
 For more details see flock(1).
 `;
 
-/** How often a lock that is waited for with a limit is tried. */
+/** Polling interval when waiting for a lock with a timeout. */
 const TRY_AGAIN_US = 10_000;
 
 function* openLockFile(tool: Context, path: string): Sys<number> {
@@ -43,7 +43,7 @@ function* openLockFile(tool: Context, path: string): Sys<number> {
   return yield* tool.fail(`cannot open lock file ${path}: ${reason}`, 66);
 }
 
-/** Takes or gives back; false where somebody else has it. */
+/** Acquires or releases the lock. Returns false if another process holds it. */
 function* lock(tool: Context, fd: number, { flags, values }: Options): Sys<boolean> {
   const kind = flags.has('u') ? undefined : flags.has('s') ? 'shared' : 'exclusive';
   const seconds = values.get('w');
@@ -114,7 +114,7 @@ function* runFlock(tool: Context): Sys<number> {
     if (!tool.busybox) return yield* cannotRun(tool, argv[0]!, 'No such file or directory', 69);
     yield* tool.fail(`${argv[0]!}: No such file or directory`, 255);
   }
-  // The program holds the file too, and with it the lock.
+  // The program inherits the descriptor, and with it the lock.
   const shared: [number, number][] = [0, 1, 2, ...(options.flags.has('o') ? [] : [fd])].map((n) => [
     n,
     n,

@@ -1,4 +1,4 @@
-/** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`; the compression is fflate's. */
+/** gzip, gunzip, zcat. Models GNU gzip 1.12 and BusyBox `gzip.c`; fflate does the compression. */
 import { gunzipSync, gzipSync } from 'fflate';
 import { concatBytes, encodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
@@ -16,11 +16,11 @@ export function compress(
   level: number,
   name: string | undefined,
   mtimeSeconds: number,
-  /** GNU marks the fastest and the best level. */
+  /** GNU flags the fastest and best compression levels in the header. */
   marked: boolean,
 ): Uint8Array {
   const made = gzipSync(data, { level: level as 6, mtime: 0 });
-  // The header is ours: flags, time, what the level is marked with, the system, the name.
+  // We write the header ourselves: flags, time, level flag, OS and name.
   const header = new Uint8Array(10);
   header.set([0x1f, 0x8b, 8, name === undefined ? 0 : 8]);
   new DataView(header.buffer).setUint32(4, mtimeSeconds, true);
@@ -43,7 +43,7 @@ export function decompress(data: Uint8Array): Uint8Array | undefined {
 function* complain(work: Work, text: string, status: number): Sys<void> {
   const { tool } = work;
   yield* tool.flush();
-  // GNU's gunzip and zcat are scripts around gzip.
+  // GNU's gunzip and zcat are wrapper scripts around gzip.
   const gap = !tool.busybox && text.endsWith('not in gzip format') ? '\n' : '';
   yield* sys.write(2, `${gap}${tool.busybox ? tool.name : 'gzip'}: ${text}\n`);
   tool.status = status === 2 && tool.status !== 1 ? 2 : 1;

@@ -1,4 +1,4 @@
-/** install, link, unlink. Model coreutils and BusyBox. */
+/** install, link, unlink. Models coreutils and BusyBox. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { attempt, baseName, joinPath, statOrNone } from './paths';
 import { applyMode } from './mode';
@@ -46,7 +46,7 @@ function* runInstall(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** One system call each. */
+/** link and unlink each make a single system call. */
 function* runLink(tool: Context): Sys<number> {
   const { busybox, name } = tool;
   const { operands } = yield* tool.options({ short: '' });

@@ -13,7 +13,7 @@ interface Item {
   readonly path: string;
   readonly stat: FileStat;
   readonly target?: string;
-  /** What a link leads to, where that matters. */
+  /** True if a symlink points to a directory. Checked only where it matters. */
   readonly leadsToDirectory: boolean;
 }
 
@@ -25,7 +25,7 @@ interface Settings {
   readonly color: boolean;
   readonly quotes: boolean;
   readonly busybox: boolean;
-  /** Of --time-style. */
+  /** The format from --time-style. */
   readonly timeFormat: string | undefined;
   readonly nowUs: number;
   readonly names: Names;
@@ -269,7 +269,7 @@ function layout(
   return lines;
 }
 
-/** GNU ls fills with tabs of eight where they fit. */
+/** GNU ls pads with tabs (8 columns) where they fit. */
 function indent(from: number, to: number, tabs: boolean): string {
   let out = '';
   let at = from;
@@ -299,7 +299,7 @@ function commaLines(list: readonly { text: string; width: number }[], width: num
   return lines;
 }
 
-/** What a shell would not take for a plain word, as GNU's `quotearg` sees it. */
+/** Names that a shell would not read as a plain word, according to GNU's `quotearg`. */
 const NEEDS_QUOTES = /^[#~]|[\s!"$&()*;<=>?[^`|'\\]|^[{}]?$/;
 
 function shellQuoted(name: string): string {
@@ -307,7 +307,7 @@ function shellQuoted(name: string): string {
   return `'${name.replaceAll("'", "'\\''")}'`;
 }
 
-/** On a terminal GNU's quotes odd names, and moves the others in line with what stands in quotes. */
+/** On a terminal, GNU ls quotes unusual names and indents the others to line up with them. */
 function quotedNames(items: readonly Item[], { flags, quotes, long, columns }: Settings): Item[] {
   if (flags.has('Q')) {
     return items.map((i) => ({ ...i, name: `"${i.name.replace(/["\\]/g, '\\$&')}"` }));
@@ -350,7 +350,7 @@ function* showDirectory(
   titled: boolean,
   first: boolean,
 ): Sys<void> {
-  // Among its own descriptors it sees the one by which it looks.
+  // When ls lists its own descriptors, it sees the one it has open on the directory.
   const isOwn = /^\/(proc\/self|dev)\/fd\/?$/.test(path);
   const held = isOwn ? yield* sys.attempt(sys.open(path, { read: true })) : undefined;
   yield* showEntries(tool, path, settings, titled, first);
@@ -478,7 +478,7 @@ function* run(tool: Context): Sys<number> {
   for (const path of operands) {
     const follow =
       flags.has('L') || flags.has('H') || (!settings.long && !flags.has('d') && !flags.has('F'));
-    // GNU's shows a link that leads nowhere itself, unless it was told to follow.
+    // GNU ls shows a dangling symlink itself, unless asked to follow links.
     const isLoose = follow && !flags.has('L') && !flags.has('H') && !tool.busybox;
     const leadsOn = follow && !flags.has('d') && (!isLoose || Boolean(yield* statOrNone(path)));
     const item = yield* load(tool, path, path, leadsOn);
@@ -486,7 +486,7 @@ function* run(tool: Context): Sys<number> {
     const directory = item.stat.type === 'dir' && !flags.has('d');
     (directory ? dirs : files).push(item);
   }
-  // GNU's lines up the files with the folders that were named beside them.
+  // GNU ls aligns the file columns with the directories named on the same command line.
   const beside = settings.busybox ? [] : dirs;
   if (files.length > 0) yield* show(tool, files, settings, beside);
   const titled = operands.length > 1 || flags.has('R');

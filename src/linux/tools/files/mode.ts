@@ -1,11 +1,11 @@
-/** Permission bits as chmod reads and ls writes them. Models gnulib `modechange.c`, `filemode.c`. */
+/** Permission bits as chmod parses them and ls prints them. Models gnulib `modechange.c`, `filemode.c`. */
 import { wordTable } from '../../../lib/base';
 import type { FileStat, FileType } from '../../kernel';
 
 const SET_IDS = 0o6000;
 const STICKY = 0o1000;
 
-/** Whose bits a letter means. */
+/** The bits that each "who" letter selects. */
 const WHO: Readonly<Record<string, number>> = wordTable({
   u: 0o4700,
   g: 0o2070,
@@ -24,14 +24,14 @@ export interface ModeOf {
   readonly mode: number;
   readonly isDirectory: boolean;
   readonly umask?: number;
-  /** To BusyBox the sticky bit belongs to nobody, and a folder keeps nothing. */
+  /** In BusyBox, the sticky bit belongs to no user class, and directories do not preserve their set-ID bits. */
   readonly busybox?: boolean;
 }
 
-/** `755` or `u+x,go=r` put to a mode; undefined when it is none. */
+/** Applies `755` or `u+x,go=r` to a mode; undefined if the text is invalid. */
 export function applyMode(text: string, of: ModeOf): number | undefined {
   const { mode, isDirectory, umask = 0o022, busybox = false } = of;
-  // A folder's own bits stay unless they are named.
+  // A directory keeps its set-ID bits unless they are named explicitly.
   const kept = isDirectory && !busybox ? SET_IDS : 0;
   if (/^[0-7]+$/.test(text)) {
     const whole = parseInt(text, 8);
@@ -58,21 +58,22 @@ export function applyMode(text: string, of: ModeOf): number | undefined {
 }
 
 /**
- * The mode of a folder that GNU's `mkdir -m` makes. Where only the sticky bit is asked for, the folder is made with it
- * and without the writing of others, and then no bit is left to change. Models gnulib `mkdir-p.c`.
+ * The mode of a directory created by GNU `mkdir -m`. If the sticky bit is the only special bit requested, the
+ * directory is created with it and without write permission for others, and no bit is changed afterward.
+ * Models gnulib `mkdir-p.c`.
  */
 export function newFolderMode(text: string, umask: number): number | undefined {
   const from = (mode: number) => applyMode(text, { mode, isDirectory: true, umask });
   const mode = from(0o777);
   if (mode === undefined) return undefined;
-  // What is the same whatever it was before was asked for.
+  // A bit was explicitly requested if its result does not depend on the starting mode.
   const asked = ~(from(0)! ^ from(0o7777)!) & 0o7777;
   const isSticky = (mode & STICKY) !== 0 && (mode & asked & SET_IDS) === 0;
   const made = isSticky ? mode & ~0o022 : mode;
   return ((made ^ mode) & asked) === 0 ? made : mode;
 }
 
-/** What `rwx` or `u` stand for, for everybody. */
+/** The bits that `rwx` or `u` denote, for all user classes. */
 function bitsOf(permissions: string, mode: number, isDirectory: boolean): number {
   if (/^[ugo]$/.test(permissions)) {
     const shift = { u: 6, g: 3, o: 0 }[permissions]!;

@@ -1,4 +1,4 @@
-/** What is mounted, as /proc tells. */
+/** The mount table, as read from /proc. */
 import { sys, SysError, type Sys } from '../../kernel';
 
 export interface Mount {

@@ -1,8 +1,8 @@
 /**
- * xz, bzip2 and the names that they unpack by. Models XZ Utils 5.4, bzip2 1.0.8 and BusyBox
+ * xz, bzip2 and their decompression aliases. Models XZ Utils 5.4, bzip2 1.0.8 and BusyBox
  * `archival/bbunzip.c`.
  *
- * Knowingly different: `xz --list` and filters that are chosen by hand are not simulated.
+ * Known differences: `xz --list` and custom filter chains are not simulated.
  */
 import { bunzip2, bzip2, PackingError, unxz, xz } from '../../../lib/base';
 import { errnoText, sys, SysError, type FileStat, type Sys } from '../../kernel';
@@ -12,11 +12,11 @@ import { ToolExit, type Context, type Tool } from '../tool';
 interface Packer {
   readonly name: string;
   readonly ending: string;
-  /** Endings that are left out, or take another one's place. */
+  /** File suffixes that are stripped or replaced. */
   readonly endings: Readonly<Record<string, string>>;
   pack(data: Uint8Array, level: number): Uint8Array;
   unpack(data: Uint8Array): Uint8Array;
-  /** What it says, and the status of that. */
+  /** The tool's messages and their exit codes. */
   readonly words: {
     absent(path: string, reason: string): string;
     folder(path: string): readonly [string, number];
@@ -25,7 +25,7 @@ interface Packer {
     unnamed(path: string): readonly [string, number];
     broken(path: string, reason: string): string;
   };
-  /** Where the name of what is unpacked is not known: `.out` behind it, or not at all. */
+  /** Suffix for the output when its name cannot be derived: `.out`, or empty to skip the file. */
   readonly guess: string;
 }
 
@@ -77,16 +77,16 @@ interface Work {
   readonly unpacks: boolean;
 }
 
-/** A complaint; a small status does not take a larger one's place. */
+/** Prints an error message. A less severe status never replaces a more severe one. */
 function* complain({ tool, flags }: Work, text: string, status: number): Sys<void> {
   if (status !== 1 && flags.has('q')) return;
   yield* tool.flush();
   yield* tool.say(`${tool.name.replace(/^.*\//, '')}: ${text}\n`);
-  // An error counts for more than a warning, which is 2.
+  // An error takes precedence over a warning, which is status 2.
   if (tool.status !== 1) tool.status = status;
 }
 
-/** Where the result goes; undefined for the standard output, false for nowhere, after a complaint. */
+/** The output path; undefined for stdout, or false after printing an error. */
 function* targetOf(work: Work, path: string): Sys<string | undefined | false> {
   const { packer, flags, unpacks, tool } = work;
   if (path === '-' || flags.has('c') || flags.has('t')) return undefined;
@@ -112,7 +112,7 @@ function* converted(work: Work, path: string, data: Uint8Array): Sys<Uint8Array 
     return packer.unpack(data);
   } catch (error) {
     if (!(error instanceof PackingError)) throw error;
-    // As `cat` for what is not packed.
+    // Act like `cat` for uncompressed input.
     const isPlain = /magic|recognized/.test(error.message);
     if (isPlain && flags.has('c') && flags.has('f')) return data;
     const name = path === '-' ? '(stdin)' : path;

@@ -1,8 +1,8 @@
-/** pathchk: whether a name can be made here, or anywhere. Models coreutils `src/pathchk.c`. */
+/** pathchk: checks whether a filename is valid here, or portable. Models coreutils `src/pathchk.c`. */
 import { SysError, errnoText, sys, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';
 
-/** What the file systems here take, and what POSIX promises everywhere. */
+/** Length limits of the simulated filesystems, and the minimums that POSIX guarantees. */
 const HERE = { name: 255, path: 4095 };
 const ANYWHERE = { name: 14, path: 255 };
 

@@ -1,4 +1,4 @@
-/** What the tools for files share: looking at paths, joining and resolving them. */
+/** Path helpers shared by the file tools: inspecting, joining and resolving paths. */
 import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
 import type { Context } from '../tool';
 
@@ -11,7 +11,7 @@ export const baseName = (path: string) => path.replace(/\/+$/, '').replace(/^.*\
 
 export const joinPath = (dir: string, name: string) => `${dir.replace(/\/$/, '')}/${name}`;
 
-/** Does something to a path; a failure is said in the family's words. */
+/** Runs an operation on a path and reports a failure in the tool family's wording. */
 export function* attempt(
   tool: Context,
   work: Sys<unknown>,
@@ -25,7 +25,7 @@ export function* attempt(
   return true;
 }
 
-/** The path without symbolic links; undefined where something is missing before the last part. */
+/** Resolves all symlinks in a path; undefined if a component before the last is missing. */
 export function* resolvePath(path: string, mustExist: boolean): Sys<string | undefined> {
   let parts = normalizeStart(yield* sys.getcwd(), path);
   let done = '';
@@ -56,7 +56,7 @@ function normalizeStart(cwd: string, path: string): string[] {
   return (path.startsWith('/') ? path : `${cwd}/${path}`).split('/');
 }
 
-/** The way from a folder to a path. */
+/** The relative path from a directory to a path. */
 export function relativePath(from: string, to: string): string {
   const start = from.split('/').filter((part) => part !== '');
   const end = to.split('/').filter((part) => part !== '');

@@ -42,14 +42,16 @@ export function* confirm(tool: Context, question: string): Sys<boolean> {
   return /^[yY]/.test(answer);
 }
 
-/** What rm -i asks; GNU's says what it is. */
+/** The prompt of rm -i. GNU's includes the file type. */
 function removal(tool: Context, path: string, { type, size }: FileStat): string {
   const kind =
     type === 'symlink' ? 'symbolic link' : size === 0 ? 'regular empty file' : 'regular file';
   return `remove ${tool.busybox ? '' : `${kind} `}'${path}'`;
 }
 
-/** Removes a path with all below it; false where something stayed: a directory is not tried then. */
+/**
+ * Removes a path recursively. Returns false if anything remains; the directory itself is then not attempted.
+ */
 export function* removeTree(tool: Context, path: string, flags: ReadonlySet<string>): Sys<boolean> {
   const stat = yield* statOrNone(path, false);
   if (!stat) return true;

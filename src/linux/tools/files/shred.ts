@@ -1,4 +1,7 @@
-/** shred. Models coreutils `src/shred.c` and BusyBox `coreutils/shred.c`; the order of its patterns is not kept. */
+/**
+ * shred. Models coreutils `src/shred.c` and BusyBox `coreutils/shred.c`, except for the order of its
+ * patterns.
+ */
 import { wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { type Context, type Tool } from '../tool';
@@ -21,7 +24,7 @@ interface Settings {
   readonly isForced: boolean;
   readonly endsWithZeros: boolean;
   readonly isTold: boolean;
-  /** `wipesync` renames a file to shorter and shorter names before it goes. */
+  /** `wipesync` renames a file to shorter and shorter names before removing it. */
   readonly removal: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Sizes for people: `1.5K`, `20M`. Models gnulib `human.c` and BusyBox `human_readable.c`. */
+/** Human-readable sizes: `1.5K`, `20M`. Models gnulib `human.c` and BusyBox `human_readable.c`. */
 
 /** BusyBox keeps one decimal, whatever the size. */
 export function humanSizeAsh(bytes: number): string {

@@ -1,4 +1,4 @@
-/** stat: of files and of filesystems. Models coreutils and BusyBox `stat.c`. */
+/** stat, for files and filesystems. Models coreutils and BusyBox `stat.c`. */
 import { wordTable } from '../../../lib/base';
 import { type FileStat, type Sys, SysError, errnoText, sys } from '../../kernel';
 import { formatTime, room } from '../../shell';
@@ -16,7 +16,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = wordTable({
   block: 'block special file',
 });
 
-/** What each letter of a format stands for. */
+/** The value of each format letter. */
 function statFields(
   path: string,
   stat: FileStat,
@@ -80,7 +80,7 @@ function* showStat(
         ? `'${path}' -> '${target}'`
         : `${path} -> ${target}`;
   const known = statFields(path, stat, names, target);
-  // Only links have quotes there.
+  // BusyBox quotes the name only for symlinks.
   if (tool.busybox) known['N'] = shown;
   const format = values.get('c') ?? values.get('printf');
   if (format !== undefined) {

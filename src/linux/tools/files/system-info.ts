@@ -93,7 +93,7 @@ function* runWhereis(tool: Context): Sys<number> {
   return 0;
 }
 
-/** glibc makes it of the address that the host's name has, its halves turned round. */
+/** glibc derives the host ID from the hostname's IP address, with its halves swapped. */
 function* runHostid(tool: Context): Sys<number> {
   const { nodename } = yield* sys.uname();
   const found = yield* sys.attempt(sys.resolve(nodename));

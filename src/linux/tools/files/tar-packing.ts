@@ -1,6 +1,6 @@
 /**
- * How tar packs and unpacks: GNU tar starts gzip, bzip2 or xz, which have to be there; BusyBox can do it
- * itself. Of a file GNU tar sees by what it was packed, of a pipe it wants to be told.
+ * Compression in tar. GNU tar runs gzip, bzip2 or xz, which must be installed; BusyBox has them built in. GNU
+ * tar detects a file's compression but needs an option for a pipe.
  */
 import { bunzip2, bzip2, isBzip2, isXz, PackingError, unxz, xz } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -12,9 +12,9 @@ export interface TarPacker {
   readonly letter: string;
   is(bytes: Uint8Array): boolean;
   pack(bytes: Uint8Array): Uint8Array;
-  /** Undefined or PackingError for what it cannot read. */
+  /** Returns undefined or throws PackingError for data it cannot read. */
   unpack(bytes: Uint8Array): Uint8Array | undefined;
-  /** What the program says of something else, and its status. */
+  /** The compressor's error message and exit code for data in another format. */
   readonly complaint: string;
   readonly status: number;
 }
@@ -55,7 +55,7 @@ const ENDINGS: readonly (readonly [RegExp, string])[] = [
   [/\.(t?xz)$/, 'J'],
 ];
 
-/** What the options ask for; `-a` goes by the name of a new archive. */
+/** The compressor selected by the options. `-a` chooses by the name of the new archive. */
 export function packerOf({ flags }: Options, path: string): TarPacker | undefined {
   const asked = PACKERS.find(({ letter }) => flags.has(letter));
   if (asked || !flags.has('a') || !flags.has('c')) return asked;
@@ -90,7 +90,7 @@ export function* packedArchive(
   return packer.pack(bytes);
 }
 
-/** The plain archive of a file or, where `path` is `-`, of a pipe. */
+/** Reads and decompresses an archive from a file or, if `path` is `-`, from a pipe. */
 export function* unpackedArchive(
   tool: Context,
   asked: TarPacker | undefined,

@@ -16,18 +16,18 @@ interface Job {
   readonly names: Names;
   readonly excluded: readonly RegExp[];
   readonly members: Member[];
-  /** Where reading ended before the archive's end. */
+  /** The error, if reading stopped before the end of the archive. */
   flaw: string;
-  /** It has been said that a leading slash goes. */
+  /** True once the warning about removing leading slashes has been printed. */
   stripped: boolean;
 }
 
-/** Twenty blocks: an archive ends with a whole one. */
+/** A record is twenty blocks. An archive is padded to a whole record. */
 const RECORD_BYTES = 20 * 512;
 
 const HINT = "Try 'tar --help' or 'tar --usage' for more information.\n";
 
-/** After the first complaints GNU tar goes on and tells so at the end. */
+/** GNU tar continues after errors and reports at the end that there were some. */
 function* complain(tool: Context, text: string): Sys<void> {
   yield* tool.warn(text);
   tool.status = tool.busybox ? 1 : 2;
@@ -93,7 +93,7 @@ function* load(job: Job, path: string, unzips = false): Sys<void> {
   if (bytes instanceof SysError) {
     const reason = errnoText(bytes.errno);
     if (unzips && !tool.busybox) {
-      // gzip is a child, which opens the file.
+      // The gzip child process is the one that opens the file.
       yield* tool.say(`tar (child): ${path}: Cannot open: ${reason}\n`);
       yield* tool.say('tar (child): Error is not recoverable: exiting now\n');
       return yield* fatal(tool, 'Child returned status 2');
@@ -104,11 +104,11 @@ function* load(job: Job, path: string, unzips = false): Sys<void> {
     );
   }
   const archive = yield* unpackedArchive(tool, packerOf(job.options, path), bytes, path);
-  // It reads whole blocks: a header that was cut off is none.
+  // tar reads whole blocks, so a truncated header is ignored.
   const reader = new TarReader(archive.subarray(0, archive.length - (archive.length % 512)));
   try {
     append(job.members, reader.readAll());
-    // Less than one block is no archive, as nothing at all is.
+    // Input shorter than one block is not an archive.
     if (archive.length === 0 || archive.length >= 512) return;
   } catch (error) {
     if (!(error instanceof ArchiveError)) throw error;
@@ -139,7 +139,7 @@ function longLine(tool: Context, m: Member): string {
   return `${letter}${permissionText(m.mode)} ${cells} ${time} ${m.name}${link}\n`;
 }
 
-/** The members that were asked for by name, or all. */
+/** The members requested by name, or all of them. */
 function* chosen(job: Job, wanted: readonly string[]): Sys<Member[]> {
   const found = new Set<string>();
   const fits = (m: Member) => {
@@ -206,7 +206,7 @@ function* extract(job: Job, members: readonly Member[]): Sys<void> {
       yield* complain(tool, `${m.name}: Cannot open: ${errnoText(done.errno)}`);
     }
   }
-  // A directory's time is set when nothing more comes into it.
+  // Set directory timestamps last, after everything has been extracted into them.
   if (options.flags.has('O') || options.values.has('strip')) return;
   for (const m of members.filter((x) => x.type === 'dir').reverse()) {
     if (yield* statOrNone(m.name))
@@ -255,7 +255,10 @@ const LONG = {
   'preserve-permissions': 'p',
 } as const;
 
-/** In the old style the first word is letters without a dash; their values follow in order. */
+/**
+ * In the old style, the first argument is a cluster of options without a dash, and their values follow in
+ * order.
+ */
 function modernised(args: readonly string[]): string[] {
   const [first, ...rest] = args;
   if (first === undefined || first.startsWith('-')) return [...args];
@@ -267,7 +270,7 @@ function modernised(args: readonly string[]): string[] {
   return [...out, ...rest];
 }
 
-/** The letter of an old-style option that has lost its value. */
+/** The letter of an old-style option whose value is missing. */
 const lacksValue = ([first = '', ...rest]: readonly string[]): string | undefined =>
   first.startsWith('-') ? undefined : [...first].filter((l) => 'fCTX'.includes(l))[rest.length];
 
@@ -276,7 +279,7 @@ function* appendTo(job: Job, archive: string, operands: readonly string[]): Sys<
   for (const path of operands) yield* addTree(job, path);
 }
 
-/** `-T`: names that stand in a file. */
+/** `-T`: reads names from a file. */
 function* listed(path: string | undefined): Sys<readonly string[]> {
   if (path === undefined) return [];
   return (yield* sys.readText(path)).split('\n').filter((line) => line !== '');

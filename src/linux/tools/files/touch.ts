@@ -42,7 +42,7 @@ function* runTouch(tool: Context): Sys<number> {
     if (!stat) {
       if (flags.has('c')) continue;
       if (!follows) {
-        // With -h nothing is made.
+        // With -h, no file is created.
         if (!tool.busybox)
           yield* tool.warn(`setting times of '${path}': No such file or directory`);
         continue;

@@ -6,7 +6,7 @@ import { modeText } from './mode';
 import { humanSize } from './sizes';
 import type { Context, Options, Tool } from '../tool';
 
-/** What leads to an entry, to the last one, and past them. */
+/** Line prefixes: for an entry, for the last entry, and for continuing past an entry. */
 const LINES = {
   plain: ['|-- ', '`-- ', '|   '],
   drawn: ['├── ', '└── ', '│\u00a0\u00a0 '],
@@ -111,7 +111,7 @@ function* runTree(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** A folder counts when it has been seen, the first ones do not. */
+/** BusyBox counts a directory once it has been visited, but not the starting directories. */
 function* runBusyboxTree(tool: Context): Sys<number> {
   const options: Options = { flags: new Set(), values: new Map(), all: [], operands: tool.args };
   const walk: Walk = {

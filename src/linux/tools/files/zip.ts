@@ -1,4 +1,6 @@
-/** zip and unzip. Models Info-ZIP's zip 3.0 and unzip 6.0, and BusyBox `unzip.c`; the compression is fflate's. */
+/**
+ * zip and unzip. Models Info-ZIP's zip 3.0 and unzip 6.0, and BusyBox `unzip.c`; fflate does the compression.
+ */
 import { unzipSync, zipSync, type Zippable } from 'fflate';
 import { concatBytes, decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -22,7 +24,7 @@ interface Entry {
 
 const two = (n: number) => String(n).padStart(2, '0');
 
-/** The list at the end of an archive; undefined where there is none. */
+/** Parses the central directory at the end of an archive; undefined if there is none. */
 function entriesOf(bytes: Uint8Array): Entry[] | undefined {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   let end = bytes.length - 22;
@@ -56,7 +58,7 @@ function dosStamp(unixUs: number): number {
   return (date << 16) | (hour << 11) | (minute << 5) | (second >> 1);
 }
 
-/** fflate writes times in the reader's time zone, or reads the real clock, so they are overwritten. */
+/** fflate writes times in the user's time zone, or reads the real clock, so they are overwritten. */
 function zipWithTimes(files: Zippable, stamps: ReadonlyMap<string, number>): Uint8Array {
   const bytes = zipSync(files, { mtime: Date.UTC(2000, 0) });
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -145,7 +147,7 @@ function* runUnzip(tool: Context): Sys<number> {
   const folder = values.get('d');
   if (folder !== undefined) yield* sys.makeParents(`${folder}/`, 0o755);
   for (const entry of chosen) {
-    // Who leads out of the folder is kept in it.
+    // Keep entries with absolute or parent paths inside the target directory.
     const inner = entry.name.replace(/^\/+|(^|\/)\.\.(?=\/)/g, '');
     const target =
       folder === undefined

@@ -1,4 +1,4 @@
-/** git branch, checkout, switch and tag. Models git 2.39 `builtin/*.c` of those names. */
+/** git branch, checkout, switch and tag. Models the matching files in git 2.39 `builtin/*.c`. */
 import { encodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { statOrNone } from '../files/paths';
@@ -192,7 +192,7 @@ export function* runCheckout(tool: Context, args: readonly string[]): Sys<number
   if (made !== undefined) {
     const at = yield* resolveRevision(repo, operands[0] ?? 'HEAD');
     if (at === undefined) {
-      // Nothing is committed yet: only the name of the branch to come changes.
+      // There are no commits yet, so only the name of the unborn branch changes.
       if (operands.length > 0) return yield* fatal(tool, `invalid reference: ${operands[0]!}`);
       yield* writeRef(repo, 'HEAD', `ref: refs/heads/${made}`);
     } else {
@@ -279,7 +279,7 @@ function* lastPlace(repo: Repository): Sys<string> {
   return from ?? (yield* error(repo.tool, "pathspec '-' did not match any file(s) known to git"));
 }
 
-/** Brings the files of a commit here and points HEAD at it; stops where changes would be lost. */
+/** Checks out a commit's files and points HEAD at it. Aborts if local changes would be lost. */
 function* goTo(
   repo: Repository,
   commit: string,
@@ -355,5 +355,5 @@ export function* runTag(tool: Context, args: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** Whether a word names a file here, which `git log x` may mean. */
+/** True if an argument names an existing file, as it may in `git log x`. */
 export const isFile = (word: string) => statOrNone(word);

@@ -1,7 +1,6 @@
 /**
- * The later branches of the lesson on a bulletin board: a database, a health check, a proxy, metrics. The
- * programs are our own, and PostgreSQL stands where the lesson has SQL Server; names and ports are the
- * lesson's.
+ * The later branches of the bulletin board lesson: a database, a health check, a proxy, metrics. The programs
+ * are our own, and PostgreSQL replaces the lesson's SQL Server; names and ports match the lesson.
  */
 import { note } from './go-lessons';
 

@@ -1,4 +1,7 @@
-/** Shows what differs between two sets of files. Models git 2.39 `diff.c`; renames are seen where the content is the same. */
+/**
+ * Diff output for two sets of files. Models git 2.39 `diff.c`; renames are detected only when the content is
+ * identical.
+ */
 import { differences } from '../../../lib/base';
 import { type Sys } from '../../kernel';
 import { sideOf, unified } from '../text/diff';
@@ -9,11 +12,11 @@ import type { Repository } from './repository';
 import type { Change } from './work-tree';
 
 export interface Renamed extends Change {
-  /** Its name before. */
+  /** The path before a rename. */
   readonly old?: string;
 }
 
-/** A file that went and one that came with the same content are one that moved. */
+/** Treats a deleted file and an added file with the same content as a rename. */
 export function withRenames(changes: readonly Change[]): Renamed[] {
   const gone = new Map<string, Change>();
   for (const change of changes) if (!change.to && change.from) gone.set(change.from.id, change);
@@ -27,7 +30,7 @@ export function withRenames(changes: readonly Change[]): Renamed[] {
   return result.filter(({ path }) => !moved.has(path));
 }
 
-/** Where content comes from: the objects, or a file that is no object yet. */
+/** Loads content from the object store, or from a file that is not yet stored. */
 export type Content = (path: string, entry: Entry) => Sys<Uint8Array>;
 
 export const objectsOf =
@@ -101,7 +104,7 @@ interface Count {
   readonly name: string;
   readonly added: number;
   readonly removed: number;
-  /** Of a binary file. */
+  /** The size change of a binary file. */
   readonly bytes?: string;
 }
 

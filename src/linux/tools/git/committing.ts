@@ -1,4 +1,4 @@
-/** git add, rm, mv, commit, reset, restore and stash. Models git 2.39 `builtin/*.c` of those names. */
+/** git add, rm, mv, commit, reset, restore and stash. Models the matching files in git 2.39 `builtin/*.c`. */
 import { sys, SysError, type Sys } from '../../kernel';
 import { statOrNone } from '../files/paths';
 import { findProgram } from '../system/running';
@@ -77,7 +77,7 @@ export function* runAdd(tool: Context, args: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** Takes files into the index as they are now, or out of it where they are gone. */
+/** Stages files in their current state, or removes deleted ones from the index. */
 function* stage(
   repo: Repository,
   index: Index,
@@ -216,7 +216,7 @@ export function* runCommit(tool: Context, args: readonly string[]): Sys<number> 
   return 0;
 }
 
-/** Asks the editor. */
+/** Gets the commit message from the editor. */
 function* writtenMessage(repo: Repository, start: string): Sys<string> {
   const { tool } = repo;
   const path = `${repo.gitDir}/COMMIT_EDITMSG`;
@@ -244,7 +244,7 @@ function* writtenMessage(repo: Repository, start: string): Sys<string> {
   return (yield* sys.readText(path)).replace(/^#.*\n?/gm, '');
 }
 
-/** What a commit says of itself when it is made. */
+/** Prints the summary of a new commit. */
 export function* tellCommit(repo: Repository, id: string): Sys<void> {
   const commit = yield* readCommit(repo, id);
   const [parent] = commit.parents;
@@ -302,7 +302,7 @@ export function* runReset(tool: Context, args: readonly string[]): Sys<number> {
   return 0;
 }
 
-/** Sets what the index has of these paths back to a commit's. */
+/** Resets the index entries for these paths to those of a commit. */
 function* unstage(repo: Repository, index: Index, to: Files, paths: readonly string[]): Sys<void> {
   for (const path of new Set([...index.keys(), ...to.keys()])) {
     if (!isChosen(path, paths)) continue;
@@ -348,7 +348,7 @@ export interface Restoring {
   readonly isStaged: boolean;
 }
 
-/** Brings back files as the index or a commit has them; answers how many. */
+/** Restores files from the index or a commit and returns how many. */
 export function* restorePaths(repo: Repository, what: Restoring): Sys<number> {
   const { index, from, paths, words, isHere, isStaged } = what;
   let count = 0;

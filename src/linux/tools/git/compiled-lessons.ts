@@ -1,6 +1,6 @@
 /**
- * Lessons whose point is a compiler in one stage and its result in the next: Java EE and .NET, rebuilt in small as
- * the others of lessons.ts are. The compilers are those of guests/builders, which compile nothing and say so.
+ * Lessons that compile in one build stage and use the result in the next: Java EE and .NET, as scaled-down
+ * copies like those in lessons.ts. The compilers come from guests/builders; they compile nothing and say so.
  */
 import { note } from './go-lessons';
 import type { LessonFiles } from './lessons';

@@ -1,10 +1,10 @@
 /**
- * The repository of container.training, as far as its chapters on Swarm use it. They change the hasher and the
- * page, so those are programs here; the other two services are their published images.
+ * The parts of the container.training repository that its Swarm chapters use. Those chapters modify the
+ * hasher and the web page, so both are source code here; the other two services use their published images.
  */
 import { note } from './go-lessons';
 
-/** Without Sinatra, with which ten workers would keep a whole processor busy. */
+/** Written without Sinatra, which would keep a whole CPU busy with ten workers. */
 const HASHER = `require "digest"
 require "socket"
 
@@ -121,7 +121,7 @@ export const containerTraining = {
   files: {
     'README.md': note('container.training'),
     ...below('dockercoins'),
-    // There it is a link.
+    // In the real repository this is a symlink.
     ...below('stacks/dockercoins'),
     'dockercoins/docker-compose.yml': file(
       {

@@ -1,6 +1,7 @@
 /**
- * Other repositories: git fetch, pull and push. A repository of this machine is read as it lies there; of the
- * Internet there are only those that lessons name, rebuilt in small. Models git 2.39 `fetch-pack.c`, `transport.c`.
+ * Remotes: git fetch, pull and push. A repository on this node is read directly from disk. The only ones on
+ * the Internet are scaled-down copies of those that lessons use. Models git 2.39 `fetch-pack.c`,
+ * `transport.c`.
  */
 import { PackingError, encodeUtf8, readGitBundle, type GitBundle } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -25,16 +26,16 @@ import {
 
 export interface Remote {
   readonly url: string;
-  /** One that lies on this machine. */
+  /** A repository on this node. */
   readonly repository?: Repository;
-  /** One in a file, made by `git bundle`. */
+  /** A bundle file created by `git bundle`. */
   readonly bundle?: GitBundle;
-  /** One that is made here. */
+  /** A lesson repository, generated from these files. */
   readonly files?: LessonFiles;
   readonly branch?: string;
 }
 
-/** When the rebuilt ones were committed: the day does not matter, but it is always the same. */
+/** Author and date of the lesson repositories' commits. The date is arbitrary but fixed. */
 const LESSON_AUTHOR = 'Drydock <drydock@localhost> 1704067200 +0000';
 
 const hostOf = (url: string) => /^(?:\w+:\/\/)?(?:[^@/]*@)?([\w.-]+)/.exec(url)?.[1] ?? '';
@@ -79,14 +80,14 @@ function* openBundle(tool: Context, path: string): Sys<GitBundle | undefined> {
   }
 }
 
-/** The branch that HEAD stood on: a bundle only tells its commit. */
+/** Infers the branch HEAD was on, since a bundle records only its commit. */
 function branchOf({ refs }: GitBundle): { readonly branch?: string } {
   const head = refs.get('HEAD');
   const names = [...refs].filter(([name, id]) => name.startsWith('refs/heads/') && id === head);
   return names.length === 0 ? {} : { branch: names[0]![0].slice('refs/heads/'.length) };
 }
 
-/** Makes or copies what is missing here. */
+/** Generates or copies the objects that the local repository lacks. */
 export function* copyObjects(repo: Repository, remote: Remote, isTold: boolean): Sys<void> {
   const { tool } = repo;
   let count = 0;
@@ -125,7 +126,7 @@ export function* copyObjects(repo: Repository, remote: Remote, isTold: boolean):
   );
 }
 
-/** Answers its commit, which is always the same. */
+/** Writes a lesson's files and returns their commit ID, which is deterministic. */
 function* writeLesson(
   repo: Repository,
   texts: LessonFiles['files'],
@@ -145,7 +146,7 @@ function* writeLesson(
   });
 }
 
-/** Notes where the other's branches stand, below `folder`; answers those that moved. */
+/** Records the remote's branch tips under `folder` and returns those that moved. */
 export function* copyBranches(repo: Repository, remote: Remote, folder: string): Sys<string[][]> {
   const moved: string[][] = [];
   const { repository: from, bundle } = remote;

@@ -1,6 +1,6 @@
 /**
- * git, with repositories whose files are those of the real one. Models git 2.39. Differs: no pager, no packs, no
- * hooks, no submodules; renames are found where nothing else changed.
+ * git, using real git's on-disk repository format. Models git 2.39. Differences: no pager, packfiles, hooks
+ * or submodules; renames are detected only when the content is unchanged.
  */
 import { wordTable } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -68,7 +68,7 @@ const COMMANDS: Readonly<Record<string, Command>> = wordTable({
   pull: runPull,
   push: runPush,
 });
-/** Commands that the real one has besides, not simulated. */
+/** Real git commands that are not simulated. */
 const ABSENT =
   /^(am|apply|archive|bisect|blame|bundle|clean|format-patch|gc|grep|gui|notes|rebase|shortlog|submodule|worktree|ls-remote|ls-tree|cat-file|hash-object|fsck|lfs|rev-list|show-ref|symbolic-ref|update-index|write-tree)$/;
 

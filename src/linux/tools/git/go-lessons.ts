@@ -1,6 +1,9 @@
-/** Lessons on Go and on builds in stages, rebuilt in small as the others of lessons.ts are, with Go's own library alone. */
+/**
+ * Lessons on Go and multi-stage builds, as scaled-down copies like those in lessons.ts, using only Go's
+ * standard library.
+ */
 
-/** The guide tells what is missing before a lab begins: it looks for these lines (labs/needs.ts). */
+/** The guide looks for these lines to report what is missing before a lab starts (labs/needs.ts). */
 export const note = (title: string, ...missing: readonly string[]) =>
   `# ${title}\n\nA small copy for lessons in Drydock. The project itself is on GitHub.\n` +
   missing.map((what) => `\nNot in this copy: ${what}\n`).join('');
@@ -28,7 +31,7 @@ func Reverse(text string) (backwards string) {
 }
 `;
 
-/** As it was before modules. */
+/** The example as it was before Go modules. */
 export const goExample = {
   branch: 'master',
   files: {

@@ -1,8 +1,10 @@
-/** The lines that `git log --graph` draws beside commits. Models git 2.39 `graph.c`, without merges of more than two. */
+/**
+ * The graph that `git log --graph` draws next to commits. Models git 2.39 `graph.c`, without octopus merges.
+ */
 import type { Commit } from './objects';
 
 export class Graph {
-  /** What each column waits for. */
+  /** The commit each column expects next. */
   private columns: string[] = [];
 
   /** The rows of a commit: its own, and those that lead to the next. */
@@ -21,7 +23,7 @@ export class Graph {
       if (first === i) continue;
       this.columns.splice(i, 1);
       const behind = this.columns.length - i;
-      // The line crosses one column a row.
+      // The line shifts by one column per row.
       for (let step = i; step > first; step--) {
         const before = Array.from({ length: step }, () => '|').join(' ');
         const moved = step === i;
@@ -35,7 +37,7 @@ export class Graph {
     return rows.map((row, i) => (i === 0 && !isMerge ? row : row.padEnd(width)));
   }
 
-  /** Beside further lines of the same commit. */
+  /** The graph prefix for a commit's additional lines. */
   get between(): string {
     return '| '.repeat(this.columns.length);
   }

@@ -3,10 +3,10 @@ import type { Sys } from '../../kernel';
 import { readCommit, type Commit } from './objects';
 import type { Repository } from './repository';
 
-/** Unix seconds of `Name <mail> seconds zone`. */
+/** Extracts the Unix time from `Name <mail> seconds zone`. */
 export const secondsOf = (person: string): number => Number(/> (\d+)/.exec(person)?.[1] ?? 0);
 
-/** The commit itself and all before it. */
+/** A commit and all its ancestors. */
 export function* ancestors(repo: Repository, id: string): Sys<Map<string, Commit>> {
   const seen = new Map<string, Commit>();
   const open = [id];
@@ -19,7 +19,7 @@ export function* ancestors(repo: Repository, id: string): Sys<Map<string, Commit
   return seen;
 }
 
-/** How many commits each side has alone. */
+/** Counts the commits unique to each side (ahead and behind). */
 export function* countApart(repo: Repository, a: string, b: string): Sys<[number, number]> {
   if (a === b) return [0, 0];
   const [left, right] = [yield* ancestors(repo, a), yield* ancestors(repo, b)];
@@ -28,7 +28,7 @@ export function* countApart(repo: Repository, a: string, b: string): Sys<[number
   return [alone(left, right), alone(right, left)];
 }
 
-/** The newest commit that both have, and that is not before another such one. */
+/** The newest common ancestor that is not an ancestor of another common ancestor. */
 export function* mergeBase(repo: Repository, a: string, b: string): Sys<string | undefined> {
   const left = yield* ancestors(repo, a);
   const right = yield* ancestors(repo, b);
@@ -39,7 +39,7 @@ export function* mergeBase(repo: Repository, a: string, b: string): Sys<string |
   return best[0]?.id;
 }
 
-/** Newest first; `isTopological`: none before all that follow it. */
+/** Lists commits newest first. With `isTopological`, no commit comes before any of its descendants. */
 export function* listCommits(
   repo: Repository,
   starts: readonly string[],
@@ -62,7 +62,7 @@ export function* listCommits(
   while (open.length > 0) {
     let at = 0;
     const dateOf = (i: number) => secondsOf(all.get(open[i]!)!.committer);
-    // In a graph one line is followed to its end before the next.
+    // In a graph, follow one line of history to its end before starting the next.
     if (isTopological) at = newest(open, dateOf, true);
     else at = newest(open, dateOf, false);
     const commit = all.get(open.splice(at, 1)[0]!)!;

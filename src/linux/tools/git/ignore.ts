@@ -1,4 +1,4 @@
-/** `.gitignore`: what git does not see. Models git 2.39 `dir.c`. */
+/** `.gitignore` rules. Models git 2.39 `dir.c`. */
 import { LinearRegExp } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { escapeRegExp } from '../../shell';
@@ -26,7 +26,7 @@ function source(glob: string): string {
   return text;
 }
 
-/** The rules of one file; `folder` is where it stands, with a slash at its end. */
+/** Parses the rules of one file. `folder` is its directory, with a trailing slash. */
 function rulesOf(text: string, folder: string): Rule[] {
   return text.split('\n').flatMap((line) => {
     const glob = line.replace(/\r$/, '').replace(/(?<!\\)\s+$/, '');
@@ -47,7 +47,7 @@ function rulesOf(text: string, folder: string): Rule[] {
 export class Ignored {
   private rules: Rule[] = [];
 
-  /** Reads the rules of a folder, which come after those of the ones above. */
+  /** Reads a directory's rules, which come after those of its parent directories. */
   *enter(repo: Repository, folder: string): Sys<void> {
     if (folder === '') yield* this.read(`${repo.gitDir}/info/exclude`, '');
     yield* this.read(`${repo.top}/${folder}.gitignore`, folder);

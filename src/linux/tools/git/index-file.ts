@@ -1,4 +1,4 @@
-/** What the next commit will hold: `.git/index` in its version 2. Models git 2.39 `read-cache.c`. */
+/** The index (staging area): `.git/index`, format version 2. Models git 2.39 `read-cache.c`. */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { concatBytes, decodeUtf8, encodeUtf8, toHex } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
@@ -7,13 +7,13 @@ import { bytesOfId, type Entry } from './objects';
 import type { Repository } from './repository';
 
 export interface Staged extends Entry {
-  /** What the file was like when it was last read; 0 where that is not known. */
+  /** The file's stat data when it was last read; 0 if unknown. */
   readonly mtimeUs: number;
   readonly size: number;
-  /** Of a merge that did not fit: 1 the common one, 2 ours, 3 theirs. */
+  /** The stages of a merge conflict: 1 base, 2 ours, 3 theirs. */
   readonly sides?: readonly (Entry | undefined)[];
 }
-/** Paths in order. */
+/** Index entries, sorted by path. */
 export type Index = Map<string, Staged>;
 
 const FIXED = 62;

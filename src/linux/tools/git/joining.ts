@@ -74,7 +74,7 @@ function* printChanges(repo: Repository, from: Files, to: Files): Sys<void> {
   yield* repo.tool.print(modeLines(changes));
 }
 
-/** Brings another line of work into the one that is checked out. */
+/** Merges another line of history into the checked-out branch. */
 export function* joinCommit(repo: Repository, joining: Joining): Sys<number> {
   const { other, name, message, flags } = joining;
   const { tool } = repo;
@@ -136,7 +136,7 @@ function* takeMerged(repo: Repository, index: Index, ours: Files, merged: Merged
   yield* writeIndex(repo, next);
 }
 
-/** One commit's change done again here, or undone. */
+/** Cherry-picks or reverts one commit. */
 export function* runPick(tool: Context, args: readonly string[]): Sys<number> {
   const isRevert = tool.args.includes('revert');
   const { operands } = yield* tool.options(

@@ -1,6 +1,6 @@
 /**
- * Repositories that lessons clone, rebuilt in small: what their pages have people look at, build and change. The
- * programs and texts are our own; names of files, ports and images are those that the lessons use.
+ * Scaled-down copies of the repositories that lessons clone, limited to what learners read, build and change.
+ * The programs and text are our own; filenames, ports and image names match the lessons.
  */
 
 import { BOARD_BRANCHES, BOARD_README } from './bulletin-board';
@@ -12,9 +12,9 @@ import { linkExtractor } from './link-extractor';
 export interface LessonFiles {
   readonly branch: string;
   readonly files: Readonly<Record<string, string>>;
-  /** Further ones, by their names. */
+  /** Additional branches, by name. */
   readonly branches?: Readonly<Record<string, LessonFiles['files']>>;
-  /** Scripts are not yet programs: that is part of the lesson. */
+  /** The scripts are not yet executable; that is part of the lesson. */
   readonly isPlain?: true;
 }
 
@@ -111,7 +111,10 @@ const votingApp: LessonFiles = {
   },
 };
 
-/** Reached by paths of Docker Flow Proxy, whose stack is called proxy, and by no port of their own. */
+/**
+ * The services publish no ports and are reached through paths on Docker Flow Proxy, whose stack is named
+ * proxy.
+ */
 const votingBehindProxy: LessonFiles = {
   branch: 'master',
   files: {
@@ -128,7 +131,7 @@ const votingBehindProxy: LessonFiles = {
   },
 };
 
-/** A list of things to do, kept in a file, so that volumes have something to keep. */
+/** A to-do list stored in a file, so that volumes have something to persist. */
 const TODO_SERVER = `const fs = require('fs');
 const path = require('path');
 const express = require('express');
@@ -192,7 +195,7 @@ const todoProject: LessonFiles = {
   },
 };
 
-/** The same application in the folder that older pages of the tutorial name. */
+/** The same application, in the directory that older pages of the tutorial use. */
 const todoInFolder: LessonFiles = {
   branch: 'master',
   files: {
@@ -255,7 +258,7 @@ const curriculum: LessonFiles = {
   },
 };
 
-/** What Docker's own profile lets through, as far as common programs ask for it. */
+/** The system calls that Docker's default seccomp profile allows, limited to those that common programs use. */
 const SYSTEM_CALLS =
   'accept accept4 access alarm arch_prctl bind brk capget capset chdir chmod chown clock_getres clock_gettime ' +
   'clock_nanosleep clone clone3 close connect copy_file_range creat dup dup2 dup3 epoll_create epoll_create1 ' +
@@ -302,7 +305,7 @@ const labs = (): LessonFiles => {
 const REPOSITORIES: ReadonlyMap<string, LessonFiles> = new Map([
   ['dockersamples/linux_tweet_app', tweetApp],
   ['dockersamples/example-voting-app', votingApp],
-  // It has moved there.
+  // The repository has moved.
   ['docker/example-voting-app', votingApp],
   ['allamand/example-voting-app', votingBehindProxy],
   ['golang/example', goExample],

@@ -1,6 +1,6 @@
 /**
- * The lesson on microservices of Play with Docker: one script that becomes an API, gets a page and a cache,
- * a branch for each step. The programs are our own; names, ports and the way they are asked are the lesson's.
+ * The Play with Docker microservices lesson: a script that becomes an API and gains a web page and a cache,
+ * with one branch per step. The programs are our own; names, ports and request formats match the lesson.
  */
 import { note } from './go-lessons';
 import type { LessonFiles } from './lessons';

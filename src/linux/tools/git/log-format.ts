@@ -1,4 +1,4 @@
-/** How commits are shown. Models git 2.39 `pretty.c`, `date.c`. */
+/** Commit formatting. Models git 2.39 `pretty.c`, `date.c`. */
 import { wordTable } from '../../../lib/base';
 import { formatTime } from '../../shell';
 import type { Commit } from './objects';
@@ -29,7 +29,7 @@ const UNITS = [
 
 export function ago(seconds: number, now: number): string {
   const passed = Math.max(0, now - seconds);
-  // Each unit is used from twice its length on, but for the small ones.
+  // A unit is used once at least two of it have passed, except for the smallest.
   const [unit, length] = UNITS.find(([, size]) => passed >= 2 * size || size === 1)!;
   const count = Math.floor(passed / length);
   return `${count} ${unit}${count === 1 ? '' : 's'} ago`;
@@ -53,7 +53,7 @@ export interface Look {
   readonly paint: Paint;
   readonly now: number;
   readonly date: string;
-  /** Names of a commit: `HEAD -> main`, `tag: v1`. */
+  /** A commit's ref decorations: `HEAD -> main`, `tag: v1`. */
   readonly names: (id: string) => readonly string[];
   readonly shows: boolean;
 }
@@ -76,7 +76,7 @@ export function decoration({ names, paint }: Look, id: string): string {
   return paint('yellow', ' (') + painted.join(paint('yellow', ', ')) + paint('yellow', ')');
 }
 
-/** The lines of a commit in one of git's own styles, or in one of the reader's. */
+/** Formats a commit in one of git's built-in styles or a user-defined format. */
 export function commitText(commit: Commit, style: string, look: Look): string {
   const { paint } = look;
   const marks = look.shows ? decoration(look, commit.id) : '';

@@ -1,4 +1,7 @@
-/** git log, show, diff, reflog, rev-parse, ls-files and blame's like. Models git 2.39 `builtin/log.c`, `diff.c`. */
+/**
+ * git log, show, diff, reflog, rev-parse, ls-files and commands like blame. Models git 2.39 `builtin/log.c`,
+ * `diff.c`.
+ */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { escapeRegExp } from '../../shell';
@@ -32,7 +35,7 @@ import {
 import { commitNamed, moves, resolveRevision } from './revisions';
 import { changesOf, filesNow, isChosen, lookAt, type Change } from './work-tree';
 
-/** What stands in brackets behind a commit. */
+/** The ref decorations shown in parentheses after each commit. */
 function* namesOf(repo: Repository): Sys<Map<string, string[]>> {
   const names = new Map<string, string[]>();
   const add = (id: string | undefined, name: string) => {
@@ -69,7 +72,7 @@ const LOG: OptionSpec = {
   },
 };
 
-/** `-3` is `-n 3`; an option that git does not know ends it in git's own words. */
+/** `-3` means `-n 3`. An unknown option exits with git's own error message. */
 function* logOptions(tool: Context, args: readonly string[]) {
   const known = Object.keys(LOG.long!);
   const wrong = args.find(
@@ -200,7 +203,7 @@ function* printCommits(
 const hasChanges = (flags: ReadonlySet<string>) =>
   ['p', 'stat', 'name-only', 'name-status'].some((flag) => flags.has(flag));
 
-/** In the way that was asked for: a patch, where it was none. */
+/** Prints changes in the requested format, or as a patch by default. */
 function* printChanges(
   repo: Repository,
   plain: readonly Change[],
@@ -363,7 +366,7 @@ export function* runLsFiles(tool: Context, args: readonly string[]): Sys<number>
   return 0;
 }
 
-/** `v1`, or `v1-2-gabc1234` two commits behind it. */
+/** Prints `v1`, or `v1-2-gabc1234` for two commits after that tag. */
 export function* runDescribe(tool: Context, args: readonly string[]): Sys<number> {
   const repo = yield* openRepository(tool);
   const id = yield* commitNamed(repo, args.find((arg) => !arg.startsWith('-')) ?? 'HEAD');

@@ -1,11 +1,11 @@
-/** Puts two lines of work together, file by file. Models git 2.39 `merge-ort.c` and `xdiff/xmerge.c`. */
+/** Three-way merge, file by file. Models git 2.39 `merge-ort.c` and `xdiff/xmerge.c`. */
 import { differences } from '../../../lib/base';
 import type { Sys } from '../../kernel';
 import { fromByteText, toByteText } from '../text/byte-text';
 import { readBlob, writeObject, type Entry, type Files } from './objects';
 import type { Repository } from './repository';
 
-/** Lines with their ends. */
+/** Splits text into lines, keeping the newlines. */
 const linesOf = (text: string) => text.match(/[^\n]*\n|[^\n]+/g) ?? [];
 
 interface Region {
@@ -15,7 +15,7 @@ interface Region {
   readonly theirs?: readonly string[];
 }
 
-/** Changes of both sides in order of the common text; those that touch are one. */
+/** The changes of both sides, in the order of the base text. Changes that touch form one region. */
 function regionsOf(base: string[], ours: string[], theirs: string[]): Region[] {
   const sides = { ours: differences(base, ours), theirs: differences(base, theirs) };
   const all = [
@@ -48,7 +48,7 @@ interface MergedText {
   readonly isWhole: boolean;
 }
 
-/** `names` stand at the marks of what does not fit. */
+/** `names` label the conflict markers. */
 export function mergeTexts(
   base: string,
   ours: string,
@@ -75,12 +75,12 @@ export function mergeTexts(
 
 export interface Merged {
   readonly files: Map<string, Entry>;
-  /** Paths that people have to look at, with the common file, ours and theirs. */
+  /** Conflicted paths, each with its base, ours and theirs versions. */
   readonly conflicts: Map<string, readonly (Entry | undefined)[]>;
   readonly told: readonly string[];
 }
 
-/** `names`: how the two sides are called at the marks. */
+/** `names` label the two sides in conflict markers. */
 export function* mergeFiles(
   repo: Repository,
   sides: readonly [Files, Files, Files],

@@ -8,12 +8,12 @@ import { fatal, type Repository } from './repository';
 
 export type ObjectType = 'blob' | 'tree' | 'commit' | 'tag';
 
-/** A file of a tree or of the index; the mode as git writes it: 100644, 100755, 120000. */
+/** A file in a tree or the index. The mode is in git's notation: 100644, 100755, 120000. */
 export interface Entry {
   readonly mode: string;
   readonly id: string;
 }
-/** Files by their path from the top. */
+/** Files by path, relative to the repository root. */
 export type Files = ReadonlyMap<string, Entry>;
 
 export interface Commit {
@@ -99,7 +99,7 @@ function itemsOf(body: Uint8Array): TreeItem[] {
   return items;
 }
 
-/** All files below a tree, in the order of their paths. */
+/** All files under a tree, sorted by path. */
 export function* readTree(repo: Repository, id: string): Sys<Map<string, Entry>> {
   const files: [string, Entry][] = [];
   const open = [{ prefix: '', id }];
@@ -117,7 +117,7 @@ export function* readTree(repo: Repository, id: string): Sys<Map<string, Entry>>
 const bytesOfId = (id: string) =>
   Uint8Array.from({ length: 20 }, (_, i) => parseInt(id.slice(2 * i, 2 * i + 2), 16));
 
-/** Makes trees of files, the deepest folders first. */
+/** Writes tree objects for the files, deepest directories first. */
 export function* writeTree(repo: Repository, files: Files): Sys<string> {
   const folders = new Map<string, TreeItem[]>([['', []]]);
   const itemsIn = (folder: string) => {
@@ -135,7 +135,7 @@ export function* writeTree(repo: Repository, files: Files): Sys<string> {
   const deepest = [...folders.keys()].sort((a, b) => depth(b) - depth(a));
   let id = '';
   for (const folder of deepest) {
-    // A folder is sorted as if its name ended with a slash.
+    // A directory sorts as if its name ended with a slash.
     const key = (item: TreeItem) => (item.mode === '40000' ? `${item.name}/` : item.name);
     const items = folders.get(folder)!.sort((a, b) => compareText(key(a), key(b)));
     const parts = items.flatMap((item) => [

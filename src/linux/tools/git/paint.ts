@@ -1,4 +1,4 @@
-/** Colours of git's output, which only a terminal gets. */
+/** Colors for git's output, used only on a terminal. */
 import { sys, type Sys } from '../../kernel';
 
 const CODES = {

@@ -1,4 +1,4 @@
-/** Who a commit is by. Models git 2.39 `ident.c`. */
+/** The identity of a commit's author. Models git 2.39 `ident.c`. */
 import { sys, type Sys } from '../../kernel';
 import { ToolExit } from '../tool';
 import { setting, type Repository } from './repository';

@@ -1,10 +1,10 @@
-/** Where a repository is, its settings and its references. Models git 2.39 `setup.c`, `config.c`, `refs.c`. */
+/** Repository discovery, configuration and refs. Models git 2.39 `setup.c`, `config.c`, `refs.c`. */
 import { sys, SysError, type Sys } from '../../kernel';
 import { ToolExit, type Context } from '../tool';
 
 export interface Repository {
   readonly tool: Context;
-  /** The folder of the files; '' in a bare repository. */
+  /** Root of the working tree; '' in a bare repository. */
   readonly top: string;
   readonly gitDir: string;
 }
@@ -23,7 +23,7 @@ export function* error(tool: Context, text: string, status = 1): Sys<never> {
 
 const NO_REPOSITORY = 'not a git repository (or any of the parent directories): .git';
 
-/** The repository of that folder, or of one above it. */
+/** Finds the repository in this directory or one of its parents. */
 export function* findRepository(tool: Context, from: string): Sys<Repository | undefined> {
   for (let folder = from; ; folder = folder.slice(0, folder.lastIndexOf('/'))) {
     if (yield* sys.exists(`${folder}/.git/HEAD`))
@@ -40,7 +40,7 @@ export function* openRepository(tool: Context): Sys<Repository> {
   return found ?? (yield* fatal(tool, NO_REPOSITORY));
 }
 
-/** What a file holds, without blanks around it. */
+/** A file's contents, with surrounding whitespace trimmed. */
 export function* readLine(path: string): Sys<string | undefined> {
   const text = yield* sys.attempt(sys.readText(path));
   return text instanceof SysError ? undefined : text.trim();
@@ -73,7 +73,7 @@ export function* readConfig(path: string): Sys<Setting[]> {
   return settings;
 }
 
-/** Without a value the setting is taken away. */
+/** Without a value, unsets the setting. */
 export function* writeConfig(path: string, name: string, value?: string): Sys<boolean> {
   const before = yield* readConfig(path);
   const known = new Map(before);
@@ -116,7 +116,7 @@ export function* currentBranch(repo: Repository): Sys<string | undefined> {
   return /^ref: refs\/heads\/(.*)$/.exec(head ?? '')?.[1];
 }
 
-/** The id that a name like `refs/heads/main` or HEAD has. */
+/** Resolves a ref such as `refs/heads/main` or HEAD to an object ID. */
 export function* readRef(repo: Repository, name: string): Sys<string | undefined> {
   const text = yield* readLine(`${repo.gitDir}/${name}`);
   const inner = /^ref: (.*)$/.exec(text ?? '')?.[1];
@@ -131,7 +131,7 @@ export function* writeRef(repo: Repository, name: string, text: string): Sys<voi
 
 export const headOf = (repo: Repository) => readRef(repo, 'HEAD');
 
-/** Moves HEAD's branch, or a detached HEAD itself, and writes down why. */
+/** Moves HEAD's branch, or a detached HEAD itself, and records the reason in the reflog. */
 export function* moveHead(repo: Repository, id: string, why: string): Sys<void> {
   const branch = yield* currentBranch(repo);
   const before = yield* headOf(repo);
@@ -139,7 +139,7 @@ export function* moveHead(repo: Repository, id: string, why: string): Sys<void> 
   yield* noteMove(repo, before, id, why);
 }
 
-/** A line of the reflog. */
+/** Appends a line to the reflog. */
 export function* noteMove(
   repo: Repository,
   before: string | undefined,
@@ -153,7 +153,7 @@ export function* noteMove(
   yield* sys.close(fd);
 }
 
-/** Names below a folder of references, sorted: `refs/heads` has `main` and `feature/x`. */
+/** The sorted ref names under a directory: `refs/heads` gives `main` and `feature/x`. */
 export function* refsBelow(repo: Repository, folder: string): Sys<string[]> {
   const names: string[] = [];
   const open = [''];

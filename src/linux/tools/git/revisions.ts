@@ -1,10 +1,10 @@
-/** Names of commits. Models git 2.39 `object-name.c`. */
+/** Revision parsing. Models git 2.39 `object-name.c`. */
 import { sys, SysError, type Sys } from '../../kernel';
 import { statOrNone } from '../files/paths';
 import { readCommit } from './objects';
 import { fatal, readLine, readRef, type Repository } from './repository';
 
-/** The commit that a word means: a branch, a tag, `HEAD~2`, the beginning of an id. */
+/** Resolves a revision to a commit: a branch, a tag, `HEAD~2` or an ID prefix. */
 export function* resolveRevision(repo: Repository, text: string): Sys<string | undefined> {
   const [, base = '', steps = ''] = /^(.+?)((?:[~^]\d*)*)$/.exec(text) ?? [];
   let id = yield* resolveName(repo, base === '@' ? 'HEAD' : base);

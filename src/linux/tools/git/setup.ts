@@ -1,4 +1,4 @@
-/** git init, clone, config and remote. Models git 2.39 `builtin/*.c` of those names. */
+/** git init, clone, config and remote. Models the matching files in git 2.39 `builtin/*.c`. */
 import { sys, type Sys } from '../../kernel';
 import { statOrNone } from '../files/paths';
 import type { Context } from '../tool';
@@ -34,7 +34,7 @@ hint:
 hint: 	git branch -m <name>
 `;
 
-/** The folders and files of an empty repository. */
+/** Creates the directories and files of an empty repository. */
 function* layOut(tool: Context, top: string, branch: string, isBare: boolean): Sys<Repository> {
   const gitDir = isBare ? top : `${top === '/' ? '' : top}/.git`;
   const folders = ['', '/objects', '/objects/info', '/objects/pack', '/refs', '/refs/heads'];
@@ -104,7 +104,7 @@ export function* runClone(tool: Context, args: readonly string[]): Sys<number> {
       tool,
       `destination path '${folder}' already exists and is not an empty directory.`,
     );
-  // A place on this machine is looked at before anything is said.
+  // A local path is checked before anything is printed.
   const isHere = !/^[\w+]+:\/\/|^[\w.-]+@?[\w.-]*:/.test(from);
   const local = isHere ? yield* openRemote(tool, from) : undefined;
   if (!flags.has('q'))
@@ -143,7 +143,7 @@ interface Wanted {
   readonly isAsked: boolean;
 }
 
-/** The first files of a clone: those of the other's branch, or of the commit that it stands on without one. */
+/** The initial checkout of a clone: the remote's branch, or its HEAD commit if that is detached. */
 function* checkOut(repo: Repository, remote: Remote, { branch, isAsked }: Wanted): Sys<void> {
   const there = remote.repository;
   const isDetached = there && !isAsked && (yield* currentBranch(there)) === undefined;

@@ -1,4 +1,7 @@
-/** git stash: changes put aside as commits. Models git 2.39 `builtin/stash.c`; what is untracked stays. */
+/**
+ * git stash: changes set aside as commits. Models git 2.39 `builtin/stash.c`; untracked files are left in
+ * place.
+ */
 import { sys, SysError, type Sys } from '../../kernel';
 import type { Context } from '../tool';
 import { filesOf } from './committing';

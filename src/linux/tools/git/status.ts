@@ -117,7 +117,7 @@ const MERGING = {
     'All conflicts fixed but you are still merging.\n  (use "git commit" to conclude merge)\n\n',
 };
 
-/** How the branch stands beside the one that it follows. */
+/** Describes how the branch compares with its upstream. */
 export function* upstreamText(repo: Repository, branch: string): Sys<string> {
   const remote = yield* setting(repo.tool, `branch.${branch}.remote`, repo);
   const merge = yield* setting(repo.tool, `branch.${branch}.merge`, repo);
@@ -139,7 +139,7 @@ export function* upstreamText(repo: Repository, branch: string): Sys<string> {
   );
 }
 
-/** A HEAD without a branch goes by the name that brought it there. */
+/** Names a detached HEAD by the ref it was checked out from. */
 export function* detachedAt(repo: Repository, head: string): Sys<string> {
   const last = (yield* moves(repo)).findLast(({ why }) => why.startsWith('checkout: '));
   const name = / to (\S+)$/.exec(last?.why ?? '')?.[1] ?? head;
@@ -178,7 +178,7 @@ export function* printStatus(repo: Repository): Sys<Status> {
   return status;
 }
 
-/** `XY path`, a letter for the index and one for the file. */
+/** Short format, `XY path`: one letter for the index and one for the working tree. */
 export function* printShort(repo: Repository, withBranch: boolean): Sys<void> {
   const { tool } = repo;
   const paint = yield* paintFor();

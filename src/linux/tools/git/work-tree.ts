@@ -1,4 +1,4 @@
-/** The files that people edit, beside what the index and the last commit know. Models git 2.39 `wt-status.c`. */
+/** The working tree, compared with the index and the last commit. Models git 2.39 `wt-status.c`. */
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, type FileStat, type Sys } from '../../kernel';
 import { normalizePath } from '../../shell';
@@ -11,7 +11,7 @@ import { fatal, type Repository } from './repository';
 const inTop = (repo: Repository, path: string) =>
   repo.top === '/' ? `/${path}` : `${repo.top}/${path}`;
 
-/** A path as the repository knows it; '' for the top itself. */
+/** Converts a path to be relative to the repository root; '' for the root itself. */
 export function* pathInside(repo: Repository, text: string): Sys<string> {
   const whole = normalizePath(yield* sys.getcwd(), text);
   const top = repo.top === '/' ? '/' : `${repo.top}/`;
@@ -20,7 +20,7 @@ export function* pathInside(repo: Repository, text: string): Sys<string> {
   return yield* fatal(repo.tool, `${text}: '${text}' is outside repository at '${repo.top}'`);
 }
 
-/** Where the reader stands, with a slash at the end: paths are shown from there. */
+/** The current directory, with a trailing slash. Paths are shown relative to it. */
 export const prefixOf = function* (repo: Repository): Sys<string> {
   const cwd = yield* sys.getcwd();
   const inner = cwd === repo.top ? '' : cwd.slice(repo.top === '/' ? 1 : repo.top.length + 1);
@@ -42,7 +42,10 @@ function* contentOf(repo: Repository, path: string, stat: FileStat): Sys<Uint8Ar
 const modeOf = (stat: FileStat) =>
   stat.type === 'symlink' ? '120000' : stat.mode & 0o100 ? '100755' : '100644';
 
-/** The file as the index would have it; undefined where there is none. It is read only if it may have changed. */
+/**
+ * The index entry a file would have; undefined if it is missing. The file is read only if it may have
+ * changed.
+ */
 export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Staged | undefined> {
   const stat = yield* statOrNone(inTop(repo, path), false);
   if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
@@ -51,7 +54,7 @@ export function* lookAt(repo: Repository, path: string, known?: Staged): Sys<Sta
   return stagedAs({ mode: modeOf(stat), id }, stat);
 }
 
-/** Puts a file among the objects. */
+/** Writes a file to the object store. */
 export function* store(repo: Repository, path: string): Sys<Staged | undefined> {
   const stat = yield* statOrNone(inTop(repo, path), false);
   if (!stat || !['file', 'symlink'].includes(stat.type)) return undefined;
@@ -60,12 +63,15 @@ export function* store(repo: Repository, path: string): Sys<Staged | undefined> 
 }
 
 interface Found {
-  /** Files that are there and that no rule hides, or that the index has. */
+  /** Existing files that are either not ignored or in the index. */
   readonly files: readonly string[];
   readonly ignored: readonly string[];
 }
 
-/** Looks through all folders. Whole folders without a known file are named with a slash if `isShort`. */
+/**
+ * Scans all directories. With `isShort`, a directory with no tracked files is listed once, with a trailing
+ * slash.
+ */
 export function* findFiles(repo: Repository, index: Index, isShort = false): Sys<Found> {
   const files: string[] = [];
   const ignored: string[] = [];
@@ -102,7 +108,7 @@ function* holdsFiles(repo: Repository, path: string): Sys<boolean> {
   return false;
 }
 
-/** Writes a file of a commit; answers what the index has to say of it. */
+/** Checks out one file of a commit and returns its index entry. */
 export function* place(repo: Repository, path: string, entry: Entry): Sys<Staged> {
   const at = inTop(repo, path);
   const bytes = yield* readBlob(repo, entry.id);
@@ -113,7 +119,7 @@ export function* place(repo: Repository, path: string, entry: Entry): Sys<Staged
   return stagedAs(entry, yield* statOrNone(at, false));
 }
 
-/** Removes a file, and folders that are empty then. */
+/** Removes a file and any directories left empty. */
 export function* displace(repo: Repository, path: string): Sys<void> {
   yield* sys.attempt(sys.unlink(inTop(repo, path)), 'ENOENT', 'ENOTDIR');
   for (let end = path.lastIndexOf('/'); end > 0; end = path.lastIndexOf('/', end - 1)) {
@@ -122,7 +128,7 @@ export function* displace(repo: Repository, path: string): Sys<void> {
   }
 }
 
-/** Turns what lies there from one commit into another; files that both have alike stay as they are. */
+/** Updates the working tree from one commit to another. Files identical in both are left untouched. */
 export function* replaceFiles(repo: Repository, index: Index, from: Files, to: Files): Sys<Index> {
   const next: Index = new Map();
   for (const [path, entry] of to) {
@@ -137,7 +143,7 @@ export function* replaceFiles(repo: Repository, index: Index, from: Files, to: F
   return next;
 }
 
-/** Paths with changes that a change from one commit to another would lose. */
+/** Paths with local changes that switching from one commit to another would overwrite. */
 export function* endangered(
   repo: Repository,
   index: Index,
@@ -165,7 +171,7 @@ export interface Change {
   readonly to?: Entry;
 }
 
-/** What differs between two sets of files. */
+/** The differences between two sets of files. */
 export function changesOf(from: Files, to: Files): Change[] {
   const paths = [...new Set([...from.keys(), ...to.keys()])].sort();
   return paths.flatMap((path) => {
@@ -175,7 +181,7 @@ export function changesOf(from: Files, to: Files): Change[] {
   });
 }
 
-/** The known files as they lie there now. */
+/** The current working tree state of the tracked files. */
 export function* filesNow(repo: Repository, index: Index): Sys<Map<string, Staged>> {
   const files = new Map<string, Staged>();
   for (const [path, entry] of index) {

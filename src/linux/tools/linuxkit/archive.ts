@@ -1,10 +1,10 @@
-/** The files of a system, in the order of their adding: each with the line of the YAML file that it comes of. */
+/** The files of a LinuxKit system in the order they were added, each with the YAML entry it came from. */
 import { encodeUtf8, NO_BYTES } from '../../../lib/base';
 import type { TarEntry } from '../../../lib/go-compat';
 
-/** What Docker puts into a container, and no part of an image. */
+/** Files that Docker adds to a container and that are not part of the image. */
 const LEFT_OUT = /^(\.dockerenv|Dockerfile|etc\/hostname|dev\/console)$/;
-/** Every root has them, the same in each build. */
+/** Mount points added to every root filesystem, identical in each build. */
 const MOUNT_POINTS = ['dev', 'dev/pts', 'dev/shm', 'etc', 'proc', 'sys'];
 const GIVEN = new Set([...MOUNT_POINTS, 'etc/hosts', 'etc/mtab', 'etc/resolv.conf']);
 const HOSTS =
@@ -15,7 +15,7 @@ export class SystemArchive {
   readonly entries: TarEntry[] = [];
   private records: ReadonlyMap<string, string> = new Map();
 
-  /** `location`: `services[1]`. It stands in the archive beside all that follows. */
+  /** `location` is, for example, `services[1]`. It is recorded in the archive with every entry that follows. */
   begin(location: string, source: string): void {
     this.records = new Map([
       ['LINUXKIT.location', location],
@@ -43,14 +43,14 @@ export class SystemArchive {
     });
   }
 
-  /** With those above it. */
+  /** Adds a directory and its parents. */
   folders(path: string, mode = 0o755): void {
     const names = path.split('/').filter((name) => name !== '' && name !== '.');
     for (const i of names.keys())
       this.add({ name: names.slice(0, i + 1).join('/'), type: 'dir', mode });
   }
 
-  /** An image's files below a folder; below '' they are the machine's own. */
+  /** Adds an image's files under a directory; '' means the system's own root. */
   root(folder: string, entries: readonly TarEntry[]): void {
     const at = (name: string) => (folder === '' ? name : `${folder}/${name}`);
     this.folders(folder);
@@ -62,7 +62,7 @@ export class SystemArchive {
     }
     this.file(at('etc/hosts'), HOSTS);
     this.add({ name: at('etc/mtab'), type: 'symlink', linkname: '/proc/mounts' });
-    // The machine's root is read-only, and DHCP has to write somewhere.
+    // The system's root is read-only, and DHCP needs somewhere to write.
     if (folder === '')
       this.add({
         name: 'etc/resolv.conf',

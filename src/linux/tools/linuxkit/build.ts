@@ -1,7 +1,7 @@
 /**
- * Lays out a system: kernel, the images of `init` over one another, a bundle for runc of each container, files
- * (linuxkit 1.8: moby/build). Differs: no bill of materials and no database of apk are written, and `metadata`
- * lists only keys that the YAML file has.
+ * Assembles a LinuxKit system: the kernel, the `init` images layered on each other, a runc bundle per
+ * container, and files (linuxkit 1.8: moby/build). Differences: no SBOM or apk database is written, and
+ * `metadata` lists only the keys present in the YAML file.
  */
 import {
   ArchiveError,
@@ -25,14 +25,14 @@ const SECTIONS = [
 
 const jsonOf = (value: unknown) => JSON.stringify(value, undefined, 4);
 
-/** A checked file is no deeper than its shapes. */
+/** Recursion is bounded: a validated file is no deeper than its schema. */
 function withMaps(value: unknown): GoOutput {
   if (typeof value !== 'object' || value === null) return value as GoOutput;
   if (Array.isArray(value)) return value.map(withMaps);
   return new Map(Object.entries(value).map(([key, item]) => [key, withMaps(item)]));
 }
 
-/** Go's errors tell where they have been. */
+/** Prefixes errors with context, as Go's error wrapping does. */
 function* within<T>(context: string, work: () => Sys<T>): Sys<T> {
   try {
     return yield* work();
@@ -51,7 +51,7 @@ export function* readOrFail(path: string, context: string): Sys<Uint8Array> {
 
 export class SystemBuild {
   private readonly archive = new SystemArchive();
-  /** Containers of one image share its files: by image, the folder that has them. */
+  /** Root directory by image. Containers of the same image share its files. */
   private readonly roots = new Map<string, string>();
 
   constructor(
@@ -120,7 +120,7 @@ export class SystemBuild {
     yield* this.tell(`  Create OCI config for ${container.image}`);
     const source = yield* this.fetch(container.image);
     const oci = ociOrFail(container, source);
-    // Those that run one after the other do so by the order of their names.
+    // Containers that run sequentially do so in name order.
     const order = section === 'services' ? '' : `${String(index).padStart(3, '0')}-`;
     const bundle = `containers/${section}/${order}${container.name}`;
     const isReadOnly = oci.root.readonly === true;
@@ -150,7 +150,7 @@ export class SystemBuild {
     const [name, mode] = [path.replace(/^\//, ''), Number.parseInt(octal, 8) & 0o7777];
     const data = directory || symlink !== '' ? '' : yield* this.contentsOf(file, name);
     if (data === undefined) return;
-    // Who may do anything with the file may enter the folders above it.
+    // Any user class with access to the file may also enter its parent directories.
     const entering = [0o700, 0o070, 0o007].reduce(
       (sum, who) => sum | (mode & who ? who & 0o111 : 0),
       mode,
@@ -161,7 +161,7 @@ export class SystemBuild {
     else this.archive.file(name, data, mode);
   }
 
-  /** Undefined for an optional file that is not there. */
+  /** Returns undefined for an optional file that is missing. */
   private *contentsOf(file: ConfigFile, name: string): Sys<string | Uint8Array | undefined> {
     const { contents, source, metadata } = file;
     const given = Object.entries({ Contents: contents, Source: source, Metadata: metadata })
@@ -189,7 +189,7 @@ function ociOrFail(container: Container, { config }: ImageSource) {
   }
 }
 
-/** What is mounted before runc starts: a container that may write does so into memory. */
+/** The mounts set up before runc starts. A writable container writes to memory. */
 function runtimeOf(bundle: string, root: string, isReadOnly: boolean) {
   const [tmp, destination] = [`${bundle}/tmp`, `${bundle}/rootfs`];
   const layers = [`lowerdir=${root}`, `upperdir=${tmp}/upper`, `workdir=${tmp}/work`];

@@ -1,10 +1,10 @@
-/** The YAML file of a system, and what is wrong with one (linuxkit 1.8: moby/config.go, moby/schema.go). */
+/** Parsing and validation of a LinuxKit YAML file (linuxkit 1.8: moby/config.go, moby/schema.go). */
 import { GoFloat, NodeDecoder, YamlDocuments, YamlError } from '../../../lib/go-compat';
 
-/** Ends a build with the words that linuxkit has for it. */
+/** Aborts a build with linuxkit's own error message. */
 export class BuildError extends Error {}
 
-/** How a container is run: what its image's label says, or the file, which goes first. */
+/** A container's runtime settings, from its image's label or from the YAML file, which takes precedence. */
 export interface Settings {
   readonly command?: readonly string[];
   readonly env?: readonly string[];
@@ -59,7 +59,7 @@ type Shape =
   | 'string'
   | 'boolean'
   | 'integer'
-  /** linuxkit knows the key, and we do not. */
+  /** A key that linuxkit supports but the simulator does not. */
   | 'left'
   | { readonly items: Shape }
   | { readonly keys: Readonly<Record<string, Shape>>; readonly required?: readonly string[] };
@@ -98,7 +98,7 @@ const SYSTEM: Shape = {
     init: STRINGS,
     ...all('onboot onshutdown services', { items: CONTAINER }),
     files: { items: FILE },
-    // Older files have it, and nothing reads it.
+    // Present in older files, but ignored.
     trust: { keys: all('image org', STRINGS) },
     volumes: 'left',
   },
@@ -106,7 +106,7 @@ const SYSTEM: Shape = {
 
 export interface Reading {
   readonly config: Config;
-  /** As the schema's checker words them. With one, `config` is not to be trusted. */
+  /** Errors in the schema validator's wording. If there are any, `config` is unreliable. */
   readonly complaints: string[];
   /** Keys that are not simulated. */
   readonly left: string[];
@@ -143,7 +143,7 @@ function typeOf(value: unknown): string {
   return typeof value === 'number' || typeof value === 'bigint' ? 'integer' : typeof value;
 }
 
-/** Goes no deeper than the shapes do. */
+/** Validates a value, recursing no deeper than the schema. */
 function check(value: unknown, shape: Shape, path: string, reading: Reading): void {
   if (shape === 'left') return void reading.left.push(path);
   const complain = (text: string) => void reading.complaints.push(`${path || '(root)'}: ${text}`);
@@ -162,7 +162,7 @@ function check(value: unknown, shape: Shape, path: string, reading: Reading): vo
   }
 }
 
-/** Several files make one system: lists grow, and the kernel is that of the last. */
+/** Merges several files into one system: lists are concatenated, and the last kernel wins. */
 export function appendConfig(first: Config, next: Config): Config {
   return {
     kernel: { ...first.kernel, ...next.kernel },
@@ -174,7 +174,7 @@ export function appendConfig(first: Config, next: Config): Config {
   };
 }
 
-/** `context` stands before the complaint. */
+/** `context` prefixes the error message. */
 export function refuseDuplicates({ services }: Config, context: string): void {
   const names = new Set<string>();
   for (const { name } of services)

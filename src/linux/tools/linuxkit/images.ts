@@ -1,7 +1,7 @@
 /**
- * Files and configuration of an image. Differs: linuxkit has a cache of its own and asks registries
- * itself; here the machine's engine fetches the image, and is left without it afterwards. Why a registry
- * refused is told in the engine's words.
+ * An image's files and configuration. Differences: real linuxkit has its own cache and contacts registries
+ * itself; here the node's engine pulls the image and removes it afterward. Registry errors use the engine's
+ * wording.
  */
 import { jsonRequest, type ApiRequest } from '../../../api';
 import { decodeUtf8 } from '../../../lib/base';
@@ -25,7 +25,7 @@ interface ImageRecord {
   readonly RepoDigests: readonly string[] | null;
 }
 
-/** With its registry and its tag. */
+/** Expands an image reference to include its registry and tag. */
 export function expanded(image: string): string {
   const [first = '', ...rest] = image.split('/');
   const isOfHub = rest.length === 1 && !/[.:]|^localhost$/.test(first);
@@ -50,7 +50,7 @@ function* inspect(name: string): Sys<ImageRecord | undefined> {
   return status === 200 ? parsed<ImageRecord>(body) : undefined;
 }
 
-/** `withDocker`: what was built on this machine counts too. */
+/** With `withDocker`, images built on this node are used too. */
 export function* imageSource(image: string, withDocker: boolean): Sys<ImageSource> {
   const name = expanded(image);
   const refused = (why: string) =>
@@ -75,7 +75,7 @@ export function* imageSource(image: string, withDocker: boolean): Sys<ImageSourc
   return { config: pulled.Config, entries };
 }
 
-/** All layers in one, as a container that never runs has them. */
+/** The image's flattened layers, taken from a container that is never started. */
 function* filesOf(name: string): Sys<ReadEntry[]> {
   const made = yield* ask(
     jsonRequest('POST', '/containers/create', { Image: name, Cmd: ['/dev/null'] }),

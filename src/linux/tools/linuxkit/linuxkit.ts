@@ -1,7 +1,7 @@
 /**
- * `linuxkit build`: a YAML file becomes the files of a system, as a tar archive or as kernel and initial ram disk
- * (linuxkit 1.8: src/cmd/linuxkit/build.go). Nothing boots them here. Its words follow the program's source; no real
- * one was recorded.
+ * `linuxkit build`: turns a YAML file into a system's files, as a tar archive or as a kernel and initial RAM
+ * disk (linuxkit 1.8: src/cmd/linuxkit/build.go). Nothing boots them here. Messages are taken from the
+ * program's source; no real run was recorded.
  */
 import { decodeUtf8, encodeUtf8, NO_BYTES } from '../../../lib/base';
 import { baseOf, joinPath, writeTar, type TarEntry } from '../../../lib/go-compat';
@@ -103,7 +103,7 @@ function* readConfigs(tool: Context, paths: readonly string[]): Sys<Config> {
   return whole;
 }
 
-/** True for one archive, false for kernel and ram disk. */
+/** True for a tar archive, false for a kernel and RAM disk. */
 function* wantsTar(tool: Context, flags: Flags): Sys<boolean> {
   const formats = (flags.get('format') ?? (flags.has('o') ? 'tar' : 'kernel+initrd')).split(',');
   if (formats.length > 1 && formats.includes('tar'))
@@ -160,7 +160,7 @@ function* build(tool: Context, flags: Flags, paths: readonly string[]): Sys<void
   }
 }
 
-/** A hard link becomes a copy, as cpio has no other way to say it afterwards. */
+/** Hard links become copies, because cpio cannot link to an entry after the fact. */
 function ramDisk(entries: readonly TarEntry[]): Uint8Array {
   const contents = new Map(entries.map(({ name, data }) => [name, data]));
   const members = entries.map(({ name, type, mode, mtimeSeconds, data, linkname = '' }) => ({

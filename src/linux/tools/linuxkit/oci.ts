@@ -1,4 +1,4 @@
-/** The `config.json` that runc will be given: of image, label and file, the later one counts (ConfigToOCI). */
+/** The `config.json` for runc. The YAML file overrides the label, which overrides the image (ConfigToOCI). */
 import { CAPABILITIES } from '../../kernel';
 import { BuildError, type Container, type Settings } from './config';
 import type { ImageConfig } from './images';
@@ -23,7 +23,7 @@ function labelOf({ Labels }: ImageConfig): Settings {
     );
     if (lists.every(isWords)) return label;
   } catch {
-    // Told below.
+    // Reported below.
   }
   throw new BuildError(`invalid label ${LABEL}`);
 }
@@ -52,7 +52,7 @@ export function ociConfig(container: Container, image: ImageConfig) {
   };
 }
 
-/** Unlike Docker, it gives none that nobody asked for. */
+/** Unlike Docker, linuxkit grants only the capabilities requested. */
 function capabilitiesOf(asked: readonly string[]) {
   const word = asked.length === 1 ? asked[0]!.toLowerCase() : '';
   const effective = word === 'all' ? ALL_CAPABILITIES : word === 'none' ? [] : asked;
@@ -64,7 +64,7 @@ function capabilitiesOf(asked: readonly string[]) {
     : { bounding, effective, inheritable: bounding, permitted: bounding };
 }
 
-/** Processes and mounts are its own; the rest is the machine's unless it asks. */
+/** A container gets its own PID and mount namespaces, and shares the rest with the host by default. */
 function namespacesOf({ net = 'host', ipc = 'host', uts = 'host', pid = 'new' }: Settings) {
   const asked = Object.entries({
     network: net === 'none' ? 'new' : net,

@@ -1,6 +1,6 @@
 /**
- * make: files made from others by rules. Models GNU make 4.3. Differs: rules of its own, as for C, it has none;
- * `-j` does one thing after the other; $(eval) is not simulated.
+ * make: builds files from rules. Models GNU make 4.3. Differences: there are no built-in rules (such as those
+ * for C), `-j` runs sequentially, and $(eval) is not simulated.
  */
 import { deeper, sys, SysError, type Sys } from '../../kernel';
 import { statusOf } from '../../shell';
@@ -25,9 +25,9 @@ const LONG = {
   ...{ touch: 't', 'environment-overrides': 'e' },
 };
 
-/** What became of a target. */
+/** The result of making a target. */
 interface Made {
-  /** Unix time of its file; endlessly late for what was made without one. */
+  /** The file's modification time (Unix time); infinity for a target made without a file. */
   readonly us: number;
   readonly isNew: boolean;
 }
@@ -42,7 +42,7 @@ class Make {
   constructor(
     readonly tool: Context,
     readonly flags: ReadonlySet<string>,
-    /** `make`, or `make[1]` within another. */
+    /** `make`, or `make[1]` in a recursive make. */
     readonly name: string,
   ) {
     this.variables = new Variables(tool, () => this.makefile.at);
@@ -63,7 +63,7 @@ class Make {
     return chosen ?? targets.find((target) => !/^\.[A-Z]|%/.test(target));
   }
 
-  /** All that the makefile says of a target, in one rule; a pattern helps where nothing has a recipe. */
+  /** Merges all rules for a target into one. Falls back to a pattern rule if none has a recipe. */
   private *ruleFor(target: string): Sys<(Rule & { readonly stem?: string }) | undefined> {
     const own = this.makefile.rules.filter(({ targets }) => targets.includes(target));
     const needs = [...new Set(own.flatMap((rule) => rule.needs))];
@@ -181,7 +181,7 @@ class Make {
     }
   }
 
-  /** What was there before, as the makefile may have changed it, and what it exports. */
+  /** The environment for recipes: inherited variables, with the makefile's overrides, plus its exports. */
   private *environment(): Sys<Record<string, string>> {
     const env: Record<string, string> = { ...this.tool.env };
     const { variables } = this;

@@ -1,4 +1,4 @@
-/** Reads makefiles: rules, variables, conditions, includes. Models GNU make 4.3 `read.c`. */
+/** Makefile parser: rules, variables, conditionals, includes. Models GNU make 4.3 `read.c`. */
 import { deeper, sys, SysError, type Sys } from '../../kernel';
 import { MakeFault, type Variables } from './variables';
 
@@ -11,7 +11,7 @@ export interface RecipeLine {
 export interface Rule {
   readonly targets: readonly string[];
   readonly needs: readonly string[];
-  /** Behind `|`: they have to be there, however old. */
+  /** Order-only prerequisites, after `|`. They must exist, but their age does not matter. */
   readonly ordered: readonly string[];
   readonly recipe: RecipeLine[];
 }
@@ -19,13 +19,13 @@ export interface Rule {
 const split = (text: string) => text.split(/\s+/).filter((word) => word !== '');
 
 interface Condition {
-  /** This branch is read. */
+  /** True if the current branch is active. */
   isOn: boolean;
-  /** One of its branches was. */
+  /** True if any branch of this conditional has been active. */
   wasOn: boolean;
 }
 
-/** Makefiles that include each other are open all at once. */
+/** Limit on open makefiles. Makefiles that include each other are all open at once. */
 const FILES_MAX = 1000;
 
 export class Makefile {
@@ -36,12 +36,12 @@ export class Makefile {
   private rule: Rule | undefined;
   private readonly conditions: Condition[] = [];
   private definition: { readonly name: string; readonly lines: string[] } | undefined;
-  /** Where the reader is. */
+  /** The parser's current location. */
   at = '';
 
   constructor(readonly variables: Variables) {}
 
-  /** False where there is no such file. */
+  /** Returns false if the file does not exist. */
   *read(path: string): Sys<boolean> {
     const text = yield* sys.attempt(sys.readText(path));
     if (text instanceof SysError) return false;
@@ -99,7 +99,7 @@ export class Makefile {
     yield* this.begin(plain);
   }
 
-  /** `ifeq`, `else`, `endif` and their like. */
+  /** Handles `ifeq`, `else`, `endif` and the other conditionals. */
   private *condition(words: readonly string[], line: string): Sys<boolean> {
     const [first = ''] = words;
     const { conditions } = this;
@@ -175,7 +175,7 @@ export class Makefile {
     return true;
   }
 
-  /** A rule, or a variable of one target. */
+  /** Parses a rule or a target-specific variable. */
   private *begin(line: string): Sys<void> {
     const cut = /^((?:\$\([^)]*\)|\$\{[^}]*\}|[^:;])*?)\s*::?(?!=)\s*([^]*)$/.exec(line);
     if (!cut) throw new MakeFault('missing separator');

@@ -1,4 +1,4 @@
-/** Variables of a makefile, and what stands for them in texts. Models GNU make 4.3 `variable.c`, `function.c`. */
+/** Makefile variables and their expansion. Models GNU make 4.3 `variable.c`, `function.c`. */
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { deeper, sys, SysError, type Sys } from '../../kernel';
 import { compilePattern } from '../../shell';
@@ -13,12 +13,12 @@ export interface Variable {
   readonly origin: 'default' | 'environment' | 'file' | 'command line';
 }
 
-/** Ends make with a line of its own behind `FILE:LINE: *** `. */
+/** A fatal make error, printed after `FILE:LINE: *** `. */
 export class MakeFault extends Error {}
 
 const split = (text: string) => text.split(/\s+/).filter((word) => word !== '');
 
-/** `%` stands for any text, once. */
+/** Matches a pattern in which a single `%` matches any text. */
 export function patternMatch(pattern: string, word: string): string | undefined {
   const at = pattern.indexOf('%');
   if (at < 0) return pattern === word ? '' : undefined;
@@ -81,7 +81,7 @@ const PLAIN: Readonly<Record<string, (args: readonly string[]) => string>> = wor
     ).join(' ');
   },
 });
-/** Those that look at their arguments one by one. */
+/** Functions that expand their arguments lazily, one at a time. */
 const SPECIAL = new Set([
   'if',
   'or',
@@ -100,13 +100,13 @@ const SPECIAL = new Set([
   'realpath',
 ]);
 
-/** Variables refer to others; one that comes to itself would never end. */
+/** Limit on nested variable references, since a self-referencing variable would recurse forever. */
 const DEPTH_MAX = 200;
 
 export class Variables {
   readonly all = new Map<string, Variable>();
   readonly exported = new Set<string>();
-  /** Those of the rule at work: `$@`, and what was set for its target. */
+  /** Variables of the current rule: `$@`, and its target-specific variables. */
   local: ReadonlyMap<string, string> = new Map();
   private depth = 0;
 
@@ -116,7 +116,7 @@ export class Variables {
   ) {}
 
   set(name: string, value: string, isSimple: boolean, origin: Variable['origin'] = 'file'): void {
-    // Who calls make has the last word.
+    // Command-line variables override the makefile.
     if (origin === 'file' && this.all.get(name)?.origin === 'command line') return;
     this.all.set(name, { value, isSimple, origin });
   }
@@ -129,7 +129,7 @@ export class Variables {
     return variable.isSimple ? variable.value : yield* this.expand(variable.value, name);
   }
 
-  /** `name` is the variable whose text this is. */
+  /** `name` is the variable being expanded. */
   *expand(text: string, name = ''): Sys<string> {
     if (!text.includes('$')) return text;
     if (this.depth >= DEPTH_MAX)
@@ -162,7 +162,7 @@ export class Variables {
     return out;
   }
 
-  /** What stands between the brackets. */
+  /** Expands the contents of a parenthesized reference. */
   private *reference(inner: string): Sys<string> {
     const [, name = '', rest = ''] = /^([a-z-]+)[ \t]+([^]*)$/.exec(inner) ?? [];
     const plain = Object.hasOwn(PLAIN, name) ? PLAIN[name] : undefined;
@@ -249,7 +249,7 @@ export class Variables {
     return '';
   }
 
-  /** Names that fit patterns, in the folders that they name. */
+  /** Filenames matching the patterns, in the directories that the patterns name. */
   *wildcard(text: string): Sys<string> {
     const found: string[] = [];
     for (const pattern of split(text)) {
@@ -292,7 +292,7 @@ export class Variables {
   }
 }
 
-/** Where the bracket at `at` is closed. */
+/** Index of the bracket that closes the one at `at`. */
 function closing(text: string, at: number): number | undefined {
   const open = text[at]!;
   const close = open === '(' ? ')' : '}';
@@ -304,7 +304,7 @@ function closing(text: string, at: number): number | undefined {
   return undefined;
 }
 
-/** Parts between commas that stand in no brackets. */
+/** Splits at top-level commas. */
 function argumentsOf(text: string): string[] {
   const args: string[] = [];
   let depth = 0;

@@ -1,4 +1,6 @@
-/** brctl: the machine's bridges. Models bridge-utils 1.7 and BusyBox's applet, as far as they only tell. */
+/**
+ * brctl: lists the node's bridges. Models the read-only commands of bridge-utils 1.7 and the BusyBox applet.
+ */
 import { compareText } from '../../../lib/go-compat';
 import { sys, type NetInfo, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';

@@ -1,6 +1,6 @@
 /**
- * nc and telnet of BusyBox. Its nc comes in two kinds: the one of Alpine and of the official image
- * (`nc_bloaty.c`), and a small one without -z and -v in Debian's build (`nc.c`). UDP is not simulated.
+ * BusyBox nc and telnet. Its nc has two variants: the one in Alpine and the official image (`nc_bloaty.c`),
+ * and a small one without -z and -v in Debian's build (`nc.c`). UDP is not simulated.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { statusOf } from '../../shell';
@@ -31,7 +31,7 @@ function* addressOf(tool: Context, host: string): Sys<string> {
   return found.addresses[0]!;
 }
 
-/** Connects, or complains as `xconnect` does. */
+/** Connects, or fails with the error message of `xconnect`. */
 function* connectOrDie(tool: Context, address: string, port: number, us?: number): Sys<number> {
   const result = yield* sys.attemptExcept(sys.connect(address, port, us), 'EINTR');
   if (!(result instanceof SysError)) return result;
@@ -40,7 +40,7 @@ function* connectOrDie(tool: Context, address: string, port: number, us?: number
   return yield* die(tool, `can't connect to remote host (${address}): ${why}`);
 }
 
-/** The connection goes to the program behind -e, or to the standard streams. */
+/** Attaches the connection to the -e program, or to the standard streams. */
 function* useConnection(tool: Context, fd: number, program: readonly string[], rules: RelayRules) {
   if (program.length === 0) {
     yield* relay(fd, rules);
@@ -88,7 +88,7 @@ function* runNetcat(tool: Context): Sys<number> {
   const shown = `${host} (${address}:${port})`;
   const fd = yield* sys.attemptExcept(sys.connect(address, Number(port), us), 'EINTR');
   if (fd instanceof SysError) {
-    // A port that is closed is no news, unless -v stands there twice.
+    // A closed port is reported only if -v is given twice.
     if (verbose > (fd.errno === 'ECONNREFUSED' ? 1 : 0))
       yield* die(tool, `${shown}: ${errnoText(fd.errno)}`);
     return 1;
@@ -103,7 +103,7 @@ function* runTelnet(tool: Context): Sys<number> {
   if (host === undefined) return yield* tool.usage();
   const fd = yield* connectOrDie(tool, yield* addressOf(tool, host), Number(port));
   yield* sys.write(1, `Connected to ${host}\n`);
-  // It leaves when its input ends, without waiting for an answer.
+  // Exits at EOF on its input, without waiting for a reply.
   if (!(yield* relay(fd, { shuts: false, quitUs: 0 }))) return 0;
   yield* tool.say('Connection closed by foreign host\r\n');
   return 1;

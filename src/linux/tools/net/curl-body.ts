@@ -1,4 +1,7 @@
-/** What curl sends: `-d` and its kin, `-F`, `-T`. Models `src/tool_getparam.c`, `src/tool_formparse.c`. */
+/**
+ * curl request bodies: `-d` and its variants, `-F`, `-T`. Models `src/tool_getparam.c`,
+ * `src/tool_formparse.c`.
+ */
 import { concatBytes, decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { CurlFault } from './curl-connect';
@@ -9,7 +12,7 @@ export interface Body {
   readonly kind: 'data' | 'json' | 'form' | 'upload';
   readonly bytes: Uint8Array;
   readonly type: string;
-  /** Last part of the address that an upload into a folder gets. */
+  /** The filename appended to the URL when uploading to a directory. */
   readonly fileName: string;
 }
 
@@ -28,11 +31,11 @@ function wayOf(name: string): keyof typeof WORDS | undefined {
   return name === 'T' ? 'put' : name === 'I' ? 'head' : undefined;
 }
 
-/** The command line's body; undefined without one. */
+/** Builds the body from the command line; undefined if there is none. */
 export function* readBody(options: Options): Sys<Body | undefined> {
   const asked = options.all.map(([name]) => wayOf(name)).filter((way) => way !== undefined);
   const ways = [...new Set(asked)];
-  // An upload counts after the others.
+  // An upload is ordered after the other methods.
   if (ways[0] === 'put') ways.reverse();
   if (ways.length > 1 && !(options.flags.has('G') && !ways.includes('put')))
     yield* twoWays(options, ways[0]!, ways[1]!);
@@ -47,7 +50,7 @@ function* twoWays(options: Options, first: keyof typeof WORDS, second: keyof typ
   throw new UsageFault(second === 'form' ? 'option -F: is badly used here' : '');
 }
 
-/** `Warning: `, broken at blanks as for a terminal of 79 columns (`src/tool_msgs.c`). */
+/** Prints `Warning: ` text, wrapped at spaces for a 79-column terminal (`src/tool_msgs.c`). */
 function* warn(options: Options, text: string): Sys<void> {
   if (options.flags.has('s')) return;
   const width = 79 - 'Warning: '.length;
@@ -67,7 +70,7 @@ function* fileOf(path: string): Sys<Uint8Array | SysError> {
 
 const NOTHING = new Uint8Array();
 
-/** A file of `-d`; one that cannot be read is an empty one. */
+/** Reads a file for `-d`. An unreadable file counts as empty. */
 function* dataFile(options: Options, path: string, named = path): Sys<Uint8Array> {
   const bytes = yield* fileOf(path);
   if (!(bytes instanceof SysError)) return bytes;
@@ -93,7 +96,7 @@ function* dataOf(options: Options): Sys<Body> {
   return { kind: isJson ? 'json' : 'data', bytes: concatBytes(parts), type, fileName: '' };
 }
 
-/** `file2string`: lines without their ends, each up to its first carriage return or null byte. */
+/** `file2string`: joins lines without their newlines, each cut at its first carriage return or NUL byte. */
 function joinedLines(bytes: Uint8Array): Uint8Array {
   let isCut = false;
   return bytes.filter((byte) => {
@@ -183,7 +186,10 @@ interface Field {
   readonly type?: string | undefined;
 }
 
-/** A field's text, `@file` to send or `<file` to take the text of, with `;type=` and `;filename=`. */
+/**
+ * Parses a form field: text, `@file` to upload or `<file` to read the text from, with `;type=` and
+ * `;filename=`.
+ */
 function* fieldOf(content: string): Sys<Field> {
   const [first = '', ...more] = content.split(/;(?=\s*(?:type|filename)=)/);
   const told = new Map(
@@ -204,7 +210,7 @@ function* fieldOf(content: string): Sys<Field> {
   return { bytes, fileName, type: told.get('type') ?? typeOf(path) ?? 'application/octet-stream' };
 }
 
-/** The body as a part of an address (`-G`). */
+/** The body as a URL query string (`-G`). */
 export function asQuery(body: Body): string {
   return decodeUtf8(body.bytes);
 }

@@ -1,4 +1,4 @@
-/** How curl reaches a server: names, addresses, time limits (`lib/connect.c`, `lib/hostip.c`). */
+/** curl connection setup: name resolution, addresses, timeouts (`lib/connect.c`, `lib/hostip.c`). */
 import type { HttpHead } from '../../../api';
 import { sys, SysError, type Sys } from '../../kernel';
 import type { CookieJar } from './curl-cookies';
@@ -8,7 +8,7 @@ import type { Context, Options } from '../tool';
 /** Linux gives up a connection attempt after about two minutes. */
 const CONNECT_LIMIT_US = 300_000_000;
 
-/** A transfer's failure: curl's code and sentence. */
+/** A failed transfer: curl's exit code and error message. */
 export class CurlFault extends Error {
   constructor(
     readonly code: number,
@@ -33,7 +33,7 @@ export interface Transfer {
   readonly silent: boolean;
   readonly verbose: boolean;
   readonly meter: boolean;
-  /** The body does not go to the terminal that messages are on. */
+  /** True if the body does not go to the same terminal as the messages. */
   readonly apart: boolean;
   readonly startUs: number;
   readonly deadlineUs: number | undefined;
@@ -44,12 +44,12 @@ export interface Transfer {
   url: Url;
   redirects: number;
   remote: string;
-  /** Gone after a redirection that is to be followed with GET. */
+  /** Cleared after a redirect that must be followed with GET. */
   body: Body | undefined;
   readonly cookies: CookieJar;
-  /** `-C`: how much of the file is there already. */
+  /** `-C`: the number of bytes already downloaded. */
   resumesAt: number;
-  /** The file of `-o`, once it is open. */
+  /** The `-o` file, once it is open. */
   file?: number;
 }
 
@@ -61,7 +61,7 @@ export function* note(t: Transfer, text: string): Sys<void> {
   if (t.verbose) yield* sys.write(2, text);
 }
 
-/** Addresses of a host: itself, or what the resolver says. */
+/** A host's addresses: the literal address, or the resolver's result. */
 function* addressesOf({ options, url: { host, port } }: Transfer): Sys<readonly string[]> {
   const own = options.all
     .filter(([name]) => name === 'resolve')
@@ -119,7 +119,7 @@ function* giveUp(t: Transfer): Sys<never> {
   throw new CurlFault(7, text);
 }
 
-/** `--unix-socket`: the URL's host is only a name in the request. */
+/** `--unix-socket`: the URL's host is used only in the request. */
 function* connectUnix(t: Transfer, path: string): Sys<number> {
   const { host, port } = t.url;
   yield* note(t, `*   Trying ${path}:0...\n`);

@@ -1,4 +1,7 @@
-/** Cookies between requests: `-b` sends what a file or the line says, `-c` keeps all in a file (`lib/cookie.c`). */
+/**
+ * curl's cookie jar: `-b` sends cookies from a file or the command line, `-c` saves them all to a file
+ * (`lib/cookie.c`).
+ */
 import { parseDate } from '../../../lib/base';
 import { compareText } from '../../../lib/go-compat';
 import { sys, type Sys } from '../../kernel';
@@ -8,11 +11,11 @@ interface Cookie {
   readonly name: string;
   readonly value: string;
   readonly host: string;
-  /** Hosts below it get it too. */
+  /** True if the cookie is also sent to subdomains. */
   readonly below: boolean;
   readonly path: string;
   readonly secure: boolean;
-  /** In seconds since 1970; 0 for one that ends with the session. */
+  /** Expiry in seconds since 1970; 0 for a session cookie. */
   readonly until: number;
   readonly httpOnly: boolean;
 }
@@ -23,7 +26,7 @@ const HEAD = `# Netscape HTTP Cookie File
 
 `;
 
-/** What a `Set-Cookie` says, as libcurl reads it. */
+/** Parses a `Set-Cookie` header as libcurl does. */
 function parsed(
   text: string,
   { host, path }: { host: string; path: string },
@@ -87,13 +90,13 @@ const toLine = (c: Cookie): string =>
 
 export class CookieJar {
   private cookies: readonly Cookie[] = [];
-  /** Written in the line itself: goes with every request. */
+  /** Cookies given on the command line, sent with every request. */
   private readonly said: string;
   private readonly isOpen: boolean;
 
   constructor(private readonly options: Options) {
     const given = options.values.get('b') ?? '';
-    // Without a sign it names a file.
+    // Without an equals sign, the argument is a filename.
     this.said = given.includes('=') ? given : '';
     this.isOpen = (options.flags.has('b') && this.said === '') || options.flags.has('c');
   }
@@ -105,7 +108,7 @@ export class CookieJar {
     this.cookies = text.split('\n').flatMap((line) => fromLine(line) ?? []);
   }
 
-  /** What a request to that place brings; '' for none. */
+  /** The cookies to send with a request to this URL; '' for none. */
   for(url: { readonly host: string; readonly path: string; readonly secure: boolean }): string {
     const fits = this.cookies.filter(
       (c) =>

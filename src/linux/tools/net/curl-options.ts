@@ -1,4 +1,4 @@
-/** curl's own way with options: `-sS`, values attached or apart. Models `src/tool_getparam.c`. */
+/** curl's option parser: `-sS`, values attached or separate. Models `src/tool_getparam.c`. */
 import { wordTable } from '../../../lib/base';
 import type { Sys } from '../../kernel';
 import type { Context, Options } from '../tool';
@@ -63,7 +63,7 @@ const LONG: Readonly<Record<string, string>> = wordTable({
   'output-dir': '=output-dir',
   resolve: '=resolve',
   'retry-all-errors': 'retry-all-errors',
-  // What changes nothing here.
+  // Options that are accepted but have no effect here.
   ...Object.fromEntries(
     (
       '=proto =proto-redir =proto-default =ciphers =tls-max =retry-max-time =limit-rate =speed-time ' +

@@ -1,6 +1,6 @@
 /**
- * curl over https: what it shows and trusts, and OpenSSL's words (`lib/vtls/openssl.c`). No authorities are
- * known to the machines but those of `--cacert`.
+ * curl over HTTPS: its output, certificate verification and OpenSSL's messages (`lib/vtls/openssl.c`). Nodes
+ * trust no CAs except those given with `--cacert`.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -63,7 +63,7 @@ function* ownCertificate(t: Transfer): Sys<string> {
 const SENT = (name: string) => `* TLSv1.3 (OUT), TLS ${name}:\n`;
 const RECEIVED = (name: string) => `* TLSv1.3 (IN), TLS ${name}:\n`;
 
-/** Makes a connection a TLS connection. */
+/** Upgrades a connection to TLS. */
 export function* secure(t: Transfer, fd: number): Sys<void> {
   const { host } = t.url;
   const roots = yield* rootsOf(t);
@@ -135,7 +135,7 @@ function faultOf(
     case 'closed':
       return new CurlFault(35, `OpenSSL SSL_connect: SSL_ERROR_SYSCALL in connection to ${host} `);
     default: {
-      // OpenSSL looks at the chain first, curl at the name behind it.
+      // OpenSSL verifies the chain first; curl checks the hostname afterward.
       const { server } = fault;
       const chain = checkChain([server], roots, nowMs, 'serverAuth');
       if (!chain) {

@@ -1,6 +1,6 @@
 /**
- * curl 7.88.1 for plain HTTP. Models `src/tool_operate.c`, `lib/http.c`, `lib/connect.c` as far as their
- * texts and codes go.
+ * curl 7.88.1 for plain HTTP. Models the messages and exit codes of `src/tool_operate.c`, `lib/http.c` and
+ * `lib/connect.c`.
  */
 import { concatBytes, encodeUtf8, toBase64 } from '../../../lib/base';
 import { HttpReader, type HttpHead } from '../../../api';
@@ -91,7 +91,7 @@ function buildRequest(t: Transfer): Request {
   return { method, path: pathOf(t), headers, body: body?.bytes ?? new Uint8Array() };
 }
 
-/** Waits until there is something to read, or the time is over. */
+/** Waits until there is data to read, or until the timeout. */
 function* awaitBytes(t: Transfer, fd: number): Sys<void> {
   if (t.deadlineUs === undefined) return;
   const left = t.deadlineUs - (yield* now());
@@ -104,7 +104,7 @@ function* awaitBytes(t: Transfer, fd: number): Sys<void> {
   throw new CurlFault(28, `Operation timed out after ${ms} milliseconds with ${sizes}`);
 }
 
-/** The file of `-o` or `-O`; undefined for the standard output. */
+/** The `-o` or `-O` file; undefined for stdout. */
 function outputPath({ options, url }: Transfer): string | undefined {
   const own = options.flags.has('O')
     ? url.path.replace(/\?.*$/, '').replace(/^.*\//, '')
@@ -125,7 +125,7 @@ function* prepareOutput(t: Transfer): Sys<void> {
   t.resumesAt = size;
 }
 
-/** The file is opened at the first byte for it: a transfer that fails before leaves it as it was. */
+/** The output file is opened on the first byte, so a transfer that fails earlier leaves it untouched. */
 function* output(t: Transfer): Sys<number> {
   const path = outputPath(t);
   if (path === undefined) return 1;
@@ -136,7 +136,7 @@ function* output(t: Transfer): Sys<number> {
   throw new CurlFault(23, 'Failure writing output to destination');
 }
 
-/** `-J`: the server says how the file is called. */
+/** `-J`: uses the filename supplied by the server. */
 function* rename(t: Transfer): Sys<void> {
   const path = outputPath(t);
   const name = /^content-disposition:.*filename="?([^";\r\n]+)/im.exec(t.head?.text ?? '')?.[1];
@@ -185,7 +185,7 @@ function* exchange(t: Transfer): Sys<void> {
 }
 
 const START = encodeUtf8('HTTP/');
-/** Whether it may become the head of an answer; databases and caches speak otherwise. */
+/** True if these bytes could start an HTTP response. Databases and caches use other protocols. */
 const isHttp = (begun: Uint8Array): boolean =>
   START.every((byte, at) => at >= begun.length || begun[at] === byte);
 
@@ -277,7 +277,7 @@ function writeOut(t: Transfer, format: string, us: number, code: number): string
     .replace(/%%/g, '%');
 }
 
-/** A place that a server names by its path, or by what comes behind the folder of the page. */
+/** Resolves a redirect location given as an absolute path or relative to the page's directory. */
 function redirected({ secure: isSecure, host, port, path }: Url, place: string): string {
   const scheme = isSecure ? 'https' : 'http';
   if (/^[a-z][a-z0-9+.-]*:\/\//i.test(place)) return place;
@@ -291,7 +291,7 @@ function redirected({ secure: isSecure, host, port, path }: Url, place: string):
   return `${scheme}://${host}:${port}${from}${place}`;
 }
 
-/** The same as people write it: without the usual port. */
+/** The redirect URL as normally written, without the default port. */
 const wholeAddress = (url: Url, place: string): string =>
   redirected(url, place).replace(
     url.secure ? /^(https:\/\/[^/]*):443\// : /^(http:\/\/[^/]*):80\//,
@@ -308,7 +308,8 @@ function* follow(t: Transfer): Sys<void> {
   ) {
     if (t.redirects >= 50) throw new CurlFault(47, 'Maximum (50) redirects followed');
     const place = t.head.location;
-    // `Curl_follow`: only a form that was sent is asked for again without it.
+    // `Curl_follow`: switch to GET and drop the body, except that an upload keeps it unless the status is
+    // 303.
     if (t.head.status === 303 || (t.head.status < 303 && t.body?.kind !== 'upload'))
       t.body = undefined;
     t.redirects++;
@@ -324,7 +325,7 @@ interface Wanted {
   readonly body: Body | undefined;
 }
 
-/** One URL; answers its code. */
+/** Transfers one URL and returns its exit code. */
 function* transfer(tool: Context, { options, body }: Wanted, text: string): Sys<number> {
   const silent = options.flags.has('s');
   const toFile = options.values.has('o') || options.flags.has('O');
@@ -363,7 +364,7 @@ function* transfer(tool: Context, { options, body }: Wanted, text: string): Sys<
     if (options.flags.has('f') && (t.head?.status ?? 0) >= 400) {
       throw new CurlFault(22, `The requested URL returned error: ${t.head!.status}`);
     }
-    // An answer without a body makes an empty file.
+    // A response without a body creates an empty file.
     const out = yield* output(t);
     if (out !== 1) yield* sys.close(out);
     yield* rename(t);

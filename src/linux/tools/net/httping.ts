@@ -1,4 +1,4 @@
-/** httping: how long a server takes to begin its answer, once a second. Models HTTPing 2.5, without TLS. */
+/** httping: measures a server's time to first response, once per second. Models HTTPing 2.5, without TLS. */
 import { decodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';
@@ -21,7 +21,7 @@ function* nowMs(): Sys<number> {
   return (yield* sys.clock()).monotonicUs / 1000;
 }
 
-/** Answers the head of the answer. */
+/** Sends a request and returns the response head. */
 function* ask(address: string, { host, port, path }: Target, method: string): Sys<string> {
   const fd = yield* sys.connect(address, port);
   try {
@@ -41,7 +41,7 @@ function* ask(address: string, { host, port, path }: Target, method: string): Sy
   }
 }
 
-/** Answers the line about it, and the time if the answer was a 200. */
+/** Returns the output line, plus the time if the response was a 200. */
 function* ping(target: Target, seq: number, flags: ReadonlySet<string>): Sys<[string, number?]> {
   const beganMs = yield* nowMs();
   const found = yield* sys.attemptExcept(sys.resolve(target.host), 'EINTR');

@@ -1,4 +1,7 @@
-/** `ip link set`, `ip address add` and the like: links go up and down; the rest only if one may not. */
+/**
+ * `ip link set`, `ip address add` and similar commands. Links can go up and down; for the rest, only the
+ * permission error is simulated.
+ */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import type { Context } from '../tool';
 

@@ -1,4 +1,4 @@
-/** A link's line as `ip link` and `ip address` have it. Models iproute2 `ipaddress.c` and BusyBox. */
+/** A link's line in `ip link` and `ip address` output. Models iproute2 `ipaddress.c` and BusyBox. */
 import type { NetInfo } from '../../kernel';
 import type { Context } from '../tool';
 
@@ -25,7 +25,7 @@ export function linkState(i: Interface, all: readonly Interface[]): string {
   return i.up && hasCarrier(i, all) ? 'UP' : 'DOWN';
 }
 
-/** The kernel numbers the other network namespaces as they are met. */
+/** The kernel assigns IDs to other network namespaces in the order it encounters them. */
 function namespaceId(i: Interface, all: readonly Interface[]): string {
   if (i.peerNamespace === undefined) return '';
   const known = [
@@ -50,7 +50,7 @@ export function linkLine(
   const brd = i.kind === 'loopback' ? '00:00:00:00:00:00' : 'ff:ff:ff:ff:ff:ff';
   const length = i.kind === 'ethernet' || i.kind === 'loopback' ? 'qlen 1000' : '';
   const state = linkState(i, all);
-  // BusyBox leaves an unknown state out, or any as Debian builds it, and knows no groups.
+  // BusyBox omits an unknown state (any state, in Debian's build) and does not show groups.
   const hidesState = busybox && (tool.debianBuild || state === 'UNKNOWN');
   const shown = hidesState ? '' : `state ${state} `;
   const group = busybox ? '' : `${link ? 'mode DEFAULT ' : ''}group default `;
@@ -60,6 +60,6 @@ export function linkLine(
   return `${first}${master}${shown}${group}${length}\n    link/${type} ${i.mac} brd ${brd}${netns}\n`;
 }
 
-/** How far an IPv6 address is known. */
+/** The scope of an IPv6 address. */
 export const scopeOf6 = (cidr: string) =>
   cidr === '::1/128' ? 'host' : cidr.startsWith('fe80') ? 'link' : 'global';

@@ -1,4 +1,4 @@
-/** ip: links, addresses, routes and neighbours of a network namespace. Models iproute2 and BusyBox. */
+/** ip: links, addresses, routes and neighbors of a network namespace. Models iproute2 and BusyBox. */
 import { sys, type NetInfo, type Sys } from '../../kernel';
 import { linkFlags, linkLine, linkState, scopeOf6, shownName } from './ip-link';
 import { changeNetwork } from './ip-change';
@@ -9,11 +9,11 @@ type Interface = NetInfo['interfaces'][number];
 interface Manner {
   readonly oneLine: boolean;
   readonly brief: boolean;
-  /** `-4`, `-6`: addresses of that family alone, and less of the link. */
+  /** `-4`, `-6`: only addresses of that family, with less link detail. */
   readonly family: 4 | 6 | undefined;
 }
 
-/** What follows `show`: one device, or conditions. */
+/** The arguments after `show`: one device, or filters. */
 interface Wanted {
   device: string | undefined;
   kind: string | undefined;
@@ -22,7 +22,7 @@ interface Wanted {
   scope: string | undefined;
 }
 
-/** Nobody changes them here. */
+/** The default routing rules, which nothing changes here. */
 const RULES =
   '0:\tfrom all lookup local \n32766:\tfrom all lookup main \n32767:\tfrom all lookup default \n';
 const CHANGES = ['add', 'del', 'delete', 'set', 'flush', 'change', 'replace', 'append'];
@@ -36,7 +36,7 @@ function broadcast(cidr: string): string {
   return [24, 16, 8, 0].map((s) => Math.floor(all / 2 ** s) % 256).join('.');
 }
 
-/** Docker's own addresses are not looked for on the link first; busybox has no word for that. */
+/** Docker's addresses skip duplicate address detection; BusyBox has no name for that flag. */
 function addressText6(tool: Context, cidr: string): string {
   const scope = scopeOf6(cidr);
   const nodad = scope === 'global' && tool.busybox ? 'flags 02 ' : '';
@@ -56,7 +56,7 @@ function brief(i: Interface, link: boolean, all: readonly Interface[]): string {
   return `${shownName(i).padEnd(16)} ${linkState(i, all).padEnd(14)} ${tail}\n`;
 }
 
-/** -o: a backslash where a line would end. */
+/** -o: replace each line break with a backslash. */
 const joined = (text: string) => `${text.slice(0, -1).replace(/\n/g, '\\')}\n`;
 
 function interfaceText(
@@ -75,7 +75,7 @@ function interfaceText(
   ];
   if (manner.oneLine)
     return addresses.map((text) => joined(`${i.index}: ${i.name}${text}`)).join('');
-  // With a family asked for, the link is told in its first line only.
+  // If a family was requested, show only the link's first line.
   const first = `${head.split('\n')[0]!}\n`;
   const shown =
     manner.family === undefined
@@ -164,7 +164,7 @@ export function* runIp(tool: Context): Sys<number> {
     );
     return 255;
   }
-  // The engine's namespaces have no names under /run/netns, and nobody else makes any.
+  // The engine's namespaces have no names under /run/netns, and nothing else creates any.
   if (fits('netns')) {
     if (words.length < 2 || ['list', 'ls', 'show'].includes(words[1]!)) return 0;
     if (words[1] === 'exec' && words[2] !== undefined)
@@ -187,7 +187,7 @@ function* missingNamespace(tool: Context, name: string): Sys<number> {
   return 255;
 }
 
-/** Place of a route in the kernel's table: by address, the default first. */
+/** Sort key for a route in the kernel's table: by address, with the default route first. */
 function routeKey(destination: string): number {
   if (destination === 'default') return -1;
   const address = destination.split('/')[0]!;
@@ -203,7 +203,7 @@ function isWithin(address: string, cidr: string): boolean {
   return Math.floor(numberOf(address) / size) === Math.floor(numberOf(base) / size);
 }
 
-/** The most exact route to an address. */
+/** The most specific route to an address. */
 export function routeFor(info: NetInfo, address: string): NetInfo['routes'][number] | undefined {
   const bitsOf = (destination: string) => Number(/\/(\d+)$/.exec(destination)?.[1] ?? 0);
   return info.routes
@@ -211,7 +211,7 @@ export function routeFor(info: NetInfo, address: string): NetInfo['routes'][numb
     .sort((a, b) => bitsOf(b.destination) - bitsOf(a.destination))[0];
 }
 
-/** `ip route get`: the way that a packet would take. */
+/** `ip route get`: the route a packet would take. */
 function* routeTo(tool: Context, info: NetInfo, address: string): Sys<number> {
   if (!/^\d+(?:\.\d+){3}$/.test(address)) {
     yield* tool.say(`Error: any valid prefix is expected rather than "${address}".\n`);
@@ -251,7 +251,7 @@ function* routeTo(tool: Context, info: NetInfo, address: string): Sys<number> {
 function* routes(tool: Context, info: NetInfo, rest: readonly string[]): Sys<number> {
   if (rest[0] === 'get') return yield* routeTo(tool, info, rest[1] ?? '');
   const destinationOf = (text: string) => (text === '0.0.0.0/0' ? 'default' : text);
-  // BusyBox takes the default for a prefix that all routes lie in.
+  // BusyBox treats "default" as a prefix that contains every route.
   const wanted = parseWanted(rest).device;
   const device = tool.busybox && wanted === 'default' ? undefined : wanted;
   const list = info.routes

@@ -1,10 +1,10 @@
-/** iptables -L and -S of what Docker has written. Models iptables 1.8 (nf_tables). */
+/** iptables -L and -S for the rules Docker has written. Models iptables 1.8 (nf_tables). */
 import { wordTable } from '../../../lib/base';
 import { sys, type NetInfo, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import type { Context, Tool } from '../tool';
 
-/** Of /etc/services, which `-L` without `-n` looks ports up in. */
+/** Entries of /etc/services, which `-L` without `-n` uses to name ports. */
 const SERVICES: Readonly<Record<string, string>> = wordTable({
   22: 'ssh',
   25: 'smtp',
@@ -35,7 +35,7 @@ const VERSION = 'iptables v1.8.9 (nf_tables)';
 const CHANGE =
   /^(-[ACDFINPRXZE].*|--(append|check|delete|flush|insert|new|policy|replace|zero|rename)\b.*)$/;
 
-/** Tables that Docker leaves alone have their chains, and nothing in them. */
+/** Tables that Docker does not use have their built-in chains but no rules. */
 const EMPTY_TABLES: Readonly<Record<string, readonly string[]>> = wordTable({
   raw: ['PREROUTING', 'OUTPUT'],
   mangle: ['PREROUTING', 'INPUT', 'FORWARD', 'OUTPUT', 'POSTROUTING'],

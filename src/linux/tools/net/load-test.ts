@@ -1,4 +1,4 @@
-/** ab: many requests for one page, several at a time, and how long they took. Models ApacheBench 2.3. */
+/** ab: benchmarks one URL with many concurrent requests. Models ApacheBench 2.3. */
 import { concatBytes, decodeUtf8, encodeUtf8, squareRoot } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { ToolExit, type Context, type Tool } from '../tool';
@@ -20,14 +20,14 @@ function targetOf(text: string): Target | undefined {
   return host === undefined ? undefined : { host, port: Number(port ?? 80), path: path! };
 }
 
-/** A request under way. */
+/** A request in flight. */
 interface Call {
   readonly fd: number;
   readonly beganUs: number;
   readonly connectedUs: number;
   readonly firstUs: number;
   readonly bytes: number;
-  /** The beginning of the answer, up to the end of its head. */
+  /** The start of the response, up to the end of its headers. */
   readonly head: string;
 }
 

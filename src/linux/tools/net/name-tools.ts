@@ -1,9 +1,12 @@
-/** nslookup, dig and drill, and how tools ask for names. Models BusyBox `nslookup.c`, BIND's tools and ldns 1.8. */
+/**
+ * nslookup, dig and drill, plus name lookup helpers for other tools. Models BusyBox `nslookup.c`, BIND's
+ * tools and ldns 1.8.
+ */
 import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime, append } from '../../shell';
 import type { Context, Tool } from '../tool';
 
-/** How long an unknown name server is waited for. */
+/** Timeout for an unknown name server. */
 const SILENCE_US = 5_000_000;
 
 export function* lookup(
@@ -20,7 +23,10 @@ export function* nameOf(address: string): Sys<string | undefined> {
   return found instanceof SysError ? undefined : found.addresses[0];
 }
 
-/** As nslookup and dig ask: the name server alone, not /etc/hosts, whose answers name no server. */
+/**
+ * Queries only the name server, as nslookup and dig do. Results from /etc/hosts, which name no server, are
+ * ignored.
+ */
 function* askServer(name: string): ReturnType<typeof lookup> {
   const found = yield* lookup(name);
   return found?.server === '' && !/^\d+\.\d+\.\d+\.\d+$/.test(name) ? undefined : found;
@@ -34,13 +40,13 @@ function* nameServer(): Sys<string> {
 
 const isNumeric = (name: string) => /^\d+\.\d+\.\d+\.\d+$/.test(name);
 
-/** 172.18.0.2 of 2.0.18.172.in-addr.arpa. */
+/** Converts 2.0.18.172.in-addr.arpa to 172.18.0.2. */
 function fromArpa(name: string): string | undefined {
   const match = /^((?:\d+\.){4})in-addr\.arpa\.?$/.exec(name);
   return match?.[1]!.split('.').slice(0, 4).reverse().join('.');
 }
 
-/** BusyBox asks once for each type, and tells each answer; undefined where there is no such name. */
+/** BusyBox sends one query per type and prints each answer. Returns undefined if the name does not exist. */
 function* answerTo(name: string, type: string): Sys<string | undefined> {
   const reverse = fromArpa(name) ?? (isNumeric(name) ? name : undefined);
   if (type === 'ptr' || reverse !== undefined) {
@@ -49,14 +55,14 @@ function* answerTo(name: string, type: string): Sys<string | undefined> {
     return host === undefined ? undefined : `${arpa}\tname = ${host}\n`;
   }
   const found = yield* askServer(name);
-  // Docker's server hands on what is no question for an address, and nobody else knows its names.
+  // Docker's DNS server forwards non-address queries upstream, where its names are unknown.
   if (!found || type === 'any') return undefined;
   const more = type === 'aaaa' ? yield* lookup(name, 'AAAA') : undefined;
   const addresses = (type === 'a' ? found : more)?.addresses ?? [];
   return addresses.map((address) => `Name:\t${name}\nAddress: ${address}\n`).join('');
 }
 
-/** Is anybody there who could answer? */
+/** True if there is no server at that address to reply. */
 function* isSilent(server: string): Sys<boolean> {
   const error = yield* sys.attemptExcept(sys.ping(server, 56, 64, SILENCE_US), 'EINTR');
   return error instanceof SysError;
@@ -116,7 +122,7 @@ function* runNslookup(tool: Context): Sys<number> {
   return 0;
 }
 
-/** The answer as dig 9.18 lays it out; the number of the query is the simulator's. */
+/** Formats the answer as dig 9.18 does. The query ID is the simulator's own. */
 function* digText(name: string, addresses: readonly string[] | undefined): Sys<string> {
   const servers = /^nameserver\s+(\S+)/m.exec(yield* sys.readText('/etc/resolv.conf'));
   const server = servers?.[1] ?? '127.0.0.1';
@@ -190,7 +196,7 @@ function* runDrill(tool: Context): Sys<number> {
 
 export const drill: Tool = { name: 'drill', run: runDrill };
 
-/** BIND's, which comes with dig. */
+/** BIND's host, which is installed with dig. */
 export const host: Tool = { name: 'host', fixedName: true, run: runHost };
 
 export const NAME_TOOLS: readonly Tool[] = [

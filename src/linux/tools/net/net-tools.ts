@@ -27,7 +27,7 @@ export interface RouteRow {
   readonly device: string;
 }
 
-/** The default first, as the kernel lists them. */
+/** The default route comes first, as the kernel lists them. */
 export function routeRows({ routes }: NetInfo, numeric: boolean): RouteRow[] {
   const isDefault = (destination: string) => destination === 'default';
   const sorted = [...routes].sort(
@@ -88,7 +88,7 @@ function interfaceText(i: Interface): string {
   return `${head}\n${lines.map((line) => `          ${line}\n`).join('')}\n`;
 }
 
-/** net-tools' way. Packets are not counted: the network is simulated connection by connection. */
+/** The net-tools format. Packets are not counted: the network is simulated connection by connection. */
 function gnuInterfaceText(i: Interface): string {
   const isLoopback = i.kind === 'loopback';
   const bits: readonly [boolean, number, string][] = [

@@ -1,6 +1,6 @@
 /**
- * nc of a machine: OpenBSD's netcat as Debian has it, which connects, scans with -z and listens with -l.
- * UDP and proxies are not simulated.
+ * nc on a node: OpenBSD netcat as shipped by Debian. It connects, scans with -z and listens with -l. UDP and
+ * proxies are not simulated.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { relay, type RelayRules } from './relay';
@@ -13,7 +13,7 @@ const USAGE = `usage: nc [-46CDdFhklNnrStUuvZz] [-I length] [-i interval] [-M tt
 	  [destination] [port]
 `;
 
-/** What /etc/services calls the ports that learners try. */
+/** The /etc/services names of the ports that learners try. */
 const SERVICES: Readonly<Record<number, string>> = {
   ...{ 21: 'ftp', 22: 'ssh', 23: 'telnet', 25: 'smtp', 53: 'domain', 80: 'http', 443: 'https' },
   ...{ 3306: 'mysql', 5432: 'postgresql', 5672: 'amqp', 6379: 'redis', 8080: 'http-alt' },

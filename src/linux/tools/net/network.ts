@@ -1,4 +1,4 @@
-/** ping, hostname, ipvsadm, and the list of all tools that look at a network namespace. */
+/** ping, hostname, ipvsadm, and the list of all tools that inspect a network namespace. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { routeFor, runIp } from './ip';
 import { FIREWALL_TOOLS } from './iptables';
@@ -10,16 +10,16 @@ import { type Context, type Tool } from '../tool';
 import { largest } from '../../shell';
 
 interface PingState {
-  /** Messages that said why there is no answer. */
+  /** Number of ICMP errors received instead of replies. */
   errors: number;
-  /** When the last packet left. */
+  /** Time the last packet was sent. */
   lastUs: number;
   sent: number;
   received: number;
   times: number[];
 }
 
-/** Square root by Newton's method: the same on every machine. */
+/** Square root by Newton's method, so the result is the same on every platform. */
 function root(value: number): number {
   if (value <= 0) return 0;
   let x = value;
@@ -50,7 +50,7 @@ function pingSummary(tool: Context, host: string, state: PingState, totalUs: num
   return `\n--- ${host} ping statistics ---\n${sent} packets transmitted, ${received} received, ${state.errors > 0 ? `+${state.errors} errors, ` : ''}${loss}% packet loss, time ${Math.floor(totalUs / 1000)}ms\n${line}${pipe}`;
 }
 
-/** The first address of the family that was asked for. */
+/** The host's first address in the requested family. */
 function* pingTarget(host: string, flags: ReadonlySet<string>): Sys<string> {
   const { addresses } = yield* sys.resolve(host);
   const wanted = addresses.find((one) => !flags.has(one.includes(':') ? '4' : '6'));
@@ -77,7 +77,7 @@ function* runPing(tool: Context): Sys<number> {
     return 1;
   }
   yield* checkNumbers(tool, values);
-  // A clone goes on behind its checkpoint.
+  // A clone resumes just after its checkpoint.
   const before = tool.start.resume as PingResume | undefined;
   let address = before?.address ?? host;
   if (!before && !/^\d+\.\d+\.\d+\.\d+$/.test(host)) {
@@ -132,7 +132,7 @@ function* runPing(tool: Context): Sys<number> {
   return state.received > 0 ? 0 : 1;
 }
 
-/** Without CAP_NET_RAW. */
+/** Prints the error for a process without CAP_NET_RAW. */
 function* refusePing(tool: Context): Sys<number> {
   return yield* tool.fail(
     tool.busybox
@@ -141,7 +141,7 @@ function* refusePing(tool: Context): Sys<number> {
   );
 }
 
-/** What a checkpoint keeps. */
+/** The state saved at a checkpoint. */
 interface PingResume {
   readonly address: string;
   readonly begin: number;
@@ -175,7 +175,7 @@ function* isRouted(address: string): Sys<boolean> {
   return isOwn || /^127\.|:/.test(address) || routeFor(info, address) !== undefined;
 }
 
-/** A signal ends it. */
+/** The ping loop, which a signal interrupts. */
 function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
   while (state.sent < plan.count && (yield* sys.clock()).monotonicUs < plan.limit) {
     const at = (yield* sys.clock()).monotonicUs;
@@ -197,7 +197,7 @@ function* pingLoop(tool: Context, plan: PingPlan, state: PingState): Sys<void> {
       yield* tool.say('ping: sendto: Network is unreachable\n');
       return;
     } else if (reply.errno === 'ENETUNREACH') {
-      // Nothing answers behind the gateway.
+      // Nothing beyond the gateway replies.
       yield* sys.sleep(state.sent < plan.count ? 0 : plan.waitUs);
     }
     const left = at + plan.intervalUs - (yield* sys.clock()).monotonicUs;
@@ -220,7 +220,7 @@ function replyText(
   return `${plan.bytes + 8} bytes from ${name}: ${seq} ttl=${reply.ttl} time=${time} ms\n`;
 }
 
-/** The first name of the line that has the host name in /etc/hosts. */
+/** The first name on the /etc/hosts line that contains the hostname. */
 function* fullName(nodename: string): Sys<string> {
   const found = yield* sys.attempt(sys.readText('/etc/hosts'));
   const text = found instanceof SysError ? '' : found;
@@ -259,7 +259,7 @@ function* runHostname(tool: Context): Sys<number> {
   } else if (flags.has('i')) {
     const found = yield* lookup(nodename);
     if (!found) return yield* tool.fail('Name or service not known');
-    // BusyBox is linked with glibc here, whose old calls know one address of /etc/hosts.
+    // BusyBox is linked against glibc here, whose legacy calls return only one address from /etc/hosts.
     const shown = tool.busybox ? found.addresses.slice(0, 1) : found.addresses;
     yield* tool.print(`${shown.join(' ')}\n`);
   } else if (flags.has('s')) yield* tool.print(`${nodename.split('.')[0]!}\n`);

@@ -1,6 +1,6 @@
 /**
- * traceroute and arping. Models BusyBox `traceroute.c` and `arping.c`. Differs: of the machines on the way
- * only the first is known by its address, as nobody in the simulated network says that a packet grew too old.
+ * traceroute and arping. Models BusyBox `traceroute.c` and `arping.c`. Difference: only the first hop's
+ * address is known, because the simulated network sends no ICMP Time Exceeded messages.
  */
 import { SECOND_US } from '../../../lib/base';
 import { sys, SysError, type NetInfo, type Sys } from '../../kernel';
@@ -10,7 +10,7 @@ import { type Context, type Tool } from '../tool';
 
 const shown = (us: number) => (us / 1000).toFixed(3);
 
-/** Round trip to an address, or undefined where nothing came back. */
+/** Round-trip time to an address, or undefined if there is no reply. */
 function* probe(address: string, ttl: number, waitUs: number): Sys<number | undefined> {
   const result = yield* sys.attemptExcept(sys.ping(address, 46, ttl, waitUs), 'EINTR', 'EPERM');
   return result instanceof SysError ? undefined : result.roundTripUs;
@@ -21,7 +21,7 @@ function* targetOf(tool: Context, host: string): Sys<string> {
   return found?.addresses[0] ?? (yield* tool.fail(`bad address '${host}'`));
 }
 
-/** As `name (address)`; who has no name is shown by the address twice. */
+/** Formats as `name (address)`. A host without a name shows its address twice. */
 function* named(address: string, numeric: boolean): Sys<string> {
   if (numeric) return address;
   return `${(yield* nameOf(address)) ?? address} (${address})`;
@@ -35,7 +35,7 @@ interface Tracing {
   readonly numeric: boolean;
 }
 
-/** One line; true when the end is reached. */
+/** Prints one hop. Returns true when the destination is reached. */
 function* traceHop(tool: Context, ttl: number, way: Tracing): Sys<boolean> {
   const { address, gateway, probes, waitUs, numeric } = way;
   const times: (number | undefined)[] = [yield* probe(address, ttl, waitUs)];

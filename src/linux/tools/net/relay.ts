@@ -1,16 +1,18 @@
-/** A connection joined to the standard streams, as netcat and telnet do it. */
+/** Relays between a connection and the standard streams, as netcat and telnet do. */
 import { sys, type Sys } from '../../kernel';
 
 export interface RelayRules {
-  /** The end of the input is told to the other side. */
+  /** Shuts down the sending side at EOF on stdin. */
   readonly shuts: boolean;
-  /** Leaves so long after the end of the input; never if not given. */
+  /** Exits this long after EOF on stdin. Defaults to never. */
   readonly quitUs?: number | undefined;
-  /** Goes on until the input has ended, too. */
+  /** Keeps running until stdin has also reached EOF. */
   readonly waitsForInput?: boolean;
 }
 
-/** Copies both ways until the other side has ended. Answers whether it did: false when we left. */
+/**
+ * Copies in both directions until the peer closes. Returns true if it did, or false if this side quit first.
+ */
 export function* relay(fd: number, rules: RelayRules): Sys<boolean> {
   let state = { input: true, net: true };
   while (state.net || (state.input && rules.waitsForInput)) {

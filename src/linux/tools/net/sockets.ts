@@ -6,7 +6,7 @@ import { largest } from '../../shell';
 
 type Socket = NetInfo['sockets'][number];
 
-/** The wanted protocols and states, as both programs take them. */
+/** Filters sockets by the requested protocols and states, which both programs interpret the same way. */
 function chosen(sockets: readonly Socket[], { flags }: Options): Socket[] {
   const any = !flags.has('t') && !flags.has('u');
   return sockets.filter((s) => {
@@ -59,7 +59,7 @@ function* runNetstat(tool: Context): Sys<number> {
   return 0;
 }
 
-/** Columns as wide as what is in them; addresses stand at the right, before their port. */
+/** Columns are sized to their contents. Addresses are right-aligned against their port. */
 function ssTable(rows: readonly (readonly string[])[], right: ReadonlySet<number>): string {
   const widths = rows[0]!.map((_, i) => largest(rows.map((row) => row[i]!.length)));
   const line = (row: readonly string[]) =>

@@ -1,4 +1,4 @@
-/** wget for plain HTTP: GNU 1.21's and BusyBox's way of saving and talking. Models `wget.c` of both. */
+/** wget for plain HTTP, with the file naming and messages of GNU 1.21 and BusyBox. Models `wget.c` of both. */
 import { HttpReader } from '../../../api';
 import { errnoText, sys, SysError, type Sys, isUnresolved } from '../../kernel';
 import { formatTime } from '../../shell';
@@ -9,7 +9,7 @@ interface Got {
   readonly status: number;
   readonly text: string;
   readonly body: Uint8Array;
-  /** How long the answer took. */
+  /** Response time. */
   readonly us: number;
   readonly length: number | undefined;
   readonly type: string | undefined;
@@ -76,7 +76,7 @@ function* fetchUrl(
   };
 }
 
-/** Scheme, host, port and path; complains of what is no address of the web. */
+/** Parses scheme, host, port and path. Prints an error for anything that is not a web URL. */
 function* urlParts(tool: Context, target: string | undefined): Sys<RegExpExecArray> {
   if (target === undefined) {
     if (tool.busybox) yield* tool.usage();
@@ -151,7 +151,7 @@ function* run(tool: Context): Sys<number> {
   return 0;
 }
 
-/** What a page is saved as: GNU's wget does not overwrite, BusyBox's gives up. */
+/** The output filename. GNU wget avoids overwriting an existing file; BusyBox fails instead. */
 function* freeName(tool: Context, path: string): Sys<string> {
   const name = path.replace(/^.*\//, '') || 'index.html';
   if (!(yield* statOrNone(name))) return name;
@@ -217,7 +217,7 @@ function* report(
 
 const UNITS = ['', 'K', 'M', 'G'];
 
-/** Three digits and a unit. */
+/** Formats a transfer rate as three digits and a unit. */
 function rate(bytes: number, us: number): string {
   let value = (bytes * 1e6) / Math.max(us, 1);
   let unit = 0;
@@ -227,7 +227,7 @@ function rate(bytes: number, us: number): string {
 
 const sized = (bytes: number): string => (bytes < 1024 ? String(bytes) : rate(bytes, 1e6));
 
-/** A dot for each KiB, fifty a line: where the output is no terminal. */
+/** Progress for non-terminal output: one dot per KiB, fifty per line. */
 function dots(size: number, speed: string, seconds: string): string {
   const rows: string[] = [];
   for (let at = 0; at === 0 || at < size; at += 51_200) {

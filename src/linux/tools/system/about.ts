@@ -1,4 +1,7 @@
-/** dpkg, lsb_release, hostnamectl, lscpu and locale: what a machine says of itself. Models Debian 12's, as far as scripts ask them. */
+/**
+ * dpkg, lsb_release, hostnamectl, lscpu and locale: system information. Models the parts of Debian 12's
+ * versions that scripts use.
+ */
 import { sys, SysError, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';
 
@@ -158,12 +161,12 @@ function* runLocale(tool: Context): Sys<number> {
   return 0;
 }
 
-/** Debian's images have them. */
+/** Tools included in Debian's images. */
 export const ABOUT_TOOLS: readonly Tool[] = [
   { name: 'dpkg', only: 'gnu', run: runDpkg },
   { name: 'lscpu', only: 'gnu', run: runLscpu },
   { name: 'locale', only: 'gnu', run: runLocale },
 ];
-/** A machine has them; images get the first by its package. */
+/** Nodes have these. Images get lsb_release only from its package. */
 export const lsbRelease: Tool = { name: 'lsb_release', run: runLsbRelease };
 export const hostnamectl: Tool = { name: 'hostnamectl', run: runHostnamectl };

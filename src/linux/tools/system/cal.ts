@@ -1,4 +1,4 @@
-/** cal of BusyBox: a month, or a year in rows of three. Models BusyBox `cal.c`. */
+/** BusyBox cal: a month, or a year in rows of three months. Models BusyBox `cal.c`. */
 import { MONTHS } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { timeFields } from '../../shell';
@@ -26,7 +26,7 @@ function rowsOf(year: number, month: number): string[] {
 
 function monthText(year: number, month: number): string {
   const lines = [`${centered(`${MONTHS[month]!} ${year}`, 20)}`.trimEnd(), WEEK];
-  // A row without days is not shortened.
+  // An empty row is not trimmed.
   for (const row of rowsOf(year, month)) lines.push(row.trim() === '' ? `${row} ` : row.trimEnd());
   return `${lines.join('\n')}\n`;
 }

@@ -1,4 +1,4 @@
-/** capsh: of which parts of root's power a process has what. Models libcap 2.66, as far as it only tells. */
+/** capsh: shows a process's capabilities. Models the read-only parts of libcap 2.66. */
 import { CAPABILITIES, sys, type Sys } from '../../kernel';
 import { readTable } from '../files/owners';
 import type { Context, Tool } from '../tool';
@@ -55,7 +55,7 @@ const USAGE = `usage: capsh [args ...]
                  (without -- [capsh] will simply exit(0))
 `;
 
-/** By a mask as /proc/PID/status has it. */
+/** The capability names in a mask from /proc/PID/status. */
 function namesIn(mask: string): string[] {
   const bits = BigInt(`0x${mask}`);
   return NAMES.filter((_, bit) => ((bits >> BigInt(bit)) & 1n) === 1n);
@@ -100,7 +100,7 @@ Guessed mode: HYBRID (4)
 `);
 }
 
-/** The shorter way to say it (`cap_to_text`). */
+/** Formats the set in whichever notation is shorter (`cap_to_text`). */
 function current(effective: readonly string[]): string {
   if (effective.length === 0) return '=';
   const missing = NAMES.filter((name) => !effective.includes(name));

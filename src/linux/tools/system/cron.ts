@@ -1,6 +1,6 @@
 /**
- * crond, cron and crontab: commands by the clock. Models BusyBox `crond.c` and Debian's cron 3.0. Differs: what a job
- * writes goes where the daemon's own output goes, as with BusyBox, and not into a mail.
+ * crond, cron and crontab: scheduled commands. Models BusyBox `crond.c` and Debian's cron 3.0. Difference: a
+ * job's output goes to the daemon's own output, as in BusyBox, instead of being mailed.
  */
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -19,7 +19,7 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
   '@midnight': '0 0 * * *',
   '@hourly': '0 * * * *',
 });
-/** Lowest and highest number of each field, and the names that stand for numbers. */
+/** The range of each field, and the names that can replace numbers. */
 const FIELDS = [
   { low: 0, high: 59 },
   { low: 0, high: 23 },
@@ -57,7 +57,7 @@ function fits(
   });
 }
 
-/** Where both the day of the month and that of the week are said, either will do. */
+/** If both day of month and day of week are given, either may match. */
 function isDue(when: readonly string[], unixUs: number): boolean {
   const time = timeFields(unixUs);
   const values = [time.minute, time.hour, time.day, time.month + 1, time.weekday];
@@ -74,7 +74,7 @@ function isDue(when: readonly string[], unixUs: number): boolean {
 const isSchedule = (words: readonly string[]) =>
   words.length === 5 && words.every((word) => /^[\d*/,\-a-z]+$/i.test(word));
 
-/** The jobs of a table; those of the system name a user in front of the command. */
+/** Parses the jobs in a crontab. System crontabs have a user field before the command. */
 function jobsOf(text: string, user: string | undefined): Job[] {
   const env: Record<string, string> = {};
   const jobs: Job[] = [];
@@ -135,7 +135,7 @@ function* start(tool: Context, job: Job): Sys<number> {
 
 const MINUTE_US = 60_000_000;
 
-/** Starts what is due at the beginning of every minute. */
+/** Starts due jobs at the top of every minute. */
 function* watchClock(tool: Context, folder: string, level: number): Sys<never> {
   for (;;) {
     yield* sys.turn('cron', {});
@@ -167,7 +167,7 @@ function* runCrond(tool: Context): Sys<number> {
   const { flags, values } = yield* tool.options({ short: tool.busybox ? 'l:L:fbSc:d:' : 'fl:L:n' });
   const folder = values.get('c') ?? TABLES[tool.busybox ? 'busybox' : 'gnu'];
   if (!flags.has('f')) {
-    // The daemon is a process of its own, which its caller does not wait for.
+    // The daemon runs as a separate process, which its caller does not wait for.
     const path = (yield* findProgram(tool.env, tool.name)) ?? `/usr/sbin/${tool.name}`;
     const rest = tool.args.filter((arg) => arg !== '-b');
     const fd = yield* sys.open('/dev/null', { read: true, write: true });
@@ -292,5 +292,5 @@ export const CRON_TOOLS: readonly Tool[] = [
     run: runCrontab,
   },
 ];
-/** Debian's daemon, which its package brings. */
+/** Debian's daemon, installed by its package. */
 export const cron: Tool = { name: 'cron', run: runCrond };

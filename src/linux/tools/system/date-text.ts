@@ -1,4 +1,4 @@
-/** Dates as people write them. Models the common part of gnulib `parse-datetime.y`. */
+/** Parser for human-written dates. Models the commonly used part of gnulib `parse-datetime.y`. */
 import { MONTH_NAMES, wordTable } from '../../../lib/base';
 
 const UNITS: Readonly<Record<string, number>> = wordTable({
@@ -35,7 +35,7 @@ function relativeParts(take: Take): { months: number; seconds: number } {
   return { months, seconds: offsetSeconds };
 }
 
-/** Unix microseconds of a text; undefined when it is no date. */
+/** Parses a date into Unix microseconds; undefined if it is invalid. */
 export function parseDate(text: string, nowUs: number, isLenient = false): number | undefined {
   const stamp = /^@(-?\d+(?:\.\d+)?)$/.exec(text.trim());
   if (stamp) return Math.round(Number(stamp[1]) * 1e6);
@@ -90,7 +90,7 @@ export function parseDate(text: string, nowUs: number, isLenient = false): numbe
     (date || midnight ? [0, 0, 0] : [now.getUTCHours(), now.getUTCMinutes(), now.getUTCSeconds()]);
   const [hour, minute, second] = clock as [number, number, number];
   if (hour > 24 || minute > 59 || day[1] > 11 || day[2] > 31 || day[2] < 1) return undefined;
-  // BusyBox takes the 30th of February for the 1st of March.
+  // BusyBox reads February 30 as March 1.
   if (!isLenient && day[2] > new Date(Date.UTC(day[0], day[1] + 1, 0)).getUTCDate())
     return undefined;
   const ms = Date.UTC(
@@ -104,14 +104,14 @@ export function parseDate(text: string, nowUs: number, isLenient = false): numbe
   return ms * 1000;
 }
 
-/** The dates that BusyBox reads, besides the stamps of `touch`. */
+/** The date formats BusyBox accepts, in addition to `touch` timestamps. */
 const BUSYBOX_DATES: readonly RegExp[] = [
   /^@-?\d+$/,
   /^\d{4}-\d{1,2}-\d{1,2}(?: \d{1,2}:\d{2}(?::\d{2})?)?$/,
   /^\d{1,2}:\d{2}(?::\d{2})?$/,
 ];
 
-/** `keepsClock`: what the text leaves out is as it is now, not 0. So `touch` has it. */
+/** With `keepsClock`, omitted fields default to the current time instead of 0, as in `touch`. */
 export function parseBusyboxDate(
   text: string,
   nowUs: number,

@@ -6,8 +6,7 @@ import { statOrNone } from '../files/paths';
 import type { Context, Options, Tool } from '../tool';
 import { zoneOf, zoneRule } from './zone';
 
-/** The forms of `date -d` that BusyBox knows. */
-/** Without a format of one's own. */
+/** The output format to use if the user gives none. */
 function formatOf({ flags, values }: Options): string {
   let format = '%a %b %e %H:%M:%S %Z %Y';
   if (flags.has('R')) format = '%a, %d %b %Y %H:%M:%S %z';
@@ -66,7 +65,7 @@ function* runDate(tool: Context): Sys<number> {
   }
   const toSet = values.get('s');
   if (toSet !== undefined) {
-    // Nobody here may: the machine's clock is the simulation's.
+    // Setting the date is never allowed, because the node's clock belongs to the simulation.
     yield* tool.warn(`${tool.busybox ? "can't" : 'cannot'} set date: Operation not permitted`);
     if (tool.busybox) tool.status = 0;
     us = parseDate(toSet, us) ?? us;
@@ -86,7 +85,7 @@ function* runDate(tool: Context): Sys<number> {
   if (wanted?.startsWith('+')) format = wanted.slice(1);
   else if (wanted !== undefined)
     return yield* tool.fail(tool.busybox ? `invalid date '${wanted}'` : `invalid date '${wanted}'`);
-  // musl's strftime ends where it meets a letter that it does not know.
+  // musl's strftime stops at an unknown format letter.
   if (tool.busybox && wanted !== undefined)
     format = /^(?:[^%]|%[-_0+]?\d*[EO]?[aAbBcCdDeFgGhHIjmMnprRsStTuUVwWxXyYzZ%])*/.exec(format)![0];
   yield* tool.print(`${formatTime(format, us, zoneAt(us))}\n`);

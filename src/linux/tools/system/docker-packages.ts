@@ -1,7 +1,7 @@
 /**
- * apt-get, apt and apt-cache of a machine, for the packages of Docker: how an engine is brought to a newer
- * version. Models apt 2.6 as far as it speaks of them. Differs: an engine does not go back to an older
- * version. Other packages are those that images have, too.
+ * apt-get, apt and apt-cache on a node, for Docker's packages: this is how an engine is upgraded. Models apt
+ * 2.6's output for those packages. Difference: an engine cannot be downgraded. Other packages are the same
+ * ones that images have.
  */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
@@ -23,21 +23,21 @@ const VERSIONS: ReadonlyMap<string, readonly string[]> = new Map([
   ['docker-compose-plugin', ['2.40.3-1~debian.12~bookworm']],
 ]);
 const PACKAGES = [...VERSIONS.keys()];
-/** What installs everything else. */
+/** The apt-get that installs all other packages. */
 export const APT_OF_IMAGES = '/usr/lib/apt/apt-get';
 const newest = (name: string) => VERSIONS.get(name)![0]!;
-/** Debian's own packages, which stand on a machine of its version. */
+/** Debian's own packages, installed on a node that runs Debian's Docker version. */
 const DEBIAN = ['containerd', 'docker.io', 'runc'];
 const FETCH_US = 2_000_000;
 const UNPACK_US = 1_500_000;
 
 interface Wanted {
   readonly name: string;
-  /** As Debian writes it. */
+  /** The version in Debian's format. */
   readonly version: string;
 }
 
-/** Their versions; those of Docker's packages that are not installed are missing. */
+/** Installed versions by package. Docker packages that are not installed have no entry. */
 type Installed = ReadonlyMap<string, string>;
 
 function* readInstalled(): Sys<Installed> {
@@ -72,7 +72,7 @@ function isOlder(version: string, than: string): boolean {
   return at >= 0 && at < 3 && left[at]! < (right[at] ?? 0);
 }
 
-/** What was asked for; ends where that cannot be had. */
+/** Resolves the requested packages, and exits if one is unavailable. */
 function* wantedOf(tool: Context, words: readonly string[]): Sys<readonly Wanted[]> {
   const unknown = words.map((word) => word.split('=')[0]!).filter((n) => !PACKAGES.includes(n));
   if (unknown.length > 0)
@@ -110,7 +110,7 @@ function* install(
   const asked = yield* wantedOf(tool, words);
   const before = yield* readInstalled();
   const isFirst = !before.has(ENGINE) && asked.some(({ name }) => name === ENGINE);
-  // A first engine brings what it needs.
+  // Installing the engine for the first time also installs its dependencies.
   const more = PACKAGES.filter((name) => isFirst && !asked.some((each) => each.name === name));
   const all = [...asked, ...more.map((name): Wanted => ({ name, version: newest(name) }))];
   const known = all.filter(({ name }) => before.has(name));
@@ -138,7 +138,7 @@ function* install(
   return yield* setUp(tool, changes, before);
 }
 
-/** Enter alone means yes. */
+/** Pressing Enter means yes. */
 function* confirmed(tool: Context): Sys<boolean> {
   yield* tool.print('Do you want to continue? [Y/n] ');
   yield* tool.flush();
@@ -169,7 +169,7 @@ function* unpack(
   yield* sys.sleep(UNPACK_US);
 }
 
-/** The engine is started anew, and with it all that has no other machine to run on. */
+/** Restarts the engine, and with it every workload that has no other node to run on. */
 function* setUp(tool: Context, changes: readonly Wanted[], before: Installed): Sys<number> {
   const after = new Map(before);
   for (const { name, version } of changes) {

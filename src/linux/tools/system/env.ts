@@ -1,4 +1,4 @@
-/** env: runs a program in a changed environment. Models coreutils and BusyBox. */
+/** env: runs a program in a modified environment. Models coreutils and BusyBox. */
 import { wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { becomeProgram } from './running';
@@ -12,7 +12,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
   v: '\v',
 });
 
-/** The words of `-S`: quotes, escapes, `${NAME}` and a comment, but nothing else of a shell. */
+/** Splits the `-S` string. Supports quotes, escapes, `${NAME}` and a comment, but no other shell syntax. */
 function* splitWords(tool: Context, text: string): Sys<string[]> {
   const words: string[] = [];
   let word: string | undefined;
@@ -54,7 +54,7 @@ function* splitWords(tool: Context, text: string): Sys<string[]> {
   return words;
 }
 
-/** The arguments with the words of `-S` in its place: a `#!` line hands all of them on as one. */
+/** The arguments with `-S` expanded in place, since a `#!` line passes them all as one. */
 function* splitArguments(tool: Context): Sys<readonly string[]> {
   const args = [...tool.args];
   for (let i = 0; i < args.length; i++) {

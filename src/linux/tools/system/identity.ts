@@ -1,4 +1,4 @@
-/** id, whoami and groups: who somebody is. Models coreutils and BusyBox. */
+/** id, whoami and groups: user identity. Models coreutils and BusyBox. */
 import { type Sys, sys } from '../../kernel';
 import { readTable } from '../files/owners';
 import type { Context, Tool } from '../tool';
@@ -29,7 +29,7 @@ function* runId(tool: Context): Sys<number> {
   const user = users.find((u) => Number(u[2]) === uid)?.[0];
   const group = groups.find((g) => Number(g[2]) === gid)?.[0];
   const groupName = (id: number) => groups.find((g) => Number(g[2]) === id)?.[0];
-  // GNU's id puts the own group first, BusyBox keeps the kernel's order.
+  // GNU id lists the primary group first; BusyBox keeps the kernel's order.
   const keepsOrder = tool.busybox && own.length > 0 && operands.length === 0;
   const list = keepsOrder ? own : [gid, ...own.filter((g) => g !== gid)];
   const shows = !tool.busybox || own.length > 0 || operands.length > 0;

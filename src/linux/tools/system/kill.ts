@@ -3,7 +3,7 @@ import { type Sys, SysError, errnoText, signalNumber, sys } from '../../kernel';
 import { SIGNAL_NAMES, signalByName } from '../../shell';
 import type { Context, Tool } from '../tool';
 
-/** Words in lines of at most eighty characters. */
+/** Wraps words into lines of at most 80 characters. */
 function inLines(words: readonly string[]): string {
   const lines = [''];
   for (const word of words) {

@@ -1,4 +1,4 @@
-/** free and uptime: how much is used. Model procps 4.0 and BusyBox, read from /proc as they do. */
+/** free and uptime: memory use and load. Models procps 4.0 and BusyBox, reading from /proc as they do. */
 import { power } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
@@ -38,7 +38,7 @@ function* runUptime(tool: Context): Sys<number> {
   return 0;
 }
 
-/** What `uptime` says, and `w` above its table. */
+/** The output of `uptime`, which `w` also prints above its table. */
 export function* uptimeLine(busybox: boolean): Sys<string> {
   const { unixUs, monotonicUs } = yield* sys.clock();
   const up = Number((yield* readProc('/proc/uptime')).split(' ')[0] || monotonicUs / 1e6);
@@ -72,7 +72,7 @@ const FREE = {
   },
 };
 
-/** A number of KiB in the unit that was asked for. */
+/** Formats a KiB amount in the requested unit. */
 function amount(kb: number, flags: ReadonlySet<string>, busybox: boolean): string {
   const base = flags.has('si') ? 1000 : 1024;
   if (flags.has('h')) {

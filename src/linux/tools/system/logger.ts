@@ -1,4 +1,4 @@
-/** logger, where nobody listens at /dev/log. Models util-linux `misc-utils/logger.c` and BusyBox. */
+/** logger, with nothing listening on /dev/log. Models util-linux `misc-utils/logger.c` and BusyBox. */
 import { sys, type Sys } from '../../kernel';
 import { readNames } from '../files/owners';
 import { linesOf, type Context, type Tool } from '../tool';

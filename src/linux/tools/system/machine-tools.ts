@@ -1,4 +1,7 @@
-/** lsblk, vmstat, w, last, renice, fallocate and file: what people ask a machine and its files. Models util-linux 2.38, procps 4.0. */
+/**
+ * lsblk, vmstat, w, last, renice, fallocate and file: common tools for inspecting a node and its files.
+ * Models util-linux 2.38, procps 4.0.
+ */
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
@@ -211,5 +214,5 @@ export const MACHINE_TOOLS: readonly Tool[] = [
   { name: 'dir', only: 'gnu', run: listing('-C', '-b') },
   { name: 'vdir', only: 'gnu', run: listing('-l', '-b') },
 ];
-/** Brought by a package of its own. */
+/** Installed by its own package. */
 export const file: Tool = { name: 'file', run: runFile };

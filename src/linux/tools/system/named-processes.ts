@@ -1,4 +1,4 @@
-/** pgrep, pkill, killall and pidof: processes by their names. Models procps, psmisc and BusyBox. */
+/** pgrep, pkill, killall and pidof: finding processes by name. Models procps, psmisc and BusyBox. */
 import { errnoText, SysError, type Sys, sys } from '../../kernel';
 import { RegexFault, linearRegex, signalByName, translateRegex } from '../../shell';
 import { command, readProcesses } from './processes';

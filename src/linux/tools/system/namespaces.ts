@@ -15,7 +15,7 @@ const KINDS: Readonly<Record<string, NamespaceKind>> = wordTable({
   U: 'user',
   C: 'cgroup',
 });
-/** `CLONE_NEW...` of sched.h, which BusyBox names in its complaint. */
+/** The `CLONE_NEW...` flags from sched.h, which BusyBox includes in its error message. */
 const CLONE_FLAGS: Readonly<Record<NamespaceKind, number>> = {
   mnt: 0x20000,
   cgroup: 0x2000000,
@@ -38,7 +38,7 @@ const LONG = {
 const kindsOf = (options: Options): NamespaceKind[] =>
   Object.entries(KINDS).flatMap(([letter, kind]) => (options.flags.has(letter) ? [kind] : []));
 
-/** The shell of the user, for these when they are given no program. */
+/** The user's shell, which these tools run if no program is given. */
 const shellOf = (tool: Context): string[] => [tool.env['SHELL'] ?? '/bin/sh'];
 
 function* runUnshare(tool: Context): Sys<number> {
@@ -49,12 +49,12 @@ function* runUnshare(tool: Context): Sys<number> {
   });
   const kinds = kindsOf(options);
   const argv = options.operands.length > 0 ? options.operands : shellOf(tool);
-  // Its /proc shows the new pid namespace, in a mount namespace of its own.
+  // The program gets its own mount namespace, where /proc shows the new PID namespace.
   const mountsProc = options.flags.has('proc');
   if (mountsProc && !kinds.includes('mnt')) kinds.push('mnt');
   const mounts = mountsProc ? 'mount -t proc proc /proc && ' : '';
   const status = yield* sys.attempt(function* () {
-    // A new pid namespace holds only children: with -f there is one.
+    // Only children enter a new PID namespace; -f forks one.
     if (options.flags.has('f')) {
       yield* tool.flush();
       const pid = yield* sys.spawn({
@@ -196,7 +196,7 @@ const LSNS_CELLS: Readonly<Record<string, (row: NamespaceRow) => string>> = word
   COMMAND: (r) => r.command,
 });
 
-/** Niceness does not change the simulated scheduler; it is handed on in the environment alone. */
+/** Niceness does not affect the simulated scheduler. It is only passed on in the environment. */
 const NICENESS = 'DRYDOCK_NICE';
 
 function* runNice(tool: Context): Sys<number> {
@@ -229,7 +229,7 @@ function* runMesg(tool: Context): Sys<number> {
   return 1;
 }
 
-/** Nobody has logged in: the terminals are no login's. */
+/** No users are logged in, because the terminals are not login sessions. */
 function* runUsers(tool: Context): Sys<number> {
   const { flags } = yield* tool.options({ short: 'aHbdlmpqrstuwT', long: { heading: 'H' } });
   const heading = tool.busybox

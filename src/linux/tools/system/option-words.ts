@@ -1,4 +1,4 @@
-/** getopt: sorts a script's arguments. Models util-linux `getopt.c` and BusyBox's copy of it. */
+/** getopt: parses and reorders a script's arguments. Models util-linux `getopt.c` and BusyBox's copy of it. */
 import { type Sys } from '../../kernel';
 import { type Context, type Tool } from '../tool';
 
@@ -29,13 +29,13 @@ For more details see getopt(1).
 
 interface Wanted {
   readonly short: string;
-  /** Names with what follows them: '' nothing, ':' a value, '::' perhaps one. */
+  /** Long options and their argument: '' for none, ':' for required, '::' for optional. */
   readonly long: ReadonlyMap<string, string>;
-  /** `-name` may be a long one. */
+  /** True if `-name` may be a long option. */
   readonly isAlternative: boolean;
 }
 
-/** What is wrong with an option, and its place. */
+/** The option parser, which also reports invalid options. */
 class Parser {
   readonly options: string[] = [];
   readonly rest: string[] = [];
@@ -51,7 +51,7 @@ class Parser {
 
   run(): void {
     const { short } = this.wanted;
-    // `+`: the first operand ends the options. `-`: operands stay among them.
+    // With `+`, the first operand ends the options. With `-`, operands stay in place among the options.
     const stops = short.startsWith('+');
     const mixes = short.startsWith('-');
     while (this.at < this.words.length) {
@@ -59,7 +59,7 @@ class Parser {
       if (word === '--') break;
       if (word.startsWith('--')) this.long(word.slice(2), '--');
       else if (word.startsWith('-') && word !== '-') {
-        // One letter is the short one, where there is one.
+        // A single letter is the short option, if there is one.
         const isShort = word.length === 2 && this.wanted.short.includes(word[1]!);
         const isLong =
           this.wanted.isAlternative &&
@@ -151,7 +151,7 @@ const cshQuote = (text: string): string =>
 
 function* runGetopt(tool: Context): Sys<number> {
   const { args } = tool;
-  // The old way: nothing but the letters and the words.
+  // Compatibility mode: only the option string and the arguments.
   const isOld = args[0] !== undefined && !args[0].startsWith('-');
   const { flags, values, operands, all } = isOld
     ? { flags: new Set<string>(['u']), values: new Map<string, string>(), operands: args, all: [] }

@@ -1,4 +1,4 @@
-/** pstree, lsof and fuser: who stems from whom, and who holds what. Models psmisc 23.6 and lsof 4.95. */
+/** pstree, lsof and fuser: process ancestry and open files. Models psmisc 23.6 and lsof 4.95. */
 import { wordTable } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { asksForUtf8, normalizePath } from '../../shell';
@@ -16,7 +16,7 @@ interface Branch {
 const ASCII = { first: '-+-', only: '---', next: ' |-', last: ' `-', pass: ' | ', none: '   ' };
 const LINES = { first: '─┬─', only: '───', next: ' ├─', last: ' └─', pass: ' │ ', none: '   ' };
 
-/** Branches that look alike are drawn once, with their number. */
+/** Identical subtrees are drawn once, with a count. */
 function branchOf(row: Row, rows: readonly Row[], withPid: boolean, depth = 0): Branch {
   const name = row.comm;
   const below = depth > 200 ? [] : rows.filter((each) => each.ppid === row.pid);
@@ -69,7 +69,7 @@ interface Held {
   readonly path: string;
 }
 
-/** What processes have open, as /proc says it. */
+/** The processes' open files, read from /proc. */
 function* openFiles(rows: readonly Row[]): Sys<Held[]> {
   const held: Held[] = [];
   for (const row of rows) {

@@ -1,4 +1,4 @@
-/** The processes of /proc as ps and its relatives read them. */
+/** The process list, read from /proc for ps and related tools. */
 import { type Sys, SysError, sys } from '../../kernel';
 import { type Names, readNames } from '../files/owners';
 

@@ -1,4 +1,4 @@
-/** The columns of ps and how it sets them. Models procps `output.c` and BusyBox `ps.c`. */
+/** The columns of ps and their formatting. Models procps `output.c` and BusyBox `ps.c`. */
 import { wordTable } from '../../../lib/base';
 import { formatTime } from '../../shell';
 import { userName } from '../files/owners';
@@ -148,13 +148,13 @@ export function layoutFor(letters: string, bsd: boolean): Column[] {
   ];
 }
 
-/** BusyBox has widths of its own. */
+/** BusyBox uses its own column widths. */
 export function busyboxColumn(c: Column): Column {
   const width = { PID: 5, PPID: 5, USER: 8 }[c.head.trim()];
   return width === undefined ? c : { ...c, width };
 }
 
-/** Numbers stand at the right below headings at the left. */
+/** Numbers are right-aligned under left-aligned headings. */
 export function busyboxTable(rows: readonly Row[], columns: readonly Column[], m: Machine): string {
   const heads = columns.map((c, i) => (i === columns.length - 1 ? c.head : c.head.padEnd(c.width)));
   return `${heads.join(' ')}\n${table(rows, columns, m, Infinity, false)}`;

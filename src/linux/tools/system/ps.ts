@@ -1,4 +1,4 @@
-/** ps. Models procps and BusyBox `ps.c`, read from /proc as they do. */
+/** ps. Models procps and BusyBox `ps.c`, reading from /proc as they do. */
 import { type Sys, sys } from '../../kernel';
 import { machine, readProcesses } from './processes';
 import {
@@ -21,7 +21,7 @@ const LONG_OPTIONS = new Set(
   ).split(' '),
 );
 
-/** What procps says in front of its usage. */
+/** Prints procps's error message, followed by its usage text. */
 function* refusePs(text: string): Sys<never> {
   yield* sys.write(
     2,
@@ -42,7 +42,7 @@ function* runPs(tool: Context): Sys<number> {
   const width = terminal ? (yield* sys.winsize(1)).cols : Infinity;
   let format: string[] | undefined;
   for (let i = 0; i < args.length; i++) {
-    // -eo pid,args: the format is the last of several letters.
+    // -eo pid,args: the format option is the last in a cluster.
     const match = /^(?:-?-?|-[A-Za-z]+)o(.*)$/.exec(args[i]!);
     if (match) format = (format ?? []).concat((match[1] || args[++i] || '').split(/[, ]+/));
   }

@@ -1,9 +1,9 @@
-/** run-parts: all programs of a folder in order. Models debianutils and BusyBox. */
+/** run-parts: runs all programs in a directory in order. Models debianutils and BusyBox. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { compareText, linearRegex, statusOf } from '../../shell';
 import { type Context, type Options, type Tool } from '../tool';
 
-/** Names that it takes, so that copies of editors and packages stay out. */
+/** Accepted filenames, which exclude backup copies left by editors and packages. */
 const PLAIN_NAME = { gnu: /^[A-Za-z0-9_-]+$/, busybox: /^[A-Za-z0-9_.-]+$/ };
 
 function* chosen(

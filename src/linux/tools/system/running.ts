@@ -20,12 +20,12 @@ export function* findProgram(
   return undefined;
 }
 
-/** Becomes another program; complains in the tool's words if it cannot. */
+/** Execs another program, or prints the tool's error message if that fails. */
 export function* becomeProgram(
   tool: Context,
   argv: readonly string[],
   env: Readonly<Record<string, string>>,
-  /** What it finds as its own name. */
+  /** The name the program sees as its argv[0]. */
   called = argv[0]!,
 ): Sys<never> {
   yield* tool.flush();
@@ -135,7 +135,7 @@ function* runTimeout(tool: Context): Sys<number> {
     if (tool.busybox) yield* tool.fail(`unknown signal '${values.get('s')!}'`);
     else yield* tool.usage(`'${values.get('s')!}': invalid signal`, 125);
   if (tool.busybox) return yield* becomeWatched(tool, values, operands, us!);
-  // In a group of its own, so that what the command has started ends with it.
+  // Run the command in its own process group, so that its children are killed with it.
   const isGroup = !flags.has('foreground');
   const self = yield* sys.getpid();
   if (isGroup) yield* sys.attempt(sys.setpgid(self, self));
@@ -171,7 +171,7 @@ function* tellGroup(group: number, signal: Signal): Sys<void> {
   yield* sys.attempt(sys.kill(-group, signal));
 }
 
-/** coreutils' sends to its group, of which it is one: KILL reaches it too. */
+/** coreutils timeout signals its own process group, so KILL also kills timeout itself. */
 function* finishTimeout(
   result: WaitStatus,
   sent: Signal | undefined,
@@ -184,8 +184,8 @@ function* finishTimeout(
 }
 
 /**
- * BusyBox's timeout becomes the program; a process of its own (`-p` says whom it watches) ends it. As
- * process 1 of a container the program does not mind.
+ * BusyBox timeout execs the program, and a separate watcher process (`-p` names its target) kills it. As a
+ * container's PID 1, the program ignores the signal.
  */
 function* becomeWatched(
   tool: Context,
@@ -209,7 +209,7 @@ function* watch(pid: number, values: ReadonlyMap<string, string>, us: number): S
   if (values.has('k')) signals.push([durationUs(values.get('k')!) ?? 0, 'KILL']);
   yield* sys.attempt(function* () {
     for (const [delay, signal] of signals) {
-      // It looks every second whether there is still somebody to wait for.
+      // The watcher checks every second whether the process still exists.
       for (let left = delay; left > 0; left -= 1e6) {
         yield* sys.sleep(Math.min(left, 1e6));
         yield* sys.kill(pid, 0);

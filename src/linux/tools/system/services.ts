@@ -1,6 +1,6 @@
 /**
- * systemctl, service, journalctl and dockerd, for the one unit of a machine: docker.service. Models
- * systemd 252 as far as it speaks of that unit; the unit itself lives in sim/node/docker-service.ts.
+ * systemctl, service, journalctl and dockerd, for a node's only unit, docker.service. Models systemd 252's
+ * output for that unit; the unit itself is in sim/node/docker-service.ts.
  */
 import {
   sys,
@@ -130,7 +130,7 @@ function* runSystemctl(tool: Context): Sys<number> {
   }
 }
 
-/** Debian's old way, which asks systemctl. */
+/** Debian's legacy service command, which delegates to systemctl. */
 function* runService(tool: Context): Sys<number> {
   const [unit, verb] = tool.args;
   if (unit === undefined || verb === undefined) {
@@ -174,7 +174,7 @@ function logOf({ journal }: ServiceState): string {
   return journal.map(({ text }) => `${text}\n`).join('');
 }
 
-/** The daemon by hand: it stays in the foreground until a signal ends it. */
+/** Runs the daemon manually, in the foreground until a signal stops it. */
 function* runDockerd(tool: Context): Sys<number> {
   if (tool.args.includes('--help')) return yield* tool.notSimulated('--help');
   if (tool.args.includes('--version') || tool.args.includes('-v')) {

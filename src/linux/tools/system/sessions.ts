@@ -1,6 +1,6 @@
 /**
- * setsid, chroot, ionice, taskset, chrt and stdbuf: programs that become another one with something changed. The
- * simulated kernel shares its processors evenly, so what they say of priorities is taken and has no effect.
+ * setsid, chroot, ionice, taskset, chrt and stdbuf: wrappers that change one setting and exec another
+ * program. The simulated kernel shares CPUs evenly, so priority options are accepted but have no effect.
  */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { statusOf } from '../../shell';
@@ -23,7 +23,7 @@ function* runSetsid(tool: Context): Sys<number> {
     yield* sys.setsid();
     return yield* becomeProgram(tool, operands, tool.env);
   }
-  // Who leads a group cannot begin a session: a child does.
+  // A process group leader cannot start a session, so a child does it.
   const path = yield* findProgram(tool.env, operands[0]!);
   if (path === undefined) return yield* becomeProgram(tool, operands, tool.env);
   yield* tool.flush();
@@ -58,7 +58,10 @@ function* runChroot(tool: Context): Sys<number> {
   return yield* becomeProgram(tool, words.length > 0 ? words : [shell, '-i'], tool.env);
 }
 
-/** What these options would change the kernel does not have; to be asked for it is another thing. */
+/**
+ * Runs the program and ignores the options, since the kernel lacks these settings. Queries are handled
+ * separately.
+ */
 function* passOn(
   tool: Context,
   short: string,

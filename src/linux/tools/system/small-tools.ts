@@ -55,10 +55,10 @@ function* runTestTool(tool: Context): Sys<number> {
 }
 
 function* runYes(tool: Context): Sys<number> {
-  // BusyBox says whatever it is given.
+  // BusyBox parses no options and prints its arguments as is.
   if (!tool.busybox) yield* tool.options({ short: '' });
   const line = `${tool.args.length > 0 ? tool.args.join(' ') : 'y'}\n`;
-  // Larger than the real one's, as each write takes the page as long as a small one.
+  // A larger buffer than real yes uses, since a large write costs the page no more than a small one.
   const block = encodeUtf8(line.repeat(Math.max(1, Math.floor(65_536 / line.length))));
   for (;;) {
     yield* sys.turn('yes', undefined);
@@ -91,8 +91,8 @@ function* runSleep(tool: Context): Sys<number> {
 }
 
 /**
- * A stop and its continuation do not shorten a sleep. One without end has no instant to wait for: time that
- * runs as fast as it can would get there.
+ * Stopping and continuing does not shorten a sleep. An infinite sleep sets no deadline, because time running
+ * at full speed would eventually reach it.
  */
 function* sleepFully(us: number): Sys<void> {
   const end = (yield* sys.clock()).monotonicUs + Math.round(us);
@@ -126,7 +126,7 @@ function* runBasename(tool: Context): Sys<number> {
 }
 
 function* runDirname(tool: Context): Sys<number> {
-  // BusyBox takes what it is given for a path.
+  // BusyBox parses no options and treats every argument as a path.
   const { operands } = tool.busybox
     ? { operands: tool.args }
     : yield* tool.options({ short: 'z', long: { zero: 'z' } });

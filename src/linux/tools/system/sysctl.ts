@@ -1,4 +1,4 @@
-/** sysctl: settings of /proc/sys by their dotted names. Models procps `sysctl.c` and BusyBox. */
+/** sysctl: /proc/sys settings by their dotted names. Models procps `sysctl.c` and BusyBox. */
 import { compareText } from '../../../lib/go-compat';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { type Context, type Tool } from '../tool';

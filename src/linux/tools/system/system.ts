@@ -1,4 +1,4 @@
-/** uname, nproc, which, sync, dmesg, man, chaos: small programs that tell of the machine. */
+/** uname, nproc, which, sync, dmesg, man, chaos: small programs that report on the node. */
 import { type Sys, SysError, sys } from '../../kernel';
 import { LOAD_TOOLS } from './load';
 import { statOrNone } from '../files/paths';
@@ -88,14 +88,14 @@ function* runDmesg(tool: Context): Sys<number> {
   return 0;
 }
 
-/** BusyBox's man finds no page where none is installed. */
+/** BusyBox man finds no page, since none are installed. */
 function* runMan(tool: Context): Sys<number> {
   const name = tool.args.find((a) => !a.startsWith('-') && !/^\d$/.test(a));
   if (name === undefined) yield* tool.usage();
   return yield* tool.fail(`no manual entry for '${name!}'`);
 }
 
-/** How often a demonstration is asked what it has said since. */
+/** Polling interval for new output from a demo. */
 const ASK_AGAIN_US = 100_000;
 
 function* runChaos(tool: Context): Sys<number> {

@@ -1,4 +1,4 @@
-/** top. Models procps and BusyBox `top.c`, read from /proc as they do. */
+/** top. Models procps and BusyBox `top.c`, reading from /proc as they do. */
 import { sys, SysError, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { userName } from '../files/owners';
@@ -10,7 +10,7 @@ function* readOr(path: string): Sys<string> {
   return result instanceof SysError ? '' : result;
 }
 
-/** What of the processors' time went where: to users, or nowhere. */
+/** The CPU time breakdown. All time is either user or idle. */
 function* cpuShares(list: readonly Row[], m: Machine): Sys<string> {
   const cpus = (yield* readOr('/proc/cpuinfo')).match(/^processor/gm)?.length ?? 1;
   const busy = list.reduce((sum, r) => sum + percentCpu(r, m), 0);
@@ -84,7 +84,7 @@ function* runTop(tool: Context): Sys<number> {
       i = yield* sys.turn('top', i);
       const size = batch ? { rows: Infinity, cols: 512 } : yield* sys.winsize(1);
       const text = yield* topText(tool, size.rows, size.cols);
-      // procps leaves the cursor in the last line, BusyBox where the text ends.
+      // procps leaves the cursor on the last line; BusyBox leaves it where the text ends.
       const rest = tool.busybox ? '\r' : `\x1b[${size.rows};1H`;
       const screen = `\x1b[H${text.split('\n').join('\x1b[K\r\n')}\x1b[J${rest}`;
       yield* sys.write(1, batch ? `${text}\n\n` : screen);
@@ -104,7 +104,7 @@ function* runTop(tool: Context): Sys<number> {
   return 0;
 }
 
-/** BusyBox begins with memory, processors and load. */
+/** BusyBox starts with memory, CPU and load. */
 function* busyboxTop(debianBuild: boolean, list: readonly Row[], m: Machine): Sys<string[]> {
   const meminfo = yield* readOr('/proc/meminfo');
   const kB = (name: string) =>

@@ -1,4 +1,4 @@
-/** tput of ncurses for terminals that speak as xterm does. */
+/** ncurses tput for xterm-compatible terminals. */
 import { wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { type Context, type Tool } from '../tool';
@@ -30,7 +30,7 @@ const TEXTS: Readonly<Record<string, string>> = wordTable({
   op: '\x1b[39;49m',
 });
 
-/** Foreground and background of the 256 colours. */
+/** The foreground or background sequence for one of the 256 colors. */
 function colour(n: number, base: number): string {
   if (n < 8) return `\x1b[${base + n}m`;
   return n < 16 ? `\x1b[${base + 60 + n - 8}m` : `\x1b[${base + 8};5;${n}m`;

@@ -54,7 +54,7 @@ function* parse(tool: Context): Sys<Plan> {
   };
 }
 
-/** Runs the command; its two outputs come through one pipe. */
+/** Runs the command, capturing stdout and stderr through one pipe. */
 function* capture(tool: Context, plan: Plan): Sys<{ text: string; status: number }> {
   const [readEnd, writeEnd] = yield* sys.pipe();
   const fds = [
@@ -91,7 +91,7 @@ function* header(tool: Context, plan: Plan, cols: number): Sys<string> {
   return (left + command).padEnd(cols - right.length) + right;
 }
 
-/** Lines cut to the screen, long ones wrapped, tabs and colours made plain. */
+/** Fits output to the screen: wraps long lines, expands tabs and strips colors. */
 function screenLines(text: string, cols: number, rows: number): string[] {
   const lines: string[] = [];
   for (const raw of text.split('\n')) {
@@ -137,7 +137,7 @@ function highlight(line: string, before: string): string {
   return on ? `${out}\x1b[0m` : out;
 }
 
-/** Sleeps; a changed window ends the sleep early. ^C and others end the program. */
+/** Sleeps, waking early on a window resize. ^C and other signals end the program. */
 function* pause(us: number): Sys<'time' | 'resize' | 'stop'> {
   const error = yield* sys.attempt(sys.sleep(us), 'EINTR');
   if (error instanceof SysError) {
@@ -147,7 +147,7 @@ function* pause(us: number): Sys<'time' | 'resize' | 'stop'> {
   return 'time';
 }
 
-/** What the last turn has shown. */
+/** The output shown by the last iteration. */
 interface Shown {
   readonly lines: readonly string[];
   readonly previous: string | undefined;
@@ -156,7 +156,7 @@ interface Shown {
 function* loop(tool: Context, plan: Plan): Sys<number> {
   const resumed = tool.start.resume as Shown | undefined;
   let { lines, previous }: Shown = resumed ?? { lines: [], previous: undefined };
-  // A clone goes on from the checkpoint.
+  // A clone resumes from the checkpoint.
   for (let first = resumed !== undefined; ; first = false) {
     if (!first) yield* sys.checkpoint({ lines, previous } satisfies Shown);
     const got = yield* sys.attempt(capture(tool, plan), 'EINTR');
@@ -176,7 +176,7 @@ function* loop(tool: Context, plan: Plan): Sys<number> {
 function* run(tool: Context): Sys<number> {
   const plan = yield* parse(tool);
   if (tool.start.resume === undefined) {
-    // BusyBox clears the screen that is there.
+    // BusyBox clears the current screen instead of using the alternate one.
     yield* sys.write(1, `${tool.busybox ? '' : '\x1b[?1049h'}\x1b[H\x1b[2J`);
     if (tool.busybox) return yield* loop(tool, plan);
     for (const signal of ['INT', 'TERM', 'HUP', 'WINCH'] as const)

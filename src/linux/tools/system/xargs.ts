@@ -5,7 +5,7 @@ import { escapeRegExp } from '../../shell';
 import { runCommand } from './run-command';
 import { ToolExit, type Context, type Tool } from '../tool';
 
-/** Words of the input as xargs reads them: blanks part them, quotes and backslashes hold. */
+/** Splits input into words as xargs does: at whitespace, honoring quotes and backslashes. */
 function splitInput(text: string): string[] | undefined {
   const out: string[] = [];
   let word: string | undefined;
@@ -46,7 +46,7 @@ function xargsGroups(
   } else {
     const size = Number(values.get('n') ?? 5000);
     const room = Number(values.get('s') ?? Infinity);
-    // Each word takes its length and an end.
+    // Each word counts as its length plus a terminator.
     const start = command.reduce((n, w) => n + w.length + 1, 0);
     let used = start;
     for (const item of items) {
@@ -63,7 +63,7 @@ function xargsGroups(
   return groups;
 }
 
-/** `-p`: shows the command and asks the terminal. */
+/** `-p`: shows the command and prompts on the terminal. */
 function* agreed(tool: Context, argv: readonly string[]): Sys<boolean> {
   yield* tool.say(argv.join(' '));
   const fd = yield* sys.attempt(sys.open('/dev/tty', { read: true }));
@@ -93,7 +93,7 @@ function* inputOf(tool: Context, path: string | undefined): Sys<string> {
   );
 }
 
-/** Options that take a number, and the least that each may be. */
+/** Numeric options and their minimum values. */
 const NUMBERS = [
   ['n', 1],
   ['L', 1],
@@ -137,7 +137,7 @@ function* runXargs(tool: Context): Sys<number> {
   });
   let text = yield* inputOf(tool, values.get('a'));
   const end = values.get('E');
-  // Words from this one on do not count; an empty one ends nothing.
+  // Ignore input from the EOF word on. An empty EOF word has no effect.
   if (end) text = text.replace(new RegExp(`(^|\\s)${escapeRegExp(end)}(\\s[^]*)?$`), '');
   const replace = values.get('I');
   let items: string[] | undefined;

@@ -7,13 +7,16 @@ import { timeFields, UTC, type Zone } from '../../shell';
 
 const FORM = /^([A-Za-z]{3,}|<[^>]+>)([-+]?\d{1,2})(?::(\d\d))?(?::\d\d)?([A-Za-z]{3,}|<[^>]+>)?/;
 
-/** Month, week (5 is the last), day of the week, and the hour by the clock that is valid until then. */
+/**
+ * A DST transition rule: month, week (5 is the last), day of the week, and the hour in the local time in
+ * effect before it.
+ */
 const CHANGE = /,M(\d+)\.(\d)\.(\d)(?:\/(-?\d+))?/g;
-/** glibc's where TZ gives none: those of the United States. */
+/** glibc's default DST rules if TZ has none: those of the United States. */
 const USUAL_CHANGES = ',M3.2.0,M11.1.0';
 const HOUR_US = 3_600_000_000;
 
-/** The POSIX form of the zone that holds: the last line of its file, or TZ itself. */
+/** The active zone in POSIX form: the last line of its zone file, or TZ itself. */
 export function* zoneRule(tz: string | undefined): Sys<string | undefined> {
   const name = tz?.replace(/^:/, '') ?? '/etc/localtime';
   const path = name.startsWith('/') ? name : `/usr/share/zoneinfo/${name}`;
@@ -35,7 +38,7 @@ function isSummer(tz: string, unixUs: number, standardSeconds: number): boolean 
   const local = unixUs + standardSeconds * 1e6;
   const { year } = timeFields(local);
   const [begin, end] = [changeUs(year, first!), changeUs(year, second!) - HOUR_US];
-  // South of the equator summer goes over the turn of the year.
+  // In the southern hemisphere, DST spans the new year.
   return begin < end ? local >= begin && local < end : local >= begin || local < end;
 }
 
@@ -48,10 +51,10 @@ export function zoneOf(tz: string | undefined, unixUs: number, musl: boolean): Z
   const seconds = sign * (hours * 3600 + Number(match[3] ?? 0) * 60);
   const name = match[1]!.replace(/[<>]/g, '');
   if (match[4] === undefined) return { name, seconds };
-  // musl without a rule is always in summer.
+  // Without a rule, musl always applies DST.
   const summer = (musl && !tz.includes(',')) || isSummer(tz, unixUs, seconds);
   if (!summer) return { name, seconds };
-  // Ireland's rule has winter as the exception, an hour back.
+  // Ireland's rule treats winter as the exception, one hour back.
   const shift = tz.startsWith('IST-1GMT0') ? -3600 : 3600;
   return { name: match[4].replace(/[<>]/g, ''), seconds: seconds + shift };
 }

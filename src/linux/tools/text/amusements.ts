@@ -1,4 +1,4 @@
-/** fortune, cowsay and sl, which lessons install to have something to install. */
+/** fortune, cowsay and sl, which lessons use as example packages to install. */
 import { decodeUtf8, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';
@@ -25,7 +25,7 @@ function* runFortune(tool: Context): Sys<number> {
   return 0;
 }
 
-/** Words in lines of at most so many characters. */
+/** Wraps words into lines of at most `width` characters. */
 function wrapped(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const paragraph of text.replace(/\n$/, '').split(/\n\s*\n/)) {

@@ -7,15 +7,15 @@ interface State {
   line: number;
   atStart: boolean;
   blank: boolean;
-  /** Files begun, which names the loop over each. */
+  /** Number of files started, used as the key of each file's loop. */
   files: number;
 }
 
-/** It looks at each byte, so endless files take processor time. */
+/** CPU time per byte inspected, so that endless files use virtual time. */
 const DECORATION_US = 0.005;
 const OWN_BYTES = 900 << 10;
 
-/** By code of a byte; nothing for one that is shown as it is. */
+/** Display form by byte value; undefined for a byte shown as is. */
 const VISIBLE: readonly (string | undefined)[] = Array.from({ length: 256 }, (_, code) => {
   const low = code & 127;
   const shown = low < 32 ? `^${String.fromCharCode(low + 64)}` : low === 127 ? '^?' : undefined;
@@ -69,7 +69,7 @@ function* copy(fd: number, options: Options, state: State, plain: boolean): Sys<
   }
 }
 
-/** Whether it would read what it writes, without an end. */
+/** True if the input is also the output, which would loop forever. */
 function* feedsItself(fd: number): Sys<boolean> {
   const does = yield* sys.attempt(function* () {
     const [from, to] = [yield* sys.fstat(fd), yield* sys.fstat(1)];

@@ -1,11 +1,14 @@
-/** `-c` of md5sum and its relatives: files against a list of sums. Models coreutils `digest.c` and BusyBox. */
+/**
+ * The `-c` option of md5sum and related tools: verifies files against a checksum list. Models coreutils
+ * `digest.c` and BusyBox.
+ */
 import { toHex } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { linesOf, type Context } from '../tool';
 
 export type Hash = (data: Uint8Array) => Uint8Array;
 
-/** What checking all lines of a list gave. */
+/** Totals from checking all lines of a list. */
 interface Tally {
   fine: number;
   failed: number;
@@ -17,7 +20,7 @@ interface Tally {
 const plural = (count: number) => (count === 1 ? '' : 's');
 const titleOf = (tool: Context) => tool.tool.name.replace('sum', '').toUpperCase();
 
-/** A line of a list: sum and name, in either form. */
+/** Parses a line of a list into checksum and filename, in either format. */
 function readLine(line: string, digits: number, isBusybox: boolean): [string, string] | undefined {
   const tagged = isBusybox ? null : /^[A-Z0-9-]+ \((.*)\) = ([0-9a-fA-F]+)$/.exec(line);
   const [sum, name] = tagged
@@ -57,7 +60,7 @@ function* checkList(
 ): Sys<boolean> {
   const bytes = yield* sys.attempt(list === '-' ? sys.readText('/dev/stdin') : sys.readText(list));
   if (bytes instanceof SysError) {
-    // fopen(3) opens it here, whose words are others.
+    // The list is opened with fopen(3), which has a different error message.
     yield* tool.warn(`${list}: ${errnoText(bytes.errno)}`);
     return false;
   }
@@ -67,7 +70,7 @@ function* checkList(
   for (const line of linesOf(bytes)) {
     tally.lines++;
     const read = readLine(line, digits, tool.busybox);
-    // The list itself cannot be checked.
+    // An entry for stdin cannot be checked if the list itself comes from stdin.
     if (read && (tool.busybox || read[1] !== '-' || list !== '-')) {
       yield* checkOne(tool, hash, read, flags, tally);
       continue;

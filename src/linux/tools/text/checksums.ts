@@ -5,7 +5,7 @@ import { toByteText } from './byte-text';
 import { wholeNumber } from '../numbers';
 import { type Context, type Tool } from '../tool';
 
-/** Turned right by a bit before each byte, as BSD did. */
+/** The BSD checksum: rotate right by one bit before adding each byte. */
 function bsdSum(bytes: Uint8Array): number {
   let sum = 0;
   for (const byte of bytes) sum = (((sum >> 1) | ((sum & 1) << 15)) + byte) & 0xffff;
@@ -37,7 +37,7 @@ function* runSum(tool: Context): Sys<number> {
     const bytes = yield* contentOf(tool, path);
     if (!bytes) continue;
     const blocks = Math.ceil(bytes.length / (isSystemV ? 512 : 1024));
-    // BusyBox leaves the name of a lone file out, but not the blank before it.
+    // BusyBox omits the name of a single file, but not the space before it.
     const isNamed = tool.busybox ? isSystemV || operands.length > 1 : operands.length > 0;
     const name = isNamed ? ` ${path}` : tool.busybox ? ' ' : '';
     yield* tool.print(
@@ -87,7 +87,7 @@ function* runBase32(tool: Context): Sys<number> {
   const good = /^[A-Z2-7]*/.exec(text)![0];
   const bits = Array.from(good, (ch) => LETTERS.indexOf(ch).toString(2).padStart(5, '0')).join('');
   const isWhole = text.length % 8 === 0 && /^[A-Z2-7]*=*$/.test(text);
-  // Only groups of eight letters say anything.
+  // Only complete groups of eight characters are decoded.
   const whole = isWhole ? bits : bits.slice(0, Math.floor(good.length / 8) * 40);
   yield* tool.print(Uint8Array.from(whole.match(/.{8}/g) ?? [], (eight) => parseInt(eight, 2)));
   return isWhole ? 0 : yield* tool.fail(tool.busybox ? 'truncated input' : 'invalid input');

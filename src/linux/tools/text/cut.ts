@@ -1,11 +1,11 @@
-/** cut and uniq: parts of lines, and lines without their likes. Model coreutils and BusyBox. */
+/** cut and uniq: select parts of lines, and remove duplicate lines. Models coreutils and BusyBox. */
 import { sys, type Sys } from '../../kernel';
 import { eachLine } from './lines';
 import type { Context, Options, Tool } from '../tool';
 
 type Range = readonly [number, number];
 
-/** Ranges, or the text of GNU's complaint. */
+/** Parses a list into ranges, or returns GNU's error message. */
 function rangesOf(list: string, isField: boolean): readonly Range[] | string {
   const out: Range[] = [];
   for (const piece of list.split(/[, ]/)) {
@@ -23,7 +23,7 @@ function rangesOf(list: string, isField: boolean): readonly Range[] | string {
   return out;
 }
 
-/** BusyBox takes most lists as they are. */
+/** BusyBox accepts most lists without validation. */
 function* busyboxRanges(tool: Context, list: string): Sys<readonly Range[]> {
   if (list === '') yield* tool.fail('missing list of positions');
   const ranges: Range[] = [];
@@ -31,7 +31,7 @@ function* busyboxRanges(tool: Context, list: string): Sys<readonly Range[]> {
     const [from = '', to] = piece.split('-');
     const wrong = [from, to ?? ''].find((text) => !/^\d*$/.test(text));
     if (wrong !== undefined) yield* tool.fail(`invalid number '${wrong}'`);
-    // Place 0 is the first one.
+    // Position 0 is treated as position 1.
     const first = Number(from) || 1;
     const last = to === undefined ? first : to === '' ? Infinity : Number(to);
     if (last < first - 1) yield* tool.fail(`${last}<${first - 1}`);
@@ -101,7 +101,7 @@ function* runCut(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** What of a line is compared. */
+/** The part of a line that is compared. */
 function keyOf(line: string, { flags, values }: Options): string {
   let key = line;
   for (let n = Number(values.get('f') ?? 0); n > 0 && key !== ''; n--)

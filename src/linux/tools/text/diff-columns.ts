@@ -3,11 +3,11 @@ import type { Hunk } from '../../../lib/base';
 
 const WIDTH = 130;
 const TAB = 8;
-/** Where the right half begins, and how wide a half is. */
+/** The column where the right half starts, and the width of each half. */
 const OFFSET = Math.floor((WIDTH + TAB + 3) / (2 * TAB)) * TAB;
 const HALF = Math.min(OFFSET - 3, WIDTH - OFFSET);
 
-/** Tabs as far as they go, then blanks. */
+/** Pads with tabs as far as possible, then spaces. */
 function blanks(from: number, to: number): string {
   let at = from;
   let out = '';
@@ -18,7 +18,7 @@ function blanks(from: number, to: number): string {
   return out + ' '.repeat(Math.max(0, to - at));
 }
 
-/** What fits of a line, and the column behind it. */
+/** The part of a line that fits, and the column after it. */
 function half(line: string, start: number): readonly [string, number] {
   let out = '';
   let column = 0;

@@ -10,7 +10,7 @@ import type { Context, Options, Tool } from '../tool';
 export interface Side {
   readonly path: string;
   readonly lines: readonly string[];
-  /** The last line has no end. */
+  /** True if the last line has no trailing newline. */
   readonly open: boolean;
   readonly stat: FileStat | undefined;
 }
@@ -36,7 +36,7 @@ export function sideOf(path: string, bytes: Uint8Array, stat: FileStat | undefin
   return { path, lines, open: open && text !== '', stat };
 }
 
-/** The lines as they are compared. */
+/** The lines, normalized for comparison. */
 function keys(side: Side, flags: ReadonlySet<string>): string[] {
   return side.lines.map((line, i) => {
     let key = line;
@@ -105,7 +105,7 @@ function around(group: readonly Hunk[], a: Side, b: Side, context: number): Arou
   };
 }
 
-/** `heading` is what a hunk's first line says of the place besides the numbers. */
+/** `heading` is the section text that follows the line numbers in a hunk header. */
 export function unified(
   a: Side,
   b: Side,
@@ -169,7 +169,7 @@ const isBinary = (bytes: Uint8Array) => bytes.subarray(0, 32_768).includes(0);
 function* compareFiles(c: Comparison, left: string, right: string, title: string): Sys<number> {
   const { tool, options } = c;
   const { flags } = options;
-  /** With -N a file that is missing counts as empty, if the other one is there. */
+  /** With -N, a missing file counts as empty if the other one exists. */
   const read = function* (path: string, other: string) {
     const side = yield* sys.attempt(readSide(path));
     if (!(side instanceof SysError) || side.errno !== 'ENOENT' || !flags.has('N')) return side;
@@ -178,7 +178,7 @@ function* compareFiles(c: Comparison, left: string, right: string, title: string
   const x = yield* read(left, right);
   if (x instanceof SysError) {
     yield* trouble(tool, left, x);
-    // GNU's looks at both before it gives up.
+    // GNU diff checks both files before giving up.
     if (!tool.busybox && !(yield* statOrNone(right))) yield* trouble(tool, right, x);
     return 2;
   }
@@ -193,7 +193,7 @@ function* compareFiles(c: Comparison, left: string, right: string, title: string
     yield* tool.print(`${kind} ${left} and ${right} differ\n`);
     return 1;
   }
-  // BusyBox compares with /dev/null where -N has none.
+  // With -N, BusyBox labels a missing file /dev/null.
   const nameOf = (path: string, stat: unknown) =>
     tool.busybox && stat === undefined ? '/dev/null' : path;
   const a = sideOf(nameOf(left, x.stat), x.bytes, x.stat);
@@ -245,7 +245,7 @@ function* compareDirectories(c: Comparison, left: string, right: string): Sys<nu
     const a = joinPath(left, name);
     const b = joinPath(right, name);
     if (only !== undefined && !options.flags.has('N')) {
-      // With -r, BusyBox passes silently over directories that the other side has not.
+      // With -r, BusyBox silently skips directories that exist on only one side.
       const stat = yield* statOrNone(joinPath(only, name));
       const silent = tool.busybox && options.flags.has('r') && stat?.type === 'dir';
       if (!silent) yield* tool.print(`Only in ${only}: ${name}\n`);
@@ -313,7 +313,7 @@ function* runDiff(tool: Context): Sys<number> {
   if (x?.type === 'dir') left = joinPath(left, right.replace(/^.*\//, ''));
   else if (y?.type === 'dir') right = joinPath(right, left.replace(/^.*\//, ''));
   const status = yield* compareFiles(c, left, right, '');
-  // BusyBox counts what is missing in a directory as a difference.
+  // BusyBox counts a file missing from a directory as a difference.
   return tool.busybox && y?.type === 'dir' ? Math.min(status, 1) : status;
 }
 

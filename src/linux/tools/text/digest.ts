@@ -1,4 +1,4 @@
-/** md5sum, sha*sum, cksum and base64. Models coreutils and BusyBox; the hashes are @noble's. */
+/** md5sum, sha*sum, cksum and base64. Models coreutils and BusyBox; the hash functions come from @noble. */
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { blake2b } from '@noble/hashes/blake2.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
@@ -20,7 +20,7 @@ const HASHES: Readonly<Record<string, Hash>> = wordTable({
   b2sum: blake2b,
   sha3sum: sha3_224,
 });
-/** Who has these; the others are in both. */
+/** Tools that only one family has. The others are in both. */
 const ONLY: Readonly<Record<string, 'gnu' | 'busybox'>> = wordTable({
   sha224sum: 'gnu',
   sha384sum: 'gnu',
@@ -34,7 +34,7 @@ const SHA3: Readonly<Record<string, Hash>> = wordTable({
   512: sha3_512,
 });
 
-/** As long as `-l` and `-a` ask for. */
+/** The hash function, with the digest length requested by `-l` or `-a`. */
 function* hashFor(tool: Context, { values }: Options): Sys<Hash> {
   const bits = values.get('a') ?? values.get('l');
   const plain = HASHES[tool.tool.name]!;
@@ -45,7 +45,7 @@ function* hashFor(tool: Context, { values }: Options): Sys<Hash> {
   return length === 0 ? plain : (data) => blake2b(data, { dkLen: length / 8 });
 }
 
-/** BusyBox and GNU use the same words here. */
+/** Reads an input file. BusyBox and GNU word the error differently. */
 function* inputOf(tool: Context, path: string): Sys<Uint8Array | undefined> {
   const result = yield* sys.attempt(path === '-' ? sys.readAll(0) : sys.readFile(path));
   if (!(result instanceof SysError)) return result;
@@ -94,7 +94,7 @@ function* runHash(tool: Context): Sys<number> {
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** As far as it is valid. */
+/** Decodes the valid prefix of the input. */
 function decodeBase64(text: string): { bytes: Uint8Array; bad: boolean; short: boolean } {
   const out: number[] = [];
   let bits = 0;
@@ -135,7 +135,7 @@ function* runBase64(tool: Context): Sys<number> {
   let text = toByteText(bytes);
   if (flags.has('i') || tool.busybox) text = text.replace(/[^A-Za-z0-9+/=]/g, '');
   const result = decodeBase64(text);
-  // BusyBox drops the group that is not whole.
+  // BusyBox drops an incomplete group.
   const whole =
     tool.busybox && result.short ? result.bytes.length - (result.bytes.length % 3) : undefined;
   yield* tool.print(result.bytes.slice(0, whole));
@@ -144,7 +144,7 @@ function* runBase64(tool: Context): Sys<number> {
   return 0;
 }
 
-/** Piece by piece: what it reads may have no end. */
+/** Encodes in chunks, since the input may be endless. */
 function* encodeBase64(tool: Context, path: string, width: string): Sys<number> {
   const wrap = yield* wholeNumber(tool, width, 'wrap size');
   const fd = path === '-' ? 0 : yield* sys.attempt(sys.open(path, { read: true }));

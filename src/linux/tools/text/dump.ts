@@ -10,7 +10,7 @@ const hex = (value: number, width: number) => value.toString(16).padStart(width,
 const printable = (bytes: Uint8Array) =>
   Array.from(bytes, (b) => (b >= 32 && b < 127 ? String.fromCharCode(b) : '.')).join('');
 
-/** Numbers as these tools take them: decimal, 0x hexadecimal, 0 octal, with a unit. */
+/** Parses a number as these tools do: decimal, 0x hexadecimal or 0 octal, with an optional unit. */
 function count(text: string): number {
   const match = /^(0[xX][0-9a-fA-F]+|\d+)([kKmMb]?)/.exec(text);
   if (!match) return 0;
@@ -35,7 +35,7 @@ function* inputOf(tool: Context, operands: readonly string[]): Sys<Uint8Array | 
   return any ? concatBytes(parts) : undefined;
 }
 
-/** BusyBox says `name: reason` in these. */
+/** The reason a file cannot be opened. In these tools BusyBox prints `name: reason`. */
 function* openFault(path: string): Sys<string | undefined> {
   if (path === '-') return undefined;
   const fd = yield* sys.attempt(sys.open(path, { read: true }));
@@ -80,7 +80,7 @@ const ESCAPES: Readonly<Record<number, string>> = {
   13: '\\r',
 };
 
-/** Width of a cell, the space before it included. */
+/** Width of a cell, including its leading space. */
 function cellWidth({ letter, size }: Format): number {
   if ('ac'.includes(letter)) return 4;
   if (letter === 'x') return 1 + 2 * size;
@@ -125,7 +125,7 @@ function odLine(format: Format, bytes: Uint8Array, cellsWide: number, perByte: n
   return `${out.padEnd((cellsWide / format.size) * width)}  >${printable(bytes)}<`;
 }
 
-/** The formats asked for, by -t or by the letters of old. */
+/** The formats requested with -t or the traditional single-letter options. */
 function* odFormats(tool: Context, all: Options['all']): Sys<Format[]> {
   const old: Record<string, string> = {
     a: 'a',
@@ -187,7 +187,7 @@ function* runOd(tool: Context): Sys<number> {
     yield* tool.say(`${tool.name}: warning: invalid width ${wide}; using ${unit} instead\n`);
     wide = unit;
   }
-  // Columns of several formats are aligned: each byte takes the room that its widest format needs.
+  // Align the columns of several formats: each byte gets the width that its widest format needs.
   const perByte = largest(formats.map((f) => cellWidth(f) / f.size));
   const share = formats.length > 1 ? perByte : 0;
   let before = '';
@@ -252,7 +252,7 @@ function hexdumpLine(kind: string, part: Uint8Array): string {
   }
 }
 
-/** Those of `-e`, and the lines of the files of `-f`. */
+/** The formats from `-e` and from the lines of the `-f` files. */
 function* formatsOf(tool: Context, all: Options['all']): Sys<string[]> {
   const out: string[] = [];
   for (const [name, value] of all) {
@@ -334,7 +334,7 @@ function* runHexdump(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** `-i`: the bytes as an array of C, twelve a line; from a pipe without its name. */
+/** `-i`: the bytes as a C array, twelve per line. The array name is omitted for a pipe. */
 function includeText(tool: Context, bytes: Uint8Array, path: string | undefined): string {
   const cells = Array.from(bytes, (b) => `0x${hex(b, 2)}`);
   const lines: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * `edit FILE`: asks the page around the terminal to open a file in its editor. Ours; the machine itself is as
- * before. It is no escape sequence: any text that is printed could hold one.
+ * `edit FILE`: asks the page hosting the terminal to open a file in its editor. This is a Drydock command and
+ * leaves the node unchanged. It does not use an escape sequence, because any printed text could contain one.
  */
 import { sys, type Sys } from '../../kernel';
 import type { Context, Tool } from '../tool';

@@ -1,4 +1,4 @@
-/** What the full-screen editors share: the text with its cursor, keys that move, the screen's frame. */
+/** Code shared by the full-screen editors: the text buffer and cursor, movement keys, the screen frame. */
 import { decodeUtf8 } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys, type Termios } from '../../kernel';
 import { readKey, type Key } from '../../shell';
@@ -11,7 +11,7 @@ export class Buffer {
   modified = false;
   message = '';
   clipboard: string[] = [];
-  /** States before changes, for undo. */
+  /** Earlier states, for undo. */
   readonly past: { lines: string[]; row: number; col: number }[] = [];
 
   constructor(public path: string | undefined) {}
@@ -152,7 +152,7 @@ export function cursorColumn(buffer: Buffer, cols: number): number {
   return Math.min(cols, plain(buffer.line.slice(0, buffer.col)).length + 1);
 }
 
-/** Moves shared by both faces; false if the key is none of them. */
+/** Handles the movement keys that both editors share. Returns false for any other key. */
 export function moveBy(buffer: Buffer, key: Key, rows: number, past: boolean): boolean {
   switch (key.name) {
     case 'up':

@@ -10,7 +10,7 @@ class ExprFault extends Error {}
 
 const isInteger = (v: Value) => typeof v === 'bigint' || /^-?\d+$/.test(v);
 const isNull = (v: Value) => (typeof v === 'bigint' ? v === 0n : v === '' || /^-?0+$/.test(v));
-/** Each level of binding, loosest first. */
+/** Operators by precedence, lowest first. */
 const LEVELS: readonly (readonly string[])[] = [
   ['|'],
   ['&'],
@@ -20,7 +20,7 @@ const LEVELS: readonly (readonly string[])[] = [
   [':'],
 ];
 
-/** Brackets, and functions of functions, within each other. */
+/** Maximum nesting of parentheses and functions. */
 const DEPTH_MAX = 200;
 
 class Evaluator {
@@ -32,7 +32,7 @@ class Evaluator {
     private readonly busybox: boolean,
   ) {}
 
-  /** What `\(` and `\)` enclose of a match at the start, or its length. */
+  /** Matches at the start of the text. Returns the part captured by `\(` and `\)`, or the match length. */
   private matchStart(text: string, pattern: string): Value {
     let found: RegExpExecArray | null;
     try {

@@ -1,9 +1,12 @@
-/** The letters of figlet's font `standard`, by Glenn Chappell and Ian Chai, from the blank to `~`. */
+/** The glyphs of figlet's `standard` font, by Glenn Chappell and Ian Chai, from space to `~`. */
 import source from 'figlet/importable-fonts/Standard.js';
 
 const LETTERS = 95;
 
-/** A font's first line tells its rows and the lines of comment behind; each row ends with a mark, the last with two. */
+/**
+ * A font's first line gives its height and the number of comment lines that follow. Each row ends with an end
+ * mark, and the last row with two.
+ */
 function lettersOf(font: string): readonly (readonly string[])[] {
   const lines = font.split('\n');
   const settings = lines[0]!.split(' ');

@@ -1,4 +1,7 @@
-/** figlet: words in large letters. Models figlet 2.2.5 with its font `standard`, whose letters are pushed together. */
+/**
+ * figlet: text as large ASCII art. Models figlet 2.2.5 with its `standard` font, whose glyphs are smushed
+ * together.
+ */
 import { decodeUtf8 } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { STANDARD } from './figlet-font';
@@ -7,11 +10,11 @@ import type { Context, Tool } from '../tool';
 const HARD_BLANK = '$';
 const ROWS = 6;
 const BORDERS = '|/\\[]{}()<>';
-/** Each gives way to those behind it. */
+/** Smushing hierarchy: each class yields to the later ones. */
 const CLASSES = ['|', '/\\', '[]', '{}', '()', '<>'];
 const PAIRS = ['[]', '][', '{}', '}{', '()', ')('];
 
-/** What two signs in one place come to; undefined where they do not fit. */
+/** The result of smushing two characters into one cell; undefined if they cannot be smushed. */
 function smushed(left: string, right: string): string | undefined {
   if (left === ' ') return right;
   if (right === ' ') return left;
@@ -29,7 +32,7 @@ const EMPTY: Picture = Array.from({ length: ROWS }, () => '');
 
 const shapeOf = (character: string): Picture => STANDARD[character.charCodeAt(0) - 32] ?? EMPTY;
 
-/** How far a letter can be pushed into what stands there. */
+/** The number of columns by which a glyph can overlap the line so far. */
 function overlap(line: Picture, shape: Picture, previous: number): number {
   const width = shape[0]!.length;
   let most = width;
@@ -47,7 +50,7 @@ function overlap(line: Picture, shape: Picture, previous: number): number {
   return most;
 }
 
-/** Letters beside each other. */
+/** Renders glyphs side by side. */
 function draw(text: string): Picture {
   let line = EMPTY;
   let previous = 0;
@@ -82,7 +85,7 @@ function* show(tool: Context, text: string, { width, side }: Layout): Sys<void> 
   for (const row of picture) yield* tool.print(`${margin}${row.replaceAll(HARD_BLANK, ' ')}\n`);
 }
 
-/** A line is broken between words, and within one that is too long by itself. */
+/** Wraps between words, and inside a word that is too long on its own. */
 function* showWrapped(tool: Context, text: string, layout: Layout): Sys<void> {
   const fits = (part: string) => draw(part)[0]!.length < layout.width;
   let line = '';

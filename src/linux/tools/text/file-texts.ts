@@ -1,4 +1,7 @@
-/** strings, dos2unix and unix2dos, as BusyBox has them; the last two also as their own package does. */
+/**
+ * The BusyBox versions of strings, dos2unix and unix2dos, plus the standalone package's versions of the last
+ * two.
+ */
 import { toRadix, wordTable } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { fromByteText, toByteText } from './byte-text';
@@ -50,7 +53,7 @@ function* runLineEnds(tool: Context): Sys<number> {
       yield* tool.say(
         `${tool.name}: converting file ${path} to ${toDos ? 'DOS' : 'Unix'} format...\n`,
       );
-    // Only the package's program takes a byte order mark away.
+    // Only the standalone version strips a byte order mark.
     const hasMark = !tool.busybox && !toDos && toByteText(bytes.subarray(0, 3)) === '\xef\xbb\xbf';
     yield* sys.writeFile(path, turn(bytes.subarray(hasMark ? 3 : 0)));
   }

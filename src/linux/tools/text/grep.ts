@@ -22,7 +22,7 @@ interface Search {
   readonly after: number;
   readonly max: number;
   readonly options: Options;
-  /** No path was given: the present folder is searched, and not named. */
+  /** True if no path was given: the current directory is searched but not shown in the output. */
   readonly isImplied: boolean;
   titled: boolean;
   found: boolean;
@@ -130,7 +130,7 @@ function compileOne(
   const isFixed = flags.has('F') || tool.name === 'fgrep';
   const isExtended = flags.has('E') || tool.name === 'egrep';
   const isPerl = flags.has('P');
-  // What stands before \K has to be there, but is not part of the match.
+  // The text before \K must match but is not included in the match.
   const perl = text.replace(/^([\s\S]*)\\K/, '(?<=$1)');
   let source = isFixed
     ? escapeRegExp(text)
@@ -168,10 +168,10 @@ function spans(search: Search, line: string): [number, number][] {
   return out;
 }
 
-/** Characters of one line; more of it (all of /dev/zero) is more than the machine would hold. */
+/** Maximum line length. A longer line (such as all of /dev/zero) would exceed the node's memory. */
 const LINE_MAX = 1 << 24;
 
-/** What to do with `pending`, of which `text` was just read. */
+/** Decides how to handle the buffer `pending`, of which `text` was just read. */
 function* begun(
   search: Search,
   name: string,
@@ -191,7 +191,7 @@ function* begun(
   return 'stop';
 }
 
-/** What stands in front of a line: the file, the line's number, where it begins. */
+/** The prefix of an output line: filename, line number and byte offset. */
 function lineHead(
   search: Search,
   name: string,
@@ -280,7 +280,7 @@ function* searchText(search: Search, name: string, fd: number): Sys<void> {
   yield* finishFile(search, name, count);
 }
 
-/** BusyBox takes a line for what stands before a NUL. */
+/** BusyBox treats a line as ending at its first NUL. */
 const beforeNul = (line: string): string => line.replace(/\0[\s\S]*/, '');
 
 function* searchBinary(search: Search, name: string, text: string): Sys<void> {
@@ -365,7 +365,7 @@ function* run(tool: Context): Sys<number> {
     short: tool.busybox
       ? 'HhnlLoqvsrRiwFEe:f:xcm:A:B:C:aI'
       : 'EFGPe:f:iyvwxcLlm:oqsbHhnTuzZA:B:C:aIrRD:d:U0123456789',
-    // BusyBox takes --color for the sake of aliases, and paints nothing.
+    // BusyBox accepts --color so that aliases work, but prints no color.
     long: tool.busybox ? { color: '?ignored' } : LONG,
   });
   const operands = [...options.operands];

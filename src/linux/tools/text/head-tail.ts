@@ -6,7 +6,7 @@ import { type Context, type Tool } from '../tool';
 interface Count {
   readonly unit: 'lines' | 'bytes';
   readonly number: number;
-  /** `-n -3` of head: all but the last; `-n +3` of tail: from there on. */
+  /** `-n -3` for head means all but the last lines; `-n +3` for tail means from that line on. */
   readonly sign: '' | '-' | '+';
 }
 
@@ -32,7 +32,7 @@ function* parseCount(tool: Context, text: string, unit: Count['unit']): Sys<Coun
   return { unit, number, sign: match[1] as Count['sign'] };
 }
 
-/** The old forms `-5`, `-5c`, and of tail `+5`. */
+/** Translates the obsolete forms `-5`, `-5c` and, for tail, `+5`. */
 function obsolete(args: readonly string[], tail: boolean): string[] {
   return args.flatMap((arg, i) => {
     const match = /^-(\d+)([cl]?)([qvf]*)$/.exec(arg);
@@ -79,7 +79,7 @@ function* title(tool: Context, path: string, first: boolean): Sys<void> {
   yield* tool.print(`${first ? '' : '\n'}==> ${path === '-' ? 'standard input' : path} <==\n`);
 }
 
-/** Prints the first part while it reads, so that a pipe's writer can be told to stop. */
+/** Prints the first part while reading, so that a pipe's writer can be stopped early. */
 function* headFrom(tool: Context, fd: number, count: Count): Sys<void> {
   if (count.sign === '-') {
     const all = yield* sys.readAll(fd);
@@ -103,12 +103,12 @@ function* headFrom(tool: Context, fd: number, count: Count): Sys<void> {
   }
 }
 
-/** What was read too far stays for the next reader, where the file can be sought. */
+/** If the file is seekable, rewinds over the excess bytes so the next reader gets them. */
 function* giveBack(fd: number, bytes: number): Sys<void> {
   yield* sys.attempt(sys.lseek(fd, -bytes, 'cur'));
 }
 
-/** Where the last `count` lines or bytes begin. */
+/** The offset where the last `count` lines or bytes start. */
 function cutFromEnd(all: Uint8Array, count: Count): number {
   if (count.unit === 'bytes') return Math.max(0, all.length - count.number);
   if (count.number === 0) return all.length;
@@ -181,13 +181,13 @@ function* runTail(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** What a checkpoint keeps. */
+/** The state saved at a checkpoint. */
 interface Followed {
   readonly open: readonly { readonly path: string; readonly fd: number }[];
   readonly last: string;
 }
 
-/** BusyBox looks for new text once a second, GNU is told of it at once. */
+/** BusyBox polls for new data once a second; GNU is notified immediately. */
 function* followFiles(
   tool: Context,
   open: readonly { path: string; fd: number }[],

@@ -1,4 +1,7 @@
-/** The formats of `hexdump -e`. Models BSD's `hexdump/parse.c` and `display.c`, from which all of them come. */
+/**
+ * Format strings for `hexdump -e`. Models BSD's `hexdump/parse.c` and `display.c`, from which all
+ * implementations derive.
+ */
 import { wordTable } from '../../../lib/base';
 import { formatPrintf, room } from '../../shell';
 
@@ -6,7 +9,7 @@ import { formatPrintf, room } from '../../shell';
 interface Piece {
   readonly kind: 'text' | 'number' | 'character' | 'string' | 'address' | 'end';
   readonly text: string;
-  /** Conversion letter, behind `%_` too. */
+  /** The conversion letter, including one after `%_`. */
   readonly letter: string;
   readonly bytes: number;
 }
@@ -104,7 +107,7 @@ const sizeOf = (units: readonly Unit[]) =>
 
 export class HexdumpFormat {
   private readonly lines: readonly (readonly Unit[])[];
-  /** Bytes that all formats look at before the next ones. */
+  /** Block size: the bytes that all formats process before moving on. */
   readonly blockBytes: number;
 
   constructor(
@@ -113,7 +116,7 @@ export class HexdumpFormat {
   ) {
     const lines = sources.map((source) => unitsOf(source, isBusybox));
     this.blockBytes = Math.max(0, ...lines.map(sizeOf));
-    // The last unit of a shorter format goes on to the end of the block.
+    // The last unit of a shorter format repeats to the end of the block.
     this.lines = lines.map((units) => {
       const last = units.at(-1);
       const left = this.blockBytes - sizeOf(units);
@@ -123,7 +126,7 @@ export class HexdumpFormat {
     });
   }
 
-  /** A block of the input, the last one perhaps short; `at` is its address. */
+  /** Formats one input block; the last may be short. `at` is its address. */
   block(bytes: Uint8Array, at: number): string {
     let out = '';
     for (const units of this.lines) {
@@ -133,7 +136,7 @@ export class HexdumpFormat {
           for (const [i, piece] of pieces.entries()) {
             const shown = this.show(piece, bytes, offset, at);
             offset += piece.bytes;
-            // The last of several has no blank behind it.
+            // The last repetition has no trailing space.
             const isLast = repeats > 1 && round === repeats && i === pieces.length - 1;
             out += isLast && piece.kind === 'text' ? shown.replace(/\s$/, '') : shown;
           }
@@ -141,7 +144,7 @@ export class HexdumpFormat {
     return out;
   }
 
-  /** What `%_A` says once, behind everything. */
+  /** The output of `%_A`, printed once at the very end. */
   end(at: number): string {
     const pieces = this.lines.flat().flatMap((unit) => unit.pieces);
     return pieces.some((piece) => piece.kind === 'end')
@@ -154,7 +157,7 @@ export class HexdumpFormat {
     if (kind === 'text') return text;
     if (kind === 'end') return '';
     if (kind === 'address') return this.number(piece, at + offset);
-    // Behind the end of the input stand blanks.
+    // Pad with spaces past the end of the input.
     if (offset >= bytes.length)
       return ' '.repeat(Number(/\d+/.exec(text.replace(/^%[-+ #0]*/, ''))?.[0] ?? 0));
     const part = new Uint8Array(piece.bytes);

@@ -1,4 +1,4 @@
-/** fold, expand, unexpand, column, shuf: tools that lay lines out anew. Models coreutils, util-linux. */
+/** fold, expand, unexpand, column, shuf: tools that rearrange lines. Models coreutils, util-linux. */
 import { sys, type Sys } from '../../kernel';
 import { wholeNumber } from '../numbers';
 import { linesOf, type Context, type Tool } from '../tool';
@@ -49,7 +49,7 @@ function* runFold(tool: Context): Sys<number> {
   for (const path of operands.length > 0 ? operands : ['-']) {
     const read = yield* tool.inputText(path);
     if (read === undefined) continue;
-    // BusyBox goes by characters here.
+    // BusyBox counts characters here.
     const text = tool.busybox && !flags.has('b') ? read : tool.units(read);
     const lines = text.split('\n').map((l) => foldLine(l, width, flags.has('s')).join('\n'));
     yield* tool.print(lines.join('\n'));
@@ -137,7 +137,7 @@ function table(lines: readonly string[], separator: string | undefined, gap: str
     .join('');
 }
 
-/** Filled down the columns, eight characters a tab stop. */
+/** Fills columns top to bottom, with tab stops every eight characters. */
 function filled(cells: readonly string[], width: number, across: boolean): string {
   const wide = (Math.floor(largest(cells.map((c) => c.length)) / 8) + 1) * 8;
   const columns = Math.max(1, Math.floor(width / wide));

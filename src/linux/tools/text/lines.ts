@@ -1,4 +1,4 @@
-/** The lines of an input as they come, so that a tool behind a program that does not end says something. */
+/** Streaming line input, so that a tool produces output even when the program feeding it never ends. */
 import { concatBytes } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { readBytes } from '../../shell';
@@ -6,17 +6,17 @@ import type { Context } from '../tool';
 
 export interface Line {
   readonly text: string;
-  /** False for a last line that its file does not end. */
+  /** False for a last line without a trailing newline. */
   readonly ended: boolean;
 }
 
-/** One line that is longer than this is more than the machine would hold. */
+/** Maximum line length. A longer line would exceed the node's memory. */
 const LINE_MAX = 1 << 26;
 
 export class LineReader {
   private readonly lines: Line[] = [];
   private at = 0;
-  /** What was read of a line that goes on. */
+  /** The chunks read so far of an incomplete line. */
   private rest: Uint8Array[] = [];
   private restLength = 0;
   private isDone = false;
@@ -24,7 +24,7 @@ export class LineReader {
   constructor(
     private readonly tool: Context,
     private readonly fd: number,
-    /** Whether what was printed has to be seen before more is read: it has on a terminal. */
+    /** True if output must be flushed before reading more, as on a terminal. */
     private readonly isSeen: boolean,
     private readonly end = '\n',
   ) {}
@@ -33,7 +33,7 @@ export class LineReader {
     return (yield* this.isOver()) ? undefined : this.lines[this.at++];
   }
 
-  /** Reads ahead only when it is asked this. */
+  /** True at the end of the input. This is the only method that reads ahead. */
   *isOver(): Sys<boolean> {
     while (this.at >= this.lines.length) {
       if (this.isDone) return true;
@@ -63,13 +63,13 @@ export class LineReader {
   }
 }
 
-/** Gives all lines of all files to `handle`; complains of files that cannot be read. */
+/** Passes every line of every file to `handle`, and prints an error for unreadable files. */
 export function* eachLine(
   tool: Context,
   paths: readonly string[],
   handle: (line: string) => Sys<void>,
   end = '\n',
-  /** What a program cannot do to a file that it names; nothing: only the name. */
+  /** The verb in the error message for an unreadable file. If empty, only the filename is shown. */
   verb = tool.busybox ? 'open' : '',
 ): Sys<void> {
   const isSeen = yield* sys.isatty(1);

@@ -1,4 +1,4 @@
-/** comm, join, split: tools that put sorted files together or cut one up. Models coreutils. */
+/** comm, join, split: tools that combine sorted files or split a file. Models coreutils. */
 import { power } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { wholeNumber } from '../numbers';
@@ -48,7 +48,7 @@ function* runComm(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** Where a list goes backwards. */
+/** Index of the first line that is out of order. */
 function unsorted(lines: readonly string[]): number | undefined {
   const at = lines.findIndex((line, i) => i > 0 && line < lines[i - 1]!);
   return at < 0 ? undefined : at;
@@ -151,7 +151,7 @@ function* runJoin(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** The longest name of a file. */
+/** Maximum length of a file name. */
 const NAME_MAX = 255;
 
 function suffix(index: number, length: number, numeric: boolean): string {

@@ -1,4 +1,4 @@
-/** nano 7.2: what it puts on the screen, and its common keys. */
+/** nano 7.2: its screen layout and its common keys. */
 import { sys, type Sys } from '../../kernel';
 import { readKey, type Key } from '../../shell';
 import {
@@ -82,7 +82,7 @@ function* writeNano(
   return failed === undefined;
 }
 
-/** Keys that type or delete; false if it is none. */
+/** Handles keys that insert or delete text; returns false for any other key. */
 function editKey(buffer: Buffer, key: Key): boolean {
   switch (key.name) {
     case 'ctrl-a':

@@ -1,4 +1,4 @@
-/** less and more. Models what less 590 and BusyBox `less.c` put on the screen for their common keys. */
+/** less and more. Models the screen output of less 590 and BusyBox `less.c` for their common keys. */
 import { decodeUtf8, encodeUtf8 } from '../../../lib/base';
 import { sys, SysError, type Sys } from '../../kernel';
 import { readKey } from '../../shell';
@@ -17,16 +17,16 @@ class View {
   top = 0;
   search = '';
   message: string | undefined;
-  /** The first screen has been left. */
+  /** The user has scrolled away from the first screen. */
   moved = false;
   constructor(
     readonly lines: readonly string[],
     readonly name: string,
-    /** BusyBox shows the empty line behind the last, and a line of its own below. */
+    /** BusyBox shows an empty line after the last one, and a line of its own below that. */
     readonly busybox: boolean,
   ) {}
 
-  /** The whole text is shorter than the screen: less shows it where the cursor is. */
+  /** Whether the text is shorter than the screen; less then prints it at the cursor. */
   isShort(rows: number): boolean {
     return !this.busybox && this.lines.length < rows - 1;
   }
@@ -61,7 +61,7 @@ function* draw(view: View, rows: number, cols: number): Sys<void> {
   yield* sys.write(1, `\x1b[H${shown.map((l) => `${l}\x1b[K`).join('\r\n')}\r\n${status}\x1b[K`);
 }
 
-/** Keys come from the terminal, even where the text comes from a pipe. */
+/** Keys are read from the terminal, even when the text comes from a pipe. */
 function* keyboard(): Sys<number> {
   if (yield* sys.isatty(0)) return 0;
   const result = yield* sys.attempt(sys.open('/dev/tty', { read: true }));
@@ -72,7 +72,7 @@ function* page(view: View, altScreen: boolean): Sys<number> {
   const fd = yield* keyboard();
   const before = yield* sys.tcgetattr(fd);
   yield* sys.sigaction('WINCH', 'catch');
-  // ^C stays a signal, so that it also meets who feeds the pager; GNU less itself goes on.
+  // ^C remains a signal, so it also reaches the process that feeds the pager; GNU less itself keeps running.
   yield* sys.sigaction('INT', 'catch');
   yield* sys.tcsetattr(fd, { ...before, icanon: false, echo: false, icrnl: false });
   if (altScreen) yield* sys.write(1, '\x1b[?1049h');
@@ -113,7 +113,10 @@ function* page(view: View, altScreen: boolean): Sys<number> {
   }
 }
 
-/** `more`: a screen at a time, with how much has been shown. Models util-linux and BusyBox `more.c`. */
+/**
+ * `more`: shows one screen at a time, with the percentage shown so far. Models util-linux and BusyBox
+ * `more.c`.
+ */
 function* more(tool: Context, text: string): Sys<number> {
   const lines = text.replace(/\n$/, '').split('\n');
   const size = encodeUtf8(text).length;
@@ -179,7 +182,7 @@ function* run(tool: Context): Sys<number> {
   let text = '';
   for (const path of paths.length > 0 ? paths : ['-']) {
     const bytes = path === '-' ? yield* sys.readAll(0) : yield* tool.input(path);
-    // The larger more(1) names files that go past at once.
+    // The full more(1) prints a header for each file when it is not paging.
     const isNamed = tool.name === 'more' && !tool.busybox && path !== '-' && !onTerminal;
     const title = isNamed ? `::::::::::::::\n${path}\n::::::::::::::\n` : '';
     if (bytes !== undefined) text += title + decodeUtf8(bytes);

@@ -1,11 +1,11 @@
-/** patch: changes files as a unified diff says. Models BusyBox `patch.c`, which looks for each hunk by its lines. */
+/** patch: applies a unified diff to files. Models BusyBox `patch.c`, which locates each hunk by its lines. */
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { linesOf, type Context, type Options, type Tool } from '../tool';
 
 interface Hunk {
   readonly from: number;
   readonly to: number;
-  /** With their first character: blank, plus or minus. */
+  /** The hunk's lines, each with its prefix: space, plus or minus. */
   readonly lines: readonly string[];
 }
 
@@ -17,7 +17,7 @@ interface FileChange {
 
 function nameOf(line: string): string {
   const [name = '', stamp = ''] = line.slice(4).split('\t');
-  // A file that was not there has the first second of all.
+  // A nonexistent file has the Unix epoch as its timestamp.
   return /^19[0-6]\d|^1970/.test(stamp) ? '/dev/null' : name;
 }
 
@@ -36,7 +36,7 @@ function* readPatch(tool: Context, text: string): Sys<FileChange[]> {
     if (oldLeft < 1 && newLeft < 1) yield* tool.fail(`Really? ${line}`);
     const body: string[] = [];
     while ((oldLeft > 0 || newLeft > 0) && i + 1 < lines.length) {
-      // Editors take the blank of an empty line away.
+      // Editors strip the leading space from an empty context line.
       const next = lines[i + 1]! === '' ? ' ' : lines[i + 1]!;
       if (!/^[-+ ]/.test(next)) break;
       if (!next.startsWith('+')) oldLeft--;
@@ -49,13 +49,16 @@ function* readPatch(tool: Context, text: string): Sys<FileChange[]> {
   return changes;
 }
 
-/** How many lines the old file has of it, or the new one. */
+/** Number of lines the hunk covers in the old file, or in the new one. */
 const sizeOf = (hunk: Hunk, ofOld: boolean) => side(hunk, ofOld ? '+' : '-').length;
 
 const side = ({ lines }: Hunk, without: '+' | '-') =>
   lines.filter((line) => !line.startsWith(without)).map((line) => line.slice(1));
 
-/** Where the lines stand, from `start` on; a hunk with less context behind it than before it is at the end. */
+/**
+ * Finds the lines, searching from `start`. A hunk with less trailing than leading context must match at the
+ * end of the file.
+ */
 function placeOf(
   text: readonly string[],
   wanted: readonly string[],
@@ -80,7 +83,7 @@ class Patcher {
     private readonly options: Options,
   ) {}
 
-  /** The path after `-p`; undefined where it has fewer parts. */
+  /** The path stripped according to `-p`; undefined if it has too few components. */
   private strip(name: string): string | undefined {
     const given = this.options.values.get('p');
     if (given === undefined) return name.replace(/^.*\//, '');
@@ -95,7 +98,7 @@ class Patcher {
     const first = change.hunks[0];
     if (!first) return true;
     const before = isReverse ? change.newName : change.oldName;
-    // What is left without lines goes by the other name.
+    // A file that the patch empties is identified by its old name.
     const isEmptied =
       change.newName === '/dev/null' ||
       (isReverse ? first.from : first.to) + sizeOf(first, isReverse) === 0;
@@ -140,7 +143,7 @@ class Patcher {
       let place = placeOf(lines, old, at, isLast);
       let wanted = next;
       let size = old.length;
-      // -N: what was changed already stays.
+      // -N: skip a hunk that is already applied.
       const onlyAdds = !hunk.lines.some((line) => line.startsWith(isReverse ? '+' : '-'));
       const done = onlyAdds ? placeOf(lines, next, at, isLast) : -1;
       if (place < 0 && done >= 0 && options.flags.has('N'))

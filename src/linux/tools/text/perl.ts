@@ -1,6 +1,6 @@
 /**
- * `perl` as a better sed: `-p`, `-n`, `-i`, `-0777` with statements that replace, translate, choose and print
- * lines, and `-e` that prints. Any other program of Perl is refused by name.
+ * `perl` as a better sed: `-p`, `-n`, `-i`, `-0777` with statements that substitute, transliterate, select
+ * and print lines, and `-e` that prints. Any other Perl program is explicitly rejected.
  */
 import { LinearRegExp } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
@@ -15,7 +15,10 @@ interface Line {
   text: string;
   readonly number: number;
 }
-/** Undefined: go on with the next line. */
+/**
+ * A compiled statement. Returning 'next' skips to the next input line; undefined continues with the next
+ * statement.
+ */
 type Step = (line: Line, print: (text: string) => void) => 'next' | undefined;
 
 interface Options {
@@ -24,7 +27,7 @@ interface Options {
   loops: boolean;
   prints: boolean;
   chomps: boolean;
-  /** Of `-i`: '' keeps no copy. */
+  /** Backup suffix for `-i`; '' means no backup. */
   suffix: string | undefined;
   isWhole: boolean;
 }
@@ -66,7 +69,7 @@ function* readOptions(tool: Context): Sys<Options> {
 
 const CLOSING: Readonly<Record<string, string>> = { '{': '}', '(': ')', '[': ']', '<': '>' };
 
-/** What stands up to the sign that ends it; undefined where it does not end. */
+/** The text up to the closing delimiter; undefined if it is unterminated. */
 function part(code: string, at: number, open: string): readonly [string, number] | undefined {
   const close = CLOSING[open] ?? open;
   let depth = 0;
@@ -78,7 +81,7 @@ function part(code: string, at: number, open: string): readonly [string, number]
   return undefined;
 }
 
-/** Two parts behind `s`, `y` or `tr`, with what follows. */
+/** The two delimited parts after `s`, `y` or `tr`, and what follows them. */
 function twoParts(code: string, at: number) {
   const open = code[at]!;
   const first = part(code, at + 1, open);
@@ -99,7 +102,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   e: '\x1b',
 };
 
-/** A text in double quotes, with what `\U`, `\L`, `\u` and `\l` do to it up to `\E`. */
+/** Interpolates a double-quoted string, applying the case conversions `\U`, `\L`, `\u` and `\l` up to `\E`. */
 function filled(text: string, groups: readonly (string | undefined)[], line: Line): string {
   let [mode, once, out] = ['', '', ''];
   for (const [i, piece] of text.split(/\\([ULulE])/).entries()) {
@@ -120,7 +123,7 @@ function filled(text: string, groups: readonly (string | undefined)[], line: Lin
   return out;
 }
 
-/** With its escapes, and the line and groups of the last match. */
+/** Expands escapes, the current line and the capture groups of the last match. */
 function plainly(text: string, groups: readonly (string | undefined)[], line: Line): string {
   return text.replace(/\\(.)|\$(\d|&|_|\.)|\$\{(\d)\}/gs, (_, letter, name, braced) => {
     if (letter !== undefined)
@@ -142,7 +145,7 @@ function pattern(source: string, flags: string): LinearRegExp | undefined {
     .replace(/\\([hR])/g, (_, letter) => (letter === 'h' ? String.raw`[ \t]` : String.raw`\r?\n`))
     .replace(/\\A/g, '^')
     .replace(/\\[zZ]$/, '$')
-    // The end of a line stands before its newline.
+    // The end-of-line anchor matches before a trailing newline.
     .replace(/(?<!\\)\$$/, flags.includes('m') ? '$' : String.raw`(?=\n?$)`);
   const own = flags.includes('x') ? plain.replace(/(?<!\\)\s+|(?<!\\)#.*/g, '') : plain;
   try {
@@ -182,7 +185,7 @@ function translation(from: string, to: string, flags: string): Step {
   };
 }
 
-/** Whether a statement with a condition behind it is carried out. */
+/** Compiles a trailing condition into a test for whether its statement runs. */
 function condition(code: string): ((line: Line) => boolean) | undefined {
   const [, word = '', sign = '', rest = ''] =
     /^(if|unless)\s*\(?\s*(\$_\s*[=!]~\s*)?(.*?)\)?$/s.exec(code.trim()) ?? [];
@@ -205,7 +208,10 @@ function condition(code: string): ((line: Line) => boolean) | undefined {
   return own && ((line) => own.test(line.text) !== isNot);
 }
 
-/** One statement at the beginning of the code, and where the next one begins; undefined for any other Perl. */
+/**
+ * Parses the first statement of the code and returns where the next one starts; undefined for unsupported
+ * Perl.
+ */
 function statement(code: string): readonly [Step, number] | undefined {
   const [, word = ''] = /^(s|y|tr)(?=[^\w\s])/.exec(code) ?? [];
   if (word !== '') {
@@ -243,7 +249,7 @@ function statement(code: string): readonly [Step, number] | undefined {
   return [step, whole.length];
 }
 
-/** All statements; undefined where one of them is more than this perl knows. */
+/** Compiles all statements; undefined if any of them is unsupported. */
 function compiled(source: string): Step[] | undefined {
   const steps: Step[] = [];
   for (let code = source.trim(); code !== '';) {

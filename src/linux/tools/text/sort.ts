@@ -1,4 +1,4 @@
-/** sort. Models coreutils `sort.c` and BusyBox `sort.c`: keys, kinds of comparison, -u, -c, -s. */
+/** sort. Models coreutils `sort.c` and BusyBox `sort.c`: keys, comparison modes, -u, -c, -s. */
 import { decodeUtf8, MONTH_NAMES } from '../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../kernel';
 import { compareText } from '../../shell';
@@ -23,7 +23,7 @@ function parseKey(text: string): SortKey | undefined {
   };
 }
 
-/** Fields of a line with where they begin; without a separator the blanks before belong to a field. */
+/** Start offsets of a line's fields. Without a separator, a field includes its leading whitespace. */
 function fieldStarts(line: string, separator: string | undefined): number[] {
   const starts = [0];
   if (separator !== undefined) {
@@ -119,7 +119,7 @@ function comparer(
   };
   const compare = (a: string, b: string): number => {
     const order = byKeys(a, b);
-    // BusyBox first sorts equal lines, too, and leaves the first of them.
+    // Even with -u, BusyBox sorts lines with equal keys, then keeps the first one.
     const isUnique = options.flags.has('u') && !busybox;
     if (order !== 0 || options.flags.has('s') || isUnique) return order;
     return global.includes('r') ? compareText(b, a) : compareText(a, b);
@@ -146,7 +146,7 @@ function* readKeys(tool: Context, options: Options): Sys<SortKey[]> {
   return keys;
 }
 
-/** `-c`: says where the order breaks. */
+/** `-c`: reports the first line that is out of order. */
 function* checkOrder(
   tool: Context,
   path: string,
@@ -194,7 +194,7 @@ function* readTables(tool: Context, paths: readonly string[], end: string): Sys<
   return tables;
 }
 
-/** `-m`: files that are taken to be sorted, whatever they are. */
+/** `-m`: merges files, assuming they are sorted whether or not they are. */
 function merged(tables: readonly string[][], compare: (a: string, b: string) => number): string[] {
   const out: string[] = [];
   const rest = tables.map((t) => [...t]);

@@ -1,11 +1,11 @@
-/** fmt, pr, numfmt and envsubst: texts in other shapes. Models coreutils 9.1 and gettext's envsubst. */
+/** fmt, pr, numfmt and envsubst: text formatting tools. Models coreutils 9.1 and gettext's envsubst. */
 import { decodeUtf8, power, wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { formatTime } from '../../shell';
 import { statOrNone } from '../files/paths';
 import { linesOf, type Context, type Tool } from '../tool';
 
-/** Paragraphs filled anew: lines that are indented alike belong together. */
+/** Reflows paragraphs. Lines with the same indentation form one paragraph. */
 function* runFmt(tool: Context): Sys<number> {
   const args = tool.args.map((arg) => arg.replace(/^-(\d+)$/, '-w$1'));
   const { values, operands } = yield* tool.options(
@@ -13,7 +13,7 @@ function* runFmt(tool: Context): Sys<number> {
     args,
   );
   const width = Number(values.get('w') ?? 75);
-  // Lines are made a little shorter than they may be, so that their ends lie closer together.
+  // The goal width is a little below the maximum, so the right margin is less ragged.
   const goal = Number(values.get('g') ?? Math.floor((width * 187) / 200));
   for (const path of operands.length > 0 ? operands : ['-']) {
     const text = yield* tool.inputText(path);
@@ -42,7 +42,7 @@ function* runFmt(tool: Context): Sys<number> {
 
 const squared = (x: number) => x * x;
 
-/** What a line that begins with this word costs, besides its length. */
+/** The cost of starting a line with this word, in addition to the cost of the line's length. */
 function breakCost(words: readonly string[], at: number): number {
   const isSentence = (word: string) => /[.?!][)\]'"]*$/.test(word);
   let cost = squared(70);
@@ -55,7 +55,7 @@ function breakCost(words: readonly string[], at: number): number {
   return at === words.length - 1 ? cost + Math.floor(squared(150) / (own.length + 2)) : cost;
 }
 
-/** The cheapest breaks: lines near the goal, and near the length of the next one. */
+/** Finds the lowest-cost line breaks: each line close to the goal width and to the length of the next line. */
 function filled(words: readonly string[], width: number, goal: number): string[] {
   const costs: number[] = [];
   costs[words.length] = 0;
@@ -132,11 +132,11 @@ function* runPr(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** Down one column, then down the next. */
+/** Lays out lines in columns, filling each column from top to bottom. */
 function columnsOf(lines: readonly string[], columns: number, width: number): string[] {
   if (columns === 1) return [...lines];
   const [least, more] = [Math.floor(lines.length / columns), lines.length % columns];
-  // The first columns take what is left over.
+  // The first columns get the remaining lines.
   const startOf = (column: number) => column * least + Math.min(column, more);
   return Array.from({ length: least + (more > 0 ? 1 : 0) }, (_, row) => {
     let text = '';
@@ -145,7 +145,7 @@ function columnsOf(lines: readonly string[], columns: number, width: number): st
       if (at >= startOf(column + 1)) break;
       const cell = lines[at]!;
       const start = column * width;
-      // Gaps are made of tabs as far as they reach.
+      // Gaps are filled with tabs as far as possible.
       while (text !== '' && Math.floor(widthOf(text) / 8) * 8 + 8 <= start) text += '\t';
       text += ' '.repeat(Math.max(0, start - widthOf(text))) + cell.slice(0, width - 1);
     }
@@ -171,7 +171,7 @@ function scaled(value: number, to: string): string {
     size /= base;
     power++;
   }
-  // Up to ten one place is shown, and whatever is cut off counts as one more.
+  // Values below ten get one decimal place, and the result is always rounded up.
   const places = power > 0 && size < 10 ? 10 : 1;
   size = Math.ceil(size * places - 1e-9) / places;
   const letter = power === 0 ? '' : LETTERS[power - 1]! + (to === 'iec-i' ? 'i' : '');
@@ -265,5 +265,5 @@ export const SHAPE_TOOLS: readonly Tool[] = [
   { name: 'pr', only: 'gnu', authors: 'Pete TerMaat and Roland Huebner', run: runPr },
   { name: 'numfmt', only: 'gnu', authors: 'Assaf Gordon', run: runNumfmt },
 ];
-/** Brought by the package gettext-base. */
+/** Provided by the gettext-base package. */
 export const envsubst: Tool = { name: 'envsubst', run: runEnvsubst };

@@ -54,7 +54,7 @@ function* runWc(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** A directory counts as empty, after the complaint. */
+/** A directory prints an error and then counts as empty. */
 function* wcInput(tool: Context, path: string): Sys<Uint8Array | undefined> {
   if (path === '-') return yield* tool.input(path);
   const result = yield* sys.attempt(sys.readFile(path));
@@ -63,7 +63,7 @@ function* wcInput(tool: Context, path: string): Sys<Uint8Array | undefined> {
   return result.errno === 'EISDIR' ? new Uint8Array(0) : undefined;
 }
 
-/** GNU takes the width of the total size of the files; what is no file makes it 7. */
+/** GNU wc derives the column width from the total file size; a non-regular file makes it 7. */
 function* wcWidth(paths: readonly string[], widest: number): Sys<number> {
   let total = 0;
   let least = 1;
@@ -77,11 +77,11 @@ function* wcWidth(paths: readonly string[], widest: number): Sys<number> {
 
 function countOf(bytes: Uint8Array, what: string, isWide: boolean): number {
   if (what === 'c') return bytes.length;
-  // What continues a character is left out.
+  // UTF-8 continuation bytes are not counted.
   if (what === 'm') return isWide ? bytes.filter((b) => (b & 0xc0) !== 0x80).length : bytes.length;
   if (what === 'l') return countLines(bytes);
   const text = decodeUtf8(bytes);
-  // A word has something to see in it.
+  // A word must contain a printable character.
   if (what === 'w') return text.split(/[ \t\n\v\f\r]+/).filter((w) => /[!-~]/.test(w)).length;
   return largest(text.split('\n').map((l) => l.replace(/\t/g, '        ').length));
 }
@@ -114,7 +114,7 @@ function* runTee(tool: Context): Sys<number> {
   return tool.status;
 }
 
-/** JavaScript's own knows no more than a hundred places. */
+/** JavaScript's built-in formatting supports at most 100 decimal places. */
 const fixed = (value: number, places: number) =>
   places <= 100 ? value.toFixed(places) : formatFloat(value, 'f', '', places);
 
@@ -123,7 +123,7 @@ function* runSeq(tool: Context): Sys<number> {
   let separator = '\n';
   let format: string | undefined;
   let equal = false;
-  // To BusyBox a negative number is an option.
+  // BusyBox treats a negative number as an option.
   const isOption = tool.busybox ? /^-./ : /^-[^\d.]/;
   while (args[0] !== undefined && isOption.test(args[0])) {
     const arg = args.shift()!;
@@ -163,7 +163,7 @@ function* runSeq(tool: Context): Sys<number> {
   let first = true;
   for (let i = 0; ; i++) {
     const value = from + i * step;
-    // BusyBox takes a step of 0, and goes on for ever unless the end lies behind.
+    // BusyBox accepts a step of 0, and loops forever unless the end is below the start.
     if (step >= 0 ? value > to + 1e-12 : value < to - 1e-12) break;
     let text =
       format === undefined
@@ -181,7 +181,7 @@ function* runSeq(tool: Context): Sys<number> {
 }
 
 function* runRev(tool: Context): Sys<number> {
-  // util-linux cannot read what the locale does not have; BusyBox always reads UTF-8.
+  // util-linux cannot read characters outside the locale; BusyBox always reads UTF-8.
   const isNarrow = tool.countsBytes && !tool.busybox;
   const reverse = function* (line: string): Sys<void> {
     const text = textOf(line);
@@ -279,7 +279,7 @@ function* runPaste(tool: Context): Sys<number> {
     tables.map((t, i) => (paths[i] === '-' ? Math.ceil(t.length / shared) : t.length)),
   );
   for (let r = 0; r < rows; r++) {
-    // BusyBox forgets a file that has ended, with its column.
+    // BusyBox drops a file's column once the file reaches EOF.
     const cells = tables
       .map((t, i) => (paths[i] === '-' ? queue.shift() : t[r]))
       .filter((cell) => cell !== undefined || !tool.busybox)

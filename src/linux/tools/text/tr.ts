@@ -1,4 +1,4 @@
-/** tr. Models coreutils `tr.c` and BusyBox `tr.c`, which reads sets less strictly. */
+/** tr. Models coreutils `tr.c` and BusyBox `tr.c`, which parses sets less strictly. */
 import { wordTable } from '../../../lib/base';
 import { sys, type Sys } from '../../kernel';
 import { inBytes, readBytes } from '../../shell';
@@ -30,7 +30,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
 
 class SetFault extends Error {}
 
-/** One character of a set, and where the next begins. */
+/** Parses one character of a set and returns the offset of the next. */
 function letter(text: string, at: number): readonly [string, number] {
   const ch = String.fromCodePoint(text.codePointAt(at)!);
   const next = text[at + 1];
@@ -40,7 +40,7 @@ function letter(text: string, at: number): readonly [string, number] {
   return [ESCAPES[next] ?? next, at + 2];
 }
 
-/** The characters of a set in their order; `[x*]` fills it up to `length`. */
+/** Expands a set into its characters, in order; `[x*]` pads it to `length`. */
 function lettersOf(text: string, busybox: boolean, length = 0): string[] {
   const out: string[] = [];
   let fill: { readonly at: number; readonly letter: string } | undefined;
@@ -56,7 +56,7 @@ function lettersOf(text: string, busybox: boolean, length = 0): string[] {
     } else if (repeat) {
       const count = Number(repeat[2]);
       if (count === 0) fill = { at: out.length, letter: repeat[1]! };
-      // No set needs more than there are bytes.
+      // A set never needs more entries than there are byte values.
       for (let n = Math.min(count, 256); n > 0; n--) out.push(repeat[1]!);
       i += repeat[0].length;
     } else i = rangeAt(text, i, busybox, out);
@@ -88,7 +88,7 @@ function* checkOperands(
   squeezes: boolean,
 ): Sys<void> {
   const { operands } = yield* tool.options({ short: 'cCdst', posix: true });
-  // With one set BusyBox passes everything on.
+  // Given only one set, BusyBox passes the input through.
   const least = tool.busybox || (deletes && !squeezes) || (squeezes && !deletes) ? 1 : 2;
   const most = deletes && !squeezes ? 1 : 2;
   if (count >= least && (count <= most || tool.busybox)) return;

@@ -1,13 +1,13 @@
-/** tsort: names in an order that fits pairs of them. Models coreutils `src/tsort.c`. */
+/** tsort: topological sort of pairs of names. Models coreutils `src/tsort.c`. */
 import { compareText } from '../../../lib/go-compat';
 import type { Sys } from '../../kernel';
 import { type Context, type Tool } from '../tool';
 
 interface Item {
   readonly name: string;
-  /** How many still have to come before it. */
+  /** Number of predecessors not yet printed. */
   before: number;
-  /** Latest first. */
+  /** Successors, most recently added first. */
   readonly after: Item[];
   printed: boolean;
 }
@@ -28,10 +28,10 @@ function readItems(words: readonly string[]): Item[] {
   return [...items.values()].sort((a, b) => compareText(a.name, b.name));
 }
 
-/** Names of a loop, whose last pair is then forgotten. */
+/** Returns the names in a cycle and removes the cycle's last edge. */
 function breakLoop(items: readonly Item[]): string[] {
   const way: Item[] = [];
-  // The first one found is so only when it is met again.
+  // The first item found is only known to be in the cycle once it is reached again.
   const known = new Set<Item>();
   for (;;)
     for (const item of items) {

@@ -20,7 +20,7 @@ function wordBack(buffer: Buffer): void {
   buffer.col = /(?:\w+|[^\w\s]+)?\s*$/.exec(buffer.line.slice(0, buffer.col))!.index;
 }
 
-/** d, y or c with what it works on. */
+/** Applies the operator d, y or c to its target. */
 function operate(
   buffer: Buffer,
   key: string,
@@ -55,7 +55,7 @@ function wordEnd(buffer: Buffer): void {
   buffer.col += Math.max(0, rest.length - 1);
 }
 
-/** Keys that only move; `count` 0: none was given. */
+/** Cursor movement keys; a `count` of 0 means none was given. */
 const MOVES: Readonly<Record<string, (buffer: Buffer, count: number) => void>> = wordTable({
   h: (b, n) => (b.col -= Math.max(1, n)),
   l: (b, n) => (b.col += Math.max(1, n)),
@@ -72,7 +72,7 @@ const MOVES: Readonly<Record<string, (buffer: Buffer, count: number) => void>> =
   e: (b, n) => repeat(b, n, () => wordEnd(b)),
 });
 
-/** A count may be of any size: it ends where the work changes nothing any more. */
+/** A count can be arbitrarily large, so repeating stops once nothing changes. */
 function repeat(buffer: Buffer, count: number, work: () => void): void {
   for (let i = 0; i < Math.max(1, count); i++) {
     const { row, col, line } = buffer;
@@ -108,7 +108,7 @@ const CHANGES: Readonly<Record<string, (buffer: Buffer, count: number) => void>>
   P: (b) => put(b, false),
 });
 
-/** A key of command mode; answers the next mode. */
+/** Handles a key in command mode and returns the next mode. */
 export function viCommand(
   buffer: Buffer,
   key: string,

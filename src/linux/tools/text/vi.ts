@@ -35,14 +35,14 @@ function* drawVi(
   yield* sys.write(1, `\x1b[H${text}\r\n${status.slice(0, size.cols - 1)}\x1b[K${at}`);
 }
 
-/** As vim tells of a file. */
+/** The file summary as vim prints it. */
 function sizeText(buffer: Buffer, path: string, more = ''): string {
   const count = buffer.lines.length;
   const bytes = encodeUtf8(buffer.text()).length;
   return `"${path}" ${count} line${count === 1 ? '' : 's'}, ${bytes} bytes${more}`;
 }
 
-/** `:` commands; a number leaves the editor. */
+/** Runs a `:` command; returning an exit code quits the editor. */
 function* exCommand(buffer: Buffer, text: string): Sys<number | undefined> {
   const command = text.trim();
   const write = /^(?:(w|wq|x)(!?))(?:\s+(\S+))?$/.exec(command);
@@ -110,7 +110,7 @@ function* prompt(first: string, rows: number): Sys<string | undefined> {
   }
 }
 
-/** A key of insert mode: the next mode, or a status to leave with. */
+/** Handles a key in insert mode; returns the next mode or an exit code. */
 function* insertKey(buffer: Buffer, key: Key, rows: number): Sys<'command' | 'insert' | number> {
   if (key.name.startsWith('meta-')) {
     buffer.col--;
@@ -132,7 +132,7 @@ function* insertKey(buffer: Buffer, key: Key, rows: number): Sys<'command' | 'in
   return 'insert';
 }
 
-/** BusyBox tells how much `dd` took. */
+/** BusyBox reports how much `dd` deleted. */
 function tellingCommand(
   buffer: Buffer,
   ch: string,
@@ -166,7 +166,7 @@ function* viLoop(
     const key: Key = yield* nextKey(function* () {
       yield* drawVi(buffer, held, yield* sizeOf(), busybox);
     });
-    // vim's message stays while text is put in.
+    // vim keeps its message while text is inserted.
     if (busybox || (mode === 'command' && !/^[iaIAhjkl]$/.test(key.text))) buffer.message = '';
     if (key.name === 'eof') return 1;
     if (mode === 'insert') {

@@ -7,7 +7,7 @@ const [swarm, kubernetes, mesos] = ORCHESTRATORS;
 const POWER: Failure = { kind: 'power', healsAtMs: 0 };
 const cut = (seconds: number): Failure => ({ kind: 'cable', healsAtMs: seconds * 1000 });
 
-/** Seconds of each stage that came. */
+/** The time in seconds of each stage that was reached. */
 function stages(orchestrator: Orchestrator, failure: Failure, patience?: number) {
   const course = meetFailure(orchestrator, failure, patience);
   const times = (['lost', 'replaced', 'back', 'stopped'] as const).flatMap((stage) => {
@@ -17,27 +17,27 @@ function stages(orchestrator: Orchestrator, failure: Failure, patience?: number)
   return Object.fromEntries(times);
 }
 
-test('a dead machine is replaced after the sum of the usual timers', () => {
+test('the replica on a dead node is replaced after the sum of the default timers', () => {
   // Real swarms: medians of 12.45 s and 18.23 s.
   expect(stages(swarm, POWER)).toEqual({ lost: 12.5, replaced: 18 });
   expect(stages(kubernetes, POWER)).toEqual({ lost: 52.5, replaced: 353 });
-  // 75 s after the first ping that got no answer.
+  // 75 s after the first unanswered ping.
   expect(stages(mesos, POWER)).toEqual({ lost: 82.5, replaced: 84 });
 });
 
-test('a cable that is out for a minute makes two copies in Swarm alone', () => {
+test('only Swarm runs two replicas when a cable is unplugged for a minute', () => {
   expect(stages(swarm, cut(60))).toEqual({ lost: 12.5, replaced: 18, back: 62.5, stopped: 63.5 });
   expect(stages(kubernetes, cut(60))).toEqual({ lost: 52.5, back: 67.5 });
   expect(stages(mesos, cut(60))).toEqual({ back: 67.5 });
 });
 
-test('patience is a setting', () => {
+test('the failure timeout is configurable', () => {
   expect(stages(swarm, cut(60), 30)).toEqual({ back: 75 });
   expect(stages(kubernetes, POWER, 0)).toEqual({ lost: 52.5, replaced: 53 });
   expect(stages(mesos, POWER, 20).lost).toBe(307.5);
 });
 
-test('whatever the settings, one copy is left in the end, and only known parts act', () => {
+test('with any settings, one replica remains in the end and only known components act', () => {
   for (const each of ORCHESTRATORS) {
     for (const patience of [each.patience.least, each.patience.usual, each.patience.most]) {
       for (const seconds of [5, 20, 100, 360]) {
@@ -51,7 +51,7 @@ test('whatever the settings, one copy is left in the end, and only known parts a
   }
 });
 
-test('the whole simulated swarm takes as long as its model, give or take half a heartbeat', () => {
+test("the full swarm simulation matches the model's timing within half a heartbeat", () => {
   const cluster = new InlineCluster({ seed: 1, nodes: 2, hub: 'real' });
   const run = (node: string, line: string) => cluster.exec(node, line).stdout;
   run(

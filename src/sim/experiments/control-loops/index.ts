@@ -1,4 +1,4 @@
-/** One failure, met by small models of three orchestrators with their usual timers. */
+/** Small models of how three orchestrators handle the same failure with their default timers. */
 import { KUBERNETES } from './kubernetes';
 import { MESOS } from './mesos';
 import { SWARM } from './swarm';

@@ -1,7 +1,7 @@
 /**
- * Kubernetes 1.32 and later, for one pod of a Deployment: the kubelet's lease, the node lifecycle controller,
- * eviction by taint, the ReplicaSet controller (kubernetes: pkg/controller/nodelifecycle, tainteviction,
- * replicaset). Differs: no limits on the rate of evictions, which matter when many nodes are lost.
+ * Model of Kubernetes 1.32 and later, for one pod of a Deployment: the kubelet's lease, the node lifecycle
+ * controller, taint-based eviction, the ReplicaSet controller (kubernetes: pkg/controller/nodelifecycle,
+ * tainteviction, replicaset). Differs: no eviction rate limits, which matter when many nodes are lost.
  */
 import type { Orchestrator, Outage } from './outage';
 
@@ -33,7 +33,7 @@ export const KUBERNETES: Orchestrator = {
   ],
   begin(outage, tolerationSeconds) {
     let isRenewed = false;
-    /** The controller goes by its own clock: when it saw the lease change. */
+    /** The controller uses its own clock: the time when it saw the lease change. */
     let seenAtMs = outage.nowMs;
     let taintedAtMs: number | undefined;
     let isEvicted = false;

@@ -1,7 +1,7 @@
 /**
- * Mesos with Marathon as its framework: the master only pings agents and offers room, and the framework decides
- * (mesos: src/master/master.cpp, SlaveObserver; marathon: docs/unreachable.md, with the strategy {0, 0}). Differs:
- * no limit on the rate at which agents are given up, which DC/OS sets.
+ * Model of Mesos with Marathon as its framework: the master only pings agents and offers resources, and the
+ * framework decides (mesos: src/master/master.cpp, SlaveObserver; marathon: docs/unreachable.md, with the
+ * strategy {0, 0}). Differs: no rate limit on agent removal, which DC/OS sets.
  */
 import type { Orchestrator, Outage } from './outage';
 
@@ -26,7 +26,7 @@ export const MESOS: Orchestrator = {
     let isAnswered = true;
     let timeouts = 0;
     const ping = () => {
-      // The ping before this one has had its time.
+      // The previous ping's deadline has passed.
       timeouts = isAnswered ? 0 : timeouts + 1;
       if (timeouts >= timeoutsMax && !outage.has('lost')) giveUp(outage);
       isAnswered = outage.beat();

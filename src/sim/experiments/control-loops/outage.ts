@@ -1,17 +1,20 @@
 /**
- * What the models of orchestrators have in common: a service with one copy on node2, a machine that
- * falls silent at time 0, and a node3 with room. Messages take no time, and every container starts
- * equally fast, so what differs between the models is their timers alone.
+ * The scenario shared by the orchestrator models: a service with one replica on node2, which goes silent at
+ * time 0, and spare capacity on node3. Messages take no time and every container starts equally fast, so the
+ * models differ only in their timers.
  */
 
 export interface Failure {
-  /** `power`: node2 is dead for good. `cable`: it runs on, unheard. */
+  /** `power`: node2 is permanently dead. `cable`: it keeps running but is unreachable. */
   readonly kind: 'power' | 'cable';
-  /** When the cable is back. */
+  /** When the cable is plugged back in. */
   readonly healsAtMs: number;
 }
 
-/** `silent`: the failure. `lost`: it is called one. `replaced`: another copy runs. `stopped`: the old one ends. */
+/**
+ * `silent`: the failure occurs. `lost`: it is detected. `replaced`: a new replica runs. `stopped`: the old
+ * one exits.
+ */
 export type Stage = 'silent' | 'lost' | 'acts' | 'replaced' | 'back' | 'stopped';
 
 export interface LoopEvent {
@@ -24,7 +27,7 @@ export interface LoopEvent {
 
 export interface Course {
   readonly events: readonly LoopEvent[];
-  /** Signs of life that were due. */
+  /** The heartbeats that were due. */
   readonly beats: readonly { readonly atMs: number; readonly isHeard: boolean }[];
 }
 
@@ -36,9 +39,9 @@ export interface Timer {
 
 export interface Orchestrator {
   readonly name: string;
-  /** Who hands on to whom, from the machine's own agent. */
+  /** The components in the order they hand off work, starting with the node's own agent. */
   readonly parts: readonly string[];
-  /** The setting by which one makes it more or less patient. */
+  /** The setting that controls how long the orchestrator waits before giving up on a node. */
   readonly patience: {
     readonly name: string;
     readonly unit: string;
@@ -47,14 +50,14 @@ export interface Orchestrator {
     readonly most: number;
   };
   readonly timers: readonly Timer[];
-  /** Its loops; they are called at every tick. */
+  /** Starts the control loops; the returned function is called on every tick. */
   begin(outage: Outage, patience: number): () => void;
 }
 
 export const FROM_MS = -20_000;
 export const UNTIL_MS = 420_000;
 const TICK_MS = 500;
-/** Of a container whose image is there, as recorded on real swarms. */
+/** Start time of a container whose image is already pulled, as recorded on real swarms. */
 const START_MS = 500;
 
 export class Outage {
@@ -65,12 +68,15 @@ export class Outage {
 
   constructor(private readonly failure: Failure) {}
 
-  /** For a timer of that period. The failure comes half-way between two beats, as it does on average. */
+  /**
+   * Whether a timer with this period fires now. The failure occurs halfway between two ticks of the timer, as
+   * it does on average.
+   */
   isDue(periodMs: number): boolean {
     return (this.nowMs + periodMs / 2) % periodMs === 0;
   }
 
-  /** A sign of life is due; true if it arrives. */
+  /** Sends a heartbeat; returns true if it arrives. */
   beat(): boolean {
     const { kind, healsAtMs } = this.failure;
     const isHeard = this.nowMs < 0 || (kind === 'cable' && this.nowMs >= healsAtMs);
@@ -114,6 +120,6 @@ export function meetFailure(
   return outage.run(orchestrator.begin(outage, patience));
 }
 
-/** When a course first came to a stage. */
+/** When a run first reached a stage. */
 export const timeOf = ({ events }: Course, stage: Stage): number | undefined =>
   events.find((event) => event.stage === stage)?.atMs;

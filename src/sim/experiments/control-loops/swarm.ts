@@ -1,6 +1,6 @@
 /**
- * Swarm at the size of the other two models; a test holds it against the whole simulated swarm. Differs:
- * the period of heartbeats has no jitter, and an agent that lost its manager is back with its next beat.
+ * Model of Swarm, as small as the other two; a test compares it with the full swarm simulation. Differs: the
+ * heartbeat period has no jitter, and an agent that lost its manager reconnects on its next heartbeat.
  */
 import type { Orchestrator } from './outage';
 

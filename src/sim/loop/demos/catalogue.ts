@@ -1,4 +1,4 @@
-/** Ready-made failures to look at, each with what to watch. `chaos demo NAME` plays them. */
+/** The catalog of ready-made failure demos, each with a note on what to watch. `chaos demo NAME` plays them. */
 import type { Demonstration } from './demonstration';
 import { ELECTIONS } from './elections';
 import { QUORUMS } from './quorums';

@@ -1,14 +1,17 @@
-/** What a demonstration is. */
+/** The type that describes a demo. */
 export interface Demonstration {
   readonly name: string;
   readonly title: string;
-  /** What to look at while it plays, in a sentence or two. */
+  /** A sentence or two on what to watch while the demo plays. */
   readonly watch: string;
   /** The view of the page that shows it best. */
   readonly view: 'topology' | 'raft' | 'services' | 'request';
-  /** The swarm that it needs; what is missing is made first. */
+  /** The swarm that the demo needs; anything missing is created first. */
   readonly managers: number;
   readonly workers: number;
-  /** In the language of script.ts. Its last lines hold only if it has shown what it announces. */
+  /**
+   * The script, in the language of script.ts. Its last lines succeed only if the demo showed what it
+   * announced.
+   */
   readonly script: string;
 }

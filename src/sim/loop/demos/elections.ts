@@ -1,7 +1,7 @@
-/** Demonstrations of Raft as managers live it: leaders come and go, logs part and are repaired. */
+/** Demos of Raft on managers: leaders change, and logs diverge and are repaired. */
 import type { Demonstration } from './demonstration';
 
-/** Prints who leads, and fails where nobody does. */
+/** Prints the leader, and fails if there is none. */
 export const WHO_LEADS =
   "docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | sed -n 's/ Leader//p' | grep .";
 const LABEL = "docker node inspect -f '{{.Spec.Labels.from}}' {follower1}";

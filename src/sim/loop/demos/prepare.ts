@@ -1,14 +1,14 @@
 /**
- * Brings a room into the state that a demonstration begins with: everything whole, enough machines, a
- * swarm with just as many managers as it needs. What has to be done for that are commands that a person
- * would type; where nothing has to be done nothing is.
+ * Demo setup. Brings a cluster into a demo's initial state: no faults, enough nodes, and a swarm with exactly
+ * the required number of managers. It uses commands that a person would type, and runs only those that are
+ * needed.
  */
 import type { RunStep, Step } from './script';
 
-/** The room as the conductor sees it. */
+/** The cluster as the simulation loop sees it. */
 export interface ClusterNow {
   readonly machines: readonly { readonly name: string; readonly address: string }[];
-  /** Chaos lines that make whole what is broken now. */
+  /** Chaos commands that fix the current faults. */
   readonly mends: readonly string[];
 }
 
@@ -28,7 +28,7 @@ const look = (on: string, command: string, save?: string, until = false): RunSte
   quiet: true,
   ...(save === undefined ? {} : { save }),
 });
-/** What it answers is kept, not shown: the preparation is not the play. */
+/** The output is saved, not shown: setup is not part of the demo. */
 const type = (on: string, command: string, save = 'answer'): RunStep => ({
   kind: 'run',
   on,
@@ -41,12 +41,12 @@ const type = (on: string, command: string, save = 'answer'): RunStep => ({
 const STATE =
   "docker info --format '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}' 2>/dev/null";
 
-/** Its state, once it does not say "pending" any more; a machine that was removed always does. */
+/** Prints the node's state once it is no longer "pending"; a removed node stays pending. */
 const SETTLED =
   `for i in $(seq 20); do s=$(${STATE}); ` +
   '[ -n "$s" ] && [ "${s#pending}" = "$s" ] && break; sleep 1; done; echo "$s"';
 
-/** Mends, adds machines, and asks each of them what it is. */
+/** Fixes faults, adds nodes, and queries each node's state. */
 export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
   const missing = needs.managers + needs.workers - cluster.machines.length;
   if (missing > 0 || cluster.mends.length > 0) {
@@ -64,8 +64,8 @@ export function restoreSteps(cluster: ClusterNow, needs: Needs): Step[] {
 }
 
 /**
- * Prints "yes" once so many nodes are ready and no manager is out of reach; gives up after a while. A
- * machine that was removed while it was down still takes itself for a member, for example.
+ * Prints "yes" once the given number of nodes are ready and no manager is unreachable; times out otherwise.
+ * For example, a node that was removed while it was down still thinks it is a member.
  */
 function wholeness(active: number): string {
   const list = "timeout 5 docker node ls --format '{{.Status}} {{.ManagerStatus}}'";
@@ -73,7 +73,7 @@ function wholeness(active: number): string {
   return `for i in $(seq 40); do l=$(${list}) && ${good} && echo yes && break; sleep 1; done`;
 }
 
-/** Makes a swarm of all machines, or completes the one that is there, if it is whole. */
+/** Forms a swarm from all nodes, or completes the existing one if it is healthy. */
 export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast: Cast): Step[] {
   const state = (name: string) => cast[`state_${name}`] ?? '';
   const names = cluster.machines.map(({ name }) => name);
@@ -118,11 +118,11 @@ export function formSteps(cluster: ClusterNow, { managers: wanted }: Needs, cast
   return steps;
 }
 
-/** Nodes that are gone for good are no part of the play. */
+/** Nodes that are permanently gone take no part in the demo. */
 const NODE_LINE =
   '{{if eq .Status "Ready"}}{{.Hostname}} {{.Availability}} {{.ManagerStatus}}{{end}}';
 
-/** Who leads, follows and works; and what an earlier demonstration has left is cleared away. */
+/** Assigns the leader, follower and worker roles, and cleans up after any earlier demo. */
 export function castRoles(cast: Record<string, string>): Step[] {
   const steps: Step[] = [];
   const roles = { follower: 0, worker: 0 };

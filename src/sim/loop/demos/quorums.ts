@@ -1,4 +1,4 @@
-/** Demonstrations of quorum, of what the disk holds, and of slow and wrong surroundings. */
+/** Demos of quorum, disk persistence, and slow or faulty environments. */
 import type { Demonstration } from './demonstration';
 import { WHO_LEADS } from './elections';
 

@@ -1,15 +1,15 @@
 /**
- * The language of demonstrations: what a person would type, line by line. `{leader}` and the like stand
- * for the machines that have these roles when the demonstration begins.
+ * The demo script language: what a person would type, line by line. Placeholders such as `{leader}` refer to
+ * the nodes that have those roles when the demo starts.
  *
- *   # text                        is said
- *   {leader}$ docker node ls      is run there; the demonstration ends where it fails
- *   {leader}& docker node ls      is begun there and not waited for
- *   until {worker1}$ COMMAND      is run each second until it succeeds; a comment says what that means
- *   new = until {worker1}$ ...    what it prints is `{new}` from here on
- *   chaos crash {leader}          is done to the room
+ *   # text                        prints the text
+ *   {leader}$ docker node ls      runs there; the demo ends if it fails
+ *   {leader}& docker node ls      starts there in the background
+ *   until {worker1}$ COMMAND      runs every second until it succeeds; a comment explains the wait
+ *   new = until {worker1}$ ...    saves the output as `{new}`
+ *   chaos crash {leader}          applies to the cluster
  *   wait 12s
- *   machine 20.10                 one more, with that release of Docker; it is `{new}` from here on
+ *   machine 20.10                 adds a node with that Docker release, which becomes `{new}`
  */
 import { parseDelay } from '../chaos-words';
 
@@ -17,14 +17,14 @@ export interface RunStep {
   readonly kind: 'run';
   readonly on: string;
   readonly command: string;
-  /** Again each second until it succeeds. */
+  /** Retry every second until the command succeeds. */
   readonly until: boolean;
   readonly waits: boolean;
-  /** Name under which its output is kept. */
+  /** The name under which the output is saved. */
   readonly save?: string;
-  /** Not shown, and no command of its own in the log: a look at how things are. */
+  /** A status check: not shown, and not logged as a separate command. */
   readonly quiet?: boolean;
-  /** Of one that is run again: when it has been tried for too long. */
+  /** The deadline for a command that is retried. */
   readonly giveUpAt?: number;
 }
 
@@ -33,20 +33,20 @@ export type Step =
   | { readonly kind: 'say'; readonly text: string }
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'wait'; readonly us: number }
-  /** One more machine in the room, with that release of Docker. */
+  /** Adds a node with that Docker release to the cluster. */
   | { readonly kind: 'add'; readonly engine?: string }
-  /** The parts of the preparation (prepare.ts), each of which ends in further steps. */
+  /** The setup phases (prepare.ts), each of which expands into further steps. */
   | { readonly kind: 'mend' | 'form' | 'cast' };
 
 const RUN = /^(?:(\w+) = )?(until )?(\{\w+\}|node\d+)([$&]) (.+)$/;
 
-/** The lines of a script without what only sets them in their file. */
+/** The lines of a script, without indentation, alignment or empty lines. */
 export function linesOf(text: string): string[] {
   const lines = text.split('\n').map((line) => line.trim().replace(/ {2,}/g, ' '));
   return lines.filter((line) => line !== '');
 }
 
-/** The steps of a script; throws on a line that is none. */
+/** Parses a script into steps; throws on an invalid line. */
 export function parseScript(text: string): Step[] {
   return linesOf(text).map(parseLine);
 }
@@ -72,7 +72,7 @@ function parseLine(line: string): Step {
   };
 }
 
-/** A line with the names for which its roles stand; a role that nobody has stays as it is. */
+/** Replaces the role placeholders in a line with node names; unassigned roles are left unchanged. */
 export function fill(line: string, cast: Readonly<Record<string, string>>): string {
   return line.replace(/\{(\w+)\}/g, (whole, role: string) => cast[role] ?? whole);
 }

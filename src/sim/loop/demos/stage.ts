@@ -1,7 +1,7 @@
 /**
- * Plays a demonstration: does one step after the other in virtual time and keeps what was typed and
- * answered as a text. It belongs to the room, not to a machine, so it goes on when the machine crashes on
- * which it was asked for. The conductor calls `next` when `dueAt` has come.
+ * The demo player. Runs steps in sequence in virtual time and keeps a transcript of commands and output. It
+ * belongs to the cluster, not to a node, so it continues when the node that requested it crashes. The
+ * simulation loop calls `next` at `dueAt`.
  */
 import { SECOND_US } from '../../../lib/base';
 import type { DemoLine, DemoRecord, Output } from '../../../api';
@@ -12,7 +12,7 @@ import type { Demonstration } from './demonstration';
 import { castRoles, formSteps, restoreSteps, type ClusterNow } from './prepare';
 import { fill, linesOf, parseScript, type RunStep, type Step } from './script';
 
-/** What the conductor has to do for the step at hand. */
+/** The action that the simulation loop must take for the current step. */
 export type Act =
   | {
       readonly kind: 'exec';
@@ -23,7 +23,7 @@ export type Act =
   | { readonly kind: 'chaos'; readonly line: string }
   | { readonly kind: 'add'; readonly engineVersion: string | undefined };
 
-/** An act, and whether it is a command of its own in the log of inputs. */
+/** An action, and whether it gets its own entry in the input log. */
 export interface Cue {
   readonly act: Act;
   readonly logged: boolean;
@@ -38,20 +38,20 @@ interface Waiting {
   output: string;
 }
 
-/** No step may take longer. */
+/** Timeout for a single step. */
 const PATIENCE_US = 150 * SECOND_US;
 const AGAIN_US = SECOND_US;
-/** Programs of the stage are told from others by this. */
+/** The prefix that identifies programs started by the demo player. */
 const PREFIX = 'demo/';
-/** As a program that ^C ended. */
+/** Exit code of a program interrupted by ^C. */
 const STOPPED = 130;
-/** Of a command's answer so many lines are shown. */
+/** Maximum number of output lines shown per command. */
 const SHOWN_LINES = 12;
 
 export class Stage {
   /** When `next` is to be called; Infinity while there is nothing to do. */
   dueAt = Infinity;
-  /** The input that asked for the demonstration. */
+  /** ID of the input that requested the demo. */
   by = 0;
   private demo: Demonstration | undefined;
   private steps: Step[] = [];
@@ -60,11 +60,11 @@ export class Stage {
   private text = '';
   private exitCode: number | undefined;
   private lastExec = 0;
-  /** Name of the one that plays or played last, and its lines that the page has not been told yet. */
+  /** Name of the current or most recent demo, and its lines not yet sent to the page. */
   private name = '';
   private news: DemoLine[] = [];
 
-  /** Carries out the words behind `chaos demo`. */
+  /** Handles the arguments of `chaos demo`. */
   command(words: readonly string[], by: number): Spoken {
     const [verb, name = '', extra] = words;
     if (extra !== undefined) throw new ChaosError(`unexpected "${extra}"\nusage: ${USAGE}`);
@@ -85,13 +85,13 @@ export class Stage {
     return this.more(0);
   }
 
-  /** What was said from that letter on, and whether more will follow. */
+  /** The output from that character offset on, and whether more will follow. */
   private more(from: number): Spoken {
     const text = this.text.slice(from);
     return { text, exitCode: this.exitCode ?? 0, more: this.demo !== undefined };
   }
 
-  /** For the page: what was said since the last call; undefined if nothing was. */
+  /** Output for the page since the last call; undefined if there is none. */
   takeNews(): DemoRecord | undefined {
     if (this.news.length === 0) return undefined;
     const lines = this.news;
@@ -111,7 +111,7 @@ export class Stage {
     return spoken(`stopped ${name}\n`);
   }
 
-  /** The next thing to be done; undefined where nothing is, for now or for good. */
+  /** The next action; undefined if there is none yet or the demo is over. */
   next(now: number, cluster: ClusterNow): Cue | undefined {
     this.dueAt = Infinity;
     if (this.waiting) {
@@ -153,7 +153,7 @@ export class Stage {
     return { act: { kind: 'add', engineVersion: versionNamed(engine) }, logged: true };
   }
 
-  /** Its name is `{new}` from here on. */
+  /** Binds `{new}` to the added node. */
   added(name: string): void {
     this.cast['new'] = name;
   }
@@ -177,12 +177,12 @@ export class Stage {
     return { act: { kind: 'exec', node, exec, command }, logged: !quiet };
   }
 
-  /** Whether a program is one of ours. */
+  /** Whether the demo player started this program. */
   owns(exec: string): boolean {
     return exec.startsWith(PREFIX);
   }
 
-  /** What such a program says; `soonest` is when something may follow its end. */
+  /** Takes output from a demo program; `soonest` is the earliest time for the step after it exits. */
   take(output: ProgramOutput, soonest: number): void {
     if (this.waiting?.exec !== output.exec) return;
     if (output.kind === 'exec-output') this.waiting.output += output.data;
@@ -197,7 +197,7 @@ export class Stage {
     if (exitCode !== 0 && step.until) {
       const giveUpAt = step.giveUpAt ?? waiting.deadline;
       if (soonest > giveUpAt) this.end(1, 'given up: this did not come about');
-      // Shown once, asked often.
+      // The command is shown once; retries are silent.
       else this.steps.unshift({ kind: 'wait', us: AGAIN_US }, { ...step, quiet: true, giveUpAt });
       return;
     }
@@ -208,23 +208,23 @@ export class Stage {
     if (exitCode !== 0) this.end(1, `given up: exit code ${exitCode}`);
   }
 
-  /** What a chaos line of ours was answered. */
+  /** Takes the response to one of the demo's chaos commands. */
   answered(text: string, exitCode: number): void {
     if (exitCode !== 0) this.end(1, `given up: ${text.trim()}`);
   }
 
-  /** A machine that a step needs is not there. */
+  /** Reports that a node needed by a step does not exist. */
   missing(node: string): void {
     this.end(1, `given up: there is no ${node}`);
   }
 
-  /** `text` is how the terminal has it, where that is more than the page is told. */
+  /** `text` is the terminal's version of the line, which may have more detail than the page gets. */
   private say(line: DemoLine, text = line.kind === 'said' ? `# ${line.text}` : line.text): void {
     this.text += `${text}\n`;
     this.news.push(line);
   }
 
-  /** A comment behind a command says what it waits for. */
+  /** A comment after a command says what it waits for. */
   private sayTyped(node: string, step: RunStep, command: string): void {
     const line = `${command}${step.waits ? '' : ' &'}`;
     const [text = '', comment = 'it succeeds'] = line.split(' # ');
@@ -243,7 +243,7 @@ export class Stage {
   }
 }
 
-/** What `chaos demo ...` answers; `more` where the program should ask again. */
+/** The response to `chaos demo ...`; `more` is set if the program should poll again. */
 export interface Spoken {
   readonly text: string;
   readonly exitCode: number;

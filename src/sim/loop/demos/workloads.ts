@@ -1,7 +1,7 @@
-/** Demonstrations of services under faults: tasks that move, restart, wait, and updates that fail. */
+/** Demos of services under faults: tasks that move, restart or wait, and updates that fail. */
 import type { Demonstration } from './demonstration';
 
-/** Succeeds once a service runs as many tasks as it wants. */
+/** Succeeds once a service runs its desired number of replicas. */
 const whole = (name: string) =>
   `docker service ls --filter name=${name} | grep -E ' ([0-9]+)/\\1 '`;
 

@@ -1,10 +1,10 @@
 /**
- * What a transaction of swarm's log changes, in words that fit a cell of the page: tasks by state, and
- * otherwise the first record's name. The real system keeps no such words; the changes themselves are its.
+ * Summary of a transaction in the swarm's Raft log, short enough for a cell on the page: tasks by state, or
+ * else the first record's name. Real Docker stores the same changes but no such summary.
  */
 import type { StoreChange } from '../../../cluster/swarm';
 
-/** The part of a record that the words need, whatever its table. */
+/** The fields of a record, from any table, that the summary needs. */
 interface Named {
   readonly ID: string;
   readonly Spec?: { readonly Name?: string; readonly Annotations?: { readonly Name?: string } };
@@ -17,7 +17,7 @@ interface Named {
 }
 
 const DONE = { create: 'made', update: 'changed', remove: 'removed' } as const;
-/** States in which a task has ended, so that nothing more is wanted of it. */
+/** Terminal task states, in which nothing more is expected of the task. */
 const ENDED = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
 
 export function aboutChanges(

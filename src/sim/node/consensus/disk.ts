@@ -1,7 +1,7 @@
 /**
- * What a manager's raft directory holds: the write-ahead log and the last snapshot (swarmkit
- * `manager/state/raft/storage`). It is part of the machine's disk: it survives power-off, and holds
- * only what was answered as durable. Differs: one record in place of files, not encrypted.
+ * The contents of a manager's raft directory: the write-ahead log and the latest snapshot (swarmkit
+ * `manager/state/raft/storage`). It is part of the node's disk, so it survives power-off and holds only
+ * writes that were acknowledged as durable. Differs: one unencrypted record instead of files.
  */
 import { EMPTY_SNAPSHOT, type Entry, type HardState, type Snapshot } from '../../../cluster/raft';
 
@@ -9,11 +9,11 @@ export interface StoredLog {
   readonly raftId: string;
   hardState: HardState;
   snapshot: Snapshot;
-  /** Entries after the snapshot's index minus what was kept for slow followers. */
+  /** Entries after the snapshot's index, minus the number kept for slow followers. */
   entries: Entry[];
 }
 
-/** What one Ready asks to save. */
+/** The state that one Ready needs persisted. */
 export interface LogWrite {
   readonly hardState: HardState | undefined;
   readonly snapshot: Snapshot | undefined;
@@ -32,7 +32,7 @@ export class RaftDisk {
     return this.stored;
   }
 
-  /** Puts a finished write in. New entries replace those from their first index on. */
+  /** Applies a finished write. New entries replace existing ones from their first index on. */
   save(write: LogWrite): void {
     const { stored } = this;
     if (!stored) return;
@@ -49,7 +49,7 @@ export class RaftDisk {
     if (write.hardState) this.saveHardState(write.hardState);
   }
 
-  /** The commit index may lag behind what other members know, never pass what is held here. */
+  /** The commit index may lag behind other members', but never exceeds the last entry stored here. */
   saveHardState(hardState: HardState): void {
     const { stored } = this;
     if (!stored) return;
@@ -57,7 +57,7 @@ export class RaftDisk {
     stored.hardState = { ...hardState, commit: Math.min(hardState.commit, last) };
   }
 
-  /** A snapshot of our own: entries up to `keepFrom` are no longer needed. */
+  /** Stores a locally created snapshot; entries up to its index are no longer needed. */
   compact(snapshot: Snapshot): void {
     const { stored } = this;
     if (!stored) return;
@@ -66,7 +66,7 @@ export class RaftDisk {
   }
 }
 
-/** Bytes that a write costs on the disk. */
+/** Size of a write on disk, in bytes. */
 export function writeBytes(write: LogWrite): number {
   let bytes = 64;
   for (const entry of write.entries) bytes += entry.bytes + 32;

@@ -1,29 +1,29 @@
 /**
- * What the entries of swarm's log hold (swarmkit `api.InternalRaftRequest` and the context of its
- * membership changes), and the line that the screen shows for each.
+ * The contents of entries in the swarm's Raft log (swarmkit `api.InternalRaftRequest` and the context of its
+ * membership changes), and the line that the page shows for each.
  */
 import type { RaftLogEntry } from '../../../api';
 import type { ConfChange, Entry } from '../../../cluster/raft';
 import type { ConsensusMember, StoreChange } from '../../../cluster/swarm';
 import { aboutChanges } from './about-changes';
 
-/** A transaction of the store. */
+/** A store transaction. */
 export interface CommandData {
   readonly changes: readonly StoreChange[];
   readonly summary: string;
-  /** Which proposal of which member's life this is. */
+  /** Identifies the proposal and the member incarnation that made it. */
   readonly origin: string;
   readonly cause: number;
 }
 
-/** Goes with a membership change. */
+/** The context attached to a membership change. */
 export interface MembershipContext {
   readonly member: ConsensusMember;
   readonly origin: string;
   readonly cause: number;
 }
 
-/** What a snapshot holds besides raft's own part. */
+/** The contents of a snapshot besides Raft's own metadata. */
 export interface SnapshotData {
   readonly members: readonly ConsensusMember[];
   readonly removed: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * Makes a manager's log on this machine's disk in each of the ways a manager can begin (swarmkit
- * `raft.go` JoinAndStart, `storage.go` loadAndStart).
+ * Creates a manager's Raft log on this node's disk, for each way a manager can start (swarmkit `raft.go`
+ * JoinAndStart, `storage.go` loadAndStart).
  */
 import type { Runtime } from '../../../lib/base';
 import type { ConfChange, Entry } from '../../../cluster/raft';
@@ -17,7 +17,7 @@ import type { ConsensusPorts, RaftWire } from './ports';
 import { RaftConsensus, newRaftId } from './raft-consensus';
 
 export class RaftConsensusFactory implements ConsensusFactory {
-  /** The log that was made last, for faults that act on it. */
+  /** The most recently created log, for faults that target it. */
   private current: RaftConsensus | undefined;
 
   constructor(
@@ -26,7 +26,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
     private readonly disk: RaftDisk,
   ) {}
 
-  /** A member that went down before its first entry came knows no other one: it joins again. */
+  /** A member that went down before receiving its first entry knows no peers, so it joins again. */
   hasState(): boolean {
     const { stored } = this.disk;
     return stored !== undefined && (stored.entries.length > 0 || stored.snapshot.index > 0);
@@ -48,12 +48,12 @@ export class RaftConsensusFactory implements ConsensusFactory {
     return this.current;
   }
 
-  /** The election timer runs out, whatever it shows; nothing where no manager runs. */
+  /** Forces an election timeout; does nothing if no manager is running. */
   standNow(): void {
     this.current?.standNow();
   }
 
-  /** Brings the disk into the state from which the log is to go on. */
+  /** Prepares the on-disk state that the log starts from. */
   private prepare(start: ConsensusStart): readonly ConsensusMember[] {
     const { disk } = this;
     switch (start.kind) {
@@ -71,7 +71,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
       case 'join': {
         const { raftId } = start.self;
         const { stored } = disk;
-        // The same member again: its vote stands.
+        // The same member is rejoining, so it keeps its vote.
         const kept = stored?.raftId === raftId ? stored.hardState : undefined;
         disk.format(raftId, [], kept ?? { term: 0, votedFor: '', commit: 0 });
         return start.members;
@@ -84,7 +84,7 @@ export class RaftConsensusFactory implements ConsensusFactory {
     }
   }
 
-  /** Drops what is not committed and commits the removal of every other member. */
+  /** Drops uncommitted entries and commits the removal of every other member. */
   private forceAlone(): void {
     const stored = this.disk.stored!;
     const { commit, term } = stored.hardState;

@@ -1,7 +1,7 @@
 /**
- * Health checks of other managers: before a vote is cast (swarmkit `raft.go` ProcessRaftMessage, two
- * seconds) and before a joining manager becomes a member (`raft.go` Join, five seconds). Attempts to
- * connect to a peer again are made the same way.
+ * Health checks of other managers: before casting a vote (swarmkit `raft.go` ProcessRaftMessage, two seconds)
+ * and before a joining manager becomes a member (`raft.go` Join, five seconds). Attempts to reconnect to a
+ * peer work the same way.
  */
 import type { Runtime, TimerHandle, Wakeable } from '../../../lib/base';
 import type { ConsensusPorts, HealthPurpose } from './ports';
@@ -16,7 +16,7 @@ interface Check {
   timer: TimerHandle | undefined;
 }
 
-/** Who made the checks. */
+/** The component that requested the checks. */
 export interface HealthOwner {
   healthy(purpose: HealthPurpose): void;
   connectFailed(raftId: string): void;

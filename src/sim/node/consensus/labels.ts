@@ -1,4 +1,4 @@
-/** What the screen calls a raft message, and its size on the wire. */
+/** Display labels and wire sizes of Raft messages. */
 import type { RaftMessage } from '../../../cluster/raft';
 
 export function messageLabel(message: RaftMessage): string {

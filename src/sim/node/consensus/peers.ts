@@ -1,12 +1,12 @@
 /**
- * The connections of a manager to the other members (swarmkit `manager/state/raft/transport`). A peer is
- * active until a send to it fails: the connection is reset, or nothing comes back within two seconds.
+ * A manager's connections to the other members (swarmkit `manager/state/raft/transport`). A peer is active
+ * until a send to it fails: the connection is reset, or nothing comes back within two seconds.
  *
- * A refused connection is tried again in the background, at first after a second, then less and less
- * often up to every eight (grpc's backoff with swarmkit's limit); until it is back every send fails.
+ * A refused connection is retried in the background, first after one second, then with backoff up to eight
+ * seconds (gRPC's backoff with swarmkit's limit). Every send fails until it reconnects.
  *
- * Differs: the real transport has an answer to each call; here anything heard from the peer counts as
- * one, which saves every second message.
+ * Differs: the real transport gets a response to each call. Here any message from the peer counts as one,
+ * which halves the number of messages.
  */
 import type { ConsensusMember } from '../../../cluster/swarm';
 
@@ -19,9 +19,9 @@ const BACKOFF_BASE_US = 1_000_000;
 export interface Peer {
   member: ConsensusMember;
   active: boolean;
-  /** Since when something sent has no answer; undefined if nothing is open. */
+  /** When the oldest unanswered message was sent; undefined if none is outstanding. */
   waitingSince: number | undefined;
-  /** The connection was refused and is being tried again. */
+  /** The connection was refused and is being retried. */
   refused: boolean;
   backoffUs: number;
 }
@@ -59,18 +59,21 @@ export class Peers {
     if (peer && peer.waitingSince === undefined) peer.waitingSince = now;
   }
 
-  /** True if it was thought to be lost. */
+  /** Records a message from the peer; returns true if the peer had been considered unreachable. */
   heard(raftId: string): boolean {
     const peer = this.peers.get(raftId);
     if (!peer) return false;
     peer.waitingSince = undefined;
-    // What it sends comes over its own connection; ours may still be down.
+    // The peer sends over its own connection; ours may still be down.
     const wasLost = !peer.active && !peer.refused;
     if (wasLost) peer.active = true;
     return wasLost;
   }
 
-  /** Notes a refused connection; the delay before the next attempt, undefined if one is planned. */
+  /**
+   * Records a refused connection. Returns the delay before the next attempt, or undefined if one is already
+   * scheduled.
+   */
   refuse(raftId: string): number | undefined {
     const peer = this.peers.get(raftId);
     if (!peer || peer.refused) return undefined;
@@ -78,7 +81,7 @@ export class Peers {
     return peer.backoffUs;
   }
 
-  /** An attempt to connect failed as well: the delay before the next one. */
+  /** Records a failed reconnection attempt and returns the delay before the next one. */
   backOff(raftId: string): number {
     const peer = this.peers.get(raftId);
     if (!peer) return BACKOFF_MAX_US;
@@ -86,7 +89,7 @@ export class Peers {
     return peer.backoffUs;
   }
 
-  /** The connection is back. */
+  /** Marks the connection as restored. */
   connected(raftId: string): void {
     const peer = this.peers.get(raftId);
     if (!peer) return;
@@ -112,7 +115,7 @@ export class Peers {
     return late;
   }
 
-  /** Members at a LAN address (a node that joined anew has two for a moment). */
+  /** Members at a LAN address (a node that rejoined briefly has two). */
   at(lanAddress: string): string[] {
     const found: string[] = [];
     for (const [raftId, { member }] of this.peers)

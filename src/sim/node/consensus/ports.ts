@@ -1,12 +1,12 @@
-/** What the log of a manager says to the outside, and how it gets there. */
+/** The outbound interface of a manager's Raft log, and the messages it sends. */
 import type { RaftMessage } from '../../../cluster/raft';
 import type { ConsensusMember, ConsensusReply } from '../../../cluster/swarm';
 
-/** How the log reaches the outside; node/ provides it. */
+/** The Raft log's interface to the outside; node/ implements it. */
 export interface ConsensusPorts {
-  /** To the daemon at a LAN address, on channel 'raft'. */
+  /** Sends to the daemon at a LAN address, on channel 'raft'. */
   send(address: string, label: string, bytes: number, payload: unknown): void;
-  /** Asks for durability; `persisted` of the log is told when it is there. */
+  /** Requests a durable write; the log's `persisted` is called when it completes. */
   persist(bytes: number, token: number): void;
 }
 
@@ -14,13 +14,13 @@ export interface ConsensusPorts {
 export type RaftWire =
   | { readonly kind: 'raft'; readonly message: RaftMessage }
   | { readonly kind: 'removed'; readonly to: string }
-  /** Where is that member? */
+  /** Asks for a member's address. */
   | { readonly kind: 'resolve'; readonly id: string }
   | { readonly kind: 'resolved'; readonly id: string; readonly address: string }
   | { readonly kind: 'health'; readonly id: number }
   | { readonly kind: 'healthy'; readonly id: number };
 
-/** Why a health check was made. */
+/** The reason for a health check. */
 export type HealthPurpose =
   | { readonly kind: 'connect'; readonly raftId: string }
   | { readonly kind: 'vote'; readonly message: RaftMessage }

@@ -1,9 +1,9 @@
 /**
- * Swarm's use of raft. Models swarmkit `manager/state/raft/raft.go`: it ticks the core once a second,
- * makes its state durable, carries its messages, applies its log to the store, changes the membership,
- * and says when this manager leads. The core itself is raft/.
+ * Swarm's use of Raft. Models swarmkit `manager/state/raft/raft.go`: it ticks the core once a second,
+ * persists its state, transports its messages, applies its log to the store, changes the membership, and
+ * reports when this manager is the leader. The core itself is in raft/.
  *
- * Order of one round, as in swarmkit: save, send, apply. While a save is under way the core takes
+ * Each round runs in swarmkit's order: save, send, apply. While a save is in progress the core accepts
  * messages, but the next round waits.
  */
 import type { RaftScreen } from '../../../api';
@@ -68,7 +68,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   private readonly removedIds = new Set<string>();
   private readonly health: HealthChecks;
   private readonly strangers: Strangers;
-  /** Proposals of ours whose entries are not applied yet: origin to the store's token. */
+  /** Local proposals whose entries are not applied yet; maps origin to the store's token. */
   private readonly proposals = new Map<string, number>();
   private readonly changes = new Map<string, ConsensusReply>();
   private readonly life: string;
@@ -85,7 +85,7 @@ export class RaftConsensus implements Consensus, Wakeable {
   private selfRemoved = false;
   private lastSnapshotIndex: number;
   private timer: TimerHandle | undefined;
-  /** What made this member start; the first election is its doing. */
+  /** The cause of this member's start; the first election is attributed to it. */
   private startCause = 0;
 
   constructor(
@@ -98,7 +98,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     const stored = disk.stored!;
     this.raftId = stored.raftId;
     this.life = `${stored.raftId}-${runtime.random('consensus').uint32()}`;
-    // An answer to a write of an earlier log must not be taken for one of ours.
+    // An acknowledgment for an earlier log's write must not be mistaken for one of ours.
     this.nextToken = runtime.random('consensus').below(0x40000000);
     this.health = new HealthChecks(runtime, ports, this);
     this.strangers = new Strangers(ports, this.peers, stored.raftId);
@@ -112,12 +112,12 @@ export class RaftConsensus implements Consensus, Wakeable {
     });
   }
 
-  /** Applies what the disk held and starts to tick. A lone member stands for election at once. */
+  /** Applies the state from disk and starts ticking. A lone member starts an election immediately. */
   start(): void {
     const { snapshot } = this.disk.stored!;
     this.startCause = this.runtime.cause;
     if (snapshot.index > 0) this.loadSnapshot(snapshot);
-    // Daemons do not start in step: machines that boot at the same instant tick at different ones.
+    // Daemons do not start in lockstep: nodes that boot at the same instant tick at different times.
     const phaseUs = this.runtime.random('ticks').below(TICK_US);
     this.timer = this.runtime.setTimer(TICK_US + phaseUs, this, 'tick');
     this.pump();
@@ -183,7 +183,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  /** The election timer runs out now (a fault: nothing in swarmkit does this). */
+  /** Forces an election timeout (an injected fault; nothing in swarmkit does this). */
   standNow(): void {
     if (this.stopped) return;
     this.node.campaign();
@@ -229,7 +229,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     if (message.to !== this.raftId) return;
     this.heard(message.from);
     if (message.type === 'vote') {
-      // A candidate that we cannot reach gets no vote: no elections over half a connection.
+      // An unreachable candidate gets no vote, which prevents elections over a one-way connection.
       const peer = this.peers.get(message.from);
       if (peer && !peer.refused)
         this.health.check(lanAddressOf(peer.member.address), { kind: 'vote', message });
@@ -238,7 +238,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.step(message);
   }
 
-  /** A health check came back. */
+  /** Called when a health check succeeds. */
   healthy(purpose: HealthPurpose): void {
     if (this.stopped) return;
     if (purpose.kind === 'vote') this.step(purpose.message);
@@ -253,7 +253,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  /** The daemon at that address is gone. */
+  /** Called when the daemon at that address is gone. */
   reset(fromAddress: string): void {
     if (this.stopped) return;
     for (const raftId of this.peers.at(fromAddress)) {
@@ -266,7 +266,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.pump();
   }
 
-  /** One more attempt to connect to a peer that refused. */
+  /** Retries the connection to a peer that refused it. */
   private reconnect(raftId: string): void {
     const peer = this.peers.get(raftId);
     if (!peer?.refused) return;
@@ -274,7 +274,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     this.health.check(lanAddressOf(peer.member.address), { kind: 'connect', raftId });
   }
 
-  /** That attempt failed. */
+  /** Called when a reconnection attempt fails. */
   connectFailed(raftId: string): void {
     if (this.stopped || !this.peers.get(raftId)) return;
     this.runtime.setTimer(this.peers.backOff(raftId), this, 'connect', raftId);
@@ -353,7 +353,8 @@ export class RaftConsensus implements Consensus, Wakeable {
     if (ready.hardState) this.disk.saveHardState(ready.hardState);
     if (ready.snapshot) this.loadSnapshot(ready.snapshot);
     this.sendAll(ready.messages);
-    // Marked as applied first: what applying leads to (a proposal, a campaign) sees it so.
+    // Mark the entries as applied first, so that anything they trigger (a proposal, a campaign) sees them as
+    // applied.
     this.node.advance();
     const { cause } = this.runtime;
     for (const entry of ready.committed) this.apply(entry);
@@ -430,7 +431,10 @@ export class RaftConsensus implements Consensus, Wakeable {
     }
   }
 
-  /** The entries may still be committed later; then they are applied as another leader's are. */
+  /**
+   * Fails all pending proposals. Their entries may still commit later, and are then applied like another
+   * leader's.
+   */
   private refuseAll(reason: 'lost-leadership' | 'stopped'): void {
     const tokens = [...this.proposals.values()];
     const replies = [...this.changes.values()];
@@ -528,11 +532,11 @@ export class RaftConsensus implements Consensus, Wakeable {
     } else this.peers.put(member);
     const reply = this.changes.get(origin);
     this.changes.delete(origin);
-    // The new member must know who it is before the first append reaches it.
+    // The new member must learn its identity before the first append reaches it.
     reply?.done(member, this.memberRecords());
     this.node.applyConfChange(change);
     this.owner.membersChanged();
-    // A follower that sees its leader removed stands at once (swarmkit `applyRemoveNode`).
+    // A follower that sees its leader removed starts an election immediately (swarmkit `applyRemoveNode`).
     if (change.op === 'remove' && wasLeader && change.id !== this.raftId) this.node.campaign();
   }
 
@@ -553,7 +557,7 @@ export class RaftConsensus implements Consensus, Wakeable {
     }
   }
 
-  // --- the screen
+  // --- display
 
   screen(nameOf: (nodeId: string) => string): RaftScreen {
     return raftScreen(this.node, this.raftId, this.leaderSince, this.members(), nameOf);

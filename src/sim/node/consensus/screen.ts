@@ -1,4 +1,4 @@
-/** A manager's raft state as the page shows it: reads only. */
+/** A read-only view of a manager's Raft state for the page. */
 import type { RaftLogEntry, RaftScreen } from '../../../api';
 import type { RaftNode } from '../../../cluster/raft';
 import type { ConsensusMemberState } from '../../../cluster/swarm';

@@ -1,7 +1,7 @@
 /**
- * Members that write to this one before it has learned of them: one that was away while they joined. It
- * cannot answer them by its own list, so it asks a peer for their address (swarmkit
- * `manager/state/raft/transport` sendUnknownMessage, resolvePeer; the peer answers `ResolveAddress`).
+ * Address resolution for unknown members. A member that was offline while others joined gets messages from
+ * them but has no address to reply to, so it asks a peer (swarmkit `manager/state/raft/transport`
+ * sendUnknownMessage, resolvePeer; the peer answers `ResolveAddress`).
  */
 import type { RaftMessage } from '../../../cluster/raft';
 import type { ConsensusPorts, RaftWire } from './ports';
@@ -9,7 +9,7 @@ import { lanAddressOf, type Peers } from './peers';
 import { messageBytes, messageLabel } from './labels';
 
 export class Strangers {
-  /** What waits for an address; only the newest for each, as nothing older helps. */
+  /** Messages waiting for an address. Only the newest per member is kept, since older ones are useless. */
   private readonly waiting = new Map<string, RaftMessage>();
 
   constructor(
@@ -21,7 +21,7 @@ export class Strangers {
   send(message: RaftMessage): void {
     const others = this.peers.all().filter(({ member }) => member.raftId !== this.self);
     const active = others.filter((peer) => peer.active && !peer.refused);
-    // Where none is known to be there, all are asked: it may be only us who has not heard of them.
+    // If no peer is known to be active, ask all of them: we may simply not have heard from them.
     const helpers = active.length > 0 ? active.slice(0, 1) : others;
     this.waiting.set(message.to, message);
     const ask: RaftWire = { kind: 'resolve', id: message.to };
@@ -29,7 +29,7 @@ export class Strangers {
       this.ports.send(lanAddressOf(member.address), 'resolve address', 16, ask);
   }
 
-  /** Another member asks. */
+  /** Handles another member's request for an address. */
   resolve(fromAddress: string, id: string): void {
     const peer = this.peers.get(id);
     if (!peer) return;

@@ -1,4 +1,4 @@
-/** Whole swarms over real logs: init, join, services, loss of leader and quorum. */
+/** Tests of whole swarms on real Raft logs: init, join, services, loss of leader and quorum. */
 import { describe, expect, test } from 'vitest';
 import type { Node, Service, Task } from '../../../api';
 import { deepClone } from '../../../lib/base';
@@ -23,7 +23,7 @@ function managers(count: number, seed = 1): TestLan {
 const WEB = { Name: 'web', TaskTemplate: { ContainerSpec: { Image: 'nginx:1.12' } } };
 
 describe('a swarm', () => {
-  test('begins with one manager and takes workers', () => {
+  test('starts with one manager and accepts workers', () => {
     const lan = new TestLan(1, 3);
     lan.init();
     expect(nodes(lan)).toEqual(['node1 ready leader']);
@@ -48,7 +48,7 @@ describe('a swarm', () => {
     expect(service!.ServiceStatus).toEqual({ RunningTasks: 3, DesiredTasks: 3, CompletedTasks: 0 });
   });
 
-  test('refuses more tasks than it can hold, and goes on', () => {
+  test('rejects more tasks than it can hold, and keeps working', () => {
     const lan = new TestLan(1, 1);
     lan.init();
     const create = (Name: string, Mode: object) =>
@@ -77,13 +77,13 @@ describe('a swarm', () => {
     expect(scale(1).status).toBe(200);
   });
 
-  test('has three managers and answers on all of them', () => {
+  test('has three managers and serves requests on all of them', () => {
     const lan = managers(3);
     const all = ['node1 ready leader', 'node2 ready reachable', 'node3 ready reachable'];
     for (const at of [1, 2, 3]) expect(nodes(lan, at)).toEqual(all);
   });
 
-  test('elects another leader; commands on the others wait for it', () => {
+  test('elects a new leader; commands on the other managers wait for it', () => {
     const lan = managers(3);
     lan.node(1).powerOff();
     lan.seconds(1);
@@ -103,7 +103,7 @@ describe('a swarm', () => {
     expect(nodes(lan, 1).sort()[0]).toBe('node1 ready reachable');
   });
 
-  test('loses its quorum: hangs, then says so at once, and recovers', () => {
+  test('loses quorum: commands hang, then fail immediately, and the swarm recovers', () => {
     const lan = managers(3);
     lan.node(2).powerOff();
     lan.node(3).powerOff();
@@ -118,12 +118,12 @@ describe('a swarm', () => {
     expect(answer.message).toContain('The swarm does not have a leader.');
     lan.node(2).boot();
     lan.seconds(40);
-    // What was in the log is carried out after all.
+    // The entry that was already in the log is applied after all.
     const services = lan.call(1, 'GET', '/services').value as Service[];
     expect(services.map((service) => service.Spec.Name)).toEqual(['web']);
   });
 
-  test('is rebuilt from one manager by force', () => {
+  test('is force-rebuilt from one manager', () => {
     const lan = managers(3);
     lan.call(1, 'POST', '/services/create', WEB);
     lan.node(2).powerOff();
@@ -177,7 +177,7 @@ describe('a swarm', () => {
     expect(nodes(lan)).toEqual(['node1 ready leader']);
   });
 
-  test('idles fast', () => {
+  test('simulates an idle swarm quickly', () => {
     const lan = new TestLan(1, 7);
     lan.init();
     for (const i of [2, 3]) lan.join(i, 'Manager');
@@ -186,12 +186,12 @@ describe('a swarm', () => {
     lan.seconds(30);
     const before = lan.messages;
     lan.seconds(100);
-    // Heartbeats of raft and of the agents, nothing else.
+    // Only Raft and agent heartbeats are sent.
     expect((lan.messages - before) / 100).toBeLessThan(12);
   });
 });
 
-test('a clone of a running swarm goes on alike and apart', () => {
+test('a clone of a running swarm continues identically and independently', () => {
   const lan = managers(3);
   lan.call(1, 'POST', '/services/create', WEB);
   lan.seconds(2);

@@ -1,6 +1,6 @@
 /**
- * The swarm parts of a few machines on a small LAN, for tests: real logs, managers and agents over an
- * engine that starts everything at once. No kernel, no gossip.
+ * Test harness with the swarm components of a few nodes on a small LAN: real logs, managers and agents on an
+ * engine that starts everything instantly. No kernel, no gossip.
  */
 import { ApiCall, jsonRequest, type ApiHead, type NodeDescription, type Task } from '../../../api';
 import { Runtime, TimeQueue, decodeUtf8, type Wakeable } from '../../../lib/base';
@@ -62,7 +62,7 @@ class TestEngine implements Executor, Wakeable {
   stopLogs(): void {}
 }
 
-/** Answer of one API call; `head` is undefined while it hangs. */
+/** The response to one API call; `head` is undefined while the call is pending. */
 export class TestAnswer {
   head: ApiHead | undefined;
   text = '';
@@ -196,7 +196,7 @@ export class TestLan {
     this.queue.push(this.now + PERSIST_US, { kind: 'persisted', machine, life, token });
   }
 
-  /** Runs all that is due within that time. */
+  /** Runs all events due within that time. */
   run(us: number): void {
     const end = this.now + us;
     for (;;) {
@@ -247,7 +247,7 @@ export class TestLan {
     target.swarm.receive(from.address, channel as 'raft', payload);
   }
 
-  /** Begins an API call on a node. */
+  /** Starts an API call on a node. */
   ask(number: number, method: string, path: string, body?: unknown): TestAnswer {
     const answer = new TestAnswer();
     const { lan } = this.node(number);
@@ -265,7 +265,7 @@ export class TestLan {
     return answer;
   }
 
-  /** One API call to its end. */
+  /** Runs an API call to completion. */
   call(number: number, method: string, path: string, body?: unknown): TestAnswer {
     const answer = this.ask(number, method, path, body);
     const deadline = this.now + 60_000_000;

@@ -1,6 +1,7 @@
 /**
- * What in a Dockerfile will not do here what it does with a real Docker, told before it is built. It is read, not
- * run: commands count by their first words, and files that a command makes are not known.
+ * Pre-build check for the parts of a Dockerfile that behave differently here than in real Docker. The
+ * analysis is static: commands are recognized by their first words, and files that a command creates are
+ * unknown.
  */
 import { limitOfNpmProgram } from '../../../guests';
 import type { BuildLimit, BuildLimitsQuestion } from '../../../api';
@@ -17,13 +18,13 @@ interface Start {
   readonly lines: Lines;
 }
 
-/** They start what stands behind them. */
+/** Wrapper commands, which run the command in their arguments. */
 const STARTERS =
   /^(sudo|env|exec|command|time|nohup|nice|gosu|su-exec|tini|dumb-init|xargs|npx|cross-env|--)$/;
-/** Commands that are no files. */
+/** Shell builtins, which have no executable file. */
 const BUILT_IN =
   /^(\.|:|cd|exit|export|read|return|set|shift|source|trap|ulimit|umask|unset|wait)$/;
-/** A script that starts scripts that start scripts is read no further. */
+/** Maximum depth to which scripts that start other scripts are analyzed. */
 const DEPTH_MAX = 3;
 const NAMES_MAX = 6;
 
@@ -39,7 +40,7 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
   }
   stages.at(-1)?.readStart();
   const found = stages.flatMap((stage) => stage.found);
-  // What holds of every use of a program is said once.
+  // A limitation that applies to every use of a program is reported once.
   const isFirst = ({ text }: BuildLimit, i: number) =>
     found.findIndex((other) => other.text === text) === i;
   return found.filter(isFirst).toSorted((a, b) => a.lines[0] - b.lines[0]);
@@ -47,12 +48,12 @@ export function buildLimits(engine: Engine, question: BuildLimitsQuestion): read
 
 class StageReader {
   readonly found: BuildLimit[] = [];
-  /** Programs that packages and other images brought, by the names of their files. */
+  /** Programs added by packages and other images, by file name. */
   private readonly programs: Map<string, string>;
   private readonly image: StageAhead['image'];
   private entrypoint: Start | undefined;
   private cmd: Start | undefined;
-  /** What is read is no step of the build, but what a container begins with. */
+  /** True while analyzing the container's start command rather than a build step. */
   private isStarting = false;
 
   constructor(
@@ -89,7 +90,7 @@ class StageReader {
     } else if (instruction.kind === 'cmd') this.cmd = { command: instruction.command, lines };
     else if (instruction.kind === 'entrypoint') {
       this.entrypoint = { command: instruction.command, lines };
-      // What the base says behind its own entrypoint is not for this one.
+      // A new ENTRYPOINT discards the base image's CMD.
       this.cmd = undefined;
     } else if (instruction.kind === 'copy') this.readCopy(instruction);
   }
@@ -106,7 +107,10 @@ class StageReader {
 
   // --- commands
 
-  /** `ofProject`: it is one of package.json, for which the project's own packages have programs, too. */
+  /**
+   * `ofProject`: the script comes from package.json, so it can also run the programs of the project's own
+   * packages.
+   */
   private readScript(text: string, lines: Lines, depth = 0, ofProject = false): void {
     for (const { words } of commandsOfScript(text))
       this.readCommand(words, lines, depth, ofProject);
@@ -134,7 +138,7 @@ class StageReader {
     if (script) this.readScript(script.text, at, depth + 1, script.ofProject);
   }
 
-  /** Under which the simulator may know what a command starts. */
+  /** The names under which the simulator may know the program that a command starts. */
   private namesOf(path: string): readonly string[] {
     const own = this.programs.get(path.slice(path.lastIndexOf('/') + 1));
     return own === undefined ? (this.image?.namesOf(path) ?? []) : [own];
@@ -158,7 +162,7 @@ class StageReader {
       this.tell(at(named), { text: `there by name only: ${listed(named)}`, stops: false });
   }
 
-  /** What else a command starts: a script of the context, or of package.json. */
+  /** The script that a command starts, from the build context or from package.json. */
   private scriptOf(words: readonly (string | undefined)[], name: string) {
     const [, verb = '', script = ''] = words;
     if (/^(npm|yarn|pnpm)$/.test(name)) {
@@ -173,14 +177,14 @@ class StageReader {
     return text === undefined ? undefined : { text, ofProject: false };
   }
 
-  /** The line of an instruction of several that has the word. */
+  /** The line of a multiline instruction that contains the word. */
   private lineWith(word: string, [first, last]: Lines): Lines {
     for (let line = first; line <= last; line++)
       if (this.source[line - 1]?.split(/[^\w.+-]+/).includes(word)) return [line, line];
     return [first, last];
   }
 
-  // --- what a container starts
+  // --- the container's start command
 
   readStart(): void {
     this.isStarting = true;
@@ -215,7 +219,7 @@ function npmLimit(name: string): ProgramLimit | undefined {
     : { text: 'compiles nothing: what it makes is there, and says so when it runs', stops: false };
 }
 
-/** Without `sudo`, `env A=b` and the like in front, and their options. */
+/** Strips leading wrappers such as `sudo` and `env A=b`, and their options. */
 function withoutStarters(words: readonly (string | undefined)[]): readonly (string | undefined)[] {
   let at = 0;
   while (at < words.length && STARTERS.test(words[at]?.replace(/.*\//, '') ?? '')) {

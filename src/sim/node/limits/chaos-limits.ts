@@ -1,6 +1,7 @@
 /**
- * `chaos limits`: what is not simulated. Alone it names the subjects, with a word it tells all that has the word, and
- * with a folder or a Dockerfile what that will not do here. Every other `chaos` line goes to whom it is for.
+ * `chaos limits`: lists what is not simulated. With no argument it lists the subjects; with a word, all
+ * entries that contain it; with a folder or a Dockerfile, what will not work here. Every other `chaos`
+ * command is passed on to its usual handler.
  */
 import { askBuildLimits, limitsText } from '../../../docker/cli';
 import { SysError, sys, type Program, type Sys } from '../../../linux/kernel';
@@ -82,7 +83,7 @@ function about(word: string, width: number): string {
   return parts.join('\n');
 }
 
-/** Lines behind the first one stand in a little. */
+/** Wraps text, indenting continuation lines slightly. */
 function wrapped(text: string, width: number): string {
   let line = '';
   let out = '';

@@ -1,22 +1,22 @@
-/** Packages that a command of a Dockerfile installs, as far as the command itself tells. */
+/** The packages that a Dockerfile command installs, as far as the command line shows. */
 import { compareText } from '../../../lib/go-compat';
 import { isNodePackageByName, modulesIn, programsOf, pythonPackageAhead } from '../../../guests';
 import { limitOfProgram } from './programs';
 
 export interface Installed {
-  /** Not known here: the command fails. */
+  /** Packages unknown to the simulator; the command fails. */
   readonly unknown: readonly string[];
-  /** There by their names only. */
+  /** Packages that exist only as placeholders. */
   readonly named: readonly string[];
-  /** What they bring, as `file=program` or both in one word. */
+  /** The programs that the packages provide, as `file=program`, or one word if both names match. */
   readonly programs: readonly string[];
 }
 
-/** Texts of the build context by their paths. */
+/** Text files of the build context, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
 const SYSTEM = /^(apt|apt-get|apk|yum|dnf|microdnf)$/;
-/** Options that take the next word. */
+/** Options that take the next argument as their value. */
 const VALUED =
   /^(-t|--virtual|-o|-X|--repository|-c|--constraint|-i|--index-url|--target|--prefix)$/;
 
@@ -57,7 +57,7 @@ function systemPackages(names: readonly string[]): Installed {
 const programIn = (word: string) => word.slice(word.indexOf('=') + 1);
 const isNamed = (name: string) => pythonPackageAhead(name).isByName;
 
-/** Those of a list (`-r`) come from the context. */
+/** Packages in a requirements file (`-r`) are read from the build context. */
 function pythonPackages(args: readonly string[], files: Texts): Installed {
   const lists = args.flatMap((arg, i) => {
     const joined = /^(?:-r|--requirement=)(.+)$/.exec(arg)?.[1];
@@ -73,14 +73,14 @@ function pythonPackages(args: readonly string[], files: Texts): Installed {
   return {
     unknown: [],
     named: named.map(({ name }) => name),
-    // Their files are scripts, which start what is not there.
+    // Their executables are scripts that start a program that does not exist.
     programs: named.flatMap(({ name, programs }) =>
       programs.map((program) => `${program}=${name}-by-name`),
     ),
   };
 }
 
-/** Without names, those that the project's own package.json has. */
+/** With no names given, uses the dependencies in the project's package.json. */
 function nodePackages(names: readonly string[], isGlobal: boolean, files: Texts): Installed {
   const wanted = names.map((name): [string, string] => {
     const at = name.indexOf('@', 1);
@@ -97,7 +97,7 @@ export interface NodeProject {
   readonly dependencies: Readonly<Record<string, string>>;
 }
 
-/** The package.json that lies highest. */
+/** The topmost package.json. */
 export function projectOf(files: Texts): NodeProject {
   const none: NodeProject = { scripts: {}, dependencies: {} };
   try {
@@ -120,7 +120,7 @@ function texts(record: unknown): Readonly<Record<string, string>> {
   );
 }
 
-/** The context's file that a path in the image most likely is. */
+/** The file in the build context that most likely corresponds to a path in the image. */
 export function fileNamed(path: string, files: Texts): string | undefined {
   const name = path.slice(path.lastIndexOf('/') + 1);
   const paths = [...files.keys()].filter((each) => each === name || each.endsWith(`/${name}`));

@@ -1,18 +1,18 @@
-/** What programs do not do here, by the names that executables have for them. */
+/** Limitations of simulated programs, by the names that executables use for them. */
 import { ABSENT_TOOLS } from '../../../linux/tools';
 import { STAND_INS } from '../../../guests';
 import { programs } from '../programs';
 
 export interface ProgramLimit {
-  /** Goes on after the program's name. */
+  /** The rest of a sentence that starts with the program's name. */
   readonly text: string;
-  /** It fails; without it, something stands in for its work. */
+  /** True if the program fails; otherwise a placeholder does its work. */
   readonly stops: boolean;
 }
 
 const NOT_SIMULATED: ProgramLimit = Object.freeze({ text: 'is not simulated', stops: true });
 
-/** `names`: under which an executable's program may be known, best first; none for a script. */
+/** `names` are the candidate names of an executable's program, best match first; empty for a script. */
 export function limitOfProgram(names: readonly string[]): ProgramLimit | undefined {
   const [first] = names;
   if (first === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** The daemon's answer to who asks what a Dockerfile will not do here (api/build-limits.ts). */
+/** The daemon's endpoint for asking which parts of a Dockerfile will not work here (api/build-limits.ts). */
 import { decodeUtf8 } from '../../../lib/base';
 import { BUILD_LIMITS, type ApiCall, type BuildLimitsQuestion } from '../../../api';
 import type { Engine } from '../../../docker/engine';
@@ -11,7 +11,7 @@ const isTexts = (value: unknown): value is Texts =>
   value !== null &&
   Object.values(value).every((text) => typeof text === 'string');
 
-/** Anybody may send a request. */
+/** Validates the body, since anyone can send a request. */
 function questionOf(text: string): BuildLimitsQuestion | undefined {
   try {
     const { dockerfile, files, args, target } = JSON.parse(text) as BuildLimitsQuestion;
@@ -24,7 +24,7 @@ function questionOf(text: string): BuildLimitsQuestion | undefined {
   }
 }
 
-/** False for any other request. */
+/** Returns false for any other request. */
 export function tellBuildLimits(engine: Engine, call: ApiCall): boolean {
   if (call.path !== BUILD_LIMITS || call.method !== 'POST') return false;
   const question = questionOf(decodeUtf8(call.body));

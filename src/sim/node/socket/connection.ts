@@ -1,7 +1,7 @@
 /**
- * One connection of a client to dockerd, over tcp or a unix socket: reads HTTP/1.1 requests, hands each to
- * the daemon and writes the answer, whole, in chunks, or as a raw stream (Go `net/http` server.go under
- * moby `api/server`). The next request is read when the last one is answered.
+ * One client connection to dockerd, over TCP or a Unix socket. Reads HTTP/1.1 requests, passes each to the
+ * daemon, and writes the response whole, chunked, or as a raw stream (Go `net/http` server.go under moby
+ * `api/server`). The next request is read once the previous one is answered.
  */
 import {
   ApiCall,
@@ -22,7 +22,7 @@ import {
   type WallClock,
 } from '../../../linux/kernel';
 
-/** What it needs of a socket. */
+/** The socket operations that a connection needs. */
 export interface Wire {
   readonly waitQueue: WaitQueue;
   read(max: number): Uint8Array | undefined;
@@ -31,7 +31,7 @@ export interface Wire {
   close(): void;
 }
 
-/** Who answers, and who keeps the connection. */
+/** The owner of the connection, which also handles its requests. */
 export interface ConnectionHost {
   readonly runtime: Runtime;
   readonly clock: WallClock;
@@ -40,12 +40,12 @@ export interface ConnectionHost {
   forget(connection: Connection): void;
 }
 
-/** An answer up to this length is sent whole, with its length (Go `bufferBeforeChunkingSize`). */
+/** A response up to this size is sent whole, with its length (Go `bufferBeforeChunkingSize`). */
 const WHOLE_BYTES_MAX = 2048;
 /** `DefaultMaxHeaderBytes` */
 const HEAD_BYTES_MAX = 1 << 20;
 
-/** What the server says itself of a body without a type, behind its own lines. */
+/** The content type that the server sniffs for an untyped body and sends after its own headers. */
 const SNIFFED = 'text/plain; charset=utf-8';
 
 function withoutSniffed(head: ApiHead): ApiHead {
@@ -57,7 +57,7 @@ type Phase = 'request' | 'answer' | 'raw' | 'closing';
 
 export class Connection implements Waiter, Wakeable, ApiSink {
   private phase: Phase = 'request';
-  /** Set until TLS stands. */
+  /** Set until the TLS handshake completes. */
   private handshake: TlsServer | undefined;
   private scheduled = false;
   private over = false;
@@ -66,9 +66,9 @@ export class Connection implements Waiter, Wakeable, ApiSink {
   private readonly body: Uint8Array[] = [];
   private inputEnded = false;
   private call: ApiCall | undefined;
-  /** Came behind a request that is being answered. */
+  /** Bytes that arrived after the request currently being answered. */
   private early: Uint8Array = NO_BYTES;
-  // --- the answer
+  // --- the response
   private answered: ApiHead | undefined;
   private form: 'undecided' | 'chunks' | 'plain' = 'undecided';
   private held: Uint8Array[] = [];
@@ -105,7 +105,7 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     if (failed instanceof SysError) this.abandon();
   }
 
-  /** The daemon is gone, or the client. */
+  /** Called when the daemon or the client is gone. */
   abandon(): void {
     if (this.over) return;
     this.over = true;
@@ -115,7 +115,7 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     this.host.forget(this);
   }
 
-  // --- what comes in
+  // --- input
 
   private receive(): void {
     for (;;) {
@@ -131,7 +131,7 @@ export class Connection implements Waiter, Wakeable, ApiSink {
   private endInput(): void {
     this.inputEnded = true;
     if (this.phase === 'raw') this.call?.closeInput();
-    // A client that is gone is not answered (the server reads on in the background).
+    // A disconnected client gets no response (the server keeps reading in the background).
     else if (this.phase !== 'closing') this.abandon();
   }
 
@@ -174,14 +174,14 @@ export class Connection implements Waiter, Wakeable, ApiSink {
     else if (this.early.length > 0) call.receive(this.early);
   }
 
-  /** What is no request is answered by the server itself, and the connection is over. */
+  /** The server itself answers a malformed request, then closes the connection. */
   private refuse(text: string): void {
     const head = 'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\n';
     this.outgoing.push(encodeUtf8(`${head}Connection: close\r\n\r\n${text}`));
     this.phase = 'closing';
   }
 
-  // --- what goes out
+  // --- output
 
   head(head: ApiHead): void {
     this.answered = head;

@@ -1,29 +1,29 @@
 /**
- * What dockerd is started with: the flags of its command line and /etc/docker/daemon.json, merged and
- * checked as moby does it (`cmd/dockerd/daemon.go` loadDaemonCliConfig, `daemon/config/config.go`). Only
- * what concerns the API's sockets has an effect here; registries are read by the engine.
+ * dockerd's startup configuration: command-line flags and /etc/docker/daemon.json, merged and validated as in
+ * moby (`cmd/dockerd/daemon.go` loadDaemonCliConfig, `daemon/config/config.go`). Only settings for the API
+ * sockets take effect here; the engine reads the registry settings.
  */
 import { wordTable } from '../../../lib/base';
 import { decodeFirstJson, isJsonFailure } from '../../../lib/go-compat';
 
-/** Where the daemon listens when nobody says so. */
+/** The daemon's default listen address. */
 export const DEFAULT_HOST = 'unix:///var/run/docker.sock';
 export const CONFIG_FILE = '/etc/docker/daemon.json';
 
 export interface DaemonConfig {
-  /** Where Prometheus asks; '' where nobody does. */
+  /** The address that Prometheus scrapes; '' if disabled. */
   readonly metrics: string;
   readonly hosts: readonly string[];
-  /** Undefined: plain connections on tcp. */
+  /** Undefined means unencrypted TCP connections. */
   readonly tls: TlsFiles | undefined;
 }
 
 export interface TlsFiles {
   readonly ca: string;
-  /** '' for the one in ~/.docker, if there is one. */
+  /** '' means the certificate in ~/.docker, if there is one. */
   readonly cert: string;
   readonly key: string;
-  /** Clients must show a certificate of `ca`. */
+  /** Clients must present a certificate signed by `ca`. */
   readonly verify: boolean;
 }
 
@@ -115,7 +115,7 @@ const SHORT: Readonly<Record<string, string>> = wordTable({
   p: 'pidfile',
   s: 'storage-driver',
 });
-/** Flags that a list in the file has by another name. */
+/** Flags whose list in daemon.json has a different name. */
 const FILE_NAMES: Readonly<Record<string, string>> = wordTable({
   'add-runtime': 'runtimes',
   'authorization-plugin': 'authorization-plugins',
@@ -131,7 +131,7 @@ const FILE_NAMES: Readonly<Record<string, string>> = wordTable({
   'registry-mirror': 'registry-mirrors',
   'storage-opt': 'storage-opts',
 });
-/** Directives that are no flags. */
+/** Directives that have no flag. */
 const FILE_ONLY = new Set(['builder', 'features', 'proxies', 'shutdown-timeout']);
 
 const NO_ARGUMENTS =
@@ -141,7 +141,7 @@ const NO_ARGUMENTS =
 /** Flags that were given, by their long names. */
 export type DaemonFlags = ReadonlyMap<string, readonly string[]>;
 
-/** Reads dockerd's arguments; the failure is what pflag says. */
+/** Parses dockerd's arguments; errors use pflag's wording. */
 export function parseDaemonFlags(
   args: readonly string[],
 ): DaemonFlags | { readonly failure: string } {
@@ -173,12 +173,12 @@ function list(value: unknown): readonly string[] {
   return Array.isArray(value) ? (value as unknown[]).map(String) : [];
 }
 
-/** Names that are wrong in the file, or given twice; undefined when all is well. */
+/** The error for directives that are unknown or given twice; undefined if there are none. */
 function problem(flags: DaemonFlags, file: Readonly<Record<string, unknown>>): string | undefined {
   const flagOf = new Map(Object.keys(FLAGS).map((name) => [FILE_NAMES[name] ?? name, name]));
   const strange = Object.keys(file).filter((key) => !flagOf.has(key) && !FILE_ONLY.has(key));
   if (strange.length > 0) {
-    // Maps are taken apart before the names are looked at.
+    // Maps are flattened before their keys are checked.
     const names = strange.flatMap((key) => {
       const value = file[key];
       return jsonKind(value) === 'object' ? Object.keys(value as object) : [key];
@@ -208,7 +208,7 @@ function jsonKind(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** A value that Go's struct does not take; only those that have an effect here are looked at. */
+/** The error for a value that Go's struct would reject; only settings that take effect here are checked. */
 function wrongType(
   file: Readonly<Record<string, unknown>>,
   flagOf: ReadonlyMap<string, string>,
@@ -225,7 +225,7 @@ function wrongType(
   return undefined;
 }
 
-/** Flags and file together, or why the daemon does not start. */
+/** Merges the flags and the file, or returns why the daemon cannot start. */
 export function daemonConfig(
   flags: DaemonFlags,
   file: string | undefined,
@@ -260,7 +260,7 @@ export function daemonConfig(
   };
 }
 
-/** `-H` as opts.ParseHost reads it: protocol and address, with the daemon's own defaults. */
+/** Parses `-H` like opts.ParseHost: protocol and address, with the daemon's defaults. */
 export function parseListenHost(
   host: string,
   secure: boolean,

@@ -1,7 +1,7 @@
 /**
- * Where dockerd listens for its API: /var/run/docker.sock and whatever `hosts` names (moby
- * `cmd/dockerd/daemon.go` loadListeners). Differs: a daemon that listens on tcp without TLS is not held
- * up for the seconds that the real one waits to be noticed.
+ * dockerd's API listeners: /var/run/docker.sock and the addresses in `hosts` (moby `cmd/dockerd/daemon.go`
+ * loadListeners). Differs: real Docker delays startup by some seconds to draw attention to listening on TCP
+ * without TLS; this daemon does not.
  */
 import type { ApiCall } from '../../../api';
 import type { Runtime, Wakeable } from '../../../lib/base';
@@ -22,11 +22,11 @@ import { Connection, type ConnectionHost } from './connection';
 import { loadTls } from './server-tls';
 import { parseListenHost, type DaemonConfig } from './daemon-config';
 
-/** Group of /var/run/docker.sock, as in the machine's /etc/group. */
+/** The group of /var/run/docker.sock, as in the node's /etc/group. */
 const DOCKER_GID = 103;
 const OWNER = { pid: 0, program: 'dockerd' } as const;
 
-/** What answers the calls. */
+/** The handler of API calls. */
 export interface ApiHandler {
   readonly engineVersion: string;
   handle(call: ApiCall): void;
@@ -54,7 +54,7 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
     return this.handler.engineVersion;
   }
 
-  /** What is wrong with the daemon's certificates; undefined when they are read. */
+  /** Loads the daemon's certificates; returns an error message, or undefined on success. */
   loadCertificates(config: DaemonConfig): string | undefined {
     const tls = config.tls && loadTls(this.kernel, config.tls);
     if (typeof tls === 'string') return `failed to create API server: ${tls}`;
@@ -62,7 +62,7 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
     return undefined;
   }
 
-  /** Why it cannot listen as told; undefined when it does. */
+  /** Starts listening as configured; returns an error message, or undefined on success. */
   open(config: DaemonConfig): string | undefined {
     for (const host of config.hosts) {
       const place = parseListenHost(host, config.tls !== undefined);
@@ -98,7 +98,7 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
     return `listen tcp ${address}:${port}: bind: ${reason}`;
   }
 
-  /** Does the local client find the daemon? */
+  /** Whether the local client can reach the daemon. */
   get isLocal(): boolean {
     return this.paths.some((path) => /^(\/var)?\/run\/docker\.sock$/.test(path));
   }
@@ -131,7 +131,7 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
     this.connections.delete(connection);
   }
 
-  /** The daemon ends: nobody is listened to any more, and who is connected is cut off. */
+  /** Stops listening and closes all connections when the daemon exits. */
   close(): void {
     for (const socket of this.sockets.splice(0)) {
       socket.waitQueue.remove(this);
@@ -142,7 +142,7 @@ export class ApiListeners implements ConnectionHost, Waiter, Wakeable {
   }
 }
 
-/** What `docker info` warns of. */
+/** The warnings that `docker info` shows. */
 export function listenWarnings(config: DaemonConfig): readonly string[] {
   if (config.tls?.verify) return [];
   const open = config.hosts.filter((host) => host.startsWith('tcp://'));
@@ -173,7 +173,7 @@ const OPEN_WARNINGS = [
     'authentication will be removed in the next release',
 ];
 
-/** What the daemon's log says of each address that anybody may use. */
+/** The daemon's log warnings for each address that accepts unauthenticated clients. */
 export function openWarnings(
   config: DaemonConfig,
 ): readonly { readonly host: string; readonly text: string }[] {

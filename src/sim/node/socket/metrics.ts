@@ -1,6 +1,6 @@
 /**
- * What dockerd tells Prometheus at `metrics-addr` (moby `daemon/metrics.go`). Differs: how long things took, builds
- * and the process itself are not told.
+ * The Prometheus metrics that dockerd serves at `metrics-addr` (moby `daemon/metrics.go`). Differs: no
+ * metrics for durations, builds or the process itself.
  */
 import type { ApiCall } from '../../../api';
 import type { Engine } from '../../../docker/engine';
@@ -8,7 +8,7 @@ import type { ApiHandler } from './listeners';
 
 type Metric = readonly [name: string, help: string, values: Readonly<Record<string, number>>];
 
-/** Of `engine_daemon_engine_info`, with what `GET /info` calls them. */
+/** The labels of `engine_daemon_engine_info`, with their field names in `GET /info`. */
 const LABELS = {
   architecture: 'Architecture',
   daemon_id: 'ID',
@@ -81,7 +81,7 @@ export class Metrics implements ApiHandler {
   }
 }
 
-/** As Go's `%g` has large ones: 2.5276125184e+10. */
+/** Formats large numbers like Go's `%g`: 2.5276125184e+10. */
 function numberText(value: number): string {
   if (value < 1e6) return String(value);
   return value.toExponential().replace(/e\+(\d)$/, 'e+0$1');

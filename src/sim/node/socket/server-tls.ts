@@ -1,4 +1,4 @@
-/** The daemon's certificate, key and authority, read at its start (docker/go-connections tlsconfig.Server). */
+/** The daemon's certificate, key and CA, read at startup (docker/go-connections tlsconfig.Server). */
 import { readHostFile } from '../../../docker/engine';
 import { attempt, SysError, type Kernel } from '../../../linux/kernel';
 import { readCertificates, readPrivateKey, samePublicKey, type ServerTls } from '../../../lib/pki';
@@ -10,7 +10,7 @@ function isThere(kernel: Kernel, path: string): boolean {
 
 const missing = (path: string) => `open ${path}: no such file or directory`;
 
-/** Answers a complaint where they are not as they must be. */
+/** Returns an error message if the files are invalid. */
 export function loadTls(kernel: Kernel, files: TlsFiles): ServerTls | string {
   const own = (path: string, name: string) =>
     path === '' && isThere(kernel, `/root/.docker/${name}`) ? `/root/.docker/${name}` : path;

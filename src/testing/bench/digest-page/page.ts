@@ -1,8 +1,8 @@
-/** A page in which `digest.ts` has the archives of images hashed as a machine's worker does it. */
+/** The page in which `digest.ts` hashes image archives the way a node's worker does. */
 
 const worker = new Worker(new URL('worker.ts', import.meta.url), { type: 'module' });
 
-/** Milliseconds that it took, for an archive with layers of so many bytes. */
+/** Milliseconds to hash an archive with layers of the given sizes in bytes. */
 function digestMs(layers: readonly number[]): Promise<number> {
   return new Promise((resolve, reject) => {
     worker.onmessage = ({ data }) => resolve(data as number);

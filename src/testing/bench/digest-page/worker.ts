@@ -1,4 +1,7 @@
-/** The worker of that page: does with layers what `workers/cluster.ts` does when a machine makes them. */
+/**
+ * The worker of the digest benchmark page: processes layers as `workers/cluster.ts` does when a node creates
+ * them.
+ */
 import { layersLab } from '../../../docker/engine';
 import type { WorkerScope } from '../../../host/node-worker';
 import { WebHasher } from '../../../host/web-hash';

@@ -1,6 +1,6 @@
 /**
- * quickjs-ng in a thread of its own, since its compiled code needs more stack than Node's first thread has: runs
- * the text of each message, and answers what the text told `at` with the processor time by then.
+ * quickjs-ng on its own thread, because its compiled code needs more stack than Node's main thread has. Runs
+ * the source in each message and replies with what it passed to `at`, with the CPU time at each call.
  */
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

@@ -1,14 +1,14 @@
-/** What people type in the folder of a Compose project. */
+/** Commands that people type in a Compose project's folder. */
 import type { RandomStream } from '../../../lib/base';
 import { dockerCommands, type Group } from '../../../docker/cli';
 import { withFlags } from '../plausible';
 
 type Line = readonly string[];
 
-/** The machine has a clock of its own. */
+/** The node has its own clock. */
 const PAST = '--since 2026-01-15T09:00:00 --until 2026-01-15T09:00:45';
 
-/** `@` stands for a service of the project, `?` for one that may not be there. */
+/** `@` is replaced with one of the project's services, `?` with one that may not exist. */
 const LINES: readonly (readonly [weight: number, ...lines: readonly string[]])[] = [
   [
     14,
@@ -251,7 +251,7 @@ const LINES: readonly (readonly [weight: number, ...lines: readonly string[]])[]
 ];
 const OFTEN = LINES.flatMap(([weight, ...lines]) => Array.from({ length: weight }, () => lines));
 
-/** In front of the command. */
+/** Arguments that go before the command. */
 const BEFORE: readonly string[] = [
   ...['-p other', '-f bad.yaml', '-f compose.yaml -f more.yaml', '--profile debug', '--profile *'],
   ...['--env-file app.env', '--env-file nosuch.env', '-f nosuch.yaml', '--ansi never'],
@@ -274,7 +274,7 @@ const BEFORE: readonly string[] = [
 ];
 
 const group = dockerCommands.commands.find(({ name }) => name === 'compose') as Group;
-/** They wait for somebody, or are compared elsewhere (`npm run test:compose`). */
+/** Commands that wait for the user, or are compared elsewhere (`npm run test:compose`). */
 const LEFT_OUT =
   /^(watch|publish|config|bridge|attach|stats|wait|events|logs|push|exec|run|up|export)$/;
 const COMMANDS = group.commands.flatMap((item) =>
@@ -283,11 +283,11 @@ const COMMANDS = group.commands.flatMap((item) =>
 const NEVER =
   /^(dry-run|follow|watch|environment|help|resolve-image-digests|lock-image-digests|check|print|sbom|provenance|builder|ssh|push|interactive)$/;
 
-/** Blanks separate words but between double quotes. */
+/** Splits on spaces, except inside double quotes. */
 const wordsOf = (text: string): Line =>
   [...text.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, word]) => quoted ?? word!);
 
-/** Without the name of the program; each word as the client gets it. */
+/** A command's arguments as the client receives them, without the program name. */
 export function composeLine(random: RandomStream, services: readonly string[]): Line {
   const before = random.chance(1, 8) ? wordsOf(random.pick(BEFORE)) : [];
   const anyone = () => random.pick([...services, 'nosuch', 'web', 'job']);

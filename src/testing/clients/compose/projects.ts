@@ -1,7 +1,7 @@
-/** Compose projects by chance: a few services as people write them, and the same file after they have worked on it. */
+/** Random Compose projects: a few realistic services, and the same file after an edit. */
 import type { RandomStream } from '../../../lib/base';
 
-/** By name, the ways in which a service may be written; nothing here ends or starts anew by itself but `job`. */
+/** The possible definitions of each service, by name. Only `job` exits or restarts on its own. */
 const SERVICES: Readonly<Record<string, readonly string[]>> = {
   web: [
     'image: nginx:alpine\nports: ["8080:80"]',
@@ -35,7 +35,7 @@ const SERVICES: Readonly<Record<string, readonly string[]>> = {
     'image: busybox\ncommand: sh -c "echo failing; exit 3"',
     'image: busybox\ncommand: sh -c "env | sort | grep LEVEL"\nenvironment: {LEVEL: "${LEVEL:-none}"}',
   ],
-  // A program beside the file provides it.
+  // A provider program next to the Compose file supplies this service.
   cloud: [
     'provider: {type: ./provider}',
     'provider: {type: ./provider, options: {size: small}}',
@@ -66,7 +66,7 @@ const TOP = {
   secrets: { key: ['{file: ./key.txt}', '{environment: HOME}'] },
 } as const;
 
-/** Beside the Compose files. */
+/** Other files next to the Compose files. */
 export const AROUND: Readonly<Record<string, string>> = {
   'site/index.html': '<h1>Shop</h1>\n',
   'key.txt': 'secret\n',
@@ -100,7 +100,7 @@ function textOf(random: RandomStream, services: Services): string {
   return text;
 }
 
-/** What a service waits for has to be there. */
+/** Adds the services that the others depend on. */
 function withNeeded(random: RandomStream, services: Services): Services {
   const needed = Object.values(services).flatMap((body) =>
     SERVICE_NAMES.filter((name) => new RegExp(`depends_on: .*\\b${name}\\b`).test(body)),
@@ -110,7 +110,7 @@ function withNeeded(random: RandomStream, services: Services): Services {
   return withNeeded(random, { ...services, [missing]: random.pick(SERVICES[missing]!) });
 }
 
-/** One service written otherwise, one more, or one less. */
+/** Changes, adds or removes one service. */
 function changed(random: RandomStream, services: Services): Services {
   const name = random.pick(Object.keys(services));
   if (random.chance(1, 5)) {
@@ -121,7 +121,7 @@ function changed(random: RandomStream, services: Services): Services {
   return withNeeded(random, { ...services, [one]: random.pick(SERVICES[one]!) });
 }
 
-/** The files of a project; `changed.yaml` is what becomes of `compose.yaml`. */
+/** The files of a project; `changed.yaml` is the edited version of `compose.yaml`. */
 export function projectOf(random: RandomStream): Readonly<Record<string, string>> {
   const names = random.shuffle(SERVICE_NAMES).slice(0, random.between(1, 3));
   const picked = Object.fromEntries(names.map((name) => [name, random.pick(SERVICES[name]!)]));

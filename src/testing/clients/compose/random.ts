@@ -1,6 +1,8 @@
-/** What the real Compose answers otherwise each time: it does several things at once, and goes through Go's maps. */
+/**
+ * Normalizes the nondeterministic output of real Compose, which works concurrently and iterates over Go maps.
+ */
 
-/** Whose line comes first is chance. */
+/** Commands whose output lines come in nondeterministic order. */
 const AT_ONCE =
   /^docker-compose (?:.* )?(up|create|run|start|stop|restart|kill|rm|down|pause|unpause|pull|push|build|logs|scale|top|wait|cp|exec|convert|config|events|ls|images|stats)\b/;
 
@@ -20,18 +22,18 @@ const RULES: readonly Rule[] = [
     (items = '[]') => JSON.stringify((JSON.parse(items) as string[]).toSorted()),
   ],
   [/(?<="Labels":")[^"]+/g, (labels = '') => sorted(labels, ',')],
-  // What is hashed of a container of `run` holds its name, which is drawn.
+  // The hash of a `run` container includes its name, which is random.
   [/(-run-\w+ \w+ \d+) \w{7}\b/g, (_all, before = '') => before],
-  // redis tells the time of its lines.
+  // redis timestamps its log lines.
   [/\b\d\d:\d\d:\d\d\.\d{3}\b/g, () => 'TIME'],
-  // The column is as wide as the names of those that have said something.
+  // The column's width depends on the names of the containers that have logged so far.
   [/^(\S+) +\| /gm, (_all, name = '') => `${name} | `],
   [/(?<=^Going to remove ).*/gm, (names = '') => sorted(names, ', ')],
   [/(?<= on endpoint )\S+/g, () => 'ONE'],
   [/(?<=^service ")\w+(?=" has no container)/gm, () => 'ONE'],
 ];
 
-/** Of one command. */
+/** Rules for specific commands. */
 const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = [
   [/\btop\b/, [/\b\d+ +\d+ +0 /g, () => 'PID PPID 0 ']],
   [
@@ -40,27 +42,27 @@ const OWN: readonly (readonly [command: RegExp, ...rules: readonly Rule[]])[] = 
     [/(?<= \()\w.*(?=\)$)/gm, (attributes = '') => sorted(attributes, ', ')],
     [/^(.*\n)(?=(?:.*\n)*\1)/gm, () => ''],
   ],
-  // A list of objects, one a line.
+  // A list of objects, one per line.
   [/\bjson\b/, [/\},\{/g, () => '}\n{'], [/^\[|\]$/gm, () => '']],
   [/\blogs\b/, [/\b\d\d:\d\d:\d\d\b/g, () => 'TIME']],
-  // Of several services with one image, one pulls it.
+  // When several services share an image, any one of them may pull it.
   [
     /\b(pull|up|create|run)\b/,
     [/^ (\S+) (?:Pulled|Pulling|Skipped - Image is already.*) *$/gm, () => ' PULL'],
   ],
 ];
 
-/** How far the others came before an error ended them all. */
+/** Progress lines, which show how far other operations got before an error aborted them all. */
 const PROGRESS = /^ .*\n/gm;
 
-/** As it can be compared. */
+/** The step with its nondeterministic output normalized for comparison. */
 export function withoutChance<T extends Step>(step: T): T {
   const { cmd, exit } = step;
   if (!cmd.startsWith('docker-compose') && !cmd.startsWith('sh ')) return step;
   const own = OWN.flatMap(([command, ...rules]) => (command.test(cmd) ? rules : []));
   const plain = (text: string) =>
     [...RULES, ...own].reduce((done, [pattern, by]) => done.replace(pattern, by), text);
-  // Builds side by side share steps: whoever comes first makes them.
+  // Concurrent builds share steps, and whichever gets there first runs them.
   const stdout = /^#\d+ \[\S+ internal\] load metadata/m.test(step.stdout) ? '' : step.stdout;
   const stderr = exit === 0 ? step.stderr : step.stderr.replace(PROGRESS, '');
   return {

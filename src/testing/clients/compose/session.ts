@@ -1,6 +1,6 @@
 /**
- * A session in the folder of a Compose project, typed by the real `docker-compose` at a served machine: what each line
- * answered, and what stood on the machine after it.
+ * A session in a Compose project's folder, run with the real `docker-compose` against a served node. Records
+ * each command's output and the node's state after it.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,12 +15,15 @@ import { typedMachine, type TypedRound, type TypedStep } from '../typed';
 import { composeLine } from './lines';
 import { SERVICE_NAMES, projectOf } from './projects';
 
-/** Lines of one session. */
+/** Number of commands per session. */
 export const SESSION = 12;
 const PAUSE_US = 5_000_000;
 
 const STATE = 'sh ../state';
-/** All that Compose has a hand in, but for addresses: several containers are made at once, and get them by chance. */
+/**
+ * All container fields that Compose controls, except addresses: containers are created concurrently and get
+ * them in nondeterministic order.
+ */
 const CONTAINER = [
   '{{.Name}} {{.State.Status}} {{.State.ExitCode}}',
   '{{printf "%.7s" (index .Config.Labels "com.docker.compose.config-hash")}}',
@@ -36,15 +39,15 @@ docker images --format '{{.Repository}}:{{.Tag}}' | sort
 const shellWord = (text: string) =>
   /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", `'"'"'`)}'`;
 
-/** The version that can be installed is not quite the one that is simulated. */
+/** The installable version differs slightly from the simulated one. */
 const asSimulated = (text: string) =>
   text
     .replace(/(?<=^Docker Compose version |"version":")(?=2)/g, 'v')
     .replaceAll('2.40.1', '2.40.3');
 
 /**
- * What follows depends on chance: of two old containers, made at the same time, the real one keeps either; and an
- * error ends all that goes on beside it, however far that is.
+ * Whether the state after this command is nondeterministic. Real Compose keeps either of two old containers
+ * created at the same time, and an error aborts all concurrent work at an arbitrary point.
  */
 function isDrawn({ exit, stderr }: Answer): boolean {
   const begun = (verb: string) =>
@@ -56,13 +59,13 @@ function isDrawn({ exit, stderr }: Answer): boolean {
   return begun('Removing').some(({ name }) => recreated.some((other) => other.name === name));
 }
 
-/** What is typed, a program and its words each. */
+/** The commands to run, each a program and its arguments. */
 function linesOf(random: RandomStream, services: readonly string[]): (readonly string[])[] {
   const lines = Array.from({ length: SESSION }, (_, at) => {
     if (at === 0 && random.chance(3, 4)) return ['docker-compose', 'up', '-d'];
     return ['docker-compose', ...composeLine(random, services)];
   });
-  // People work on the file, and bring it up again.
+  // People edit the file and bring the project up again.
   const at = random.between(2, SESSION - 2);
   lines.splice(at, 2, ['cp', 'changed.yaml', 'compose.yaml'], ['docker-compose', 'up', '-d']);
   return lines;
@@ -77,7 +80,7 @@ export function playSession(program: string, seed: number): Promise<TypedRound> 
   return typeSession(program, String(seed), project, linesOf(random, services));
 }
 
-/** Those lines, one after the other, in a folder with those files; each is a program and its words. */
+/** Runs the commands in order in a folder with the given files; each is a program and its arguments. */
 export async function typeSession(
   program: string,
   name: string,
@@ -123,7 +126,7 @@ export async function typeSession(
       const cmd = [typist, ...words.map(shellWord)].join(' ');
       const file = typist === 'docker-compose' ? program : typist;
       const call = { program: file, words, folder: place.folder, env };
-      // What both have to see is there twice.
+      // Files that both sides must see exist twice, so the command also runs on the node.
       if (typist !== 'docker-compose') await inMachine(cmd)();
       await keep(cmd, (at) => callClient(call, at, lockstep));
       const answer = typed.at(-1)!;

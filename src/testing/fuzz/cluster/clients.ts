@@ -1,12 +1,11 @@
 /**
- * Clients that use the Engine API of random managers while everything breaks, and write down what they
- * asked, when, and what was answered: the history that `linearizable.ts` judges. Their cells are a
- * label of a service and of a node, changed by compare-and-swap on the version, and secrets that come
- * and go by name.
+ * Clients that call the Engine API of random managers during faults and record each request, its time and its
+ * response: the history that `linearizable.ts` checks. Their cells are a label on a service and on a node,
+ * changed by compare-and-swap on the version, and secrets that are created and removed by name.
  *
- * An answer that is an error proves nothing: a manager that loses its leader in the middle of a call
- * asks the next one again, as the real one does, and then reports that the first attempt has changed
- * the version. Such an operation counts as one without an answer.
+ * An error response is inconclusive: a manager that loses its leader during a call retries with the next one,
+ * as real Docker does, and then reports the version conflict caused by the first attempt. Such an operation
+ * counts as unanswered.
  */
 import { encodeUtf8, toBase64, type RandomStream } from '../../../lib/base';
 import type { InlineCluster } from '../../../host/inline';
@@ -22,13 +21,13 @@ interface Pending {
   readonly calledAt: number;
   readonly collector: ApiCollector;
   readonly hangUp: () => void;
-  /** Given a good answer: what the operation did. */
+  /** The operation's effect, given a successful response. */
   readonly effect: (response: CollectedResponse) => Effect | undefined;
-  /** What it may have done where there is none. */
+  /** The operation's possible effect if there is no successful response. */
   readonly perhaps: Effect | undefined;
 }
 
-/** What a client saw of a cell last, with the record that a swap sends back. */
+/** A client's last read of a cell, with the record that a swap sends back. */
 interface Seen {
   readonly value: Cell;
   readonly version: number;
@@ -53,7 +52,7 @@ export class Client {
     private readonly history: Operation[],
   ) {}
 
-  /** Ends what was answered or took too long, begins the next one. */
+  /** Finishes the operation that was answered or timed out, and starts the next. */
   turn(): void {
     const { now } = this.cluster;
     if (this.pending) {
@@ -67,7 +66,7 @@ export class Client {
     if (now >= this.idleUntil) this.begin();
   }
 
-  /** Gives up what is under way. */
+  /** Abandons the operation in progress. */
   stop(): void {
     if (!this.pending) return;
     this.pending.hangUp();
@@ -135,7 +134,7 @@ export class Client {
       const seen = this.seen.get(key);
       const id = seen?.spec['ID'];
       if (!seen || typeof id !== 'string') return;
-      // By its id, so that it is this very secret that goes.
+      // Remove by ID, so that exactly this secret is removed.
       const effect = swap(seen.value, undefined);
       const byId = `/secrets/${id}`;
       return this.ask(key, `remove ${seen.value}`, 'DELETE', byId, undefined, effect, (response) =>

@@ -1,7 +1,7 @@
 /**
- * One seed of the cluster fuzzer: a swarm of 3 to 7 managers and up to 10 workers, a minute or two of
- * random faults and commands with the checkers looking on, then everything is healed and must come to
- * what was asked for; then everything is removed and nothing may be left.
+ * One seed of the cluster fuzzer: a swarm of 3 to 7 managers and up to 10 workers gets a minute or two of
+ * random faults and commands while the checkers watch. Then all faults are healed and the swarm must converge
+ * to its desired state. Finally everything is removed, and nothing may be left.
  */
 import { encodeUtf8, RandomStream, SECOND_US, takeFaults } from '../../../lib/base';
 import { InlineCluster } from '../../../host/inline';
@@ -14,7 +14,7 @@ import { RaftProperties } from './raft-properties';
 import { SwarmProperties } from './swarm-properties';
 import { Violation } from './violation';
 
-/** Managers and workers of the swarms that seeds start from. */
+/** Manager and worker counts of the swarms that seeds start from. */
 const SHAPES: readonly (readonly [number, number])[] = [
   [3, 0],
   [3, 1],
@@ -38,7 +38,7 @@ export interface FormedSwarm {
   readonly nodeId: string;
 }
 
-/** What a seed did, for figures and reports. */
+/** The results of a seed, for statistics and reports. */
 export interface ClusterReport {
   readonly story: readonly string[];
   readonly violation: Violation | undefined;
@@ -73,7 +73,7 @@ export function formShape(shape: number): FormedSwarm {
   return { cluster, managers: names, nodeId };
 }
 
-/** Snapshots come early and logs are short, so that members who were away get one. */
+/** Makes snapshots early and logs short, so that members that were offline receive a snapshot. */
 function shortenLog(cluster: InlineCluster): void {
   const swarm = cluster.getJson('node1', '/swarm') as {
     readonly Version: { readonly Index: number };
@@ -128,7 +128,7 @@ export class ClusterRun {
 
   run(): ClusterReport {
     const before = new Map(this.cluster.nodes.map((node) => [node, this.swarm.footprint(node)]));
-    // Different seeds of one shape begin at different instants of its clocks.
+    // Different seeds with the same swarm shape start at different phases of its timers.
     this.pass(this.random.below(2 * SECOND_US));
     let violation: Violation | undefined;
     const from = this.cluster.now;
@@ -139,7 +139,7 @@ export class ClusterRun {
     } catch (error) {
       if (error instanceof Violation) violation = error;
       else violation = new Violation('crash', error instanceof Error ? (error.stack ?? '') : '?');
-      // What broke besides belongs to it.
+      // Any other contained errors are part of this violation.
       takeFaults();
     }
     const terms = leaderOf(this.cluster)?.consensus.node.core.term ?? 0;
@@ -153,7 +153,9 @@ export class ClusterRun {
     };
   }
 
-  /** A machine that crashed by a fault of ours is a violation, though the others go on. */
+  /**
+   * A node that crashed from an internal simulator error is a violation, even though the others keep running.
+   */
   private checkFaults(): void {
     const [first] = takeFaults().faults;
     if (first) throw new Violation('crash', `${first.where}: ${first.stack}`);
@@ -163,7 +165,7 @@ export class ClusterRun {
     this.story.push(`${(this.cluster.now / SECOND_US).toFixed(2)} ${text}`);
   }
 
-  /** Lets time pass with all eyes open. */
+  /** Advances time with all checkers active. */
   private pass(us: number, until: () => boolean = () => false): boolean {
     return this.cluster.runUntil(() => {
       this.raft.look();
@@ -183,7 +185,7 @@ export class ClusterRun {
   private trouble(): void {
     const { random, cluster, commands } = this;
     const steps = random.between(25, 60);
-    /** Out of ten steps: how many break something. */
+    /** Number of steps out of ten that inject a fault. */
     const mischief = random.between(1, 6);
     for (let i = 0; i < steps; i++) {
       const dice = random.below(10);
@@ -209,12 +211,14 @@ export class ClusterRun {
     if (exitCode === 0) this.say(`chaos ${line}`);
   }
 
-  /** All is whole again: what was promised is there, and services come to what they ask for. */
+  /**
+   * After all faults are healed, acknowledged writes must exist and services must reach their desired state.
+   */
   private rest(): void {
     healAll(this.cluster);
     this.say('healed');
     this.pass(30 * SECOND_US);
-    // A machine that was still shutting down is off by now.
+    // A node that was still shutting down is off by now.
     healAll(this.cluster);
     for (const client of this.clients) client.stop();
     this.commands.stop();
@@ -226,7 +230,7 @@ export class ClusterRun {
       (name) => `docker node update --availability active ${name}`,
     );
     this.cluster.exec(node, nodes.join('; '));
-    // An update that was paused by the trouble goes on.
+    // Resume any update that the faults paused.
     const services = leaderOf(this.cluster)!
       .store.all('service')
       .map(({ Spec }) => Spec.Name);
@@ -239,7 +243,7 @@ export class ClusterRun {
     this.swarm.checkBooks();
   }
 
-  /** The leader, as soon as there is one. */
+  /** Waits for a leader and returns it. */
   private leader(): NonNullable<ReturnType<typeof leaderOf>> {
     const none = this.waitFor(() => (leaderOf(this.cluster) ? undefined : 'no leader'));
     const leader = leaderOf(this.cluster);
@@ -259,7 +263,7 @@ export class ClusterRun {
     return answer;
   }
 
-  /** Every cell is read once more, now that all is quiet. */
+  /** Reads every cell once more, now that the cluster is quiet. */
   private finalReads(client: Client): void {
     for (let i = 0; i < 8; i++) {
       client.turn();
@@ -269,8 +273,8 @@ export class ClusterRun {
   }
 
   private checkHistory(): void {
-    // A leader that has been deposed and does not know it answers from its own store, as the real one
-    // does: what was read then need not be the newest.
+    // A deposed leader that does not know it yet answers from its own store, as in real Docker, so reads from
+    // that period may be stale.
     const judged = this.history.filter(
       ({ effect, calledAt, answeredAt = this.cluster.now }) =>
         effect.kind === 'swap' || !this.raft.hadStaleLeader(calledAt, answeredAt),

@@ -1,6 +1,6 @@
 /**
- * A small share of `npm run test:fuzz -- cluster`, and the proof that its checkers see what they are for: bugs
- * planted on purpose are reported. `FUZZ_SEED` runs one seed.
+ * A small sample of `npm run test:fuzz -- cluster`, plus tests that its checkers report deliberately injected
+ * bugs. `FUZZ_SEED` runs one seed.
  */
 import { expect, test } from 'vitest';
 import { sample } from '../../sample';
@@ -9,7 +9,7 @@ import { MUTANTS } from './mutants';
 
 const only = process.env['FUZZ_SEED'];
 const SEEDS = only === undefined ? [1, 2, 3, 4, 5, 6] : [Number(only)];
-/** Other seeds that are tried where the known one shows the bug no more. */
+/** Number of other seeds to try if the known one no longer exposes the bug. */
 const MORE_SEEDS = 30;
 
 const formed = new Map<number, FormedSwarm>();

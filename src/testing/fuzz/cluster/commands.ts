@@ -1,13 +1,13 @@
 /**
- * Random docker commands on random nodes, and a record of what was promised: what a command said that
- * it has made must be there in the end, unless somebody asked for its removal.
+ * Random docker commands on random nodes, and a record of acknowledged writes: anything that a command
+ * reported as created must exist at the end, unless its removal was requested.
  */
 import type { RandomStream } from '../../../lib/base';
 import type { ExecRun, InlineCluster } from '../../../host/inline';
 import { systemOf } from './inside';
 
 const IMAGES = ['nginx:1.12', 'nginx:1.13', 'redis:7-alpine'];
-// With a dash, so that no name is the beginning of an id.
+// The names contain a dash, so none is a prefix of an ID.
 const SERVICES = ['s-1', 's-2', 's-3', 's-4', 's-5'];
 const NETWORKS = ['n-1', 'n-2'];
 const SECRETS = ['x-1', 'x-2'];
@@ -43,7 +43,8 @@ function createService(random: RandomStream): Draft {
   if (random.chance(1, 4)) words.push(`--update-parallelism ${random.below(3)}`);
   if (random.chance(1, 5)) words.push('--endpoint-mode dnsrr');
   words.push(random.pick(IMAGES));
-  // Published by the mesh and dnsrr exclude each other: refused, which is as good a command as any.
+  // Routing mesh ports and dnsrr are mutually exclusive. Such a command is rejected, which is still a useful
+  // test.
   return { line: words.join(' '), makes: { kind: 'service', name } };
 }
 
@@ -98,7 +99,7 @@ const MAKERS: readonly Maker[] = [
   () => ({ line: 'docker swarm join-token --rotate -q worker' }),
 ];
 
-/** Commands that run at one time. */
+/** Maximum number of concurrent commands. */
 const RUNNING_MAX = 4;
 
 export class Commands {
@@ -113,7 +114,7 @@ export class Commands {
     private readonly managers: readonly string[],
   ) {}
 
-  /** Starts one more command, and takes what the others have said. */
+  /** Starts another command and collects the output of the others. */
   turn(): void {
     this.collect();
     if (this.running.length >= RUNNING_MAX) return;
@@ -149,14 +150,14 @@ export class Commands {
     this.running = open;
   }
 
-  /** Ends what still runs. */
+  /** Kills the commands that are still running. */
   stop(): void {
     this.collect();
     for (const { run } of this.running) this.cluster.killExec(run);
     this.running = [];
   }
 
-  /** What must be there: made, acknowledged, and never asked away since. */
+  /** The objects that must exist: created, acknowledged, and with no removal requested since. */
   standing(): Made[] {
     return this.promises.filter(
       ({ name, at }) => !(this.removals.get(name) ?? []).some((removal) => removal >= at - 60e6),

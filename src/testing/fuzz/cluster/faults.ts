@@ -1,4 +1,4 @@
-/** Random faults as chaos lines, and the lines that make everything whole again. */
+/** Random faults as chaos commands, and the commands that heal them. */
 import type { RandomStream } from '../../../lib/base';
 import type { InlineCluster } from '../../../host/inline';
 import { taskContainersOf } from './inside';
@@ -12,7 +12,7 @@ const pair = (random: RandomStream, nodes: readonly string[]) => {
 const some = (random: RandomStream, nodes: readonly string[]) =>
   random.shuffle(nodes).slice(0, random.between(1, Math.max(1, Math.floor(nodes.length / 2))));
 
-/** Faults by their name, so that a run can do without one. */
+/** Faults by name, so that a run can exclude one. */
 const FAULTS: Readonly<Record<string, Line>> = {
   crash: (random, nodes) => `crash ${random.pick(nodes)}`,
   restart: (random, nodes) => `restart ${random.pick(nodes)}`,
@@ -34,11 +34,11 @@ const FAULTS: Readonly<Record<string, Line>> = {
   registry: () => 'registry down',
   powerCut: () => 'power-cut',
 };
-/** How often each comes, against the others. */
+/** Relative frequency of each fault. */
 const WEIGHTS: Readonly<Record<string, number>> = { powerCut: 1, registry: 1, bandwidth: 1 };
 const USUAL_WEIGHT = 4;
 
-/** Lines that mend one thing each. */
+/** Commands that each fix one thing. */
 const REPAIRS: readonly Line[] = [
   () => 'heal',
   (random, nodes) => `start ${random.pick(nodes)}`,
@@ -60,7 +60,7 @@ export function randomRepair(random: RandomStream, nodes: readonly string[]): st
   return random.pick(REPAIRS)(random, nodes);
 }
 
-/** Kills some container that runs. */
+/** Kills a random running container. */
 export function killLine(random: RandomStream, cluster: InlineCluster): string | undefined {
   const node = random.pick(cluster.nodes);
   const running = taskContainersOf(cluster, node).filter(({ isRunning }) => isRunning);
@@ -69,7 +69,7 @@ export function killLine(random: RandomStream, cluster: InlineCluster): string |
   return `${verb} ${random.pick(running).id.slice(0, 12)} on ${node}`;
 }
 
-/** Everything is whole again and every machine runs. */
+/** Heals all faults and starts every node. */
 export function healAll(cluster: InlineCluster): void {
   cluster.chaos('heal');
   cluster.chaos('registry up');

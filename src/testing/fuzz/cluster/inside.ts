@@ -1,7 +1,6 @@
 /**
- * The window through which the checkers look into machines: what they read has no door of its own,
- * because nothing in a cluster may know it (the whole raft log, the store as it is held, the
- * allocator's books). It reads and changes nothing.
+ * The checkers' read-only access to node internals. This state has no public interface, because nothing in a
+ * cluster may see it (the whole Raft log, the raw store, the allocator's records).
  */
 import type { InlineCluster } from '../../../host/inline';
 import type { Entry, RaftNode } from '../../../cluster/raft';
@@ -12,7 +11,7 @@ const TASK_LABEL = 'com.docker.swarm.task.id';
 export interface ConsensusInside {
   readonly raftId: string;
   readonly node: RaftNode;
-  /** A write to the disk under way. */
+  /** A disk write in progress. */
   readonly saving: unknown;
 }
 export interface PoolInside {
@@ -82,7 +81,10 @@ export interface TaskContainer {
   readonly isRunning: boolean;
 }
 
-/** Read where they are held: a whole screen a node and second costs more than the cluster itself. */
+/**
+ * Reads the engine's records directly: building a full screen per node per second costs more than the cluster
+ * itself.
+ */
 export function taskContainersOf(cluster: InlineCluster, node: string): TaskContainer[] {
   const found: TaskContainer[] = [];
   const containers = systemOf(cluster, node)?.daemon?.engine.core.disk.containers;
@@ -93,7 +95,7 @@ export function taskContainersOf(cluster: InlineCluster, node: string): TaskCont
   return found;
 }
 
-/** The manager that leads in the highest term; undefined if none does. */
+/** The leader with the highest term; undefined if there is none. */
 export function leaderOf(cluster: InlineCluster): (ManagerInside & { name: string }) | undefined {
   let best: (ManagerInside & { name: string }) | undefined;
   let term = -1;
@@ -106,7 +108,7 @@ export function leaderOf(cluster: InlineCluster): (ManagerInside & { name: strin
   return best;
 }
 
-/** What an entry says, for comparing: two entries with the same text are the same command. */
+/** An entry as text for comparison: two entries with the same text are the same command. */
 export function entryText(entry: Entry): string {
   const data = entry.data as
     | {

@@ -3,7 +3,7 @@ import { ClusterRun, formShape, shapeOf, type FormedSwarm } from './cluster-run'
 
 const SHOWN_LINES = 60;
 
-/** Runs the seeds; the exit code. */
+/** Runs the seeds and returns the exit code. */
 export function runClusterSeeds(from: number, to: number, verbose: boolean): number {
   const shapes = new Map<number, FormedSwarm>();
   let passed = 0;

@@ -1,24 +1,24 @@
 /**
- * Bugs to be planted on purpose, to prove that the checkers see them: each changes one method of a class of
- * the running cluster, which is reached through a live machine, and takes the change back.
+ * Deliberate bugs that verify the checkers catch them. Each patches one method of a class in the running
+ * cluster, reached through a live node, and can revert the patch.
  */
 import type { InlineCluster } from '../../../host/inline';
 import { leaderOf, managerOf } from './inside';
 
 export interface Mutant {
   readonly name: string;
-  /** Properties of which one must be reported. */
+  /** At least one of these properties must be reported as violated. */
   readonly caughtBy: readonly string[];
-  /** A seed that shows it, as far as is known. */
+  /** A seed known to expose the bug. */
   readonly seed: number;
-  /** Plants the bug in all machines; the answer takes it out again. */
+  /** Injects the bug into all nodes; the returned function removes it. */
   plant(cluster: InlineCluster): () => void;
 }
 
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 type Bag = Record<string, unknown>;
 
-/** Replaces a method of the class of that object. */
+/** Replaces a method on that object's class. */
 function replace(object: unknown, name: string, make: (original: Method) => Method): () => void {
   const prototype = Object.getPrototypeOf(object) as Record<string, unknown>;
   const before = Object.getOwnPropertyDescriptor(prototype, name);
@@ -290,7 +290,7 @@ export const MUTANTS: readonly Mutant[] = [
   },
 ];
 
-/** A view of the store that lets every version pass. */
+/** A view of the store that accepts any version. */
 function blindView(tx: Bag): unknown {
   const view = Object.create(tx) as Bag;
   view['update'] = (table: string, object: { ID: string; Version: { Index: number } }) => {

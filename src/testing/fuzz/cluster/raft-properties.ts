@@ -1,7 +1,7 @@
 /**
- * Shows the managers of a cluster to the judge of Raft's promises (labs/raft-safety.ts) after each window of
- * the simulation, with their whole logs; and compares what managers made of equal logs. A change is seen by
- * comparing marks, so that looking costs little.
+ * Feeds a cluster's managers, with their whole logs, to the checker of Raft's safety properties
+ * (labs/raft-safety.ts) after each simulation window, and compares the stores that managers built from equal
+ * logs. Changes are detected by comparing markers, so checking is cheap.
  */
 import type { InlineCluster } from '../../../host/inline';
 import { RaftSafety, type MemberView } from '../../../labs/raft-safety';
@@ -14,7 +14,10 @@ export class RaftProperties {
     throw new Violation(property, detail);
   });
   private readonly texts = new WeakMap<object, string>();
-  /** When a leader of an earlier term still took itself for one: first and last instant of each time. */
+  /**
+   * Periods in which a leader from an earlier term still considered itself leader: the first and last instant
+   * of each.
+   */
   private readonly staleReigns: { from: number; to: number }[] = [];
 
   constructor(private readonly cluster: InlineCluster) {}
@@ -27,13 +30,13 @@ export class RaftProperties {
       if (!manager) continue;
       this.safety.look(viewOf(name, manager));
       const { role, term } = manager.consensus.node.core;
-      // The later leader may be gone again: what it committed is what the old one does not know.
+      // The later leader may already be gone, but the old one still lacks what it committed.
       stale ||= role === 'leader' && term < this.safety.latestReign;
     }
     if (stale) this.noteStaleReign();
   }
 
-  /** Whether a leader may have answered that was one no more. */
+  /** Whether a stale leader may have answered in this period. */
   hadStaleLeader(from: number, to: number): boolean {
     return this.staleReigns.some((reign) => reign.from <= to && from <= reign.to);
   }
@@ -45,7 +48,7 @@ export class RaftProperties {
     else this.staleReigns.push({ from: now - 2_000_000, to: now + 2_000_000 });
   }
 
-  /** Records never change once they are in a store: each is written out once. */
+  /** Records in a store are immutable, so each is serialized only once. */
   private textOf(snapshot: Readonly<Record<string, readonly object[]>>): string {
     let text = '';
     for (const [table, records] of Object.entries(snapshot)) {
@@ -59,7 +62,7 @@ export class RaftProperties {
     return text;
   }
 
-  /** Managers that have applied equally much hold the same store. */
+  /** Managers with the same applied index must have identical stores. */
   compareStores(): void {
     const byApplied = new Map<number, { readonly name: string; readonly text: string }>();
     for (const name of this.cluster.nodes) {

@@ -1,8 +1,7 @@
 /**
- * What must hold of tasks and what they use. At any time: no task runs on two machines, and the leader
- * believes of no slot that two tasks run in it. After healing: services have what they ask for,
- * addresses and ports are held by those who use them, and once all services are gone nothing of
- * them is left on any machine.
+ * Invariants of tasks and their resources. At all times: no task runs on two nodes, and the leader never sees
+ * two running tasks in one slot. After healing: services are in their desired state, addresses and ports are
+ * allocated to their users, and once all services are removed nothing of them remains on any node.
  */
 import type { InlineCluster } from '../../../host/inline';
 import {
@@ -17,7 +16,7 @@ import { Violation } from './violation';
 const STATES = ['new', 'pending', 'assigned', 'accepted', 'preparing', 'ready', 'starting'];
 const isLive = (state: string) => STATES.includes(state) || state === 'running';
 
-/** Processes, namespaces and so on of one machine, for comparing. */
+/** One node's processes, namespaces and similar resources, for comparison. */
 interface Footprint {
   readonly processes: number;
   readonly namespaces: number;
@@ -27,7 +26,7 @@ interface Footprint {
 export class SwarmProperties {
   constructor(private readonly cluster: InlineCluster) {}
 
-  // --- at any time
+  // --- at all times
 
   noTaskTwice(): void {
     const where = new Map<string, string>();
@@ -46,7 +45,7 @@ export class SwarmProperties {
 
   // --- after healing
 
-  /** Undefined when every service has what it asks for, else what is missing. */
+  /** Describes what is missing, or returns undefined if every service is in its desired state. */
   missing(): string | undefined {
     const leader = leaderOf(this.cluster);
     if (!leader) return 'no leader';
@@ -54,7 +53,8 @@ export class SwarmProperties {
     for (const node of store.all('node'))
       if (node.Status.State !== 'ready') return `node ${node.Description.Hostname} is not ready`;
     for (const service of store.all('service')) {
-      // Its network went between the look-up of the name and the write: its tasks stay New for ever.
+      // The service's network was removed between the name lookup and the write, so its tasks stay New
+      // forever.
       const { Networks = [] } = service.Spec.TaskTemplate;
       if (!Networks.every(({ Target }) => store.get('network', Target ?? ''))) continue;
       const tasks = store.tasksOfService(service.ID).filter((t) => t.DesiredState === 'running');
@@ -76,7 +76,7 @@ export class SwarmProperties {
     return this.enginesDisagree(leader);
   }
 
-  /** Machines run the containers of exactly the tasks that the store calls running. */
+  /** Nodes must run containers for exactly the tasks that the store lists as running. */
   private enginesDisagree(leader: ManagerInside): string | undefined {
     const wanted = new Map<string, string>();
     for (const task of leader.store.all('task'))
@@ -91,7 +91,7 @@ export class SwarmProperties {
     return lost ? `task ${lost[0]} runs nowhere` : undefined;
   }
 
-  /** Addresses and ports: none is used twice, and what is held is what is used. */
+  /** Checks that no address or port is used twice, and that allocations match actual use. */
   checkBooks(): void {
     const leader = leaderOf(this.cluster);
     if (!leader) return;
@@ -123,7 +123,7 @@ export class SwarmProperties {
     };
   }
 
-  /** Undefined when the machines are as they were before the first service, else what is left. */
+  /** Describes any leftovers, or returns undefined if the nodes are as they were before the first service. */
   remains(before: ReadonlyMap<string, Footprint>): string | undefined {
     const leader = leaderOf(this.cluster);
     if (!leader) return 'no leader';
@@ -156,7 +156,7 @@ function noSlotTwice({ store }: ManagerInside): void {
   }
 }
 
-/** Who uses which address, by network. */
+/** The users of each address, by network. */
 function addressesInUse({ store }: ManagerInside): Map<string, Map<string, string[]>> {
   const used = new Map<string, Map<string, string[]>>();
   const note = (network: string, address: string, owner: string) => {

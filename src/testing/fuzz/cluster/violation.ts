@@ -1,8 +1,8 @@
-/** A property of the cluster does not hold: the end of a seed. */
+/** A violated cluster property, which ends the seed. */
 export class Violation extends Error {
   override readonly name = 'Violation';
   constructor(
-    /** Which checker saw it: "election safety", "lost write", ... */
+    /** The checker that found it: "election safety", "lost write", ... */
     readonly property: string,
     readonly detail: string,
   ) {

@@ -1,7 +1,7 @@
-/** The process in which texts are given to machines: one order, then its end. */
+/** The child process that feeds inputs to nodes. It runs one job and exits. */
 import { carryOut, type Order, type Report } from './main';
 
-/** Guests' interpreters are deep; who threw is to be seen all the same. */
+/** Guest interpreters have deep stacks, and the trace must still show what threw. */
 Error.stackTraceLimit = 60;
 
 process.on('message', (order: Order) => {

@@ -1,6 +1,6 @@
 /**
- * Texts that people write, by kind: what the recordings and the cases of the guests' languages hold, and a few
- * of their own where there are none. The fuzzer bends them.
+ * The fuzzer's corpus of realistic inputs, by kind: taken from the recordings and the guest languages' test
+ * cases, plus a few written here where those have none. The fuzzer mutates them.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,7 +27,7 @@ function read(path: string): unknown {
   return JSON.parse(readFileSync(path, 'utf8'));
 }
 
-/** All texts that stand under that key, however deep. */
+/** All strings under that key, at any depth. */
 function under(value: unknown, key: string | RegExp, found: string[] = []): string[] {
   if (Array.isArray(value)) for (const item of value) under(item, key, found);
   else if (typeof value === 'object' && value !== null) {
@@ -90,7 +90,7 @@ const SOURCES: Readonly<Record<Kind, () => string[]>> = {
   yaml: () => YAML,
   json: requests,
   keys: () => recorded('shell', /^terminal/, 'send'),
-  // Line by line: each stands alone, or nearly.
+  // One input per line, since each line is self-contained or nearly so.
   ruby: () =>
     ['language', 'library'].flatMap((name) =>
       readFileSync(join(ROOT, `src/guests/ruby/testdata/${name}.rb`), 'utf8')

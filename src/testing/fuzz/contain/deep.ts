@@ -1,7 +1,7 @@
 /**
- * What can nest, or hang on one side, in the texts of each kind: `«...»` stands there a great many times, `№` is
- * how many; within it `§` counts from 0 and `¶` from 1. The host's stack ends at another depth in every browser,
- * so a reader has to end before it does.
+ * Templates for deeply nested or long chained input of each kind. `«...»` is repeated many times, and `№` is
+ * the repeat count; inside it, `§` counts from 0 and `¶` from 1. The host's stack limit differs in every
+ * browser, so a parser must stop before reaching it.
  */
 import type { RandomStream } from '../../../lib/base';
 import type { Kind } from './corpus';
@@ -257,7 +257,7 @@ const TEXTS: Readonly<Record<Kind, readonly string[]>> = {
 };
 
 const DEPTHS = [300, 1_000, 20_000];
-/** A shell gives no program a longer word. */
+/** The longest argument that a shell passes to a program. */
 const LETTERS_MAX = 100_000;
 
 function repeated(text: string, depth: number): string {

@@ -1,17 +1,18 @@
 /**
- * Running machines that texts are thrown at: a swarm of three with a service; on its second machine containers
- * that read them, and one that has nothing to do with any. Afterwards everybody else must be as before.
+ * The running nodes that receive the fuzzed input: a three-node swarm with a service. The second node has
+ * containers that read the input, and one unrelated bystander container. Afterward everything else must be
+ * unchanged.
  */
 import { encodeUtf8, SECOND_US, takeFaults, type ContainedFault } from '../../../lib/base';
 import { InlineCluster } from '../../../host/inline';
 import type { Kind } from './corpus';
 
-/** Where the texts are read. */
+/** The node that reads the input. */
 const NODE = 'node2';
-/** Where stacks are deployed. */
+/** The node on which stacks are deployed. */
 const MANAGER = 'node1';
 const FOLDER = '/t';
-/** Virtual time that one text may take. */
+/** Virtual time limit for one input. */
 const PATIENCE_S = 1;
 const LIMIT_US = 600 * SECOND_US;
 
@@ -27,15 +28,18 @@ const CONTAINERS = [
   ['bystander', 'alpine sleep 1000000'],
 ] as const;
 
-/** In a container, for each of its files: a client that is killed leaves its program there. */
+/**
+ * Runs the reader on each file, with the timeout inside the container, because killing the client leaves the
+ * program running.
+ */
 const inside = (name: string, reader: string, after = '') =>
   `docker exec ${name} sh -c 'for f in ${FOLDER}/*; do timeout ${PATIENCE_S} sh -c "${reader.replace(/"/g, '\\$&')}"; ${after} done'`;
 const outside = (reader: string) => `for f in ${FOLDER}/*; do ${reader}; done`;
 
-/** BusyBox's timeout ends a script alone; what that has started might run for ever. */
+/** BusyBox's timeout kills only the script; its child processes could run forever. */
 const END_THE_REST = 'kill -9 -1;';
 
-/** What reads all texts, of which `$f` is the file. */
+/** The commands that read each kind of input; `$f` is the file. */
 const READERS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   sql: [inside('postgres', 'psql -U postgres -f $f'), inside('mysql', 'mysql -uroot -px < $f')],
   javascript: [inside('javascript', 'node $f')],
@@ -56,19 +60,19 @@ const READERS: Readonly<Partial<Record<Kind, readonly string[]>>> = {
   ],
 };
 
-/** Programs that read keys. */
+/** Programs that read keystrokes. */
 const FOREGROUND = [
   ...['', 'vi x', 'nano x', 'less /etc/passwd', 'top', 'cat', 'docker exec -it ash sh'],
   ...['docker exec -it python python', 'docker exec -it javascript node'],
   ...['docker exec -it postgres psql -U postgres', 'docker run -it --rm redis redis-cli -h x'],
 ];
 
-/** Requests whose very sense is to end somebody else. */
+/** Requests whose purpose is to stop something else. */
 const ENDS_OTHERS = /\/nodes\/|\/swarm\/leave/;
 
-/** Something that must not be: a fault of our own, or somebody else who was touched. */
+/** A failure: an internal simulator error, or an effect on a bystander. */
 export interface Finding {
-  /** Findings of one cause have the same. */
+  /** Identical for findings with the same cause. */
   readonly cause: string;
   readonly details: string;
 }
@@ -90,18 +94,18 @@ export function formMachines(): InlineCluster {
   run(cluster, NODE, `mkdir -p ${FOLDER} /root/context; echo a > /root/context/a.txt`);
   for (const [name, image] of CONTAINERS)
     run(cluster, NODE, `docker run -d --name ${name} -v ${FOLDER}:${FOLDER} ${image}`);
-  // Kept in memory: gone if the container is started again.
+  // The marker is in memory, so it disappears if the container restarts.
   run(cluster, NODE, "docker exec bystander sh -c 'echo since the beginning > /dev/shm/mark'");
-  // The databases make their files first.
+  // The databases create their files first.
   cluster.runFor(20 * SECOND_US);
   return cluster;
 }
 
-/** Where a fault was thrown, without what depends on the text. */
+/** The location of an error, without the parts that depend on the input. */
 function causeOf({ message, stack }: Pick<ContainedFault, 'message' | 'stack'>): string {
   const places = [...stack.matchAll(/\/(src\/[^\s:()]+):(\d+)/g)];
   const place = places.find(([, file]) => file !== 'src/lib/base/assert.ts');
-  // Where the host's stack ends is chance.
+  // The exact point of a stack overflow is nondeterministic.
   if (/nested too deeply|call stack/.test(message)) return `nested too deeply in ${place?.[1]}`;
   return place ? `${place[1]}:${place[2]}` : message.slice(0, 80);
 }
@@ -113,7 +117,7 @@ export class Machines {
     this.cluster = formed.clone();
   }
 
-  /** Gives texts of one kind to machines that saw none before, and looks at everybody else. */
+  /** Feeds inputs of one kind to fresh nodes, and checks all bystanders. */
   give(kind: Kind, texts: readonly string[]): Finding[] {
     this.cluster = this.formed.clone();
     takeFaults();
@@ -145,7 +149,7 @@ export class Machines {
       this.cluster.exec(node, `(${reader}) > /dev/null 2>&1`, { timeoutUs: LIMIT_US });
   }
 
-  /** To a manager and to a worker in turn. */
+  /** Sends requests to a manager and a worker alternately. */
   private request(text: string, i: number): void {
     const end = text.indexOf('\n');
     const [method = '', path = ''] = text.slice(0, end).split(' ');
@@ -159,21 +163,21 @@ export class Machines {
     );
   }
 
-  /** Each in a terminal of its own, whose program goes with it. */
+  /** Types each input in its own terminal; closing it ends the program. */
   private press(text: string, i: number): void {
     const { cluster } = this;
     const terminal = cluster.openTerminal(NODE);
     cluster.runFor(SECOND_US / 5);
     cluster.type(terminal, `${FOREGROUND[i % FOREGROUND.length]}\r`);
     cluster.runFor(SECOND_US);
-    // Nobody is to be ended by a command that says so.
+    // Keep a legitimate docker command from stopping a bystander.
     cluster.type(terminal, text.replaceAll('docker', 'dock'));
     cluster.runFor(SECOND_US);
     cluster.closeTerminal(terminal);
   }
 }
 
-/** What is wrong with everybody whom the texts were not meant for. */
+/** Lists the problems with everything that the inputs were not meant for. */
 export function bystanders(cluster: InlineCluster): string[] {
   const wrong: string[] = [];
   for (const node of cluster.nodes) {
@@ -181,7 +185,7 @@ export function bystanders(cluster: InlineCluster): string[] {
     else if (cluster.exec(node, 'echo fine').stdout !== 'fine\n')
       wrong.push(`${node} does not answer`);
   }
-  // Off or silent machines explain the rest.
+  // Nodes that are off or unresponsive would explain any further problems.
   if (wrong.length > 0) return wrong;
   const ask = (node: string, line: string, want: string, what: string) => {
     const { stdout, stderr } = cluster.exec(node, line);

@@ -1,7 +1,8 @@
 /**
- * `npm run test:fuzz -- contain`: random texts for everything that reads some, on running machines. A text may fail in
- * any way that the real program knows; nobody else may notice, and no fault of our own may be behind it. The
- * machines run in a process of their own, so that a hang or a full memory is seen from outside.
+ * `npm run test:fuzz -- contain`: feeds random input to every parser, on running nodes. An input may fail in
+ * any way that the real program can, but it must not affect anything else or cause an internal simulator
+ * error. The nodes run in a separate process, so a hang or running out of memory can be detected from
+ * outside.
  */
 import { fork } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -12,21 +13,24 @@ import { formMachines, Machines } from './machines';
 import { BATCH, batchOf, giveBatch, type Batch, type Found } from './seeds';
 
 const CHILD = fileURLToPath(new URL('child.ts', import.meta.url));
-/** Tests run without it. */
+/** Tests run without tsx. */
 const IS_TSX = process.execArgv.some((word) => word.includes('tsx'));
-/** Processor time of a batch beyond which it counts as a hang; of a single text, when the culprit is looked for. */
+/**
+ * CPU time after which a batch counts as a hang, and the limit for a single input while searching for the
+ * culprit.
+ */
 const HANG_S = 90;
 const SINGLE_HANG_S = 20;
 const WATCH_MS = 2_000;
-/** Longer texts are not printed whole. */
+/** Longer inputs are truncated when printed. */
 const SHOWN = 300;
 const HEAP_MB = 3_000;
-/** What workers of browsers have, in which machines run; Node has twice as much. */
+/** The stack size of browser workers, in which nodes run; Node has twice as much. */
 const STACK_KB = 500;
-/** Texts that are tried to make one small that hangs: each takes its time. */
+/** Number of attempts to shrink an input that hangs; each one is slow. */
 const HANG_TRIES = 12;
 
-/** What a child is to do, and what it tells. */
+/** A job for the child process, and the messages it sends back. */
 export type Order =
   | {
       readonly kind: 'batches';
@@ -64,12 +68,15 @@ export function carryOut(order: Order, tell: (told: Report) => void): void {
 }
 
 interface End {
-  /** Where it was when it ended without being done. */
+  /** The child's position if it exited before finishing. */
   readonly at?: Position;
   readonly why?: string;
 }
 
-/** Processor time that a process has used; on a busy machine the clock says nothing. Without /proc it has to do. */
+/**
+ * CPU time used by a process, since wall time means little on a busy computer. Falls back to wall time
+ * without /proc.
+ */
 function secondsOf(pid: number): number {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
@@ -80,7 +87,7 @@ function secondsOf(pid: number): number {
   }
 }
 
-/** Has a child carry out an order; kills it if it works for too long without saying anything. */
+/** Runs a job in a child process, and kills it if it works too long without reporting. */
 function inChild(order: Order, hangS: number, onFound: (found: Found) => void): Promise<End> {
   const child = fork(CHILD, [], {
     execArgv: [
@@ -120,7 +127,7 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
   });
 }
 
-/** Which text of a batch ends the process, made small as far as patience goes. */
+/** Finds the input in a batch that kills the process, and shrinks it as far as the limit allows. */
 async function culpritOf(batch: Batch, why: string): Promise<Found> {
   const ends = async (texts: readonly string[]) => {
     const order = { kind: 'texts', texts: [{ ...batch, texts }] } as const;
@@ -148,7 +155,10 @@ async function culpritOf(batch: Batch, why: string): Promise<Found> {
   return { seed: batch.seed, kind: batch.kind, texts, cause: `${batch.kind}: ${why}`, details: '' };
 }
 
-/** The command that gives those texts again. Long ones lie in a file; of others a shell makes one word. */
+/**
+ * The command that replays these inputs. Long inputs go in a file; short ones are quoted as one shell
+ * argument.
+ */
 function replayOf({ seed, kind, texts }: Found): string {
   const json = JSON.stringify({ kind, texts }).replaceAll("'", '\\u0027');
   if (json.length <= SHOWN) return `npm run test:fuzz -- contain --texts '${json}'`;
@@ -169,7 +179,7 @@ export function report(found: Found, times: number): string {
   return `FAILED seed ${seed}, ${kind}: ${cause} (${times} times)\n  ${what}\n    ${lines}\n  ${replayOf(found)}`;
 }
 
-/** `count` texts of each seed; answers the exit code. */
+/** Runs `count` inputs per seed and returns the exit code. */
 export async function runContainSeeds(from: number, to: number, count: number): Promise<number> {
   const batches = Math.ceil(count / BATCH);
   const causes = new Map<string, { found: Found; times: number }>();
@@ -199,7 +209,7 @@ export async function runContainSeeds(from: number, to: number, count: number): 
   return failed > 0 ? 1 : 0;
 }
 
-/** What comes of batches, one after the other, in a process with the stack that browsers have. */
+/** The findings from running batches in sequence, in a process with a browser's stack size. */
 export async function foundIn(batches: readonly Batch[]): Promise<string[]> {
   const found: string[] = [];
   const order = { kind: 'texts', texts: batches } as const;
@@ -207,7 +217,7 @@ export async function foundIn(batches: readonly Batch[]): Promise<string[]> {
   return why === undefined ? found : [...found, why];
 }
 
-/** The texts of a report, or of a file that it names, given again. */
+/** Replays the inputs from a report, or from a file that it names. */
 export async function runContainTexts(given: string): Promise<number> {
   const json = given.startsWith('{') ? given : readFileSync(given, 'utf8');
   let failed = 0;

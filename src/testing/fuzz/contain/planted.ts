@@ -1,6 +1,7 @@
 /**
- * Faults planted in our own code, to prove what the fuzzer leans on: one in a program ends that program, one in
- * the handler of a request that request, one in a kernel that machine; and the fuzzer sees each of them.
+ * Faults injected into our own code to verify what the fuzzer relies on: a fault in a program ends that
+ * program, one in a request handler ends that request, and one in a kernel stops that node. The fuzzer must
+ * detect each of them.
  */
 import type { ApiCall } from '../../../api';
 import { takeFaults } from '../../../lib/base';
@@ -11,19 +12,19 @@ import { programs } from '../../../sim/node/programs';
 import { bystanders, formMachines } from './machines';
 
 const PLANTED = 'planted';
-/** A terminal that no text asks for. */
+/** A terminal width that no fuzzed input uses. */
 const COLUMNS = 13;
 
 interface Plant {
   readonly scope: 'program' | 'request' | 'machine';
-  /** Makes the code fail where `meet` goes; the answer mends it. */
+  /** Makes the code path that `meet` takes fail; the returned function restores it. */
   readonly plant: () => () => void;
   readonly meet: (cluster: InlineCluster) => void;
-  /** What the neighbours are to notice, from the fault on. */
+  /** The effects that the neighbors should notice after the fault. */
   readonly noticed: readonly string[];
 }
 
-/** Has a method fail for what `isHere` knows. */
+/** Makes a method fail for the arguments that `isHere` matches. */
 function spoil<T extends object, K extends keyof T>(
   owner: T,
   name: K,
@@ -75,7 +76,7 @@ const PLANTS: readonly Plant[] = [
   },
 ];
 
-/** What is wrong with each planted fault; nothing is as it should be. */
+/** Lists the problems with each injected fault; an empty list means success. */
 export function tryPlants(): string[] {
   const formed = formMachines();
   return PLANTS.flatMap(({ scope, plant, meet, noticed }) => {

@@ -1,4 +1,4 @@
-/** What a seed throws: batches of texts of one kind each, the same in every run. */
+/** The inputs for a seed: deterministic batches, each of one kind. */
 import { RandomSource } from '../../../lib/base';
 import { KINDS, type Kind } from './corpus';
 import { Machines, type Finding } from './machines';
@@ -6,7 +6,7 @@ import { smallest } from './shrink';
 import { randomText } from './texts';
 
 export const BATCH = 20;
-/** Tries to make a text smaller. */
+/** Number of attempts to shrink an input. */
 const TRIES = 150;
 
 export interface Batch {
@@ -16,11 +16,11 @@ export interface Batch {
   readonly texts: readonly string[];
 }
 
-/** A finding with the smallest text that is known to do it. */
+/** A finding with the smallest input known to reproduce it. */
 export interface Found extends Finding {
   readonly seed: number;
   readonly kind: Kind;
-  /** Several where no single one does it. */
+  /** Several inputs if no single one reproduces it. */
   readonly texts: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export function batchOf(seed: number, number: number, size = BATCH): Batch {
   return { seed, number, kind, texts };
 }
 
-/** Gives a batch to machines; makes the texts small of findings that are not known yet. */
+/** Feeds a batch to the nodes, and shrinks the inputs of new findings. */
 export function giveBatch(machines: Machines, batch: Batch, known: Set<string>): Found[] {
   const { seed, kind, texts } = batch;
   return machines.give(kind, texts).map((finding) => {

@@ -1,8 +1,8 @@
-/** The smallest text that still does it, found by leaving out halves, quarters and so on. */
+/** Shrinks a failing input by removing halves, quarters and so on. */
 
-/** `still`: whether a text does it, too; asked at most `tries` times. */
+/** `still` returns whether an input still fails; it is called at most `tries` times. */
 export function smallest(text: string, still: (text: string) => boolean, tries: number): string {
-  // By code points, so that no half of one is left.
+  // Split by code point, so no surrogate pair is broken.
   let rest = [...text];
   for (
     let size = Math.ceil(rest.length / 2);

@@ -1,10 +1,13 @@
-/** Random texts: those of people, cut up, doubled, mixed, nested and strewn with what programs dislike. */
+/**
+ * Random inputs: realistic ones that are cut, duplicated, mixed, nested and sprinkled with troublesome
+ * tokens.
+ */
 import type { RandomStream } from '../../../lib/base';
 import { randomKeys } from '../keys';
 import { textsOf, type Kind } from './corpus';
 import { deepText } from './deep';
 
-/** Words that mean something to the languages that programs are written in. */
+/** Words that are special in the languages that the programs are written in. */
 const EVIL = [
   ...['__proto__', 'constructor', 'toString', 'hasOwnProperty', 'undefined', 'NaN', 'null', 'None'],
   ...['0', '-1', '1e309', '-0', '0x', '9007199254740993', '99999999999999999999999', '1_0', '.5.'],
@@ -67,7 +70,7 @@ const BRACKETS = [
   '- ',
   '  ',
 ];
-/** More than any honest text nests, and than the host's stack holds. */
+/** Nesting depths, up to more than any legitimate input needs or the host's stack can hold. */
 const DEEP = [10, 100, 1_000, 20_000];
 
 const tokensOf = (text: string) => text.match(/\w+|\s+|[^\w\s]/gu) ?? [];

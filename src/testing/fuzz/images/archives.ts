@@ -1,6 +1,6 @@
 /**
- * Random archives: good ones, and good ones that were damaged the way an attacker or a bad disk would.
- * Paths that climb, absolute links, device nodes, sizes that lie, missing ends, wrong digests.
+ * Random archives: valid ones, and valid ones damaged the way an attacker or a bad disk would. Covers path
+ * traversal, absolute links, device nodes, false sizes, truncation and wrong digests.
  */
 import { gzipSync } from 'fflate';
 import type { RandomStream } from '../../../lib/base';
@@ -23,7 +23,7 @@ const FLAGS = '01234567xgLKSVD\u0000';
 
 const pick = <T>(random: RandomStream, list: readonly T[]): T => list[random.below(list.length)]!;
 
-/** Names that mean a whiteout in an archive cannot stand in a layer; `plain` leaves them out. */
+/** Names that mark a whiteout in an archive cannot appear in a layer; `plain` omits them. */
 export function randomTree(random: RandomStream, plain = false, depth = 0): LayerNode {
   const own = {
     mode: random.below(0o10000),
@@ -64,7 +64,7 @@ export function bytesOf(random: RandomStream, length: number): Uint8Array {
   return Uint8Array.from({ length }, () => random.below(256));
 }
 
-/** A tar of entries that a decent program would not write. */
+/** A tar with entries that a well-behaved program would not write. */
 export function hostileTar(random: RandomStream): Uint8Array {
   const parts: Uint8Array[] = [];
   const entries = random.below(6);
@@ -98,7 +98,7 @@ function header(random: RandomStream, size: number): Uint8Array {
   return block;
 }
 
-/** Cut, changed, repeated or packed. */
+/** Truncates, corrupts, repeats or compresses the bytes. */
 export function damaged(random: RandomStream, bytes: Uint8Array): Uint8Array {
   const out = bytes.slice();
   switch (random.below(7)) {

@@ -1,4 +1,4 @@
-/** Random Dockerfiles: pieces that mean something, in an order that may not. */
+/** Random Dockerfiles: meaningful fragments in an order that may make no sense. */
 import type { RandomStream } from '../../../lib/base';
 
 const WORDS = [

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { fuzzImages } from './main';
 
-test('nothing that one can load, build or do to files breaks the engine', () => {
+test('no load, build or file operation breaks the engine', () => {
   expect(fuzzImages(1, 4, 250)).toBeUndefined();
 });

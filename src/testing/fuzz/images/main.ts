@@ -1,7 +1,7 @@
 /**
- * `npm run test:fuzz -- images`: Dockerfiles, build contexts, archives and file operations thrown at the parts
- * that read them, without a cluster. What is refused must be refused in the real system's words; any other
- * exception, a layer that does not read back as it was written, or a case that takes seconds is a failure.
+ * `npm run test:fuzz -- images`: feeds Dockerfiles, build contexts, archives and file operations to the
+ * modules that read them, without a cluster. Rejections must use real Docker's error messages. Any other
+ * exception, a layer that does not read back as written, or a case that takes seconds is a failure.
  */
 import { RandomSource, Runtime, type RandomStream } from '../../../lib/base';
 import { hostileLab, UnionFs, type LayerNode } from '../../../docker/engine';
@@ -27,7 +27,7 @@ function unionOf(layers: readonly LayerNode[]): UnionFs {
   return new UnionFs(1, layers, clock, new Disk(DISK_BYTES));
 }
 
-/** One case; undefined if all is well. */
+/** Runs one case; returns undefined if it passes. */
 function runCase(random: RandomStream): { kind: string; why: string; input: string } | undefined {
   const kind = KINDS[random.below(KINDS.length)]!;
   let input: string | Uint8Array = '';
@@ -79,7 +79,7 @@ function shown(input: string | Uint8Array): string {
   return `${input.length} bytes: ${Buffer.from(input.subarray(0, 4096)).toString('base64')}`;
 }
 
-/** `cases` of each seed; stops at the first that fails. */
+/** Runs `cases` cases per seed; stops at the first failure. */
 export function fuzzImages(
   from: number,
   to: number,
@@ -97,7 +97,7 @@ export function fuzzImages(
   return undefined;
 }
 
-/** Prints what it finds; answers the exit code. */
+/** Prints the findings and returns the exit code. */
 export function runImageSeeds(from: number, to: number, cases: number): number {
   const failure = fuzzImages(from, to, cases, (seed) => {
     if (seed % 25 === 0) console.log(`seed ${seed}: ${(seed - from + 1) * cases} cases`);

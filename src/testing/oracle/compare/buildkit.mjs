@@ -1,11 +1,11 @@
-// What BuildKit's plain and terminal displays show in an order and at times of chance.
+// Normalizes the nondeterministic order and timing in BuildKit's plain and terminal output.
 
-/** Lines that move, or that the client prints or not. */
+/** Progress lines that change, or that the client only sometimes prints. */
 const MOVING = /^(WARN: |transferring|reading|resolve|extracting|sha256:\w+ [\d.]+)/;
 
 /**
- * Plain progress: one block per step, sorted by name, without numbers, times and moving lines; on a terminal the times at
- * the line ends go.
+ * Plain progress becomes one block per step, sorted by name, without numbers, times and progress lines. In
+ * terminal output, the times at the ends of lines are removed.
  */
 export function buildkit(text) {
   if (/^ ?\[\+\] /m.test(text))

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // compare-api.mjs REAL.json SIM.json      (or two folders of recordings: files are paired by name)
-// Compares the answers of two engines step by step: status, meaningful headers, body by structure. Rules: README.md. No dependencies.
+// Compares the responses of two engines step by step: status, meaningful headers, body structure. Rules:
+// README.md. No dependencies.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -26,7 +27,7 @@ const RE = {
   mac: /\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}\b/g,
   name: /^(\/?)([a-z]+_[a-z]+\d?)$/,
 };
-// numbers that are never compared (only that they are numbers, and zero or not)
+// Numbers whose values are never compared, only their type and whether they are zero.
 const VOLATILE = new Set([
   'Pid',
   'PID',
@@ -84,7 +85,7 @@ class Side {
     for (const m of JSON.stringify(rec).matchAll(/\b(?:[a-z0-9]{25}|[0-9a-f]{64})\b/g))
       this.known.add(m[0].slice(0, 12));
   }
-  /** The text with placeholders, and what stood in their places: [template, [[kind, value]...]] */
+  /** The text with placeholders, and the values they replaced: [template, [[kind, value]...]] */
   norm(s, f) {
     const found = [];
     const ph = (k, v) => {
@@ -96,7 +97,7 @@ class Side {
       (_, h) => ({ 'registry-1': '⟨HUB⟩', auth: '⟨HUBAUTH⟩', index: '⟨HUBINDEX⟩' })[h],
     );
     t = t
-      // Before its last group is taken for an id.
+      // Replace this first, before its last group is mistaken for an ID.
       .replace(RE.engine, '⟨ENGINE⟩')
       .replace(RE.token, (_, a, b) => `SWMTKN-1-${ph('CA', a)}-${ph('SECRET', b)}`)
       .replace(RE.key, (v) => ph('KEY', v))
@@ -153,7 +154,7 @@ export class Comparer {
   bad(p, a, b) {
     this.out.push(`${p}: ${short(a)} / ${short(b)}`);
   }
-  /** Lists without an order: those the step names, and three that come out of Go maps everywhere. */
+  /** Unordered lists: those that the step names, and three that always come from Go maps. */
   loose(p, key, v) {
     return (
       this.un.some((r) => r.test(p)) ||
@@ -165,7 +166,7 @@ export class Comparer {
   volatile(key) {
     return VOLATILE.has(key) || (this.f.has('sizes') && SIZES.has(key));
   }
-  /** Canonical text of a value without the identity of its placeholders, to match elements of lists that have no order. */
+  /** Canonical text of a value with anonymous placeholders, for matching the elements of unordered lists. */
   blank(v, side, p, key) {
     if (this.ig.some((r) => r.test(p))) return '"⟨ignored⟩"';
     if (typeof v === 'string')
@@ -199,7 +200,7 @@ export class Comparer {
     return r;
   }
   match(as, bs, key, cmp) {
-    // elements of two unordered lists
+    // Match the elements of two unordered lists.
     const left = bs.map((b) => [b, key(b, this.B)]);
     const lost = [];
     let n = 0;
@@ -234,7 +235,7 @@ export class Comparer {
         if (!a !== !b) this.bad(p, a, b);
         return;
       }
-      // Those that do not follow an IP address are drawn.
+      // MAC addresses that are not derived from an IP address are random.
       if (MACS.has(key) && (this.f.has('ips') || (a && !a.startsWith('02:42:')))) {
         if (!a !== !b) this.bad(p, a, b);
         return;
@@ -299,7 +300,8 @@ export class Comparer {
     }
   }
   shape(a, b, p) {
-    // same keys and kinds of values; length of lists and all values are left alone, null and [] and {} are not told apart from a filled one
+    // Compare only keys and value types. List lengths and values are ignored, and null, [] and {} match
+    // filled ones.
     const soft = (v) => (v === null ? 'null' : Array.isArray(v) ? 'list' : typeof v);
     if (this.ig.some((r) => r.test(p))) return;
     if (soft(a) !== soft(b) && !(a === null || b === null)) return this.bad(p, a, b);
@@ -314,7 +316,7 @@ export class Comparer {
         else this.shape(a[k], b[k], q);
       }
   }
-  /** One step: list of differences. */
+  /** Compares one step and returns the differences. */
   compare(step, other) {
     this.begin(step);
     const r = step.response,
@@ -379,9 +381,9 @@ export class Comparer {
       this.value(r.text.replace(/\r\n/g, '\n'), s.text.replace(/\r\n/g, '\n'), '$');
     else if (fa === 'tar') this.value(r.tar, s.tar, '$');
     else this.value(r[fa], s[fa], '$');
-    if (this.out.length) return this.out; // a step that differs anyway teaches nothing about who stands for whom
+    if (this.out.length) return this.out; // A step that already differs says nothing about which placeholders correspond.
     for (const [x, y, p] of this.pairs) {
-      // same text: are they also the same things as before?
+      // The text matches; check that the placeholders still map to the same values as before.
       if ((this.there.get(x) ?? y) !== y || (this.back.get(y) ?? x) !== x) {
         this.out.push(`${p}: ${x} is not the one that stood for it before (${y})`);
         this.back.delete(this.there.get(x));
@@ -431,7 +433,7 @@ const NOISY =
 function lines(l, mode) {
   let r = l;
   if (mode === 'pull') {
-    // moving progress dropped, the layers in alphabetical order of their last words
+    // Drop progress updates, and sort the layers alphabetically by their final status.
     r = l.filter((x) => !(x && typeof x === 'object' && NOISY.test(x.status || '') && x.id));
     const layer = (x) => /^[0-9a-f]{12}$/.test(x.id || '');
     const at = r.findIndex(layer);
@@ -447,7 +449,7 @@ function lines(l, mode) {
       ];
   }
   if (mode === 'build') {
-    // neighbouring "stream" lines are one text
+    // Merge adjacent "stream" lines into one text.
     const o = [];
     for (const x of lines(l, 'pull')) {
       const last = o.at(-1);

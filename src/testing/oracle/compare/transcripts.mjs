@@ -1,7 +1,8 @@
 #!/usr/bin/env node
 // compare.mjs REAL.json SIM.json      (or two folders of transcripts: files are paired by name)
-// Replaces what is volatile by placeholders, compares stdout, stderr and the exit code of every command, and checks that
-// the placeholders of both sides stand for each other one to one throughout the file. The rules are described in README.md. No dependencies.
+// Replaces volatile values with placeholders, compares stdout, stderr and the exit code of every command, and
+// checks that the placeholders on both sides map one to one throughout the file. The rules are described in
+// README.md. No dependencies.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -37,12 +38,15 @@ const RE = {
   name: /\b[a-z]+_[a-z]+\d?\b/g,
   port: /\b(?:49[12]\d\d|3276\d|3277\d)\b/g,
 };
-// a line the real client prints or not, depending on a race inside it
+// A line that the real client may or may not print, depending on an internal race.
 const NOISE =
   /^(time="[^"]*" level=error msg="error waiting for container: context canceled"|\S*ERRO\S*\[\d+\]\S* error waiting for container: context canceled\s*)$/;
 const VARIABLE = /⟨(?:AGO|DUR|SIZE|NAME|IP|TIME|PORT)/;
 
-/** Final screen of a terminal recording: CR, LF, BS, cursor up/down/left/right, erase line/display, colours dropped. */
+/**
+ * Final screen of a terminal recording: applies CR, LF, BS, cursor up/down/left/right and erase line/display,
+ * and drops colors.
+ */
 export function screen(text) {
   const rows = [[]];
   let r = 0,
@@ -140,7 +144,10 @@ export class Normaliser {
         }
     }
   }
-  /** The text with placeholders; unless blank, what stood in the places of the placeholders is noted in this.seen as [kind, value]. */
+  /**
+   * The text with placeholders. Unless blank is set, the replaced values are recorded in this.seen as [kind,
+   * value].
+   */
   text(raw, step, blank = false) {
     const f = new Set([...this.flags, ...(step.normalise || [])]);
     const found = [];
@@ -157,7 +164,7 @@ export class Normaliser {
       const k = v.slice(0, 12);
       if (t[at + 12] === '@' && /\.\d+\.$/.test(t.slice(Math.max(0, at - 8), at)))
         return ph('ID', k); // service logs prefix
-      // Behind an arrow stands an id, if it is all digits too.
+      // A value after an arrow is an ID, even if it is all digits.
       const told = this.known.has(k) || t.slice(Math.max(0, at - 6), at) === ' ---> ';
       if (v.length === 12 && !told && !(/\d/.test(v) && /[a-z]/.test(v))) return v;
       return ph('ID', k) + (v.length === 12 ? '' : v.length === 64 || v.length === 25 ? '+' : '~');
@@ -282,7 +289,7 @@ export function compare(real, sim, log = console.log) {
     B = new Normaliser({ ...sim, normalise: real.normalise });
   const there = new Map(),
     back = new Map();
-  const number = new Map(); // which value of the one stands for which value of the other
+  const number = new Map(); // Map each value on one side to its counterpart on the other.
   const tag = ([k, v]) => {
     const key = `${k} ${v}`;
     if (!number.has(key)) number.set(key, number.size + 1);
@@ -308,7 +315,7 @@ export function compare(real, sim, log = console.log) {
           continue;
         }
         for (const [j, x] of A.seen.entries()) {
-          // same text: are they also the same things as before?
+          // The text matches; check that the placeholders still map to the same values as before.
           const y = B.seen[j],
             kx = x.join(' '),
             ky = y.join(' ');

@@ -1,4 +1,4 @@
-/** The judges of what BuildKit made of a case. */
+/** Checkers for BuildKit's results on a case. */
 import type { Image } from '../../../docker/engine';
 import { differences, steady, takeApart } from './buildkit-output';
 import {
@@ -147,7 +147,8 @@ export function checkBuildKitCache(world: DockerfileWorld, kase: DockerfileCase)
   const flaws: string[] = [];
   const numbers = new Map<string, string>();
   kase.steps!.forEach((step, i) => {
-    // How far a step had come beside one that failed is chance, and so is what the next build finds.
+    // The progress of a step that ran alongside a failed one is nondeterministic, and so is what the next
+    // build finds in the cache.
     const chance = (kase.steps![i - 1]?.buildkit?.exit ?? 0) !== 0;
     flaws.push(...checkStep(world, step, i, { numbers, chance }));
   });

@@ -1,6 +1,6 @@
 /**
- * BuildKit's plain output taken apart, for comparison: steps by name with their state and what they said.
- * Numbers, times, the order of steps that run side by side, and bars that are still moving do not count.
+ * Parses BuildKit's plain output for comparison: steps by name, with their state and output. Ignores numbers,
+ * times, the order of concurrent steps, and unfinished progress bars.
  */
 export interface OutputBlock {
   readonly name: string;
@@ -10,7 +10,7 @@ export interface OutputBlock {
 
 export interface TakenApart {
   readonly blocks: readonly OutputBlock[];
-  /** What is behind the blocks: the error's own block and sentence. */
+  /** The lines after the step blocks: the error's own block and message. */
   readonly rest: readonly string[];
 }
 
@@ -48,7 +48,7 @@ export function takeApart(text: string): TakenApart {
   return { blocks, rest: rest.map(steady).filter((line) => line !== '') };
 }
 
-/** Without times, ids and random numbers. */
+/** Strips times, IDs and random numbers. */
 export function steady(line: string): string {
   return line
     .replace(/sha256:[0-9a-f]{64}/g, 'sha256:<id>')
@@ -61,7 +61,7 @@ export function steady(line: string): string {
     .replace(/on (<ip>|(\d+\.){3}\d+):53/g, 'on <ip>:53');
 }
 
-/** Of a FROM that several stages share any of them gives the name. */
+/** A FROM that several stages share can be named after any of them. */
 function sharedName(name: string): string {
   return name.replace(/^\[[^\]]*\] (FROM .*)$/, '$1').replace(/@sha256:[0-9a-f<>id]+$/, '');
 }

@@ -1,4 +1,4 @@
-/** One judge for each kind of Dockerfile cases: runs the case, answers what differs. */
+/** One checker for each kind of Dockerfile case: runs the case and returns the differences. */
 import type { Image } from '../../../docker/engine';
 import { IdNumbers, firstDifference, numberSums, sameOutput, simulatedText } from './texts';
 import { DockerfileWorld, type CaseFiles } from './world';
@@ -16,7 +16,7 @@ export interface DockerfileCase {
   readonly classic?: Readonly<Record<string, unknown>>;
   readonly buildkit?: Readonly<Record<string, unknown>>;
   readonly unstable?: unknown;
-  // Of BuildKit's output.
+  // Whether BuildKit's output goes to a terminal.
   readonly tty?: boolean;
   readonly exit?: number;
   readonly stdout?: string;
@@ -40,7 +40,7 @@ interface CacheResult {
 export interface Head {
   readonly context?: CaseFiles;
 }
-/** Sentences about what differs; none: it passes. */
+/** Returns a description of each difference; an empty list means that the case passes. */
 export type Checker = (world: DockerfileWorld, kase: DockerfileCase, head: Head) => string[];
 
 export function differ(what: string, real: unknown, simulated: unknown): string[] {
@@ -100,7 +100,7 @@ export const checkExpansion: Checker = (world, kase, head) => {
   return Object.keys(real).flatMap((key) => differ(key, real[key], facts[key]));
 };
 
-/** What the base image brings. */
+/** The PATH that the base image sets. */
 const BASE_PATH = 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 export function imageFacts(image: Image): Record<string, unknown> {
@@ -132,7 +132,7 @@ export const checkCache: Checker = (world, kase) => {
   const flaws: string[] = [];
   const numbers = new Map<string, string>();
   kase.steps!.forEach((step, i) => {
-    // A build of BuildKit's between: the two builders share nothing.
+    // Skip a BuildKit build in between; the two builders share nothing.
     if (step.classic.steps.some(([text]) => text.startsWith('['))) {
       numbers.set(`build ${i + 1}`, step.classic.image ?? '');
       return;
@@ -221,7 +221,7 @@ function resultFacts(image: Image, stdout: string): Record<string, unknown> {
   };
 }
 
-/** As recorded: without what is empty and without the container's own, but Cmd and Entrypoint. */
+/** The config as recorded: without empty and container-specific fields, but always with Cmd and Entrypoint. */
 export function configFacts({ config }: Image, keep = true): Record<string, unknown> {
   const out: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(config)) {

@@ -1,4 +1,4 @@
-/** A build on a terminal of 120x40, as it stands at the end. */
+/** The final screen of a build on a 120x40 terminal. */
 import headless from '@xterm/headless';
 import type { DockerfileWorld } from './world';
 
@@ -8,7 +8,7 @@ export function screenOf(
 ): { readonly screen: string; readonly exit: number } {
   const { text, exit } = world.runOnTerminal(command);
   const terminal = new headless.Terminal({ cols: 120, rows: 40, allowProposedApi: true });
-  // Without a page there is nothing to wait for: writes are taken at once.
+  // Without a page there is nothing to wait for, so write synchronously.
   (terminal as unknown as { _core: { writeSync(data: string): void } })._core.writeSync(text);
   const { active } = terminal.buffer;
   const lines: string[] = [];

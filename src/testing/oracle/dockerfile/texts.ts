@@ -1,6 +1,6 @@
-/** How texts of builds are made comparable: ids numbered, times and random names out of the way. */
+/** Normalizes build output for comparison: IDs are numbered, and times and random names are removed. */
 
-/** Ids get numbers in order of appearance; a short id is the long one that it begins. */
+/** Numbers IDs in order of appearance; a short ID gets the number of the long ID that it is a prefix of. */
 export class IdNumbers {
   private readonly known = new Map<string, number>();
 
@@ -13,7 +13,7 @@ export class IdNumbers {
   }
 }
 
-/** Of a file's sum there are only 64 digits, and they may follow a word. */
+/** Numbers file checksums, which are always 64 digits and may follow a word. */
 export function numberSums(text: string, ids: IdNumbers): string {
   return text.replace(/(file|multi|dir):([0-9a-f]{64})/g, (_all, kind: string, sum: string) => {
     return `${kind}:${ids.replace(sum)}`;
@@ -28,14 +28,14 @@ export function simulatedText(text: string, ids: IdNumbers): string {
     .replace(/on (\d+\.){3}\d+:53/g, 'on <ip>:53');
 }
 
-/** A change of colour inside a line depends on chance. */
+/** A color change within a line is nondeterministic. */
 function steady(text: string): string {
   return text
     .replaceAll('\u001b[0m\u001b[91m', '')
     .replace(/on (<ip>|(\d+\.){3}\d+):53/g, 'on <ip>:53');
 }
 
-/** The lines between two steps may come in any order: a RUN's two streams are read apart. */
+/** The lines between two steps may come in any order, because a RUN's stdout and stderr are read separately. */
 export function sameOutput(real: string, simulated: string): boolean {
   const left = steady(real);
   const right = steady(simulated);

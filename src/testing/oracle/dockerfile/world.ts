@@ -1,13 +1,13 @@
 /**
- * A machine for one Dockerfile case: an engine with the base images of the recordings, and the case's
- * files below /root/e. Every case gets a clone of the same machine.
+ * A node for one Dockerfile case: an engine with the recordings' base images, and the case's files under
+ * /root/e. Every case gets a clone of the same node.
  */
 import { gzipSync } from 'node:zlib';
 import { SECOND_US } from '../../../lib/base';
 import type { Image } from '../../../docker/engine';
 import { InlineCluster } from '../../../host/inline';
 
-/** A file of a case; null: there is none of this name. */
+/** A file in a case; null means that no file has this name. */
 export type CaseFile =
   | string
   | null
@@ -25,7 +25,7 @@ export interface CommandResult {
   readonly exit: number;
 }
 
-/** What of the engine the judge looks into. */
+/** The engine internals that the checker reads. */
 interface Store {
   find(name: string): Image | { readonly message: string; readonly status: number };
 }
@@ -36,7 +36,7 @@ const COMMAND_SECONDS = 120;
 export class DockerfileWorld {
   private constructor(
     private readonly cluster: InlineCluster,
-    /** What builds unless the command says otherwise. */
+    /** Whether BuildKit is the default builder. */
     private readonly buildKit = false,
   ) {}
 
@@ -100,7 +100,7 @@ export class DockerfileWorld {
     return { stdout, stderr, exit: exitCode };
   }
 
-  /** Typed at a prompt: what the terminal was sent, without the line that was typed. */
+  /** Runs a command at a prompt and returns the terminal output, without the echoed command. */
   runOnTerminal(command: string): { readonly text: string; readonly exit: number } {
     const { cluster } = this;
     const terminal = cluster.openTerminal('node1', 120, 40);
@@ -119,7 +119,7 @@ export class DockerfileWorld {
 
   place(files: CaseFiles): void {
     for (const [name, file] of Object.entries(files)) this.placeOne(`${FOLDER}/${name}`, file);
-    // Every second another time of change.
+    // Advance one second, so each batch of files gets a different modification time.
     this.cluster.runFor(SECOND_US);
   }
 
@@ -168,7 +168,7 @@ function tarOf(files: Readonly<Record<string, string>>): Uint8Array {
     head.write(`${sum.toString(8).padStart(6, '0')}\0 `, 148);
     parts.push(head, data, Buffer.alloc((512 - (data.length % 512)) % 512));
   }
-  // GNU tar fills up to twenty blocks.
+  // GNU tar pads to a multiple of twenty blocks.
   const whole = Buffer.concat([...parts, Buffer.alloc(1024)]);
   return Buffer.concat([whole, Buffer.alloc((10_240 - (whole.length % 10_240)) % 10_240)]);
 }

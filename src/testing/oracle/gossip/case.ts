@@ -1,8 +1,8 @@
-/** What one figure is held against, and the statistics that say whether two samples agree. */
+/** A gossip conformance case, and the statistical tests for whether two samples agree. */
 
 export interface GossipCase {
   readonly name: string;
-  /** What differs; empty if nothing does. */
+  /** Returns the differences; empty if there are none. */
   readonly run: () => readonly string[];
 }
 
@@ -24,7 +24,7 @@ export function percentile(values: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.floor(share * sorted.length)))]!;
 }
 
-/** Whether a recorded mean of so many trials agrees with our sample. */
+/** Checks that a mean recorded over the given number of trials agrees with our sample. */
 export function checkMean(
   what: string,
   recorded: number,
@@ -33,15 +33,15 @@ export function checkMean(
 ): readonly string[] {
   const value = mean(ours);
   const error = Math.sqrt(variance(ours) * (1 / trials + 1 / ours.length));
-  // A sample in which nothing varies says little about what one more would have shown.
+  // A sample with no variance says little about what one more trial would have shown.
   const room = Math.max(SHARE * recorded, ERRORS * error, 1 / trials);
   if (Math.abs(value - recorded) <= room) return [];
   return [`${what}: ${value.toFixed(4)}, recorded ${recorded} (within ${room.toFixed(4)})`];
 }
 
 /**
- * Whether a recorded percentile agrees: it lies among ours of nearly that rank, as near as samples of
- * these sizes can tell, or within `slack`.
+ * Checks that a recorded percentile falls among our values of nearly the same rank, as closely as these
+ * sample sizes allow, or within `slack`.
  */
 export function checkPercentile(
   what: string,
@@ -63,7 +63,7 @@ export function checkExact(what: string, recorded: unknown, ours: unknown): read
   return [`${what}: ${JSON.stringify(ours)}, recorded ${JSON.stringify(recorded)}`];
 }
 
-/** Equal to the last digit that was written down. */
+/** Checks equality to the last recorded digit. */
 export function checkDigits(what: string, recorded: number, ours: number): readonly string[] {
   const digits = /\.(\d+)$/.exec(String(recorded))?.[1]?.length ?? 0;
   if (Math.abs(recorded - ours) <= 0.5000001 * 10 ** -digits) return [];

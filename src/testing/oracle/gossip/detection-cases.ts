@@ -1,4 +1,7 @@
-/** How soon a dead member is probed, by anybody and by one observer, and what probing costs. */
+/**
+ * Failure detection cases: how soon a dead member is probed, by any member and by one observer, and what
+ * probing costs.
+ */
 import { RandomStream, Runtime } from '../../../lib/base';
 import {
   Crowd,
@@ -33,9 +36,9 @@ export interface DetectionRecord {
   readonly roundRobinOneObserver: Periods;
 }
 
-/** Members of which it is seen who is probed in which period. */
+/** A group of members that records who is probed in each period. */
 class ProbedCrowd extends Crowd {
-  /** By member, the periods in which somebody pinged it. */
+  /** For each member, the periods in which it was pinged. */
   readonly pings = new Map<number, number[]>();
 
   override post(parcel: { from: number; to: number; message: GossipMessage }, label: string): void {
@@ -48,7 +51,7 @@ class ProbedCrowd extends Crowd {
   }
 }
 
-/** Periods from random instants until anybody pinged a random member. */
+/** Periods from random instants until any member pinged a random member. */
 function firstProbes(n: number): number[] {
   const crowd = new ProbedCrowd({ members: n, seed: n });
   const periods = Math.max(60, Math.min(SAMPLES, Math.round(40_000 / n)));
@@ -56,7 +59,7 @@ function firstProbes(n: number): number[] {
   const chance = new RandomStream(n, 'victims');
   const found: number[] = [];
   for (let i = 0; i < SAMPLES; i++) {
-    // The last twenty periods are there to be waited for.
+    // The last twenty periods are reserved for waiting.
     const start = chance.below(periods - 20);
     const next = crowd.pings.get(chance.below(n))?.find((period) => period > start);
     if (next !== undefined) found.push(next - start);
@@ -64,7 +67,7 @@ function firstProbes(n: number): number[] {
   return found;
 }
 
-/** One member among others that do nothing but answer. */
+/** One probing member among others that only respond. */
 class Observer implements GossipTransport, MemberDelegate {
   readonly order: string[] = [];
   private readonly list: Memberlist;
@@ -107,7 +110,7 @@ class Observer implements GossipTransport, MemberDelegate {
   onBulkSync(): void {}
 }
 
-/** Periods from random instants until one observer probed a random member; and the longest there was. */
+/** Periods from random instants until one observer probed a random member, and the longest such wait. */
 function probesByOne(n: number): { readonly found: number[]; readonly longest: number } {
   const observer = new Observer(n);
   const cycles = 60;
@@ -149,7 +152,8 @@ function checkDetection(record: DetectionRecord): readonly string[] {
   const exact = predictFirstProbe(n);
   return [
     ...checkDigits('exact mean', record.exactMean_randomTarget, exact),
-    // Drawing at random is the paper's model, not what memberlist does: only theory can be asked.
+    // Random target selection is the paper's model, not memberlist's behavior, so it can only be compared
+    // with theory.
     ...checkMean('random target', randomTarget.mean, trials, geometric(exact)),
     ...checkPeriods('first', roundRobinFirst, trials, firstProbes(n)),
     ...checkPeriods('one observer', one, trials, found),
@@ -157,7 +161,10 @@ function checkDetection(record: DetectionRecord): readonly string[] {
   ];
 }
 
-/** A sample of waits with that mean, by their shares: each period ends the wait with equal chance. */
+/**
+ * A geometric sample of waits with that mean, taken by quantile: each period ends the wait with equal
+ * probability.
+ */
 function geometric(expected: number): number[] {
   const waits: number[] = [];
   for (let i = 0; i < SAMPLES; i++) {
@@ -174,12 +181,12 @@ export function detectionCases(records: readonly DetectionRecord[]): GossipCase[
   });
 }
 
-/** The same chances, as members have them whose datagrams get lost. */
+/** The same probabilities, measured on members with packet loss. */
 export function lossyCrowdCases(records: readonly LossRecord[]): GossipCase[] {
   return records.map(({ n, loss }) => ({
     name: `simulated.lossArithmetic.n=${n}.loss=${loss}.probes`,
     run: () => {
-      // How many there are changes nothing in it, as long as three helpers are found every time.
+      // The member count does not affect the result, as long as three helpers are always available.
       const members = Math.max(20, Math.min(n, 100));
       const config = { ...LAN_CONFIG, tcpPings: false };
       const crowd = new Crowd({ members, seed: n, loss, config });

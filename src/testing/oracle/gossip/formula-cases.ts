@@ -1,4 +1,4 @@
-/** Settings and formulas, which must be met exactly. */
+/** Settings and formulas, which must match exactly. */
 import {
   LAN_CONFIG,
   confirmationsNeeded,
@@ -35,7 +35,7 @@ export function defaultCases(defaults: Readonly<Record<string, unknown>>): Gossi
   });
 }
 
-/** What memberlist's own functions printed for a number of members. */
+/** The values that memberlist's own functions printed for a given number of members. */
 export interface MemberlistValues {
   readonly n: number;
   readonly suspicionTimeoutMsAfterConfirmations?: Readonly<Record<string, number>>;
@@ -74,7 +74,7 @@ export interface LossRecord {
   readonly [figure: string]: number;
 }
 
-/** A figure of the arithmetic of loss by its name, which tells the number of helpers. */
+/** Computes a packet loss statistic from its name, which includes the number of helpers. */
 export function lossFigure(name: string, { n, loss }: LossRecord): number | undefined {
   if (name === 'directProbeFails') return predictFailedProbe(loss, 0);
   if (name === 'oneIndirectFails') return predictBrokenChain(loss, 4);

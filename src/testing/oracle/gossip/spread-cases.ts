@@ -1,6 +1,6 @@
 /**
- * How a piece of news spreads: the model's rounds are the beats of members that started together, with
- * probes and full exchanges put off for ever.
+ * Dissemination cases. The model's rounds correspond to the gossip ticks of members that started together,
+ * with probes and full state syncs disabled.
  */
 import { Crowd, LAN_CONFIG, retransmitLimit, type GossipConfig } from '../../../cluster/gossip';
 import { checkMean, checkPercentile, percentile, type GossipCase } from './case';
@@ -14,7 +14,7 @@ interface Spread {
 export interface SpreadRecord {
   readonly n: number;
   readonly fanout: number;
-  /** How often each member tells it; null for no end. */
+  /** Number of times each member transmits the rumor; null for no limit. */
   readonly transmitLimit: number | null;
   readonly loss: number;
   readonly trials: number;
@@ -26,9 +26,9 @@ export interface SpreadRecord {
 
 const NEVER_US = 1e15;
 const ROUNDS_MAX = 60;
-/** The last one that shares are written with. */
+/** The precision with which fractions are recorded. */
 const DIGIT = 1e-4;
-/** Members times trials that are worth waiting for. */
+/** The time budget, as members times trials. */
 const WORK = 60_000;
 
 function configOf({ n, fanout, transmitLimit }: SpreadRecord): GossipConfig {
@@ -43,7 +43,7 @@ function configOf({ n, fanout, transmitLimit }: SpreadRecord): GossipConfig {
   };
 }
 
-/** One rumour: the share of members who know it after each round, the start first. */
+/** Spreads one rumor; returns the fraction of members that know it at the start and after each round. */
 function spreadOnce(crowd: Crowd, from: number): number[] {
   const { length: count } = crowd.members;
   for (const { list } of crowd.members) list.queue.clear();

@@ -1,4 +1,4 @@
-/** Members with all their habits: the times of real clusters, and what the papers promise. */
+/** Cases with fully featured members: timings from real clusters, and the papers' guarantees. */
 import {
   Crowd,
   LAN_CONFIG,
@@ -38,7 +38,7 @@ function noticed(crowd: Crowd, what: CrowdEvent['what'], about: number, since: n
   return { First: times[0] ?? Infinity, P50: percentile(times, 0.5), Last: last, Max: last };
 }
 
-/** One cluster from its first contact to the death of a member, as the recorder had it. */
+/** Runs one cluster from first contact to the death of a member, as the recorder did. */
 function liveOnce(members: number, seed: number): Record<string, number> {
   const crowd = new Crowd({ members: members + 1, seed, acquainted: false, delayUs: 100 });
   const newcomer = members;
@@ -115,7 +115,7 @@ export function loopbackCases(runs: readonly LoopbackRecord[]): GossipCase[] {
   });
 }
 
-/** Deaths that were none, where some members are too busy to listen for seconds at a time. */
+/** Counts false positives when some members are too busy to listen for seconds at a time. */
 function falseDeaths(config: GossipConfig): number {
   const [members, slow] = [20, 3];
   const crowd = new Crowd({ members, seed: 7, config });
@@ -129,7 +129,7 @@ function falseDeaths(config: GossipConfig): number {
     .length;
 }
 
-/** What holds of any cluster, whatever was recorded. */
+/** Properties that hold for any cluster, independent of the recordings. */
 export const PROMISES: readonly GossipCase[] = [
   {
     name: 'promises.noFalseDeath',

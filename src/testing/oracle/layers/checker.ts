@@ -1,7 +1,7 @@
 /**
- * Recorded images built anew, and recorded containers run anew. Ids, digests of what holds times, and
- * the times themselves differ from run to run; names, types, modes, owners, sizes, links, contents and
- * the times that come out of archives must not.
+ * Rebuilds recorded images and reruns recorded containers. IDs, times, and digests of data that contains
+ * times differ from run to run; names, types, modes, owners, sizes, links, contents and times taken from
+ * archives must not.
  */
 import { layersLab } from '../../../docker/engine';
 import { LayersWorld, type Context, type RecordedEntry } from './world';
@@ -59,9 +59,9 @@ export interface RecordedCase {
 }
 export type Check = (name: string, ours: unknown, wanted: unknown) => void;
 
-/** Times before this come out of archives and stay. */
+/** Times before this come from archives and are stable. */
 const RECENT_SECONDS = 1_700_000_000;
-/** Written by each engine for the container. */
+/** Files that each engine writes for the container. */
 const OWN_FILES = /(^|\/)(hostname|hosts|resolv\.conf)$/;
 
 const masked = (text: string) =>
@@ -98,7 +98,7 @@ function ourEntries(tar: Uint8Array, withText: boolean): RecordedEntry[] {
   }));
 }
 
-/** Contents only where they were recorded. */
+/** Includes contents only if they were recorded. */
 function entryLines(ours: readonly RecordedEntry[], wanted: readonly RecordedEntry[]) {
   const known = new Set(wanted.filter((e) => e.content !== undefined).map((e) => e.name));
   const mine = ours.map((e) => {
@@ -171,7 +171,7 @@ function savedLayers(world: LayersWorld, tag: string): Uint8Array[] {
   }[];
   return manifest[0]!.Layers.map((path) => {
     const entry = entries.find(({ name }) => name === path)!;
-    // A layer that was saved before is a link to it.
+    // A layer that was already saved is a symlink to the earlier copy.
     if (entry.type !== 'symlink') return entry.data;
     return file(entry.linkname.replace(/^\.\.\//, ''))!;
   });
@@ -192,7 +192,7 @@ function checkContainer(
     `docker run --name ${container} -u 0 --entrypoint /bin/sh ${image} -c ${quoted}`,
   );
   check(`${name} exit`, ran.exit, wanted.exit);
-  // Directories are read in an order of their own, and so emptied.
+  // Directories are read, and therefore emptied, in arbitrary order.
   const lines = (text: string) => masked(text).split('\n').sort();
   check(`${name} output`, lines(ran.stdout + ran.stderr), lines(wanted.stdout + wanted.stderr));
   checkUsage(world, container, `${name} after run`, wanted.afterRun, check);

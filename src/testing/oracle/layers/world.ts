@@ -1,6 +1,6 @@
 /**
- * A machine on which the recorded images of `layers` are built and their containers run: the base
- * image is the recorded tree, with a stand-in for busybox's machine code that has its size.
+ * A node that builds the recorded images of `layers` and runs their containers. The base image is the
+ * recorded tree, with a placeholder of the same size for the busybox binary.
  */
 import { gzipSync } from 'node:zlib';
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../api';
@@ -29,9 +29,9 @@ type ContextEntry =
   | { readonly tar: readonly Partial<RecordedEntry>[]; readonly gz?: boolean };
 export type Context = Readonly<Record<string, ContextEntry>>;
 
-/** Times of the contexts' files. */
+/** Modification time of the files in build contexts. */
 const CONTEXT_TIME = 1_300_000_000;
-/** Times inside the contexts' own archives, and the size of their records. */
+/** Modification time inside the contexts' own archives, and their record size. */
 const PACKED_TIME = 1_000_000_000;
 const RECORD_BYTES = 10_240;
 const FOLDER = '/root/layers';
@@ -87,7 +87,7 @@ function contextArchive(dockerfile: string, context: Context): Uint8Array {
   return layersLab.writeTar([...dirs, ...kept]);
 }
 
-/** The client leaves out what `.dockerignore` names, but not the two files that it sends anyway. */
+/** The client omits what `.dockerignore` lists, except for the two files that it always sends. */
 function withoutIgnored(entries: TarEntry[], ignore: ContextEntry | undefined): TarEntry[] {
   const text = typeof ignore === 'string' ? ignore : '';
   const rules = ignoreRules(readIgnoreFile(text));
@@ -114,7 +114,7 @@ export class LayersWorld {
     this.ask('POST', `/images/create?fromSrc=-&repo=base&tag=2&${changes}`, archiveOf(base));
   }
 
-  /** The answer's bytes; an error of the engine is thrown. */
+  /** Returns the response body; throws on an engine error. */
   ask(method: string, path: string, body: Uint8Array = new Uint8Array(0)): Uint8Array {
     const request = {
       method,
@@ -145,7 +145,7 @@ export class LayersWorld {
     if (!text.includes('Successfully built')) throw new Error(text.slice(-300));
   }
 
-  /** Files in an empty folder, with the time of contexts; answers the folder. */
+  /** Writes files to an empty folder, with the contexts' modification time; returns the folder. */
   put(files: Readonly<Record<string, string>>): string {
     this.run(`rm -rf ${FOLDER}; mkdir -p ${FOLDER}`);
     for (const [path, text] of Object.entries(files)) {

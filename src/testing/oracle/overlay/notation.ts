@@ -1,7 +1,7 @@
-/** How a trace writes contents and modes. */
+/** The notation for contents and modes in a trace. */
 import { createHash } from 'node:crypto';
 
-/** Contents up to this many bytes are written out; of longer ones the digest. */
+/** Contents up to this many bytes are written in full; longer ones as a digest. */
 const SHORT = 64;
 
 function latin1(bytes: Uint8Array): string {

@@ -1,4 +1,4 @@
-/** One operation of a trace as system calls of a simulated process whose root is the union. */
+/** Runs one trace operation as system calls of a simulated process whose root is the union filesystem. */
 import { encodeUtf8 } from '../../../lib/base';
 import type { UnionFs } from '../../../docker/engine';
 import {
@@ -140,7 +140,7 @@ export class Operations {
     return undefined;
   }
 
-  /** The kernel has no such calls; what counts here is the filesystem. */
+  /** The simulated kernel has no xattr calls; only the filesystem is under test here. */
   private xattr(op: TraceOp): Readonly<Record<string, unknown>> | undefined {
     const inode: Inode = find(this.walker, op.path).inode;
     const name = op.name!;
@@ -165,7 +165,7 @@ const HANDLE_FLAGS: Readonly<Record<string, Parameters<typeof sys.open>[1]>> = {
   rwt: { read: true, write: true, truncate: true },
 };
 
-/** The recorder opens with O_NONBLOCK: a fifo with no reader answers at once. */
+/** The recorder opens with O_NONBLOCK, so a FIFO with no reader returns immediately. */
 function* refuseFifo(path: string): Sys<void> {
   let stat: FileStat;
   try {

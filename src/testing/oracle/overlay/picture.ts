@@ -1,4 +1,4 @@
-/** The merged view and the upper directory of a union, as a trace lists them. */
+/** The merged view and the upper directory of a union filesystem, as a trace lists them. */
 import type { UnionFs, UnionInode, UpperNode } from '../../../docker/engine';
 import { octal, shownBytes } from './notation';
 import type { TraceEntry } from './trace';

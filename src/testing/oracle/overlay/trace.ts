@@ -1,4 +1,4 @@
-/** The format of the overlayfs traces, and the layers of one as the engine's trees. */
+/** The format of the overlayfs traces, and conversion of a trace's layers to the engine's trees. */
 import type { LayerNode } from '../../../docker/engine';
 
 export interface TraceEntry {
@@ -62,7 +62,7 @@ export interface Trace {
   readonly checkpoints: readonly Checkpoint[];
 }
 
-/** Bytes of a text of one byte a character, or of one repeated. */
+/** Decodes contents given as text with one byte per character, or as a repetition. */
 export function bytesOf(given: {
   data?: string | undefined;
   content?: string | undefined;
@@ -76,7 +76,7 @@ export function bytesOf(given: {
 
 type Open = { -readonly [K in keyof LayerNode]: LayerNode[K] } & { kids?: Map<string, Open> };
 
-/** A layer's list of entries, parents first, as a tree. */
+/** Converts a layer's list of entries, parents first, to a tree. */
 export function layerTree(entries: readonly TraceEntry[]): LayerNode {
   const byPath = new Map<string, Open>();
   for (const entry of entries) {

@@ -1,8 +1,8 @@
 /**
- * The rule for each kind of measurement. A timer's median over at least 20 seeds lies between the
- * measured least and most, with 20 % more on each side; where the real system was measured fewer than
- * five times, within the wider band that its constants imply. A load was bound by the recording machine:
- * we may be quicker. A fact is a count.
+ * The pass criteria for each kind of measurement. A timer's median over at least 20 seeds must lie between
+ * the measured minimum and maximum, with a 20 % margin on each side. If the real system was measured fewer
+ * than five times, the wider range implied by its constants applies. A load was limited by the recording
+ * host, so we may be faster. A fact is a count.
  */
 export interface Measurement {
   readonly name: string;
@@ -18,16 +18,16 @@ export interface Measurement {
 export const TIMER_SEEDS = 20;
 const FEW = 5;
 const MARGIN = 0.2;
-/** Without a constant to go by, few repetitions get so much on each side. */
+/** The margin on each side for measurements with few repetitions and no known constant. */
 const WIDE_MARGIN = 0.4;
-/** What polling adds on either side. */
+/** Polling error on either side. */
 const POLL_SECONDS = 0.05;
 
-/** Bands in seconds that the constants imply: heartbeats, election ticks, periods of grace. */
+/** Ranges in seconds that the constants imply: heartbeats, election ticks, grace periods. */
 const BANDS: readonly (readonly [RegExp, number, number])[] = [
   // Three periods of 4.5 to 5.5 s after the last heartbeat, which is up to one period old.
   [/^(3|10)\..*\.down$|follower_kill\.down$/, 8, 16.6],
-  // Ten to nineteen ticks of a second, the first of them begun; a split vote takes a second round.
+  // Ten to nineteen one-second ticks, the first already in progress; a split vote takes a second round.
   [/raft_(new_leader|first_candidate)$|new_leader_first$|old_leader_unreachable$/, 9, 21],
   // An election, then twice three periods.
   [/old_leader_down$/, 36, 54],
@@ -35,7 +35,7 @@ const BANDS: readonly (readonly [RegExp, number, number])[] = [
   [/last_normal_answer_started$/, 9, 20],
   [/no_leader_(error|from)$/, 20, 30],
   [/recovery_node_ls$|recovered_after$/, 5, 35],
-  // The stages of a start, the quickest and the slowest of each that were seen.
+  // The fastest and slowest observed times for each stage of a start.
   [/^(2|9)\..*\.all_running$/, 0.44, 2.9],
   // The same as without the delay, which is never reached.
   [/fail\.pause\.delay3/, 2, 10],

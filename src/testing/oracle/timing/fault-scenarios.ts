@@ -1,4 +1,4 @@
-/** Sections 3, 6, 7 and 12 of the timings: machines that are lost, leaders, quorum. */
+/** Sections 3, 6, 7 and 12 of the timings: lost nodes, leaders, quorum. */
 import type { Task } from '../../../api';
 import type { ExecRun } from '../../../host/inline';
 import { FIVE_MANAGERS, named, ONE_MANAGER, THREE_MANAGERS } from './scenario';
@@ -70,7 +70,7 @@ const heartbeats: Scenario = {
       }
       return times;
     };
-    // The same swarm goes on unharmed in a copy: so the period is known that was announced last.
+    // Run an unharmed clone of the swarm to learn the last announced heartbeat period.
     const unharmed = world.clone();
     const times = beats(unharmed, 20);
     const [last = NaN, next = NaN] = times.slice(1);
@@ -87,7 +87,7 @@ const heartbeats: Scenario = {
   },
 };
 
-/** The rafts of the managers as they are seen every 50 ms. */
+/** Samples the managers' Raft state every 50 ms. */
 class RaftWatch {
   private readonly term: number;
   private highest: number;
@@ -100,7 +100,7 @@ class RaftWatch {
     this.term = this.highest = world.screen(old).raft?.term ?? 0;
   }
 
-  /** A candidacy is a new term, or the role itself where it is caught. */
+  /** A candidacy is detected by a new term, or by the candidate role if a sample catches it. */
   private look(): string | undefined {
     const { world } = this;
     let leader: string | undefined;
@@ -140,7 +140,7 @@ function leaderLost(base: Base, way: Way): Scenario {
           nodes.some((n) => n.ManagerStatus?.Leader && n.Description.Hostname !== 'node1'),
         );
       const leads = others.map(led);
-      // All are asked, as each asks again only when it is looked at.
+      // Evaluate every condition, because each sends its next request only when it is evaluated.
       const led1 = () => leads.map((holds) => holds()).includes(true);
       const status = (from: string) => world.node('node1', from)?.ManagerStatus?.Reachability;
       const leader = () => others.find((n) => world.screen(n).raft?.role === 'leader');

@@ -1,7 +1,7 @@
 /**
- * Section 10 of the timings: overlay networks, what a service's name resolves to on another node, and
- * how soon gossip misses a node. Names are asked of 127.0.0.11 in a container of node4, as the recorder
- * did, without the time that a resolver program takes.
+ * Section 10 of the timings: overlay networks, what a service name resolves to on another node, and how soon
+ * gossip detects a lost node. Names are queried at 127.0.0.11 in a container on node4, as the recorder did,
+ * excluding the run time of a resolver program.
  */
 import type { Task } from '../../../api';
 import type { Flight } from '../../../sim/loop';
@@ -12,14 +12,14 @@ import type { Figures, World } from './world';
 const FOUR: Base = { managers: 1, workers: 3 };
 const OVERLAY = 'docker network create -d overlay --attachable';
 const OBSERVER = 'node4';
-/** Four packets a second, and what a capture from a packet to a packet has more at its ends. */
+/** Four packets per second, plus the excess at the ends of a capture that starts and ends on a packet. */
 const CAPTURE_SECONDS = 60;
 
-/** A service on the network `app`, off the observer's node. */
+/** A service on the network `app`, kept off the observer's node. */
 const service = (flags: string, command = 'nginx:1.12') =>
   `docker service create -d --name web --network app --constraint node.hostname!=${OBSERVER} ${flags} ${command}`;
 
-/** Begins to look from a container. */
+/** Starts the observer container. */
 function observe(world: World): void {
   world.run('node1', `${OVERLAY} app`);
   world.run(OBSERVER, 'docker run -d --name observer --network app nginx:1.12');
@@ -29,7 +29,7 @@ function observe(world: World): void {
 const answers = (world: World, name: string) => world.resolve(OBSERVER, 'observer', name);
 const startedAt = (task: Task) => Date.parse(task.Status.Timestamp ?? '') * 1000;
 
-/** Without the task by which the observer is on the network. */
+/** Excludes the task that attaches the observer to the network. */
 const servers = (world: World) => world.running().filter(({ ServiceID }) => ServiceID);
 
 function serve(world: World, flags: string, command?: string): void {
@@ -83,14 +83,14 @@ const appearing: Scenario = {
       '10.dns.vip_resolves_after_create': vip,
       '10.dns.both_task_records_after_create': both,
       '10.overlay_service_create_2.all_running': running,
-      // A record that stands before the status says so has kept nobody waiting.
+      // A record that exists before the status is reported counts as no delay.
       '10.dns.vip_after_first_task_running_status': Math.max(0, vip - Math.min(...times)),
       '10.dns.task_records_after_last_running_status': Math.max(0, both - Math.max(...times)),
     };
   },
 };
 
-/** From a command until `tasks.web` or `web` has that many addresses. */
+/** Time from a command until `tasks.web` or `web` has that many addresses. */
 function vanishing(name: string, command: string, asked: string, left: number, run = ''): Scenario {
   return {
     gives: [`10.dns.${name}`],
@@ -152,7 +152,7 @@ function nodeLost(way: Way): Scenario {
       observe(world);
       world.run('node1', service('--constraint node.hostname==node3'));
       world.watch({ up: () => answers(world, 'tasks.web').length === 1 }, 60);
-      // What was just seen came with a tick of gossip: the loss comes anywhere between two of them.
+      // The event just observed came on a gossip tick, but the loss can occur anywhere between two ticks.
       world.pass(4 + phase - (world.seconds % 0.2));
       const { address } = world.screen('node3');
       const isSeen = (...states: string[]) =>
@@ -181,7 +181,7 @@ function nodeLost(way: Way): Scenario {
   };
 }
 
-/** Messages of gossip over so many seconds. */
+/** The gossip messages sent over the given number of seconds. */
 function listen(world: World, seconds: number): Flight[] {
   const heard: Flight[] = [];
   const end = world.seconds + seconds;
@@ -193,7 +193,7 @@ function listen(world: World, seconds: number): Flight[] {
   return heard;
 }
 
-/** Seconds between one such message of a node and the next: the middle one. */
+/** Median interval in seconds between such messages from one node. */
 function interval(flights: readonly Flight[]): number {
   const times = flights.map(({ sentAt }) => sentAt / 1e6).sort((a, b) => a - b);
   // Several networks are synced at one instant.
@@ -215,7 +215,7 @@ const idling: Scenario = {
     const { address } = world.screen('node2');
     const of = (side: 'from' | 'to', label: string) =>
       heard.filter((f) => (f[side] === 'node2' || f[side] === address) && f.label === label);
-    // Asked and answered alike: of each pair one is its own beginning.
+    // Requests and responses have the same label, so count only the exchanges that this node initiated.
     const own = (label: string) => starters(of('from', label), of('to', label));
     const figures: Figures = {
       '10.wire.probe_interval_one_node': interval(of('from', 'ping')),
@@ -233,7 +233,7 @@ const idling: Scenario = {
   },
 };
 
-/** Packets a second from the first to the last of a capture at each node: the mean of all. */
+/** Packets per second from the first to the last packet of each node's capture, averaged over all nodes. */
 function packetRate(world: World, heard: readonly Flight[]): number {
   const probes = heard.filter(({ label }) => label === 'ping' || label === 'ack');
   const rates = world.nodes.map((node) => {
@@ -245,7 +245,7 @@ function packetRate(world: World, heard: readonly Flight[]): number {
   return rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
 }
 
-/** Messages that are no answer to one that came a moment before. */
+/** Messages that are not responses to one received just before. */
 function starters(sent: readonly Flight[], came: readonly Flight[]): Flight[] {
   const isAnswer = (flight: Flight) =>
     came.some((c) => {

@@ -1,17 +1,17 @@
-/** Section 7 of the timings: a swarm that has lost its quorum, and gets it back. */
+/** Section 7 of the timings: a swarm that loses its quorum and regains it. */
 import type { ExecRun } from '../../../host/inline';
 import { named, THREE_MANAGERS, type Scenario } from './scenario';
 import type { Figures, World } from './world';
 
 const NO_LEADER = 'The swarm does not have a leader';
 const DEADLINE = 'context deadline exceeded';
-/** The series: a read, half a second and what the recorder itself took, for 30 s. */
+/** The recorded series: one read every half second plus the recorder's overhead, for 30 s. */
 const SPACING_SECONDS = 0.57;
 const READS = 53;
 
 type Lost = 'two_followers' | 'leader+1';
 
-/** Kills two of three; answers the survivor and who comes back later. */
+/** Kills two of three managers; returns the survivor and the one that comes back later. */
 function lose(world: World, lost: Lost): { survivor: string; back: string } {
   const [first, second] = lost === 'leader+1' ? ['node1', 'node2'] : ['node2', 'node3'];
   world.cluster.power(first!, 'off');

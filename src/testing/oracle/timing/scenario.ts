@@ -1,4 +1,4 @@
-/** What the timings are measured by: a scenario runs once for each seed and answers figures by name. */
+/** Timing scenarios: each runs once per seed and returns named measurements. */
 import type { Figures, World } from './world';
 
 /** A swarm to start from. */
@@ -8,12 +8,12 @@ export interface Base {
 }
 
 export interface Scenario {
-  /** Names that it gives, or their beginnings. */
+  /** The names of its measurements, or their prefixes. */
   readonly gives: readonly string[];
   readonly base: Base;
-  /** Seeds where fewer do than a timer asks for: a load or a count. */
+  /** Number of seeds, for a load or a count, which needs fewer than a timer does. */
   readonly seeds?: number;
-  /** Begins with a swarm of the base; with no managers, with machines in no swarm. */
+  /** Starts from the base swarm, or from hosts in no swarm if the base has no managers. */
   run(world: World): Figures;
 }
 
@@ -21,7 +21,7 @@ export const ONE_MANAGER: Base = { managers: 1, workers: 2 };
 export const THREE_MANAGERS: Base = { managers: 3, workers: 0 };
 export const FIVE_MANAGERS: Base = { managers: 5, workers: 0 };
 
-/** The figures with a name before each. */
+/** Adds a prefix to the name of each measurement. */
 export function named(prefix: string, figures: Figures): Figures {
   return Object.fromEntries(Object.entries(figures).map(([name, v]) => [`${prefix}.${name}`, v]));
 }

@@ -130,7 +130,7 @@ const history: Scenario = {
   },
 };
 
-/** From a command until the update of the service has come to such a state. */
+/** Time from a command until the service's update reaches the given state. */
 function update(
   name: string,
   state: string,

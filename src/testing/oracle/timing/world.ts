@@ -1,6 +1,6 @@
 /**
- * A cluster as the recorder of the timings had it: images on every node, the registry unreachable,
- * managers first, polled every 50 ms. What is measured counts from the last `mark`.
+ * A cluster set up like the timing recorder's: images on every node, the registry unreachable, managers
+ * first, polled every 50 ms. Measurements count from the last `mark`.
  */
 import type { NodeScreen, Node, Service, Task } from '../../../api';
 import { SECOND_US } from '../../../lib/base';
@@ -8,12 +8,12 @@ import { InlineCluster } from '../../../host/inline';
 import { DEFAULT_SCENARIO } from '../../../sim/loop';
 
 const POLL_US = 50_000;
-/** What is over within half a second would be late by a good part of that. */
+/** Poll faster at first, or events within half a second would be measured late by a large fraction. */
 const EARLY_POLL_US = 10_000;
 const IMAGES = ['nginx:1.12', 'nginx:1.13'];
 const ADDRESS = '192.168.0.11:2377';
 
-/** The way to a container's resolver; no process has to run for the question. */
+/** Direct access to a container's resolver, so a query needs no process. */
 interface MachineInside {
   readonly system?: {
     readonly daemon?: {
@@ -32,7 +32,7 @@ interface Names {
   lookup(name: string, type: 'A'): { readonly addresses: readonly string[] } | undefined;
 }
 
-/** Named conditions; each is answered with the seconds after which it first held. */
+/** Named conditions; the result for each is the number of seconds until it first held. */
 export type Conditions = Readonly<Record<string, () => boolean>>;
 export type Figures = Record<string, number>;
 
@@ -47,7 +47,7 @@ export class World {
     readonly nodes: readonly string[],
   ) {}
 
-  /** A swarm of so many managers and workers, with the images pulled. */
+  /** A swarm with the given numbers of managers and workers, with the images pulled. */
   static form(seed: number, managers: number, workers: number): World {
     const world = World.machines(seed, managers + workers, managers);
     const { cluster, nodes } = world;
@@ -55,12 +55,12 @@ export class World {
     for (const [i, node] of nodes.slice(1).entries()) {
       world.join(node, i + 1 < managers ? 'manager' : 'worker');
     }
-    // A wait that differs from seed to seed, against the timers that began with the swarm.
+    // A seed-dependent wait varies the phase of the timers that started with the swarm.
     cluster.runFor(5 * SECOND_US + ((seed * 1_370_001) % (7 * SECOND_US)));
     return world;
   }
 
-  /** Machines with images, in no swarm. */
+  /** Hosts with images, not in a swarm. */
   static machines(seed: number, count: number, managers: number): World {
     const cluster = new InlineCluster({
       seed,
@@ -97,7 +97,7 @@ export class World {
     this.markedAt = this.cluster.now;
   }
 
-  /** Since the mark. */
+  /** Seconds since the last mark. */
   elapsed(): number {
     return (this.cluster.now - this.markedAt) / SECOND_US;
   }
@@ -110,7 +110,7 @@ export class World {
     this.cluster.runFor(Math.round(seconds * SECOND_US));
   }
 
-  /** Looks often until all have held once; those that never did are missing. */
+  /** Polls until every condition has held once; those that never hold are omitted. */
   watch(conditions: Conditions, limitSeconds: number): Figures {
     const found: Figures = {};
     const open = new Map(Object.entries(conditions));
@@ -137,7 +137,7 @@ export class World {
     return { stdout: result.stdout, seconds: (result.endedAt - result.startedAt) / SECOND_US };
   }
 
-  /** A service that has come to rest. */
+  /** Creates a service and waits for it to converge. */
   serve(flags: string, replicas: number, command = 'nginx:1.12'): void {
     const head = `docker service create -d --name web --replicas ${replicas}`;
     this.run('node1', `${head} ${flags} ${command}`);
@@ -147,7 +147,7 @@ export class World {
 
   // --- looking
 
-  /** Conditions that are asked at one instant share what they see: a screen is dear. */
+  /** Conditions checked at the same instant share one screen, because screens are expensive. */
   screen(node: string): NodeScreen {
     const { now } = this.cluster;
     if (this.seenAt !== now) this.seen.clear();
@@ -184,7 +184,7 @@ export class World {
     return this.cluster1(from)?.tasks ?? [];
   }
 
-  /** Tasks that run and are meant to. */
+  /** Tasks that are running and whose desired state is running. */
   running(from = 'node1'): readonly Task[] {
     return this.tasks(from).filter(
       (task) => task.DesiredState === 'running' && task.Status.State === 'running',
@@ -199,7 +199,7 @@ export class World {
     return this.nodes.reduce((sum, node) => sum + this.screen(node).containers.length, 0);
   }
 
-  /** What the resolver of a container there answers. */
+  /** Resolves a name with the resolver of a container on that node. */
   resolve(node: string, container: string, name: string): readonly string[] {
     const inside = this.cluster.machine(node) as unknown as MachineInside;
     for (const each of inside.system?.daemon?.engine.core.disk.containers.values() ?? [])
@@ -208,12 +208,12 @@ export class World {
     return [];
   }
 
-  /** Virtual time of an instant by the machines' clocks, which are in Unix microseconds. */
+  /** Converts a time on the nodes' clocks, in Unix microseconds, to virtual time. */
   virtualTime(unixUs: number): number {
     return unixUs - DEFAULT_SCENARIO.epochUs;
   }
 
-  /** Holds once GET /nodes on that node is answered with a list that satisfies; asks again and again. */
+  /** A condition that polls GET /nodes on that node, and holds once the list satisfies the predicate. */
   answers(node: string, satisfied: (nodes: readonly Node[]) => boolean): () => boolean {
     let asked: { done: boolean; text: string } | undefined;
     let held = false;

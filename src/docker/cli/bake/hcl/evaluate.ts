@@ -1,4 +1,4 @@
-/** What the expressions of bake files come to, and the variables that they name (docker/buildx `bake/hclparser`). */
+/** Evaluation of bake file expressions and the variables they reference (docker/buildx `bake/hclparser`). */
 import { Nesting, decodeGoJson } from '../../../../lib/base';
 import { compareText, goQuote, parseBoolean, splitCsv } from '../../../../lib/go-compat';
 import { CliError, notSimulated } from '../../errors';
@@ -11,7 +11,7 @@ export const NO_SCOPE: Scope = new Map();
 
 export interface Surroundings {
   readonly env: Readonly<Record<string, string>>;
-  /** Variables that every file has. */
+  /** Built-in variables, available in every file. */
   readonly builtIn: Readonly<Record<string, string>>;
   /** For `timestamp()`. */
   readonly now: string;
@@ -20,13 +20,13 @@ export interface Surroundings {
 export interface Variable {
   readonly name: string;
   readonly type: string;
-  /** undefined: null */
+  /** undefined represents null. */
   readonly value: string | undefined;
   readonly description: string;
 }
 
 const DEPTH_MAX = 300;
-/** Loops within loops would never end. */
+/** Step limit, since nested loops could otherwise run practically forever. */
 const STEPS_MAX = 1_000_000;
 const literal = (body: Body, name: string): Expression | undefined =>
   body.attributes.get(name)?.value;
@@ -191,7 +191,7 @@ export class Evaluation {
     throw new HclError('Unsupported attribute', why, key.span);
   }
 
-  /** `target.NAME.FIELD` is what the file says there. */
+  /** Evaluates `target.NAME.FIELD` to the value written in that target's block. */
   private ofTarget(name: string, field: string): HclValue {
     const id = `target.${name}.${field}`;
     const block = this.targets.get(name)?.findLast(({ body }) => literal(body, field));
@@ -302,7 +302,7 @@ export class Evaluation {
     });
   }
 
-  /** All of them by name; what must hold of them is checked. */
+  /** All variables, sorted by name. Also checks their validation rules. */
   allVariables(): readonly Variable[] {
     const names = [...this.variables.keys()].toSorted();
     const found = names.map((name) => {
@@ -341,7 +341,7 @@ function typeText(type: Expression): string {
   return of && type.name !== 'object' ? `${type.name} of ${typeText(of)}` : type.name;
 }
 
-/** A variable of the client takes the place of what the file gives, in the same type. */
+/** Converts an environment variable that overrides a file's variable to that variable's type. */
 function fromText(name: string, text: string, type: string): HclValue {
   if (type === 'string' || type === 'dynamic') return text;
   if (type === 'number' || type === 'boolean' || type === 'bool') {

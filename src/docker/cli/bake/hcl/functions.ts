@@ -16,13 +16,16 @@ import { baseOf, compareText, dirOf, sprintf } from '../../../../lib/go-compat';
 import type { HclValue } from './syntax';
 import { asBoolean, asNumber, asText, fromJson, isEqual, isList, isMap, toJson } from './values';
 
-/** Refused by a function, in its own words. */
+/** An error from a function, with that function's message. */
 export class FunctionFault extends Error {}
 
 type Args = readonly HclValue[];
 type HclFunction = (...args: HclValue[]) => HclValue;
 
-/** Longer than any name or script; a file could double its texts until nothing else has room. */
+/**
+ * Maximum string length, well above any name or script. Without it, a file could double a string until memory
+ * runs out.
+ */
 export const LENGTH_MAX = 1 << 20;
 const withinLimit = (length: number) => {
   if (length > LENGTH_MAX)
@@ -186,7 +189,7 @@ export const FUNCTIONS: Readonly<Record<string, HclFunction>> = wordTable({
   zipmap: (keys, values) => new Map(texts(keys!).map((key, at) => [key, list(values)[at]!])),
 });
 
-/** Functions that buildx has, not simulated. */
+/** buildx functions that are not simulated. */
 export const NOT_SIMULATED: readonly string[] = [
   ...['bcrypt', 'byteslen', 'bytesslice', 'can', 'chunklist', 'cidrhost', 'cidrnetmask'],
   ...['cidrsubnet', 'cidrsubnets', 'coalescelist', 'convert', 'csvdecode', 'formatdate'],

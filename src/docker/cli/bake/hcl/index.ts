@@ -1,4 +1,4 @@
-/** The language of bake files. */
+/** HCL, the language of bake files. */
 export { Evaluation, NO_SCOPE, type Scope, type Surroundings, type Variable } from './evaluate';
 export { parseHclJson } from './json';
 export { parseHcl } from './parser';

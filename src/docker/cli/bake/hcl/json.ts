@@ -1,4 +1,4 @@
-/** The same file as JSON: texts are templates (hashicorp/hcl `json`). */
+/** HCL's JSON syntax, in which strings are templates (hashicorp/hcl `json`). */
 import { decodeGoJson } from '../../../../lib/base';
 import { parseTemplate } from './parser';
 import { HclError, type Attribute, type Block, type Body, type Expression } from './syntax';
@@ -37,7 +37,7 @@ function bodyOf(value: unknown, span: Span): Body {
   return { attributes, blocks: [], span };
 }
 
-/** How deep it is was counted when it was read. */
+/** Converts a JSON value to an expression. Its nesting depth was already checked during parsing. */
 function expression(value: unknown, span: Span): Expression {
   if (typeof value === 'string')
     return parseTemplate({ name: span.source.name, text: value }, span);

@@ -1,4 +1,7 @@
-/** HCL as people write it (hashicorp/hcl `hclsyntax`), without templates that begin with `%{`. */
+/**
+ * Parser for native HCL syntax (hashicorp/hcl `hclsyntax`). Template directives that begin with `%{` are not
+ * supported.
+ */
 import { Nesting, wordTable } from '../../../../lib/base';
 import { notSimulated } from '../../errors';
 import {
@@ -12,7 +15,7 @@ import {
 } from './syntax';
 import { asText } from './values';
 
-/** From the loosest to the tightest. */
+/** Operators, from lowest to highest precedence. */
 const SIGNS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
@@ -32,14 +35,14 @@ export function parseHcl(source: SourceText): Body {
   return new HclParser(source).file();
 }
 
-/** A text of JSON, which may hold expressions too. */
+/** Parses a JSON string, which may also contain expressions. */
 export function parseTemplate(source: SourceText, whole: Span): Expression {
   return new HclParser(source, whole).plainTemplate();
 }
 
 class HclParser {
   private at = 0;
-  /** Within brackets a new line is a blank. */
+  /** Inside brackets, a newline counts as whitespace. */
   private isFree = false;
   private readonly nesting = new Nesting(DEPTH_MAX, () =>
     notSimulated(`HCL that is nested more than ${DEPTH_MAX} deep`),
@@ -47,7 +50,7 @@ class HclParser {
 
   constructor(
     private readonly source: SourceText,
-    /** Stands for every place of a text that is not the file's own. */
+    /** The span to report for every position when the source is not the file's own text. */
     private readonly whole?: Span,
   ) {}
 
@@ -279,7 +282,7 @@ class HclParser {
     return loop ? { ...loop, span } : { kind: 'object', items, span };
   }
 
-  /** `for NAME, NAME in LIST : ITEM if TEST`, or nothing of that kind. */
+  /** Parses `for NAME, NAME in LIST : ITEM if TEST`. Returns undefined if the input is not a loop. */
   private loop(isObject: boolean): Expression | undefined {
     const from = this.at;
     const names: string[] = [];
@@ -363,7 +366,7 @@ class HclParser {
     } else add(text[this.at++]!);
   }
 
-  /** An expression alone keeps its type. */
+  /** A template that is just one expression keeps that expression's type. */
   private template(parts: readonly (string | Expression)[], from: number): Expression {
     const [only = ''] = parts;
     const span = this.span(from);
@@ -412,7 +415,7 @@ class HclParser {
     return found;
   }
 
-  /** What stands in brackets, from the opening one on. */
+  /** Parses a bracketed construct, starting at the opening bracket. */
   private within<T>(work: () => T, end: string): T {
     const before = this.isFree;
     this.isFree = true;

@@ -1,4 +1,4 @@
-/** What a bake file is made of once it has been read, be it HCL or JSON. */
+/** The syntax tree of a bake file, whether HCL or JSON. */
 import type { SourceLocation } from '../../../../api';
 import { CliError } from '../../errors';
 
@@ -15,7 +15,7 @@ export interface SourceText {
   readonly text: string;
 }
 
-/** From and to, as indexes of the text. */
+/** Start and end offsets in the source text. */
 export interface Span {
   readonly source: SourceText;
   readonly from: number;
@@ -45,10 +45,10 @@ export type Expression = { readonly span: Span } & (
     }
   | {
       readonly kind: 'for';
-      /** One name is that of the item, of two the first is that of its key. */
+      /** Loop variables: the item, or the key and the item. */
       readonly names: readonly string[];
       readonly of: Expression;
-      /** Makes an object. */
+      /** Set if the loop produces an object. */
       readonly key: Expression | undefined;
       readonly item: Expression;
       readonly test: Expression | undefined;
@@ -75,7 +75,7 @@ export interface Body {
   readonly span: Span;
 }
 
-/** An error with its place, which is shown before it. */
+/** An error with a source location, which is printed before the message. */
 export class HclError extends CliError {
   readonly place: SourceLocation;
 

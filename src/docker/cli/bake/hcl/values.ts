@@ -1,4 +1,4 @@
-/** How HCL's values turn into each other (zclconf/go-cty `convert`). */
+/** Type conversions between HCL values (zclconf/go-cty `convert`). */
 import { compareText, goJson } from '../../../../lib/go-compat';
 import type { HclValue } from './syntax';
 
@@ -12,7 +12,7 @@ export function typeName(value: HclValue): string {
   return isMap(value) ? 'object' : typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
-/** undefined for what has none. */
+/** Converts to a string; undefined if the value has no string form. */
 export function asText(value: HclValue): string | undefined {
   if (typeof value === 'string') return value;
   return typeof value === 'number' || typeof value === 'boolean' ? String(value) : undefined;
@@ -33,7 +33,7 @@ export function isEqual(one: HclValue, other: HclValue): boolean {
   return typeName(one) === typeName(other) && toJson(one) === toJson(other);
 }
 
-/** Keys of an object have an order. */
+/** Encodes as JSON, with object keys sorted. */
 export function toJson(value: HclValue): string {
   if (isList(value)) return `[${value.map(toJson).join(',')}]`;
   if (!isMap(value)) return goJson(value);

@@ -174,7 +174,7 @@ function parseList(text: string): { readonly type: string; readonly isJson: bool
   return { type, isJson: format === 'json' };
 }
 
-/** One after the other, on one display. */
+/** Builds the targets sequentially, on one display. */
 function* buildAll(
   c: Invocation,
   targets: ReadonlyMap<string, Fields>,
@@ -204,7 +204,7 @@ function* buildAll(
   return yield* answers(c, targets, built);
 }
 
-/** What was asked of the targets in place of a build. */
+/** Prints the results of targets that were queried instead of built. */
 function* answers(
   { flags }: Invocation,
   targets: ReadonlyMap<string, Fields>,

@@ -1,4 +1,4 @@
-/** `docker buildx build`, which `docker build` is another name of (docker/buildx `commands/build.go`). */
+/** `docker buildx build`, of which `docker build` is an alias (docker/buildx `commands/build.go`). */
 import { encodeUtf8 } from '../../../../lib/base';
 import { isReferenceError, parseReference } from '../../../../api';
 import { goQuote } from '../../../../lib/go-compat';
@@ -158,7 +158,9 @@ export const buildxBuild = buildxCommand({
   },
 });
 
-/** Beside what BuildKit checks: what the simulator cannot do with this file. */
+/**
+ * Prints the parts of this Dockerfile that the simulator does not support, in addition to BuildKit's checks.
+ */
 function* tellLimits(spec: BuildSpec, shownFile: string): Sys<void> {
   if (spec.context === '-' || isRemoteContext(spec.context) || spec.dockerfile === '-') return;
   const text = limitsText((yield* askBuildLimits(spec)) ?? [], shownFile);
@@ -217,14 +219,14 @@ function specOf({ flags, args, env }: Invocation): BuildSpec {
   };
 }
 
-/** `--provenance=false` asks for none. */
+/** `--provenance=false` disables the attestation. */
 function attestOf(type: string, value: string): string[] {
   if (value === '') return [];
   if (['true', '1'].includes(value)) return [`type=${type}`];
   return [`type=${type},${['false', '0'].includes(value) ? 'disabled=true' : value}`];
 }
 
-/** A name alone takes the client's own value, where it has one. */
+/** A name without a value takes its value from the client's environment, if set. */
 function pairs(
   items: readonly string[],
   env?: Readonly<Record<string, string>>,

@@ -161,7 +161,7 @@ export const buildxPrune = buildxCommand({
         yield* out(tabbed(details(row)));
         continue;
       }
-      // The head is written together with the first row, which shifts that one's columns.
+      // The header is written together with the first row, which shifts that row's columns.
       const head = i === 0 ? 'ID\tRECLAIMABLE\tSIZE\tLAST ACCESSED\n' : '';
       yield* out(tabbed(head + tableRow(row)));
     }

@@ -1,8 +1,8 @@
-/** Flags that several commands of buildx have. */
+/** Flags shared by several buildx commands. */
 import { wordTable } from '../../../../lib/base';
 import type { Command, Flag } from '../../command';
 
-/** Of all of them. */
+/** Available on every buildx command. */
 const DEBUG: Flag = { name: 'debug', short: 'D', type: 'bool', help: 'Enable debug logging' };
 const BUILDER: Flag = {
   name: 'builder',
@@ -11,7 +11,7 @@ const BUILDER: Flag = {
 };
 export const GROUP_FLAGS: readonly Flag[] = [BUILDER, DEBUG];
 
-/** A command with the flags that all have; a few do not ask for a builder. */
+/** Declares a command with the common flags. A few commands take no builder. */
 export function buildxCommand(
   command: Omit<Command, 'kind'>,
   hasBuilder: 'with builder' | 'without builder' = 'with builder',
@@ -21,7 +21,7 @@ export function buildxCommand(
   return { ...command, kind: 'command', flags: [...command.flags, ...shared] };
 }
 
-/** Of what builds. */
+/** Flags of the commands that build. */
 export const BUILD_COMMON: readonly Flag[] = [
   {
     name: 'call',
@@ -40,7 +40,7 @@ export const BUILD_COMMON: readonly Flag[] = [
   },
 ];
 
-/** What older builders were told; taken, and without effect but for a warning. */
+/** Legacy builder flags. They are accepted and have no effect except a warning. */
 export const IGNORED: readonly Flag[] = [
   { name: 'print', type: 'string', help: 'Print result of information request' },
   { name: 'compress', type: 'bool', help: 'Compress the build context using gzip' },

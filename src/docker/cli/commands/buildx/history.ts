@@ -1,4 +1,4 @@
-/** `docker buildx history` (docker/buildx `commands/history`), but for what only Docker Desktop shows. */
+/** `docker buildx history` (docker/buildx `commands/history`), except for what only Docker Desktop shows. */
 import { tabulate } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';
 import {
@@ -44,7 +44,7 @@ function statusOf({ completedAt, error }: PastBuild): string {
   return error === '' ? 'Completed' : 'Error';
 }
 
-/** The last name of its context, and the target. */
+/** A build's display name: the base name of its context, plus the target. */
 function nameOf({ attributes, folder }: PastBuild): string {
   const context = attributes.get('context') ?? folder;
   const target = attributes.get('target') ?? '';
@@ -179,7 +179,7 @@ function* inspect(env: Environment, ref: string, format: string): Sys<void> {
   yield* out(tabulate(rows.map(([key, value]) => `${key}:\t${value}\n`).join(''), 0, 1));
 }
 
-/** `history inspect` takes a build, and has a command below it. */
+/** `history inspect` takes a build as its argument and also has a subcommand. */
 const inspectGroup: Group = {
   kind: 'group',
   name: 'inspect',
@@ -202,7 +202,7 @@ const inspectGroup: Group = {
   },
 };
 
-/** What needs Docker Desktop, or files that are not kept here. */
+/** Declares a command that needs Docker Desktop or files that the simulator does not keep. */
 function desktop(
   name: string,
   usage: string,

@@ -1,4 +1,4 @@
-/** `docker buildx imagetools` (docker/buildx `commands/imagetools`): images where they are, in registries. */
+/** `docker buildx imagetools` (docker/buildx `commands/imagetools`): works on images directly in registries. */
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { decodeUtf8 } from '../../../../lib/base';
 import { goQuote, tabulate } from '../../../../lib/go-compat';
@@ -116,7 +116,7 @@ const create = buildxCommand({
   },
 });
 
-/** A file holds a descriptor, or a name. */
+/** Each file contains a descriptor or an image name. */
 function* readSources(files: readonly string[]): Sys<string[]> {
   const names: string[] = [];
   for (const file of files) {

@@ -1,4 +1,4 @@
-/** `docker buildx create`, `use`, `rm` and `stop`: builders as they are written down. */
+/** `docker buildx create`, `use`, `rm` and `stop`, which manage the stored builder records. */
 import { goQuote } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';
 import { Instances, builderName, type BuilderNode, type Instance } from '../../buildx';
@@ -204,7 +204,7 @@ export const buildxStop = buildxCommand({
   args: atMost(1),
   *run(c) {
     const name = yield* builderName(c, c.name);
-    // Neither the engine nor what never ran has anything to stop.
+    // There is nothing to stop, either for the engine or for a builder that never ran.
     if (name !== c.client.context && !(yield* new Instances(c.env).find(name)))
       throw new CliError(`no builder ${goQuote(name)} found`);
   },

@@ -7,7 +7,7 @@ import { buildxCommand } from './flags';
 
 interface Row {
   readonly name: string;
-  /** Of a builder its driver, of a node its endpoint. */
+  /** The driver for a builder, or the endpoint for a node. */
   readonly endpoint: string;
   readonly status: string;
   readonly version: string;
@@ -29,7 +29,7 @@ const columns: Columns<Row> = {
 
 const TABLE = 'table {{.Name}}\t{{.DriverEndpoint}}\t{{.Status}}\t{{.Buildkit}}\t{{.Platforms}}';
 
-/** Variants of one architecture are counted. */
+/** Collapses the variants of an architecture into a count. */
 function shortened(platforms: readonly string[]): string {
   const groups = new Map<string, number>();
   for (const platform of platforms) {

@@ -1,6 +1,6 @@
 /**
- * `docker completion`: declared, so that its help is right; completion scripts of other shells
- * are not simulated.
+ * `docker completion`, declared so that its help is correct. Completion scripts for other shells are not
+ * simulated.
  */
 import type { Command, Group } from '../../command';
 import { atMost, noArgs } from '../../command';

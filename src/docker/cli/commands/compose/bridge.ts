@@ -1,4 +1,4 @@
-/** `docker compose bridge`, whose converters are images of their own. */
+/** `docker compose bridge`, whose converters are separate images. */
 import type { ImageSummary } from '../../../../api';
 import { humanSize } from '../../../../lib/go-compat';
 import { shortId } from '../../format/text';

@@ -65,7 +65,7 @@ export const composeConfig = composeCommand({
       pin: isPinned ? (image) => pinned(image, env) : undefined,
     });
     const path = flags.text('output');
-    // The lists are printed by another way, which `--quiet` leaves open.
+    // Lists are printed through a different code path, which `--quiet` does not suppress.
     if (flags.bool('quiet') && (list === undefined || list === 'environment')) return;
     if (path === '' || list !== undefined) yield* out(text);
     else yield* save(path, text);
@@ -81,7 +81,7 @@ function* save(path: string, text: string): Sys<void> {
   if (saved instanceof SysError) throw new CliError(`open ${path}: ${errnoText(saved)}`);
 }
 
-/** An image with the digest that its registry gives now. */
+/** Pins an image to its current digest in the registry. */
 function* pinned(image: string, env: Readonly<Record<string, string>>): Sys<string> {
   const parsed = parseReference(image);
   if (isReferenceError(parsed)) throw new CliError(parsed.referenceError);

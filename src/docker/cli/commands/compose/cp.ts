@@ -77,7 +77,7 @@ export const composeCp = composeCommand({
   },
 });
 
-/** The real one looks for no path at all where something would come into a container. */
+/** Checks that the path exists. Real Compose checks no path at all when copying into a container. */
 function* lookOnly(id: string, path: string): Sys<void> {
   const stat = open('HEAD', `/containers/${id}/archive`, { query: { path } });
   const opened = yield* ifPossible(stat);
@@ -95,7 +95,7 @@ function* targets(session: Session, project: string, service: string): Sys<Conta
   return found;
 }
 
-/** Service and path; a path of the machine has no service. */
+/** Splits an argument into service and path. A host path has no service. */
 function splitArgument(text: string): readonly [service: string, path: string] {
   const colon = text.indexOf(':');
   if (text.startsWith('/') || text.startsWith('.') || colon < 0) return ['', text];

@@ -1,4 +1,4 @@
-/** What `up`, `create` and `run` have in common: how containers come to be (docker/compose: cmd/compose/create.go). */
+/** Container creation options shared by `up`, `create` and `run` (docker/compose: cmd/compose/create.go). */
 import type { Sys } from '../../../../linux/kernel';
 import type { Flag } from '../../command';
 import { withPlatforms, type Project } from '../../compose';
@@ -49,7 +49,7 @@ function refuseBoth(session: Session, one: string, other: string): void {
     throw new CliError(`--${one} and --${other} are incompatible`);
 }
 
-/** Before the file is read. */
+/** Rejects incompatible flags before the Compose file is read. */
 export function checkCreateFlags(session: Session): void {
   refuseBoth(session, 'build', 'no-build');
   if (session.flags.bool('no-recreate') && session.flags.bool('renew-anon-volumes'))
@@ -58,7 +58,7 @@ export function checkCreateFlags(session: Session): void {
   refuseBoth(session, 'always-recreate-deps', 'no-recreate');
 }
 
-/** The project with `--pull`, `--build` and `--scale`. */
+/** Applies `--pull`, `--build` and `--scale` to the project. */
 export function* withCreateFlags(session: Session, project: Project): Sys<Project> {
   const { flags } = session;
   let changed = project;

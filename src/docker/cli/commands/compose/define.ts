@@ -1,6 +1,6 @@
 /**
- * How the commands of `docker compose` are declared (docker/compose: cmd/compose). Their help names what a flag holds
- * by itself as pflag does it, and all of them take `--dry-run`.
+ * Helpers for declaring `docker compose` commands (docker/compose: cmd/compose). Their help shows flag
+ * defaults as pflag does, and they all take `--dry-run`.
  */
 import type { Sys } from '../../../../linux/kernel';
 import type { ArgsRule, Command, Flag } from '../../command';
@@ -9,7 +9,7 @@ import { runCompose, type Session } from '../../compose/converge/session';
 
 const SHOWN_BARE: readonly string[] = ['bool', 'int'];
 
-/** With its preset in the help. */
+/** Adds the flag's default value to its help. */
 export function withPreset(flag: Flag): Flag {
   const { preset, type, help } = flag;
   if (preset === undefined || /\(default[^)]*\)$/.test(help)) return flag;

@@ -1,4 +1,4 @@
-/** What the help of `--format` says, in the words of the docker/cli that Compose was built with. */
+/** Help text for `--format`, as worded by the docker/cli version that Compose was built with. */
 const format = (address: string) => `Format output using a custom template:
 'table':            Print output in table format with column headers (default)
 'table TEMPLATE':   Print output in table format using the given Go template

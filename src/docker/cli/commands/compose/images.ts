@@ -65,7 +65,7 @@ interface Row {
   readonly image: Inspected;
 }
 
-/** Nothing for an image that has only its id. */
+/** An image that has only an ID has no repository or tag. */
 function splitName(image: string): Pick<Row, 'repository' | 'tag'> {
   const reference = /^(sha256:)?[0-9a-f]{12,64}$/.test(image) ? undefined : parseReference(image);
   if (!reference || isReferenceError(reference)) return { repository: '', tag: '' };
@@ -87,16 +87,16 @@ const asJson = ({ container, repository, tag, image }: Row) => ({
   LastTagTime: tagged(image),
 });
 
-/** A pulled image was never tagged: then it is as old as its making. */
+/** The last tag time. A pulled image was never tagged, so its creation time is used. */
 function tagged({ Metadata, Created }: Inspected): string {
   const time = Metadata?.LastTagTime ?? '';
   return time === '' || time.startsWith('0001-') ? Created : time;
 }
 
-/** The longest duration that Go knows, in seconds. */
+/** Go's maximum duration, in seconds. */
 const LONGEST = 2 ** 63 / 1e9;
 
-/** What was pulled was never tagged, which is 292 years ago for the real one. */
+/** A pulled image was never tagged, which real Compose shows as 292 years ago. */
 function age({ Metadata }: Inspected, now: number): string {
   const time = Metadata?.LastTagTime ?? '';
   const isNever = time === '' || time.startsWith('0001-');

@@ -36,7 +36,7 @@ export const composeKill = composeCommand({
   },
 });
 
-/** `all`: also those that do not run, for who has no time to look. */
+/** `all` includes containers that are not running, for callers that cannot wait to check. */
 export function* killContainers(
   session: Session,
   name: string,

@@ -1,10 +1,10 @@
-/** A list as JSON or as a table (docker/compose: cmd/formatter/formatter.go). */
+/** List output as JSON or as a table (docker/compose: cmd/formatter/formatter.go). */
 import { goQuote, tabulate } from '../../../../lib/go-compat';
 import type { Sys } from '../../../../linux/kernel';
 import { CliError } from '../../errors';
 import { line, out } from '../../invocation';
 
-/** The first of the rows is the head of the table. */
+/** The first row is the table header. */
 export function* printList(
   given: string,
   items: readonly unknown[] | null,

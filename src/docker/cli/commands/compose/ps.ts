@@ -47,7 +47,7 @@ export const composePs = composeCommand({
     if (filter !== '' && mark < 0)
       throw new CliError('arguments to --filter should be in form KEY=VAL');
     const key = filter.slice(0, mark);
-    // The real client has this filter by name only.
+    // The real client recognizes this filter but does not implement it.
     if (key === 'source') throw new CliError('not implemented');
     if (key !== '' && key !== 'status') throw new CliError(`unknown filter ${key}`);
     const statuses = [...flags.list('status'), ...(key === '' ? [] : [filter.slice(mark + 1)])];

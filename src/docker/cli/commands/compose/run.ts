@@ -126,7 +126,7 @@ export const composeRun = composeCommand({
       }
       const words = flags.bool('interactive') ? ['--interactive'] : [];
       const code = yield* typed(session, containerStart, ['--attach', ...words, id]);
-      // The error of a container that has failed has no words.
+      // The error for a failed container has an empty message.
       if (code) yield* err('\n');
       return code;
     };
@@ -143,7 +143,7 @@ function* wantsTty({ flags }: Session): Sys<boolean> {
   return yield* sys.isatty(1);
 }
 
-/** Starts what the service depends on and creates the container; answers its id. */
+/** Starts the service's dependencies and creates the container. Returns its ID. */
 function* prepare(session: Session, whole: Project, name: string, hasTty: boolean): Sys<string> {
   const { flags } = session;
   const quietPull = flags.bool('quiet-pull');
@@ -202,7 +202,7 @@ function* prepare(session: Session, whole: Project, name: string, hasTty: boolea
   return created.Id;
 }
 
-/** The service with what the flags say. */
+/** Applies the flags to the service. */
 function* changedService(
   session: Session,
   project: Project,
@@ -244,7 +244,7 @@ function* changedService(
   };
 }
 
-/** Relative paths begin where one is, not at the file. */
+/** Relative paths are resolved against the working directory, not the Compose file. */
 function absolute(volume: ServiceVolumeConfig, folder: string): ServiceVolumeConfig {
   const { type, source = '' } = volume;
   if (type !== 'bind' || source.startsWith('/')) return volume;
@@ -267,7 +267,7 @@ function labelsOf(items: readonly string[]): Record<string, string> {
   );
 }
 
-/** `-e` counts more than files; a name alone takes the project's value. */
+/** `-e` takes precedence over files. A name without a value takes the project's value. */
 function* environmentOf({ flags }: Session, { environment }: Project): Sys<Record<string, string>> {
   const found: Record<string, string> = {};
   const add = (text: string) => {

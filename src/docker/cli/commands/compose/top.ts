@@ -30,7 +30,7 @@ export const composeTop = composeCommand({
         });
     }
     if (rows.length === 0) return;
-    // The command stands last.
+    // The command column comes last.
     const columns = [...titles.filter((title) => title !== 'CMD'), 'CMD'];
     const lines = [columns, ...rows.map((row) => columns.map((title) => row[title] ?? '-'))];
     yield* out(tabulate(lines.map((cells) => `${cells.join('\t')}\n`).join(''), 4, 2));

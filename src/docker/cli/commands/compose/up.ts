@@ -162,7 +162,7 @@ function cascadeOf({ flags }: Session): 'ignore' | 'stop' | 'fail' {
   return isStop ? 'stop' : 'ignore';
 }
 
-/** Whether it is done as soon as all is started. */
+/** Validates the flags. Returns whether `up` exits as soon as everything has started. */
 function checkFlags(session: Session): boolean {
   const { flags } = session;
   const cascade = cascadeOf(session);
@@ -190,7 +190,7 @@ function checkFlags(session: Session): boolean {
   return isDetached;
 }
 
-/** Whose logs are shown: of the named services, unless one wants none. */
+/** The services whose logs are shown: the named ones, except those that opt out. */
 function attachTo(
   { flags, args }: Session,
   services: readonly { readonly name: string; readonly attach?: boolean }[],

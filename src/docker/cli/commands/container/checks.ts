@@ -1,6 +1,6 @@
 /**
- * What the client itself refuses in the flags of `run` and `create` (docker/cli:
- * cli/command/container/opts.go: parse), in its words; the engine sees none of it.
+ * Client-side validation of the flags of `run` and `create`, with the client's error messages (docker/cli:
+ * cli/command/container/opts.go: parse). The engine never sees these requests.
  */
 import { BAD_PULL } from '../../../../api/versions';
 import { goQuote, decodeWholeJson, isJsonFailure } from '../../../../lib/go-compat';
@@ -10,7 +10,7 @@ import { readUserFile } from '../../files';
 import type { FlagSet } from '../../flags';
 import { inRelease } from '../../release';
 
-/** Throws on the first flag that is wrong, in the client's order. */
+/** Throws on the first invalid flag, checking in the same order as the real client. */
 export function checkFlags(flags: FlagSet): void {
   const pull = flags.text('pull');
   const badPull = inRelease(BAD_PULL);
@@ -23,7 +23,7 @@ export function checkFlags(flags: FlagSet): void {
     throw new CliError(`invalid value: ${swappiness}. Valid memory swappiness range is 0-100`);
 }
 
-/** The namespaces that a container may be put into. */
+/** Validates the container's namespace modes. */
 export function checkModes(flags: FlagSet): void {
   const pid = flags.text('pid');
   if (!['', 'host'].includes(pid) && !/^container:[^:]+$/.test(pid))
@@ -60,11 +60,11 @@ export function isMac(text: string): boolean {
 
 export interface SecurityOptions {
   readonly options: readonly string[];
-  /** `systempaths=unconfined`: nothing of /proc and /sys is hidden. */
+  /** `systempaths=unconfined`: no paths in /proc and /sys are masked. */
   readonly unmasked: boolean;
 }
 
-/** `--security-opt`, with the text of a seccomp profile in place of its file name. */
+/** Parses `--security-opt`, replacing a seccomp profile's file name with its contents. */
 export function* securityOptions(flags: FlagSet): Sys<SecurityOptions> {
   const options: string[] = [];
   for (const text of flags.list('security-opt')) {

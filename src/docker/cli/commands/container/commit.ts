@@ -55,7 +55,7 @@ export const containerCommit: Command = {
   },
 };
 
-/** Repository and tag apart, as the API takes them. */
+/** Splits a name into repository and tag, as the API expects. */
 export function nameQuery(text: string): { readonly repo: string; readonly tag: string } {
   if (text === '') return { repo: '', tag: '' };
   const problem = referenceError(text);

@@ -96,7 +96,7 @@ export function* createBody(c: Invocation, detach: boolean): Sys<CreateBody> {
     Volumes: volumes.anonymous,
     WorkingDir: flags.text('workdir'),
     Entrypoint: entrypoint,
-    // Later clients tell it of the endpoint.
+    // Newer clients set the MAC address on the endpoint instead.
     ...(flags.text('mac-address') && !inRelease(NETWORK_KEYS).includes('mac-address')
       ? { MacAddress: flags.text('mac-address') }
       : {}),
@@ -146,7 +146,7 @@ function publishedPorts(flags: FlagSet): Ports {
   };
 }
 
-/** Port range of `--expose`, as `80/tcp` each (nat.ParsePortRange). */
+/** Expands an `--expose` port range into entries such as `80/tcp` (nat.ParsePortRange). */
 function exposed(text: string): string[] {
   const slash = text.indexOf('/');
   const protocol = slash < 0 ? 'tcp' : text.slice(slash + 1);
@@ -164,7 +164,7 @@ function exposed(text: string): string[] {
   return Array.from({ length: last - first + 1 }, (_, i) => `${first + i}/${protocol}`);
 }
 
-/** `published=8080,target=80` as the short form. */
+/** Converts `published=8080,target=80` to the short syntax. */
 function longForm(text: string): string[] {
   if (!text.includes('=')) return [text];
   const parts = new Map([['protocol', 'tcp']]);
@@ -188,8 +188,8 @@ function spec(text: string) {
 }
 
 /**
- * Whether something stands before a colon (`loader.ParseVolume`). One letter there is a drive of Windows,
- * so `v:/data` is an anonymous volume at that odd place.
+ * Whether there is a source before a colon (`loader.ParseVolume`). A single letter is read as a Windows
+ * drive, so `v:/data` is an anonymous volume at that odd path.
  */
 function hasSource(text: string): boolean {
   return text.length > 2 && text.indexOf(':', /^\p{L}:/u.test(text) ? 2 : 0) > 0;
@@ -238,7 +238,7 @@ function healthcheck(flags: FlagSet): object | undefined {
   };
 }
 
-/** Networks beyond the default ones, with what was asked of the endpoint. */
+/** The non-default networks and their endpoint settings. */
 function endpoints(flags: FlagSet): Record<string, object> {
   const asked = [...flags.list<NetworkFlag>('network'), ...flags.list<NetworkFlag>('net')];
   const isUsual = asked.length === 0 && inRelease(NAMES_DEFAULT_NETWORK);
@@ -264,7 +264,7 @@ function endpoints(flags: FlagSet): Record<string, object> {
     if (all.length > 0 && !own(network.target))
       throw new CliError('network-scoped aliases are only supported for user-defined networks');
     const { settings } = network;
-    // The flags beside `--network` are those of the first one.
+    // Standalone endpoint flags apply to the first `--network`.
     const request = (name: string) => settings[name] ?? (first ? flags.text(name) : '');
     const { 'link-local-ip': ownLocal } = settings;
     const linkLocal =

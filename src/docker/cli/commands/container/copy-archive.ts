@@ -1,6 +1,6 @@
 /**
- * What `docker cp` packs and unpacks on the client's side (moby: pkg/archive/copy.go): names in the
- * archive are changed so that it unpacks under the name wanted. Devices and sockets are left out.
+ * Client-side packing and unpacking for `docker cp` (moby: pkg/archive/copy.go). Archive entries are renamed
+ * so that they unpack under the requested name. Devices and sockets are skipped.
  */
 import { NO_BYTES } from '../../../../lib/base';
 import {
@@ -22,7 +22,7 @@ export interface CopyInfo {
   readonly path: string;
   readonly exists: boolean;
   readonly isDir: boolean;
-  /** Name that the user gave to what a link leads to. */
+  /** The name the user gave, applied to a symlink's target. */
   readonly rebaseName: string;
 }
 
@@ -32,7 +32,7 @@ export interface Placement {
   readonly to: string;
 }
 
-/** `PrepareArchiveCopy`: the directory to unpack in, and the change of the first name. */
+/** `PrepareArchiveCopy`: the directory to unpack in, and how to rename the first path component. */
 export function placeCopy(source: CopyInfo, target: CopyInfo): Placement {
   const [dir, to] = splitEntry(target.path);
   const [, base] = splitEntry(source.path);
@@ -63,7 +63,7 @@ export function rebase<T extends { readonly name: string; readonly linkname?: st
   }));
 }
 
-/** `TarResource`: a file, or a directory with all below it, named by its last part. */
+/** `TarResource`: packs a file, or a directory recursively, under its base name. */
 export function* pack(source: CopyInfo): Sys<TarEntry[]> {
   const [dir, base] = splitEntry(source.path);
   const first = source.rebaseName === '' ? base : source.rebaseName;
@@ -102,7 +102,7 @@ function* entryOf(
   return { ...base, type: 'file' };
 }
 
-/** `Untar` with NoLchown and NoOverwriteDirNonDir: files become the user's own. */
+/** `Untar` with NoLchown and NoOverwriteDirNonDir: the current user owns the files. */
 export function* unpack(entries: readonly ReadEntry[], dir: string): Sys<void> {
   const dirs: (readonly [string, ReadEntry])[] = [];
   for (const entry of entries) {

@@ -65,7 +65,7 @@ export const containerCp: Command = {
   },
 };
 
-/** Container and path; a path of the machine has no container. */
+/** Splits an argument into container and path. A host path has no container. */
 function splitArgument(text: string): readonly [container: string, path: string] {
   const colon = text.indexOf(':');
   if (text.startsWith('/') || text.startsWith('.') || colon < 0) return ['', text];
@@ -104,7 +104,7 @@ function request(container: string, path: string) {
   return { query: { path }, missing };
 }
 
-/** Nothing where the daemon refuses. */
+/** Returns undefined if the daemon reports an error. */
 function* statPath(container: string, path: string): Sys<PathStat | undefined> {
   try {
     const opened = yield* open(
@@ -153,7 +153,7 @@ function* copyOut(container: string, given: string, to: string, follow: boolean)
   yield* unpack(rebase(entries, place.from, place.to, isLink), joinPath('/', place.dir));
 }
 
-/** `CopyInfoDestinationPath`: links are followed. */
+/** `CopyInfoDestinationPath`: symlinks are followed. */
 function* localTarget(given: string): Sys<CopyInfo> {
   let path = given;
   for (let links = 0; ; links++) {
@@ -215,7 +215,7 @@ function* copyIn(
   yield* sys.close(opened.fd);
 }
 
-/** `CopyInfoSourcePath`; without -L a link as the last part is copied as a link. */
+/** `CopyInfoSourcePath`. Without -L, a symlink in the last path component is copied as a symlink. */
 function* localSource(given: string, follow: boolean): Sys<CopyInfo> {
   let path = given;
   let rebaseName = '';
@@ -236,7 +236,7 @@ function* localSource(given: string, follow: boolean): Sys<CopyInfo> {
 function* lstat(path: string) {
   const result = yield* sys.attempt(sys.lstat(path));
   if (!(result instanceof SysError)) return result;
-  // The real client joins the folder and the name.
+  // The real client concatenates the directory and the name, which doubles the slash at the root.
   const shown = path.lastIndexOf('/') === 0 ? `/${path}` : path;
   throw new CliError(`lstat ${shown}: ${errnoText(result)}`);
 }

@@ -1,4 +1,4 @@
-/** `docker create`, and the creation that `run` shares: pulls the image when it is missing. */
+/** `docker create`, and the container creation it shares with `run`. Pulls the image if it is missing. */
 import { CREATE_WARNINGS, NOT_RUN } from '../../../../api/versions';
 import { inRelease } from '../../release';
 import { goQuote } from '../../../../lib/go-compat';
@@ -35,7 +35,7 @@ export function* createContainer(c: Invocation, body: CreateBody): Sys<Created> 
     if (local !== undefined && warnings.comeLast) yield* err(warnings.dns(local));
     return created;
   } catch (error) {
-    // The file is made before anything is asked, and goes again when there is no id to keep.
+    // The cidfile is created before any request, and removed if there is no ID to write.
     if (cidfile !== '' && error instanceof CliError) yield* sys.unlink(cidfile);
     throw error;
   }
@@ -58,7 +58,7 @@ function* createChecked(c: Invocation, body: CreateBody, cidfile: string): Sys<C
   try {
     created = yield* post<Created>('/containers/create', { query, body });
   } catch (error) {
-    // Whatever was not found, the client takes it for the image.
+    // The client treats any 404 as a missing image.
     const missing = error instanceof CliError && error.status === 404;
     if (!missing || policy !== 'missing') throw error;
     if (!quiet) yield* err(`Unable to find image '${withTag(body.Image)}' locally\n`);
@@ -86,7 +86,7 @@ function* makeCidFile(path: string): Sys<void> {
   }
 }
 
-/** The client reads both before it asks. */
+/** The client parses the image and the platform before it sends the request. */
 function checkImage(image: string, platform: string): void {
   const reference = /^[a-f0-9]{64}$/.test(image) ? undefined : parseReference(image, { inRelease });
   if (reference && isReferenceError(reference)) throw new CliError(reference.referenceError);
@@ -104,13 +104,16 @@ const SYSTEMS =
 const MACHINES =
   /^(386|i386|amd64|x86_64|x86-64|amd64p32|arm|armhf|armel|armbe|arm64|aarch64|arm64be|ppc|ppc64|ppc64le|loong64|mips\w*|riscv|riscv64|s390|s390x|sparc|sparc64|wasm)$/;
 
-/** One word is a system or a machine; with slashes anything goes (containerd's platforms.Parse). */
+/**
+ * A single word must be an OS or an architecture; anything with slashes is accepted (containerd's
+ * platforms.Parse).
+ */
 function isPlatform(text: string): boolean {
   const word = text.toLowerCase();
   return word.includes('/') || SYSTEMS.test(word) || MACHINES.test(word) || word === 'macos';
 }
 
-/** An error of `run` or `create`; `started` where the container was there and only its start failed. */
+/** An error of `run` or `create`. `started` means the container was created and only its start failed. */
 export function runError(verb: string, message: string, started = false, code = 125): CliError {
   return new CliError(inRelease(NOT_RUN)(verb, message, started), code);
 }

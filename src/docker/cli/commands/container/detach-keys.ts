@@ -1,12 +1,9 @@
-/**
- * The keys that leave an attached container running: ^P ^Q unless told otherwise (moby:
- * pkg/term).
- */
+/** Detach keys, which disconnect from a container and leave it running: ^P ^Q by default (moby: pkg/term). */
 import { CliError } from '../../errors';
 
 const DEFAULT = [0x10, 0x11];
 
-/** `ctrl-p,ctrl-q` or `a,b` as bytes. */
+/** Parses `ctrl-p,ctrl-q` or `a,b` into bytes. */
 export function parseKeys(text: string): number[] {
   return text.split(',').map((key) => {
     if (key.length === 1) return key.charCodeAt(0);
@@ -24,7 +21,7 @@ export class DetachKeys {
     this.keys = text === '' ? DEFAULT : parseKeys(text);
   }
 
-  /** What may pass on; keys of a beginning are held back until it is clear. */
+  /** Returns the input to forward. A partial match of the detach sequence is held back until it is resolved. */
   filter(bytes: Uint8Array): { pass: Uint8Array; detached: boolean } {
     const pass: number[] = [];
     for (const byte of bytes) {

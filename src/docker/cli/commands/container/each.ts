@@ -1,4 +1,7 @@
-/** The same call for each of several containers: names on stdout, errors together at the end. */
+/**
+ * Helpers that run one call for each of several containers. Names go to stdout, and errors are reported
+ * together at the end.
+ */
 import { type FlagSet } from '../../flags';
 import type { Sys } from '../../../../linux/kernel';
 import { orderAll, type Order, type Query } from '../../client';
@@ -19,8 +22,8 @@ export function* forEach(names: readonly string[], call: (name: string) => Sys<v
 }
 
 /**
- * The same for all at the same time (docker/cli `parallelOperation`; differs: by more than 50 at once). A
- * name that is given twice is asked for twice, and the second may find the first under way.
+ * Runs the call for all containers concurrently (docker/cli `parallelOperation`; differs: not limited to 50
+ * at once). A name given twice is requested twice, and the second request may find the first in progress.
  */
 export function* together(names: readonly string[], order: (name: string) => Order): Sys<void> {
   const refusals = yield* orderAll(names.map(order));
@@ -28,13 +31,13 @@ export function* together(names: readonly string[], order: (name: string) => Ord
   failAll(refusals.flatMap((refusal) => refusal?.message ?? []));
 }
 
-/** `start` and `rename` print each error where it happens and end with one of their own. */
+/** `start` and `rename` print each error as it happens and finish with a summary error. */
 export function* report(error: unknown): Sys<void> {
   if (!(error instanceof CliError)) throw error;
   yield* err(`${error.message}\n`);
 }
 
-/** How `stop` and `restart` end a container: by which signal, and how long they wait until they kill it. */
+/** Query for `stop` and `restart`: the signal to send, and the timeout before the container is killed. */
 export function stopQuery(flags: FlagSet): Query {
   if (flags.changed('time') && flags.changed('timeout'))
     throw new CliError('conflicting options: cannot specify both --timeout and --time');

@@ -1,6 +1,6 @@
 /**
- * `--env` and `--env-file` (docker/cli: opts/file.go): a name alone takes the client's own
- * value.
+ * `--env` and `--env-file` (docker/cli: opts/file.go). A name without a value takes its value from the
+ * client's environment.
  */
 import type { Sys } from '../../../../linux/kernel';
 import { BAD_ENV_FILE } from '../../../../api/versions';
@@ -20,7 +20,7 @@ export function* readEnvironment(
   return result;
 }
 
-/** Of a file that was read. */
+/** Parses the contents of a file that has already been read. */
 export function linesOf(
   file: string,
   bytes: Uint8Array,
@@ -34,13 +34,13 @@ export function linesOf(
   }
 }
 
-/** A name alone with the client's own value, if there is one. */
+/** Completes a bare name with its value from the client's environment, if set. */
 function passedOn(item: string, own: Readonly<Record<string, string>>): string {
   const value = item.includes('=') ? undefined : valueOf(own, item);
   return value === undefined ? item : `${item}=${value}`;
 }
 
-/** Lines of label files, then labels. */
+/** Returns the lines of the label files, followed by the labels given as flags. */
 export function* readLabels(
   files: readonly string[],
   items: readonly string[],

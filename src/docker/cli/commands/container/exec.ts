@@ -47,7 +47,7 @@ export const containerExec: Command = {
     const tty = flags.bool('tty');
     const stdin = flags.bool('interactive') && !detach;
     const variables = yield* readEnvironment(flags.list('env-file'), flags.list('env'), env);
-    // Asked first so that a missing container is told in the client's own words.
+    // Inspect first, so that a missing container is reported with the client's own message.
     yield* inspectContainer(name);
     if (!detach && tty && stdin && !(yield* sys.isatty(0)))
       throw new CliError('the input device is not a TTY');

@@ -1,10 +1,10 @@
-/** One container as `inspect` sees it. */
+/** Container lookup through `inspect`. */
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
 import type { Inspected } from '../../inspect';
 import { engineObject } from '../../engine-shapes';
 
-/** What the client uses of `GET /containers/NAME/json`. */
+/** The fields of `GET /containers/NAME/json` that the client uses. */
 export interface ContainerDetails {
   readonly Id: string;
   readonly Name: string;

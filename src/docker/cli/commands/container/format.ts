@@ -40,7 +40,7 @@ export const containerFormats = (size: boolean): ListFormats => ({
 function names({ container, trunc }: ContainerRow): string {
   const all = container.Names.map((name) => name.replace(/^\//, ''));
   if (!trunc) return all.join(',');
-  // Linked names have further slashes; the container's own has none.
+  // Link names contain extra slashes; the container's own name has none.
   return (all.find((name) => !name.includes('/')) ?? all.join(',')) || '';
 }
 
@@ -63,7 +63,7 @@ function order(a: PortSummary, b: PortSummary): number {
   );
 }
 
-/** Neighbouring ports are written as a range. */
+/** Consecutive ports are written as a range. */
 export function displayPorts(ports: readonly PortSummary[]): string {
   const groups = new Map<string, { ip: string; type: string; first: number; last: number }>();
   const done: string[] = [];
@@ -86,7 +86,7 @@ export function displayPorts(ports: readonly PortSummary[]): string {
     else {
       if (group) done.push(text(group));
       const next = { ip, type: port.Type, first: current, last: current };
-      // A key keeps its first place among the groups.
+      // An existing key keeps its original position among the groups.
       groups.set(key, next);
     }
   }
@@ -149,7 +149,7 @@ export const containerColumns: Columns<ContainerRow> = {
       ({ container }) =>
         String((container.Mounts ?? []).filter((mount) => mount.Driver === 'local').length),
     ],
-    // The engine knows it of images in the store of containerd.
+    // The engine reports the platform only for images in the containerd image store.
     Platform: ['PLATFORM', ({ container }) => container.ImageManifestDescriptor?.platform ?? null],
     Networks: [
       'NETWORKS',

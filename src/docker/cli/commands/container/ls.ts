@@ -13,8 +13,8 @@ import { inRelease } from '../../release';
 import { containerColumns, containerFormats } from './format';
 
 /**
- * Runs the template once on nothing, to see whether it asks for sizes (which cost the engine
- * work).
+ * Runs the template once on an empty row to see whether it uses sizes, which are expensive for the engine to
+ * compute.
  */
 function asksForSize(format: string): boolean {
   let size = false;

@@ -49,7 +49,7 @@ export const containerRm: Command = {
     );
     for (const [i, given] of args.entries()) {
       const refusal = names[i] === '' ? EMPTY_NAME : refusals.shift();
-      // With --force a container that is not there is as good as removed.
+      // With --force, a missing container counts as removed.
       if (!refusal) yield* line(given);
       else if (force && refusal.status === 404) yield* err(`${refusal.message}\n`);
       else failures.push(refusal.message);

@@ -83,7 +83,7 @@ function* runCreated(c: Invocation, body: CreateBody, id: string, detach: boolea
       detachKeys,
       sigProxy: c.flags.bool('sig-proxy') && !body.Tty,
     });
-  // Who sees nothing of it is told its name.
+  // Print the container ID when none of its output is attached.
   const isSilent = inRelease(IS_ATTACHED_BY_STDIN)
     ? !attach
     : detach || !(body.AttachStdout || body.AttachStderr);
@@ -101,7 +101,7 @@ function* runCreated(c: Invocation, body: CreateBody, id: string, detach: boolea
   return yield* waitedCode(waiting!);
 }
 
-/** As a shell does: 127 for a command that is not there, 126 for one that cannot run. */
+/** Exit codes as in a shell: 127 if the command is not found, 126 if it cannot be executed. */
 function startCode(message: string): number {
   if (
     /executable file not found|no such file or directory|system cannot find the file/.test(message)

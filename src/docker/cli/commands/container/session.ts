@@ -17,7 +17,7 @@ export interface SessionOptions {
   readonly stdout: boolean;
   readonly stderr: boolean;
   readonly detachKeys: string;
-  /** Signals go to the process instead of to us. */
+  /** Forward signals to the container's process instead of handling them. */
   readonly sigProxy: boolean;
 }
 
@@ -28,7 +28,7 @@ export class Session {
   private frames: FrameReader;
   private keys: DetachKeys;
   private inputOpen: boolean;
-  /** SIGINT and SIGTERM so far. */
+  /** Number of SIGINTs and SIGTERMs received so far. */
   private stops = 0;
 
   constructor(
@@ -60,8 +60,8 @@ export class Session {
   }
 
   /**
-   * What is at a container's terminal draws anew only when that changes: one size up and, by `run`,
-   * back again brings the prompt to those who attach later.
+   * A program on a container's terminal redraws only when the terminal size changes. Growing it by one, which
+   * `run` then undoes, makes the prompt appear for clients that attach later.
    */
   *nudge(): Sys<void> {
     if (this.options.tty && (yield* sys.isatty(1))) yield* this.resize(1);
@@ -139,7 +139,7 @@ export class Session {
           if (!(error instanceof CliError)) throw error;
         }
       }
-      // A first process need not heed them; the client gives up, and the container runs on.
+      // PID 1 may ignore these signals. The client then gives up, and the container keeps running.
       if ((signal === 'INT' || signal === 'TERM') && ++this.stops === 3)
         throw new CliError('\ngot 3 SIGTERM/SIGINTs, forcefully exiting');
     }
@@ -157,19 +157,19 @@ export class Session {
   }
 }
 
-/** With the size of our terminal, for what starts there. */
+/** Upgrade headers, including our terminal size for the process being started. */
 function* upgradeHeaders({ tty }: SessionOptions): Sys<Record<string, string>> {
   if (!tty || !(yield* sys.isatty(1))) return UPGRADE;
   const { cols, rows } = yield* sys.winsize(1);
   return cols > 0 ? { ...UPGRADE, 'console-size': `${rows}x${cols}` } : UPGRADE;
 }
 
-/** What `attach` and `exec` say, unlike `run` and `start`, when the detach keys were typed. */
+/** The error that `attach` and `exec` (but not `run` and `start`) print after the detach keys. */
 export function detachedError(): CliError {
   return new CliError('read escape sequence');
 }
 
-/** Attaches to a container that may not run yet. */
+/** Attaches to a container that may not be running yet. */
 export function* attachTo(id: string, options: SessionOptions): Sys<Session> {
   const opened = yield* open('POST', `/containers/${id}/attach`, {
     query: {
@@ -185,7 +185,7 @@ export function* attachTo(id: string, options: SessionOptions): Sys<Session> {
   return new Session(opened.fd, `/containers/${id}`, options);
 }
 
-/** Starts an exec and takes over its connection. */
+/** Starts an exec and hijacks its connection. */
 export function* startExec(id: string, options: SessionOptions): Sys<Session> {
   const opened = yield* open('POST', `/exec/${id}/start`, {
     body: { Detach: false, Tty: options.tty },
@@ -195,12 +195,12 @@ export function* startExec(id: string, options: SessionOptions): Sys<Session> {
   return new Session(opened.fd, `/exec/${id}`, options);
 }
 
-/** Begins to wait for the end of a container; the answer's head comes at once. */
+/** Starts waiting for a container to exit. The response headers arrive immediately. */
 export function* openWait(id: string, condition: string): Sys<number> {
   return (yield* open('POST', `/containers/${id}/wait`, { query: { condition } })).fd;
 }
 
-/** The exit code that the wait answers. */
+/** Reads the exit code from the wait response. */
 export function* waitedCode(fd: number): Sys<number> {
   const bytes = yield* sys.readAll(fd);
   yield* sys.close(fd);

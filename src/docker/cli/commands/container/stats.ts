@@ -1,4 +1,4 @@
-/** `docker stats`: one line a container, rewritten each half second on the screen. */
+/** `docker stats`: one line per container, redrawn every half second. */
 import { type ContainerSummary } from '../../../../api';
 import { bytesSize, humanSize } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';
@@ -48,7 +48,7 @@ function cpuPercent({ cpu_stats: now, precpu_stats: before }: Stats): number {
   return system > 0 && cpu > 0 ? (cpu / system) * count * 100 : 0;
 }
 
-/** Memory without the page cache that can be given back. */
+/** Memory usage, excluding the reclaimable page cache. */
 function memory({ memory_stats: m }: Stats): number {
   const usage = m.usage ?? 0;
   const cache = m.stats?.['total_inactive_file'] ?? m.stats?.['inactive_file'] ?? 0;
@@ -129,7 +129,7 @@ export const containerStats: Command = {
   run: (c) => showStats(c),
 };
 
-/** `filters` choose among the containers where none is named. */
+/** `filters` select the containers when none is named. */
 export function* showStats(
   c: Invocation,
   filters: readonly (readonly [string, string])[] = [],

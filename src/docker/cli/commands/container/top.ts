@@ -5,7 +5,7 @@ import { get } from '../../client';
 import { tabulate } from '../../../../lib/go-compat';
 import { out } from '../../invocation';
 
-/** The client's table of processes has wide columns (tabwriter with a minimal width of 20). */
+/** The client's process table has wide columns (tabwriter with a minimum width of 20). */
 const WIDTH_MIN = 20;
 
 export const containerTop: Command = {

@@ -1,7 +1,7 @@
 /**
  * `docker context export` and `import` (docker/cli: cli/command/context/export.go, import.go,
- * cli/context/store/store.go). As the real client does, the archive is written without its end: the
- * padding of the last file and the two empty blocks are missing, of which tar complains.
+ * cli/context/store/store.go). Like the real client, export omits the archive's trailer (the last file's
+ * padding and the two empty blocks), which makes tar complain.
  */
 import { readArchive, withoutEnd } from '../../archive';
 import { compareText, goQuote, writeTar, type TarEntry } from '../../../../lib/go-compat';

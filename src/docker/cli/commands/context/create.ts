@@ -70,7 +70,7 @@ function* createNew(c: Invocation, orchestrator: string): Sys<void> {
   yield* store.putTls(c.name, 'docker', tls);
 }
 
-/** As an export and an import in one go. */
+/** Copies a context, equivalent to an export followed by an import. */
 function* copy(c: Invocation, from: string, orchestrator: string): Sys<void> {
   const store = new ContextStore(c.env);
   const { meta, tls } = yield* contextNamed(c, from);
@@ -80,7 +80,7 @@ function* copy(c: Invocation, from: string, orchestrator: string): Sys<void> {
   yield* store.putTls(c.name, 'docker', tls);
 }
 
-/** A stored context or the one called "default", which flags and environment make. */
+/** Returns a stored context, or the "default" context, which is derived from flags and the environment. */
 export function* contextNamed(c: Invocation, name: string) {
   if (name !== 'default') {
     const store = new ContextStore(c.env);

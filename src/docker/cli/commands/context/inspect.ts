@@ -7,7 +7,7 @@ import { ContextStore, type ContextMeta, type TlsMaterial } from '../../remote/c
 import { TypedStruct, type Shapes } from '../../typed';
 import { contextNamed } from './create';
 
-/** `Metadata` in a template is the struct that is embedded, which has a field of that name too. */
+/** In a template, `Metadata` is the embedded struct, which also has a field of that name. */
 const SHAPES: Shapes = {
   Context: { Name: 's', Metadata: 'any', Endpoints: 'any', TLSMaterial: 'm', Storage: 'any' },
 };

@@ -1,6 +1,6 @@
 /**
- * What `context create` and `context update` share: their help, and endpoints from `--docker KEY=VALUE,...`
- * (docker/cli: cli/command/context/options.go). Kubernetes endpoints are not simulated.
+ * Code shared by `context create` and `context update`: their help, and endpoints from `--docker
+ * KEY=VALUE,...` (docker/cli: cli/command/context/options.go). Kubernetes endpoints are not simulated.
  */
 import { goQuote } from '../../../../lib/go-compat';
 import { parseBool } from '../../flag-values';
@@ -128,7 +128,7 @@ function checkHost(host: string): void {
     );
 }
 
-/** Of another context, "default" among them. */
+/** The endpoint of another context, which may be "default". */
 function* endpointOf(c: Invocation, name: string): Sys<EndpointMeta> {
   if (name === 'default') {
     const { host, skipTlsVerify } = yield* defaultEndpoint(c.client.flags, c.env);

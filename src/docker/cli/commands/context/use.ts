@@ -13,7 +13,7 @@ export const contextUse: Command = {
   usage: 'CONTEXT',
   summary: 'Set the current docker context',
   flags: [],
-  // Counted by cobra itself here, in other words than those of all other commands.
+  // cobra itself checks the argument count here, so the message differs from all other commands.
   args: anyArgs,
   *run({ name, args, env }) {
     if (args.length !== 1) throw new CliError(`accepts 1 arg(s), received ${args.length}`);

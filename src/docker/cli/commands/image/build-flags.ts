@@ -1,4 +1,4 @@
-/** Flags of `docker build` and `docker builder build`; those of BuildKit alone are taken and not heeded. */
+/** Flags of `docker build` and `docker builder build`. BuildKit-only flags are accepted and ignored. */
 import type { Flag } from '../../command';
 
 export const BUILD_FLAGS: readonly Flag[] = [

@@ -1,6 +1,6 @@
 /**
- * `docker image build` (docker/cli: cli/command/image/build.go): the classic builder's client here, that of
- * BuildKit in cli/buildkit.
+ * `docker image build` (docker/cli: cli/command/image/build.go). This is the classic builder's client;
+ * BuildKit's is in cli/buildkit.
  */
 import { isArchive, withoutEnd } from '../../archive';
 import { gzipSync } from 'fflate';
@@ -55,7 +55,7 @@ export const imageBuild: Command = {
     if (!quiet && context.announced !== true)
       yield* out(`Sending build context to Docker daemon ${size(context.archive)}\r\r\n`);
     const imageId = yield* send(c, context);
-    // Quiet, the client keeps the line that it has printed.
+    // In quiet mode, the client writes the line it printed, including the newline.
     if (file !== '') yield* writeIdFile(file, quiet ? `${imageId}\n` : imageId);
   },
 };
@@ -72,7 +72,7 @@ function compressed(context: Context, wanted: boolean): Context {
   return { ...context, archive: gzipSync(context.archive, { mtime: 0 }) };
 }
 
-/** Who does not say it builds as the daemon likes it best. */
+/** If DOCKER_BUILDKIT is unset, use the daemon's preferred builder. */
 function* wantsBuildKit(text: string): Sys<boolean> {
   if (text === '') return (yield* pingDaemon())['Builder-Version'] === '2';
   const wanted = parseBoolean(text);
@@ -85,9 +85,9 @@ const size = (bytes: Uint8Array) => humanSize(bytes.length).padStart(8);
 
 interface Context {
   readonly archive: Uint8Array;
-  /** It came on stdin. */
+  /** The context came from stdin. */
   readonly asGiven?: true;
-  /** The progress of its download stands for that of sending it. */
+  /** The download progress was shown in place of the upload progress. */
   readonly announced?: boolean;
   readonly dockerfile: string;
 }
@@ -111,7 +111,7 @@ function* readContext({ name, flags }: Invocation): Sys<Context> {
   throw new CliError(`unable to prepare context: path ${goQuote(name)} not found`);
 }
 
-/** Puts the words before an error of finding the context. */
+/** Adds the prefix to any error from preparing the context. */
 function* prepared<T>(work: Sys<T>): Sys<T> {
   try {
     return yield* work;
@@ -121,7 +121,7 @@ function* prepared<T>(work: Sys<T>): Sys<T> {
   }
 }
 
-/** An archive as it is, or a lone Dockerfile. */
+/** Makes a context from an archive, used as is, or from a lone Dockerfile. */
 function* contextOf(data: Uint8Array, dockerfile: string): Sys<Context> {
   if (isArchive(data)) return { archive: data, dockerfile, asGiven: true };
   const { unixUs } = yield* sys.clock();
@@ -129,7 +129,7 @@ function* contextOf(data: Uint8Array, dockerfile: string): Sys<Context> {
   return { archive: writeTar([entry]), dockerfile: 'Dockerfile' };
 }
 
-/** An archive, or a lone Dockerfile, that the client fetches itself. */
+/** Makes a context from an archive or a lone Dockerfile that the client downloads itself. */
 function* remoteContext(url: string, dockerfile: string): Sys<Context> {
   let fetched: Fetched;
   try {
@@ -171,7 +171,10 @@ function* readForeign(path: string): Sys<Uint8Array> {
   throw new CliError(`unable to open Dockerfile: ${reason}`);
 }
 
-/** `AddDockerfileToBuildContext`: under a name of its own, which the builder is told to ignore. */
+/**
+ * `AddDockerfileToBuildContext`: adds the Dockerfile under a generated name, which the builder is set to
+ * ignore.
+ */
 function* withDockerfile(entries: readonly TarEntry[], data: Uint8Array): Sys<Context> {
   const name = `.dockerfile.${toHex(yield* sys.random(10))}`;
   const { unixUs } = yield* sys.clock();
@@ -180,7 +183,7 @@ function* withDockerfile(entries: readonly TarEntry[], data: Uint8Array): Sys<Co
   const kept = entries.map((entry) => (entry === old ? { ...old, data: ignore } : entry));
   const added = [plainFile(name, 0o600, data, unixUs)];
   if (!old) added.push(plainFile('.dockerignore', 0o600, ignore, unixUs));
-  // The real client's writer is not closed here.
+  // The real client does not close its tar writer here.
   const archive = writeTar([...kept, ...added]);
   return { archive: withoutEnd(archive, added.at(-1)!.data ?? NO_BYTES), dockerfile: name };
 }
@@ -233,7 +236,7 @@ function* openBuild(context: Context, query: Query, quiet: boolean): Sys<number>
   }
 }
 
-/** Keeps what is said until it is known whether it is an image's id or the way to an error. */
+/** Buffers the output until it is known whether the build produced an image ID or an error. */
 class QuietDisplay implements MessageSink {
   text = '';
   // eslint-disable-next-line require-yield
@@ -280,7 +283,7 @@ export function buildQuery(
   };
 }
 
-/** A name alone takes the client's own value; null where it has none. */
+/** A name without a value takes its value from the client's environment, or null if unset. */
 function buildArguments(
   items: readonly string[],
   env: Readonly<Record<string, string>>,

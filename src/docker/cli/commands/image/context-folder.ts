@@ -1,6 +1,6 @@
 /**
- * A folder as build context (docker/cli `command/image/build/context.go`, `dockerignore.go`): where
- * the Dockerfile is, what `.dockerignore` leaves out, and the files that are sent.
+ * A directory as the build context (docker/cli `command/image/build/context.go`, `dockerignore.go`): locating
+ * the Dockerfile, applying `.dockerignore`, and collecting the files to send.
  */
 import { type TarEntry, cleanPath } from '../../../../lib/go-compat';
 import { decodeUtf8, NO_BYTES } from '../../../../lib/base';
@@ -25,7 +25,7 @@ import { readEntries, type ListedEntry } from '../../read-entries';
 
 export interface FolderContext {
   readonly folder: string;
-  /** Relative to the folder; may begin with `..`. */
+  /** Relative to the context directory; may begin with `..`. */
   readonly dockerfile: string;
 }
 
@@ -61,7 +61,7 @@ function relative(base: string, path: string): string {
 
 const LINKS_MAX = 255;
 
-/** `filepath.EvalSymlinks`, with Go's words for what is missing. */
+/** `filepath.EvalSymlinks`, with Go's error message for a missing path. */
 function* realPath(path: string, what: string): Sys<string> {
   const pending = path.split('/').filter((part) => part !== '');
   let known = '';
@@ -90,7 +90,10 @@ function* realPath(path: string, what: string): Sys<string> {
   return known === '' ? '/' : known;
 }
 
-/** Patterns of the folder's `.dockerignore`, so changed that the builder still gets its two files. */
+/**
+ * The directory's `.dockerignore` patterns, adjusted so that the builder still gets the Dockerfile and the
+ * ignore file.
+ */
 export function* readIgnored(context: FolderContext, dockerfileInside: boolean): Sys<IgnoreRules> {
   let patterns: string[] = [];
   const text = yield* sys.attempt(sys.readFile(`${context.folder}/.dockerignore`));
@@ -124,7 +127,7 @@ function decide(rules: IgnoreRules, path: string): boolean {
   return left;
 }
 
-/** Everything that is sent, in the order of a walk. */
+/** All entries to send, in directory walk order. */
 export function* collectEntries(folder: string, rules: IgnoreRules): Sys<TarEntry[]> {
   const entries: ListedEntry[] = [];
   const seen = new Map<string, string>();

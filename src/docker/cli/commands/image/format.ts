@@ -16,7 +16,7 @@ export interface ImageRow {
 
 const NONE = '<none>';
 
-/** Tags and digests of one image, repository by repository, as rows of the table. */
+/** Table rows for one image's tags and digests, grouped by repository. */
 export function imageRows(
   images: readonly ImageSummary[],
   trunc: boolean,
@@ -59,7 +59,7 @@ export function imageRows(
       }
     }
     for (const [repository, list] of sums) {
-      // The digest of an image that was pulled by it, or whose tag has moved on.
+      // Show the digest of an image that was pulled by digest, or whose tag now points elsewhere.
       for (const digest of digests ? list : list.slice(0, 1))
         rows.push(row(repository, NONE, digest));
     }

@@ -27,7 +27,7 @@ export const imageImport: Command = {
   completes: ['file'],
   *run({ args, flags }) {
     const [source = '', reference = ''] = args;
-    // An address is the daemon's to fetch.
+    // The daemon downloads a URL itself.
     const isUrl = /^https?:\/\//.test(source);
     const readSource = source === '-' ? sys.readAll(0) : readUserBytes(source);
     const archive = isUrl ? NO_BYTES : yield* readSource;

@@ -1,9 +1,9 @@
-/** Image references as the client checks them before it asks the engine (docker/distribution). */
+/** Client-side validation of image references, done before the engine is called (docker/distribution). */
 import { fullName as fullNameOf, isReferenceError, parseReference } from '../../../../api';
 import { CliError } from '../../errors';
 import { inRelease } from '../../release';
 
-/** The sentence about a name that is none, or undefined. */
+/** The error message for an invalid reference, or undefined. */
 export function referenceError(name: string): string | undefined {
   const reference = parseReference(name, { inRelease });
   return isReferenceError(reference) ? reference.referenceError : undefined;
@@ -16,7 +16,7 @@ export function checkReference(name: string): void {
 
 export const hasTag = (name: string) => /:[^/:]*$/.test(name) || name.includes('@');
 
-/** `nginx` is `docker.io/library/nginx`; tag and digest stay. */
+/** Expands `nginx` to `docker.io/library/nginx`, keeping any tag and digest. */
 export function fullName(name: string): string {
   const reference = parseReference(name, { inRelease });
   if (isReferenceError(reference)) return name;

@@ -1,13 +1,12 @@
-/**
- * `POST /images/create`, shown as it goes (docker/cli: cli/command/image/trust.go
- * imagePullPrivileged).
- */
+/** `POST /images/create` with live progress (docker/cli: cli/command/image/trust.go imagePullPrivileged). */
 import { sys, type Sys } from '../../../../linux/kernel';
 import { open } from '../../client';
 import { showMessages, type MessageDisplay } from '../../message-display';
 import { registryAuth } from '../../registry-auth';
 
-/** Pulls `NAME:TAG`, `NAME@DIGEST` or, without either, all tags of NAME. No display: silently. */
+/**
+ * Pulls `NAME:TAG`, `NAME@DIGEST` or, given neither, all tags of NAME. Without a display, the pull is silent.
+ */
 export function* pullTo(
   image: string,
   platform: string,

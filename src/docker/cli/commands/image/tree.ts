@@ -5,7 +5,7 @@ import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { ellipsis, shortId } from '../../format/text';
 import { out } from '../../invocation';
 
-/** What an engine with the store of containerd tells of each platform. */
+/** Per-platform information from an engine that uses the containerd image store. */
 interface Manifest {
   readonly ID: string;
   readonly Kind: string;
@@ -101,7 +101,7 @@ export function* printImageTree(images: readonly ImageSummary[], all: boolean): 
 
 class TreeView {
   private readonly columns: readonly Column[];
-  /** Width of the names. */
+  /** Width of the name column. */
   private readonly first: number;
   private readonly used: string;
 
@@ -121,7 +121,7 @@ class TreeView {
     this.columns = columns;
     const labels = entries.flatMap(({ names, children }) => [
       ...names.map((name) => name.length),
-      // The line before a platform counts with all its bytes.
+      // The tree branch drawn before a platform is measured in bytes.
       ...children.map(({ name }) => name.length + 7),
     ]);
     this.first = Math.min(room, Math.max('Image'.length, ...labels));

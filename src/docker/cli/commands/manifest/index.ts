@@ -1,4 +1,4 @@
-/** `docker manifest`: lists of one image's manifests for several platforms. */
+/** `docker manifest`: manifest lists for multi-platform images. */
 import type { Command, Group } from '../../command';
 import { atLeast, between, exactly } from '../../command';
 import { annotate, create, inspect, push, remove } from './run';

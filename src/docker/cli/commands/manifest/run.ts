@@ -1,4 +1,4 @@
-/** What the commands of `docker manifest` do (docker/cli cli/command/manifest). */
+/** Implementation of the `docker manifest` commands (docker/cli cli/command/manifest). */
 import { readJson } from '../../json';
 import type { ImageReference } from '../../../../api';
 import { encodeUtf8, toHex, wordTable } from '../../../../lib/base';
@@ -107,7 +107,7 @@ export function* create({ args, flags, env }: Invocation): Sys<void> {
   yield* line(`Created manifest list ${list}`);
 }
 
-/** Architectures by operating system that a list may name. */
+/** The architectures a manifest list may name, by operating system. */
 const KNOWN: Readonly<Record<string, string>> = wordTable({
   darwin: '386 amd64 arm arm64',
   dragonfly: 'amd64',

@@ -1,6 +1,6 @@
 /**
- * Manifest lists that are being put together, in the client's own folder: `~/.docker/manifests/LIST/IMAGE`
- * (docker/cli cli/manifest/store).
+ * Local storage for manifest lists under construction: `~/.docker/manifests/LIST/IMAGE` (docker/cli
+ * cli/manifest/store).
  */
 import { readJson } from '../../json';
 import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
@@ -38,7 +38,7 @@ export function parseName(text: string): ImageReference {
   return withDefaultTag(reference);
 }
 
-/** The whole name, with tag and digest. */
+/** The full name, with tag and digest. */
 export function nameOf(reference: ImageReference): string {
   const { tag, digest } = reference;
   const tagged = tag === undefined ? '' : `:${tag}`;

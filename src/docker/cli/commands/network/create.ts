@@ -20,14 +20,14 @@ function checkCidr(text: string, where = ''): void {
   if (subnetOf(text) === undefined) throw new CliError(`${where}invalid CIDR address: ${text}`);
 }
 
-/** Does the subnet (CIDR) hold the address or the first address of the range? */
+/** Whether the subnet (CIDR) contains the address, or the first address of the range. */
 function contains(subnet: string, text: string): boolean {
   checkCidr(subnet, 'invalid subnet: ');
   if (text.includes('/')) checkCidr(text);
   return cidrHas(subnet, text.split('/')[0]!);
 }
 
-/** Ranges, gateways and further addresses belong to the subnet that holds them. */
+/** Assigns ranges, gateways and auxiliary addresses to the subnet that contains them. */
 function ipamConfig(flags: FlagSet): IpamEntry[] {
   const subnets = flags.words('subnet');
   const ranges = flags.words('ip-range');

@@ -27,7 +27,7 @@ export const networkRm: Command = {
     let failed = false;
     for (const name of args) {
       try {
-        // What cannot be inspected is left to the removal to refuse.
+        // If the inspect fails, let the removal report the error.
         const network = yield* ifPossible(get<NetworkResource>(`/networks/${name}`));
         if (network?.Ingress && !(yield* confirm(INGRESS_WARNING))) continue;
         yield* remove(`/networks/${name}`, { missing: ['network', name] });

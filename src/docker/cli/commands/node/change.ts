@@ -1,12 +1,10 @@
-/** Changes the spec of nodes one after the other (docker/cli: cli/command/node/update.go). */
+/** Sequential updates of node specs (docker/cli: cli/command/node/update.go). */
 import type { Node, NodeSpec } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { post } from '../../client';
 import { inspectNode } from './reference';
 
-/**
- * `change` answers false when there is nothing to do; `done` is told of each node that changed.
- */
+/** `change` returns false when there is nothing to do. `done` is called for each changed node. */
 export function* changeNodes(
   names: readonly string[],
   change: (spec: NodeSpec, node: Node) => Sys<boolean>,

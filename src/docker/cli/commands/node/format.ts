@@ -1,4 +1,4 @@
-/** Tables and the pretty text of nodes (docker/cli: cli/command/node/formatter.go). */
+/** Table and pretty output for nodes (docker/cli: cli/command/node/formatter.go). */
 import type { ListFormats } from '../../format/list-format';
 import { type Node, type TlsInfo } from '../../../../api';
 import { bytesSize, goTimeText } from '../../../../lib/go-compat';
@@ -8,7 +8,7 @@ import { titleWord } from '../../format/text';
 export interface NodeRow {
   readonly node: Node;
   readonly self: boolean;
-  /** Of the swarm, for the TLS STATUS column. */
+  /** The swarm's TLS info, for the TLS STATUS column. */
   readonly tls: TlsInfo | undefined;
 }
 

@@ -1,7 +1,4 @@
-/**
- * "self" and empty mean the node that the command runs on (docker/cli:
- * cli/command/node/cmd.go).
- */
+/** Node references: "self" and the empty string mean the current node (docker/cli: cli/command/node/cmd.go). */
 import type { Node, SwarmStatus } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
@@ -11,7 +8,7 @@ export function* nodeReference(name: string): Sys<string> {
   if (name !== 'self') return name;
   const info = yield* get<{ Swarm: SwarmStatus }>('/info');
   if (info.Swarm.NodeID !== '') return info.Swarm.NodeID;
-  // Not a member: the list of nodes has the daemon's own words for that.
+  // Not in a swarm. Listing the nodes produces the daemon's own error message for that.
   yield* get('/nodes');
   throw new CliError('node ID not found in /info');
 }

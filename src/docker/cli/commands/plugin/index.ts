@@ -11,7 +11,7 @@ import { LooseStruct } from '../../typed';
 import { installPlugin } from './install';
 import { listPlugins } from './ls';
 
-/** One request about a plugin; what the daemon refuses is told as it says it. */
+/** Sends one request about a plugin. Daemon errors are printed verbatim. */
 function asking(action: string) {
   return function* ({ flags, name }: Invocation): Sys<void> {
     const force = action === 'disable' && flags.bool('force') ? 1 : undefined;

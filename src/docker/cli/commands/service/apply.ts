@@ -1,6 +1,6 @@
 /**
- * What the flags do to a service spec, new or existing (docker/cli: cli/command/service/opts.go
- * and update.go): single values that `create` and `update` treat alike. Lists are in lists.ts.
+ * Scalar flags applied to a new or existing service spec, which `create` and `update` treat the same way
+ * (docker/cli: cli/command/service/opts.go and update.go). List flags are in lists.ts.
  */
 import type { HealthConfig, ServiceSpec, TaskSpec, UpdateConfig } from '../../../../api';
 import { CliError } from '../../errors';
@@ -9,8 +9,8 @@ import type { FlagSet } from '../../flags';
 const SECOND_NS = 1e9;
 
 /**
- * Swarmkit's defaults (api/defaults/service.go), which the client writes once a flag of the
- * group is given.
+ * Swarmkit's defaults (api/defaults/service.go), which the client fills in once any flag of the group is
+ * given.
  */
 const defaultUpdateConfig = (): UpdateConfig => ({
   Parallelism: 1,
@@ -113,7 +113,7 @@ function updateConfig(
 }
 
 function applyHealth(task: TaskSpec, flags: FlagSet, isNew: boolean): void {
-  // An update takes the flag for the first seconds, and does nothing with it.
+  // An update accepts --health-start-interval but ignores it.
   const first = isNew ? ['start-interval'] : [];
   const parts = ['cmd', 'interval', 'timeout', 'start-period', ...first, 'retries'];
   const names = parts.map((part) => `health-${part}`);

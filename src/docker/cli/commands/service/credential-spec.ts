@@ -1,4 +1,4 @@
-/** `--credential-spec`, which only Windows nodes make use of (docker/cli: setConfigs, updateCredSpecConfig). */
+/** `--credential-spec`, which only Windows nodes use (docker/cli: setConfigs, updateCredSpecConfig). */
 import type { Config, ServiceSpec } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { encodeFilters, get } from '../../client';

@@ -1,10 +1,9 @@
 /**
- * The flags of `service create` and `service update`, each written once; apply.ts says what
- * they change.
+ * The flags of `service create` and `service update`, each declared once. apply.ts defines what they change.
  */
 import type { Flag } from '../../command';
 
-/** On both commands, with the same meaning. */
+/** Flags with the same meaning on both commands. */
 const SHARED: readonly Flag[] = [
   { name: 'cap-add', type: 'list', help: 'Add Linux capabilities' },
   { name: 'cap-drop', type: 'list', help: 'Drop Linux capabilities' },
@@ -105,7 +104,7 @@ const SHARED: readonly Flag[] = [
   { name: 'workdir', short: 'w', type: 'string', help: 'Working directory inside the container' },
 ];
 
-/** On both commands, but only `create` has something for those that are left out. */
+/** Flags on both commands that have a default only on `create`. */
 const WITH_DEFAULTS: readonly (readonly [flag: Flag, preset: string])[] = [
   [{ name: 'endpoint-mode', type: 'string', help: 'Endpoint mode (vip or dnsrr)' }, 'vip'],
   [

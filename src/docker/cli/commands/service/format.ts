@@ -47,7 +47,7 @@ interface PortRange {
 
 const span = (start: number, end: number) => (end > start ? `${start}-${end}` : String(start));
 
-/** `*:80->80/tcp`; neighbouring ports become a range, host-mode ports are not shown. */
+/** Formats ports as `*:80->80/tcp`. Consecutive ports become a range, and host-mode ports are not shown. */
 export function portsText(ports: readonly PortConfig[] | undefined): string {
   const list = (ports ?? [])
     .filter((port) => (port.PublishMode ?? 'ingress') === 'ingress')

@@ -1,7 +1,6 @@
 /**
- * Pins the image of a service to a digest before the spec is sent (moby:
- * client/service_create.go): asks the registry through the engine; where that fails the spec
- * keeps the tag and the user is warned.
+ * Digest pinning for a service's image before the spec is sent (moby: client/service_create.go). The client
+ * queries the registry through the engine. If that fails, the spec keeps the tag and the user gets a warning.
  */
 import type { Placement, TaskSpec } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
@@ -16,7 +15,7 @@ interface Distribution {
 
 const hasDigest = (image: string) => /@sha256:[0-9a-f]{64}$/.test(image);
 
-/** `nginx` becomes `nginx:latest`; what is no image name stays for the daemon to refuse. */
+/** `nginx` becomes `nginx:latest`. An invalid name is left for the daemon to reject. */
 export function withTag(image: string): string {
   if (!/^[a-z0-9]/.test(image) || hasDigest(image)) return image;
   const name = familiarName(image);
@@ -31,7 +30,7 @@ function digestWarning(image: string): string {
   );
 }
 
-/** Changes the task; answers the warning to print, or ''. */
+/** Updates the task's image in place. Returns the warning to print, or ''. */
 export function* resolveImage(
   task: TaskSpec,
   askRegistry: boolean,

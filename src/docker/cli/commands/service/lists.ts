@@ -1,7 +1,6 @@
 /**
- * Flags that add to and remove from lists and maps of a service spec (docker/cli: update.go).
- * `create` has `--env`, `update` has `--env-add` and `--env-rm`: the same change, told apart by
- * name only.
+ * Flags that add to and remove from the lists and maps of a service spec (docker/cli: update.go). `create`
+ * has `--env`, and `update` has `--env-add` and `--env-rm`; they share the logic and differ only in name.
  */
 import type { ContainerSpec, Mount, PortConfig, ServiceSpec } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
@@ -12,7 +11,7 @@ import type { UlimitFlag } from '../../values/ulimit';
 import { compareText } from '../../../../lib/go-compat';
 import { readEnvironment } from '../container/environment';
 
-/** Names of the flags that add and remove: `env` or `env-add`, `env-rm`. */
+/** The values to add: from `env` on create, or from `env-add` (the counterpart of `env-rm`) on update. */
 function* additions<T = string>(flags: FlagSet, creating: boolean, name: string): Iterable<T> {
   yield* flags.list<T>(creating ? name : `${name}-add`);
 }
@@ -22,7 +21,7 @@ const given = (flags: FlagSet, name: string) =>
 
 const keyOf = (text: string) => text.split('=')[0]!;
 
-/** A list whose items are told apart by `key`; an added item takes the place of its namesake. */
+/** Updates a list whose items are identified by `key`. An added item replaces one with the same key. */
 function changeList(
   before: readonly string[] | undefined,
   added: Iterable<string>,
@@ -53,7 +52,7 @@ function changeMap(
   return map;
 }
 
-/** `NAME:IP` of the command line is `IP NAME` in the spec. */
+/** Converts the command line's `NAME:IP` to the spec's `IP NAME`. */
 function hostEntry(text: string): string {
   const mark = text.indexOf(':');
   return `${text.slice(mark + 1)} ${text.slice(0, mark)}`;
@@ -97,7 +96,7 @@ function* environment(
   if (!given(flags, 'env') && !flags.changed('env-file')) return;
   const items = [...additions(flags, creating, 'env')];
   const lines = yield* readEnvironment(flags.list('env-file'), items, own);
-  // What is both removed and added stays, as with labels; in the other lists it goes.
+  // A variable that is both removed and added is kept, as with labels. In the other lists it is removed.
   const kept = changeList(container.Env, [], removals(flags, 'env'), keyOf);
   const env = changeList(kept, lines, new Set(), keyOf);
   if (env) container.Env = env;

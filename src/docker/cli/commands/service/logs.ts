@@ -1,4 +1,4 @@
-/** `docker service logs`: each line with task and node in front. */
+/** `docker service logs`: prefixes each line with its task and node. */
 import { type Service, type Task } from '../../../../api';
 import { compareText } from '../../../../lib/go-compat';
 import { decodeUtf8 } from '../../../../lib/base';
@@ -54,7 +54,7 @@ export const serviceLogs: Command = {
       timestamps: flags.bool('timestamps') ? 1 : undefined,
       follow: flags.bool('follow') ? 1 : undefined,
       tail: flags.text('tail'),
-      // Details carry task and node; `--raw` shows them only when asked for.
+      // The details carry the task and node. `--raw` shows them only on request.
       details: !raw || flags.bool('details') ? 1 : undefined,
     };
     if (tty && !raw) throw new CliError('tty service logs only supported with --raw');
@@ -77,7 +77,7 @@ export const serviceLogs: Command = {
   },
 };
 
-/** A service by name, else a task by id. `width` is the number of digits of the highest slot. */
+/** Looks up a service by name, or else a task by ID. `width` is the number of digits in the highest slot. */
 function* target(name: string): Sys<{ path: string; tty: boolean; width: number }> {
   try {
     const service = yield* get<Service>(`/services/${name}`, { query: { insertDefaults: false } });
@@ -103,7 +103,7 @@ function* target(name: string): Sys<{ path: string; tty: boolean; width: number 
   }
 }
 
-/** Labels of the log line that name its origin. */
+/** Log line labels that identify the line's origin. */
 const NODE = 'com.docker.swarm.node.id';
 const SERVICE = 'com.docker.swarm.service.id';
 const TASK = 'com.docker.swarm.task.id';

@@ -28,7 +28,7 @@ export const serviceLs: Command = {
   *run(c) {
     const { flags } = c;
     const filters = encodeFilters(flags.list<[string, string]>('filter'));
-    // Counting the tasks is work for the manager, which the ids alone do not need.
+    // Counting tasks costs the manager work, so skip it when only IDs are printed.
     const status = flags.bool('quiet') ? undefined : true;
     const services = yield* get<Service[]>('/services', { query: { filters, status } });
     const rows = services.toSorted((a, b) => naturalCompare(a.Spec.Name ?? '', b.Spec.Name ?? ''));

@@ -1,6 +1,5 @@
 /**
- * Members of a spec in the order of the Go structs, so that what is sent and stored reads as
- * the original.
+ * Field ordering for specs, following the Go structs, so that the JSON sent and stored matches real Docker's.
  */
 import { type ServiceSpec } from '../../../../api';
 import { isMap } from '../../../../lib/go-compat';

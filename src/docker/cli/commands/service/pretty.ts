@@ -3,7 +3,7 @@ import { type Resources, type Service, type UpdateConfig } from '../../../../api
 import { bytesSize, formatDuration, humanDuration, sortedKeys } from '../../../../lib/go-compat';
 import { secondsOf } from '../../format/text';
 
-/** `networks` are the names for the ids in the spec. */
+/** `networks` holds the names for the network IDs in the spec. */
 export function prettyService(
   service: Service,
   networks: readonly string[],
@@ -142,7 +142,7 @@ function logging({ Spec }: Service): string[] {
   if (Object.keys(options).length > 0) lines.push(' LogOpts:');
   for (const key of sortedKeys(options))
     lines.push(`  ${key}${options[key] ? `:       ${options[key]}` : ''}`);
-  // The template of the real client leaves an empty line behind the options.
+  // The real client's template leaves an empty line after the options.
   if (Object.keys(options).length > 0) lines.push('');
   return lines;
 }

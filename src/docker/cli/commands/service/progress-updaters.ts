@@ -1,6 +1,6 @@
 /**
- * How the progress of a service is drawn, by its mode (progress.go: the progressUpdater types).
- * Bars are fed by the number of a task's state; during a rollback they ran backwards once.
+ * Service progress rendering for each service mode (progress.go: the progressUpdater types). Bars show the
+ * numbered state of each task; they used to run backward during a rollback.
  */
 import { ROLLBACK_BARS_EMPTY } from '../../../../api/versions';
 import { inRelease } from '../../release';
@@ -15,7 +15,7 @@ export interface Screen {
 }
 
 export interface Updater {
-  /** Draws; true when all tasks run (or all of a job are done). */
+  /** Draws the progress. Returns true when all tasks are running (or, for a job, complete). */
   update(
     service: Service,
     tasks: readonly Task[],
@@ -39,7 +39,7 @@ const ORDER: readonly TaskState[] = [
   'failed',
   'rejected',
 ];
-/** 1 for new to 9 for running; 0 for what progress does not know. */
+/** From 1 for new to 9 for running; 0 for states the progress display does not know. */
 const numberOf = (state: TaskState) => ORDER.indexOf(state) + 1;
 const RUNNING = numberOf('running');
 const BARS_MAX = 20;
@@ -87,9 +87,8 @@ function taskLine(id: string, task: Task, rollback: boolean, steps = RUNNING): M
 }
 
 /**
- * Of several tasks in one place the one with the lowest desired state counts, then the lowest
- * state. The real client goes through them in the order of a Go map, which is none; ours takes the
- * last first.
+ * Picks one task per key: the one with the lowest desired state, then the lowest state. The real client
+ * iterates in Go map order, which is random; ours takes the last task first.
  */
 function choose<K>(
   tasks: readonly Task[],

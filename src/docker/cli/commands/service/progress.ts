@@ -1,7 +1,6 @@
 /**
- * Watches a service until it has converged (docker/cli:
- * cli/command/service/progress/progress.go): polls every 200 ms, draws a line for each task,
- * then waits for the monitor time that it stays so.
+ * Service convergence watcher (docker/cli: cli/command/service/progress/progress.go). Polls every 200 ms,
+ * draws a line per task, then waits for the monitor period to verify that the service is stable.
  */
 import { CONVERGED } from '../../../../api/versions';
 import { inRelease } from '../../release';
@@ -15,7 +14,7 @@ import { newUpdater, type Screen, type Updater } from './progress-updaters';
 const POLL_US = 200_000;
 const MONITOR_DEFAULT_NS = 5e9;
 
-/** What the update status says about going on. */
+/** Rollback state, derived from the service's update status. */
 interface Rollback {
   active: boolean;
   /** Printed after "Service converged". */
@@ -26,7 +25,7 @@ class NoDisplay implements Screen {
   *show(): Sys<void> {}
 }
 
-/** All that changes from one poll to the next. */
+/** State carried from one poll to the next. */
 interface Watch {
   readonly screen: Screen;
   readonly name: string;
@@ -37,7 +36,7 @@ interface Watch {
   monitorUs: number;
 }
 
-/** `name` is what the command calls it. */
+/** `name` is the name the command uses for the service. */
 export function* waitOnService(id: string, quiet: boolean, name = id): Sys<void> {
   const screen = quiet ? new NoDisplay() : yield* MessageDisplay.onStdout();
   const before = yield* sys.sigaction('INT', 'catch');
@@ -58,7 +57,7 @@ function* watch(id: string, screen: Screen, name: string): Sys<void> {
     convergedAtUs: undefined,
     monitorUs: MONITOR_DEFAULT_NS / 1000,
   };
-  // `scale` watches one service after the other, perhaps the same twice.
+  // `scale` watches services one at a time, possibly the same one twice.
   const loop = `progress ${id} ${(yield* sys.clock()).monotonicUs}`;
   for (;;) {
     w = yield* sys.turn(loop, w);
@@ -72,7 +71,7 @@ function* watch(id: string, screen: Screen, name: string): Sys<void> {
   }
 }
 
-/** Looks once and draws; true when there is nothing more to watch. */
+/** Polls once and draws. Returns true when there is nothing more to watch. */
 function* poll(id: string, w: Watch): Sys<boolean> {
   const { screen, rollback } = w;
   const service = yield* get<Service>(`/services/${id}`, { query: { insertDefaults: false } });
@@ -109,7 +108,7 @@ function* poll(id: string, w: Watch): Sys<boolean> {
   }
   const at = (yield* sys.clock()).monotonicUs;
   w.convergedAtUs ??= at;
-  // The real clock has always moved on a little since it was read.
+  // A real clock always advances slightly between two reads.
   const wait = w.monitorUs - (at - w.convergedAtUs) - 1;
   if (wait >= 0) {
     const seconds = Math.trunc(wait / 1e6) + 1;
@@ -121,7 +120,7 @@ function* poll(id: string, w: Watch): Sys<boolean> {
 
 export const NO_PROGRESS = Object.freeze({ current: 0, total: 0 });
 
-/** Waits for the next poll; true when ^C came. */
+/** Waits for the next poll. Returns true on ^C. */
 function* pause(): Sys<boolean> {
   yield* sys.attempt(sys.sleep(POLL_US), 'EINTR');
   return (yield* sys.sigpending()).includes('INT');

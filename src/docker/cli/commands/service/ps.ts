@@ -39,7 +39,7 @@ export const servicePs: Command = {
   },
 };
 
-/** By full id, then by name, then by the beginning of an id. */
+/** Looks up services by full ID, then by name, then by ID prefix. */
 function* findServices(names: readonly string[]): Sys<{ ids: string[]; missing: string[] }> {
   const ask = function* (key: string) {
     const filters = encodeFilters(names.map((name): [string, string] => [key, name]));

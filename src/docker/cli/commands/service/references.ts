@@ -1,6 +1,6 @@
 /**
- * Networks, secrets and configs that a service names: asked from the engine and put into the
- * spec by id.
+ * Resolution of the networks, secrets and configs that a service references. They are looked up in the engine
+ * and stored in the spec by ID.
  */
 import type {
   Config,
@@ -51,7 +51,7 @@ export function* applyNetworks(spec: ServiceSpec, flags: FlagSet, creating: bool
   task.Networks = kept.toSorted((a, b) => compareText(a.Target ?? '', b.Target ?? ''));
 }
 
-/** Files by name: `kind` is 'secret' or 'config'. */
+/** Adds and removes secrets or configs by name. `kind` is 'secret' or 'config'. */
 export function* applyFiles(
   spec: ServiceSpec,
   flags: FlagSet,

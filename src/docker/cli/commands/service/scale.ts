@@ -60,7 +60,7 @@ export const serviceScale: Command = {
   },
 };
 
-/** Answers the id to wait for. */
+/** Returns the ID of the service to wait for. */
 function* scale(name: string, replicas: number): Sys<string> {
   const service = yield* inspectService(name);
   const { Mode } = service.Spec;

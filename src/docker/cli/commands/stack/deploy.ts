@@ -132,7 +132,7 @@ class Deployment {
     private readonly flags: FlagSet,
   ) {}
 
-  /** Answers the ids of its services. */
+  /** Returns the IDs of the stack's services. */
   *run(): Sys<readonly string[]> {
     const { compose } = this;
     if (this.flags.bool('prune')) yield* this.prune();

@@ -1,4 +1,4 @@
-/** Reads the Compose files of a stack, and what they name. */
+/** Loading of a stack's Compose files and the files they reference. */
 import { dirOf } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { yamlText } from '../../compose';
@@ -28,7 +28,7 @@ export function* readFiles(names: readonly string[]): Sys<ComposeFile[]> {
   return files;
 }
 
-/** The variables of all `env_file`, by path. */
+/** The variables of every `env_file`, by path. */
 export function* readEnvFiles(compose: Compose, env: Env): Sys<EnvFiles> {
   const files = new Map<string, readonly string[]>();
   for (const service of Object.values(compose.services))

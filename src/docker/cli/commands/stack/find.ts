@@ -20,7 +20,7 @@ export const stackSecrets = (name: string) =>
 export const stackConfigs = (name: string) =>
   get<Config[]>('/configs', { query: { filters: encodeFilters([stackFilter(name)]) } });
 
-/** A name must have something in it and no quotes around nothing. */
+/** A stack name must not be empty or only whitespace. */
 // eslint-disable-next-line require-yield
 export function* checkStackName(name: string): Sys<void> {
   if (name.trim() === '') throw new CliError(`invalid stack name: ${goQuote(name)}`);

@@ -10,13 +10,13 @@ import { stackPs } from './ps';
 import { stackRm } from './rm';
 import { stackServicesCommand } from './services';
 
-/** What a client that knows Kubernetes looks at before any command of stacks. */
+/** Adds the orchestrator check that a client with Kubernetes support runs before every stack command. */
 function withOrchestrator(command: Command): Command {
   return {
     ...command,
     *run(call) {
       if (inRelease(HAS_ORCHESTRATORS)) {
-        // The last one that was typed counts.
+        // The last flag on the command line wins.
         const given =
           [call.flags, ...call.groups].find((flags) => flags.changed('orchestrator')) ?? call.flags;
         checkOrchestrator(given.text('orchestrator'));

@@ -64,7 +64,7 @@ export const swarmCa: Command = {
     for (const [name, file] of flags.pemFiles)
       texts.set(name, yield* readPemFile(path, name, file));
     const [cert, key] = [texts.get('ca-cert') ?? '', texts.get('ca-key') ?? ''];
-    // The real client reads these files while it reads the flags.
+    // The real client reads these files while it parses the flags.
     checkArguments(path, { ...swarmCa, args: noArgs }, args);
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (!flags.bool('rotate')) {
@@ -108,7 +108,7 @@ const DIGEST = 'desired root digest';
 const CERTIFICATES = '  rotated TLS certificates';
 const ROOTS = '  rotated CA certificates';
 
-/** Polls every 200 ms until all nodes are of the new root (progress/root_rotation.go). */
+/** Polls every 200 ms until all nodes use the new root CA (progress/root_rotation.go). */
 function* rotation(quiet: boolean): Sys<void> {
   const display = yield* MessageDisplay.onStdout();
   const show = function* (id: string, status: string, done?: number, total = 0): Sys<void> {
@@ -116,7 +116,7 @@ function* rotation(quiet: boolean): Sys<void> {
       done === undefined ? {} : { progress: { current: done, total, units: 'nodes' } };
     if (!quiet) yield* display.show({ id, status, ...progress });
   };
-  // One blank more, so that the bars stand below each other.
+  // One extra space keeps the bars aligned.
   for (const [id, status] of [
     [DIGEST, ''],
     [CERTIFICATES, ''],
@@ -134,7 +134,7 @@ function* rotation(quiet: boolean): Sys<void> {
     const isOver = issued === nodes.length && !swarm.RootRotationInProgress;
     yield* show(DIGEST, `sha256:${toHex(sha256(encodeUtf8(TrustRoot)))}`, 0);
     yield* show(CERTIFICATES, '', issued, nodes.length);
-    // While certificates are missing nobody trusts the new root alone.
+    // No node trusts only the new root until all certificates have been issued.
     yield* show(ROOTS, ' ', isOver ? trusting : 0, nodes.length);
     done = isOver && trusting === nodes.length;
     yield* sys.sleep(200_000);

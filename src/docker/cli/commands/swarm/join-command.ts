@@ -1,4 +1,4 @@
-/** The texts that tell how to join and how to unlock (docker/cli: cli/command/swarm). */
+/** The messages that explain how to join and unlock a swarm (docker/cli: cli/command/swarm). */
 import { REMEMBER_KEY } from '../../../../api/versions';
 import { inRelease } from '../../release';
 import type { Node, SwarmInfo } from '../../../../api';

@@ -35,7 +35,7 @@ export const swarmJoinToken: Command = {
       });
       if (!quiet) yield* out(`Successfully rotated ${role} join token.\n\n`);
     }
-    // Asked in any case, so that refusals come from here.
+    // Always make this request, so that errors come from it.
     const swarm = yield* get<SwarmInfo>('/swarm');
     if (quiet) {
       yield* line(worker ? swarm.JoinTokens.Worker : swarm.JoinTokens.Manager);

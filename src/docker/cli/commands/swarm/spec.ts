@@ -1,12 +1,10 @@
-/**
- * Flags that `swarm init`, `update` and `ca` share, and what they do to the spec of the swarm.
- */
+/** Flags shared by `swarm init`, `update` and `ca`, and their effect on the swarm spec. */
 import type { SwarmSpec } from '../../../../api';
 import type { FlagSet } from '../../flags';
 
 type ExternalCa = NonNullable<SwarmSpec['CAConfig']['ExternalCAs']>[number];
 
-/** The spec of a new swarm: what is left out is the daemon's to fill in. */
+/** The spec of a new swarm. The daemon fills in omitted fields. */
 export function emptySpec(): SwarmSpec {
   return {
     Labels: null,
@@ -19,7 +17,7 @@ export function emptySpec(): SwarmSpec {
   } as unknown as SwarmSpec;
 }
 
-/** Changes what was given on the command line. */
+/** Applies the flags given on the command line. */
 export function applySwarmFlags(spec: SwarmSpec, flags: FlagSet, caCert = ''): void {
   if (flags.changed('task-history-limit'))
     spec.Orchestration.TaskHistoryRetentionLimit = flags.number('task-history-limit');
@@ -32,7 +30,7 @@ export function applySwarmFlags(spec: SwarmSpec, flags: FlagSet, caCert = ''): v
   applyCaFlags(spec, flags, caCert);
 }
 
-/** External authorities are told which root they sign for. */
+/** Applies the CA flags. External CAs get the root certificate they sign for. */
 export function applyCaFlags(spec: SwarmSpec, flags: FlagSet, caCert: string): void {
   if (flags.changed('cert-expiry')) spec.CAConfig.NodeCertExpiry = flags.number('cert-expiry');
   if (flags.changed('external-ca'))
@@ -43,7 +41,7 @@ export function applyCaFlags(spec: SwarmSpec, flags: FlagSet, caCert: string): v
     });
 }
 
-/** Query of a swarm update that rotates nothing. */
+/** Query for a swarm update. By default it rotates nothing. */
 export const updateQuery = (version: number, rotate: Readonly<Record<string, boolean>> = {}) => ({
   version,
   rotateWorkerToken: false,

@@ -28,7 +28,7 @@ interface UsageRow {
   readonly active: number;
   readonly size: number;
   readonly reclaimable: number;
-  /** Whether the share of the size is shown too. */
+  /** Whether the percentage of the total size is shown too. */
   readonly percent: boolean;
 }
 
@@ -136,7 +136,7 @@ export const systemDf: Command = {
   },
 };
 
-/** Each image once, by the first of its names. */
+/** One row per image, under its first name. */
 function onePerImage({ Images: images }: DiskUsage, trunc: boolean, now: number): ImageRow[] {
   return (images ?? []).map((image) => {
     const RepoTags = (image.RepoTags ?? []).slice(0, 1);
@@ -188,7 +188,7 @@ function* verbose(usage: DiskUsage): Sys<void> {
   const containers = renderRows(
     containerColumns,
     (usage.Containers ?? []).map((container) => ({
-      // Here the size of the image below does not count.
+      // The size of the underlying image is not counted here.
       container: { ...container, SizeRootFs: 0 },
       trunc: true,
       now,

@@ -1,4 +1,7 @@
-/** `docker system dial-stdio`: what ssh runs on the machine of the daemon (docker/cli cli/command/system/dial_stdio.go). */
+/**
+ * `docker system dial-stdio`: the command that ssh runs on the daemon's host (docker/cli
+ * cli/command/system/dial_stdio.go).
+ */
 import { sys, type Sys } from '../../../../linux/kernel';
 import { noArgs, type Command } from '../../command';
 import { CliError, notSimulated } from '../../errors';
@@ -24,7 +27,7 @@ export const systemDialStdio: Command = {
   },
 };
 
-/** Until the daemon has nothing more to say. */
+/** Relays data until the daemon closes its side. */
 function* join(daemon: number): Sys<void> {
   let state = { isAsking: true };
   for (;;) {

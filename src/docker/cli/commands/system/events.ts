@@ -23,10 +23,10 @@ interface EventMessage {
   readonly timeNano: number;
 }
 
-/** `2026-11-23T21:33:51.786712354Z`, nine digits always. */
+/** `2026-11-23T21:33:51.786712354Z`, always with nine fractional digits. */
 function stamp(event: EventMessage, text: string): string {
   const seconds = new Date(event.time * 1000).toISOString().slice(0, 19);
-  // The number has more digits than ours hold; its text has them all.
+  // The value exceeds a JavaScript number's precision, so read it from the raw text.
   const nanos = /"timeNano":(\d+)/.exec(text)?.[1] ?? '';
   return `${seconds}.${nanos.slice(-9).padStart(9, '0')}Z`;
 }
@@ -39,7 +39,7 @@ function eventLine(event: EventMessage, text: string): string {
   return `${head} (${keys.map((key) => `${key}=${attributes[key]!}`).join(', ')})\n`;
 }
 
-/** Go names of the fields that are written in small letters. */
+/** Go names of the fields whose JSON keys are lowercase. */
 const SMALL: Readonly<Record<string, string>> = wordTable({
   Status: 'status',
   ID: 'id',
@@ -82,7 +82,7 @@ export const systemEvents: Command = {
     let template: Template | undefined;
     try {
       if (format !== '') template = new Template(templateOf(format));
-      // Tried on an empty message, so that a wrong field is told before anything happens.
+      // Run the template on an empty message, so that an invalid field is reported before any event arrives.
       template?.run(new Message('*events.Message', EMPTY));
     } catch (error) {
       if (!(error instanceof TemplateError)) throw error;

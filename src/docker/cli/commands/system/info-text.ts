@@ -2,7 +2,7 @@
 import { type SwarmStatus } from '../../../../api';
 import { bytesSize, humanDuration } from '../../../../lib/go-compat';
 
-/** What is shown of `GET /info`. */
+/** The displayed fields of `GET /info`. */
 export interface Info {
   readonly ID: string;
   readonly Containers: number;
@@ -124,7 +124,7 @@ function runtimeLines(info: Info): string[] {
   ];
 }
 
-/** `name=seccomp,profile=default` reads as `seccomp` with `Profile: default` below. */
+/** Formats `name=seccomp,profile=default` as `seccomp` with `Profile: default` below. */
 function securityLines(info: Info): string[] {
   if (!info.SecurityOptions?.length) return [];
   const lines = [' Security Options:'];

@@ -24,11 +24,11 @@ import { LooseStruct } from '../../typed';
 import { swarmObject } from '../../swarm-shapes';
 import { serverInfoText, type Info } from './info-text';
 
-/** Lists that may be nil, or left out of the answer. */
+/** Lists that may be nil or omitted from the response. */
 const LISTS = ['Warnings', 'DefaultAddressPools'];
 type ClientInfo = ReturnType<typeof clientInfo>;
 
-/** Since it has plugins of its own, the client tells of its build, too. */
+/** In versions that ship with plugins, the client also reports its build information. */
 function clientInfo(isDebug: boolean, context: string) {
   const Plugins = inRelease(CLIENT_PLUGINS);
   const { platform, client, clientCommit, clientBuilt, go } = inRelease(BUILDS);
@@ -46,7 +46,7 @@ function clientInfo(isDebug: boolean, context: string) {
   return { Debug: isDebug, ...own, Context: context, Plugins, Warnings: null };
 }
 
-/** What templates see: the engine's fields, those of the client, and the swarm as its Go type. */
+/** The template context: the engine's fields, the client's fields, and the swarm as its Go type. */
 class InfoObject implements GoObject {
   readonly isGoObject = true;
   readonly goType = inRelease(INFO_TYPE);
@@ -69,7 +69,7 @@ class InfoObject implements GoObject {
       : found;
   }
   toJson(): unknown {
-    // Fields of structs keep their order.
+    // Struct fields keep their order.
     return { ...(this.loose.toJson() as object), ClientInfo: this.client };
   }
   values(): readonly unknown[] {

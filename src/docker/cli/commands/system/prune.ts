@@ -75,7 +75,7 @@ function warning(
     all ? 'all build cache' : words.cache,
   ];
   let text = `WARNING! This will remove:\n${items.map((item) => `  - ${item}\n`).join('')}\n`;
-  // The client names those that it knows.
+  // The client lists only the filters it recognizes.
   const known = filters.filter(([key]) => ['label', 'label!', 'until'].includes(key));
   if (known.length > 0) {
     const asked = new Set(known.map(([key, value]) => `${key}=${value}`));

@@ -1,4 +1,4 @@
-/** `docker checkpoint`: there only where the daemon has experimental features, which ours has not. */
+/** `docker checkpoint`: available only on a daemon with experimental features, which ours lacks. */
 import { atLeast, type Command } from '../../command';
 
 const COMMANDS = ['create', 'ls', 'list', 'rm', 'remove'];
@@ -18,6 +18,6 @@ export const checkpoint: Command = {
     return `${path} is only supported ${needs}`;
   },
   *run() {
-    // It is refused before.
+    // Never reached: the command is rejected earlier.
   },
 };

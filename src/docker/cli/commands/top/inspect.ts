@@ -1,4 +1,4 @@
-/** `docker inspect`: whatever has that name. */
+/** `docker inspect`: inspects any kind of object by name. */
 import { compareText } from '../../../../lib/go-compat';
 import type { Sys } from '../../../../linux/kernel';
 import { BAD_TYPE, INSPECTS_CONFIGS, REFUSES_EMPTY_TYPE } from '../../../../api/versions';
@@ -27,7 +27,7 @@ function swarm(kind: string, path: string, shape: string): Find {
   };
 }
 
-/** In the order in which the client tries them. */
+/** Object types, in the order the client tries them. */
 const FINDERS: readonly (readonly [type: string, find: Find, inSwarm: boolean])[] = [
   ['container', (name, size) => findContainer(name, size), false],
   ['image', (name) => findImage(name), false],
@@ -65,11 +65,11 @@ const FINDERS: readonly (readonly [type: string, find: Find, inSwarm: boolean])[
 
 const finders = () => FINDERS.filter(([kind]) => kind !== 'config' || inRelease(INSPECTS_CONFIGS));
 
-/** Another kind may still have that name. */
+/** True if another object type may still match the name. */
 const mayGoOn = (error: CliError) =>
   error.status === 404 || /not supported|invalid reference format/.test(error.message);
 
-/** Swarm objects are only looked for where there is a manager to ask. */
+/** Swarm objects are looked up only on a manager. */
 function* isManager(): Sys<boolean> {
   try {
     const info = yield* get<{ Swarm?: { ControlAvailable: boolean } }>('/info');

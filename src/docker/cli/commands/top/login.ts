@@ -1,6 +1,6 @@
 /**
- * `docker login`: asks the engine, which asks the registry, and keeps what it took (docker/cli:
- * cli/command/registry/login.go). Credential helpers are not modelled.
+ * `docker login`: sends credentials to the engine, which checks them with the registry, and stores them if
+ * accepted (docker/cli: cli/command/registry/login.go). Credential helpers are not modeled.
  */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Command } from '../../command';
@@ -67,7 +67,7 @@ function* givenCredentials(flags: FlagSet): Sys<Given> {
   return { username, password };
 }
 
-/** Asks for what is missing; `last` is who logged in before. */
+/** Prompts for missing credentials. `last` is the previously logged-in user. */
 function* asked(given: Given, server: string, last: string): Sys<Given> {
   let { username, password } = given;
   const terminal = yield* sys.isatty(0);

@@ -1,4 +1,4 @@
-/** `docker logout`: what a login has kept is removed (docker/cli: cli/command/registry/logout.go). */
+/** `docker logout`: removes stored credentials (docker/cli: cli/command/registry/logout.go). */
 import type { Command } from '../../command';
 import { atMost } from '../../command';
 import { get } from '../../client';

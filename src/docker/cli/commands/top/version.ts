@@ -56,7 +56,7 @@ function clientText({ context, apiVersion }: ClientSide): string {
 ${inRelease(CLIENT_IS_EXPERIMENTAL) ? ' Experimental:      true\n' : ''}`;
 }
 
-/** `2026-05-07T21:09:36.000000000+00:00` as `Thu May  7 21:09:36 2026`. */
+/** Reformats `2026-05-07T21:09:36.000000000+00:00` as `Thu May  7 21:09:36 2026`. */
 function reformatDate(text: string): string {
   const ms = parseDate(text);
   if (Number.isNaN(ms)) return text;
@@ -64,7 +64,7 @@ function reformatDate(text: string): string {
   return `${day!} ${month!} ${String(Number(date)).padStart(2)} ${time!} ${year!}`;
 }
 
-/** The client tells the engine's time of building in its own way. */
+/** The client prints the engine's build time in its own format. */
 function withBuildDate(server: ServerVersion): ServerVersion {
   const components = (server.Components ?? []).map((component) => {
     const { BuildTime: built } = component.Details ?? {};
@@ -151,7 +151,7 @@ export const version: Command = {
   },
 };
 
-/** This template has a name in the real client. */
+/** Rewrites a template error, because this template has a name in the real client. */
 function named(message: string): string {
   return message
     .replace('in type types.Server', 'in type *types.Version')

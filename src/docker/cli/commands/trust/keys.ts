@@ -1,6 +1,6 @@
 /**
- * `docker trust key` (docker/cli: cli/command/trust/key_generate.go, key_load.go, notary trustmanager): key pairs
- * of signers, the private half in ~/.docker/trust/private under the digest of the public one.
+ * `docker trust key` (docker/cli: cli/command/trust/key_generate.go, key_load.go, notary trustmanager):
+ * signer key pairs. The private key is stored in ~/.docker/trust/private under the digest of the public key.
  */
 import { goQuote } from '../../../../lib/go-compat';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -22,21 +22,21 @@ const PASSPHRASE = 'DOCKER_CONTENT_TRUST_REPOSITORY_PASSPHRASE';
 const PASSPHRASE_LENGTH_MIN = 8;
 const ATTEMPTS_MAX = 12;
 
-/** The sentence about a name that no key or signer may have. */
+/** The error message for an invalid key or signer name. */
 export function signerNameFlaw(what: string, name: string): string | undefined {
   if (/^[a-z0-9][a-z0-9_-]*$/.test(name)) return undefined;
   const rule = 'must start with lowercase alphanumeric characters and can include "-" or "_"';
   return `${what} name ${goQuote(name)} ${rule} after the first character`;
 }
 
-/** A key's id is the digest of what The Update Framework writes of its public half. */
+/** A key's ID is the digest of its public key as serialized by The Update Framework. */
 function keyId(key: PrivateKey): string {
   const value = `{"private":null,"public":"${toBase64(publicInfo(key))}"}`;
   const type = key.kind === 'ec' ? 'ecdsa' : 'rsa';
   return toHex(sha256(encodeUtf8(`{"keytype":"${type}","keyval":${value}}`)));
 }
 
-/** As notary writes PEM: the role in a header of the block. */
+/** Adds the role as a PEM header, as notary does. */
 function withRole(pem: string, role: string): string {
   return pem.replace('-----\n', `-----\nrole: ${role}\n\n`);
 }
@@ -110,7 +110,7 @@ function* keepKey(env: Readonly<Record<string, string>>, key: PrivateKey, role: 
   yield* sys.writeFile(`${folder}/${id}.key`, pem, 0o600);
 }
 
-/** Asked twice, for as long as it takes. */
+/** Prompts for a passphrase and its confirmation, retrying until they match. */
 function* newPassphrase(role: string, id: string): Sys<string> {
   const what = `passphrase for new ${role} key with ID ${id.slice(0, 7)}: `;
   for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {

@@ -28,7 +28,7 @@ export const volumeColumns: Columns<VolumeRow> = {
     Labels: ['LABELS', (volume) => labelText(volume.Labels)],
     Label: [undefined, (volume) => (key: string) => volume.Labels?.[key] ?? ''],
     Links: ['LINKS', ({ UsageData }) => (UsageData ? String(UsageData.RefCount) : 'N/A')],
-    // Only volumes of a whole cluster have these.
+    // Only cluster volumes have these fields.
     Group: ['GROUP', () => 'N/A'],
     Availability: ['AVAILABILITY', () => 'N/A'],
     Status: ['STATUS', () => 'N/A'],
@@ -68,7 +68,7 @@ export const volumeLs: Command = {
     const answer = yield* get<{ Volumes: VolumeRow[] | null }>('/volumes', {
       query: { filters: encodeFilters(flags.list<[string, string]>('filter')) },
     });
-    // No volume here is one of a whole cluster.
+    // No simulated volume is a cluster volume.
     const all = flags.bool('cluster') ? [] : (answer.Volumes ?? []);
     const rows = all.toSorted((a, b) => naturalCompare(a.Name, b.Name));
     const format =

@@ -1,4 +1,4 @@
-/** `docker volume update`, which is for volumes of a whole cluster only. */
+/** `docker volume update`, which applies only to cluster volumes. */
 import { exactly, type Command } from '../../command';
 import { get } from '../../client';
 import { CliError } from '../../errors';
@@ -19,7 +19,7 @@ export const volumeUpdate: Command = {
   args: exactly(1),
   completes: ['volume', 'none'],
   *run({ name }) {
-    // Volumes of a cluster are not simulated, so there is none that it could change.
+    // Cluster volumes are not simulated, so there is nothing to update.
     yield* get(`/volumes/${name}`);
     throw new CliError('can only update cluster volumes');
   },

@@ -1,9 +1,9 @@
-/** A question with yes or no (docker/compose: cmd/prompt). */
+/** A yes/no prompt (docker/compose: cmd/prompt). */
 import { sys, type Sys } from '../../../../linux/kernel';
 import { out, readLine } from '../../invocation';
 import { isTrue } from './is-true';
 
-/** "No" where nothing is answered. */
+/** The default answer is "No". */
 export function* ask(question: string): Sys<boolean> {
   if (!(yield* sys.isatty(0))) {
     yield* out(question);

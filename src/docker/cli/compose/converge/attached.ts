@@ -1,6 +1,6 @@
 /**
- * `up` in the foreground: the services' logs, ^C that stops them, a second one that kills them, and the end of all when
- * one ends (docker/compose: pkg/compose/up.go).
+ * `up` in the foreground (docker/compose: pkg/compose/up.go): shows the services' logs, stops them on ^C,
+ * kills them on a second ^C, and can stop them all when one exits.
  */
 import { SysError, sys, type PollEntry, type Sys, type Termios } from '../../../../linux/kernel';
 import type { Project } from '..';
@@ -20,12 +20,12 @@ import { Watcher } from './watch';
 import { doBatch } from './watch-actions';
 
 export interface AttachOptions {
-  /** Whose logs are shown. */
+  /** The services whose logs are shown. */
   readonly attachTo: readonly string[];
-  /** Those that were named. */
+  /** The services named on the command line. */
   readonly services: readonly string[];
   readonly exitCodeFrom: string;
-  /** What the end of one container means for the others. */
+  /** The effect of one container's exit on the others. */
   readonly cascade: 'ignore' | 'stop' | 'fail';
   readonly hasColors: boolean;
   readonly hasPrefix: boolean;
@@ -36,17 +36,17 @@ export interface AttachOptions {
 
 const CTRL_C = 3;
 
-/** All that changes while it runs; plain data. */
+/** The mutable state of the run; plain data. */
 interface Board {
   readonly follower: Follower;
   readonly menu: Menu | undefined;
   readonly watcher: Watcher | undefined;
   exitCode: number;
-  /** The exit code is settled. */
+  /** The exit code has been determined. */
   hasCode: boolean;
-  /** Why all is to be stopped. */
+  /** The reason for stopping all services. */
   stop: 'no' | 'asked' | 'cascade';
-  /** A real signal came, not a key. */
+  /** The stop came from an actual signal, not a keypress. */
   isKilled: boolean;
 }
 
@@ -101,7 +101,7 @@ export function* runAttached(
   return board.isKilled ? yield* interrupted() : board.exitCode;
 }
 
-/** Keys come one by one, and ^C is one of them. */
+/** Switches the terminal to deliver keys one at a time, including ^C. */
 function* takeKeys(): Sys<Termios> {
   const before = yield* sys.tcgetattr(0);
   const raw = { icanon: false, echo: false, isig: false, icrnl: false };
@@ -147,7 +147,7 @@ function* begin(
   });
 }
 
-/** Shows logs in a thread, beside other work. */
+/** Shows logs in a thread, concurrently with other work. */
 class Pump {
   private isIdle = false;
   private isEnding = false;
@@ -172,7 +172,7 @@ class Pump {
     }
   }
 
-  /** Lets it finish what it does. */
+  /** Stops the pump after it finishes its current work. */
   *end(thread: Thread<void>): Sys<void> {
     this.isEnding = true;
     if (this.isIdle) thread.cancel(new CliError(''));
@@ -184,7 +184,7 @@ class Pump {
   }
 }
 
-/** Does work while logs are shown. */
+/** Runs `work` while logs are shown. */
 function* beside(threads: Threads, pump: Pump, work: () => Sys<void>): Sys<void> {
   const pumping = threads.go(pump.run());
   yield* work();
@@ -240,7 +240,7 @@ function* takeKey(project: Project, board: Board): Sys<void> {
   }
 }
 
-/** Stops the services; their last words are shown. */
+/** Stops the services and shows their final log output. */
 function* tearDown(
   session: Session,
   project: Project,
@@ -254,7 +254,7 @@ function* tearDown(
   const writer = yield* writerBeside(session, printer);
   yield* session.concurrently(function* (threads) {
     const pump = new Pump(session, project, options, { ...board, menu: undefined });
-    // Who was told by a signal has no ears for the services any more.
+    // After a signal, the services' logs are no longer shown.
     const pumping = board.isKilled ? undefined : threads.go(pump.run());
     let isForced = false;
     threads.onSignal = () => {
@@ -280,7 +280,7 @@ function* killAll(project: string, services: readonly string[]): Sys<void> {
     }
 }
 
-/** Progress among the logs: lines of its own on a terminal. */
+/** A progress writer for use among the logs. On a terminal, each event gets its own line. */
 function* writerBeside(session: Session, printer: LogPrinter): Sys<Writer> {
   const { mode, fd, colors } = session.progress;
   if (mode !== 'auto' || !(yield* sys.isatty(fd))) return new PlainWriter(fd, '');

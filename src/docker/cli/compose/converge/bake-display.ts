@@ -1,6 +1,6 @@
 /**
- * How several builds go on, in one display: `buildx bake` numbers the steps of all its targets together and says of
- * which one each is (docker/buildx: util/progress/multiwriter.go).
+ * Combined progress display for several builds. `buildx bake` numbers the steps of all its targets in one
+ * sequence and labels each with its target (docker/buildx: util/progress/multiwriter.go).
  */
 import type { BuildStatus, BuildVertex } from '../../../../api';
 import { sys, type Sys } from '../../../../linux/kernel';
@@ -13,7 +13,7 @@ function ended(digest: string, name: string, atUs: number): BuildVertex {
   return { digest, name, inputs: [], cached: false, started: atUs, completed: atUs, error: '' };
 }
 
-/** Line by line, to somebody who puts them among others. */
+/** Passes progress line by line to a logger, which interleaves it with other output. */
 class LoggedProgress extends BuildProgress {
   constructor(private readonly log: (line: string) => Sys<void>) {
     super(false);
@@ -29,7 +29,7 @@ export class BakeDisplay {
 
   constructor(
     terminal: boolean,
-    /** More than one target: each step says whose it is. */
+    /** With more than one target, each step is labeled with its target. */
     private readonly isNamed: boolean,
     private readonly isQuiet: boolean,
     log?: (line: string) => Sys<void>,
@@ -37,7 +37,7 @@ export class BakeDisplay {
     this.progress = log ? new LoggedProgress(log) : new BuildProgress(terminal, 1);
   }
 
-  /** The file of so many bytes has been read. */
+  /** Reports that the bake file, of the given size, has been read. */
   *begin(bytes: number): Sys<void> {
     const { unixUs } = yield* sys.clock();
     const id = `reading from stdin ${unitBytes(bytes)}`;
@@ -57,7 +57,7 @@ export class BakeDisplay {
     yield* this.show(true);
   }
 
-  /** The last picture after an error. */
+  /** Draws the final frame after an error. */
   *fail(): Sys<void> {
     yield* this.show(true);
   }
@@ -67,7 +67,7 @@ export class BakeDisplay {
     else if (done) yield* this.progress.showNotes();
   }
 
-  /** For the build of one target. */
+  /** Returns the display for one target's build. */
   of(target: string): BuildDisplay {
     return {
       update: (status, nowUs) => this.progress.update(this.named(status, target), nowUs),

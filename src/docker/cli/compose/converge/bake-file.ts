@@ -1,4 +1,4 @@
-/** The file by which Compose tells `buildx bake` what to build (docker/compose: pkg/compose/build_bake.go). */
+/** The bake file that Compose passes to `buildx bake` (docker/compose: pkg/compose/build_bake.go). */
 import { compareText, joinPath } from '../../../../lib/go-compat';
 import type { BuildConfig, Project, ServiceConfig } from '..';
 import type { BuildOptions } from './build';
@@ -79,7 +79,7 @@ function secretsOf({ secrets: known }: Project, { secrets = [] }: BuildConfig): 
   });
 }
 
-/** Those without a value take that of the project's environment. */
+/** Build arguments. Those without a value take it from the project's environment. */
 function argumentsOf({ environment }: Project, build: BuildConfig, options: BuildOptions) {
   const args: Record<string, string> = {};
   for (const [name, value] of Object.entries({ ...build.args, ...options.args })) {
@@ -89,7 +89,7 @@ function argumentsOf({ environment }: Project, build: BuildConfig, options: Buil
   return args;
 }
 
-/** As `--print` shows it and as `bake` reads it from its stdin. */
+/** The bake file, as `--print` shows it and `bake` reads it from stdin. */
 export function bakeFile(
   targets: ReadonlyMap<string, BakeTarget>,
   built: readonly string[],
@@ -141,7 +141,7 @@ function targetJson(target: BakeTarget, targets: ReadonlyMap<string, BakeTarget>
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => !isEmpty(value)));
 }
 
-/** What becomes of the image. */
+/** The output (exporter) setting for the built image. */
 export function outputOf({ service, push }: BakeTarget): string {
   if ((service.build.platforms ?? []).length > 1) return `type=image,push=${push}`;
   return push ? 'type=registry' : 'type=docker';

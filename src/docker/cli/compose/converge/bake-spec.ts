@@ -8,7 +8,7 @@ import type { Session } from './session';
 
 const SERVICE = 'service:';
 
-/** Services whose images the build of another uses. */
+/** The services whose images this target's build uses. */
 export const buildsBefore = ({ service }: BakeTarget): string[] =>
   Object.values(service.build.additional_contexts ?? {}).flatMap((place) =>
     place.startsWith(SERVICE) ? [place.slice(SERVICE.length)] : [],
@@ -17,7 +17,7 @@ export const buildsBefore = ({ service }: BakeTarget): string[] =>
 export function specOfTarget(session: Session, project: Project, target: BakeTarget): BuildSpec {
   const { build } = target.service;
   const { context = '.', platforms = [] } = build;
-  // What was built just now, the engine knows by its name.
+  // An image that was just built is available from the engine by name.
   const place = (path: string) =>
     path.startsWith(SERVICE)
       ? `docker-image://${imageOf(project.services[path.slice(SERVICE.length)]!, project, session)}`

@@ -22,7 +22,7 @@ import type { Session } from './session';
 
 export interface BuildOptions {
   readonly services: readonly string[];
-  /** Also what they depend on. */
+  /** Also build the services' dependencies. */
   readonly deps: boolean;
   readonly pull: boolean;
   readonly push: boolean;
@@ -31,7 +31,7 @@ export interface BuildOptions {
   readonly print: boolean;
   readonly args: MappingWithEquals;
   readonly ssh?: string;
-  /** Takes the lines of the progress instead of the screen. */
+  /** Receives the progress lines instead of the screen. */
   readonly log?: (line: string) => Sys<void>;
 }
 
@@ -40,7 +40,7 @@ export const BUILD: BuildOptions = {
   ...{ quiet: false, print: false, args: {} },
 };
 
-/** Answers the ids of what was built, by name. Local images are not built again unless the policy says so. */
+/** Returns the IDs of the built images, by name. Local images are not rebuilt unless the policy requires it. */
 export function* buildServices(
   session: Session,
   whole: Project,
@@ -67,7 +67,7 @@ export function* buildServices(
   return yield* bake(session, project, options, targets, built, file);
 }
 
-/** The services, or all, and those whose images their builds use. */
+/** The named services (or all), plus those whose images their builds use. */
 function wantedOf({ services }: Project, named: readonly string[]): Set<string> {
   const all = new Set(named.length > 0 ? named : Object.keys(services));
   for (const name of all)
@@ -78,7 +78,7 @@ function wantedOf({ services }: Project, named: readonly string[]): Set<string> 
   return all;
 }
 
-/** What `--dry-run` says instead. */
+/** Prints the `--dry-run` output instead of building. */
 function* bakeNothing(
   session: Session,
   targets: ReadonlyMap<string, BakeTarget>,
@@ -132,7 +132,7 @@ function* bake(
     });
   } catch (error) {
     yield* display.fail();
-    // Compose joins the lines of its plugin, which have their ends.
+    // Compose joins the plugin's lines with newlines, although they already end in one.
     if (!(error instanceof CliError)) throw error;
     throw new CliError(`${error.message.replace(/\n$/, '').replaceAll('\n', '\n\n')}\n`);
   }

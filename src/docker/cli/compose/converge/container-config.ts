@@ -19,7 +19,7 @@ export interface CreateOptions {
   readonly attachStdin?: boolean;
   readonly useAliases: boolean;
   readonly labels: Mapping;
-  /** Id of the container whose place it takes. */
+  /** ID of the container it replaces. */
   readonly replaces?: string;
 }
 
@@ -93,7 +93,7 @@ export function* createRequest(
   return { body, later };
 }
 
-/** As the client writes them (moby: client/container_create.go, normalizeCapabilities). */
+/** Normalizes capabilities as the client does (moby: client/container_create.go, normalizeCapabilities). */
 function capabilities(names: readonly string[] = []): readonly string[] | null {
   const whole = names.map((name) => {
     const upper = name.toUpperCase();
@@ -190,7 +190,7 @@ function restartPolicy({ restart = '', deploy }: ServiceConfig) {
   return { Name: POLICIES[condition] ?? condition, MaximumRetryCount: Number(attempts) || 0 };
 }
 
-/** Where the container is connected from the beginning, and to what older engines connect it afterwards. */
+/** The networks a container is connected to at creation, and those that older engines connect afterward. */
 function networkSettings(choice: EndpointChoice, version: string) {
   const { project, service } = choice;
   if (service.network_mode) return { mode: service.network_mode, endpoints: undefined, later: [] };
@@ -208,7 +208,7 @@ function networkSettings(choice: EndpointChoice, version: string) {
   return { mode, endpoints, later: isNew ? [] : rest };
 }
 
-/** Names that a container knows others by, as the first Compose gave them (`getLinks`). */
+/** The container's link names for other containers, as Compose v1 assigned them (`getLinks`). */
 function* linksOf(
   session: Session,
   project: Project,
@@ -244,7 +244,7 @@ function* linksOf(
 
 interface Security {
   readonly options: readonly string[];
-  /** All of /proc and /sys is seen. */
+  /** No paths in /proc and /sys are masked. */
   readonly isUnconfined: boolean;
 }
 

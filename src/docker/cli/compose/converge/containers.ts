@@ -8,12 +8,12 @@ import { LABEL } from './labels';
 
 export type Container = ContainerSummary;
 
-/** Whether containers that `run` made are meant, too. */
+/** Whether to include one-off containers created by `run`. */
 export type OneOff = 'include' | 'exclude' | 'only';
 
 export interface Wanted {
   readonly oneOff?: OneOff;
-  /** Also those that do not run. */
+  /** Include containers that are not running. */
   readonly all?: boolean;
   readonly services?: readonly string[];
   readonly index?: number;
@@ -63,13 +63,13 @@ export const isOneOff = ({ Labels }: Container): boolean => Labels[LABEL.oneOff]
 export const isOf = (services: readonly string[]) => (c: Container) =>
   services.includes(serviceOf(c));
 
-/** Its own name, not one that a link gave it. */
+/** The container's own name, not a link alias. */
 export function nameOf({ Id, Names }: Pick<Container, 'Id' | 'Names'>): string {
   if (Names.length === 0) return Id.slice(0, 12);
   return (Names.find((name) => name.lastIndexOf('/') === 0) ?? Names[0]!).replace(/^\//, '');
 }
 
-/** As logs and progress name it: without the project where the name is the usual one. */
+/** The name used in logs and progress output. A default name loses its project prefix. */
 export function shortName(c: Container, separator: string): string {
   return withoutProject(nameOf(c), c.Labels, separator);
 }
@@ -86,5 +86,5 @@ export function withoutProject(
 
 export const byName = (a: Container, b: Container) => compareText(nameOf(a), nameOf(b));
 
-/** `Container NAME`, its line of the progress. */
+/** `Container NAME`, the ID of the container's progress line. */
 export const lineOf = (c: Container) => `Container ${nameOf(c)}`;

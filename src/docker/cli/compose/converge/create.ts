@@ -1,6 +1,6 @@
 /**
- * Brings the containers of a project to what its file says: creates, replaces and removes them, and starts
- * none that was not running (docker/compose: pkg/compose/convergence.go).
+ * Convergence of a project's containers with its Compose file (docker/compose: pkg/compose/convergence.go).
+ * Creates, replaces and removes containers, but starts none that was not running.
  */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
@@ -34,7 +34,7 @@ import type { Session } from './session';
 import { stopAndRemove, stopServices } from './stop';
 import { ensureVolumes, type VolumeNames } from './volumes';
 
-/** When containers are made anew: if they differ, always, never. */
+/** When to recreate containers: if they have diverged, always, or never. */
 export type Recreate = 'diverged' | 'force' | 'never';
 
 export interface ConvergeOptions {
@@ -44,7 +44,7 @@ export interface ConvergeOptions {
   readonly ignoreOrphans: boolean;
   readonly recreate: Recreate;
   readonly recreateDependencies: Recreate;
-  /** Volumes without names go on with the new container. */
+  /** The new container inherits the old one's anonymous volumes. */
   readonly inherit: boolean;
   readonly timeout: number | undefined;
   readonly quietPull: boolean;
@@ -74,7 +74,7 @@ export function* converge(session: Session, project: Project, options: ConvergeO
   yield* new Convergence(session, project, options, seen, containers).run();
 }
 
-/** Containers of services that the file has no more, and finished ones of `run`. */
+/** Matches containers of services that are no longer in the file, and finished `run` containers. */
 export function isOrphan({ services, disabledServices }: Project) {
   return (c: Container): boolean => {
     if (isOneOff(c)) return c.State === 'exited' || c.State === 'dead';
@@ -112,7 +112,7 @@ interface Seen {
 
 class Convergence {
   private readonly observed = new Map<string, readonly Container[]>();
-  /** Variables that providers gave, by who gets them. */
+  /** Environment variables from providers, keyed by the service that receives them. */
   private readonly provided = new Map<string, Readonly<Record<string, string>>>();
 
   constructor(
@@ -190,8 +190,9 @@ class Convergence {
   }
 
   /**
-   * Those that stay come first: what is up to date and has low numbers. The real one's comparison puts each old one
-   * before any other, so that old ones come out as its sorting by insertion turns them.
+   * Sorts the containers to keep first: up-to-date ones with low numbers. Real Compose's comparator puts each
+   * outdated container before any other, so outdated ones end up in whatever order its insertion sort
+   * produces.
    */
   private ranked(service: ServiceConfig, recreate: Recreate): Container[] {
     const ranked: Container[] = [];
@@ -212,7 +213,7 @@ class Convergence {
     return divergence(service, actual, { ...this.seen, image }) !== undefined;
   }
 
-  /** Who wants to be restarted with this one is stopped, and started again behind it. */
+  /** Stops the dependents that restart with this service. They are started again after it. */
   private *stopDependents({ name }: ServiceConfig): Sys<void> {
     const dependents = Object.values(this.project.services)
       .filter(({ depends_on = {} }) => depends_on[name]?.restart)
@@ -278,7 +279,7 @@ class Convergence {
   }
 }
 
-/** Creates a container and reports on it. */
+/** Creates a container and reports progress. */
 export function* createNamed(
   session: Session,
   project: Project,

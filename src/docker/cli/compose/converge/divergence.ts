@@ -1,10 +1,13 @@
-/** Why a container is not what its service asks for now (docker/compose: pkg/compose/convergence.go, mustRecreate). */
+/**
+ * Reasons a container no longer matches its service's configuration (docker/compose:
+ * pkg/compose/convergence.go, mustRecreate).
+ */
 import type { Divergence } from '../../../../api';
 import { serviceHash, type ServiceConfig } from '..';
 import type { Container } from './containers';
 import { LABEL } from './labels';
 
-/** What there is for the service: its image's id, and networks and volumes by their keys in the file. */
+/** The service's existing resources: its image ID, and networks and volumes by their keys in the file. */
 export interface Present {
   readonly image: string | undefined;
   readonly networks: Readonly<Record<string, string>>;

@@ -22,7 +22,7 @@ import { removed, removeVolume } from './volumes';
 export interface DownOptions {
   readonly removeOrphans: boolean;
   readonly volumes: boolean;
-  /** '' keeps them; `local` takes those without a name of their own. */
+  /** '' keeps the images; `local` removes those without a custom name. */
   readonly images: string;
   readonly services: readonly string[];
   readonly timeout?: number | undefined;
@@ -87,7 +87,7 @@ function* removeImage(session: Session, image: string): Sys<void> {
   yield* session.event(yield* removed(line, `/images/${image}`));
 }
 
-/** With tag, as the events name them. */
+/** The image name with its tag, as shown in progress events. */
 const tagged = (image: string) => (/:[^/]*$/.test(image) ? image : `${image}:latest`);
 
 function* imagesToRemove(

@@ -1,5 +1,5 @@
 /**
- * `--dry-run`: what would change the engine is answered as if it had been done, everything else is asked as always
+ * `--dry-run`: requests that would change the engine get a fake success response, and all others pass through
  * (docker/compose: pkg/api/dryrunclient.go).
  */
 import { parseQuery, type ApiRequest } from '../../../../api';
@@ -50,7 +50,7 @@ class Rehearsal {
     return (yield call) as ApiOpened;
   }
 
-  /** Also what was not made. */
+  /** Lists the real objects plus those the dry run pretended to create. */
   private *list(call: Call, filters: string): Sys<ApiOpened> {
     const opened = yield* sys.api(call.request);
     const real = readJson<Summary[]>(decodeUtf8(yield* sys.readAll(opened.fd)));
@@ -113,7 +113,7 @@ class Rehearsal {
   }
 }
 
-/** An answer of which no engine knows. */
+/** Fakes a response without contacting the engine. */
 function* given(value: unknown): Sys<ApiOpened> {
   const path = `/tmp/compose-dry-run-${toHex(yield* sys.random(8))}`;
   yield* sys.writeFile(path, value === undefined ? '' : `${JSON.stringify(value)}\n`);
@@ -122,7 +122,7 @@ function* given(value: unknown): Sys<ApiOpened> {
   return { fd, status: 200, headers: HEADERS, hijacked: false };
 }
 
-/** Does the work without letting it change anything at the engine. */
+/** Runs the work without letting it change anything in the engine. */
 export function* rehearse<T>(work: Sys<T>): Sys<T> {
   const rehearsal = new Rehearsal();
   let step = work.next();

@@ -1,4 +1,4 @@
-/** How a container of a service is connected to a network of its project. */
+/** Endpoint settings that connect a service's container to a project network. */
 import { compareText } from '../../../../lib/go-compat';
 import type { Project, ServiceConfig } from '..';
 import { orNull } from './resources';
@@ -10,11 +10,11 @@ export interface EndpointChoice {
   readonly service: ServiceConfig;
   readonly number: number;
   readonly links: readonly string[];
-  /** Also under the service's own name. */
+  /** Also use the service's name as an alias. */
   readonly useAliases: boolean;
 }
 
-/** Keys of its networks: the highest priority first, then by name. */
+/** The service's network keys, sorted by descending priority, then by name. */
 export function networksByPriority({ networks = {} }: ServiceConfig): string[] {
   const priority = (key: string) => networks[key]?.priority ?? 0;
   return Object.keys(networks).sort((a, b) => priority(b) - priority(a) || compareText(a, b));

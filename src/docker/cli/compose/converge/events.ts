@@ -1,4 +1,7 @@
-/** `docker compose events`: one line an event, without Compose's own labels (docker/compose: pkg/compose/events.go). */
+/**
+ * `docker compose events`: one line per event, without Compose's own labels (docker/compose:
+ * pkg/compose/events.go).
+ */
 import { compareText, goJson } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import type { JsonStream } from '../../client';
@@ -26,7 +29,7 @@ export function* showEvents(
     stream = yield* sys.turn('compose-events', stream);
     const event = yield* sys.attempt(stream.next<EngineEvent>(), 'EINTR');
     if (event instanceof SysError) return yield* interrupted();
-    // The end of the stream is an error to the real one, also after `--until`.
+    // Real Compose treats the end of the stream as an error, even after `--until`.
     if (!event) {
       yield* err('EOF\n');
       return 1;

@@ -1,4 +1,7 @@
-/** Secrets and configs whose text comes from the file or the environment: written into a container before it starts. */
+/**
+ * Secrets and configs whose content is inline in the Compose file or comes from the environment. They are
+ * written into a container before it starts.
+ */
 import { encodeUtf8 } from '../../../../lib/base';
 import { writeTar } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';

@@ -1,6 +1,7 @@
 /**
- * What the containers of a project print and what becomes of them, in one loop over all their connections
- * (docker/compose: pkg/compose/monitor.go, attach.go). Plain data: a program keeps it for as long as they run.
+ * Follower of a project's container output and events, in one loop over all their connections
+ * (docker/compose: pkg/compose/monitor.go, attach.go). Plain data, because a program keeps it for as long as
+ * the containers run.
  */
 import { SysError, sys, type PollEntry, type Sys } from '../../../../linux/kernel';
 import { encodeFilters, get, open } from '../../client';
@@ -25,7 +26,7 @@ interface LogStream {
   readonly fd: number;
   readonly source: string;
   readonly tty: boolean;
-  /** Also what it prints on stderr goes to stdout, as in `logs`. */
+  /** The container's stderr also goes to stdout, as in `logs`. */
   readonly isLog: boolean;
   readonly frames: FrameReader;
   readonly out: LineSplitter;
@@ -35,7 +36,7 @@ interface LogStream {
 /** Query of `GET /containers/ID/logs`. */
 export type LogQuery = Readonly<Record<string, string | number | undefined>>;
 
-/** What has happened to a container. */
+/** A container event. */
 export interface Happening {
   readonly kind: 'started' | 'exited';
   readonly id: string;
@@ -56,7 +57,7 @@ interface Inspected {
 export class Follower {
   private streams: LogStream[] = [];
   private events: { readonly fd: number; readonly lines: LineSplitter } | undefined;
-  /** Those whose end is the end of all. */
+  /** The containers still running. The follower is done when they have all exited. */
   private alive: string[] = [];
   private restarting: string[] = [];
   private attached: string[] = [];
@@ -64,19 +65,19 @@ export class Follower {
   constructor(
     readonly printer: LogPrinter,
     private readonly project: string,
-    /** Others may belong to another command; none is all. */
+    /** The services to follow; empty means all. Other services may belong to another command. */
     private readonly services: readonly string[],
     private readonly separator: string,
-    /** Of containers that start later. */
+    /** Log query for containers that start later. */
     private readonly query: LogQuery,
   ) {}
 
-  /** Nothing more can come. */
+  /** True when no more output or events can arrive. */
   get isOver(): boolean {
     return this.streams.length === 0 && (!this.events || this.alive.length === 0);
   }
 
-  /** All containers have ended. */
+  /** True when all containers have exited. */
   get isDone(): boolean {
     return this.alive.length === 0;
   }
@@ -85,7 +86,7 @@ export class Follower {
     return this.services.length === 0 || this.services.includes(service);
   }
 
-  /** From now on it sees what happens. */
+  /** Subscribes to container events from now on. */
   *watch(): Sys<void> {
     const containers = yield* projectContainers(this.project, { all: true });
     this.alive = containers.filter((c) => this.isWatched(serviceOf(c))).map(({ Id }) => Id);
@@ -94,7 +95,7 @@ export class Follower {
     this.events = { fd, lines: new LineSplitter() };
   }
 
-  /** Attaches to a container that may not run yet. */
+  /** Attaches to a container that may not be running yet. */
   *attach(container: Container): Sys<void> {
     const { Config } = yield* get<Inspected>(`/containers/${container.Id}/json`);
     const { fd } = yield* open('POST', `/containers/${container.Id}/attach`, {
@@ -106,7 +107,7 @@ export class Follower {
     this.add(fd, shortName(container, this.separator), Config.Tty, false);
   }
 
-  /** The log of a container, from the beginning or as the query says. */
+  /** Reads a container's log, from the beginning or as the query specifies. */
   *readLog(id: string, source: string, query: LogQuery): Sys<void> {
     const found = yield* ifPossible(get<Inspected>(`/containers/${id}/json`));
     if (!found) return;
@@ -122,14 +123,14 @@ export class Follower {
     this.streams.push({ fd, source, tty, isLog, frames: new FrameReader(fd), ...splitters });
   }
 
-  /** All that it listens to. */
+  /** Poll entries for all the connections being followed. */
   entries(): PollEntry[] {
     const fds = this.streams.map(({ fd }) => fd);
     if (this.events) fds.push(this.events.fd);
     return fds.map((fd) => ({ fd, read: true }));
   }
 
-  /** Shows what has come; logs before the news that their container has ended. */
+  /** Shows pending output. A container's logs are handled before its exit event. */
   *take(ready: readonly PollEntry[]): Sys<Happening[]> {
     const isReady = (fd: number) => ready.some((entry) => entry.fd === fd);
     for (const stream of this.streams.filter(({ fd }) => isReady(fd))) yield* this.show(stream);
@@ -197,7 +198,7 @@ export class Follower {
     return [{ ...happening, kind: 'exited' }];
   }
 
-  /** Its last words may have come behind the news of its end. */
+  /** Reads a container's final output, which may arrive after its exit event. */
   private *drain(source: string): Sys<void> {
     for (;;) {
       const own = this.streams.filter((stream) => stream.source === source);

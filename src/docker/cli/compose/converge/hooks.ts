@@ -1,4 +1,4 @@
-/** `post_start` and `pre_stop`: commands in a service's containers (pkg/compose/hook.go). */
+/** `post_start` and `pre_stop` hooks: commands run in a service's containers (pkg/compose/hook.go). */
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import type { ServiceConfig, ServiceHook } from '..';
 import { get, open, post } from '../../client';
@@ -9,7 +9,7 @@ import { shortName, type Container } from './containers';
 import { LineSplitter } from './lines';
 import type { Session } from './session';
 
-/** Takes a line that a hook printed. */
+/** Receives a line of a hook's output. */
 export type HookLog = (source: string, line: string) => Sys<void>;
 
 interface Exec {
@@ -68,7 +68,7 @@ function* follow(id: string, source: string, log: HookLog): Sys<number> {
   return (yield* get<Exec>(`/exec/${id}/json`)).ExitCode ?? 0;
 }
 
-/** The API has nothing that waits for the end of an exec. */
+/** Polls until an exec exits, because the API has no wait endpoint for execs. */
 function* waitFor(id: string): Sys<number> {
   const begun = yield* sys.attempt(
     post(`/exec/${id}/start`, { body: { Detach: true, Tty: false } }),

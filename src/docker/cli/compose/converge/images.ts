@@ -1,4 +1,4 @@
-/** The images of services: pulled where they are missing, or built (docker/compose: pkg/compose/pull.go, build.go). */
+/** Service images: pulled if missing, or built (docker/compose: pkg/compose/pull.go, build.go). */
 import { parseDate, wordTable } from '../../../../lib/base';
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
@@ -9,7 +9,7 @@ import { imageOf } from './names';
 import { pullImage } from './pull-image';
 import type { Session } from './session';
 
-/** Ids by the name that the file gives. */
+/** Image IDs, keyed by the image name in the Compose file. */
 export type ImageIds = Readonly<Record<string, string>>;
 
 interface Inspected {
@@ -17,7 +17,7 @@ interface Inspected {
   readonly Metadata?: { readonly LastTagTime?: string };
 }
 
-/** A local image, and when it got its name. */
+/** A local image and the time it was last tagged. */
 export interface LocalImage {
   readonly id: string;
   readonly taggedUs: number;
@@ -35,7 +35,7 @@ export function* inspectImage(name: string): Sys<Inspected | undefined> {
   }
 }
 
-/** Volumes can be images, too. */
+/** The images that a service mounts as volumes. */
 const volumeImages = ({ volumes = [] }: ServiceConfig) =>
   volumes.flatMap(({ type, source }) => (type === 'image' && source ? [source] : []));
 
@@ -69,7 +69,7 @@ export function* ensureImages(
   yield* pullMissing(session, project, images, quietPull);
   const ids = Object.fromEntries(Object.entries(images).map(([name, { id }]) => [name, id]));
   if (build) Object.assign(ids, yield* buildServices(session, project, build, images));
-  // These machines do not have that plugin.
+  // Simulated hosts do not have the Docker Model plugin.
   if (Object.keys(project.models).length > 0)
     throw new CliError("'models' support requires Docker Model plugin");
   return ids;
@@ -79,7 +79,7 @@ const UNIT_US: Readonly<Record<string, number>> = wordTable({
   ...{ w: 604_800e6, d: 86_400e6, h: 3_600e6, m: 60e6, s: 1e6 },
 });
 
-/** After how long an image is fetched again; undefined where it is not. */
+/** The pull policy's refresh interval; undefined if the image is not pulled periodically. */
 function refreshUs(policy: string): number | undefined {
   if (policy === 'daily') return UNIT_US['d'];
   if (policy === 'weekly') return UNIT_US['w'];

@@ -1,3 +1,3 @@
-/** As Compose reads a variable that switches something (`utils.StringToBool`). */
+/** Boolean environment variables, parsed as Compose does (`utils.StringToBool`). */
 export const isTrue = (text = ''): boolean =>
   ['1', 't', 'true', 'y'].includes(text.trim().toLowerCase());

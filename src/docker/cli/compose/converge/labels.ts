@@ -1,4 +1,4 @@
-/** Labels by which Compose knows its objects (docker/compose: pkg/api/labels.go). */
+/** The labels Compose uses to identify its objects (docker/compose: pkg/api/labels.go). */
 export const COMPOSE_VERSION = '2.40.3';
 
 const label = (name: string) => `com.docker.compose.${name}`;

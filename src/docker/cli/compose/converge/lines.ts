@@ -1,4 +1,4 @@
-/** Output of a container, line by line (docker/compose: pkg/utils/writer.go). */
+/** Line splitting for container output (docker/compose: pkg/utils/writer.go). */
 import { NO_BYTES, concatBytes, decodeUtf8 } from '../../../../lib/base';
 
 const LINE_FEED = 10;
@@ -18,7 +18,7 @@ export class LineSplitter {
     return lines;
   }
 
-  /** What stands behind the last line feed. */
+  /** Returns any text after the last newline. */
   end(): string[] {
     const last = this.rest.length === 0 ? [] : [decodeUtf8(this.rest)];
     this.rest = NO_BYTES;

@@ -1,18 +1,18 @@
 /**
- * Lines of several containers on one screen, each behind its name in a colour of its own (docker/compose:
- * cmd/formatter/logs.go, colors.go). Plain data: a program keeps it for long.
+ * Log printer for several containers: each line is prefixed with its container's name in a distinct color
+ * (docker/compose: cmd/formatter/logs.go, colors.go). Plain data, because a program keeps it for a long time.
  */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Menu } from './menu';
 
-/** Cyan, yellow, green, magenta, blue, and the same bright. */
+/** Cyan, yellow, green, magenta and blue, then their bright variants. */
 const RAINBOW = ['36', '33', '32', '35', '34', '36;1', '33;1', '32;1', '35;1', '34;1'];
 export const WATCH_LOGGER = '#watch';
 const WATCH_COLOR = '92';
 
 interface Presenter {
   readonly name: string;
-  /** '' is plain. */
+  /** ANSI color code; '' for no color. */
   readonly code: string;
   prefix: string;
 }
@@ -28,7 +28,7 @@ export class LogPrinter {
     private readonly hasColors: boolean,
     private readonly hasPrefix: boolean,
     private readonly hasTimes: boolean,
-    /** Stands below the logs, and makes room for them. */
+    /** The menu shown below the logs, which moves to make space for them. */
     private readonly menu?: Menu,
   ) {}
 
@@ -39,7 +39,7 @@ export class LogPrinter {
     yield* this.write(fd, lines.join(''));
   }
 
-  /** Something about a container, not from it. */
+  /** Prints a status message about a container, as opposed to its output. */
   *status(source: string, message: string): Sys<void> {
     const { code } = this.of(source);
     yield* this.write(1, colored(code, `\r\x1b[K${source} ${message}\n`));

@@ -1,4 +1,7 @@
-/** The line of keys below the logs of `up` on a terminal (docker/compose: cmd/formatter/shortcut.go). Plain data. */
+/**
+ * The keyboard shortcut menu below the logs of `up` on a terminal (docker/compose:
+ * cmd/formatter/shortcut.go). Plain data.
+ */
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 
 const HOME = '\x1b[0G';
@@ -41,7 +44,7 @@ export class Menu {
     yield* this.draw();
   }
 
-  /** No more keys: the terminal is the shell's again. */
+  /** Stops reading keys and returns the terminal to the shell. */
   *end(): Sys<void> {
     yield* this.clear();
     yield* sys.write(1, '\x1b[?25h');

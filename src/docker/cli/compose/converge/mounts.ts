@@ -1,4 +1,4 @@
-/** What is mounted into a container of a service (docker/compose: pkg/compose/create.go, buildContainerVolumes). */
+/** Mounts of a service's container (docker/compose: pkg/compose/create.go, buildContainerVolumes). */
 import { wordTable } from '../../../../lib/base';
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { FileObjectConfig, Project, ServiceConfig, ServiceVolumeConfig } from '..';
@@ -49,7 +49,7 @@ export function* containerMounts(
   const named = new Set(Object.values(project.volumes).map(({ name }) => name));
   for (const mount of all.values()) {
     const volume = service.volumes?.find(({ target }) => target === mount.Target);
-    // The old way is preferred: only that makes the folder on the host.
+    // Prefer the legacy bind syntax, because only that creates the directory on the host.
     const isPlain =
       volume !== undefined &&
       (mount.Type === 'bind'
@@ -61,7 +61,7 @@ export function* containerMounts(
   return { binds, mounts };
 }
 
-/** Volumes without a name go on with what takes the container's place. */
+/** Anonymous volumes that the replacement container inherits. */
 function* inherited(
   image: string,
   container: Container,
@@ -141,7 +141,7 @@ function mountOf(project: Project, config: ServiceVolumeConfig): Mount {
 
 export type FileKind = 'secret' | 'config';
 
-/** Secrets and configs from files are mounted; others are written into the container before it starts. */
+/** File-based secrets and configs are mounted. The others are written into the container before it starts. */
 function* fileMounts(kind: FileKind, project: Project, service: ServiceConfig): Sys<Mount[]> {
   const isSecret = kind === 'secret';
   const mounts = new Map<string, Mount>();

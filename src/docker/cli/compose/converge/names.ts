@@ -1,4 +1,4 @@
-/** Names of what belongs to a service, and the version that the engine speaks. */
+/** Names of a service's resources, and the engine's API version. */
 import { compareVersions } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
@@ -20,7 +20,7 @@ export function containerName(
   return service.container_name || [project.name, service.name, number].join(session.separator);
 }
 
-/** Version of the API that the engine speaks. */
+/** The engine's API version. */
 export function* apiVersion(): Sys<string> {
   return (yield* get<{ ApiVersion: string }>('/version')).ApiVersion;
 }

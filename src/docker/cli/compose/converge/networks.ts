@@ -1,4 +1,4 @@
-/** The networks of a project: found by name, created, or made anew where the file has changed them. */
+/** Project networks: looked up by name, created, or recreated if the Compose file changed them. */
 import type { SwarmStatus } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import type { NetworkConfig, Project } from '..';
@@ -19,7 +19,7 @@ interface Network {
   readonly Containers?: Readonly<Record<string, unknown>> | null;
 }
 
-/** Ids by key. `swarm` stands for one that is not seen before somebody uses it. */
+/** Network IDs by key. `swarm` is a placeholder for a network that is not visible until something uses it. */
 export type NetworkIds = Readonly<Record<string, string>>;
 
 export function* ensureNetworks(session: Session, project: Project): Sys<NetworkIds> {
@@ -35,7 +35,7 @@ export function* listNetworks(filters: readonly (readonly [string, string])[]): 
   return yield* get<Network[]>('/networks', { query: { filters: encodeFilters(filters) } });
 }
 
-/** Also by id; its neighbours by prefix do not count. */
+/** Inspects a network by exact name or ID. Prefix matches do not count. */
 export function* inspectNetwork(name: string): Sys<Network | undefined> {
   const found = yield* ifPossible(get<Network>(`/networks/${name}`));
   return found && (found.Name === name || found.Id === name) ? found : undefined;
@@ -127,7 +127,7 @@ function* createNetwork(
   return id;
 }
 
-/** Stops who uses it, so that it can be made anew; answers the containers that it had. */
+/** Stops the network's users so that it can be recreated. Returns the containers that were attached. */
 function* removeChanged(
   session: Session,
   project: Project,
@@ -162,7 +162,7 @@ function* externalNetwork(name: string): Sys<string> {
   throw new CliError(`network ${name} declared as external, but could not be found`);
 }
 
-/** As `down` does it: one that somebody else uses stays. */
+/** Removes a network as `down` does: one that is still in use is kept. */
 export function* removeNetwork(
   session: Session,
   project: string,

@@ -1,4 +1,7 @@
-/** Services one after the other as they depend on each other, the others side by side (pkg/compose/dependencies.go). */
+/**
+ * Dependency ordering: dependent services run in sequence, independent ones concurrently
+ * (pkg/compose/dependencies.go).
+ */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { CliError } from '../../errors';
@@ -6,7 +9,7 @@ import type { Session } from './session';
 
 type Services = Readonly<Record<string, ServiceConfig>>;
 
-/** Of each service, the others that have to be there before. */
+/** Maps each service to the services it depends on. */
 function edgesOf({ services, disabledServices }: Project): Map<string, readonly string[]> {
   const edges = new Map<string, readonly string[]>();
   for (const [name, { depends_on = {} }] of Object.entries(services)) {
@@ -55,7 +58,7 @@ function reversed(edges: ReadonlyMap<string, readonly string[]>): Map<string, st
 
 type Visit = (service: string) => Sys<unknown>;
 
-/** Each as soon as all before it are done; the first error ends all. */
+/** Visits each service as soon as its predecessors are done. The first error aborts the traversal. */
 function* visitAll(
   session: Session,
   before: ReadonlyMap<string, readonly string[]>,
@@ -84,7 +87,7 @@ export function* inOrder(session: Session, project: Project, visit: Visit): Sys<
   yield* visitAll(session, edgesOf(project), visit);
 }
 
-/** With `roots` only those and what depends on them. */
+/** With `roots`, visits only those services and their dependents. */
 export function* inReverseOrder(
   session: Session,
   project: Project,
@@ -99,13 +102,13 @@ export function* inReverseOrder(
   });
 }
 
-/** Only these services, without what they need (`types.IgnoreDependencies`). */
+/** Selects only these services, without their dependencies (`types.IgnoreDependencies`). */
 export function onlyServices(project: Project, names: readonly string[]): Project {
   if (names.length === 0) return project;
   return withServices(project, (name) => names.includes(name));
 }
 
-/** These services and all that depend on them (`types.IncludeDependents`). */
+/** Selects these services and all their dependents (`types.IncludeDependents`). */
 export function withDependents(project: Project, names: readonly string[]): Project {
   const dependents = reversed(edgesOf(project));
   const wanted = new Set(names);
@@ -113,7 +116,7 @@ export function withDependents(project: Project, names: readonly string[]): Proj
   return withServices(project, (name) => wanted.has(name));
 }
 
-/** The others become disabled, and nobody waits for them. */
+/** Disables the unwanted services and drops dependencies on them. */
 function withServices(project: Project, isWanted: (name: string) => boolean): Project {
   const services: Record<string, ServiceConfig> = {};
   const disabled: Record<string, ServiceConfig> = { ...project.disabledServices };
@@ -141,7 +144,7 @@ export function mapServices(
   return { ...project, services };
 }
 
-/** A service of the project, or the error of those who ask for another. */
+/** Returns the named service, or throws if the project does not have it. */
 export function serviceNamed(project: Project, name: string): ServiceConfig {
   const service = project.services[name];
   if (service) return service;
@@ -149,7 +152,7 @@ export function serviceNamed(project: Project, name: string): ServiceConfig {
   throw new CliError(`no such service: ${name}: ${why}`);
 }
 
-/** The same where the real one does not say why. */
+/** Throws for an unknown service, in the cases where real Compose gives no reason. */
 export function checkServices({ services }: Project, names: readonly string[]): void {
   const other = names.find((name) => !services[name]);
   if (other !== undefined) throw new CliError(`no such service: ${other}`);

@@ -1,4 +1,7 @@
-/** What Compose tells the page's X-ray of a container that it makes: its image and the settings behind its digest. */
+/**
+ * Container origin that Compose reports to the UI's X-ray: the image, and the settings behind the config
+ * digest.
+ */
 import type { ContainerOrigin } from '../../../../api';
 import { recordOf } from '../../../../lib/base';
 import { serviceSettings, type ServiceConfig } from '..';
@@ -20,7 +23,7 @@ export function originOf(
 export const settingsOf = (service: ServiceConfig): Settings['service'] =>
   recordOf(JSON.parse(serviceSettings(service)));
 
-/** Undefined of a container that another client has made. */
+/** Undefined for a container created by another client. */
 export function readOrigin(settings: string | undefined): Settings | undefined {
   return settings === undefined ? undefined : (JSON.parse(settings) as Settings);
 }

@@ -1,6 +1,6 @@
 /**
- * A service that a program of the machine provides, not a container: `docker-TYPE` among the plugins, or TYPE in the PATH
- * (docker/compose: pkg/compose/plugins.go).
+ * Provider services, which are supplied by a host program instead of a container: `docker-TYPE` among the
+ * plugins, or TYPE in the PATH (docker/compose: pkg/compose/plugins.go).
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import { goQuote, joinPath } from '../../../../lib/go-compat';
@@ -51,7 +51,7 @@ function* programOf(type: string, env: Variables): Sys<string> {
   throw new CliError(`exec: ${goQuote(type)}: executable file not found in $PATH`);
 }
 
-/** Started with its output in a pipe, and nothing else. */
+/** Starts the provider with stdout on a pipe, and stdin and stderr on /dev/null. */
 function* start(path: string, words: readonly string[], env: Variables) {
   const [read, write] = yield* sys.pipe();
   const nothing = yield* sys.open('/dev/null', { read: true, write: true });
@@ -77,7 +77,7 @@ interface Metadata {
   readonly down?: Parameters;
 }
 
-/** What it says of its options; undefined where it says nothing. */
+/** The provider's metadata about its options; undefined if it reports none. */
 function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
   try {
     const { pid, read } = yield* start(path, ['compose', 'metadata'], env);
@@ -92,7 +92,7 @@ function* metadataOf(path: string, env: Variables): Sys<Metadata | undefined> {
   }
 }
 
-/** Those options that it knows, or all where it does not say. */
+/** Arguments for the options the provider declares, or for all options if it declares none. */
 function optionWords(
   { type = '', options = {} }: ServiceProviderConfig,
   metadata: Metadata | undefined,
@@ -116,7 +116,7 @@ interface Message {
   readonly message: string;
 }
 
-/** Runs it for a service; answers the variables that it gives to those who depend on that. */
+/** Runs a service's provider. Returns the variables it sets for dependent services. */
 export function* runProvider(
   session: Session,
   project: Project,
@@ -169,7 +169,7 @@ function failureOf({ exitCode, termSignal }: WaitStatus): string | undefined {
     ? `signal: ${SIGNALS[termSignal!] ?? termSignal!}`
     : `exit status ${exitCode}`;
 }
-/** As Go names them. */
+/** Go's names for signals. */
 const SIGNALS: Readonly<Record<string, string>> = {
   KILL: 'killed',
   TERM: 'terminated',

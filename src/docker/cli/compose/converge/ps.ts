@@ -28,7 +28,7 @@ interface Inspected {
   };
 }
 
-/** `withRuns`: also containers of `run`; `all`: also those that do not run. */
+/** `withRuns` includes `run` containers; `all` includes containers that are not running. */
 export function* psRows(
   session: Session,
   project: string,
@@ -61,7 +61,7 @@ const mountsOf = ({ container, trunc }: PsRow) =>
     .map((name) => (trunc ? ellipsis(name, 15) : name))
     .join(',');
 
-/** A struct, whose members are not sorted. */
+/** A Go struct, so its fields are not sorted. */
 class Publisher implements GoObject {
   readonly goType = 'api.PortPublisher';
   readonly isGoObject = true;
@@ -90,7 +90,7 @@ const publishers = ({ container }: PsRow) =>
       }),
   );
 
-/** Of columns that no table of its own shows. */
+/** Header for columns that no built-in table shows. */
 const NO_TITLE = '<no value>';
 
 export const psColumns: Columns<PsRow> = {

@@ -1,4 +1,4 @@
-/** Pulls the image of a service; its layers are lines below the service's own (pkg/compose/pull.go). */
+/** Pull of a service's image, with a progress line per layer below the service's line (pkg/compose/pull.go). */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { get, JsonStream, open } from '../../client';
@@ -12,7 +12,7 @@ import type { Session } from './session';
 const FINISHED: readonly string[] = ['Download complete', 'Already exists', 'Pull complete'];
 const COUNTED: readonly string[] = ['Downloading', 'Extracting', 'Verifying Checksum'];
 
-/** Answers the id of the image. */
+/** Returns the image ID. */
 export function* pullImage(
   session: Session,
   project: Project,
@@ -72,5 +72,5 @@ function layerEvent(
   };
 }
 
-/** Where nobody has said how wide the terminal is, there is room for a bar. */
+/** The width assumed when the terminal's width is unknown, which leaves space for a bar. */
 const BAR_WIDTH = 200;

@@ -62,5 +62,5 @@ export function* pullServices(
   if (!ignoreFailures && errors.length > 0) throw new CliError(errors.join('\n'));
 }
 
-/** That may have changed meanwhile. */
+/** True for the `latest` tag, whose image may have changed since the last pull. */
 const isLatest = (image: string) => image.endsWith(':latest') || !/[:@][^/]*$/.test(image);

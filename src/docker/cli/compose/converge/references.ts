@@ -1,4 +1,7 @@
-/** `service:NAME` in a service's settings as the container that it stands for (resolveServiceReferences). */
+/**
+ * Resolution of `service:NAME` in a service's settings to the container it refers to
+ * (resolveServiceReferences).
+ */
 import type { ServiceConfig } from '..';
 import { CliError } from '../../errors';
 import { byName, type Container } from './containers';

@@ -1,4 +1,4 @@
-/** Removes containers that have stopped (pkg/compose/remove.go). */
+/** Removal of stopped containers (pkg/compose/remove.go). */
 import type { Sys } from '../../../../linux/kernel';
 import { remove } from '../../client';
 import { done, working } from '../../progress';

@@ -1,4 +1,7 @@
-/** A project of which there is no file, as its containers, networks and volumes tell it (projectFromName). */
+/**
+ * Reconstruction of a project without a Compose file from its containers, networks and volumes
+ * (projectFromName).
+ */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig, ServiceDependency } from '..';
 import { encodeFilters, get } from '../../client';
@@ -36,7 +39,7 @@ function fromContainers(name: string, containers: readonly Container[]): Project
   return { ...NO_PROJECT, name, services };
 }
 
-/** Fails where there are no containers. */
+/** Fails if there are no containers. */
 export function* projectFromContainers(name: string): Sys<Project> {
   const containers = yield* projectContainers(name, { all: true });
   if (containers.length === 0)

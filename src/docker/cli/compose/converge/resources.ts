@@ -1,9 +1,12 @@
-/** What a container may use: of the service itself, and of `deploy.resources`, which counts here without a swarm. */
+/**
+ * Container resource limits, from the service itself and from `deploy.resources`, which applies here even
+ * without a swarm.
+ */
 import type { DeviceRequest, ServiceConfig, ThrottleDevice } from '..';
 
 const NANOS = 1e9;
 
-/** As Go has a list that nothing was added to. */
+/** An empty list becomes null, like a nil slice in Go. */
 export const orNull = <T>(list: readonly T[]) => (list.length > 0 ? list : null);
 
 function request({ driver, count, device_ids, capabilities = [], options }: DeviceRequest) {

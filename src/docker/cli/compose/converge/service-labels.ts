@@ -1,4 +1,4 @@
-/** The labels that a container of a service gets besides its own. */
+/** The labels that Compose adds to a service's container. */
 import type { Mapping, Project, ServiceConfig } from '..';
 import type { ImageIds } from './images';
 import { COMPOSE_VERSION, LABEL } from './labels';

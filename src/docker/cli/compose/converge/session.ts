@@ -1,6 +1,6 @@
 /**
- * One run of a command of `docker compose`: what its flags and its environment say for all of them, its threads, and
- * where its progress goes (docker/compose: cmd/compose/compose.go).
+ * One run of a `docker compose` command: the global flags and environment, its threads, and its progress
+ * output (docker/compose: cmd/compose/compose.go).
  */
 import { goJson, goQuote } from '../../../../lib/go-compat';
 import { sys, type Sys } from '../../../../linux/kernel';
@@ -32,26 +32,26 @@ const NOTHING = new FlagSet([]);
 export class Session {
   readonly flags: FlagSet;
   readonly args: readonly string[];
-  /** With what `.env` says to Compose. */
+  /** The environment, including Compose's own settings from `.env`. */
   readonly env: Readonly<Record<string, string>>;
   /** The flags of `docker compose` itself. */
   readonly root: FlagSet;
   readonly isDryRun: boolean;
-  /** Between the parts of names: `_` as in version 1, or `-`. */
+  /** Separator between name parts: `_` as in version 1, or `-`. */
   readonly separator: '-' | '_';
   private writer: Writer = SILENT;
-  /** `run --quiet` tells nothing of what it prepares. */
+  /** `run --quiet` shows no progress while it prepares. */
   isHushed = false;
   readonly progress: ProgressOptions;
   private threads: Threads | undefined;
-  /** What comes when all threads have ended: what may run for long, and takes signals itself. */
+  /** Work to run after all threads have ended. It may be long-running and handles signals itself. */
   next: (() => Sys<number | void>) | undefined;
 
   constructor(
     readonly invocation: Invocation,
     more: Readonly<Record<string, string>>,
     progress: Omit<ProgressOptions, 'isDryRun'>,
-    /** Log prefixes have colours. */
+    /** Whether log prefixes are colored. */
     readonly hasColors: boolean,
   ) {
     const { flags, args, groups } = invocation;
@@ -66,7 +66,7 @@ export class Session {
     this.progress = { ...progress, isDryRun: this.isDryRun };
   }
 
-  /** Runs work that may begin threads. */
+  /** Runs work that may start threads. */
   *concurrently<T>(work: (threads: Threads) => Sys<T>): Sys<T> {
     if (this.threads) return yield* work(this.threads);
     try {
@@ -83,7 +83,9 @@ export class Session {
     return isTrue(this.env[variable]);
   }
 
-  /** `--remove-orphans`, or its variable; some commands read that before they know of `.env`. */
+  /**
+   * `--remove-orphans` or its environment variable. Some commands read the variable before `.env` is loaded.
+   */
   removesOrphans(env = this.env): boolean {
     const { flags } = this;
     return flags.changed('remove-orphans')
@@ -93,18 +95,21 @@ export class Session {
 
   // --- the project
 
-  /** What the reader of files is told. */
+  /** Options for the project loader. */
   projectOptions(services: readonly string[]): ProjectOptions {
     return projectOptions(this.root, this.env, services);
   }
 
-  /** The project with these services, and what they depend on. */
+  /** Loads the project with these services and their dependencies. */
   *project(services: readonly string[] = [], all = false): Sys<Project> {
     const options = this.projectOptions(services);
     return yield* loadProject(all ? { ...options, all } : options);
   }
 
-  /** `-p` alone is enough where the files are not needed; in small letters for all but the commands that forget it. */
+  /**
+   * Returns the project or just its name: `-p` alone is enough if the files are not needed. The name is
+   * lowercased, except for commands that skip that step.
+   */
   *projectOrName(
     services: readonly string[] = [],
     asTyped = false,
@@ -137,19 +142,19 @@ export class Session {
     yield* this.writer.say(message);
   }
 
-  /** Threads with one aim. */
+  /** Creates a group of threads that work on one task. */
   group(isBound = true): Group {
     return new Group(this.threads!, isBound);
   }
 
-  /** Does all at once; ends with the first error. */
+  /** Runs the work for all items concurrently. Fails with the first error. */
   *together<T>(items: readonly T[], work: (item: T) => Sys<unknown>, isBound = true): Sys<void> {
     const group = this.group(isBound);
     for (const item of items) group.go(work(item));
     yield* group.wait();
   }
 
-  /** Work whose events are shown below `[+] TITLE`. */
+  /** Runs work and shows its events below `[+] TITLE`. */
   *shown<T>(title: string, work: Sys<T>): Sys<T> {
     const before = this.writer;
     const writer = yield* this.newWriter(title);
@@ -164,7 +169,7 @@ export class Session {
     }
   }
 
-  /** Work whose events go where somebody wants them. */
+  /** Runs work and sends its events to the given writer. */
   *shownBy<T>(writer: Writer, work: Sys<T>): Sys<T> {
     const before = this.writer;
     this.writer = writer;
@@ -192,7 +197,7 @@ function* redraw(writer: ScreenWriter): Sys<void> {
   }
 }
 
-/** What the flags of `docker compose` say of the project. */
+/** Project options from the flags of `docker compose`. */
 export function projectOptions(
   root: FlagSet,
   env: Readonly<Record<string, string>>,
@@ -214,13 +219,13 @@ export function projectOptions(
 
 const splitList = (text = '') => text.split(',').filter((part) => part !== '');
 
-/** The end of a command by ^C: the client prints the error, which has no words. */
+/** Ends a command interrupted by ^C. The client prints the error, whose message is empty. */
 export function* interrupted(): Sys<number> {
   yield* err('\n');
   return 130;
 }
 
-/** Runs a command; what it throws ends it as the plugin ends. */
+/** Runs a command and handles its errors as the plugin does. */
 export function* runCompose(
   c: Invocation,
   run: (session: Session) => Sys<number | void>,
@@ -255,7 +260,7 @@ function* wholeOf(
 
 const MODES: readonly string[] = ['auto', 'tty', 'plain', 'json', 'quiet'];
 
-/** How progress is shown, by `--ansi`, `--progress` and their variables. */
+/** The progress mode, from `--ansi`, `--progress` and their environment variables. */
 function* displayOf(
   root: FlagSet,
   own: FlagSet,
@@ -271,7 +276,7 @@ function* displayOf(
     yield* err("option '--no-ansi' is DEPRECATED ! Please use '--ansi' instead.\n");
   }
   if (env['COMPOSE_ANSI'] !== undefined && !root.changed('ansi')) ansi = env['COMPOSE_ANSI'];
-  // `build` has one of its own, which counts as if it stood in front.
+  // `build` has its own --progress flag, which is treated like the global one.
   const teller = own.changed('progress') ? own : root;
   const given = teller.changed('progress')
     ? teller.text('progress')

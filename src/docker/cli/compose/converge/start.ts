@@ -1,4 +1,4 @@
-/** Starts the containers of services, each when what it depends on is as far as it wants (pkg/compose/start.go). */
+/** Container startup for services, each once its dependencies meet their conditions (pkg/compose/start.go). */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { post } from '../../client';
@@ -14,7 +14,7 @@ import type { Session } from './session';
 import { waitForAll, type Condition } from './wait';
 
 export interface StartOptions {
-  /** Until all run or are healthy. */
+  /** Wait until all services are running or healthy. */
   readonly wait?: boolean;
   /** Seconds. */
   readonly waitTimeout?: number;
@@ -40,7 +40,7 @@ export function* startServices(
   if (isLate) throw new CliError(`application not healthy after ${durationText(waitTimeout)}`);
 }
 
-/** Who is waited for until it has done its work will not go on running. */
+/** A service that others wait on to complete is not expected to keep running. */
 function conditionFor({ services }: Project, name: string): Condition {
   const isJob = Object.values(services).some(
     ({ depends_on = {} }) => depends_on[name]?.condition === 'service_completed_successfully',
@@ -48,7 +48,7 @@ function conditionFor({ services }: Project, name: string): Condition {
   return isJob ? 'service_completed_successfully' : 'running_or_healthy';
 }
 
-/** As Go prints it: `1m30s`. */
+/** Formats a duration as Go does: `1m30s`. */
 function durationText(seconds: number): string {
   const hours = Math.floor(seconds / 3600);
   const minutes = Math.floor((seconds % 3600) / 60);

@@ -1,4 +1,4 @@
-/** Stops and removes the containers of services: those first on which nothing depends (pkg/compose/stop.go, down.go). */
+/** Stopping and removal of service containers, dependents first (pkg/compose/stop.go, down.go). */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, ServiceConfig } from '..';
 import { post, remove } from '../../client';
@@ -11,9 +11,9 @@ import type { Session } from './session';
 
 export interface StopOptions {
   readonly services?: readonly string[];
-  /** Seconds; the container's own where there is none. */
+  /** In seconds; defaults to the container's own stop timeout. */
   readonly timeout?: number | undefined;
-  /** Who wants to know what hooks print. */
+  /** Receives the hooks' output. */
   readonly log?: HookLog | undefined;
 }
 

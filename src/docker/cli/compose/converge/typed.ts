@@ -1,4 +1,4 @@
-/** Another command of the client, as if its words had been typed. */
+/** Invocation of another client command, as if its arguments had been typed. */
 import type { Sys } from '../../../../linux/kernel';
 import type { Command } from '../../command';
 import { parseFlags } from '../../flags';

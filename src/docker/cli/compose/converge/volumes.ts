@@ -1,4 +1,4 @@
-/** The volumes of a project: found by name, created, or made anew where the file has changed them. */
+/** Project volumes: looked up by name, created, or recreated if the Compose file changed them. */
 import type { Sys } from '../../../../linux/kernel';
 import type { Project, VolumeConfig } from '..';
 import { get, post, remove } from '../../client';
@@ -18,7 +18,7 @@ interface Volume {
   readonly Labels: Readonly<Record<string, string>> | null;
 }
 
-/** Names in the engine by key. */
+/** Engine volume names by key. */
 export type VolumeNames = Readonly<Record<string, string>>;
 
 export function* ensureVolumes(
@@ -101,7 +101,7 @@ function* createVolume(
   yield* session.event(done(line, 'Created'));
 }
 
-/** Its containers go with it: they hold it. */
+/** Removes a changed volume along with the containers that use it. */
 function* removeChanged(session: Session, project: Project, key: string, name: string): Sys<void> {
   const services = Object.values(project.services)
     .filter(({ volumes = [] }) => volumes.some(({ source }) => source === key))
@@ -112,7 +112,7 @@ function* removeChanged(session: Session, project: Project, key: string, name: s
   yield* remove(`/volumes/${name}`, { query: { force: 1 } });
 }
 
-/** As `down -v` does it: one that somebody else uses stays. */
+/** Removes a volume as `down -v` does: one that is still in use is kept. */
 export function* removeVolume(session: Session, name: string): Sys<void> {
   if (!(yield* inspectVolume(name))) return;
   const line = `Volume ${name}`;
@@ -120,7 +120,7 @@ export function* removeVolume(session: Session, name: string): Sys<void> {
   yield* session.event(yield* removed(line, `/volumes/${name}`));
 }
 
-/** Removes an object; what is in use or gone is no error. */
+/** Removes an object. It is not an error if the object is in use or already gone. */
 export function* removed(line: string, path: string) {
   try {
     yield* remove(path, path.startsWith('/volumes') ? { query: { force: 1 } } : {});

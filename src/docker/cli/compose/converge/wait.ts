@@ -1,4 +1,7 @@
-/** Waits until dependencies run, are healthy, or have done their work (pkg/compose/convergence.go, waitDependencies). */
+/**
+ * Waiting for dependencies to be running, healthy or completed (pkg/compose/convergence.go,
+ * waitDependencies).
+ */
 import { sys, type Sys } from '../../../../linux/kernel';
 import type { Project, ServiceDependency } from '..';
 import { get } from '../../client';
@@ -29,7 +32,7 @@ interface Inspected {
 
 const TICK_US = 500_000;
 
-/** Nobody is waited for who is disabled, or has no containers. */
+/** Services that are disabled or have no containers are not waited for. */
 function isWaitedFor(project: Project, name: string, condition: Condition): boolean {
   if (condition === 'service_started') return false;
   if (!project.services[name] && project.disabledServices[name]) return false;
@@ -37,7 +40,7 @@ function isWaitedFor(project: Project, name: string, condition: Condition): bool
   return scaleOf(service) > 0 && !service.provider;
 }
 
-/** True where the time (in seconds, 0 for ever) was over before. */
+/** Returns true if the timeout (in seconds, 0 for none) expired first. */
 export function* waitForAll(
   session: Session,
   project: Project,
@@ -137,7 +140,7 @@ function* isCompleted(
   return false;
 }
 
-/** An error where it will not become healthy any more. */
+/** Whether the containers are healthy; an error if they can no longer become healthy. */
 function* healthOf(containers: readonly Container[], mayJustRun: boolean): Sys<boolean | CliError> {
   for (const { Id } of containers) {
     const { Name, Config, State } = yield* get<Inspected>(`/containers/${Id}/json`);

@@ -1,4 +1,4 @@
-/** What `develop.watch` does with changed files (docker/compose: pkg/compose/watch.go, internal/sync). */
+/** `develop.watch` actions for changed files (docker/compose: pkg/compose/watch.go, internal/sync). */
 import type { ImageSummary } from '../../../../api';
 import { writeTar, type TarEntry } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
@@ -56,7 +56,7 @@ export function* doBatch(
   }
 }
 
-/** Once for each rule, after its files are there. */
+/** Runs each rule's exec command once, after its files are synced. */
 function* execute(session: Session, project: Project, changes: readonly Change[]): Sys<void> {
   const rules = new Set(changes.map(({ rule }) => rule));
   for (const { service, trigger } of rules) {
@@ -95,7 +95,7 @@ function* sync(
   }
 }
 
-/** Nothing for a file that is gone. */
+/** Returns undefined for a deleted file. */
 function* entryOf(path: string, name: string): Sys<TarEntry | undefined> {
   const stat = yield* sys.attempt(sys.stat(path));
   if (stat instanceof SysError || stat.type !== 'file') return undefined;

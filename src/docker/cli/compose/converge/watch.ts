@@ -1,6 +1,7 @@
 /**
- * Files that go into running services as they are edited, by `develop.watch` (docker/compose: pkg/compose/watch.go).
- * Plain data. Nobody here tells of changes: the folders are looked through twice a second.
+ * File watcher for `develop.watch`, which syncs edits into running services (docker/compose:
+ * pkg/compose/watch.go). Plain data. The simulator has no change notifications, so directories are polled
+ * twice a second.
  */
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
@@ -11,7 +12,7 @@ import { warn } from '../../invocation';
 import { WATCH_LOGGER, type LogPrinter } from './log-printer';
 
 const LOOK_US = 500_000;
-/** What editors leave for a moment, and `.git`. */
+/** Editors' temporary files, and `.git`. */
 const EPHEMERAL = [
   ...['**/*___jb_old___', '**/*___jb_tmp___', '**/.idea/**', '**/.#*', '**/#*#', '**/4913'],
   ...['**/*~', '**/.*.swp', '**/.*.swx', '**/.*.swo', '**/.*.swn', '**/.*.kate-swp', '.git'],
@@ -22,7 +23,7 @@ export interface WatchRule {
   readonly trigger: Trigger;
 }
 
-/** A file that matters to a rule; `target` is its place in the container. */
+/** A changed file that matches a rule. `target` is its path in the container. */
 export interface Change {
   readonly rule: WatchRule;
   readonly path: string;
@@ -40,11 +41,11 @@ export class Watcher {
 
   private constructor(
     private readonly rules: readonly WatchRule[],
-    /** Images that a rebuild leaves without a name are removed. */
+    /** Remove images left dangling by a rebuild. */
     readonly prune: boolean,
   ) {}
 
-  /** Nothing where no service has anything to watch. */
+  /** Returns undefined if no service has anything to watch. */
   static of(project: Project, prune = true): Watcher | undefined {
     const rules = Object.values(project.services).flatMap((service) =>
       (service.develop?.watch ?? []).map((trigger) => ({ service: service.name, trigger })),
@@ -52,7 +53,7 @@ export class Watcher {
     return rules.length > 0 ? new Watcher(rules, prune) : undefined;
   }
 
-  /** How long one may wait before it has to look again. */
+  /** Time until the next poll. */
   get waitUs(): number | undefined {
     return this.isOn ? LOOK_US : undefined;
   }
@@ -83,7 +84,7 @@ export class Watcher {
     yield* printer.log(WATCH_LOGGER, 'Watch disabled');
   }
 
-  /** Changed files, as soon as they have come to rest. */
+  /** Returns the changed files once they have stopped changing. */
   *look(): Sys<readonly Change[]> {
     const now = (yield* sys.clock()).monotonicUs;
     if (now - this.lookedUs < LOOK_US) return [];

@@ -1,4 +1,4 @@
-/** Every short form in its long form (compose-go: transform). */
+/** Expansion of every short syntax to its long syntax (compose-go: transform). */
 import { cleanPath, goQuote, newDict } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
@@ -17,7 +17,7 @@ import {
 import { parseVolumeSpec } from './volume-spec';
 
 interface Context {
-  /** Variables are not filled in, so short forms may not be readable yet. */
+  /** Variables are not interpolated, so short syntax may not be parseable yet. */
   readonly isLenient: boolean;
   warn(text: string): void;
 }
@@ -26,7 +26,7 @@ type Transform = (value: Tree, path: TreePath<Transform>, context: Context) => T
 const refuse = (path: TreePath, value: Tree, what: string) =>
   new CliError(`${path.text}: invalid type ${goType(value)} for ${what}`);
 
-/** What a parser of texts refuses is an error, unless variables are still in there. */
+/** A parse failure is an error, unless the text may still contain variables. */
 function parsed<T extends Tree>(parse: () => T, value: Tree, { isLenient }: Context): Tree {
   try {
     return parse();
@@ -174,10 +174,10 @@ const included: Transform = (value, path) => {
   throw refuse(path, value, 'external');
 };
 
-/** `external: {name: ...}` is the older way to give a name. */
+/** `external: {name: ...}` is the legacy way to set a name. */
 const maybeExternal: Transform = (value, path, context) => {
   if (value === null) return value;
-  // The schema passes over names that are none, and Compose falls over what they hold.
+  // The schema skips entries with invalid names, and Compose panics on their values.
   if (!isDict(value))
     throw new CliError(
       `panic: interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`,
@@ -247,7 +247,7 @@ export function canonical(dict: TreeDict, context: Context): TreeDict {
   return fields(dict, TOP, context);
 }
 
-/** Empty entries of `dns` stand for none at all. */
+/** Drops empty `dns` entries. */
 export function omitEmpty(dict: TreeDict): TreeDict {
   const { services } = dict;
   if (!isDict(services)) return dict;

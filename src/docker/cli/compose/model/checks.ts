@@ -1,4 +1,7 @@
-/** What a tree lacks is filled in, and what the schema cannot tell is checked (compose-go: transform, validation). */
+/**
+ * Default values for a Compose tree, and the checks that the schema cannot express (compose-go: transform,
+ * validation).
+ */
 import { CliError } from '../../errors';
 import { isIp } from '../../values/ip';
 import { type TreePath, goText, isDict, placesOf, type Tree, type TreeDict } from './tree';
@@ -58,7 +61,7 @@ const CHECKS = placesOf<Visit>({
   'services.*.gpus.*': checkDevices,
 });
 
-/** What is found is not looked into any further. */
+/** Walks the tree without descending into matched nodes. */
 function visit(value: Tree, path: TreePath<Visit>): void {
   const own = path.item;
   if (own) {

@@ -1,4 +1,4 @@
-/** `.env` files (compose-go: dotenv): quotes, escapes and variables are read as a shell nearly would. */
+/** Parser for `.env` files (compose-go: dotenv). Quotes, escapes and variables work almost as in a shell. */
 import { wordTable } from '../../../../lib/base';
 import { goQuote } from '../../../../lib/go-compat';
 import { ValueError } from '../../value-error';
@@ -30,7 +30,7 @@ class DotEnv {
     }
   }
 
-  /** Passes empty lines and remarks. */
+  /** Skips empty lines and comments. */
   private toStatement(): boolean {
     for (;;) {
       const blank = /^\s*/.exec(this.rest)![0];
@@ -42,7 +42,7 @@ class DotEnv {
     }
   }
 
-  /** A name alone on its line has the value that the client's own variable has. */
+  /** A name alone on a line inherits its value from the client's environment. */
   private readKey(): { readonly key: string; readonly isInherited: boolean } {
     if (/^export\s/.test(this.rest)) this.rest = trimBlanks(this.rest.slice('export'.length));
     const { rest } = this;
@@ -92,7 +92,7 @@ class DotEnv {
       }
       text += ch;
       if (ch !== '\\' || at + 1 >= rest.length) continue;
-      // An escaped quote is a quote; other escapes are looked at later.
+      // An escaped quote is a literal quote. Other escapes are handled later.
       const next = rest[++at]!;
       if (next === '\n') this.line++;
       text = next === quote ? text.slice(0, -1) + next : text + next;
@@ -134,7 +134,9 @@ function withEscapes(text: string): string {
   );
 }
 
-/** Adds what a file sets; a variable of that file counts after those that are given. */
+/**
+ * Adds a file's variables to `found`. In expansions, the given variables take precedence over the file's own.
+ */
 export function readDotEnv(text: string, found: Map<string, string>, variables: Variables): void {
   new DotEnv(text.replace(/^\ufeff/, ''), found, variables).run();
 }

@@ -1,9 +1,12 @@
-/** Variables that a file names without a value, and secrets and configs that are one (compose-go: loader). */
+/**
+ * Environment lookups for variables named without a value, and for secrets and configs sourced from a
+ * variable (compose-go: loader).
+ */
 import { isDict, type TreeDict } from './tree';
 
 type Lookup = (name: string) => string | undefined;
 
-/** Where a secret's text waits; it is printed by nobody. */
+/** The key that temporarily holds a secret's value. It is never printed. */
 export const SECRET_VALUE = 'x-#value';
 
 export function resolveEnvironment(dict: TreeDict, lookup: Lookup): void {

@@ -1,4 +1,4 @@
-/** `extends` (compose-go: extends): a service is laid over another one, of the same file or of another. */
+/** `extends` (compose-go: extends): merges a service over a base service from the same file or another. */
 import { dirOf, goQuote } from '../../../../lib/go-compat';
 import { deeper, type Sys } from '../../../../linux/kernel';
 import { CliError } from '../../errors';
@@ -16,7 +16,7 @@ interface Reference {
 
 export class Extension {
   constructor(
-    /** Of the file that is being read. */
+    /** Path of the file being read. */
     private readonly path: string,
     private readonly options: LoadOptions,
     private readonly load: LoadExtended,

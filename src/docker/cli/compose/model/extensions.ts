@@ -1,11 +1,14 @@
-/** `x-` keys are put aside, so that what remains fits the project's structs (compose-go: loader). */
+/**
+ * Extension handling: `x-` keys are set aside so that the rest fits the project's structs (compose-go:
+ * loader).
+ */
 import { newDict } from '../../../../lib/go-compat';
 import { isDict, placesOf, type TreePath, type Tree, type TreeDict } from './tree';
 
-/** The key under which they wait. */
+/** The key under which extensions are stored. */
 export const EXTENSIONS = '#extensions';
 
-/** Here the keys are the user's own, whatever they begin with. */
+/** Paths whose keys are user-defined names, regardless of prefix. */
 const NAMES = placesOf<true>({
   services: true,
   'services.*.depends_on': true,

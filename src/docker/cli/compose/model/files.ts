@@ -1,4 +1,4 @@
-/** Files and folders as the loader of Compose files asks for them, with Go's words where something is missing. */
+/** File access for the Compose loader, with Go's error messages for missing paths. */
 import { decodeUtf8 } from '../../../../lib/base';
 import { joinPath } from '../../../../lib/go-compat';
 import { SysError, sys, type FileStat, type Sys } from '../../../../linux/kernel';
@@ -9,7 +9,10 @@ import { readDotEnv } from './dotenv';
 import type { Variables } from './template';
 import { ValueError } from '../../value-error';
 
-/** What the real client gets from a registry or by git; other addresses are paths to it, too (buildkit: gitutil). */
+/**
+ * References that the real client loads from a registry or with git. It treats other URLs as paths too
+ * (buildkit: gitutil).
+ */
 const REMOTE =
   /^(?:(?:oci|git|ssh):\/\/|github\.com\/|https?:\/\/[^?#]+\.git(?:[?#]|$)|[\w-]+@[\w.-]+:)/;
 
@@ -19,7 +22,7 @@ export function refuseRemote(path: string): void {
   if (isRemote(path)) throw notSimulated(`Compose files from elsewhere: ${path}`);
 }
 
-/** How many links may lead on from one place. */
+/** Maximum number of symlinks to follow for one path. */
 const LINKS_MAX = 40;
 
 export function* statIfAny(path: string): Sys<FileStat | undefined> {
@@ -38,7 +41,9 @@ export function* readYaml(path: string): Sys<string> {
   return yamlText(path === '-' ? yield* sys.readAll(0) : yield* readUserBytes(path));
 }
 
-/** Variables of `.env` files, later ones over earlier ones; those that are given come first when others are filled in. */
+/**
+ * Reads `.env` files; later files override earlier ones. In expansions, the given variables take precedence.
+ */
 export function* readEnvFiles(
   paths: readonly string[],
   variables: Variables,
@@ -62,7 +67,7 @@ export function* readEnvFiles(
   return found;
 }
 
-/** `filepath.EvalSymlinks`: where an absolute path leads in the end. */
+/** `filepath.EvalSymlinks`: resolves all symlinks in an absolute path. */
 export function* realPath(path: string): Sys<string> {
   const rest = path.split('/').toReversed();
   let own = '/';
@@ -83,7 +88,7 @@ export function* realPath(path: string): Sys<string> {
   return own;
 }
 
-/** An absolute path whose first part that is a link is replaced by where that leads. */
+/** Replaces the first symlink in an absolute path with its target. */
 export function* throughLink(path: string): Sys<string> {
   let own = '/';
   for (const part of path.split('/')) {
@@ -95,7 +100,7 @@ export function* throughLink(path: string): Sys<string> {
   return path;
 }
 
-/** `os.Getwd`: the way that the shell came, links and all, if that still leads here. */
+/** `os.Getwd`: the shell's logical path, including symlinks, if it still refers to the current directory. */
 export function* workingFolder({ PWD = '' }: Readonly<Record<string, string>>): Sys<string> {
   if (PWD.startsWith('/')) {
     const [given, here] = [yield* sys.attempt(sys.stat(PWD)), yield* sys.attempt(sys.stat('.'))];

@@ -1,4 +1,7 @@
-/** `include` (compose-go: include): other projects become parts of this one, each with its own folder and variables. */
+/**
+ * `include` (compose-go: include): merges other projects into this one, each with its own directory and
+ * variables.
+ */
 import { dirOf, joinPath } from '../../../../lib/go-compat';
 import { deeper, type Sys } from '../../../../linux/kernel';
 import { CliError } from '../../errors';
@@ -32,9 +35,9 @@ function includesOf(source: Tree | undefined): Include[] {
 
 export class Inclusion {
   constructor(
-    /** Relative paths of the file that is being read begin here. */
+    /** Base directory for relative paths in the file being read. */
     private readonly folder: string,
-    /** The files that led here, from the first one on. */
+    /** The chain of including files, outermost first. */
     private readonly trail: readonly string[],
     private readonly options: LoadOptions,
     private readonly load: LoadIncluded,
@@ -52,7 +55,7 @@ export class Inclusion {
       located.push((yield* locate(path, this.options.folder)).path);
     }
     const [main = ''] = located;
-    // The folder as the including file sees it, and the same one as an absolute path.
+    // The included project's directory, both relative to the including file and as an absolute path.
     let own = given;
     if (!given.startsWith('/'))
       own = (yield* locate(given === '' ? main : given, this.options.folder)).folder;

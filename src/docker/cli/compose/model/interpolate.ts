@@ -1,4 +1,7 @@
-/** Variables in a whole file, and texts that become what their key is to hold (compose-go: interpolation, loader). */
+/**
+ * Variable interpolation over a whole file, with strings cast to the type their key expects (compose-go:
+ * interpolation, loader).
+ */
 import {
   GoFloat,
   goQuote,
@@ -32,7 +35,7 @@ const toFloat =
     return new GoFloat(bits === 32 ? Math.fround(value) : value, bits);
   };
 
-/** The words of YAML 1.1 still count in variables, with a warning. */
+/** YAML 1.1 boolean words are still accepted in variables, with a warning. */
 export function toBoolean(text: string, warn: Warn): boolean {
   const word = text.toLowerCase();
   if (word === 'true' || word === 'false') return word === 'true';

@@ -1,6 +1,7 @@
 /**
- * Compose files as one tree (compose-go: loader): each is read, filled in, extended, joined with what it includes
- * and laid over the ones before; the whole is checked and its paths made absolute.
+ * Loading of Compose files into one tree (compose-go: loader). Each file is read, interpolated, extended,
+ * joined with its includes and merged over the previous ones. The result is then validated and its paths made
+ * absolute.
  */
 import { NodeDecoder, YamlError, newDict } from '../../../../lib/go-compat';
 import type { Sys } from '../../../../linux/kernel';
@@ -22,7 +23,7 @@ import { isDict, type Tree, type TreeDict } from './tree';
 import { enforceUnicity } from './unique';
 import { validateTree } from './validate';
 
-/** Keys of the schema are texts; `1:` or `true:` is another thing. */
+/** Keys must be strings, so `1:` and `true:` are rejected. */
 function checkKeys(value: Tree, path: string): void {
   if (Array.isArray(value))
     for (const [at, item] of value.entries()) checkKeys(item, `${path}[${at}]`);
@@ -40,7 +41,7 @@ interface Part {
   readonly resets: Resets;
 }
 
-/** The documents of a file, one after the other. */
+/** Yields a file's YAML documents in order. */
 function* partsOf(path: string, source: SourceText): Iterable<Part> {
   try {
     for (const node of source.take()) {
@@ -61,14 +62,14 @@ function* partsOf(path: string, source: SourceText): Iterable<Part> {
 class FileLoader {
   constructor(
     private readonly path: string,
-    /** Relative paths within the file begin here. */
+    /** Base directory for relative paths in the file. */
     private readonly folder: string,
     private readonly options: LoadOptions,
-    /** The files that led to this one by `include`. */
+    /** The chain of files that led to this one through `include`. */
     private readonly trail: readonly string[],
   ) {}
 
-  /** Lays the file over `before`. */
+  /** Merges the file over `before`. */
   *load(source: SourceText, before: TreeDict): Sys<LoadedFile> {
     let dict = before;
     let last = new Resets();
@@ -131,7 +132,7 @@ export function* loadTree(
   return dict;
 }
 
-/** Watched folders are looked at where they really are. */
+/** Resolves symlinks in watched paths. */
 function* followWatched({ services }: TreeDict): Sys<void> {
   for (const service of isDict(services) ? Object.values(services) : []) {
     const develop = isDict(service) && service['develop'];

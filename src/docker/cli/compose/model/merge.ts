@@ -1,4 +1,7 @@
-/** How one Compose file is laid over another (compose-go: override): most is merged, some replaced, some joined. */
+/**
+ * Merge rules for Compose files (compose-go: override): most values are merged, some replaced and some
+ * concatenated.
+ */
 import { compareText, newDict } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import {
@@ -16,7 +19,7 @@ type Merge = (base: Tree, over: Tree, path: TreePath<Merge>) => Tree;
 
 const replace: Merge = (_base, over) => over;
 
-/** `KEY=VALUE` each; a mapping's in the order of their names. */
+/** Converts to a list of `KEY=VALUE`. A mapping's entries are sorted by name. */
 function asList(value: Tree): Tree[] {
   if (typeof value === 'string') return [value];
   if (Array.isArray(value)) return value;
@@ -56,7 +59,7 @@ const mergeBuild: Merge = (base, over, path) => {
   return mergeDicts(toBuild(base), toBuild(over), path);
 };
 
-/** Options belong to their driver, so another driver takes all of them away. */
+/** Logging options belong to their driver, so changing the driver drops them all. */
 const mergeLogging: Merge = (base, over, path) => {
   const [own, other] = [asDict(base, () => null), asDict(over, () => null)];
   const isSame = own['driver'] === other['driver'];
@@ -133,7 +136,7 @@ function mergeTrees(base: Tree, over: Tree, path: TreePath<Merge>): Tree {
   return [...base, ...over];
 }
 
-/** Into `base` itself. */
+/** Merges into `base` in place. */
 export function mergeDicts(
   base: TreeDict,
   over: TreeDict,

@@ -1,4 +1,4 @@
-/** What a Compose file says without writing it (compose-go: normalize): the default network, names, dependencies. */
+/** Implicit settings of a Compose file (compose-go: normalize): the default network, names and dependencies. */
 import { cleanPath, newDict, parseBoolean } from '../../../../lib/go-compat';
 import { dictOf, goText, isDict, type Tree, type TreeDict } from './tree';
 
@@ -26,7 +26,7 @@ function normalizeNetworks(dict: TreeDict): void {
   if (Object.keys(networks).length > 0) dict['networks'] = networks;
 }
 
-/** Variables without a value are given the client's own. */
+/** Variables without a value take it from the client's environment. */
 function filled(value: Tree, lookup: Lookup, keepsEmpty: boolean): Tree {
   if (Array.isArray(value))
     return value.flatMap((entry): Tree[] => {
@@ -53,7 +53,7 @@ function normalizeBuild(build: TreeDict, lookup: Lookup): void {
 
 const NAMESPACES = ['network_mode', 'ipc', 'pid', 'uts', 'cgroup'];
 
-/** Services that another one needs because of its links, namespaces or volumes. */
+/** A service's implicit dependencies, from its links, namespaces and volumes. */
 function* implied(service: TreeDict): Iterable<readonly [name: string, restart: boolean]> {
   for (const link of listIn(service, 'links').map(String)) {
     const parts = link.split(':');

@@ -1,4 +1,4 @@
-/** What the steps of loading Compose files are told, and how they reach other files. */
+/** Options for the steps of loading Compose files, and their access to other files. */
 import { joinPath } from '../../../../lib/go-compat';
 import type { Sys } from '../../../../linux/kernel';
 import { isFolder, relativePath } from './files';
@@ -9,24 +9,24 @@ import type { TreeDict } from './tree';
 
 export type Environment = Readonly<Record<string, string>>;
 
-/** Which steps are taken, and what they look up. */
+/** The load steps to run and the values they look up. */
 export interface LoadOptions {
   readonly environment: Environment;
   readonly home: string;
   warn(this: void, text: string): void;
   readonly interpolates: boolean;
   readonly resolvesPaths: boolean;
-  /** Files that are extended are only read and brought into the long form. */
+  /** A file loaded through `extends` is only parsed and converted to the long syntax. */
   readonly isExtended: boolean;
-  /** Relative names of other files begin here. */
+  /** Base directory for relative paths to other files. */
   readonly folder: string;
 }
 
 export interface FilesToLoad {
   readonly paths: readonly string[];
-  /** What was read before, by path. */
+  /** Files already read, by path. */
   readonly sources: ReadonlyMap<string, SourceText>;
-  /** Relative paths within the files begin here. */
+  /** Base directory for relative paths in the files. */
   readonly folder: string;
 }
 
@@ -35,16 +35,16 @@ export interface LoadedFile {
   readonly resets: Resets;
 }
 
-/** Reads the one file that another one extends. */
+/** Loads the file that another file extends. */
 export type LoadExtended = (path: string, folder: string, options: LoadOptions) => Sys<LoadedFile>;
-/** Loads files that another one includes. */
+/** Loads the files that another file includes. */
 export type LoadIncluded = (
   files: FilesToLoad,
   options: LoadOptions,
   included: readonly string[],
 ) => Sys<TreeDict>;
 
-/** Where another file stands, and the folder from which its own paths count. */
+/** Resolves another file's path and the base directory for its relative paths. */
 export function* locate(
   path: string,
   folder: string,

@@ -1,4 +1,4 @@
-/** `[[IP:]HOST:]CONTAINER[/PROTO]` with ranges, as Compose takes it apart (go-connections 0.6: nat). */
+/** Parser for `[[IP:]HOST:]CONTAINER[/PROTO]` with ranges, as in Compose (go-connections 0.6: nat). */
 import { compareText } from '../../../../lib/go-compat';
 import { ValueError } from '../../value-error';
 import { isIp } from '../../values/ip';
@@ -13,7 +13,7 @@ function addressOf(text: string): string {
   return inner;
 }
 
-/** A mapping in the long form for each port. */
+/** Returns a long-syntax mapping for each port. */
 export function parsePortSpec(spec: string): TreeDict[] {
   const parts = spec.split(':');
   const [container, given = ''] = parts.pop()!.split(/\/(.*)/s) as [string, string?];
@@ -37,7 +37,7 @@ export function parsePortSpec(spec: string): TreeDict[] {
     const port = dictOf({ mode: 'ingress' });
     if (address !== '') port['host_ip'] = address;
     if (target[0] + i > 0) port['target'] = target[0] + i;
-    // One port and a range on the host: the engine takes a free one of the range.
+    // With one container port and a host range, the engine picks a free port from the range.
     const isRange = published && count === 0 && published[1] !== published[0];
     if (published) port['published'] = isRange ? published.join('-') : String(published[0] + i);
     port['protocol'] = protocol;

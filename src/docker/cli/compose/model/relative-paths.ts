@@ -1,4 +1,4 @@
-/** Relative paths of a file begin at the project's folder (compose-go: paths). */
+/** Resolution of a file's relative paths against the project directory (compose-go: paths). */
 import { joinPath } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import { isRemote } from './files';
@@ -24,7 +24,7 @@ const plain: Resolve = (value, context) => {
   return path === '' || path.startsWith('/') ? path : joinPath(context.folder, path);
 };
 
-/** Also a path of Windows is absolute: the engine may run there. */
+/** A Windows path also counts as absolute, since the engine may run on Windows. */
 const foreign: Resolve = (value, context) => {
   if (typeof value !== 'string') return value;
   const path = expandHome(value, context.home);
@@ -36,7 +36,7 @@ const foreign: Resolve = (value, context) => {
 const buildContext: Resolve = (value, context) =>
   typeof value !== 'string' || BUILT_ELSEWHERE.test(value) ? value : plain(value, context);
 
-/** Another Compose file. */
+/** Resolves the path of another Compose file. */
 const otherFile: Resolve = (value, context) =>
   typeof value === 'string' && isRemote(value) ? value : plain(value, context);
 

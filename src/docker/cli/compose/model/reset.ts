@@ -1,6 +1,6 @@
 /**
- * `!reset` and `!override` (compose-go: reset): what a later file marks so is taken out of the earlier ones before
- * it is laid over them.
+ * `!reset` and `!override` (compose-go: reset). Values tagged this way in a later file are removed from the
+ * earlier files before the merge.
  */
 import { Nesting } from '../../../../lib/base';
 import {
@@ -13,7 +13,7 @@ import {
 import { ValueError } from '../../value-error';
 import { isDict, type Tree } from './tree';
 
-/** A few lines of aliases of aliases can stand for billions of nodes. */
+/** Alias expansion limit: a few lines of nested aliases can expand to billions of nodes. */
 const ALIASED_MAX = 300_000;
 
 type TreePath = readonly string[];
@@ -22,14 +22,14 @@ const pathText = (path: TreePath) => path.join('.');
 export class Resets {
   private readonly places: TreePath[] = [];
   private readonly visited = new Map<YamlNode, TreePath[]>();
-  /** Aliases of aliases nest without anything being written deep. */
+  /** Nested aliases can be deep even when the source text is not. */
   private readonly nesting = new Nesting(YAML_DEPTH_MAX, () => new YamlError(YAML_TOO_DEEP));
   private aliasDepth = 0;
   private aliased = 0;
 
-  /** The node without what is reset; aliases are replaced by what they stand for. */
+  /** Returns the node with reset values removed and aliases expanded. */
   resolve(node: YamlNode, given: TreePath = []): YamlNode | undefined {
-    // A merge key is no part of the place.
+    // A merge key is not part of the path.
     const merge = given.indexOf('<<', 1);
     const path = merge < 0 ? given : given.toSpliced(merge, 1);
     if (this.aliasDepth > 0 && ++this.aliased > ALIASED_MAX)
@@ -86,7 +86,7 @@ export class Resets {
     this.visited.set(node, [...before, path]);
   }
 
-  /** Takes what was reset out of a tree. */
+  /** Removes the reset paths from a tree. */
   apply(tree: Tree): void {
     if (this.places.length === 0) return;
     const isReset = (path: TreePath) =>

@@ -1,20 +1,20 @@
-/** What may stand where in a Compose file: the Compose Specification's JSON schema as a table. */
+/** The Compose Specification's JSON schema, as a table of rules. */
 
 export type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'array' | 'object';
 
 export interface Rule {
-  /** None: any. */
+  /** Allowed types; any type if omitted. */
   readonly types?: readonly JsonType[];
   readonly fields?: Readonly<Record<string, Rule>>;
-  /** For keys that are the user's; a key may fit several. */
+  /** Rules for user-defined keys. A key may match several patterns. */
   readonly patterns?: readonly (readonly [RegExp, Rule])[];
-  /** Other keys are refused. */
+  /** Other keys are rejected. */
   readonly isClosed?: true;
   readonly required?: readonly string[];
   readonly items?: Rule;
-  /** No item twice. */
+  /** Items must be unique. */
   readonly isUnique?: true;
-  /** Exactly one of them fits. */
+  /** Exactly one of these rules must match. */
   readonly oneOf?: readonly Rule[];
   readonly values?: readonly string[];
   readonly pattern?: RegExp;
@@ -44,7 +44,7 @@ const NAME = /^[a-zA-Z0-9._-]+$/;
 const SOME = /.+/;
 
 type Fields = Readonly<Record<string, Rule>>;
-/** A mapping with these keys, and `x-` ones. */
+/** A mapping with these keys, plus `x-` extensions. */
 const struct = (fields: Fields, ...required: string[]): Rule => ({
   types: ['object'],
   fields,
@@ -64,7 +64,7 @@ const map = (key: RegExp, value: Rule): Rule => ({
   patterns: [[key, value]],
   isClosed: true,
 });
-/** A mapping that passes over keys of another form. */
+/** A mapping that ignores keys not matching the pattern. */
 const open = (key: RegExp, value: Rule): Rule => ({ types: ['object'], patterns: [[key, value]] });
 const orNull = (rule: Rule): Rule => ({ ...rule, types: [...rule.types!, 'null'] });
 
@@ -340,7 +340,7 @@ const service = struct({
 
 const EXTERNAL_TYPES: readonly JsonType[] = ['boolean', 'string', 'object'];
 const external: Rule = { ...struct({ name: S }), types: EXTERNAL_TYPES };
-/** Of secrets and configs, whose other keys nobody looks at. */
+/** The external setting of secrets and configs, whose other keys are not validated. */
 const looseExternal: Rule = { types: EXTERNAL_TYPES, fields: { name: S } };
 
 const pool = struct({

@@ -1,4 +1,4 @@
-/** A command in one text as its words (go-shellwords, without variables and backticks). */
+/** Splitting of a command string into words (go-shellwords, without variables and backticks). */
 import { ValueError } from '../../value-error';
 
 const BAD = 'invalid command line string';
@@ -10,7 +10,7 @@ interface Quotes {
   '(': boolean;
 }
 
-/** An operator of the shell ends the command: what follows is lost. */
+/** A shell operator ends the command, and the rest is dropped. */
 export function shellWords(line: string): string[] {
   const words: string[] = [];
   const open: Quotes = { '"': false, "'": false, '`': false, '(': false };

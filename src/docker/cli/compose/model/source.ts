@@ -1,4 +1,7 @@
-/** The text of a file; its documents are parsed once, though the project's name is asked for first. */
+/**
+ * A Compose file's source text. Its documents are parsed only once, even though the project name is read
+ * first.
+ */
 import { NodeDecoder, YamlDocuments, YamlError, type YamlNode } from '../../../../lib/go-compat';
 
 export class SourceText {
@@ -17,7 +20,7 @@ export class SourceText {
     return this.parsed[at];
   }
 
-  /** The `name` in the first document, which has to be one. */
+  /** The `name` in the first document. Throws if that document is invalid. */
   firstName(): string {
     const node = this.node(0);
     if (!node) return '';
@@ -27,7 +30,7 @@ export class SourceText {
     return name;
   }
 
-  /** Of all documents up to one that cannot be read. */
+  /** The names in all documents up to the first invalid one. */
   names(): string[] {
     const names: string[] = [];
     try {
@@ -45,7 +48,7 @@ export class SourceText {
     this.rest = new YamlDocuments(this.text);
   }
 
-  /** The documents; who takes them may change them. */
+  /** Yields the documents, which the caller may modify. */
   *take(): Iterable<YamlNode> {
     for (let at = 0, node = this.node(0); node; node = this.node(++at)) yield node;
     this.forget();

@@ -1,18 +1,18 @@
 /**
- * `$NAME`, `${NAME}` and the forms with `:-`, `-`, `:+`, `+`, `:?` and `?` in texts of Compose files and `.env` (compose-go:
- * template).
+ * Variable substitution in Compose files and `.env`: `$NAME`, `${NAME}` and the forms with `:-`, `-`, `:+`,
+ * `+`, `:?` and `?` (compose-go: template).
  */
 import { Nesting } from '../../../../lib/base';
 import { goQuote } from '../../../../lib/go-compat';
 import { ValueError } from '../../value-error';
 
-/** Where variables come from, and who hears of those that are not set. */
+/** Variable lookup, and a callback for warnings about unset variables. */
 export interface Variables {
   get(this: void, name: string): string | undefined;
   warn(this: void, text: string): void;
 }
 
-/** `${` with nothing that could be a name. */
+/** `${` that is not followed by a valid name. */
 export class InvalidTemplate extends ValueError {
   constructor(readonly template: string) {
     super(`Invalid template: ${goQuote(template)}`);
@@ -28,7 +28,7 @@ const DEPTH_MAX = 100;
 const nesting = () =>
   new Nesting(DEPTH_MAX, () => new ValueError('variables are nested too deeply'));
 
-/** Where the first brace is closed that was opened; -1 if it is not. */
+/** Index of the brace that closes the first opening brace; -1 if there is none. */
 function closingBrace(text: string): number {
   let open = 0;
   for (let at = 0; at < text.length; at++) {
@@ -43,7 +43,7 @@ function closingBrace(text: string): number {
 
 const OPERATORS = [':?', '?', ':-', '-', ':+', '+'] as const;
 
-/** The operator that stands first, also one within a default. */
+/** The first operator in the text, even if it is inside a default value. */
 function operatorOf(text: string): string {
   let found: string = OPERATORS[0];
   let first = Infinity;
@@ -61,7 +61,7 @@ class Substitution {
 
   constructor(private readonly variables: Variables) {}
 
-  /** What is wrong with one variable is thrown once the others were looked at, too. */
+  /** An error in one variable is thrown only after the others have been processed. */
   text(template: string): string {
     const pattern = new RegExp(ALL);
     let failure: ValueError | undefined;
@@ -69,7 +69,7 @@ class Substitution {
     let from = 0;
     for (let match = pattern.exec(template); match; match = pattern.exec(template)) {
       result += template.slice(from, match.index);
-      // A match reaches to the last brace of its line; only the first variable in it is meant.
+      // A match extends to the last brace on its line, but only its first variable applies.
       const end = closingBrace(match[0]);
       const own = end < 0 ? match[0] : match[0].slice(0, end + 1);
       from = match.index + own.length;
@@ -119,7 +119,7 @@ export function substitute(template: string, variables: Variables): string {
   return template.includes('$') ? new Substitution(variables).text(template) : template;
 }
 
-/** A variable that a file names, for `config --variables`. */
+/** A variable referenced in a file, for `config --variables`. */
 export interface NamedVariable {
   readonly name: string;
   readonly defaultValue: string;

@@ -1,4 +1,4 @@
-/** The tree of a Compose file before it becomes a project, and places in it (compose-go: tree). */
+/** The raw tree of a Compose file before it becomes a project, and paths into it (compose-go: tree). */
 import { GoFloat, newDict, type YamlData, type YamlDict } from '../../../../lib/go-compat';
 
 export type Tree = YamlData;
@@ -14,7 +14,7 @@ interface Step<T> {
   readonly keys: Map<string, Step<T>>;
 }
 
-/** A place in a tree, and what a table has for it. */
+/** A path in a tree, and the lookup table's entry for it. */
 export class TreePath<T = unknown> {
   constructor(
     private readonly step: Step<T> | undefined,
@@ -26,7 +26,7 @@ export class TreePath<T = unknown> {
     return this.step?.item;
   }
 
-  /** Whether the table has something for places further down. */
+  /** Whether the table has entries for deeper paths. */
   get leadsOn(): boolean {
     return this.step !== undefined && this.step.keys.size > 0;
   }
@@ -48,7 +48,7 @@ export class TreePath<T = unknown> {
   }
 }
 
-/** What is to be done at places such as `services.*.ports`; the top of a tree. */
+/** Builds a table of entries for path patterns such as `services.*.ports`, and returns its root. */
 export function placesOf<T>(items: Readonly<Record<string, T>>): TreePath<T> {
   const top: Step<T> = { keys: new Map() };
   for (const [pattern, item] of Object.entries(items)) {
@@ -63,7 +63,7 @@ export function placesOf<T>(items: Readonly<Record<string, T>>): TreePath<T> {
   return new TreePath(top);
 }
 
-/** Depth of files is limited where they are read, so these may call themselves. */
+/** Nesting depth is limited during parsing, so these functions can safely recurse. */
 export function cloneTree(value: Tree): Tree {
   if (Array.isArray(value)) return value.map(cloneTree);
   if (!isDict(value)) return value;
@@ -99,7 +99,7 @@ export function goText(value: Tree | undefined): string {
   return `map[${parts.join(' ')}]`;
 }
 
-/** `%s`, which is made for texts and says so of all else. */
+/** Formats like Go's `%s`, which flags any value that is not a string. */
 export function goWord(value: Tree | undefined): string {
   if (typeof value === 'string') return value;
   if (value === null || value === undefined) return '%!s(<nil>)';
@@ -111,7 +111,7 @@ export function goWord(value: Tree | undefined): string {
   return `map[${parts.join(' ')}]`;
 }
 
-/** The mapping under a key, made if there is none. */
+/** Returns the mapping under a key, creating it if needed. */
 export function newSection(dict: TreeDict, key: string): TreeDict {
   const known = dict[key];
   if (isDict(known)) return known;

@@ -1,10 +1,10 @@
-/** Lists in which a later entry takes the place of an earlier one with the same key (compose-go: override). */
+/** List deduplication: a later entry replaces an earlier one with the same key (compose-go: override). */
 import { CliError } from '../../errors';
 import { ValueError } from '../../value-error';
 import { type TreePath, goText, goType, goWord, isDict, placesOf, type Tree } from './tree';
 import { parseVolumeSpec } from './volume-spec';
 
-/** The key of an entry; its path ends with its place in the list. */
+/** Returns an entry's key. The path ends with the entry's index in the list. */
 type KeyOf = (entry: Tree, path: TreePath) => string;
 
 const variable: KeyOf = (entry, path) => {

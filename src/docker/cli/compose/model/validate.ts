@@ -1,13 +1,13 @@
-/** A tree held against the schema, and what is most to the point of all that is wrong (compose-go: schema). */
+/** Schema validation of a tree, reporting the most specific error (compose-go: schema). */
 import { GoFloat, goQuote } from '../../../../lib/go-compat';
 import { COMPOSE_SPEC, type JsonType, type Rule } from './schema';
 import { TreePath, goType, isDict, type Tree, type TreeDict } from './tree';
 
-/** One thing that is wrong; the deepest one is told. */
+/** One validation error. The deepest one is reported. */
 interface Problem {
   readonly path: TreePath;
   readonly text: string;
-  /** Unknown keys count as one step deeper. */
+  /** Unknown keys count as one level deeper. */
   readonly depth: number;
 }
 
@@ -36,7 +36,7 @@ function typeNames(types: readonly JsonType[]): string {
   return names.length === 0 ? last : `${names.join(', ')} or ${last}`;
 }
 
-/** Go quotes, but with single ones around. */
+/** Go-style quoting, but enclosed in single quotes. */
 function quoted(text: string): string {
   const inner = goQuote(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
   return `'${inner}'`;
@@ -65,7 +65,7 @@ function twice(items: readonly Tree[]): readonly [number, number] | undefined {
 }
 
 class Validation {
-  /** All complaints of a rule, in the order in which they are found; none: it fits. */
+  /** Returns all violations of a rule in the order found; empty if the value is valid. */
   value(rule: Rule, value: Tree, path: TreePath): Problem[] {
     const type = typeOf(value);
     const complain = (text: string, more = 0): Problem[] => [
@@ -151,7 +151,7 @@ class Validation {
   }
 }
 
-/** What is wrong, or nothing. */
+/** Returns the error message, or undefined if the tree is valid. */
 export function validateTree(dict: TreeDict): string | undefined {
   let worst: Problem | undefined;
   for (const problem of new Validation().value(COMPOSE_SPEC, dict, new TreePath(undefined)))

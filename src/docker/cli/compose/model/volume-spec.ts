@@ -5,7 +5,7 @@ import { dictOf, type TreeDict } from './tree';
 const PROPAGATIONS = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 const isLetter = (text: string) => /^\p{L}$/u.test(text);
 
-/** Colons of a drive of Windows and within `${...}` do not count. */
+/** Splits at colons, except those in a Windows drive or inside `${...}`. */
 function sections(spec: string): string[] {
   const found: string[] = [];
   let own = '';

@@ -1,4 +1,4 @@
-/** The Compose projects of a machine: those that have containers, and folders that hold a project's file. */
+/** Discovery of a node's Compose projects: those with containers, and directories with a Compose file. */
 import type { ProjectLocation } from '../../../../api';
 import { baseOf, compareText, joinPath } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
@@ -7,7 +7,7 @@ import { listContainers } from '../converge/containers';
 import { LABEL } from '../converge/labels';
 import { ifPossible } from '../../errors';
 
-/** Where people keep what they work on, and how far below that. */
+/** Typical project directories, and how deep to search them. */
 const HOMES = ['/root', '/home', '/srv', '/opt'];
 const DEPTH_MAX = 3;
 const FOLDERS_MAX = 300;
@@ -16,10 +16,10 @@ const isSkipped = (name: string) => name.startsWith('.') || name === 'node_modul
 const listOf = (text = '') => text.split(',').filter((part) => part !== '');
 
 export function* allProjects(): Sys<ProjectLocation[]> {
-  // Without a daemon there are folders only.
+  // Without a daemon, only directories are found.
   const containers = (yield* ifPossible(listContainers([['label', LABEL.project]], true))) ?? [];
   const known = new Map<string, ProjectLocation>();
-  // The newest comes first in the list, and its labels say where the files are now.
+  // The newest container is listed first, and its labels give the files' current location.
   for (const { Labels } of containers) {
     const name = Labels[LABEL.project]!;
     const before = known.get(name);

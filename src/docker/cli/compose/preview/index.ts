@@ -1,4 +1,4 @@
-/** What the page shows of a machine's Compose projects: programs that only read, for who runs them from outside. */
+/** The UI's preview of a node's Compose projects: read-only programs that are run from outside the node. */
 import type { ContainerStateRecord, ProjectLocation, ProjectsXray } from '../../../../api';
 import type { Sys } from '../../../../linux/kernel';
 import { get } from '../../client';
@@ -22,7 +22,7 @@ export function* lookAtProjects(
   const projects = yield* allProjects();
   const place =
     projects.find((project) => project.name === name && project.folder === folder) ??
-    // Once it has containers, they tell its own name.
+    // Match by directory alone, because a project's real name comes from its containers once it has any.
     projects.find((project) => project.folder === folder) ??
     projects[0];
   if (!place) return { projects };

@@ -1,14 +1,14 @@
 /**
- * Files of a build context that have changed since the image was built. Compose does not look: `up` goes on with
- * the image that is there, which surprises everybody once. What counts is when a file came here or was changed
- * here: its own time may be of another clock, out of an archive.
+ * Build context files that changed since the image was built. Compose does not check this: `up` reuses the
+ * existing image, which surprises everyone once. The check uses the time a file arrived or changed on this
+ * host, because its own timestamp may come from an archive made with another clock.
  */
 import { ignoreRules, isPatternFailure, readIgnoreFile } from '../../../../api';
 import { decodeUtf8 } from '../../../../lib/base';
 import { joinPath } from '../../../../lib/go-compat';
 import { SysError, sys, type Sys } from '../../../../linux/kernel';
 
-/** Of a larger folder only a part is looked through. */
+/** Only this many entries of a large directory are scanned. */
 const ENTRIES_MAX = 3000;
 
 export function* newerFiles(

@@ -1,6 +1,6 @@
 /**
- * What `up` would change now: a project's files beside what runs. It decides as `up` does, by the same digests
- * (converge/divergence.ts), and does nothing.
+ * Preview of what `up` would change, comparing a project's files with what is running. It decides as `up`
+ * does, using the same digests (converge/divergence.ts), and changes nothing.
  */
 import type {
   ContainerPreview,
@@ -40,18 +40,18 @@ import { newerFiles } from './newer-files';
 import { SettingLines } from './setting-lines';
 import { differences } from './settings';
 
-/** What the engine remembers of a container beyond its API. */
+/** Container data that the engine keeps but does not expose in its API. */
 export interface Origin {
   readonly settings: string | undefined;
-  /** Of the container whose place it took. */
+  /** Settings of the container it replaced. */
   readonly settingsBefore: string | undefined;
-  /** Outside input that led to its making. */
+  /** The external input that caused its creation. */
   readonly cause: number;
 }
 
 export type Origins = (container: string) => Origin | undefined;
 
-/** Of a shell that was just opened. */
+/** The environment of a freshly opened shell. */
 const ENVIRONMENT = { HOME: '/root' };
 const UNSET = /^The "(.*)" variable is not set/;
 const HYPHEN = { separator: '-' } as const;
@@ -69,7 +69,7 @@ export function* previewProject(
       const name = UNSET.exec(text)?.[1];
       if (name !== undefined) unset.add(name);
     });
-    // A folder's project may have a name of its own in its file.
+    // A directory's project may set a different name in its Compose file.
     const containers =
       project.name === place.name ? all : yield* projectContainers(project.name, { all: true });
     const preview = yield* new Preview(project, containers, origins, place.envFiles).run();
@@ -91,7 +91,7 @@ function* load(
     ...{ files, envFiles, directory: folder, env: { ...ENVIRONMENT, PWD: folder } },
   };
   const project = yield* readProject({ ...options, profiles: [] }, warn);
-  // Who has started a service of a profile will name that profile again.
+  // Assume that a user who started a profile's service will enable that profile again.
   const profiles = present.flatMap(
     (container) => project.disabledServices[serviceOf(container)]?.profiles ?? [],
   );
@@ -106,7 +106,7 @@ class Preview {
   private readonly networks: Record<string, string> = {};
   private readonly volumes: Record<string, string> = {};
   private readonly resources: ProjectXray['resources'][number][] = [];
-  /** Networks that are made anew: who is in them is stopped before, and started again. */
+  /** Networks that will be recreated. Their containers are stopped first and then restarted. */
   private readonly changedNetworks = new Set<string>();
   private readonly recreated = new Set<string>();
   private readonly places: SettingLines;
@@ -241,7 +241,7 @@ class Preview {
     return previews;
   }
 
-  /** With the containers that it shares namespaces with, as far as they are there. */
+  /** Resolves the service's shared namespaces to containers, where those exist. */
   private resolved(declared: ServiceConfig): ServiceConfig {
     try {
       return withReferences(declared, this.byService);
@@ -260,7 +260,7 @@ class Preview {
     return this.isMoved(service) ? 'restart' : 'keep';
   }
 
-  /** How it came to take another one's place. */
+  /** The changes that made this container replace another. */
   private *madeOf(service: string, id: string): Sys<ContainerPreview['made']> {
     const origin = this.origins(id);
     const before = readOrigin(origin?.settingsBefore);
@@ -291,7 +291,7 @@ class Preview {
     return changes;
   }
 
-  /** Who wants to be started again with a service that is made anew. */
+  /** Marks the services that restart when a dependency is recreated. */
   private withRestarts(previews: readonly ServicePreview[]): ServicePreview[] {
     const restarts = ({ name }: ServicePreview) =>
       Object.entries(this.project.services[name]!.depends_on ?? {}).some(
@@ -305,7 +305,7 @@ class Preview {
   }
 }
 
-/** Each behind what it depends on. Circles were refused when the files were read. */
+/** Sorts services after their dependencies. Cycles were rejected during loading. */
 function inOrder(services: Project['services']): readonly string[] {
   const names = new Set<string>();
   const pending = Object.keys(services).reverse();

@@ -1,6 +1,6 @@
 /**
- * In which line of a project's files a setting of a service stands. Looked for where Compose takes it from: in the
- * last file first, in what a service extends, behind anchors, in the files of variables.
+ * Source locations of service settings. Searches wherever Compose takes a setting from: the last file first,
+ * extended services, anchors and env files.
  */
 import type { FileLocation } from '../../../../api';
 import {
@@ -14,7 +14,7 @@ import { SysError, sys, type Sys } from '../../../../linux/kernel';
 import { yamlText } from '..';
 import { CliError } from '../../errors';
 
-/** More files than that are read by nobody who looks for a line. */
+/** Maximum number of files to read when locating a line. */
 const FILES_MAX = 50;
 
 interface ProjectFile {
@@ -24,13 +24,13 @@ interface ProjectFile {
 
 interface Found extends FileLocation {
   readonly node: YamlNode;
-  /** How many of the keys led there. */
+  /** Number of the path's keys that matched. */
   readonly depth: number;
 }
 
 const behindAlias = (node: YamlNode): YamlNode => node.target ?? node;
 
-/** What a key leads to, and the line of the key. */
+/** Returns a key's value node and the key's line. */
 function child(parent: YamlNode, key: string): { node: YamlNode; line: number } | undefined {
   const { kind, content } = behindAlias(parent);
   if (kind === 'sequence') return listed(content, key);
@@ -48,7 +48,7 @@ function child(parent: YamlNode, key: string): { node: YamlNode; line: number } 
   return undefined;
 }
 
-/** An item by its number (`#2`), or by the name that it begins with: `TAG=1`, `db`. */
+/** Finds a list item by index (`#2`) or by its leading name: `TAG=1`, `db`. */
 function listed(content: readonly YamlNode[], key: string) {
   const node = key.startsWith('#')
     ? content[Number(key.slice(1))]
@@ -77,7 +77,7 @@ const textsIn = (node: YamlNode | undefined): string[] => {
   return kind === 'scalar' ? [value] : kind === 'sequence' ? content.flatMap(textsIn) : [];
 };
 
-/** None where Compose would refuse the text. */
+/** Returns no lines if Compose would reject the text. */
 function linesOf(bytes: Uint8Array): readonly string[] {
   try {
     return yamlText(bytes).split('\n');
@@ -87,18 +87,18 @@ function linesOf(bytes: Uint8Array): readonly string[] {
   }
 }
 
-/** For files that Compose has loaded: no anchor in them contains itself. */
+/** Only for files that Compose has loaded successfully, so no anchor contains itself. */
 export class SettingLines {
   private readonly files: ProjectFile[] = [];
   private readonly texts = new Map<string, readonly string[]>();
 
-  /** `envFiles` give variables for the Compose files; `.env` beside them counts where there are none. */
+  /** `envFiles` provide variables for the Compose files. If there are none, the `.env` next to them is used. */
   constructor(private readonly envFiles: readonly string[]) {}
 
-  /** Reads the files, and those that they include. */
+  /** Reads the files and their includes. */
   *read(paths: readonly string[]): Sys<void> {
     for (const path of paths) yield* this.file(path);
-    // A file comes after what it includes, so that its own lines count first.
+    // A file comes after its includes, so that its own lines take precedence.
     for (let at = 0; at < this.files.length; at++)
       for (const document of this.files[at]!.documents) {
         const includes = child(document, 'include')?.node;
@@ -136,7 +136,7 @@ export class SettingLines {
     return file;
   }
 
-  /** The place that comes nearest to a setting: its own, or the one of what it belongs to. */
+  /** The closest location for a setting: its own, or else its parent's. */
   *find(service: string, path: readonly string[]): Sys<Found | undefined> {
     let best: Found | undefined;
     let name = service;
@@ -175,7 +175,7 @@ export class SettingLines {
     return undefined;
   }
 
-  /** Where a file gives a variable its value. */
+  /** Finds where a file sets a variable. */
   private *variable(name: string, files = this.envFiles): Sys<FileLocation | undefined> {
     const nameIn = (line: string) => /^\s*(?:export\s+)?([^\s=:]+)\s*[=:]/.exec(line)?.[1];
     for (const file of files.toReversed()) {
@@ -185,7 +185,7 @@ export class SettingLines {
     return undefined;
   }
 
-  /** Variables that fill a line, as far as a file gives them their values. */
+  /** The variables used in a line, limited to those that a file sets. */
   *variablesIn(found: Found): Sys<{ readonly name: string; readonly place: FileLocation }[]> {
     const variables: { name: string; place: FileLocation }[] = [];
     for (const text of textsIn(found.node))

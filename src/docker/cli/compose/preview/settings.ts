@@ -1,8 +1,8 @@
-/** In what two sets of settings differ, key by key, as a person writes them in a Compose file. */
+/** Key-by-key diff of two sets of settings, in the notation people use in a Compose file. */
 type Dict = Readonly<Record<string, unknown>>;
 
 export interface Difference {
-  /** Keys below the service; `#2` is the third of a list. */
+  /** Key path within the service; `#2` is the third item of a list. */
   readonly path: readonly string[];
   readonly before?: string;
   readonly after?: string;
@@ -11,13 +11,13 @@ export interface Difference {
 const isDict = (value: unknown): value is Dict =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** Lists whose items mean something only together. */
+/** Lists that are compared as a whole, because their items only make sense together. */
 const WHOLE: readonly string[] = ['command', 'entrypoint', 'test'];
 
 const textOf = (value: unknown): string =>
   typeof value === 'string' ? value : value === null ? '' : JSON.stringify(value);
 
-/** `8080:80` and `data:/var/lib`, which the settings have in their long form. */
+/** Formats a long-syntax item in short syntax, such as `8080:80` or `data:/var/lib`. */
 function itemText(item: unknown): string {
   if (!isDict(item)) return textOf(item);
   const { target, published, protocol, host_ip: address, source } = item;
@@ -57,7 +57,7 @@ function* listDifferences(
   }
 }
 
-/** Depth of files is limited where they are read, so this may call itself. */
+/** Nesting depth is limited during parsing, so this can safely recurse. */
 export function* differences(
   before: unknown,
   after: unknown,

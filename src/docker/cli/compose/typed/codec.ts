@@ -1,29 +1,29 @@
 /**
- * How one kind of value of a project is read out of the tree (go-viper/mapstructure under compose-go's types) and
- * printed again as YAML and JSON.
+ * Codecs, which decode one type of project value from the tree (go-viper/mapstructure with compose-go's
+ * types) and print it as YAML and JSON.
  */
 import { GoFloat, parseAtoi, type GoOutput } from '../../../../lib/go-compat';
 import { ValueError } from '../../value-error';
 import { toBoolean } from '../model/interpolate';
 import { goText, goType, type Tree } from '../model/tree';
 
-/** What could not be read, "'PLACE' WORDS" each. */
+/** Decoding errors, each formatted as "'PLACE' WORDS". */
 export interface Flaws {
   readonly found: string[];
   warn(text: string): void;
 }
 
 export interface Codec<T = unknown> {
-  /** What a value is that the tree does not give; undefined: it stays away. */
+  /** The zero value, used when the tree has none. If undefined, the field stays absent. */
   readonly zero?: T;
   decode(value: Tree, place: string, flaws: Flaws): T | undefined;
-  /** Go leaves such a value out of YAML where it may; JSON is asked only about what is no struct. */
+  /** Whether Go omits the value from YAML where allowed. For JSON, this applies only to non-struct values. */
   isZero(value: T): boolean;
   yaml(value: T): GoOutput;
   json(value: T): GoOutput;
 }
 
-/** A codec of whatever value. */
+/** A codec for any value type. */
 export interface AnyCodec {
   readonly zero?: unknown;
   decode(value: Tree, place: string, flaws: Flaws): unknown;
@@ -32,7 +32,7 @@ export interface AnyCodec {
   json(value: never): GoOutput;
 }
 
-/** Of values that are printed alike. */
+/** A codec for values that print the same in YAML and JSON. */
 export function plain<T extends GoOutput>(
   decode: Codec<T>['decode'],
   zero: T,
@@ -41,7 +41,7 @@ export function plain<T extends GoOutput>(
   return { decode, isZero, zero, yaml: (value) => value, json: (value) => value };
 }
 
-/** Of values that are printed alike, but otherwise than they are kept. */
+/** A codec for values that print the same in YAML and JSON, but differently from how they are stored. */
 export function printed<T>(
   decode: Codec<T>['decode'],
   isZero: (value: T) => boolean,
@@ -55,7 +55,7 @@ export function unconvertible(flaws: Flaws, place: string, type: string, value: 
   return undefined;
 }
 
-/** Does `read` and keeps what it refuses. */
+/** Runs `read` and records any error. */
 export function attempt<T>(flaws: Flaws, place: string, read: () => T): T | undefined {
   try {
     return read();
@@ -81,7 +81,7 @@ export const bool: Codec<boolean> = plain((value, place, flaws) => {
   return unconvertible(flaws, place, 'bool', value);
 }, false);
 
-/** Texts are read for signed ones only. */
+/** An integer codec. Strings are parsed only for signed types. */
 export function integer(type: string): Codec<number> {
   return plain((value, place, flaws) => {
     if (typeof value === 'string' && !type.startsWith('u'))
@@ -100,7 +100,7 @@ export function integer(type: string): Codec<number> {
   }, 0);
 }
 
-/** The shortest decimal that is the same float32, so that 0.1 stays 0.1. */
+/** The shortest decimal that gives the same float32, so that 0.1 stays 0.1. */
 export function shortFloat(value: number): number {
   const rounded = Math.fround(value);
   for (let digits = 1; digits < 10; digits++) {

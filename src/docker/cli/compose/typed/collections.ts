@@ -1,4 +1,4 @@
-/** Lists, mappings and structs of a project, made of the codecs of what stands in them. */
+/** Codecs for a project's lists, mappings and structs, composed from their element codecs. */
 import {
   GoFloat,
   newDict,
@@ -36,7 +36,7 @@ export function listOf<T>(item: Codec<T>): Codec<readonly T[]> {
 
 type Dict<T> = Readonly<Record<string, T>>;
 
-/** `null` is what a key without a value has. */
+/** A key without a value gets `null`. */
 export function mapOf<T>(item: Codec<T>, zero: T | null): Codec<Dict<T | null>> {
   return {
     decode(value, place, flaws) {
@@ -56,18 +56,18 @@ function printAll<T>(value: Dict<T | null>, print: (item: T) => GoOutput): [stri
   return Object.entries(value).map(([key, each]) => [key, each === null ? null : print(each)]);
 }
 
-/** How a field is printed where it has nothing to say. */
+/** A struct field and how it prints when empty. */
 export interface Field {
   readonly codec: AnyCodec;
-  /** A pointer in Go: what is given stays, also `false` and 0. */
+  /** A pointer in Go: any value that is set is printed, including `false` and 0. */
   readonly isPointer?: true;
-  /** Printed in any case. */
+  /** Always printed. */
   readonly isAlways?: true;
   /** JSON prints `null`. */
   readonly isNullInJson?: true;
-  /** A struct within a struct, which JSON never leaves out. */
+  /** A nested struct, which JSON never omits. */
   readonly isStruct?: true;
-  /** JSON's name of it, where Go gives none. */
+  /** The field's JSON name, for fields that have no tag in Go. */
   readonly jsonName?: string;
 }
 export type Fields = Readonly<Record<string, Field | AnyCodec>>;
@@ -78,14 +78,14 @@ interface Struct extends Record<string, unknown> {
   readonly extensions?: TreeDict;
 }
 
-/** Extensions as they were written; their numbers stay what they were. */
+/** Outputs extensions as written, preserving their numbers. */
 export function anyOutput(value: Tree, sort: typeof sortedAsYaml): GoOutput {
   if (Array.isArray(value)) return value.map((item) => anyOutput(item, sort));
   if (!isDict(value)) return value as GoOutput;
   return sort(Object.entries(value).map(([key, item]) => [key, anyOutput(item, sort)]));
 }
 
-/** A struct of Go: its fields in their order, then what the user added under `x-`. */
+/** Codec for a Go struct: its fields in order, then the user's `x-` extensions. */
 export class StructCodec<T> implements Codec<T> {
   private readonly fields: readonly (readonly [string, Field])[];
   readonly zero = newDict() as T;

@@ -1,4 +1,4 @@
-/** Whether the parts of a project fit together (compose-go: loader's checkConsistency, graph). */
+/** Consistency checks across a project (compose-go: loader's checkConsistency, graph). */
 import { compareText, goQuote } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import type { BuildConfig, Project, ServiceConfig } from '../project';
@@ -82,7 +82,7 @@ function checkReferences(service: ServiceConfig, project: Project): void {
     if (!(source in project.secrets)) throw refuse('secret', source);
 }
 
-/** How many containers a service is to have. */
+/** The desired number of containers for a service. */
 export function scaleOf({ scale, deploy }: ServiceConfig): number {
   return scale ?? deploy?.replicas ?? 1;
 }
@@ -110,7 +110,7 @@ function checkNumbers(service: ServiceConfig): void {
     throw differ('pids_limit', 'deploy.resources.limits.pids');
   if (scaleOf(service) > 1 && service.container_name) {
     const key = scale === undefined ? 'deploy.replicas' : 'scale';
-    // The words stand in this order in Compose, too.
+    // Real Compose has the same odd word order in this message.
     throw invalid(
       `services.${key}: can't set container_name and ${name} as container name must be unique`,
     );
@@ -138,7 +138,7 @@ function checkCycles(project: Project): void {
       .filter((other) => serviceIn(project, other))
       .toSorted(compareText);
   for (const start of Object.keys(project.services).toSorted(compareText)) {
-    // Walked without recursion: a chain may be as long as there are services.
+    // Iterative, because a dependency chain can be as long as the number of services.
     const path: { readonly name: string; readonly next: string[] }[] = [
       { name: start, next: needs(start) },
     ];

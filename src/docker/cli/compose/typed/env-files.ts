@@ -1,4 +1,7 @@
-/** `env_file` and `label_file` of services become variables and labels (compose-go: WithServicesEnvironmentResolved). */
+/**
+ * Resolution of services' `env_file` and `label_file` into variables and labels (compose-go:
+ * WithServicesEnvironmentResolved).
+ */
 import { decodeUtf8 } from '../../../../lib/base';
 import type { Sys } from '../../../../linux/kernel';
 import { envLines } from '../../env-file';
@@ -71,7 +74,7 @@ function* withEnvironment(
   return { ...rest, environment: { ...Object.fromEntries(found), ...own } };
 }
 
-/** The variables of every service, its files among them; the files themselves are no longer named. */
+/** Merges each service's env files into its environment and drops the file references. */
 export function* withServicesEnvironment(project: Project, warn: Variables['warn']): Sys<Project> {
   const services: Record<string, ServiceConfig> = {};
   for (const [name, service] of Object.entries(project.services))

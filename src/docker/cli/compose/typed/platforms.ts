@@ -1,9 +1,9 @@
-/** For which platforms images are built (docker/compose: cmd/compose/options.go, applyPlatforms). */
+/** Target platforms for image builds (docker/compose: cmd/compose/options.go, applyPlatforms). */
 import { goQuote } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
 import type { Project, ServiceConfig } from '../project';
 
-/** `single`: what is built is to be run here, where the builder chooses of several. */
+/** `single`: the image will run on this host, so the builder picks one of several platforms. */
 export function withPlatforms(project: Project, single: boolean): Project {
   const preferred = project.environment['DOCKER_DEFAULT_PLATFORM'] ?? '';
   const services = Object.entries(project.services).map(

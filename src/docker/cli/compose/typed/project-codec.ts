@@ -1,4 +1,4 @@
-/** A whole project out of its tree, and printed again; the digests by which containers are known to be out of date. */
+/** Decoding and printing of a whole project, and the digests that detect out-of-date containers. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { encodeUtf8, toHex } from '../../../../lib/base';
 import {
@@ -20,7 +20,7 @@ import { SECTIONS, network, service, volume } from './structs';
 
 type Loaded = Omit<Project, 'profiles' | 'disabledServices' | 'composeFiles'>;
 
-/** A secret's text was kept where nobody prints it. */
+/** Restores each secret's content from the hidden key that kept it from being printed. */
 function revealSecrets({ secrets }: TreeDict): void {
   for (const secret of isDict(secrets) ? Object.values(secrets) : []) {
     const extensions = isDict(secret) && secret[EXTENSIONS];
@@ -77,7 +77,7 @@ export function projectYaml(project: Project): string {
   return marshalYaml(out);
 }
 
-/** Without a line feed at its end. */
+/** Returns the project as JSON, without a trailing newline. */
 export function projectJson(project: Project): string {
   const entries: [string, GoOutput][] = [['name', project.name]];
   for (const [key, codec] of Object.entries(SECTIONS)) {
@@ -93,7 +93,7 @@ export function projectJson(project: Project): string {
 const digestOf = (text: string): string => toHex(sha256(encodeUtf8(text)));
 const digest = (value: GoOutput): string => digestOf(marshalJson(value));
 
-/** What makes it necessary to create a service's containers anew when it changes, as JSON. */
+/** The settings that force a service's containers to be recreated when they change, as JSON. */
 export function serviceSettings(config: ServiceConfig): string {
   const {
     build: _build,

@@ -1,4 +1,4 @@
-/** Parts of a project: services of the enabled profiles, those that a command names, and what they need. */
+/** Service selection: services of the enabled profiles, services named by a command, and their dependencies. */
 import { shellPattern } from '../../../../api';
 import { compareText } from '../../../../lib/go-compat';
 import { CliError } from '../../errors';
@@ -33,7 +33,7 @@ export function withServicesEnabled(project: Project, names: readonly string[]):
   return withProfiles(project, profiles);
 }
 
-/** The services that match, and what they depend on, what comes first in front. */
+/** The matching services and their dependencies, dependencies first. */
 export function servicesInOrder({ services }: Project, names: readonly string[]): ServiceConfig[] {
   const found = new Map<string, ServiceConfig>();
   const open = new Set<string>();
@@ -43,7 +43,7 @@ export function servicesInOrder({ services }: Project, names: readonly string[])
       .filter((name) => expression?.test(name))
       .toSorted(compareText);
   };
-  // Without recursion: a chain may be as long as there are services.
+  // Iterative, because a dependency chain can be as long as the number of services.
   const pending: (readonly [name: string, isLeft: boolean])[] = [];
   const wanted = names.length === 0 ? Object.keys(services).toSorted(compareText) : names;
   for (const pattern of wanted) {
@@ -69,7 +69,7 @@ export function servicesInOrder({ services }: Project, names: readonly string[])
   return [...found.values()];
 }
 
-/** Only those services and what they depend on; the others count as disabled. */
+/** Selects those services and their dependencies, and disables the others. */
 export function withSelectedServices(project: Project, names: readonly string[]): Project {
   if (names.length === 0) return project;
   const kept = new Set(servicesInOrder(project, names).map(({ name }) => name));
@@ -84,7 +84,7 @@ export function withSelectedServices(project: Project, names: readonly string[])
   return { ...project, services, disabledServices: { ...project.disabledServices, ...others } };
 }
 
-/** Without networks, volumes and the like that no service uses. */
+/** Drops networks, volumes and other resources that no service uses. */
 export function withoutUnusedResources(project: Project): Project {
   const services = Object.values(project.services);
   const used = (names: Iterable<string | undefined>) => {

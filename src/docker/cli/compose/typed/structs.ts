@@ -1,4 +1,4 @@
-/** The structs of a project, field for field in the order in which Go prints them (compose-go: types). */
+/** A project's structs, with fields in the order Go prints them (compose-go: types). */
 import { newDict, type GoOutput } from '../../../../lib/go-compat';
 import type * as P from '../project';
 import { bool, float32, integer, text, type Codec } from './codec';
@@ -88,7 +88,7 @@ const develop = struct<P.DevelopConfig>({
   ),
 });
 
-/** Fields to which Go gives no names of their own. */
+/** For fields that have no name tag in Go. */
 const named = <T>(jsonName: string, codec: Codec<T>): Field => ({ ...always(codec), jsonName });
 const throttles = listOf(
   struct<P.ThrottleDevice>({ path: named('Path', text), rate: named('Rate', bytes) }),
@@ -205,7 +205,7 @@ const volumeMount = struct<P.ServiceVolumeConfig>({
 });
 
 const envFileStruct = struct<P.EnvFile>({ path: text, required: always(bool), format: text });
-/** One that has to be there is printed as its path. */
+/** A required env file is printed as just its path. */
 const envFile: Codec<P.EnvFile> = {
   decode: (value, place, flaws) => envFileStruct.decode(value, place, flaws),
   isZero: () => false,
@@ -367,7 +367,7 @@ const fileObject = struct<P.FileObjectConfig>({
   template_driver: text,
 });
 
-/** What came out of the environment is not printed. */
+/** Content that came from the environment is not printed. */
 function guarded(isHidden: (value: P.FileObjectConfig) => boolean): Codec<P.FileObjectConfig> {
   const seen = (value: P.FileObjectConfig) => (isHidden(value) ? { ...value, content: '' } : value);
   return {
@@ -388,7 +388,7 @@ const model = struct<P.ModelConfig>({
   runtime_flags: strings,
 });
 
-/** The sections of a project in the order in which they are printed. */
+/** A project's sections, in print order. */
 export const SECTIONS = {
   services: mapOf(service, null),
   networks: mapOf(network, newDict() as P.NetworkConfig),

@@ -1,4 +1,4 @@
-/** Kinds of values that Compose reads in several forms (compose-go: types, their `DecodeMapstructure`). */
+/** Value types that Compose accepts in several forms (compose-go: types, their `DecodeMapstructure`). */
 import {
   GoFloat,
   compareText,
@@ -25,7 +25,7 @@ import { listOf, mapOf } from './collections';
 
 type Dict<T> = Readonly<Record<string, T>>;
 
-/** What Go's `fmt.Sprint` gives, and '' for nothing. */
+/** Formats like Go's `fmt.Sprint`, with '' for null. */
 const shown = (value: Tree): string => (value === null ? '' : goText(value));
 
 function refuse(flaws: Flaws, place: string, value: Tree, what: string): undefined {
@@ -33,7 +33,7 @@ function refuse(flaws: Flaws, place: string, value: Tree, what: string): undefin
   return undefined;
 }
 
-/** `NAME: VALUE` or `NAME=VALUE`, with the value of a name alone. */
+/** Decodes `NAME: VALUE` or `NAME=VALUE`. `alone` is the value for a bare name. */
 function pairs<T extends string | null>(alone: T, what: string): Codec<Dict<string | T>> {
   return {
     ...mapOf<string>(text, null),
@@ -64,7 +64,7 @@ export const mapping = pairs('', 'mapping');
 export const labels = pairs('', 'labels');
 export const variables = pairs<string | null>(null, 'mapping');
 
-/** Passed on to a driver as they are. */
+/** Driver options, passed through unchanged. */
 export const options: Codec<Dict<string>> = {
   ...(mapOf<string>(text, '') as Codec<Dict<string>>),
   decode(value, place, flaws) {
@@ -107,7 +107,7 @@ export const numberList: Codec<readonly string[]> = {
   },
 };
 
-/** Only nothing at all is left out: an empty list clears what the image has. */
+/** Only an unset command is omitted, because an empty list clears the image's. */
 export const command: Codec<readonly string[]> = {
   ...strings,
   isZero: () => false,

@@ -1,6 +1,6 @@
 /**
- * What the Dockerfile frontend says besides doing its work: warnings, names that were perhaps meant, and errors in
- * the words of its release.
+ * Diagnostics of the Dockerfile frontend: warnings, "did you mean" suggestions, and release-specific error
+ * wording.
  */
 import type { SourceLocation } from '../../../../api';
 import { DOCKERFILE_ERRORS, DOCKERFILE_FRONTEND } from '../../../../api/versions';
@@ -14,7 +14,7 @@ import type { RunningBuild } from './running-build';
 import { environmentOf, metaArgsOf } from './stages';
 
 export class Advice {
-  /** Undefined for a frontend that has no advice. */
+  /** Undefined for a frontend without a linter. */
   readonly linter: Linter | undefined;
   private stages: Stages | undefined;
 
@@ -47,7 +47,7 @@ export class Advice {
     checkBases(this.linter, stages.stages, { escape, presets, values, declared });
   }
 
-  /** An error as this release's frontend says it. */
+  /** Rewords an error as this release's frontend reports it. */
   reworded(message: string): string {
     let text = message;
     for (const [was, is] of this.job.core.inRelease(DOCKERFILE_ERRORS))
@@ -59,7 +59,7 @@ export class Advice {
     return { filename: this.filename, text: this.text, lines };
   }
 
-  /** Tells the client of all warnings, beside the step that has read the Dockerfile. */
+  /** Sends all warnings to the client, attached to the step that read the Dockerfile. */
   tell(vertex: string): void {
     for (const warning of this.linter?.warnings.splice(0) ?? [])
       this.job.warn({

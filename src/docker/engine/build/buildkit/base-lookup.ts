@@ -1,4 +1,4 @@
-/** Looks up the images that a build stands on, all at once (buildkit `dockerfile2llb/convert.go`). */
+/** Concurrent lookup of a build's base images (buildkit `dockerfile2llb/convert.go`). */
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import { IMAGE_NOT_RESOLVED } from '../../../../api/versions';
 import { BuildFailure } from '../dockerfile/failure';
@@ -34,7 +34,7 @@ export class BaseLookup implements Wakeable {
     private readonly waiter: BaseWaiter,
   ) {}
 
-  /** `withSources`: also those that only a COPY or a mount names. */
+  /** `withSources` includes images that are only named by a COPY or a mount. */
   begin(plan: StagesPlan, withSources: boolean): void {
     const names = new Map<string, StagePlan>();
     for (const state of plan.reachable) {

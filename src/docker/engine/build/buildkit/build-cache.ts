@@ -1,7 +1,6 @@
 /**
- * What BuildKit keeps between builds (moby/buildkit `cache`, `solver/cachemanager.go`): results of steps
- * by their keys, the contexts that clients sent, and the directories of `--mount=type=cache`. Part of the
- * machine's disk.
+ * The BuildKit build cache (moby/buildkit `cache`, `solver/cachemanager.go`): step results by key, contexts
+ * sent by clients, and `--mount=type=cache` directories. Part of the node's disk.
  */
 import { type Layer, chainIdOf } from '../../../content';
 import type { UnionFs } from '../../files/union-fs';
@@ -16,16 +15,16 @@ export interface CacheRecord {
   readonly createdAt: number;
   lastUsedAt: number | undefined;
   usageCount: number;
-  /** Record whose layer is below; '' for none. */
+  /** The record of the layer below; '' for none. */
   readonly parent: string;
   readonly mutable: boolean;
-  /** Of a step's result: all layers, lowest first. */
+  /** For a step result: all its layers, lowest first. */
   readonly layers: readonly Snapshot[];
-  /** Of a context, a mount, a base image: what they are known by. */
+  /** For a context, a mount or a base image: its identifying name. */
   readonly name: string;
 }
 
-/** A result that can be found again. */
+/** A result that can be looked up by cache key. */
 export interface CachedResult {
   readonly record: string;
   readonly layers: readonly Snapshot[];
@@ -33,15 +32,15 @@ export interface CachedResult {
 
 export class BuildCache {
   readonly records = new Map<string, CacheRecord>();
-  /** Keys of results to the record's id; the newest counts. */
+  /** Maps result keys to record IDs; the newest wins. */
   private readonly results = new Map<string, string>();
-  /** Keys that mean the same result: to the one that keys below are made of. */
+  /** Maps equivalent keys to the canonical key, from which later steps' keys are derived. */
   private readonly canonical = new Map<string, string>();
-  /** Operations on inputs without slow keys that were done before. */
+  /** Operations already run on given inputs, ignoring slow (content-based) keys. */
   private readonly seen = new Set<string>();
-  /** By shared key. */
+  /** Build contexts by shared key. */
   readonly contexts = new Map<string, SyncedFiles>();
-  /** By id of the mount. */
+  /** Cache mounts by mount ID. */
   readonly mounts = new Map<string, UnionFs>();
   /** Chain ids of base images that were pulled for a build. */
   readonly pulled = new Set<string>();
@@ -58,7 +57,7 @@ export class BuildCache {
     return record && { record: record.id, layers: record.layers };
   }
 
-  /** Anything at all was stored for this operation on these inputs. */
+  /** Whether any result is stored for this operation on these inputs. */
   mayMatch(baseKey: string): boolean {
     return this.seen.has(baseKey);
   }
@@ -86,13 +85,13 @@ export class BuildCache {
     for (const [key, id] of [...this.results]) if (id === record.id) this.results.delete(key);
   }
 
-  /** What is mounted goes on being used by those that have it. */
+  /** Drops a cache mount. Steps that already have it mounted keep using it. */
   forgetMount(id: string): void {
     const record = this.recordNamed('exec.cachemount', id);
     if (record) this.remove(record);
   }
 
-  /** Chain ids of all layers that results stand on: images that go leave them behind. */
+  /** Chain IDs of all layers that cached results depend on. Removing an image keeps these layers. */
   heldChains(): ReadonlySet<string> {
     const held = new Set<string>();
     for (const { layers } of this.records.values()) {
@@ -106,11 +105,11 @@ export class BuildCache {
     return held;
   }
 
-  /** Bytes that a record takes for itself. */
+  /** A record's own size in bytes. */
   sizeOf(record: CacheRecord): number {
     if (record.kind === 'source.local') return this.contexts.get(record.name)?.bytes ?? 0;
     if (record.kind === 'exec.cachemount') return this.mounts.get(record.name)?.upperBytes() ?? 0;
-    // A base has its files from the image.
+    // A base image record has no size of its own, since its files belong to the image.
     return record.name === '' ? (record.layers.at(-1)?.size ?? 0) : 0;
   }
 
@@ -121,7 +120,7 @@ export class BuildCache {
   }
 }
 
-/** Chain id of a whole stack; '' for none. */
+/** Chain ID of a whole layer stack; '' for an empty one. */
 export function chainOf(layers: readonly Layer[]): string {
   let chain: string | undefined;
   for (const layer of layers) chain = chainIdOf(chain, layer.diffId);

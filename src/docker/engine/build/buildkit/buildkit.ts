@@ -17,7 +17,7 @@ import { writeWorkers } from '../control/workers';
 import { readPrune } from '../control/usage';
 import { Solver } from './solver';
 
-/** A body that waits for its build, or the other way round. */
+/** A request body waiting for its build, or a build waiting for its body. */
 interface Waiting {
   readonly call: ApiCall;
   readonly options: BuildOptions;
@@ -30,7 +30,7 @@ export class BuildKit implements BuildBeginner {
   private readonly jobs = new Map<string, BuildJob>();
   private readonly uploads = new Map<string, Uint8Array>();
   private readonly waiting = new Map<string, Waiting>();
-  /** Builds of the control service, by the name that the client gave them. */
+  /** Builds of the control service, by the ref the client gave them. */
   private readonly solves = new Map<string, Solve>();
 
   constructor(private readonly core: EngineCore) {
@@ -49,7 +49,7 @@ export class BuildKit implements BuildBeginner {
     new LateBuild(this, call, options, id).await(session, this.sessions, this.core.runtime);
   }
 
-  /** The context, on a connection of its own. */
+  /** Receives a context uploaded on a separate connection. */
   private upload(call: ApiCall, id: string): void {
     this.uploads.set(id, call.body);
     call.begin(200, { 'Content-Type': 'application/json' });
@@ -100,13 +100,13 @@ export class BuildKit implements BuildBeginner {
     return cacheUsage(this.core);
   }
 
-  /** `Control.Prune`; answers what is gone. */
+  /** `Control.Prune`. Returns the removed records. */
   pruneAs(message: Uint8Array): readonly CacheUsage[] {
     const { rule, all, limits } = readPrune(message, this.core.unixUs);
     return pruneRecords(this.core, rule, all, limits).deleted;
   }
 
-  /** A build of the control service; whoever asks for it first brings it about. */
+  /** Returns a control service build, creating it on first use. */
   solveOf(ref: string): Solve {
     const known = this.solves.get(ref);
     if (known) return known;

@@ -1,4 +1,4 @@
-/** `--cache-from`: what earlier images say of their own steps, one image after the other. */
+/** `--cache-from`: imports the step cache recorded in earlier images, one image at a time. */
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import { BuildFailure } from '../dockerfile/failure';
 import { findImage } from './image-source';

@@ -1,4 +1,4 @@
-/** A build's files for the client, as files or as an archive, over its session (`-o`). */
+/** Export of a build's files to the client over its session, as files or as an archive (`-o`). */
 import {
   ProtoWriter,
   SEND_FILES,
@@ -163,7 +163,7 @@ export class TarSender extends ClientExport {
   answered(): void {}
 }
 
-/** All layers as one tree; names of one file stay that. */
+/** Flattens all layers into one tree, preserving hard links. */
 function* mergedTree(fs: UnionFs, inode: Inode, known: Map<number, LayerNode>): Descent<LayerNode> {
   const { type, mode, uid, gid, mtimeUs, rdev, ino, nlink } = fs.stat(inode);
   const seen = known.get(ino);

@@ -1,6 +1,6 @@
 /**
- * Sessions of clients (moby/buildkit `session`): a connection on which the daemon calls the client, for
- * its files, its secrets and its keys. `POST /session` opens it.
+ * Client sessions (moby/buildkit `session`): connections on which the daemon calls the client for files,
+ * secrets and keys. `POST /session` opens one.
  */
 import {
   GRPC_UNAVAILABLE,
@@ -11,15 +11,15 @@ import {
   type Header,
 } from '../../../../api';
 
-/** Whoever made a call of the client. */
+/** The initiator of a call to the client. */
 export interface SessionCaller {
-  /** A message of the answer. */
+  /** Receives a response message. */
   answered(stream: number, data: Uint8Array): void;
-  /** The answer is over. */
+  /** Called when the response ends. */
   ended(stream: number, status: GrpcStatus): void;
 }
 
-/** Whoever waits for a client to open its session. */
+/** A party waiting for a client to open its session. */
 export interface SessionWaiter {
   sessionOpened(): void;
 }
@@ -57,7 +57,7 @@ export class BuildSession implements ApiReceiver {
     this.flush();
   }
 
-  /** One message and no more. */
+  /** Sends a final message on the stream. */
   sendLast(stream: number, data: Uint8Array): void {
     this.grpc.message(stream, data);
     this.grpc.halfClose(stream);

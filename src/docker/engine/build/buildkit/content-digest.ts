@@ -1,6 +1,6 @@
 /**
- * Digests of what a step takes from another one's result (moby/buildkit `cache/contenthash`): content,
- * mode, owner, links; never times, and never the name of the thing itself.
+ * Content digests of the files a step takes from another step's result (moby/buildkit `cache/contenthash`).
+ * They cover content, mode, owner and links, but never timestamps or the selected file's own name.
  */
 import { shellPattern } from '../../../../api';
 import { descend, down, encodeUtf8, type Descent } from '../../../../lib/base';
@@ -12,9 +12,9 @@ import { digestOf, sha256Hex } from '../../../content';
 
 export interface HashedFiles {
   readonly fs: FileSystem;
-  /** Told of each file and its digest. */
+  /** Collects each file's digest. */
   readonly looked?: Map<string, string>;
-  /** By path without the slash: what counts in place of the mode of a directory. */
+  /** Directory modes to hash instead of the actual ones, by path without the slash. */
   readonly modes: ReadonlyMap<string, number>;
 }
 
@@ -24,7 +24,7 @@ export interface Selector {
   readonly follow: boolean;
 }
 
-/** Of all that a selector means; throws what keeps the cache's key from being computed. */
+/** Digest of everything the selectors match. Throws if the cache key cannot be computed. */
 export function contentDigest(files: HashedFiles, selectors: readonly Selector[]): string {
   const parts = selectors.map((selector) => selectorDigest(files, selector));
   return parts.length === 1 ? parts[0]! : digestOf(parts.join('\0'));
@@ -47,7 +47,7 @@ export function hasWildcards(path: string): boolean {
   return false;
 }
 
-/** In the order of their names; a pattern that is none matches nothing. */
+/** The matches, sorted by name. An invalid pattern matches nothing. */
 export function wildcardMatches(fs: FileSystem, path: string): Found[] {
   const pattern = shellPattern(cleanPath(joinPath('/', path)).slice(1));
   if (!pattern) return [];
@@ -78,7 +78,10 @@ function locate(fs: FileSystem, path: string, follow: boolean): Found {
   return { inode, path: dir.path === '' ? name : `${dir.path}/${name}` };
 }
 
-/** A missing directory is met while walking, a missing file in the list of what was found. */
+/**
+ * The error for a missing path. A missing directory fails during the walk; a missing file fails in the lookup
+ * afterward.
+ */
 function missing(fs: FileSystem, path: string): BuildFailure {
   const slash = path.lastIndexOf('/');
   const parent = path.slice(0, slash);
@@ -91,7 +94,7 @@ function missing(fs: FileSystem, path: string): BuildFailure {
   return new BuildFailure(`${JSON.stringify(resolved)} not found: not found`);
 }
 
-/** Of a directory: what it is and all that is in it. */
+/** For a directory, the digest covers its metadata and all its contents. */
 function* entryDigest(files: HashedFiles, found: Found, name: string): Descent<string> {
   const { fs, modes } = files;
   const { inode, path } = found;

@@ -1,4 +1,4 @@
-/** COPY and ADD as an operation (buildkit `dispatchCopyFileOp`). */
+/** Conversion of COPY and ADD to an operation (buildkit `dispatchCopyFileOp`). */
 import { DOCKERFILE_FRONTEND } from '../../../../api/versions';
 import { BuildFailure } from '../dockerfile/failure';
 import { joinPath } from '../../../../lib/go-compat';
@@ -31,7 +31,7 @@ export function dispatchCopy(
     excludes: instruction.excludes,
     dest: destination(state, given),
     owner,
-    // Go has the bits above the permissions elsewhere, so they are lost.
+    // Go stores the bits above the permission bits elsewhere, so they are lost.
     mode: /^[0-7]+$/.test(instruction.chmod) ? parseInt(instruction.chmod, 8) & 0o777 : undefined,
   } as const;
   const name = shownName(state, instruction.original, { env: words.env, escape: options.escape });
@@ -77,7 +77,7 @@ function inputIndex(inputs: (LlbNode | undefined)[], node: LlbNode): number {
   return at < 0 ? inputs.push(node) - 1 : at;
 }
 
-/** Behind a slash everything lands in a directory. */
+/** Resolves the destination. A trailing slash means that the sources go into a directory. */
 function destination({ dir }: StagePlan, given: string): string {
   const path = given.startsWith('/') ? joinPath('/', given) : joinPath('/', dir, given);
   return given === '.' || given === '' || given.endsWith('/') ? `${path}/` : path;

@@ -1,4 +1,4 @@
-/** RUN with its mounts as an operation (buildkit `dispatchRun`, `dispatchRunMounts`). */
+/** Conversion of RUN and its mounts to an operation (buildkit `dispatchRun`, `dispatchRunMounts`). */
 import { BuildFailure } from '../dockerfile/failure';
 import { cleanPath, joinPath } from '../../../../lib/go-compat';
 import type { Instruction } from '../dockerfile/instructions';
@@ -12,7 +12,7 @@ import type { StagePlan } from './stages';
 
 type Run = Extract<Instruction, { kind: 'run' }>;
 
-/** Their capitals do not matter; `all_proxy` is none of them. */
+/** Proxy variables, matched case-insensitively. `all_proxy` is not one of them. */
 const PROXIES = ['http_proxy', 'https_proxy', 'ftp_proxy', 'no_proxy'];
 
 export function dispatchRun(state: StagePlan, instruction: Run, options: ConvertOptions): void {
@@ -58,14 +58,14 @@ export function dispatchRun(state: StagePlan, instruction: Run, options: Convert
   commit(state, `RUN ${historyWords(state, args).join(' ')} # buildkit`, true);
 }
 
-/** The same command for another machine is another step. */
+/** The same command for another platform is a different step. */
 function foreignPlatform(platform: string): { readonly platform?: string } {
   const target = platform === '' ? HERE : normalised(platform);
   return target === HERE ? {} : { platform: target };
 }
 const HERE = 'linux/amd64';
 
-/** Where a script lies that says itself who reads it. */
+/** Directory for a script that has its own shebang line. */
 const PIPES = '/dev/pipes';
 
 function scriptMount({ name, content }: Heredoc, inputs: (LlbNode | undefined)[]): ExecMount {
@@ -85,7 +85,7 @@ function summaryOf(content: string): string {
   return more.length === 0 ? first : `${first}...`;
 }
 
-/** `runCommandString`: arguments in the order of their declaration. */
+/** `runCommandString`: build arguments in declaration order. */
 function historyWords({ buildArgs, env }: StagePlan, args: readonly string[]): string[] {
   if (buildArgs.length === 0) return [...args];
   const shown = buildArgs.map(([name, value]) => {

@@ -1,4 +1,4 @@
-/** What the instructions of a stage share while they are turned into operations. */
+/** State shared by a stage's instructions while they are converted to operations. */
 import type { CommandLine, Instruction } from '../dockerfile/instructions';
 import { expandWord, expandWords } from '../dockerfile/expansion';
 import type { IgnoreRules } from '../../../../api';
@@ -13,7 +13,7 @@ const HISTORY_COMMENT = 'buildkit.dockerfile.v0';
 export interface ConvertOptions {
   readonly buildArgs: ReadonlyMap<string, string>;
   readonly labels: ReadonlyMap<string, string>;
-  /** '' for that of this machine. */
+  /** '' for the host's platform. */
   readonly platform: string;
   readonly escape: string;
   readonly forcePull: boolean;
@@ -21,17 +21,17 @@ export interface ConvertOptions {
   /** "name:address" */
   readonly extraHosts: readonly string[];
   readonly plan: StagesPlan;
-  /** Makes the node of the build context, once all paths of it are known. */
+  /** The build context's node, which is created once all its paths are known. */
   readonly context: LlbNode;
-  /** Files of a context besides the main one. */
+  /** Returns the node for a named context other than the main one. */
   readonly folder: (context: NamedContext) => LlbNode;
-  /** Told of what is bad style. */
+  /** Receives style warnings. */
   readonly linter: Linter | undefined;
   readonly ignored: IgnoreRules | undefined;
   readonly inRelease: <T>(difference: ByRelease<T>) => T;
 }
 
-/** Of a name that is there the new value goes to the end (`EnvList.AddOrReplace`). */
+/** Setting an existing name moves it to the end (`EnvList.AddOrReplace`). */
 export function addEnvironment(state: StagePlan, name: string, value: string): void {
   state.env = state.env.filter((entry) => entry.split('=')[0] !== name);
   state.env.push(`${name}=${value}`);
@@ -66,7 +66,7 @@ export class Words {
   }
 }
 
-/** Key of a step for the X-ray: stage and place in it; triggers have none. */
+/** A step's key for the X-ray: its stage and position. ONBUILD triggers have none. */
 export function stepOf(state: StagePlan, instruction: Instruction): string {
   const at = state.stage.instructions.indexOf(instruction);
   return at < 0 ? '' : `${state.index}/${at}`;

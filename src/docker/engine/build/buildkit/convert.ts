@@ -1,6 +1,6 @@
 /**
- * From the stages of a Dockerfile to a build definition and an image (buildkit `dockerfile2llb/convert.go`,
- * its second half): each instruction changes the stage's state, its image, or both.
+ * Conversion of a Dockerfile's stages to a build definition and an image (second half of buildkit
+ * `dockerfile2llb/convert.go`). Each instruction changes the stage's state, its image, or both.
  */
 import { parseDockerfile } from '../dockerfile/dockerfile';
 import { DOCKERFILE_FRONTEND, EXPOSE_HISTORY } from '../../../../api/versions';
@@ -29,7 +29,7 @@ import { addSources, type BuildArg, type StagePlan } from './stages';
 
 const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** Fills the states; the target's is the result. */
+/** Fills in the stage states. The target's state is the result. */
 export function convert(options: ConvertOptions): void {
   for (const state of options.plan.reachable) if (!state.base) beginStage(state, options);
   for (const state of options.plan.reachable) {
@@ -67,7 +67,7 @@ function beginStage(state: StagePlan, options: ConvertOptions): void {
   if (!state.isOnImage) return;
   const name = state.imageName;
   const digest = state.digest === '' || name.includes('@') ? '' : `@${state.digest}`;
-  // A stage's base is called as it was written, without the tag that goes without saying.
+  // A stage's base image is shown as written, without the implicit tag.
   const plain =
     state.index !== undefined &&
     !inRelease(DOCKERFILE_FRONTEND).isModern &&
@@ -93,7 +93,7 @@ function inherit(state: StagePlan, base: StagePlan): void {
   state.workdirSet = base.workdirSet;
 }
 
-/** What the base image's configuration sets from the start. */
+/** Initializes the stage from its base image's config. */
 function initialize(state: StagePlan, _options: ConvertOptions): void {
   const { config } = state.image;
   const env = config.Env ?? [];
@@ -186,7 +186,7 @@ type Setting = Extract<
   }
 >;
 
-/** Answers the line of the history. */
+/** Returns the image history line. */
 function dispatchSetting(
   state: StagePlan,
   instruction: Setting,
@@ -298,7 +298,7 @@ function dispatchWorkdir(
   if (path === '/') return commit(state, `WORKDIR ${path}`, false);
   const made = joinPath('/', path);
   const owner = config.User;
-  // Not even `--no-cache` makes it anew.
+  // This step is cached even with `--no-cache`.
   state.node = llbNode(
     { kind: 'file', actions: [{ kind: 'mkdir', path: made, mode: 0o755, owner }] },
     [state.node],

@@ -1,8 +1,8 @@
 /**
- * RUN as it is carried out: a process with namespaces of its own, but no container that `docker ps` would
- * show (moby/buildkit `executor/runcexecutor`, `solver/llbsolver/ops/exec.go`).
+ * Execution of RUN: a process with its own namespaces, but not a container that `docker ps` would show
+ * (moby/buildkit `executor/runcexecutor`, `solver/llbsolver/ops/exec.go`).
  *
- * Differs: a cache mount that is locked or private is shared like the others.
+ * Differs: a locked or private cache mount is shared like any other.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
 import { isApiError } from '../../../../api';
@@ -33,9 +33,9 @@ import { Snapshot } from './snapshot';
 import type { StepHost } from './step-host';
 import { EMPTY_RESULT, type StepWork, type Vertex } from './vertex';
 
-/** Sandbox, mounts, runc. */
+/** Startup time for the sandbox, mounts and runc. */
 const START_US = 260 * MILLISECOND_US;
-/** From the end of the process until its layer is there. */
+/** Time from process exit until its layer is committed. */
 const COMMIT_US = 60 * MILLISECOND_US;
 const HOSTNAME = 'buildkitsandbox';
 
@@ -69,7 +69,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     new SecretFetch(this).begin();
   }
 
-  /** All secrets have come, or one that must be there has not. */
+  /** Called when all secrets have arrived, or a required one is missing. */
   secretsFetched(secrets: readonly FetchedSecret[] | string): void {
     if (this.vertex.work !== this) return;
     if (typeof secrets === 'string') return this.solver.fail(this.vertex, secrets);
@@ -108,7 +108,7 @@ export class ExecWork implements StepWork, MountedStep, SecretTaker, StdioOwner,
     this.solver.fail(this.vertex, words(this.op.args, reason));
   }
 
-  /** What runc says goes to the step's output. */
+  /** runc's error goes to the step's output. */
   private runcFailed(reason: string): void {
     this.say(`runc run failed: unable to start container process: ${reason}\n`);
     this.failed('exit code: 1');

@@ -1,4 +1,7 @@
-/** The user of a RUN (moby/buildkit `executor/oci/user.go`), with the words for one that is not there. */
+/**
+ * User resolution for RUN (moby/buildkit `executor/oci/user.go`), with the error messages for an unknown
+ * user.
+ */
 import { isApiError } from '../../../../api';
 import { resolveUser, type ContainerUser } from '../../containers/users';
 import { findIn } from '../dockerfile/source';
@@ -6,7 +9,7 @@ import type { UnionFs } from '../../files/union-fs';
 
 export type ExecUser = ContainerUser;
 
-/** A sentence where there is none. */
+/** Returns an error message if the user does not exist. */
 export function execUser(fs: UnionFs, spec: string): ExecUser | string {
   if (spec === '') return { uid: 0, gid: 0, home: homeOf(fs, 0), groups: [] };
   const name = spec.split(':')[0]!;
@@ -15,7 +18,7 @@ export function execUser(fs: UnionFs, spec: string): ExecUser | string {
     return `unable to find user ${name}: invalid argument`;
   const user = resolveUser(fs, spec);
   if (isApiError(user)) return user.message;
-  // Unlike a container's, its own group is not among the further ones.
+  // Unlike in a container, the primary group is not among the supplementary groups.
   return { ...user, groups: user.groups.slice(1) };
 }
 

@@ -1,6 +1,6 @@
 /**
- * What is done with a build's result (moby `builder/builder-next/exporter`, buildkit `exporter/local` and
- * `exporter/tar`): an image among the others, or files for the client.
+ * Exporters for a build's result (moby `builder/builder-next/exporter`, buildkit `exporter/local` and
+ * `exporter/tar`): an image in the local store, or files for the client.
  */
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import {
@@ -92,7 +92,9 @@ export class Exporter implements Wakeable, LayersTaker {
     core.runtime.setTimer(WRITE_US, this, 'tag');
   }
 
-  /** All that containerd gets; the image is known by the list. */
+  /**
+   * Exports the manifest, config, attestation and manifest list to containerd. The list identifies the image.
+   */
   private writeList(image: Image): string {
     const { manifest, config, attestation, list, sizes } = listImage(
       image,
@@ -105,7 +107,7 @@ export class Exporter implements Wakeable, LayersTaker {
     return this.job.core.disk.images.add(image, list, sizes).id;
   }
 
-  /** containerd has no image without a name: what is replaced is gone, and its containers do not miss it. */
+  /** containerd keeps no unnamed images, so a replaced image is removed. Its containers are unaffected. */
   private replace(reference: ImageReference): void {
     const { images } = this.job.core.disk;
     const before = images.keepsManifests ? images.resolveName(reference) : undefined;
@@ -116,7 +118,7 @@ export class Exporter implements Wakeable, LayersTaker {
 
   private sayNamed(name: string): void {
     this.done(`naming to ${name}`, 0);
-    // Only what this machine can run is unpacked.
+    // Only images that this host can run are unpacked.
     const { os, architecture } = this.definition.image;
     const isOwn = `${os}/${architecture}` === 'linux/amd64';
     if (isOwn && this.job.core.disk.usesSnapshots) this.done(`unpacking to ${name}`, 0);
@@ -158,7 +160,7 @@ export class Exporter implements Wakeable, LayersTaker {
     return { ...image, history: datedHistory(image.history, this.result.layers, this.madeAt()) };
   }
 
-  /** When each layer was made, as far as the cache knows. */
+  /** Each layer's creation time, if the cache knows it. */
   private madeAt(): (string | undefined)[] {
     const { cache } = this.job.solver;
     const made: (string | undefined)[] = this.result.layers.map(() => undefined);
@@ -196,7 +198,7 @@ function datedHistory(
   return fillTimes(history);
 }
 
-/** What changes no files was done with the first new layer, or else with what came before. */
+/** History entries that change no files get the time of the first new layer, or else of the preceding entry. */
 function fillTimes(history: HistoryEntry[]): HistoryEntry[] {
   let created = '';
   let gap = false;

@@ -1,4 +1,4 @@
-/** COPY, ADD and WORKDIR as they are carried out (moby/buildkit `solver/llbsolver/file`, fsutil `copy`). */
+/** Execution of COPY, ADD and WORKDIR (moby/buildkit `solver/llbsolver/file`, fsutil `copy`). */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
 import { ignoreRules, isPatternFailure } from '../../../../api';
 import {
@@ -87,7 +87,7 @@ export class FileWork implements StepWork, Wakeable {
     }
   }
 
-  /** fsutil's `ResolveWildcards` walks the folder before the first wildcard, which has to be there. */
+  /** fsutil's `ResolveWildcards` walks the directory before the first wildcard, which must exist. */
   private matches(source: FileSystem, pattern: string): string[] {
     const folder = joinPath('/', pattern).replace(/\/[^/]*[*?[].*/s, '');
     if (folder !== '' && !findIn(source, folder)) {
@@ -97,7 +97,7 @@ export class FileWork implements StepWork, Wakeable {
     return wildcardMatches(source, pattern).map(({ path }) => path);
   }
 
-  /** ADD of an archive; false for what is none. */
+  /** Unpacks an archive for ADD. Returns false if the file is not an archive. */
   private unpack(target: Target, action: CopyAction, source: FileSystem, path: string): boolean {
     const found = findIn(source, path);
     if (found?.inode.type !== 'file') return false;
@@ -125,7 +125,7 @@ function copyOne(target: Target, action: CopyAction, source: FileSystem, path: s
   const { dest, mode } = action;
   const slash = dest.lastIndexOf('/');
   const folder = dest.slice(0, slash);
-  // The part before the last slash is made whatever comes.
+  // The directory before the last slash is always created.
   if (folder !== '') target.makeFolder(folder);
   if (!found) {
     const shown = `${target.rootName}${joinPath('/', path)}`;

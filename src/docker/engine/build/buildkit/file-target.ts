@@ -1,4 +1,4 @@
-/** Where files are copied to: a filesystem, and who owns what is made on the way. */
+/** A copy destination: a filesystem, and the owner of anything created in it. */
 import type { IgnoreRules } from '../../../../api';
 import { descend, down, type Descent } from '../../../../lib/base';
 import type { FileSystem, Inode } from '../../../../linux/kernel';
@@ -15,14 +15,14 @@ export interface FileOwner {
 export class Target {
   constructor(
     readonly fs: UnionFs,
-    /** As messages show the place of the root. */
+    /** The root's path as shown in error messages. */
     readonly rootName: string,
     readonly owner: FileOwner,
-    /** What is not copied, by its path in the folder that is. */
+    /** Exclude patterns, matched against paths relative to the copied directory. */
     readonly excludes?: IgnoreRules,
   ) {}
 
-  /** `MkdirAll`: what is missing is made, and is the owner's. */
+  /** `MkdirAll`: creates missing directories, owned by the target's owner. */
   makeFolder(path: string, mode = 0o755, _contents = false): Inode {
     const { known, rest } = resolveIn(this.fs, path);
     let at: Inode = known.inode;
@@ -46,7 +46,7 @@ export class Target {
     return at;
   }
 
-  /** All that a directory holds, into another one. */
+  /** Copies a directory's contents into another directory. */
   fillFolder(
     from: FileSystem,
     source: Inode,
@@ -91,7 +91,7 @@ export class Target {
     return `${this.rootName}${this.fs.pathOf(inode as never)}`;
   }
 
-  /** Anything but a directory, under a name that is free. */
+  /** Copies a non-directory to a name that is not in use. */
   putFile(
     from: FileSystem,
     source: Inode,

@@ -1,6 +1,6 @@
 /**
- * The Dockerfile frontend (buildkit `frontend/dockerfile/builder/build.go`): fetches the Dockerfile and the
- * patterns of what is ignored, looks the base images up, and hands a definition to the solver.
+ * The Dockerfile frontend (buildkit `frontend/dockerfile/builder/build.go`): loads the Dockerfile and the
+ * ignore patterns, looks up the base images, and passes a definition to the solver.
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import {
@@ -53,13 +53,13 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private dockerfile: Uint8Array | undefined;
   private ignore: Uint8Array | undefined;
   private ignoreDone = false;
-  /** Where the files of a remote context are; undefined for the client's folder. */
+  /** The node holding a remote context's files; undefined for a directory on the client. */
   private context: LlbNode | undefined;
   private filename: string;
   private parsed: ParsedDockerfile | undefined;
   private excludes: readonly string[] = [];
   private images: ReadonlyMap<string, FoundImage> = new Map();
-  /** Set by a `# syntax=` line that was followed. */
+  /** Set once a `# syntax=` directive has been resolved. */
   private frontend: SyntaxFrontend | undefined;
   private finished = false;
   private readonly ways;
@@ -140,7 +140,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     return llbNode(op, [], { name: shown });
   }
 
-  /** Words before an error of a step that the frontend itself asked for; undefined for others. */
+  /** The error prefix for a step that the frontend itself requested; undefined for other steps. */
   wordsOf(vertex: Vertex): string | undefined {
     const { words } = this.ways;
     if (vertex === this.remoteVertex) return `${words}failed to read downloaded context: `;
@@ -148,7 +148,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     return vertex === this.ignoreVertex ? words : undefined;
   }
 
-  /** The place that an error is about. */
+  /** The Dockerfile location that an error refers to. */
   placeOf(lines: LineRange): SourceLocation | undefined {
     return this.advice?.placeOf(lines);
   }
@@ -178,7 +178,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     this.job.fail(error);
   }
 
-  /** An archive is unpacked, anything else is the Dockerfile itself. */
+  /** Unpacks a remote context that is an archive. Anything else is the Dockerfile itself. */
   private remoteSolved(vertex: Vertex): void {
     const { solver } = this.job;
     const data = this.read(vertex, 'context')!;
@@ -218,7 +218,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     this.ignoreDone = true;
   }
 
-  /** Of a link that leads nowhere the place that it means. */
+  /** The missing file's name. For a dangling symlink, this is its target. */
   private missingName(vertex: Vertex): string {
     const fs = this.job.solver.open(vertex.result!);
     const entry = fs.lookup(fs.root, this.filename);
@@ -249,7 +249,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   private syntaxVertex: Vertex | undefined;
   private syntaxText = '';
 
-  /** Its image is being fetched. */
+  /** Waits while the frontend's image is pulled. */
   awaitFrontend(vertex: Vertex, text: string): void {
     this.syntaxVertex = vertex;
     this.syntaxText = text;
@@ -263,7 +263,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     this.frontendFetched(known ?? new BuildFailure(words));
   }
 
-  /** The frontend of a `# syntax=` line is here, or is not. */
+  /** Called when the frontend of a `# syntax=` directive has been loaded or has failed to load. */
   frontendFetched(result: SyntaxFrontend | BuildFailure): void {
     if (result instanceof BuildFailure) {
       const words = `${this.ways.words}${this.gatewayWords}`;
@@ -277,7 +277,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     }
   }
 
-  /** Frontends of images were once told of. */
+  /** The error prefix that older releases add for image-based frontends. */
   private get gatewayWords(): string {
     return this.ways.definitionWords === '' ? '' : 'failed to solve with frontend gateway.v0: ';
   }
@@ -376,7 +376,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
     });
   }
 
-  /** Then the patterns of what is ignored, where that has not been read before. */
+  /** Next, loads the ignore patterns if they have not been read yet. */
   private imagesKnown(): void {
     if (this.ignoreDone) this.finish();
     else this.fetchIgnore();
@@ -459,7 +459,7 @@ export class Frontend implements FrontendWaiter, BaseWaiter, ImportWaiter {
   }
 }
 
-/** A Dockerfile of nothing but ARG: the real daemon of 20.10 dies of it. */
+/** A Dockerfile with only ARG instructions crashes the real 20.10 daemon. */
 class DaemonDied extends Error {}
 
 const MARSHAL = 'failed to marshal LLB definition: ';
@@ -470,7 +470,7 @@ function refuseEmpty(nodes: readonly LlbNode[]): void {
       throw new BuildFailure(`${MARSHAL}arguments are required`);
 }
 
-/** `normalizeContextPaths`: what lies below another one is not named. */
+/** `normalizeContextPaths`: drops paths that are inside another listed path. */
 function narrowed(paths: readonly string[]): string[] {
   const names = paths.map((path) => joinPath('.', path.replace(/^\/+/, ''))).sort();
   return names.filter((name) => !names.some((other) => name.startsWith(`${other}/`)));
@@ -481,7 +481,7 @@ function isGitContext(text: string): boolean {
   return /^https?:\/\/.*\.git(#.*)?$/.test(text);
 }
 
-/** containerd knows the digest of what is here, too. */
+/** With the containerd store, local images also have a known digest. */
 function storedDigest({ disk }: EngineCore, found: FoundImage | undefined): string {
   return disk.usesSnapshots ? (found?.image.id ?? '') : '';
 }

@@ -1,6 +1,6 @@
 /**
- * Sources that are no files of the client: what came with the request, and addresses (moby/buildkit
- * `source/http`). Of git repositories this world has none, which is told as the real one tells it.
+ * Sources other than the client's files: request body uploads and URLs (moby/buildkit `source/http`). The
+ * simulation has no git repositories, and reports that with real BuildKit's error.
  */
 import { MILLISECOND_US, encodeUtf8, type Wakeable } from '../../../../lib/base';
 import { refuseGitFetch, type ApiError } from '../../../../api';
@@ -61,13 +61,13 @@ export class HttpWork implements StepWork, Wakeable, DownloadEnd {
     solver.fail(vertex, message, 'failed to load cache key: ');
   }
 
-  /** The body as the one file "context". */
+  /** Stores the request body as a single file named "context". */
   private finishUpload(url: string): void {
     const body = [...this.vertex.jobs].map((job) => job.uploaded).find((data) => data);
     this.finish(digestOf(url), 'context', body ?? new Uint8Array(0));
   }
 
-  /** The result is a folder with that one file. */
+  /** The result is a directory containing that one file. */
   private finish(key: string, name: string, data: Uint8Array): void {
     const tree = new LayerBuilder(0).build();
     const file = { type: 'file', mode: 0o600, uid: 0, gid: 0, mtimeUs: 0, data } as const;

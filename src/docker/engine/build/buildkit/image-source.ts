@@ -1,6 +1,6 @@
 /**
- * Base images (moby `builder/builder-next/adapters/containerimage`): what is here is taken as it is, what
- * is not comes from the registry and stays in BuildKit's store, not among the images.
+ * Base images (moby `builder/builder-next/adapters/containerimage`). A local image is used as is. Others are
+ * pulled from the registry and kept in BuildKit's store, not in the image store.
  */
 import { MILLISECOND_US, SECOND_US, type Wakeable } from '../../../../lib/base';
 import { isApiError, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
@@ -23,11 +23,11 @@ const SMALL_US = 60 * MILLISECOND_US;
 
 export interface FoundImage {
   readonly image: Image;
-  /** Undefined for one that was here. */
+  /** Undefined for a local image. */
   readonly manifest: Manifest | undefined;
 }
 
-/** By reference, here or in the registry, in BuildKit's words. */
+/** Finds an image by reference, locally or in the registry, with BuildKit's error messages. */
 export function findImage(
   core: EngineCore,
   text: string,
@@ -62,7 +62,7 @@ export class ImageWork implements StepWork, Wakeable {
     private readonly op: Extract<Operation, { kind: 'image' }>,
   ) {}
 
-  /** The key is known without the layers. */
+  /** Resolves the cache key, which does not require the layers. */
   resolve(): void {
     const { solver, vertex, op } = this;
     const found = findImage(solver.core, op.reference, op.forcePull);
@@ -72,7 +72,7 @@ export class ImageWork implements StepWork, Wakeable {
     if (this.isHere(found)) {
       vertex.base = found.image;
       solver.started(vertex);
-      // containerd is asked even for what it has.
+      // With containerd, even local images go through a resolve step.
       const name = `${op.reference.replace(/@.*/, '')}@${found.image.id}`;
       if (solver.core.disk.usesSnapshots)
         solver.bar(vertex, `resolve ${name}`, 0, 0, solver.core.unixUs, true);
@@ -159,7 +159,7 @@ export class ImageWork implements StepWork, Wakeable {
     solver.core.runtime.setTimer(next, this, 'tick');
   }
 
-  /** In their order, one after the other. */
+  /** Extracts the layers sequentially, in order. */
   private extract(now: number): void {
     const { solver, vertex } = this;
     for (let i = 0; i < this.pulls.length; i++) {

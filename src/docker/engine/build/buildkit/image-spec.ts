@@ -1,6 +1,6 @@
 /**
- * The image that a Dockerfile describes while BuildKit reads it (buildkit `dockerfile2llb/image.go`), and
- * its configuration's JSON, which has fewer fields than that of the classic builder.
+ * The image under construction while BuildKit reads a Dockerfile (buildkit `dockerfile2llb/image.go`), and
+ * its config JSON, which has fewer fields than the classic builder's.
  */
 import { deepFreeze } from '../../../../lib/base';
 import { goJson } from '../../../../lib/go-compat';
@@ -19,7 +19,7 @@ export interface ImageSpec {
   author: string;
   architecture: string;
   os: string;
-  /** `created` is '' where it is not known yet. */
+  /** `created` is '' if it is not known yet. */
   history: HistoryEntry[];
 }
 
@@ -31,7 +31,7 @@ export function copySpec(spec: ImageSpec): ImageSpec {
   return { ...spec, config: { ...spec.config }, history: [...spec.history] };
 }
 
-/** What a base image brings. */
+/** The spec inherited from a base image. */
 export function specOf(image: Image): ImageSpec {
   const { config, author, architecture, os, history } = image;
   const spec = emptySpec();
@@ -44,7 +44,7 @@ export function specOf(image: Image): ImageSpec {
   return { ...spec, author, architecture, os, history: [...history] };
 }
 
-/** The last line says when the image was made. */
+/** Builds the image. Its creation time comes from the last history entry. */
 export function imageOf(spec: ImageSpec, layers: readonly Layer[], cache: string): Image {
   const { config, author, architecture, os, history } = spec;
   const created = history.at(-1)?.created ?? '0001-01-01T00:00:00Z';
@@ -77,7 +77,7 @@ export function imageOf(spec: ImageSpec, layers: readonly Layer[], cache: string
   return deepFreeze(image);
 }
 
-/** An empty list is not written, and so is none when it is read. */
+/** An empty list is not serialized, so it reads back as null. */
 function noneForEmpty({ Cmd, Entrypoint }: ContainerConfig) {
   return {
     Cmd: Cmd && Cmd.length > 0 ? Cmd : null,
@@ -95,7 +95,7 @@ function historyLine(entry: HistoryEntry): Record<string, unknown> {
   };
 }
 
-/** image-spec's `ImageConfig` and Docker's additions, empty fields left out. */
+/** image-spec's `ImageConfig` plus Docker's additions, with empty fields omitted. */
 function briefConfig(config: ContainerConfig): Record<string, unknown> {
   const full = configInOrder(config);
   const order = [
@@ -111,7 +111,7 @@ function briefConfig(config: ContainerConfig): Record<string, unknown> {
   const out: Record<string, unknown> = {};
   for (const key of [...order, ...more]) {
     const value = full[key];
-    // `OnBuild` is there even when nothing is in it.
+    // `OnBuild` is present even when empty.
     if (key === 'OnBuild') out[key] = value;
     else if (!isEmpty(value)) out[key] = value;
   }

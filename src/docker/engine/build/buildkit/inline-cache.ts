@@ -1,8 +1,8 @@
 /**
- * The cache inside an image (`BUILDKIT_INLINE_CACHE=1`, `--cache-from`): keys of the steps that led to its
- * layers, in its configuration under `moby.buildkit.cache.v0`.
+ * Inline cache (`BUILDKIT_INLINE_CACHE=1`, `--cache-from`): the keys of the steps that produced an image's
+ * layers, stored in its config under `moby.buildkit.cache.v0`.
  *
- * Differs: the keys are those of this cache and mean nothing to another BuildKit.
+ * Differs: the keys are specific to this cache and mean nothing to another BuildKit.
  */
 import { decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
 import type { Image } from '../../../content';
@@ -17,7 +17,7 @@ interface CacheEntry {
   readonly digest: string;
   readonly base: string;
   readonly keys: readonly string[];
-  /** Layers of the image that the result has. */
+  /** Number of the image's layers that belong to this result. */
   readonly layers: number;
   readonly createdAt: number;
   readonly name: string;

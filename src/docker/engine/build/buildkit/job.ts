@@ -1,6 +1,6 @@
 /**
- * One build by BuildKit, from the request to its last word (moby `builder/builder-next/builder.go`,
- * buildkit `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, the exporter.
+ * One BuildKit build, from request to final response (moby `builder/builder-next/builder.go`, buildkit
+ * `solver/llbsolver/solver.go`): the frontend's definition, the solver's work, and the exporter.
  */
 import type { SourceLocation, VertexWarning } from '../../../../api';
 import { TELLS_CACHED_LATE } from '../../../../api/versions';
@@ -29,22 +29,22 @@ import { BuildXray } from './xray';
 
 export class BuildJob implements RunningBuild, ApiReceiver {
   readonly session: BuildSession | undefined;
-  /** Body of the request, for a context that came with it. */
+  /** The request body, if the context was uploaded with the request. */
   uploaded: Uint8Array | undefined;
   private over = false;
-  /** With `q=1`: what would have been said. */
+  /** Output buffered because of `q=1`. */
   private held: string[] = [];
   private readonly running = new Set<Vertex>();
-  /** Files of the client that are not there yet. */
+  /** Client contexts that are still being transferred. */
   private readonly contexts = new Set<Vertex>();
-  /** Cached steps that have not been told of yet. */
+  /** Cached steps that have not been reported yet. */
   private readonly heldBack: Vertex[] = [];
   private readonly pseudo = new Map<string, Pseudo>();
   private frontend: Frontend | undefined;
   private awaited: Vertex | undefined;
   private definition: Definition | undefined;
   readonly xray: BuildXray;
-  /** What its error is about. */
+  /** The Dockerfile location of the build's error. */
   failedAt: SourceLocation | undefined;
   answered: Answer | undefined;
 
@@ -66,7 +66,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.frontend.begin();
   }
 
-  // --- what the client is told
+  // --- output to the client
 
   private say(line: unknown): void {
     const text = `${JSON.stringify(line)}\r\n`;
@@ -96,7 +96,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
       for (const cached of this.heldBack.splice(0)) this.changed(cached);
   }
 
-  /** Where a context is on its way, what the cache has is told of only when that is there. */
+  /** While a context is being transferred, cache hits are not reported until it arrives. */
   private isHeldBack(vertex: Vertex): boolean {
     if (!vertex.cached || vertex.phase !== 'done' || !vertex.node.op.kind.match(/^(exec|file)$/))
       return false;
@@ -145,7 +145,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.tell({ logs: [{ vertex: vertex.node.digest, timestamp, stream, data }] });
   }
 
-  // --- steps that are none of the graph
+  // --- steps outside the graph
 
   beginPseudo(name: string): Pseudo {
     const digest = `sha256:${newId(this.core.ids)}`;
@@ -166,13 +166,13 @@ export class BuildJob implements RunningBuild, ApiReceiver {
 
   // --- the build
 
-  /** The frontend is through. */
+  /** Called when the frontend has finished. */
   solve(definition: Definition): void {
     this.definition = definition;
     this.xray.begin(definition);
     const { target } = definition;
     if (!target) return this.export();
-    // `detectPrunedCacheID`: a step that must not use the cache begins with empty cache mounts, too.
+    // `detectPrunedCacheID`: a step that ignores the cache also starts with empty cache mounts.
     for (const { op, ignoreCache } of nodesOf(target))
       for (const mount of ignoreCache && op.kind === 'exec' ? op.mounts : [])
         if (mount.kind === 'cache') this.core.disk.buildCache.forgetMount(mount.id);
@@ -217,7 +217,7 @@ export class BuildJob implements RunningBuild, ApiReceiver {
     this.call.end();
   }
 
-  /** All is done; '' where no image came of it. */
+  /** Completes the build. The image ID is '' if no image was produced. */
   finish(imageId: string): void {
     if (this.over) return;
     this.xray.end(true, imageId);

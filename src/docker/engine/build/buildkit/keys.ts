@@ -1,10 +1,13 @@
-/** What of an operation counts for the cache (moby/buildkit `llbsolver/ops`: `CacheMap`). */
+/** The parts of an operation that make up its cache key (moby/buildkit `llbsolver/ops`: `CacheMap`). */
 import { joinPath } from '../../../../lib/go-compat';
 import { digestOf } from '../../../content';
 import type { Selector } from './content-digest';
 import type { LlbNode } from './llb';
 
-/** Of a copy only the last part of the source's path, of a host only its name, of a proxy nothing. */
+/**
+ * The key includes only the base name of a copy's source, only the names of extra hosts, and no proxy
+ * variables.
+ */
 export function operationKey({ op }: LlbNode): string {
   if (op.kind === 'exec') {
     const { args, env, cwd, user, network, mounts } = op;
@@ -27,7 +30,7 @@ export function operationKey({ op }: LlbNode): string {
   return digestOf(JSON.stringify(['file', actions]));
 }
 
-/** Inputs that count by what is taken of them, with what that is. */
+/** The inputs that are keyed by content, with the selectors for that content. */
 export function slowInputs({ op }: LlbNode): ReadonlyMap<number, readonly Selector[]> {
   const out = new Map<number, Selector[]>();
   const add = (index: number, selector: Selector) => {

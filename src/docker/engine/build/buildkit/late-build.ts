@@ -1,6 +1,6 @@
 /**
- * A build whose client's session is not there yet: the client opens both connections at once, and either
- * may come first (buildkit `session/manager.go`: `Get`).
+ * A build whose client session has not arrived yet. The client opens both connections at once, and either may
+ * come first (buildkit `session/manager.go`: `Get`).
  */
 import type { ApiCall } from '../../../../api';
 import { SECOND_US, type Runtime, type Wakeable } from '../../../../lib/base';

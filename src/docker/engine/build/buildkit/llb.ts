@@ -1,7 +1,6 @@
 /**
- * BuildKit's low-level build definition (moby/buildkit `solver/pb/ops.proto`): a graph of operations, each
- * with the operations whose results it takes. A node's digest covers everything below it, so that equal
- * parts of a graph are one step.
+ * LLB, BuildKit's low-level build definition (moby/buildkit `solver/pb/ops.proto`): a graph of operations and
+ * their inputs. A node's digest covers all its inputs recursively, so identical subgraphs become one step.
  */
 import { descend, down, type Descent } from '../../../../lib/base';
 import { digestOf } from '../../../content';
@@ -9,17 +8,17 @@ import type { LineRange } from '../dockerfile/failure';
 
 export interface CopyAction {
   readonly kind: 'copy';
-  /** Index into the node's inputs; -1 for nothing. */
+  /** Index into the node's inputs; -1 for none. */
   readonly from: number;
   readonly src: string;
   readonly dest: string;
-  /** As written behind `--chown`; '' leaves root. */
+  /** The `--chown` value; '' means root. */
   readonly owner: string;
   readonly mode: number | undefined;
-  /** False for what an address gave. */
+  /** False for a file downloaded from a URL. */
   readonly wildcard: boolean;
   readonly unpack: boolean;
-  /** Patterns of what stays behind. */
+  /** Exclude patterns. */
   readonly excludes?: readonly string[];
 }
 export interface MkdirAction {
@@ -28,7 +27,7 @@ export interface MkdirAction {
   readonly mode: number;
   readonly owner: string;
 }
-/** A file whose text is in the Dockerfile. */
+/** Creates a file whose contents are inline in the Dockerfile. */
 export interface MkfileAction {
   readonly kind: 'mkfile';
   readonly path: string;
@@ -41,12 +40,12 @@ export type FileAction = CopyAction | MkdirAction | MkfileAction;
 export interface ExecMount {
   readonly kind: 'bind' | 'cache' | 'tmpfs' | 'secret' | 'ssh';
   readonly target: string;
-  /** Index into the node's inputs; -1 for nothing. */
+  /** Index into the node's inputs; -1 for none. */
   readonly from: number;
-  /** Path in there. */
+  /** Path within that input. */
   readonly source: string;
   readonly readOnly: boolean;
-  /** Of a cache or a secret. */
+  /** The cache or secret ID. */
   readonly id: string;
   readonly sharing: 'shared' | 'private' | 'locked';
   readonly required: boolean;
@@ -58,7 +57,7 @@ export interface ExecMount {
 export type Operation =
   | {
       readonly kind: 'image';
-      /** With tag or digest, complete. */
+      /** Fully qualified, with tag or digest. */
       readonly reference: string;
       readonly forcePull: boolean;
     }
@@ -67,7 +66,7 @@ export type Operation =
       readonly name: string;
       readonly session: string;
       readonly sharedKeyHint: string;
-      /** Undefined: all of it. */
+      /** Undefined means the whole context. */
       readonly followPaths: readonly string[] | undefined;
       readonly excludes: readonly string[];
     }
@@ -75,10 +74,10 @@ export type Operation =
       readonly kind: 'http';
       readonly url: string;
       readonly filename: string;
-      /** Digest that it must have. */
+      /** The expected digest. */
       readonly checksum?: string;
     }
-  /** What came in the body of the request. */
+  /** A context uploaded in the request body. */
   | { readonly kind: 'upload'; readonly url: string }
   | { readonly kind: 'git'; readonly url: string }
   | {
@@ -91,9 +90,9 @@ export type Operation =
       /** "name:address" */
       readonly extraHosts: readonly string[];
       readonly mounts: readonly ExecMount[];
-      /** Where it is not that of this machine. */
+      /** Set if it differs from the host's platform. */
       readonly platform?: string;
-      /** Variables that the program sees and the cache does not. */
+      /** Proxy variables, which the program sees but the cache key ignores. */
       readonly proxy: readonly string[];
     }
   | { readonly kind: 'file'; readonly actions: readonly FileAction[] };
@@ -101,13 +100,13 @@ export type ExecOperation = Extract<Operation, { kind: 'exec' }>;
 
 export interface LlbNode {
   readonly op: Operation;
-  /** Of exec and file the first is the root; undefined stands for an empty one. */
+  /** For exec and file operations, the first input is the root filesystem. Undefined means an empty one. */
   readonly inputs: readonly (LlbNode | undefined)[];
-  /** As it is shown. */
+  /** The display name. */
   readonly name: string;
   readonly ignoreCache: boolean;
   readonly digest: string;
-  /** Of the Dockerfile, for the X-ray: stage and instruction. */
+  /** The Dockerfile stage and instruction, for the X-ray. */
   readonly step: string;
   readonly lines: LineRange | undefined;
 }
@@ -129,12 +128,15 @@ export function llbNode(
   return { op, inputs, name, ignoreCache, digest, step, lines };
 }
 
-/** Names are metadata and not part of the digest; only sources that are shown twice keep theirs. */
+/** Names are metadata and not part of the digest, except for local sources, which can be shown twice. */
 function shownPart(op: Operation, name: string): string {
   return op.kind === 'local' ? name : '';
 }
 
-/** All nodes below and at those given, inputs first, each once; of equal ones the last gives the name. */
+/**
+ * The given nodes and all their inputs, inputs first and each once. Among identical nodes, the last one
+ * supplies the name.
+ */
 export function nodesOf(...tops: readonly LlbNode[]): LlbNode[] {
   const visited = new Set<LlbNode>();
   const nodes = new Map<string, LlbNode>();

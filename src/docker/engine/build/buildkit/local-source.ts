@@ -1,4 +1,4 @@
-/** Files of the client as a source: what changed since the last time is fetched over the session. */
+/** Local source: the client's files. Changes since the last build are transferred over the session. */
 import { DIFF_COPY, readPacket, writePacket, type GrpcStatus, type Header } from '../../../../api';
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import { newId } from '../../ids';
@@ -8,9 +8,9 @@ import type { StepHost } from './step-host';
 import { Receiving } from './synced-files';
 import type { StepWork, Vertex } from './vertex';
 
-/** Round trips of the session. */
+/** Time for the session's round trips. */
 const BEGIN_US = 8 * MILLISECOND_US;
-/** A client's files over a local socket. */
+/** Transfer rate for a client's files over a local socket. */
 const BYTES_PER_US = 200;
 
 type Local = Extract<Operation, { kind: 'local' }>;

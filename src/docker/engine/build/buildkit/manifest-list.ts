@@ -1,7 +1,7 @@
 /**
- * What BuildKit gives to the store of containerd: a list of the image's manifest and of a statement about how it was
- * made. Differs: the statement itself is not written, so its digest is that of what it is about, and of the build:
- * no two builds give the same image.
+ * The manifest list that BuildKit exports to the containerd store: the image's manifest and a provenance
+ * attestation. Differs: the attestation itself is not written. Its digest is derived from its subject and the
+ * build, so no two builds give the same image.
  */
 import { configIdOf, digestOf, type Image } from '../../../content';
 import { encodeUtf8 } from '../../../../lib/base';

@@ -1,4 +1,4 @@
-/** The mount namespace of a RUN: what runc's default has, then the mounts that the instruction asks for. */
+/** The mount namespace of a RUN: runc's default mounts, then those the instruction requests. */
 import { SECOND_US, encodeUtf8 } from '../../../../lib/base';
 import type {
   Cgroup,
@@ -21,7 +21,7 @@ import type { FetchedSecret } from './secret-fetch';
 import type { StepHost } from './step-host';
 import { EMPTY_RESULT, type Vertex } from './vertex';
 
-/** The RUN whose mounts these are. */
+/** The RUN step that the mounts belong to. */
 export interface MountedStep {
   readonly id: string;
   readonly op: ExecOperation;
@@ -117,7 +117,7 @@ export class Mounter {
     return solver.open(vertex.inputs[mount.from]?.result ?? EMPTY_RESULT);
   }
 
-  /** The directory that outlives the build; begins as the mount's source has it. */
+  /** A cache mount's directory, which outlives the build. It is initialized from the mount's source. */
   private cacheFiles(mount: ExecMount): UnionFs {
     const { solver, vertex } = this.exec;
     const { cache, core } = solver;

@@ -1,4 +1,4 @@
-/** `--chown` as BuildKit reads it: a name that is not there is root, silently (`file/user_linux.go`). */
+/** `--chown` as BuildKit resolves it: an unknown name silently becomes root (`file/user_linux.go`). */
 import { readContainerFile } from '../../containers/users';
 import type { UnionFs } from '../../files/union-fs';
 import type { FileOwner } from './file-target';

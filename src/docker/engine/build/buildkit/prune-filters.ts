@@ -10,13 +10,13 @@ import {
 import { parseDuration } from '../../../../lib/go-compat';
 
 const FIELDS = ['id', 'parent', 'type', 'description', 'inuse', 'shared', 'private'];
-/** The second is the older name of the first. */
+/** The second is the old name for the first. */
 const UNUSED = ['until', 'unused-for'];
 
-/** Taken, so that `system prune` can hand them on, but no record is asked for them. */
+/** Accepted so that `system prune` can pass them on, but never matched against records. */
 const IGNORED = ['label', 'label!'];
 
-/** Of the API's `BuildCache`. */
+/** An entry of the API's `BuildCache`. */
 export interface CacheUsage {
   readonly ID: string;
   readonly Parent: string;
@@ -30,7 +30,7 @@ export interface CacheUsage {
   readonly UsageCount: number;
 }
 
-/** How much of the cache may stay, in bytes; 0 is said of no limit. */
+/** Limits on the cache's size, in bytes; 0 means no limit. */
 export interface SpaceLimits {
   readonly reserved: number;
   readonly maxUsed: number;
@@ -38,7 +38,7 @@ export interface SpaceLimits {
 }
 
 export interface PruneRule {
-  /** Unix microseconds; what was used since stays. */
+  /** Unix microseconds. Records used since then are kept. */
   readonly before: number | undefined;
   readonly matches: (record: CacheUsage) => boolean;
 }
@@ -71,7 +71,7 @@ function readUnused(text: string | undefined, name: string): number | undefined 
   return { status: 500, message };
 }
 
-/** An id by a part of it, the rest whole. */
+/** IDs match by substring; other fields must match exactly. */
 function fits(record: CacheUsage, name: string, value: string): boolean {
   if (name === 'id') return record.ID.includes(value);
   if (name === 'parent') return record.Parent === value;

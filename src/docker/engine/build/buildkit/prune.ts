@@ -8,7 +8,7 @@ import { readPruneRule, type CacheUsage, type PruneRule, type SpaceLimits } from
 
 function isShared(core: EngineCore, record: CacheRecord): boolean {
   if (record.kind !== 'regular') return false;
-  // What has no digest is in no image.
+  // A layer without a digest cannot be part of an image.
   const layers = record.layers.flatMap(({ layer }) => layer ?? []);
   if (layers.length < record.layers.length) return false;
   const chain = chainOf(layers);
@@ -36,7 +36,7 @@ function usageOf(core: EngineCore, record: CacheRecord): CacheUsage {
   };
 }
 
-/** `reserved` has the last word. Undefined without any limit. */
+/** The cache size to keep. `reserved` overrides the other limits. Undefined if no limit is set. */
 function bytesToKeep(total: number, free: number, limits: SpaceLimits): number | undefined {
   const { reserved, maxUsed, minFree } = limits;
   if (reserved + maxUsed + minFree === 0) return undefined;
@@ -61,7 +61,7 @@ export function pruneCache(core: EngineCore, call: ApiCall): void {
   call.json(200, { CachesDeleted, SpaceReclaimed: reclaimed });
 }
 
-/** Without `all`, what an image has as well stays. Parents go when nothing stands on them. */
+/** Without `all`, records shared with an image are kept. A parent is removed once nothing depends on it. */
 export function pruneRecords(
   core: EngineCore,
   rule: PruneRule,
@@ -85,7 +85,7 @@ export function pruneRecords(
       const usage = usageOf(core, record);
       if (!rule.matches(usage)) continue;
       if (kept !== undefined && total <= kept) break;
-      // What an image has as well is given up, but frees nothing.
+      // Removing a record that is shared with an image frees no space.
       if (!shared) reclaimed += usage.Size;
       total -= usage.Size;
       buildCache.remove(record);

@@ -1,4 +1,4 @@
-/** What `POST /build?version=2` has more than the classic builder's request. */
+/** The parameters that `POST /build?version=2` adds to the classic builder's request. */
 import type { ApiCall, ApiError } from '../../../../api';
 import type { Shape } from '../../../../lib/go-compat';
 import { queryJson, type BuildOptions } from '../dockerfile/options';
@@ -6,7 +6,7 @@ import { queryJson, type BuildOptions } from '../dockerfile/options';
 export interface BuildKitOptions {
   readonly session: string;
   readonly buildId: string;
-  /** Of `-o`; the daemon's own store without one. */
+  /** The `-o` setting; defaults to the daemon's image store. */
   readonly output: BuildKitExport;
 }
 
@@ -15,7 +15,7 @@ export interface BuildKitExport {
   readonly attributes: Readonly<Record<string, string>>;
 }
 
-/** What a context that came in the request is called. */
+/** The name of a context uploaded in the request. */
 export const UPLOAD_REQUEST = 'upload-request';
 export const CLIENT_SESSION = 'client-session';
 

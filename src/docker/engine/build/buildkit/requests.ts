@@ -1,6 +1,6 @@
 /**
- * What clients ask a Dockerfile's frontend in place of a build (buildkit `frontend/subrequests`): `docker build
- * --check` and `--call`. The answers are JSON, and text that is made from it.
+ * Frontend subrequests, which query a Dockerfile instead of building it (buildkit `frontend/subrequests`):
+ * `docker build --check` and `--call`. The results are JSON, plus text generated from it.
  */
 import { encodeUtf8, toBase64 } from '../../../../lib/base';
 import { tabulate } from '../../../../lib/go-compat';
@@ -9,7 +9,7 @@ import type { Argument, Stages } from '../dockerfile/instructions';
 import type { Warning } from '../lint/linter';
 import type { StagePlan } from './stages';
 
-/** By the name that the client asks it by. */
+/** Subrequests, keyed by the name the client uses. */
 export const REQUESTS = {
   'frontend.outline': 'List all parameters current build target supports',
   'frontend.targets': 'List all targets current build supports',
@@ -20,7 +20,7 @@ export type RequestName = keyof typeof REQUESTS;
 
 export const isRequest = (name: string): name is RequestName => Object.hasOwn(REQUESTS, name);
 
-/** An answer's parts by their names. */
+/** The parts of a result, by name. */
 export type Answer = ReadonlyMap<string, string>;
 
 function answerOf(json: unknown, text: string, more: readonly [string, string][] = []): Answer {
@@ -40,7 +40,7 @@ function placeOf(lines: LineRange | undefined) {
   return { ranges: [{ start: { line: first }, end: { line: last } }] };
 }
 
-/** Fields at their zero are left out, as Go does with `omitempty`. */
+/** Omits zero-valued fields, like Go's `omitempty`. */
 function filled(record: Readonly<Record<string, unknown>>): Record<string, unknown> {
   const isEmpty = (value: unknown) =>
     value === '' || value === false || value === undefined || (Array.isArray(value) && !value[0]);
@@ -114,7 +114,7 @@ interface Wanted {
   readonly lines: LineRange | undefined;
 }
 
-/** What the target can be told. */
+/** Outlines the parameters that the target accepts. */
 export function outlineTarget(
   target: StagePlan,
   reachable: readonly StagePlan[],

@@ -1,4 +1,4 @@
-/** What the parts of one build (its frontend, its exporters) know of it; `job.ts` is the build itself. */
+/** The interface of a running build as seen by its frontend and exporters. `job.ts` implements it. */
 import type { VertexWarning } from '../../../../api';
 import type { EngineCore } from '../../core';
 import type { BuildFailure } from '../dockerfile/failure';
@@ -11,16 +11,16 @@ import type { Solver } from './solver';
 import type { StagesPlan } from './stages';
 import type { BuildWatcher } from './vertex';
 
-/** What the frontend makes of a Dockerfile. */
+/** The frontend's output for a Dockerfile. */
 export interface Definition {
-  /** Undefined: there is nothing to do (`FROM scratch` alone). */
+  /** Undefined if there is nothing to do (only `FROM scratch`). */
   readonly target: LlbNode | undefined;
   readonly image: ImageSpec;
   readonly plan: StagesPlan;
   readonly cacheFrom: readonly string[];
 }
 
-/** What shows itself as a step and is none of the graph: metadata, exports. */
+/** Work that is displayed as a step but is not in the graph, such as metadata lookups and exports. */
 export interface Pseudo {
   readonly digest: string;
   readonly name: string;
@@ -37,7 +37,7 @@ export interface RunningBuild extends BuildWatcher {
   beginPseudo(name: string): Pseudo;
   endPseudo(pseudo: Pseudo, error?: string): void;
   warn(warning: VertexWarning): void;
-  /** A bar within a step, by the step's digest. */
+  /** Updates a progress bar within the step that has this digest. */
   status(
     digest: string,
     id: string,
@@ -47,11 +47,11 @@ export interface RunningBuild extends BuildWatcher {
     done: boolean,
   ): void;
 
-  /** The frontend is through. */
+  /** Called when the frontend has finished. */
   solve(definition: Definition): void;
   fail(failure: BuildFailure): void;
-  /** All is done; '' where no image came of it. */
+  /** Completes the build. The image ID is '' if no image was produced. */
   finish(imageId: string): void;
-  /** The Dockerfile was only asked something. */
+  /** Completes a subrequest, which queries the Dockerfile without building it. */
   answer(answer: Answer): void;
 }

@@ -1,4 +1,4 @@
-/** Secrets that a RUN mounts, asked of the client one after the other (moby/buildkit `session/secrets`). */
+/** Secrets that a RUN mounts, requested from the client one at a time (moby/buildkit `session/secrets`). */
 import {
   CHECK_AGENT,
   GET_SECRET,
@@ -22,7 +22,7 @@ export interface FetchedSecret {
 export interface SecretTaker {
   readonly op: ExecOperation;
   readonly vertex: Vertex;
-  /** All secrets have come, or why one that must be there has not. */
+  /** Receives all the secrets, or the error for a required one that is missing. */
   secretsFetched(secrets: readonly FetchedSecret[] | string): void;
 }
 

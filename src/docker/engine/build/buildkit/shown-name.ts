@@ -1,15 +1,15 @@
-/** The names of steps as a build shows them (buildkit `prefixCommand`, `uppercaseCmd`, `processCmdEnv`). */
+/** Display names of build steps (buildkit `prefixCommand`, `uppercaseCmd`, `processCmdEnv`). */
 import { showWord } from '../dockerfile/expansion';
 import type { StagePlan } from './stages';
 
 export interface NameWords {
   readonly env: readonly string[];
   readonly escape: string;
-  /** RUN keeps quotes and names without a value. */
+  /** Set for RUN, which keeps quotes and unset variables. */
   readonly raw?: boolean;
 }
 
-/** `[stage 2/3] RUN ...`; counts the step. */
+/** Returns `[stage 2/3] RUN ...` and increments the step counter. */
 export function shownName(state: StagePlan, original: string, words?: NameWords): string {
   const text = words
     ? upperFirst(showWord(original, words.env, words.escape, words.raw ?? false))
@@ -22,7 +22,7 @@ export function shownName(state: StagePlan, original: string, words?: NameWords)
   return `[${stage}${String(state.shown).padStart(width)}/${state.total}] ${trigger}${text}`;
 }
 
-/** The first word, up to a blank. */
+/** Uppercases the first word, up to a space. */
 function upperFirst(text: string): string {
   const blank = text.indexOf(' ');
   return blank < 0 ? text.toUpperCase() : text.slice(0, blank).toUpperCase() + text.slice(blank);

@@ -1,6 +1,7 @@
 /**
- * What a step has written, below what later steps write (moby/buildkit `cache.ImmutableRef`). It gets an archive
- * and a digest only when an image is made of it: what only earlier stages have never is.
+ * A snapshot of the files a step wrote, which later steps build on (moby/buildkit `cache.ImmutableRef`). It
+ * gets an archive and a digest only when it becomes part of an image, which never happens for snapshots that
+ * only earlier stages use.
  */
 import type { Kernel } from '../../../../linux/kernel';
 import {
@@ -36,7 +37,7 @@ class Sealing implements LayersTaker {
   }
 }
 
-/** Tells the layers of a stack, all made together. */
+/** Turns a stack of snapshots into layers, all at once, and passes them to `taker`. */
 export function sealSnapshots(
   kernel: Kernel,
   snapshots: readonly Snapshot[],

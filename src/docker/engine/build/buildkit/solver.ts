@@ -1,7 +1,7 @@
 /**
- * Works through build definitions, everything at once that can be (moby/buildkit `solver/scheduler.go`,
- * `jobs.go`, `edge.go`): keys first, the cache's answer, then what has to be done. Steps of several builds
- * that are the same are done once.
+ * The solver, which executes build definitions as concurrently as possible (moby/buildkit
+ * `solver/scheduler.go`, `jobs.go`, `edge.go`). It computes keys, checks the cache, then runs what is left.
+ * Identical steps of several builds run once.
  */
 import type { EngineCore } from '../../core';
 import { BuildFailure } from '../dockerfile/failure';
@@ -43,7 +43,7 @@ export class Solver implements StepHost {
     return this.core.disk.buildCache;
   }
 
-  /** Takes a definition up for a build, which is told of every change. */
+  /** Starts solving a definition for a build, which is notified of every change. */
   request(job: BuildWatcher, top: LlbNode): Vertex {
     for (const node of nodesOf(top)) {
       let vertex = this.active.get(node.digest);
@@ -61,12 +61,12 @@ export class Solver implements StepHost {
     return vertex;
   }
 
-  /** A step that is under way or done for some build. */
+  /** Finds a step that is running or finished for any build. */
   find(node: LlbNode): Vertex | undefined {
     return this.active.get(node.digest);
   }
 
-  /** A build is over: what nobody else wants stops. */
+  /** Releases a finished build and cancels the steps that no other build needs. */
   release(job: BuildWatcher): void {
     for (const vertex of [...this.active.values()]) {
       if (!vertex.jobs.delete(job) || vertex.jobs.size > 0) continue;
@@ -77,7 +77,7 @@ export class Solver implements StepHost {
     }
   }
 
-  /** Goes on wherever something can go on. */
+  /** Advances every step that can make progress. */
   advance(): void {
     this.again = true;
     if (this.advancing) return;
@@ -91,8 +91,8 @@ export class Solver implements StepHost {
   }
 
   /**
-   * Images that are here end once all have said whether they need more than the key: what an earlier
-   * build needed too is "CACHED".
+   * Completes local base image steps once it is known whether any step needs more than their key. A base that
+   * an earlier build also needed is shown as "CACHED".
    */
   private takeBases(all = false): void {
     for (const vertex of this.active.values()) {
@@ -106,7 +106,7 @@ export class Solver implements StepHost {
     }
   }
 
-  /** Images that are built on are among the records, where they take no room of their own. */
+  /** Adds a cache record for a base image. It takes no space of its own. */
   private baseRecord({ layers }: Image): string {
     if (!this.core.inRelease(RECORDS_BASES) || layers.length === 0) return '';
     const name = chainOf(layers);
@@ -118,7 +118,7 @@ export class Solver implements StepHost {
       this.cache.store(
         {
           ...{ id, kind: 'regular', createdAt: unixUs, parent: '' },
-          // containerd says nothing of where it came from.
+          // With containerd, the record does not describe its origin.
           description: this.core.disk.usesSnapshots ? '' : 'from local ',
           ...{ lastUsedAt: unixUs, usageCount: 1, mutable: false, name },
           layers: layers.map(snapshotOf),
@@ -129,7 +129,7 @@ export class Solver implements StepHost {
     return id;
   }
 
-  /** A step on top of it waits for a context, to know whether the cache has it. */
+  /** True if a step on this base is waiting for a context before it can check the cache. */
   private isUndecided(base: Vertex): boolean {
     for (const vertex of this.active.values())
       if (vertex.phase === 'new' && vertex.inputs.includes(base)) return true;
@@ -141,7 +141,7 @@ export class Solver implements StepHost {
     const { kind } = vertex.node.op;
     if (vertex.inputs.some((input) => input?.phase === 'failed')) return;
     if (kind !== 'exec' && kind !== 'file') return this.startSource(vertex);
-    // Most steps of a long file only wait for the one before.
+    // Most steps of a long Dockerfile are just waiting for the previous step.
     if (vertex.phase === 'new' && vertex.inputs.length === 1 && vertex.inputs[0]?.key === '')
       return;
     try {
@@ -165,7 +165,7 @@ export class Solver implements StepHost {
 
   // --- keys
 
-  /** What is taken of a context counts by its content, as soon as it is there. */
+  /** Hashes the files a step takes from a context, as soon as the context has arrived. */
   private lookIntoContexts(vertex: Vertex): void {
     for (const [index, selectors] of slowInputs(vertex.node)) {
       const input = vertex.inputs[index];
@@ -187,7 +187,10 @@ export class Solver implements StepHost {
     return ['local', 'http', 'upload', 'git'].includes(input?.node.op.kind ?? '');
   }
 
-  /** Where nothing was stored for the operation on these inputs, they will be needed in any case. */
+  /**
+   * Requests the inputs early: with no cache entry for this operation on these inputs, they are needed
+   * anyway.
+   */
   private wantEarly(vertex: Vertex, slow: ReadonlyMap<number, unknown>): void {
     const isKnown = (input: Vertex | undefined, i: number) =>
       !input || slow.has(i) || input.key !== '';
@@ -196,7 +199,7 @@ export class Solver implements StepHost {
     for (const input of vertex.inputs) if (input) this.want(input);
   }
 
-  /** More than its key is needed: what the cache has of it is used. */
+  /** Marks a step's result, not just its key, as needed. A cached result counts as used. */
   private want(vertex: Vertex): void {
     if (vertex.wanted) return;
     vertex.wanted = true;
@@ -229,7 +232,7 @@ export class Solver implements StepHost {
     }
   }
 
-  /** The inputs are there: what they hold may still be what was there before. */
+  /** Starts a step once its inputs are ready, unless their contents still produce a cache hit. */
   private tryToStart(vertex: Vertex): void {
     if (vertex.inputs.some((input) => input && !input.result)) return;
     const looked = this.lookIntoStages(vertex);
@@ -246,12 +249,16 @@ export class Solver implements StepHost {
     else if (op.kind === 'file') new FileWork(this, vertex, op).begin();
   }
 
-  /** Undefined where there is nothing to look into, or nothing stored that it might be. */
+  /**
+   * The content-based key from other stages' files. Undefined if there is nothing to hash, or no cache entry
+   * could match.
+   */
   private lookIntoStages(vertex: Vertex): string | undefined {
     const slow = slowInputs(vertex.node);
     const stages = [...slow].filter(([i]) => vertex.inputs[i] && !this.isContext(vertex.inputs[i]));
     const known = this.cache.mayMatch(vertex.baseKey);
-    // What is copied from another stage has to be there for the key alone; from its own, only for the copy.
+    // Files copied from another stage must exist to compute the key; those from the same stage only for the
+    // copy itself.
     const others = stages.some(([i]) => vertex.inputs[i] !== vertex.inputs[0]);
     if (!known && !others) return undefined;
     try {
@@ -294,7 +301,7 @@ export class Solver implements StepHost {
     this.over(vertex, 'done');
   }
 
-  /** A step has written files, or none. */
+  /** Completes a step with the files it wrote, if any. */
   completeWritten(vertex: Vertex, snapshot: Snapshot): void {
     const below = vertex.inputs[0]?.result ?? EMPTY_RESULT;
     const layers = [...below.layers, snapshot];
@@ -350,7 +357,7 @@ export class Solver implements StepHost {
     for (const job of [...vertex.jobs]) job.changed(vertex);
   }
 
-  /** A bar within a step. */
+  /** Updates a progress bar within a step. */
   bar(
     vertex: Vertex,
     id: string,
@@ -366,7 +373,7 @@ export class Solver implements StepHost {
     for (const job of [...vertex.jobs]) job.log(vertex, stream, data);
   }
 
-  /** A result as a filesystem, to be written on top of. */
+  /** Opens a result as a filesystem with a writable layer on top. */
   open(result: StepResult, above?: LayerNode): UnionFs {
     const { kernel } = this.core;
     const trees = above ? [above, ...treesOf(result)] : treesOf(result);
@@ -374,7 +381,7 @@ export class Solver implements StepHost {
   }
 }
 
-/** Key of an operation and its inputs, but for those that are looked into. */
+/** The key of an operation and its inputs, excluding inputs that are keyed by content. */
 function baseKeyOf({ node, inputs }: Vertex, slow: ReadonlyMap<number, unknown>): string {
   const fixed = inputs.map((input, i) => (input && slow.has(i) ? '?' : (input?.key ?? '')));
   return digestOf([operationKey(node), ...fixed].join('\0'));
@@ -384,7 +391,7 @@ function keyWith(baseKey: string, parts: readonly string[]): string {
   return parts.every((part) => part === '') ? baseKey : digestOf([baseKey, ...parts].join('\0'));
 }
 
-/** As `docker system df -v` shows it. */
+/** The description shown by `docker system df -v`. */
 function descriptionOf({ op, name }: LlbNode): string {
   if (op.kind === 'exec') return `mount / from exec ${op.args.join(' ')}`;
   return name;

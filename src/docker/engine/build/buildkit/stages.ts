@@ -1,6 +1,6 @@
 /**
- * The stages of a Dockerfile and what they need of each other (buildkit `dockerfile2llb/convert.go`, its
- * first half): bases, sources of COPY and mounts, which of them the target reaches.
+ * A Dockerfile's stages and their dependencies (first half of buildkit `dockerfile2llb/convert.go`): bases,
+ * sources of COPY and mounts, and which stages are reachable from the target.
  */
 import { isReferenceError, parseReference, withDefaultTag, fullName } from '../../../../api';
 import { BuildFailure, type LineRange } from '../dockerfile/failure';
@@ -10,52 +10,52 @@ import { normalised, refusePlatform } from '../dockerfile/platform';
 import { emptySpec, type ImageSpec } from './image-spec';
 import type { LlbNode } from './llb';
 
-/** `NAME` and its value, undefined where it has none. */
+/** `NAME` and its value, which is undefined if unset. */
 export type BuildArg = readonly [name: string, value: string | undefined];
 
 /** One stage, or an image that a COPY or a mount names (`dispatchState`). */
 export class StagePlan {
   base: StagePlan | undefined;
-  /** For the shown names; '' for a lone stage and for what is no stage. */
+  /** The stage's name in step titles; '' for a single stage and for a plain image. */
   shownName: string;
-  /** Steps that are shown, and how many of them have been. */
+  /** Number of steps to display, and how many have been displayed so far. */
   total = 0;
   shown = 0;
-  /** Stages that it takes files from, by instruction and mount. */
+  /** The stages it takes files from, by instruction and mount. */
   readonly sources = new Map<Instruction, readonly (StagePlan | undefined)[]>();
   readonly needs = new Set<StagePlan>();
   image: ImageSpec = emptySpec();
-  // What is built up (`llb.State`).
+  // The graph built so far (`llb.State`).
   node: LlbNode | undefined;
   env: string[] = [];
   dir = '';
   user = '';
   buildArgs: BuildArg[] = [];
   commandSet = false;
-  /** It, or the stage that it stands on, has had a WORKDIR. */
+  /** This stage or its base stage has had a WORKDIR. */
   workdirSet = false;
-  /** Steps are those that the base image left behind, and say so. */
+  /** The current steps are ONBUILD triggers from the base image, and are labeled as such. */
   isTriggered = false;
   readonly contextPaths = new Set<string>();
-  /** Of its image in the registry; '' for one that is here. */
+  /** The registry digest of its image; '' for a local image. */
   digest = '';
-  /** What the client put in place of its base, or of all of it. */
+  /** The named context that the client substituted for its base or for the whole stage. */
   context: NamedContext | undefined;
 
   constructor(
     readonly stage: Stage,
     /** Expanded. */
     readonly baseName: string,
-    /** Undefined for what is no stage of the file. */
+    /** Undefined for a plain image, which is not a stage of the file. */
     readonly index: number | undefined,
     readonly ignoreCache: boolean,
-    /** As given behind `--platform`; '' for none. */
+    /** The `--platform` value; '' for none. */
     readonly platform: string,
   ) {
     this.shownName = index === undefined ? '' : stage.name || `stage-${index}`;
   }
 
-  /** It stands on an image that has to be looked up. */
+  /** True if its base is an image that has to be looked up. */
   get isOnImage(): boolean {
     return !this.base && !this.isScratch && this.context?.folder === undefined;
   }
@@ -64,7 +64,7 @@ export class StagePlan {
     return this.baseName === 'scratch';
   }
 
-  /** Complete name of the base image. */
+  /** Fully qualified name of the base image. */
   get imageName(): string {
     const reference = parseReference(this.context?.image ?? this.baseName);
     if (isReferenceError(reference)) {
@@ -78,7 +78,7 @@ export class StagePlan {
   }
 }
 
-/** `--build-context NAME=...`: an image, or a folder by the name that the client offers it by. */
+/** `--build-context NAME=...`: an image, or a directory that the client serves under a name. */
 export interface NamedContext {
   readonly name: string;
   readonly image?: string;
@@ -100,12 +100,12 @@ function namedContext(
 export interface PlanOptions {
   readonly buildArgs: ReadonlyMap<string, string>;
   readonly target: string;
-  /** '' for that of this machine. */
+  /** '' for the host's platform. */
   readonly platform?: string;
-  /** What nobody needs is looked at, too. */
+  /** Also process stages that the target does not need. */
   readonly wantsAll?: boolean;
   readonly noCache: boolean;
-  /** Stages that do without the cache. */
+  /** Stages that are built without the cache. */
   readonly uncached?: readonly string[];
   readonly contexts?: ReadonlyMap<string, string>;
   readonly escape: string;
@@ -114,10 +114,10 @@ export interface PlanOptions {
 export interface StagesPlan {
   readonly states: readonly StagePlan[];
   readonly target: StagePlan;
-  /** Those that the target reaches, in the file's order. */
+  /** The stages reachable from the target, in file order. */
   readonly reachable: readonly StagePlan[];
   readonly metaArgs: readonly BuildArg[];
-  /** A name of an image that is none; found out while the others are being looked up. */
+  /** The error for an invalid image name, which is reported while the other images are being looked up. */
   readonly badName: BuildFailure | undefined;
 }
 
@@ -172,7 +172,7 @@ export function planStages(parsed: Stages, options: PlanOptions): StagesPlan {
   return { states, target, metaArgs, reachable, badName: firstBadName(states) };
 }
 
-/** Refused even where nobody needs it. */
+/** An invalid image name is rejected even in an unused stage. */
 function firstBadName(states: readonly StagePlan[]): BuildFailure | undefined {
   for (const state of states) {
     if (!state.isOnImage) continue;
@@ -186,7 +186,7 @@ function firstBadName(states: readonly StagePlan[]): BuildFailure | undefined {
   return undefined;
 }
 
-/** Arguments before the first FROM, and those that are always there. */
+/** The arguments before the first FROM, plus the predefined ones. */
 export function metaArgsOf(
   parsed: Stages,
   { buildArgs, escape, platform = '' }: Pick<PlanOptions, 'buildArgs' | 'escape' | 'platform'>,
@@ -204,7 +204,7 @@ export function metaArgsOf(
   return out;
 }
 
-/** Errors of these expansions are dropped there, and the value with them. */
+/** BuildKit drops errors from these expansions, along with the value. */
 function tryExpand(value: string, env: readonly string[], escape: string): string {
   try {
     return expandWord(value, env, escape);
@@ -214,7 +214,7 @@ function tryExpand(value: string, env: readonly string[], escape: string): strin
   }
 }
 
-/** The last of a name counts. */
+/** The last value for a name wins. */
 export function environmentOf(args: readonly BuildArg[]): string[] {
   const values = new Map<string, string>();
   for (const [name, value] of args) values.set(name, value ?? '');
@@ -247,7 +247,7 @@ function countSteps({ stage, isScratch, base }: StagePlan): number {
   return steps.length + (isScratch || base ? 0 : 1);
 }
 
-/** `toCommand`: finds the stages that an instruction names; others become images. */
+/** `toCommand`: resolves the stages that an instruction names. Other names are treated as images. */
 export function addSources(
   state: StagePlan,
   instruction: Instruction,
@@ -294,12 +294,12 @@ function findSource(
   return image;
 }
 
-/** What a stage is made from: its base last, as the daemon looks there last. */
+/** A stage's dependencies, with its base last because the daemon checks that last. */
 function madeFrom({ needs, base }: StagePlan): StagePlan[] {
   return base ? [...needs, base] : [...needs];
 }
 
-/** Stages may stand on one another thousands deep, so the way down is a list and no recursion. */
+/** Rejects dependency cycles. Iterative, because stages can be chained thousands deep. */
 function refuseCircles(states: readonly StagePlan[]): void {
   const done = new Set<StagePlan>();
   for (const first of states) {
@@ -321,7 +321,7 @@ function refuseCircles(states: readonly StagePlan[]): void {
   }
 }
 
-/** Adds the stage and all that it is made from. */
+/** Adds the stage and all its dependencies. */
 export function reach(state: StagePlan, reached: Set<StagePlan>): void {
   const pending = [state];
   for (let at = pending.pop(); at; at = pending.pop()) {

@@ -1,4 +1,4 @@
-/** What carries out one step (RUN, COPY, a pull) asks of the solver that began it. */
+/** The solver's interface for the code that executes one step (RUN, COPY, a pull). */
 import type { LayerNode } from '../../../content';
 import type { EngineCore } from '../../core';
 import type { UnionFs } from '../../files/union-fs';
@@ -12,10 +12,10 @@ export interface StepHost {
   readonly sessions: Sessions;
   readonly cache: BuildCache;
 
-  // --- what is shown of it
+  // --- progress
   started(vertex: Vertex): void;
   log(vertex: Vertex, stream: 1 | 2, data: Uint8Array): void;
-  /** A bar within a step. */
+  /** Updates a progress bar within a step. */
   bar(
     vertex: Vertex,
     id: string,
@@ -25,15 +25,15 @@ export interface StepHost {
     done: boolean,
   ): void;
 
-  // --- how it ends
-  /** A step has written files, or none. */
+  // --- completion
+  /** Completes a step with the files it wrote, if any. */
   completeWritten(vertex: Vertex, snapshot: Snapshot): void;
   completeSource(vertex: Vertex, result: StepResult): void;
-  /** `before`: what the client reads in front of the message. */
+  /** `before` is the prefix that the client sees on the message. */
   fail(vertex: Vertex, message: string, before?: string): void;
 
-  /** Goes on wherever something can go on. */
+  /** Advances every step that can make progress. */
   advance(): void;
-  /** A result as a filesystem, to be written on top of. */
+  /** Opens a result as a filesystem with a writable layer on top. */
   open(result: StepResult, above?: LayerNode): UnionFs;
 }

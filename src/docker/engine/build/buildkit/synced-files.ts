@@ -1,7 +1,6 @@
 /**
- * Files that a client has sent, as the daemon keeps them for the next time (moby/buildkit
- * `source/local`, fsutil `receive.go`, `diskwriter.go`): what has the same size and time as before is not
- * sent again.
+ * The daemon's cache of files sent by a client (moby/buildkit `source/local`, fsutil `receive.go`,
+ * `diskwriter.go`). A file with unchanged size and modification time is not sent again.
  */
 import {
   GO_MODE_CHAR,
@@ -19,14 +18,14 @@ import type { LayerNode } from '../../../content';
 
 export interface SyncedFile {
   readonly stat: SyncStat;
-  /** The mode that the cache looks at: of a directory that was there before the old one. */
+  /** The mode used for the cache key. For a directory that already existed, this is its old mode. */
   readonly hashedMode: number;
   readonly data: Uint8Array;
 }
 
 export class SyncedFiles {
   constructor(
-    /** By path, in the order of the walk. */
+    /** Files by path, in walk order. */
     readonly files: ReadonlyMap<string, SyncedFile>,
   ) {}
 
@@ -36,7 +35,7 @@ export class SyncedFiles {
     return sum;
   }
 
-  /** The tree with what the cache looks at in place of modes of directories. */
+  /** Directory modes that the cache key uses instead of the actual ones. */
   get hashedModes(): ReadonlyMap<string, number> {
     const modes = new Map<string, number>();
     for (const [path, { stat, hashedMode }] of this.files)
@@ -102,7 +101,7 @@ function* freeze(dir: OpenDir): Descent<LayerNode> {
   return Object.freeze({ ...dir.node, children: Object.freeze(children) });
 }
 
-/** Takes the sender's list, says what it wants, and takes that. */
+/** Receives the sender's file list, requests the files it needs, and receives them. */
 export class Receiving {
   private readonly stats: SyncStat[] = [];
   private readonly data = new Map<number, Uint8Array[]>();
@@ -111,7 +110,7 @@ export class Receiving {
 
   constructor(private readonly before: SyncedFiles | undefined) {}
 
-  /** Number of the file to ask for; undefined for one that is known or has no content. */
+  /** Returns the number of the file to request; undefined if the file is already cached or has no content. */
   take(stat: SyncStat): number | undefined {
     const id = this.stats.length;
     this.stats.push(stat);

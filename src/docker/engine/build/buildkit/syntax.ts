@@ -1,8 +1,8 @@
 /**
- * `# syntax=IMAGE` (buildkit `dockerfile2llb/directives.go`, `frontend/gateway`): the Dockerfile is read by
- * the frontend of that image, which is looked up and fetched first.
+ * `# syntax=IMAGE` (buildkit `dockerfile2llb/directives.go`, `frontend/gateway`). That image's frontend reads
+ * the Dockerfile, so the image is looked up and pulled first.
  *
- * Differs: the frontends that are known are Docker's own; they run inside the simulator.
+ * Differs: only Docker's own frontends are known, and they run inside the simulator.
  */
 import { MILLISECOND_US, decodeUtf8, type Wakeable } from '../../../../lib/base';
 import { fullName, isReferenceError, parseReference, withDefaultTag } from '../../../../api';
@@ -16,9 +16,9 @@ export interface SyntaxFrontend {
   readonly heredocs: boolean;
 }
 
-/** Who reads the Dockerfile once its frontend is there. */
+/** Reads the Dockerfile once its frontend is available. */
 export interface FrontendWaiter {
-  /** It has to be pulled first. */
+  /** Called when the frontend has to be pulled first. */
   awaitFrontend(vertex: Vertex, text: string): void;
   frontendFetched(result: SyntaxFrontend | BuildFailure): void;
 }
@@ -26,7 +26,7 @@ export interface FrontendWaiter {
 const RESOLVE_US = 560 * MILLISECOND_US;
 const DIRECTIVE = /^#\s*([a-zA-Z][a-zA-Z0-9]*)\s*=\s*(.+?)\s*$/;
 
-/** The image of the first lines, while they are directives; the last one counts. */
+/** The image named in the leading directive lines. The last one wins. */
 export function detectSyntax(dockerfile: Uint8Array): string | undefined {
   let found: string | undefined;
   for (const line of decodeUtf8(dockerfile)
@@ -81,7 +81,7 @@ class SyntaxFetch implements Wakeable {
   }
 }
 
-/** What the frontends of Docker can do more; undefined for an image that is none of them. */
+/** The extra features of Docker's frontends; undefined for any other image. */
 export function knownFrontend(text: string): SyntaxFrontend | undefined {
   const match = /^(?:docker\.io\/)?docker\/dockerfile(?:-upstream)?(?::([\w.-]+))?/.exec(text);
   if (!match) return undefined;

@@ -1,18 +1,18 @@
-/** One step of a build under way, shared by all builds that have it (moby/buildkit `solver/edge.go`). */
+/** A running build step, shared by all builds that contain it (moby/buildkit `solver/edge.go`). */
 import type { Image, LayerNode } from '../../../content';
 import type { BuildFailure } from '../dockerfile/failure';
 import type { LlbNode } from './llb';
 import type { BuildSession } from './client-sessions';
 import type { Snapshot } from './snapshot';
 
-/** What a step led to: a stack of layers, or a tree of its own (contexts, downloads). */
+/** A step's result: a stack of layers, or a standalone tree (contexts, downloads). */
 export interface StepResult {
-  /** Id of the cache's record; '' where there is none. */
+  /** The cache record's ID; '' if there is none. */
   readonly record: string;
   /** Lowest first. */
   readonly layers: readonly Snapshot[];
   readonly tree: LayerNode | undefined;
-  /** Modes of directories that count for the cache in place of the true ones. */
+  /** Directory modes that the cache key uses instead of the actual ones. */
   readonly hashedModes: ReadonlyMap<string, number>;
 }
 
@@ -23,16 +23,16 @@ export const EMPTY_RESULT: StepResult = Object.freeze({
   hashedModes: new Map<string, number>(),
 });
 
-/** Something under way for a step. */
+/** Work in progress for a step. */
 export interface StepWork {
-  /** Nobody wants it any more. */
+  /** Called when no build needs the step anymore. */
   cancel(): void;
 }
 
-/** A build that waits for steps: it is told of all that happens to them. */
+/** A build that waits for steps and is notified of all their changes. */
 export interface BuildWatcher {
   readonly session: BuildSession | undefined;
-  /** Body of the request, for a context that came with it. */
+  /** The request body, if the context was uploaded with the request. */
   readonly uploaded: Uint8Array | undefined;
   joined(vertex: Vertex): void;
   changed(vertex: Vertex): void;
@@ -49,9 +49,9 @@ export interface BuildWatcher {
 }
 
 export type VertexPhase =
-  /** Its key is not known yet. */
+  /** The cache key is not known yet. */
   | 'new'
-  /** The cache has nothing: the inputs' results are needed. */
+  /** Cache miss: the inputs' results are needed. */
   | 'missed'
   | 'running'
   | 'done'
@@ -59,23 +59,23 @@ export type VertexPhase =
 
 export class Vertex {
   phase: VertexPhase = 'new';
-  /** What keys of later steps are made of; '' while it is not known. */
+  /** The key from which later steps' keys are derived; '' until it is known. */
   key = '';
-  /** Key of the operation and its inputs without those that are looked into. */
+  /** The key of the operation and its inputs, excluding inputs that are keyed by content. */
   baseKey = '';
-  /** All keys that mean this result, the canonical one first. */
+  /** All keys that identify this result, the canonical one first. */
   keys: readonly string[] = [];
   result: StepResult | undefined;
-  /** Somebody needs more than the key. */
+  /** The result is needed, not just the key. */
   wanted = false;
   work: StepWork | undefined;
-  /** The image that a FROM names, where it is here. */
+  /** The image that a FROM names, if it is local. */
   base: Image | undefined;
-  /** Digest of what is taken of each input that is looked into, by input. */
+  /** Digest of the selected files of each content-keyed input, by input index. */
   readonly contents = new Map<number, string>();
-  /** Files that were looked into on the way, with their digests. */
+  /** The files that were hashed, with their digests. */
   readonly looked = new Map<string, string>();
-  // As shown. Unix microseconds.
+  // The displayed start time, in Unix microseconds.
   startedAt: number | undefined;
   completedAt: number | undefined;
   cached = false;

@@ -1,4 +1,4 @@
-/** A part of a build's status as the trace of `/build` carries it. */
+/** Encoding of a build status update for the `/build` trace. */
 import { writeBuildStatus, type BuildStatus } from '../../../../api';
 import { toBase64 } from '../../../../lib/base';
 

@@ -1,4 +1,4 @@
-/** What a build by BuildKit reports for the Layers lens: its graph, its steps, why they missed. */
+/** BuildKit build reports for the Layers view: the graph, its steps, and the reasons for cache misses. */
 import type { BuildEdge, BuildStage, BuildStepPlan } from '../../../../api';
 import { CacheStory } from '../dockerfile/cache-story';
 import type { Instruction } from '../dockerfile/instructions';
@@ -49,7 +49,7 @@ export class BuildXray {
   }
 }
 
-/** What the cache looks at, by name, so that two builds can be compared. */
+/** The inputs to the cache key, by name, so that two builds can be compared. */
 function factsOf(vertex: Vertex) {
   const { op } = vertex.node;
   const parent = vertex.inputs[0]?.key ?? '';

@@ -1,4 +1,4 @@
-/** Images that a Dockerfile names: here, or still to be pulled (moby `images/image_builder.go`). */
+/** The images that a Dockerfile names, either local or still to be pulled (moby `images/image_builder.go`). */
 import {
   isApiError,
   isReferenceError,

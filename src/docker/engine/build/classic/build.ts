@@ -1,7 +1,7 @@
 /**
- * One build of the classic builder, step after step in virtual time (moby
- * `builder/dockerfile/builder.go`, `evaluator.go`). Plain data and references into the engine, so that
- * a machine can be cloned in the middle of a RUN.
+ * One build of the classic builder, run step by step in virtual time (moby `builder/dockerfile/builder.go`,
+ * `evaluator.go`). It holds only plain data and references into the engine, so that a machine can be cloned
+ * in the middle of a RUN.
  */
 import { MILLISECOND_US, type Wakeable } from '../../../../lib/base';
 import {
@@ -45,12 +45,12 @@ import { FinishedStages, imageById, StageState } from '../dockerfile/state';
 import { RunReader, StepRunner, type StepBuild, type StepNeed, type StepResult } from './steps';
 import { expandWord } from '../dockerfile/expansion';
 
-/** Between two steps: layer, records, and what dockerd does around them. */
+/** Time between two steps, for the layer, its records and dockerd's overhead. */
 const STEP_US = 90 * MILLISECOND_US;
-/** A step that was found in the cache. */
+/** Time for a step that is a cache hit. */
 const CACHED_STEP_US = 2 * MILLISECOND_US;
 
-/** What the build waits for. */
+/** The event the build is waiting for. */
 type Waiting =
   | { readonly kind: 'pull'; readonly name: string; readonly then: 'base' | 'copy' }
   | { readonly kind: 'download'; readonly url: string }
@@ -83,7 +83,7 @@ export class Build
   private over = false;
   private readonly story: ClassicStory;
 
-  /** Images that stages have begun with. */
+  /** The images that stages have used as their base. */
   private readonly bases = new Set<string>();
 
   constructor(
@@ -111,7 +111,7 @@ export class Build
     return this.dockerfile.escape;
   }
 
-  /** Up to the target, with the labels of the command line in the last stage. */
+  /** The stages up to the target, with the command-line labels added to the last one. */
   private chooseStages(): readonly Stage[] {
     const { target, labels } = this.options;
     let { stages } = this.parsed;
@@ -131,7 +131,7 @@ export class Build
     return [...stages.slice(0, -1), { ...last, instructions: [...last.instructions, ...extra] }];
   }
 
-  /** Says the first words and goes on by itself. */
+  /** Sends the initial output and continues asynchronously. */
   start(): void {
     const { warnings } = this.dockerfile;
     if (warnings.length > 0) this.output.stderr(`${warnings.join('\n')}\n`);
@@ -164,7 +164,7 @@ export class Build
     this.core.runtime.setTimer(delayUs, this, 'next', undefined);
   }
 
-  /** Turns what a step throws into the end of the build. */
+  /** Turns an exception from a step into a build failure. */
   private guard(work: () => void): void {
     if (this.over) return;
     try {
@@ -179,7 +179,7 @@ export class Build
     this.guard(() => this.step());
   }
 
-  /** One instruction, or the end. */
+  /** Runs the next instruction, or finishes the build. */
   private step(): void {
     const stage = this.stages[this.stageIndex];
     if (!stage) return this.nextStage();
@@ -202,13 +202,13 @@ export class Build
     this.guard(() => this.goOn(this.steps.layerSealed(layer!)));
   }
 
-  /** After a step, or a part of one. */
+  /** Continues after a step or part of a step. */
   private goOn(result: StepResult): void {
     if (typeof result === 'object') return this.provide(result);
     const cached = result === 'cached';
     this.state.config.Image = this.state.imageId;
     this.story.ended(this.state.imageId, cached, this.steps.takeLooked(), this.options.noCache);
-    // Triggers belong to their FROM: only the last of them is followed by the image.
+    // ONBUILD triggers belong to their FROM, so the image ID is printed only after the last one.
     if (this.state.triggers.length === 0) this.sayImage();
     this.continueIn(cached ? CACHED_STEP_US : STEP_US);
   }
@@ -252,10 +252,10 @@ export class Build
     else this.takeBase(findBase(this.core, name, this.options.pull), 'base');
   }
 
-  /** What a build has made is for this machine, whatever it was asked for. */
+  /** Looks up an image made by this build. It has the host's platform, regardless of the one requested. */
   ownImage(id: string, platform: string): Image | undefined {
     const image = imageById(this.core.disk.images, id);
-    // One that stood below a stage before is not looked at again.
+    // An image that was already used as a base is not checked again.
     const refused =
       image && !this.bases.has(id)
         ? platformMismatch(id, image, platform || this.options.platform)
@@ -264,7 +264,7 @@ export class Build
     return image;
   }
 
-  /** There is only one platform here; what is none is refused. */
+  /** Only one platform is simulated. An invalid platform is rejected. */
   private platformOf(text: string, env: readonly string[]): string {
     const platform = wrapFailure(`failed to process arguments for platform ${text}`, () =>
       expandWord(text, env, this.escape),
@@ -324,7 +324,7 @@ export class Build
     });
   }
 
-  // --- waiting for a file of an ADD
+  // --- waiting for an ADD download
 
   private download(url: string): void {
     this.waiting = { kind: 'download', url };
@@ -348,7 +348,7 @@ export class Build
     this.lifecycle.start(container, this);
   }
 
-  /** The container was started, or could not be. */
+  /** Called when the container has started or failed to start. */
   done(error: ApiError | undefined): void {
     const { waiting } = this;
     if (!error || waiting?.kind !== 'run') return;
@@ -376,7 +376,7 @@ export class Build
     });
   }
 
-  // --- the end
+  // --- completion
 
   private succeed(): void {
     const unused = this.args.unused();
@@ -396,7 +396,7 @@ export class Build
     this.output.finish(imageId);
   }
 
-  /** Why the image does not get that name. */
+  /** Tags the image. Returns an error message on failure. */
   private tag(text: string, imageId: string): string | undefined {
     const parsed = parseReference(text, this.core);
     if (isReferenceError(parsed)) return parsed.referenceError;

@@ -1,6 +1,6 @@
 /**
- * The classic builder's cache: an image whose parent and whose container's settings are the same (moby
- * `image/cache`, `runconfig.Compare`). There is nothing more to it than the images that are here.
+ * The classic builder's cache (moby `image/cache`, `runconfig.Compare`). A hit is an image with the same
+ * parent and the same container config. The cache consists solely of the local images.
  */
 import { isApiError } from '../../../../api';
 import { emptyConfig, type ContainerConfig, type Image } from '../../../content';
@@ -8,16 +8,16 @@ import type { ImageStore } from '../../images/store';
 import { childImage } from './child-image';
 
 export class CacheProbe {
-  /** One step missed: all after it do. */
+  /** Set after a cache miss; all later steps miss too. */
   private busted = false;
 
   constructor(
     private readonly disabled: boolean,
-    /** Images of `--cache-from`; their steps count instead of those here. */
+    /** The `--cache-from` images, whose steps are used instead of the local ones. */
     private readonly sources: readonly string[],
   ) {}
 
-  /** At each FROM. */
+  /** Called at each FROM. */
   reset(): void {
     this.busted = false;
   }
@@ -33,7 +33,7 @@ export class CacheProbe {
   }
 }
 
-/** `getLocalCachedImage`: of several the newest. */
+/** `getLocalCachedImage`: picks the newest of several matches. */
 function probeLocal(
   store: ImageStore,
   parentId: string,
@@ -47,7 +47,10 @@ function probeLocal(
   return best;
 }
 
-/** `ImageCache.GetCache`: a step of one of the sources, by parents where they are here, else by history. */
+/**
+ * `ImageCache.GetCache`: finds a step in one of the sources, by parent chain if that is local, otherwise by
+ * history.
+ */
 function probeSources(
   store: ImageStore,
   sources: readonly string[],
@@ -79,7 +82,7 @@ function isBelow(store: ImageStore, image: Image, id: string): boolean {
   return false;
 }
 
-/** `isValidParent`: the image was made of that one. */
+/** `isValidParent`: whether the image was built from that parent. */
 function continues(image: Image, parent: Image | undefined): boolean {
   if (image.history.length === 0) return false;
   if (!parent) return true;
@@ -91,7 +94,7 @@ function continues(image: Image, parent: Image | undefined): boolean {
   return same && parent.layers.every((layer, i) => layer.diffId === image.layers[i]?.diffId);
 }
 
-/** `restoreCachedImage`: the step in the middle of a source becomes an image again. */
+/** `restoreCachedImage`: recreates the image for an intermediate step of a source. */
 function restore(
   store: ImageStore,
   image: Image,

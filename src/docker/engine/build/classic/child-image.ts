@@ -1,6 +1,6 @@
 /**
- * The image that a step leaves behind (moby `image.NewChildImage`): the parent's layers and history
- * and one line more. Its id is the digest of its own configuration, keys sorted as Go sorts them.
+ * The image that a step produces (moby `image.NewChildImage`): the parent's layers and history plus one
+ * entry. Its ID is the digest of its config, with keys sorted as Go sorts them.
  */
 import {
   type ContainerConfig,
@@ -18,10 +18,10 @@ export interface ChildImage {
   readonly containerId: string;
   readonly config: ContainerConfig;
   readonly containerConfig: ContainerConfig;
-  /** Undefined where nothing changed. */
+  /** Undefined if no files changed. */
   readonly layer: Layer | undefined;
   readonly dockerVersion: string;
-  /** Where the container's settings are not known. */
+  /** Used when the container's config is unknown. */
   readonly createdBy?: string;
 }
 

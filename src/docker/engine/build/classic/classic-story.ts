@@ -1,4 +1,4 @@
-/** What a build of the classic builder reports for the Layers lens. */
+/** Classic builder reports for the Layers view. */
 import type { BuildEdge, BuildStage } from '../../../../api';
 import type { EngineCore } from '../../core';
 import { CacheStory } from '../dockerfile/cache-story';
@@ -43,7 +43,7 @@ export class ClassicStory {
     this.story.started(this.step);
   }
 
-  /** Triggers of a base have no step of their own. */
+  /** A base image's ONBUILD triggers have no step of their own. */
   ended(
     image: string,
     cached: boolean,

@@ -1,5 +1,5 @@
 /**
- * COPY and ADD: which files a line means, and how they come into the image (moby
+ * COPY and ADD: resolving an instruction's source files and copying them into the image (moby
  * `builder/dockerfile/copy.go`).
  */
 import { descend, down, type Descent } from '../../../../lib/base';
@@ -27,31 +27,31 @@ export interface Owner {
   readonly gid: number;
 }
 
-/** Name of a file whose address has none. */
+/** File name for a URL that has none. */
 export const UNNAMED = '__unnamed__';
 
-/** One source of the line. */
+/** One source of the instruction. */
 export interface CopyInfo {
   readonly path: string;
   /** `file:...` or `dir:...` */
   readonly hash: string;
-  /** Where it lies, if not where the others do: a file that came from an address. */
+  /** The source's filesystem if it differs from the others', as for a file downloaded from a URL. */
   readonly fs?: FileSystem;
 }
 
 export interface CopySource {
   readonly fs: FileSystem;
-  /** The build context: its errors say so. */
+  /** True for the build context, whose errors mention it. */
   readonly isContext: boolean;
-  /** User and group names that the archive gave, by path. */
+  /** User and group names from the archive, by path. */
   readonly owners: ReadonlyMap<string, string>;
-  /** What addresses of the line gave, by address. */
+  /** The instruction's downloads, by URL. */
   readonly downloads?: ReadonlyMap<string, UnionFs>;
-  /** Told of each file and its digest. */
+  /** Collects each file's digest. */
   readonly looked?: Map<string, string>;
 }
 
-/** `createCopyInstruction`: what the line's sources stand for. Throws. */
+/** `createCopyInstruction`: resolves the instruction's sources. Throws on failure. */
 export function collectSources(
   source: CopySource,
   paths: readonly string[],
@@ -145,17 +145,17 @@ export interface CopyJob {
   readonly infos: readonly CopyInfo[];
   readonly destination: string;
   readonly workingDir: string;
-  /** Undefined: owners stay as they are (COPY --from without --chown). */
+  /** If undefined, ownership is preserved (COPY --from without --chown). */
   readonly owner: Owner | undefined;
   /** ADD unpacks archives. */
   readonly unpack: boolean;
-  /** As the messages show the place of the root. */
+  /** The root's path as shown in error messages. */
   readonly rootName: string;
 }
 
 const ROOT: Owner = { uid: 0, gid: 0 };
 
-/** `performCopyForInfo` for all sources of a line. */
+/** `performCopyForInfo` for all sources of an instruction. */
 export function copyInto(fs: FileSystem, job: CopyJob): void {
   const destination = normalizeDestination(job.workingDir, job.destination);
   wrapFailure('failed to copy files', () => {
@@ -163,7 +163,7 @@ export function copyInto(fs: FileSystem, job: CopyJob): void {
       for (const info of job.infos) copyOne(fs, job, info, destination);
     });
     if (!(failed instanceof SysError)) return;
-    // A file in the way is found where the path goes on below it.
+    // If a file is in the way, the error names the path component just below it.
     const { known, rest } = resolveIn(fs, destination);
     const below = known.inode.type !== 'dir' && rest.length > 0;
     const path = below ? `/${known.path}/${rest[0]!}` : cleanPath(destination);
@@ -221,7 +221,7 @@ function copyFile(
   descend(putNode(source, from.inode, fs, parent, resolved.slice(slash + 1), owner));
 }
 
-/** `MkdirAllAndChownNew`: new ones get the owner. */
+/** `MkdirAllAndChownNew`: only newly created directories get the owner. */
 function makeDirectory(
   fs: FileSystem,
   path: string,
@@ -248,10 +248,10 @@ function* copyTree(
   }
 }
 
-/** Copies by the number of the file that several names share: they share one again. */
+/** Copies of hard-linked files by source inode number, so that the links are preserved. */
 type Links = Map<number, Inode>;
 
-/** One file or a whole directory under a name, in place of what was there. */
+/** Copies one file or a whole directory to a name, replacing any existing entry. */
 function* putNode(
   from: FileSystem,
   source: Inode,

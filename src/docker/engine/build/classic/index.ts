@@ -1,3 +1,3 @@
-/** The one door of the builder. */
+/** The builder's only entry point. */
 export { BUILD_ROUTES } from './routes';
 export { parseDockerfile, type ParsedDockerfile } from '../dockerfile/dockerfile';

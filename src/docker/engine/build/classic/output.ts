@@ -1,6 +1,6 @@
 /**
- * What a build says to its client: JSON lines, nothing before the first one so that an early failure is
- * a plain answer (moby `api/server/router/build/build_routes.go`, `pkg/streamformatter`).
+ * A build's output to its client, as JSON lines. Nothing is sent before the first line, so that an early
+ * failure is a plain response (moby `api/server/router/build/build_routes.go`, `pkg/streamformatter`).
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import { NOTES_HEADER, withNotes, type ApiCall } from '../../../../api';
@@ -10,7 +10,7 @@ import type { BuildFailure } from '../dockerfile/failure';
 
 export class BuildOutput {
   private begun = false;
-  /** With `q=1`: what would have been said. */
+  /** Output buffered because of `q=1`. */
   private held: unknown[] = [];
   private notes: readonly string[] = [];
 
@@ -23,7 +23,7 @@ export class BuildOutput {
     this.line({ stream: text });
   }
 
-  /** In red, even where nobody looks. */
+  /** Sends text in red, even if the client has no terminal. */
   stderr(text: string): void {
     this.line({ stream: `\u001b[91m${text}\u001b[0m` });
   }
@@ -39,7 +39,7 @@ export class BuildOutput {
     else this.send(value);
   }
 
-  /** The last word with `q=1`. */
+  /** Sends the final output for `q=1`. */
   finish(imageId: string): void {
     if (this.quiet) this.send({ stream: `${imageId}\n` });
     if (!this.begun) this.begin();
@@ -47,7 +47,7 @@ export class BuildOutput {
   }
 
   fail(failure: BuildFailure): void {
-    // The held output has the notes in it.
+    // The buffered output already contains the notes.
     this.notes = [];
     for (const value of this.held.splice(0)) this.send(value);
     const { code, status } = failure;

@@ -72,7 +72,7 @@ function openContext(
   return new UnionFs(kernel.nextDevice(), [tree], kernel.wallClock, kernel.disk);
 }
 
-/** Nothing of this world's network has a context to give. */
+/** The error for a remote context, since nothing on the simulated network serves one. */
 function unreachableContext(remote: string): BuildFailure {
   const match = /^https?:\/\/([^/:?#]*)(?::(\d+))?/.exec(remote);
   if (/^(git|github\.com)|\.git(#|$)/.test(remote))
@@ -105,7 +105,10 @@ function takeDockerfile(context: UnionFs, path: string): ParsedDockerfile {
   return parsed;
 }
 
-/** The Dockerfile and `.dockerignore` are sent even if they are ignored: COPY must not see them. */
+/**
+ * The Dockerfile and `.dockerignore` are sent even if they are ignored. This removes them so that COPY cannot
+ * see them.
+ */
 function removeIgnored(context: UnionFs, dockerfile: string): void {
   const ignore = findIn(context, '.dockerignore');
   if (!ignore || ignore.inode.type !== 'file') return;

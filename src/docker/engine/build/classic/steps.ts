@@ -1,5 +1,5 @@
 /**
- * What the instructions of a stage do: look into the cache, make a container or a layer, commit (moby
+ * Execution of a stage's instructions: check the cache, create a container or a layer, and commit (moby
  * `builder/dockerfile/dispatchers.go`, `internals.go`, `containerbackend.go`).
  */
 import { isApiError, type ApiError, type ImageReference } from '../../../../api';
@@ -50,26 +50,29 @@ import type { BuildOptions } from '../dockerfile/options';
 import type { BuildOutput } from './output';
 import { copyConfig, imageById, type FinishedStages, type StageState } from '../dockerfile/state';
 
-/** An image whose layer is not there yet. */
+/** An image whose layer is not ready yet. */
 interface Commit {
   readonly containerId: string;
   readonly config: ContainerConfig;
 }
 
 type Copy = Extract<Instruction, { kind: 'add' | 'copy' }>;
-/** What a step needs before it can go on; the build sees to it and calls the method named there. */
+/**
+ * A prerequisite that a step is waiting for. The build provides it, then calls the method named for each
+ * case.
+ */
 export type StepNeed =
-  /** The image of a `COPY --from`: `sourcePulled`. */
+  /** Pull the image of a `COPY --from`, then call `sourcePulled`. */
   | { readonly kind: 'pull'; readonly reference: ImageReference }
-  /** A file that an ADD names: `sourceDownloaded`. */
+  /** Download a file for an ADD, then call `sourceDownloaded`. */
   | { readonly kind: 'download'; readonly url: string }
-  /** The end of a RUN: `runEnded`. */
+  /** Wait for a RUN to exit, then call `runEnded`. */
   | { readonly kind: 'run'; readonly container: Container }
-  /** The digest of what was written: `layerSealed`. */
+  /** Hash the written files, then call `layerSealed`. */
   | { readonly kind: 'layer'; readonly tree: LayerNode };
 export type StepResult = 'done' | 'cached' | StepNeed;
 
-/** The build that the steps belong to, where it stands. */
+/** The current state of the build that the steps belong to. */
 export interface StepBuild {
   readonly core: EngineCore;
   readonly lifecycle: Lifecycle;
@@ -81,7 +84,7 @@ export interface StepBuild {
   readonly finished: FinishedStages;
   readonly state: StageState;
   readonly escape: string;
-  /** What a build has made is for this machine, whatever it was asked for. */
+  /** Looks up an image made by this build. It has the host's platform, regardless of the one requested. */
   ownImage(id: string, platform: string): Image | undefined;
 }
 
@@ -91,7 +94,7 @@ const NEEDS_BUILDKIT =
 
 const NO_OWNERS: ReadonlyMap<string, string> = new Map();
 
-/** Hands what a RUN writes to the client. */
+/** Forwards a RUN's output to the client. */
 export class RunReader implements StreamReader {
   constructor(private readonly target: BuildOutput) {}
   output(stream: 'stdout' | 'stderr', data: Uint8Array): void {
@@ -101,19 +104,19 @@ export class RunReader implements StreamReader {
 }
 
 export class StepRunner {
-  /** Made by the steps and not removed yet. */
+  /** Intermediate containers that have not been removed yet. */
   private readonly containers: Container[] = [];
-  /** Settings that the image of the RUN under way keeps of its container. */
+  /** The container config to record in the image of the current RUN. */
   private runConfig: ContainerConfig | undefined;
   private pendingCopy: Copy | undefined;
-  /** The image under way, whose layer is being hashed. */
+  /** The pending image, whose layer is being hashed. */
   private pendingCommit: Commit | undefined;
-  /** Of the ADD under way, by address. */
+  /** Downloads for the current ADD, by URL. */
   private downloads = new Map<string, UnionFs>();
-  /** Files that the step looks at, with digests of what counts of them. */
+  /** The files the step reads, with the digests used for its cache key. */
   private looked = new Map<string, string>();
 
-  /** For the story of the cache; asked once a step. */
+  /** Returns the hashed files for the cache report. Called once per step. */
   takeLooked(): ReadonlyMap<string, string> {
     const { looked } = this;
     this.looked = new Map();
@@ -147,7 +150,7 @@ export class StepRunner {
     return imageById(this.build.core.disk.images, this.build.state.imageId);
   }
 
-  /** True if an image of this step is there already. */
+  /** True on a cache hit, meaning that an image for this step already exists. */
   private probe(config: ContainerConfig): boolean {
     const { build } = this;
     const found = build.cache.probe(build.core.disk.images, build.state.imageId, config);
@@ -165,7 +168,8 @@ export class StepRunner {
     config.Cmd = [...state.shell, ...words];
     if (this.probe(config)) return 'cached';
     const container = this.create(config);
-    // The container's settings are the stage's own object there: health is filled up from the parent.
+    // In moby the container shares the stage's config object, so the stage inherits the health check filled
+    // in from the parent.
     if (container.config.Healthcheck) state.config.Healthcheck = container.config.Healthcheck;
     if (folder !== undefined) makeWorkingDir(container.fs, folder);
     const merged = { ...container.config, Volumes: config.Volumes };
@@ -204,13 +208,13 @@ export class StepRunner {
     return { kind: 'run', container };
   }
 
-  /** No argument of a program can hold a zero byte: runc's init says so and exits with 1. */
+  /** A program argument cannot contain a NUL byte. runc's init reports that and exits with code 1. */
   private refuseZero(command: readonly string[]): BuildFailure {
     this.build.output.stderr(`exec ${command[0]!}: invalid argument\n`);
     return runFailure(command, 1);
   }
 
-  /** `prependEnvOnCmd`: the arguments are part of the cache's key. */
+  /** `prependEnvOnCmd`: build arguments are part of the cache key. */
   private argumentPrefix(args: readonly string[]): string[] {
     const { buildArgs } = this.build.state;
     const counted = args
@@ -243,7 +247,7 @@ export class StepRunner {
     return { kind: 'pull', reference: source.reference };
   }
 
-  /** ADD may name addresses: each is fetched before anything is copied. */
+  /** ADD may name URLs, which are all downloaded before anything is copied. */
   private copyContext(instruction: Copy): StepResult {
     const expander = this.expander();
     const sources = instruction.paths.slice(0, -1).map((path) => expander.word(path));
@@ -273,7 +277,7 @@ export class StepRunner {
     return this.copyContext(this.pendingCopy!);
   }
 
-  /** The image of `--from` has come, or not. */
+  /** Called when the pull of the `--from` image succeeds or fails. */
   sourcePulled(error: ApiError | undefined): StepResult {
     const instruction = this.pendingCopy!;
     this.pendingCopy = undefined;
@@ -281,7 +285,7 @@ export class StepRunner {
       if (error) throw new BuildFailure(error.message);
       return findBase(this.build.core, instruction.from, false);
     });
-    // One that has just been pulled is there.
+    // An image that was just pulled always exists.
     const image = 'image' in source ? source.image : undefined;
     return this.copyFrom(instruction, this.imageSource(image));
   }
@@ -363,7 +367,7 @@ export class StepRunner {
     };
   }
 
-  /** What the step has written becomes a layer; with a large one the build waits for its digest. */
+  /** Commits the step's changes as a layer. For a large layer, the build waits for its digest. */
   private commit(containerId: string, config: ContainerConfig, fs: UnionFs): StepResult {
     const tree = writtenIn(fs.root.upper);
     const commit = { containerId, config };
@@ -428,7 +432,7 @@ function ownerOf(fs: UnionFs, chown: string): Owner {
 }
 
 function lookUp(fs: UnionFs, file: string, name: string): number | undefined {
-  // To chown(2), -1 means no change.
+  // For chown(2), -1 means no change.
   if (/^[+-]?\d+$/.test(name)) return Number(name) === -1 ? 0 : Number(name) >>> 0;
   for (const line of readContainerFile(fs, file).split('\n')) {
     const fields = line.split(':');

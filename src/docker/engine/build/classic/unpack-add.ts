@@ -1,7 +1,7 @@
 /**
- * An archive that ADD unpacks, entry by entry into the image (docker `pkg/archive.Unpack` in a root of
- * its own): names cannot lead above the target, links are hard links, a folder without an entry is
- * made where it is missing and left alone where it is not.
+ * Archive extraction for ADD, entry by entry into the image (docker `pkg/archive.Unpack` in its own root).
+ * Names cannot escape the target, and links are hard links. A directory without an entry is created if
+ * missing and otherwise left unchanged.
  */
 import { SECOND_US } from '../../../../lib/base';
 import { deviceNumber, removeTree, type FileSystem, type Inode } from '../../../../linux/kernel';
@@ -22,7 +22,7 @@ export function unpackInto(fs: FileSystem, target: Inode, archive: Uint8Array): 
     const made = put(fs, target, entry);
     if (made && entry.type === 'dir') folders.push({ inode: made, entry });
   }
-  // What came into a folder has changed its time.
+  // Restore directory times, which adding entries has changed.
   for (const { inode, entry } of folders)
     fs.setAttributes(inode, { mtimeUs: Math.round(entry.mtimeSeconds * SECOND_US) });
 }

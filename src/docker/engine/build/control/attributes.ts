@@ -1,6 +1,6 @@
 /**
- * A solve as the query of `POST /build`: buildx writes as attributes of the Dockerfile frontend
- * (`frontend/dockerui/config.go`) what older clients put into that query.
+ * Conversion of a solve request to the query of `POST /build`. buildx sends as Dockerfile frontend attributes
+ * (`frontend/dockerui/config.go`) what older clients put in that query.
  */
 import { wordTable } from '../../../../lib/base';
 import { CLIENT_SESSION } from '../buildkit/request';
@@ -8,7 +8,7 @@ import { isRequest } from '../buildkit/requests';
 import type { FrontendOptions } from '../dockerfile/options';
 import type { ExporterMessage, SolveMessage } from './messages';
 
-/** What the classic query has the same value for. */
+/** Attributes whose value maps directly to a classic query parameter. */
 const SAME: Readonly<Record<string, string>> = wordTable({
   filename: 'dockerfile',
   target: 'target',
@@ -18,7 +18,7 @@ const SAME: Readonly<Record<string, string>> = wordTable({
   'cgroup-parent': 'cgroupparent',
 });
 
-/** Undefined, or why this cannot be built. */
+/** The reason the solve cannot be built, or undefined. */
 export function refuseSolve(message: SolveMessage): string | undefined {
   const { attributes, frontend, hasDefinition, exporters } = message;
   if (hasDefinition || frontend === '') return 'not simulated: solving a definition of the client';
@@ -70,7 +70,7 @@ function output(exporter: ExporterMessage | undefined): [string, string][] {
   if (!exporter) return [['outputs', JSON.stringify([{ Type: 'cacheonly', Attrs: {} }])]];
   const { type, attributes } = exporter;
   const tags = listed(attributes.get('name')).map((name): [string, string] => ['t', name]);
-  // The daemon's own store is what `/build` fills where nothing is said.
+  // `/build` exports to the daemon's image store by default.
   if (type === 'moby' || type === 'image') return tags;
   return [['outputs', JSON.stringify([{ Type: type, Attrs: Object.fromEntries(attributes) }])]];
 }
@@ -96,7 +96,7 @@ function ulimits(text: string | undefined): { Name: string; Soft: number; Hard: 
   });
 }
 
-/** `cache-imports` is JSON of today's clients, `cache-from` a list of older ones. */
+/** Current clients send `cache-imports` as JSON; older ones send `cache-from` as a list. */
 function cacheSources(attributes: ReadonlyMap<string, string>): string[] {
   const names = listed(attributes.get('cache-from'));
   try {
@@ -106,7 +106,7 @@ function cacheSources(attributes: ReadonlyMap<string, string>): string[] {
       if (Type === 'registry' && Attrs?.ref !== undefined) names.push(Attrs.ref);
     }
   } catch {
-    // A cache that cannot be read is no cache.
+    // An unreadable cache setting is treated as no cache.
   }
   return [...new Set(names)];
 }

@@ -1,6 +1,6 @@
 /**
- * `POST /grpc`: BuildKit's own services (`moby.buildkit.v1.Control` and the gateway that clients run a
- * frontend through), which buildx speaks over a connection of the Engine API.
+ * `POST /grpc`: BuildKit's own services (`moby.buildkit.v1.Control` and the gateway through which clients run
+ * a frontend), which buildx uses over an Engine API connection.
  */
 import {
   GRPC_NOT_FOUND,
@@ -23,12 +23,12 @@ const GATEWAY = '/moby.buildkit.v1.frontend.LLBBridge/';
 const BUILD_ID = 'buildkit-controlapi-buildid';
 const OK: GrpcStatus = { code: GRPC_OK, message: '' };
 
-/** Of `frontend/gateway/pb/caps.go`: what a build of a Dockerfile asks for. */
+/** The capabilities from `frontend/gateway/pb/caps.go` that a Dockerfile build asks for. */
 const CAPABILITIES = ['solve.base', 'solve.inlinereturn', 'return', 'returnmap', 'importcaches'];
 
 interface Asked {
   readonly method: string;
-  /** Which solve a call of the gateway belongs to. */
+  /** The solve that a gateway call belongs to. */
   readonly build: string;
   message: Uint8Array;
 }
@@ -123,7 +123,7 @@ export class ControlConnection implements ApiReceiver {
     }
   }
 
-  /** A message of an answer, or its end. */
+  /** Sends a response message, or ends the response. */
   say(stream: number, data: Uint8Array | undefined, status?: GrpcStatus): void {
     if (this.closed) return;
     if (data) this.grpc.message(stream, data);
@@ -173,7 +173,7 @@ class StreamAnswer implements OpenAnswer {
   }
 }
 
-/** The connection changes hands as that of a session does. */
+/** Upgrades and hijacks the connection, as for a session. */
 export function openControl(buildKit: BuildKit, call: ApiCall): void {
   const protocol = call.headers['upgrade'] ?? '';
   const refuse = (message: string) => call.fail({ status: 400, message });

@@ -1,4 +1,4 @@
-/** Builds as buildx asks for them: over `/grpc`, with the client's files over `/session`. */
+/** Tests of builds as buildx requests them: over `/grpc`, with the client's files over `/session`. */
 import { describe, expect, it } from 'vitest';
 import {
   ApiCall,
@@ -20,7 +20,7 @@ const SOLVE = '/moby.buildkit.v1.Control/Solve';
 const STATUS = '/moby.buildkit.v1.Control/Status';
 const GATEWAY = '/moby.buildkit.v1.frontend.LLBBridge/';
 
-/** One connection that became HTTP/2. */
+/** A connection that was upgraded to HTTP/2. */
 class Connection {
   readonly grpc: GrpcConnection;
   readonly events: GrpcEvent[] = [];
@@ -71,7 +71,7 @@ class Connection {
   }
 }
 
-/** Gives one file to whoever asks for a folder. */
+/** Serves one file in response to any directory request. */
 function serveFile(session: Connection, path: string, content: string): void {
   const data = encodeUtf8(content);
   const stat = {
@@ -109,7 +109,7 @@ function frontendRequest(attributes: Readonly<Record<string, string>>): Uint8Arr
   return writer.finish();
 }
 
-/** A build whose session opens only after it has been asked for. */
+/** Runs a build whose session opens only after the build was requested. */
 function buildx(dockerfile: string, attributes: Readonly<Record<string, string>> = {}) {
   const machine = new TestMachine('stand-in');
   const control = new Connection(machine, '/grpc', 'client', '');
@@ -132,7 +132,7 @@ function buildx(dockerfile: string, attributes: Readonly<Record<string, string>>
 }
 
 describe('the control service', () => {
-  it('builds an image and tells of its steps', () => {
+  it('builds an image and reports its steps', () => {
     const { machine, control, solve, status } = buildx('FROM scratch\nCOPY Dockerfile /here\n');
     expect(control.status).toBe(101);
     expect(control.statusOf(solve)).toEqual({ code: 0, message: '' });
@@ -148,13 +148,13 @@ describe('the control service', () => {
     expect(answer).toContainEqual(['containerimage.digest', Id]);
   });
 
-  it('says why a build failed', () => {
+  it('reports why a build failed', () => {
     const { control, solve } = buildx('FROM scratch\nCOPY nosuch /here\n');
     expect(control.statusOf(solve)).toMatchObject({ code: 2 });
     expect(control.statusOf(solve)!.message).toContain('nosuch');
   });
 
-  it('says what it does not simulate', () => {
+  it('reports what it does not simulate', () => {
     const { control, solve } = buildx('FROM scratch\n', { 'context:base': 'oci-layout://x' });
     const message = 'not simulated: additional build context base';
     expect(control.statusOf(solve)).toEqual({ code: 2, message });

@@ -1,8 +1,8 @@
-/** Builds of the past (buildkit `solver/llbsolver/history.go`): what they were asked, how they ended, what they told. */
+/** Build history (buildkit `solver/llbsolver/history.go`): each build's request, outcome and status output. */
 import { ProtoWriter, readBuildStatus, readProto, textOf } from '../../../../api';
 import { timestamp, writeEntry } from './messages';
 
-/** Later ones push the oldest out. */
+/** Maximum number of records. New ones evict the oldest. */
 const RECORDS_MAX = 50;
 
 export interface BuildRecord {
@@ -14,7 +14,7 @@ export interface BuildRecord {
   completedAt: number | undefined;
   /** '' for none. */
   error: string;
-  /** Parts of its status, as they were told. */
+  /** The build's status updates, as they were sent. */
   readonly told: Uint8Array[];
 }
 
@@ -35,7 +35,7 @@ export class BuildHistory {
     return this.records.delete(ref);
   }
 
-  /** `BuildHistoryEvent` for each, or for the one that is asked for. */
+  /** A `BuildHistoryEvent` for each build, or for the requested one. */
   events(request: Uint8Array): Uint8Array[] {
     const field = (readProto(request) ?? []).find((each) => each.field === 2);
     const ref = field ? textOf(field) : '';

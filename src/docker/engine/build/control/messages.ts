@@ -1,6 +1,6 @@
 /**
  * Messages of BuildKit's control and gateway services (moby/buildkit `api/services/control/control.proto`,
- * `frontend/gateway/pb/gateway.proto`), as far as builds of a Dockerfile need them.
+ * `frontend/gateway/pb/gateway.proto`), limited to what Dockerfile builds need.
  */
 import { ProtoWriter, readProto, textOf, type ProtoField } from '../../../../api';
 import { SECOND_US } from '../../../../lib/base';
@@ -8,11 +8,11 @@ import { SECOND_US } from '../../../../lib/base';
 export interface SolveMessage {
   readonly ref: string;
   readonly session: string;
-  /** '' where the client itself asks for the frontend, through the gateway. */
+  /** '' if the client requests the frontend itself, through the gateway. */
   readonly frontend: string;
   readonly attributes: ReadonlyMap<string, string>;
   readonly exporters: readonly ExporterMessage[];
-  /** The client sends a graph of its own instead of a Dockerfile. */
+  /** The client sends its own build graph instead of a Dockerfile. */
   readonly hasDefinition: boolean;
 }
 
@@ -53,7 +53,7 @@ export function readSolve(data: Uint8Array): SolveMessage {
     else if (field.field === 7) readEntry(field.bytes, attributes);
     else if (field.field === 13) exporters.push(readExporter(field.bytes));
   }
-  // Clients of today fill in both.
+  // Current clients fill in both the old and the new exporter fields.
   if (exporters.length === 0 && oldType !== '')
     exporters.push({ type: oldType, attributes: oldAttributes });
   return { ref, session, frontend, attributes, exporters, hasDefinition };
@@ -84,7 +84,7 @@ export function readGatewaySolve(
   return { frontend, attributes, hasDefinition };
 }
 
-/** Of a `ReturnRequest`: why the client's own part failed; undefined if it did not. */
+/** Reads the client's error from a `ReturnRequest`; undefined if the client succeeded. */
 export function readReturnedError(data: Uint8Array): string | undefined {
   const error = fieldsOf(data).find(({ field }) => field === 2);
   if (!error) return undefined;
@@ -92,7 +92,7 @@ export function readReturnedError(data: Uint8Array): string | undefined {
   return message ? textOf(message) : '';
 }
 
-/** Of a `StatusRequest` */
+/** Reads the ref from a `StatusRequest`. */
 export function readRef(data: Uint8Array): string {
   const field = fieldsOf(data).find((each) => each.field === 1);
   return field ? textOf(field) : '';
@@ -115,7 +115,7 @@ export function writeSolved(answer: ReadonlyMap<string, string>): Uint8Array {
   return writer.finish();
 }
 
-/** The gateway's answer to a solve: a result to refer to, or what was asked. */
+/** The gateway's response to a solve: a result reference, or the result of a subrequest. */
 export function writeGatewayResult(id: string, answer?: ReadonlyMap<string, string>): Uint8Array {
   const result = new ProtoWriter();
   if (id !== '') result.text(1, id);
@@ -129,7 +129,7 @@ export function writeVersion(version: string, revision: string): Uint8Array {
   return new ProtoWriter().text(1, name).text(2, version).text(3, revision).finish();
 }
 
-/** `PongResponse`: what the gateway can do. */
+/** `PongResponse`: the gateway's capabilities. */
 export function writePong(capabilities: readonly string[]): Uint8Array {
   const writer = new ProtoWriter();
   for (const id of capabilities)

@@ -1,6 +1,6 @@
 /**
- * One solve of the control service, from its request to its answer. The build itself is that of
- * `POST /build`, whose answer is taken apart again: the trace in it is what `Status` streams.
+ * One solve of the control service, from request to response. The build runs through `POST /build`, whose
+ * response is then parsed; `Status` streams the trace it contains.
  */
 import {
   ApiCall,
@@ -31,36 +31,36 @@ export interface Builder {
   readonly sessions: Sessions;
   /** `POST /build` */
   build(call: ApiCall, options: BuildOptions): void;
-  /** What a build has led to besides what its answer tells. */
+  /** Build results that the response does not include. */
   outcomeOf(ref: string): BuildOutcome | undefined;
 }
 
 export interface BuildOutcome {
-  /** The place that its error is about. */
+  /** The Dockerfile location of the build's error. */
   readonly failedAt: SourceLocation | undefined;
-  /** What was asked of the Dockerfile. */
+  /** The result of a subrequest about the Dockerfile. */
   readonly answered: Answer | undefined;
 }
 
-/** A call of the client that is answered later. */
+/** A client call whose response is pending. */
 export interface OpenAnswer {
   message(data: Uint8Array): void;
   end(status: GrpcStatus): void;
 }
 
-/** What the client asks of the gateway, which may come before the solve that it belongs to. */
+/** The client's gateway request, which may arrive before the solve it belongs to. */
 type GatewayPart = Pick<SolveMessage, 'frontend' | 'attributes' | 'hasDefinition'>;
 
 export class Solve implements ApiSink, UploadTaker {
   private request: SolveMessage | undefined;
   private part: GatewayPart | undefined;
-  /** The client's own part is through. */
+  /** The client has finished its part. */
   private isReturned = false;
-  /** Waits for an answer about the Dockerfile. */
+  /** The call waiting for a subrequest's result. */
   private asked: OpenAnswer | undefined;
   private answer: OpenAnswer | undefined;
   private readonly watchers: OpenAnswer[] = [];
-  /** What was said before anybody asked for the status. */
+  /** Status updates buffered before any client requested the status. */
   private readonly said: Uint8Array[] = [];
   private call: ApiCall | undefined;
   private failure = '';
@@ -74,7 +74,7 @@ export class Solve implements ApiSink, UploadTaker {
     private readonly ref: string,
   ) {}
 
-  /** `Control.Solve`. Without a frontend, the client goes on through the gateway. */
+  /** `Control.Solve`. Without a frontend, the client continues through the gateway. */
   ask(request: SolveMessage, answer: OpenAnswer): void {
     this.answer = answer;
     this.request = request;
@@ -95,8 +95,8 @@ export class Solve implements ApiSink, UploadTaker {
   }
 
   /**
-   * The gateway's solve names the frontend; its result is lazy, as BuildKit's are, but for a question about the
-   * Dockerfile, which is answered at once.
+   * Handles the gateway's solve, which names the frontend. Its result is lazy, as in BuildKit, except for a
+   * subrequest about the Dockerfile, which is evaluated immediately.
    */
   name(part: GatewayPart, build: string, answer: OpenAnswer): void {
     this.part = part;
@@ -169,7 +169,7 @@ export class Solve implements ApiSink, UploadTaker {
     this.finish({ code: 1, message: 'context canceled' });
   }
 
-  // --- the answer of `/build`
+  // --- the `/build` response
 
   head(_head: ApiHead): void {}
 

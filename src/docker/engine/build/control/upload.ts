@@ -1,6 +1,6 @@
 /**
- * A context that buildx read from its standard input: it names an address of the session in place of a
- * folder, and hands the archive over when it is asked (buildkit `session/upload`).
+ * A context that buildx read from stdin. buildx passes a session URL instead of a directory, and sends the
+ * archive on request (buildkit `session/upload`).
  */
 import { concatBytes } from '../../../../lib/base';
 import { UPLOAD, readProto, type GrpcStatus } from '../../../../api';

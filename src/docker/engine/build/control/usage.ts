@@ -30,7 +30,7 @@ export function writeUsages(usages: readonly CacheUsage[]): Uint8Array {
   return writer.finish();
 }
 
-/** Which records a `DiskUsageRequest` or a `PruneRequest` means. */
+/** Reads the record filter of a `DiskUsageRequest` or a `PruneRequest`. */
 export function readFilter(data: Uint8Array): (usage: CacheUsage) => boolean {
   const texts = (readProto(data) ?? []).flatMap((field) =>
     field.field === 1 ? textOf(field).split(',') : [],
@@ -39,7 +39,7 @@ export function readFilter(data: Uint8Array): (usage: CacheUsage) => boolean {
   return (usage) => tests.every((test) => test(usage));
 }
 
-/** One part of a filter as containerd reads it: `type==regular`, `id~=abc`, `private`. */
+/** Parses one filter term in containerd's syntax: `type==regular`, `id~=abc`, `private`. */
 function testOf(text: string): (usage: CacheUsage) => boolean {
   const [, name = text, operator = '', given = ''] = /^([\w.]+)(==|!=|~=)(.*)$/.exec(text) ?? [];
   const value = given.replace(/^"(.*)"$/, '$1');

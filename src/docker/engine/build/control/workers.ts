@@ -1,11 +1,14 @@
-/** Who builds, and what stays in the cache (moby `builder/builder-next/worker`): the daemon is the only worker. */
+/**
+ * BuildKit workers and their cache retention policy (moby `builder/builder-next/worker`). The daemon is the
+ * only worker.
+ */
 import { ProtoWriter } from '../../../../api';
 import { writeEntry } from './messages';
 
-/** Where `--add-host NAME:host-gateway` leads: the default bridge. */
+/** `--add-host NAME:host-gateway` resolves to the default bridge. */
 const LABELS = { 'org.mobyproject.buildkit.worker.moby.host-gateway-ip': '172.17.0.1' };
 
-/** What this machine's processor runs. */
+/** The platforms that this host's CPU can run. */
 const PLATFORMS = [
   ['amd64', ''],
   ['amd64', 'v2'],
@@ -28,7 +31,7 @@ export function writeWorkers(id: string, diskBytes: number, version: Uint8Array)
   return new ProtoWriter().message(1, worker.message(5, version).finish()).finish();
 }
 
-/** `DefaultGCPolicy`: shares of the disk, in whole gigabytes. */
+/** `DefaultGCPolicy`: fractions of the disk size, in whole gigabytes. */
 function rulesFor(diskBytes: number): Uint8Array[] {
   const share = (percent: number) =>
     (Math.floor((diskBytes * percent) / 100 / 2 ** 30) + 1) * 1_000_000_000;

@@ -1,6 +1,6 @@
 /** Build arguments: given, declared, used (moby `builder/dockerfile/buildargs.go`). */
 
-/** Allowed without an ARG, and never part of the cache's key. */
+/** Arguments that are allowed without an ARG and are never part of the cache key. */
 const PREDEFINED = [
   'HTTP_PROXY',
   'http_proxy',
@@ -17,10 +17,10 @@ export class BuildArgs {
   private allowed = new Map<string, string | undefined>();
   private readonly meta = new Map<string, string | undefined>();
 
-  /** A null value stands for `--build-arg NAME` without one in the client's environment. */
+  /** A null value means `--build-arg NAME` with no value in the client's environment. */
   constructor(private readonly given: ReadonlyMap<string, string | null>) {}
 
-  /** For a stage: what the file's head declared, nothing of other stages. */
+  /** The arguments for a new stage: those declared at the top of the file, and none from other stages. */
   forStage(): BuildArgs {
     const copy = new BuildArgs(this.given);
     for (const [key, value] of this.meta) copy.meta.set(key, value);
@@ -45,7 +45,7 @@ export class BuildArgs {
     return this.allowed.has(key) || !PREDEFINED.includes(key);
   }
 
-  /** Sorted by name, where the real one has Go's random order. */
+  /** Sorted by name, whereas real Docker uses Go's random map order. */
   allAllowed(): Map<string, string> {
     return this.valuesOf(this.allowed);
   }
@@ -54,7 +54,7 @@ export class BuildArgs {
     return this.valuesOf(this.meta);
   }
 
-  /** `NAME=value` of all that are declared and not in the environment. */
+  /** `NAME=value` for each declared argument that is not in the environment. */
   filterAllowed(env: readonly string[]): string[] {
     const names = new Set(env.map((entry) => entry.split('=')[0]!));
     return [...this.allAllowed()]
@@ -62,7 +62,7 @@ export class BuildArgs {
       .map(([key, value]) => `${key}=${value}`);
   }
 
-  /** Given ones that no ARG asked for. */
+  /** The given arguments that no ARG declared. */
   unused(): string[] {
     return [...this.given.keys()]
       .filter((key) => !this.referenced.has(key) && !PREDEFINED.includes(key))

@@ -1,19 +1,19 @@
-/** Why a step missed: what of it differs from the same step of the last build. */
+/** The cause of a cache miss: how a step differs from the same step in the previous build. */
 import type { CacheMissCause, ChangedFile } from '../../../../api';
 
 export interface StepFacts {
   readonly text: string;
-  /** What it stands on: an image, a key. */
+  /** The step's parent: an image or a key. */
   readonly parent: string;
-  /** Environment and arguments that it sees. */
+  /** The environment variables and arguments that the step sees. */
   readonly variables: ReadonlyMap<string, string>;
-  /** Files that it takes, with digests of what counts of them. */
+  /** The step's input files, with the digests used for its cache key. */
   readonly files: ReadonlyMap<string, string>;
 }
 
 const FILES_MAX = 20;
 
-/** The step's own changes come first; what only stands on a change says so. */
+/** Reports the step's own changes first. Otherwise it reports that the step only depends on a changed one. */
 export function explain(
   before: StepFacts | undefined,
   now: StepFacts,

@@ -1,6 +1,6 @@
 /**
- * Tells the X-ray of a build as it goes on, and why its steps were found in the cache or were not: each
- * step is held against the same step of the last build of the same name. Both builders tell it here.
+ * Live X-ray reports of a build, including the reason for each cache hit or miss. Each step is compared with
+ * the same step in the previous build of the same name. Both builders report through this module.
  */
 import type {
   BuildRecord,
@@ -14,12 +14,12 @@ import type { Runtime } from '../../../../lib/base';
 import { explain, type StepFacts } from './cache-cause';
 import { reorderHints, type StepStory } from './reorder';
 
-/** Facts of the last builds by their name; on the disk, so that it outlives the daemon. */
+/** Step facts of previous builds by name, stored on disk so that they outlive the daemon. */
 export class BuildMemory {
   count = 0;
   private readonly builds = new Map<string, ReadonlyMap<string, StepFacts>>();
 
-  /** The last build of that name; else the latest with mostly the same steps, as under a new tag. */
+  /** The previous build of that name, or else the latest one with mostly the same steps (as with a new tag). */
   last(name: string, steps: readonly BuildStepPlan[]): ReadonlyMap<string, StepFacts> | undefined {
     const alike = (facts: ReadonlyMap<string, StepFacts>) =>
       2 * steps.filter(({ id, text }) => facts.get(id)?.text === text).length > facts.size;
@@ -43,7 +43,7 @@ export interface BuildSummary {
   readonly stages: readonly BuildStage[];
 }
 
-/** What is known of a step besides its text. */
+/** A step's facts other than its text. */
 export type KnownFacts = Omit<StepFacts, 'text'>;
 
 export class CacheStory {
@@ -114,7 +114,7 @@ export class CacheStory {
     this.tell(step, { state: 'running' });
   }
 
-  /** A step that the cache has nothing to say of. */
+  /** Completes a step that the cache does not apply to. */
   done(step: string): void {
     if (!this.plans.has(step)) return;
     this.story(step).endedAt = this.runtime.now;
@@ -124,7 +124,7 @@ export class CacheStory {
   hit(step: string, facts: KnownFacts): void {
     const plan = this.plans.get(step);
     if (!plan) return;
-    // What was not looked into again is as it was.
+    // If the files were not hashed again, keep the previous build's digests.
     const known = this.before?.get(step)?.files;
     const files = facts.files.size > 0 || !known ? facts.files : known;
     this.now.set(step, { ...facts, files, text: plan.text });
@@ -150,7 +150,7 @@ export class CacheStory {
     this.tell(step, { state: 'done', cache, bytes });
   }
 
-  /** The nearest step above in the stage that missed. */
+  /** The nearest earlier step in the stage that missed the cache. */
   private missedBefore(step: string): string | undefined {
     const stage = this.summary.stages.find(({ steps }) => steps.some(({ id }) => id === step));
     const steps = stage?.steps ?? [];

@@ -1,6 +1,6 @@
 /**
- * Instructions that only change the image's settings (moby `builder/dockerfile/dispatchers.go`). Each
- * changes the stage and answers the sentence that the history shows behind `#(nop)`.
+ * Instructions that only change the image's config (moby `builder/dockerfile/dispatchers.go`). Each updates
+ * the stage and returns the text that the history shows after `#(nop)`.
  */
 import { parseSignal } from '../../containers/signal-names';
 import { BuildFailure } from './failure';
@@ -13,7 +13,7 @@ import { expandWord, expandWords } from './expansion';
 
 export type ConfigInstruction = Exclude<Instruction, { kind: 'add' | 'copy' | 'run' | 'workdir' }>;
 
-/** What an instruction's words are expanded with. */
+/** Expands variables in an instruction's words. */
 export class Expander {
   constructor(
     readonly env: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * The build context's archive, unpacked into a tree (docker `pkg/archive.Untar` as the builder uses it:
- * names that begin with `.wh.` are files like others).
+ * Unpacking of the build context's archive into a tree (docker `pkg/archive.Untar` as the builder uses it:
+ * names that begin with `.wh.` are ordinary files).
  */
 import { SECOND_US, descend, down, type Descent } from '../../../../lib/base';
 import {
@@ -20,7 +20,7 @@ interface OpenDir {
   readonly children: Map<string, OpenDir | LayerNode>;
 }
 
-/** The archive of a file that ADD unpacks; undefined if it is none (`archive.isArchivePath`). */
+/** The archive in a file that ADD unpacks; undefined if the file is not one (`archive.isArchivePath`). */
 export function archiveIn(bytes: Uint8Array): Uint8Array | undefined {
   try {
     const plain = plainArchive(bytes);
@@ -31,7 +31,7 @@ export function archiveIn(bytes: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** The tree of an archive; its root is a directory of mode 0755. `owners` is told names of users. */
+/** Reads an archive into a tree whose root is a directory with mode 0755. `owners` collects user names. */
 export function readTree(bytes: Uint8Array, owners?: Map<string, string>): LayerNode {
   const root = openDir({ type: 'dir', mode: 0o755, uid: 0, gid: 0, mtimeUs: 0 });
   for (const entry of entriesOf(bytes)) {

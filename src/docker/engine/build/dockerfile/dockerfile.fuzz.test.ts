@@ -1,4 +1,7 @@
-/** Random Dockerfiles and archives: every one is taken or refused in Docker's words, none throws else. */
+/**
+ * Fuzz test with random Dockerfiles and archives: each is accepted or rejected with a Docker error, and none
+ * throws anything else.
+ */
 import { fc } from '../../../../testing/properties';
 import { it } from 'vitest';
 import { encodeUtf8 } from '../../../../lib/base';
@@ -29,7 +32,7 @@ function tolerate(work: () => unknown): void {
   }
 }
 
-it('parses or refuses any text', () => {
+it('parses or rejects any text', () => {
   fc.assert(
     fc.property(text, (dockerfile) => {
       tolerate(() => {
@@ -45,7 +48,7 @@ it('parses or refuses any text', () => {
   );
 });
 
-it('unpacks or refuses any archive', () => {
+it('unpacks or rejects any archive', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 1600 }), fc.string(), (bytes, name) => {
       tolerate(() => readTree(bytes));

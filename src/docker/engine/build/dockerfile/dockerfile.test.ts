@@ -1,4 +1,4 @@
-/** Parsing and expansion, with sentences and results recorded from Docker 20.10. */
+/** Parsing and expansion tests, with messages and results recorded from Docker 20.10. */
 import { describe, expect, it } from 'vitest';
 import { parseDockerfile } from './dockerfile';
 import { BuildFailure } from './failure';
@@ -17,7 +17,7 @@ function problem(work: () => unknown): string {
 
 const parse = (text: string) => parseStages(parseDockerfile(text).lines);
 
-describe('what a Dockerfile is refused with', () => {
+describe('Dockerfile errors', () => {
   it.each([
     ['# only a comment\n', 'file with no instructions'],
     ['FROM a AS\n', 'dockerfile parse error line 1: FROM requires either one or three arguments'],
@@ -53,13 +53,13 @@ describe('what a Dockerfile is refused with', () => {
 });
 
 describe('lines', () => {
-  it('joins continuations, drops comments, warns of empty ones', () => {
+  it('joins continuation lines, drops comments, and warns about empty continuation lines', () => {
     const parsed = parseDockerfile('FROM a\nRUN echo a \\\n# c\n\n  && echo b\n');
     expect(parsed.lines[1]).toMatchObject({ args: ['echo a   && echo b'], startLine: 2 });
     expect(parsed.warnings[0]).toContain('Empty continuation line found in:\n    RUN echo a');
   });
 
-  it('takes JSON only where it is JSON', () => {
+  it('uses the JSON form only for valid JSON', () => {
     const words = (text: string) => parseDockerfile(`FROM a\nCMD ${text}\n`).lines[1];
     expect(words('["a"] b')).toMatchObject({ json: true, args: ['a'] });
     expect(words("['a']")).toMatchObject({ json: false, args: ["['a']"] });
@@ -92,7 +92,7 @@ describe('expansion', () => {
       `failed to process ${quoted}: ${reason}`,
     );
   });
-  it('splits the values of several words', () => {
+  it('splits multiword values', () => {
     expect(expandWords('$s $e', env, '\\')).toEqual(['a', 'b', 'c']);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * From the bytes of a Dockerfile to its instructions as lines (buildkit `frontend/dockerfile/parser` as
- * vendored in Docker 20.10): directives, comments, continuation lines, flags, and the words of each
- * instruction. Heredocs are read only for a frontend that has them.
+ * Dockerfile parser, from bytes to instruction lines (buildkit `frontend/dockerfile/parser` as vendored in
+ * Docker 20.10): directives, comments, continuation lines, flags, and the words of each instruction. Heredocs
+ * are parsed only for frontends that support them.
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import { BuildFailure, placeFailure, type LineRange } from './failure';
@@ -10,19 +10,19 @@ import { goQuote, isSpace, trimLeft, trimSpace } from '../../../../lib/go-compat
 
 /** One instruction (`parser.Node`). */
 export interface Line {
-  /** Instruction in small letters. */
+  /** The instruction keyword in lowercase. */
   readonly command: string;
   readonly flags: readonly string[];
   readonly args: readonly string[];
   /** The arguments were a JSON array. */
   readonly json: boolean;
-  /** The text, continuation lines joined. */
+  /** The source text, with continuation lines joined. */
   readonly original: string;
   readonly startLine: number;
   readonly endLine: number;
-  /** Flags count that came with newer frontends. */
+  /** Whether flags added by newer frontends are accepted. */
   readonly isModern?: boolean;
-  /** Those right above it, without their mark. */
+  /** The comments directly above the instruction, without their comment markers. */
   readonly comments?: readonly string[];
   readonly heredocs?: readonly Heredoc[];
 }
@@ -33,32 +33,32 @@ export interface ParsedDockerfile {
   readonly lines: readonly Line[];
   readonly escape: string;
   readonly warnings: readonly string[];
-  /** Last lines of instructions that have an empty one among them. */
+  /** The last line number of each instruction that contains an empty continuation line. */
   readonly emptyContinuations: readonly number[];
 }
 
 /** `bufio.MaxScanTokenSize` */
 const LINE_BYTES_MAX = 65_536;
 
-/** `escape` and `syntax` are directives; the first line that is neither ends the search for them. */
+/** `escape` and `syntax` are directives. The first line that is neither ends the directive section. */
 const DIRECTIVE = /^#\s*([a-zA-Z][a-zA-Z0-9]*)\s*=\s*(.+?)\s*$/;
 const WHITESPACE = /[\t\v\f\r ]+/;
 
 interface Directives {
   escape: string;
   readonly seen: Set<string>;
-  /** `# check=` is one, too. */
+  /** Whether `# check=` is also a directive. */
   readonly knowsCheck: boolean;
-  /** Nothing but directives so far. */
+  /** True while only directives have been seen. */
   looking: boolean;
 }
 
 export interface ParseOptions {
-  /** A frontend of a `# syntax=` line that has them; those of 20.10 have not. */
+  /** True for a `# syntax=` frontend that supports heredocs. The frontends of 20.10 do not. */
   readonly heredocs: boolean;
 }
 
-/** `parser.Parse`. Throws what the Dockerfile as a whole is refused with. */
+/** `parser.Parse`. Throws errors that reject the Dockerfile as a whole. */
 export function parseDockerfile(
   text: string,
   options: ParseOptions = { heredocs: false },
@@ -121,7 +121,7 @@ export function parseDockerfile(
   return { lines, escape: directives.escape, warnings, emptyContinuations };
 }
 
-/** `bufio.ScanLines`: without a final CR; stops at a line that is too long. */
+/** `bufio.ScanLines`: strips a trailing CR and stops at a line that is too long. */
 function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   const parts = text.replace(/^\ufeff/, '').split('\n');
   if (parts.at(-1) === '') parts.pop();
@@ -130,7 +130,7 @@ function splitLines(text: string): { raw: string[]; tooLong: boolean } {
   return { raw, tooLong: long >= 0 };
 }
 
-/** An empty comment parts those below it from those above. */
+/** An empty comment line separates the comments below it from those above. */
 function withComment(comments: string[], line: string): string[] {
   if (!isComment(line)) return comments;
   const text = trimSpace(trimLeft(line).slice(1));
@@ -169,7 +169,7 @@ function directive(directives: Directives, line: string): void {
 
 function trimContinuation(line: string, escape: string): { line: string; ended: boolean } {
   const end = line.replace(/[ \t]+$/, '');
-  // Two of them are one that is meant.
+  // A doubled escape character is a literal one.
   const doubled = end.endsWith(escape + escape);
   if (!end.endsWith(escape) || doubled) return { line, ended: true };
   return { line: end.slice(0, -1), ended: false };
@@ -227,7 +227,7 @@ function parseArguments(command: string, rest: string, escape: string): Argument
       return plain(rest === '' ? [] : [rest]);
     case 'onbuild': {
       if (rest === '') return plain([]);
-      // Refused later, so however long the chain is, nobody reads it.
+      // Chained ONBUILD is rejected later, so there is no need to parse the chain, however long.
       if (/^onbuild(\s|$)/i.test(rest)) return plain(['onbuild']);
       const inner = parseLine(rest, [0, 0], escape);
       return plain([inner.command, ...inner.args]);
@@ -246,7 +246,7 @@ function parseMaybeJson(rest: string): Arguments {
   return parseJson(rest) ?? plain([rest]);
 }
 
-/** A JSON array of strings at the beginning of the text; undefined where there is none. */
+/** Parses a JSON array of strings at the start of the text; undefined if there is none. */
 function parseJson(rest: string): Arguments | undefined {
   const text = trimLeft(rest);
   if (!text.startsWith('[')) return undefined;
@@ -266,7 +266,7 @@ function parseJson(rest: string): Arguments | undefined {
   return { args: words as string[], json: true };
 }
 
-/** Index behind the bracket that closes the first one; -1 without one. */
+/** The index after the bracket that closes the first one; -1 if there is none. */
 function endOfJsonArray(text: string): number {
   let depth = 0;
   let quoted = false;
@@ -290,7 +290,7 @@ function parseHealth(rest: string): Arguments {
   return { args: [rest.slice(0, sep), ...args], json };
 }
 
-/** `parseNameVal`: names and values in turn. */
+/** `parseNameVal`: returns alternating names and values. */
 function parsePairs(rest: string, key: string, escape: string): string[] {
   const words = splitWords(rest, escape);
   if (words.length === 0) return [];
@@ -311,7 +311,7 @@ function parsePairs(rest: string, key: string, escape: string): string[] {
   return out;
 }
 
-/** `parseWords`: words with their quotes and escapes still in them. */
+/** `parseWords`: splits into words, keeping their quotes and escapes. */
 export function splitWords(rest: string, escape: string): string[] {
   const words: string[] = [];
   let word: string | undefined;
@@ -326,7 +326,7 @@ export function splitWords(rest: string, escape: string): string[] {
     }
     word ??= '';
     if (ch === escape && quote !== "'") {
-      // A final escape is dropped.
+      // A trailing escape character is dropped.
       if (i + 1 < chars.length) word += ch + chars[++i]!;
       continue;
     }
@@ -338,7 +338,7 @@ export function splitWords(rest: string, escape: string): string[] {
   return words;
 }
 
-/** `extractBuilderFlags`: the words that begin with `--`, and what follows them. */
+/** `extractBuilderFlags`: the words that begin with `--`, and the remaining text. */
 function takeFlags(text: string): { rest: string; flags: string[] } {
   const flags: string[] = [];
   let at = 0;

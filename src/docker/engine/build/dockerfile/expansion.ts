@@ -1,22 +1,25 @@
 /**
- * Expansion of variables and removal of quotes (buildkit `frontend/dockerfile/shell/lex.go`, 20.10):
- * `$x`, `${x}`, `${x:-d}`, `${x:+d}`, `${x:?m}`, `${x?m}` and no more.
+ * Variable expansion and quote removal (buildkit `frontend/dockerfile/shell/lex.go`, 20.10). Supports only
+ * `$x`, `${x}`, `${x:-d}`, `${x:+d}`, `${x:?m}` and `${x?m}`.
  */
 import { Nesting } from '../../../../lib/base';
 import { BuildFailure } from './failure';
 import { goQuote, isSpace } from '../../../../lib/go-compat';
 
-/** `Lex.ProcessWord`. `env` as `NAME=value`; the first of a name counts. */
+/** `Lex.ProcessWord`. `env` holds `NAME=value` entries; the first for a name wins. */
 export function expandWord(word: string, env: readonly string[], escape: string): string {
   return process(word, env, escape).text;
 }
 
-/** `Lex.ProcessWords`: also split at blanks, of values too. */
+/** `Lex.ProcessWords`: also splits at whitespace, including inside variable values. */
 export function expandWords(word: string, env: readonly string[], escape: string): string[] {
   return process(word, env, escape).words;
 }
 
-/** How BuildKit shows an instruction: variables that have a value, everything else as it was written. */
+/**
+ * Formats a word as BuildKit displays an instruction: set variables are expanded, and everything else stays
+ * as written.
+ */
 export function showWord(
   word: string,
   env: readonly string[],
@@ -33,12 +36,12 @@ export function showWord(
 }
 
 export interface NamesInWord {
-  /** Variables that it asks for and that have a value, or have none. */
+  /** The referenced variables, split into those that are set and those that are not. */
   readonly known: readonly string[];
   readonly unknown: readonly string[];
 }
 
-/** Which variables a word asks for. One that cannot be expanded asks for none. */
+/** The variables that a word references; none if it cannot be expanded. */
 export function namesIn(word: string, env: readonly string[], escape: string): NamesInWord {
   const lexer = new WordLexer(word, env, escape);
   try {
@@ -61,14 +64,14 @@ function process(word: string, env: readonly string[], escape: string) {
   }
 }
 
-/** Text of a heredoc: variables count, quotes and escaped characters stay as they are. */
+/** Expands variables in a heredoc's text, leaving quotes and escaped characters unchanged. */
 export function expandDocument(text: string, env: readonly string[], escape: string): string {
   return new WordLexer(text, env, escape).processDocument();
 }
 
 const SPECIAL = '@*#?-$!0';
 
-/** Braces within braces. */
+/** Maximum nesting depth of braces. */
 const WORDS_NESTED = 500;
 const TOO_NESTED = `not simulated: words nested more than ${WORDS_NESTED} deep`;
 
@@ -77,7 +80,7 @@ class Words {
   private word = '';
   private inWord = false;
 
-  /** A character that separates words if it is a blank. */
+  /** Adds a character. Whitespace separates words. */
   add(ch: string): void {
     if (!isSpace(ch)) this.addRaw(ch);
     else if (this.inWord) this.close();
@@ -114,7 +117,7 @@ class WordLexer {
     word: string,
     private readonly env: readonly string[],
     private readonly escape: string,
-    /** `RawQuotes` and `SkipUnsetEnv`: quotes stay, and so do names that have no value. */
+    /** `RawQuotes` and `SkipUnsetEnv`: keeps quotes and unset variables. */
     private readonly raw = false,
   ) {
     this.chars = [...word];

@@ -1,6 +1,6 @@
 /**
- * What goes wrong in a build: thrown inside one step, caught by the build, which answers it in Docker's
- * words (a plain Go error, or `jsonmessage.JSONError` with a code for a RUN that failed).
+ * Build failures. A step throws one, and the build catches it and responds with Docker's error (a plain Go
+ * error, or `jsonmessage.JSONError` with a code for a failed RUN).
  */
 export class BuildFailure extends Error {
   override readonly name = 'BuildFailure';
@@ -8,20 +8,20 @@ export class BuildFailure extends Error {
     message: string,
     /** Exit code of the RUN, in `errorDetail`. */
     readonly code?: number,
-    /** Status, while nothing has been answered yet. */
+    /** The HTTP status to use if the response has not started yet. */
     readonly status = 500,
-    /** Lines of the Dockerfile that it is about. */
+    /** The Dockerfile lines that the error refers to. */
     readonly lines?: LineRange,
   ) {
     super(message);
   }
 
-  /** In other words. */
+  /** The same failure with a different message. */
   retold(message: string): BuildFailure {
     return new BuildFailure(message, this.code, this.status, this.lines);
   }
 
-  /** About those lines, unless it is about others already. */
+  /** Attaches those lines to the failure, unless it already has a location. */
   at(lines: LineRange | undefined): BuildFailure {
     return this.lines || !lines
       ? this
@@ -29,10 +29,10 @@ export class BuildFailure extends Error {
   }
 }
 
-/** First and last, from 1. */
+/** First and last line numbers, 1-based. */
 export type LineRange = readonly [first: number, last: number];
 
-/** Says of what `work` throws which lines it is about. */
+/** Attaches the lines to any failure that `work` throws. */
 export function placeFailure<T>(lines: LineRange | undefined, work: () => T): T {
   try {
     return work();
@@ -41,7 +41,7 @@ export function placeFailure<T>(lines: LineRange | undefined, work: () => T): T 
   }
 }
 
-/** `errors.Wrap`: puts words before the message of what `work` throws. */
+/** `errors.Wrap`: adds a prefix to the message of any failure that `work` throws. */
 export function wrapFailure<T>(words: string, work: () => T): T {
   try {
     return work();

@@ -4,16 +4,16 @@ import type { Line } from './dockerfile';
 
 export interface FlagNames {
   readonly text?: readonly string[];
-  /** May be given more than once. */
+  /** Flags that may be given more than once. */
   readonly list?: readonly string[];
-  /** Known to newer frontends only. */
+  /** Flags that only newer frontends support. */
   readonly modern?: Pick<FlagNames, 'text' | 'list'> & { readonly switches?: readonly string[] };
 }
 
 export interface ParsedFlags {
   readonly text: ReadonlyMap<string, string>;
   readonly list: ReadonlyMap<string, readonly string[]>;
-  /** Names in the order in which they were given. */
+  /** The flag names, in the order given. */
   readonly used: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** `%q` of a `*HealthConfig`, which the builders' messages and cache keys have in them. */
+/** `%q` formatting of a `*HealthConfig`, used in the builders' messages and cache keys. */
 import type { HealthConfig } from '../../../../api';
 import { formatDuration, goQuote, goQuoteList, goQuoteRune } from '../../../../lib/go-compat';
 

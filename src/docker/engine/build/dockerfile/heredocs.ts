@@ -4,16 +4,19 @@ import { goQuote } from '../../../../lib/go-compat';
 
 export interface Heredoc {
   readonly name: string;
-  /** Unquoted: variables in it are expanded (COPY and ADD). */
+  /** True if the delimiter is unquoted, so variables in the body are expanded (COPY and ADD). */
   readonly expand: boolean;
-  /** As it stands behind the instruction: `<<-"EOF"`. */
+  /** The heredoc marker as written after the instruction: `<<-"EOF"`. */
   readonly word: string;
   readonly content: string;
 }
 
 const HEREDOC = /(?:^|[\s;&|(])(?:\d*)(<<(-?)(["']?)([A-Za-z0-9_][^\s"'<>;&|()]*)\3)/g;
 
-/** The bodies behind a line, in the order of their names; `end` is where the next instruction begins. */
+/**
+ * Reads the heredoc bodies that follow a line, in the order of their markers. `end` is where the next
+ * instruction begins.
+ */
 export function readHeredocs(
   line: { readonly original: string; readonly json: boolean },
   raw: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * The instructions of a Dockerfile as data, each checked as far as it can be without running it
- * (buildkit `frontend/dockerfile/instructions/parse.go`, 20.10). Nothing is expanded yet.
+ * Dockerfile instructions as data, each validated as far as possible without running it (buildkit
+ * `frontend/dockerfile/instructions/parse.go`, 20.10). Nothing is expanded yet.
  */
 import type { HealthConfig } from '../../../../api';
 import { BuildFailure, type LineRange } from './failure';
@@ -18,7 +18,7 @@ export interface Pair {
 export interface Argument {
   readonly key: string;
   readonly value: string | undefined;
-  /** What the comment above says of it. */
+  /** The description from the preceding comment. */
   readonly description?: string;
 }
 /** A command in exec form or in shell form (`ShellDependantCmdLine`). */
@@ -38,11 +38,11 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       readonly chown: string;
       readonly chmod: string;
       readonly from: string;
-      /** Digest that an address must have; '' for any. */
+      /** The expected digest of a URL source; '' for any. */
       readonly checksum: string;
-      /** Patterns of what stays behind. */
+      /** Exclude patterns. */
       readonly excludes: readonly string[];
-      /** Files that the Dockerfile itself has (`COPY <<EOF /file`); they go behind the other sources. */
+      /** Inline files (`COPY <<EOF /file`), which are copied after the other sources. */
       readonly documents: readonly Heredoc[];
     }
   | { readonly kind: 'onbuild'; readonly expression: string }
@@ -52,12 +52,12 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
       readonly kind: 'run';
       readonly command: CommandLine;
       readonly flags: readonly string[];
-      /** Values of `--mount`, which only BuildKit has. */
+      /** Values of `--mount`, which only BuildKit supports. */
       readonly mounts: readonly MountSpec[];
-      /** '' for that of the build. */
+      /** '' for the build's network. */
       readonly network: string;
       readonly security: string;
-      /** The script, where it is all that there is. */
+      /** The script, if the heredoc is the whole command. */
       readonly document?: Heredoc;
     }
   | { readonly kind: 'cmd' | 'entrypoint'; readonly command: CommandLine }
@@ -70,7 +70,7 @@ export type Instruction = { readonly original: string; readonly lines?: LineRang
 export interface Stage {
   readonly original: string;
   readonly lines?: LineRange;
-  /** What the comment above says of it: "NAME what it is". */
+  /** The description from the preceding comment: "NAME what it is". */
   readonly description?: string;
   readonly base: string;
   readonly platform: string;
@@ -140,7 +140,7 @@ function parseFrom(line: Line): Omit<Stage, 'instructions'> {
   return { original: trimSpace(line.original), base: args[0]!, platform, name };
 }
 
-/** The instruction in the letters of the file. */
+/** The instruction keyword as written in the file, with its original case. */
 export function writtenWord({ original }: Line): string {
   return /^\s*(\S*)/.exec(original)![1]!;
 }
@@ -205,7 +205,7 @@ function pairsOf(line: Line): Pair[] {
 function oneArgument(line: Line): string {
   if (line.args.length !== 1)
     throw new BuildFailure(`${line.command.toUpperCase()} requires exactly one argument`);
-  // STOPSIGNAL passes over flags, whatever they are.
+  // STOPSIGNAL ignores all flags.
   if (line.command !== 'stopsignal') parseFlags(line);
   return line.args[0]!;
 }
@@ -217,7 +217,7 @@ function parseCopy(line: Line, kind: 'add' | 'copy', original: string): Instruct
     throw new BuildFailure(`${kind.toUpperCase()} ${what}. Destination could not be determined`);
   }
   const names = kind === 'add' ? ['chown', 'chmod'] : ['chown', 'from', 'chmod'];
-  // A link changes no file, only what the cache may keep.
+  // --link changes no files, only what the cache can keep.
   const { text, list } = parseFlags(line, {
     text: names,
     modern: {
@@ -256,7 +256,7 @@ function commandOf(line: Line): CommandLine {
   if (heredocs.length > 0) {
     const text = line.args.join(' ');
     const [first] = heredocs;
-    // Alone it is the script; behind a command the shell reads it.
+    // A heredoc on its own is the script. After a command, the shell reads it.
     if (heredocs.length === 1 && text === first!.word)
       return { words: [first!.content], shell: true };
     const bodies = heredocs.map(({ content, name }) => `${content}${name}\n`).join('');
@@ -317,7 +317,7 @@ function parseShell(line: Line): readonly string[] {
   return line.args;
 }
 
-/** `LABEL` of `docker build --label`: nothing in it is expanded. */
+/** The `LABEL` for `docker build --label`. Nothing in it is expanded. */
 export function labelInstruction(key: string, value: string): Instruction {
   return {
     original: `LABEL ${key}=${value}`,

@@ -23,7 +23,7 @@ export interface MountSpec {
   readonly mode: number | undefined;
 }
 
-/** While it is read: what was not said is undefined. */
+/** A mount being parsed. Options that were not given are undefined. */
 type Draft = { -readonly [K in keyof MountSpec]: MountSpec[K] | undefined } & {
   type: MountType;
 };
@@ -82,7 +82,7 @@ function setField(draft: Draft, key: string, text: string, field: string): void 
   else throw new BuildFailure(`unexpected key '${key}' in '${field}'`);
 }
 
-/** What does not go together. */
+/** Rejects invalid combinations of options. */
 function refuse({ type, from, source, target, id, sharing, mode, uid, gid }: Draft): void {
   for (const [name, value] of Object.entries({ mode, uid, gid }))
     if (value !== undefined && (type === 'bind' || type === 'tmpfs'))

@@ -35,19 +35,19 @@ export interface BuildOptions {
   readonly labels: ReadonlyMap<string, string>;
   readonly cacheFrom: readonly string[];
   readonly remote: string;
-  /** Of all stages that do not name their own. */
+  /** The platform for stages that do not specify one. */
   readonly platform: string;
-  /** Of clients that speak to BuildKit itself. */
+  /** Options from clients that talk to BuildKit directly. */
   readonly frontend?: FrontendOptions;
 }
 
-/** What `POST /build` has no words for. */
+/** Options that `POST /build` has no parameters for. */
 export interface FrontendOptions {
-  /** What is asked of the Dockerfile in place of a build. */
+  /** The subrequest to run against the Dockerfile instead of a build. */
   readonly request: RequestName | undefined;
-  /** Contexts besides the main one, by name: "docker-image://alpine:3.20", "local:NAME". */
+  /** Additional contexts, by name: "docker-image://alpine:3.20", "local:NAME". */
   readonly contexts: ReadonlyMap<string, string>;
-  /** Stages that do without the cache. */
+  /** Stages that are built without the cache. */
   readonly uncached: readonly string[];
 }
 
@@ -72,7 +72,7 @@ export function readBuildOptions(call: ApiCall): BuildOptions | ApiError {
   if (isApiError(ulimits)) return ulimits;
   const flaw = readSetting(call, 'buildargs', { map: 'string' }, 'build args');
   if (isApiError(flaw)) return flaw;
-  // `null` is an argument that the client has no value for (`map[string]*string`).
+  // `null` marks an argument that the client has no value for (`map[string]*string`).
   const buildArgs = readSetting(call, 'buildargs', { map: 'any' }, 'build args');
   if (isApiError(buildArgs)) return buildArgs;
   const labels = readSetting(call, 'labels', { map: 'string' }, 'labels');
@@ -139,7 +139,7 @@ function number(text: string): number {
   return typeof value === 'number' ? value : 0;
 }
 
-/** A parameter that holds JSON of that type; undefined where it is missing, empty or `null`. */
+/** Parses a JSON parameter of that type; undefined if it is missing, empty or `null`. */
 export function queryJson(
   call: ApiCall,
   name: string,
@@ -153,7 +153,7 @@ export function queryJson(
   return 'mismatch' in decoded ? { flaw: decoded.mismatch } : { value: decoded.value ?? undefined };
 }
 
-/** The same, with what the daemon says where it cannot be read. */
+/** Parses a JSON parameter, with the daemon's error message if it is invalid. */
 function readSetting(
   call: ApiCall,
   name: string,

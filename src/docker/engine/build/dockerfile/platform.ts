@@ -1,4 +1,4 @@
-/** Words of a platform that is none (containerd `platforms.Parse`). */
+/** Platform validation and its error messages (containerd `platforms.Parse`). */
 
 const SYSTEMS = ['linux', 'windows', 'darwin', 'freebsd'];
 const MACHINES = [
@@ -15,7 +15,7 @@ const MACHINES = [
 const ALIASES = ['x86_64', 'x86-64', 'aarch64', 'armhf', 'armel', 'i386', 'macos'];
 const KNOWN: readonly string[] = [...SYSTEMS, ...MACHINES, ...ALIASES];
 
-/** Undefined for one that can be understood. */
+/** The error message for an invalid platform; undefined for a valid one. */
 export function refusePlatform(platform: string): string | undefined {
   const quoted = JSON.stringify(platform);
   const parts = platform.split('/');
@@ -37,7 +37,7 @@ const MACHINE_NAMES: ReadonlyMap<string, string> = new Map([
   ['i386', '386'],
 ]);
 
-/** `platforms.Normalize`: what is left out is that of this machine. */
+/** `platforms.Normalize`: missing parts default to the host's. */
 export function normalised(platform: string): string {
   const [first = '', second, ...rest] = platform.toLowerCase().split('/');
   if (second !== undefined) return [first, MACHINE_NAMES.get(second) ?? second, ...rest].join('/');
@@ -49,7 +49,7 @@ export function systemOf(platform: string): string {
   return platform === '' ? 'linux' : normalised(platform).split('/')[0]!;
 }
 
-/** Why an image that is here does not do for a platform (moby `images.GetImage`). */
+/** The reason a local image does not match a platform (moby `images.GetImage`). */
 export function platformMismatch(
   name: string,
   image: { readonly os: string; readonly architecture: string },

@@ -1,4 +1,4 @@
-/** EXPOSE's words (docker/go-connections `nat.ParsePortSpecs`): the container's ports they name. */
+/** Parsing of EXPOSE arguments into container ports (docker/go-connections `nat.ParsePortSpecs`). */
 import { BuildFailure } from './failure';
 
 const PROTOCOLS = ['tcp', 'udp', 'sctp'];

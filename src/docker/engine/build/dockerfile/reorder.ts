@@ -1,6 +1,6 @@
 /**
- * What another order of the Dockerfile would have saved: a step that missed because of a file or an
- * argument, above steps that missed only because they stand on it and do not name what it brings.
+ * Savings from reordering a Dockerfile. Looks for a step that missed the cache because of a file or an
+ * argument, followed by steps that missed only as a result and do not mention that file or argument.
  */
 import type { BuildStage, BuildStepPlan, CacheMissCause, ReorderHint } from '../../../../api';
 
@@ -8,7 +8,7 @@ export interface StepStory {
   readonly step: string;
   readonly startedAt: number;
   endedAt: number | undefined;
-  /** Of a miss. */
+  /** The cause, if the step missed the cache. */
   cause: CacheMissCause | undefined;
   hit: boolean;
 }
@@ -50,7 +50,7 @@ function lasted(story: StepStory | undefined): number {
   return (story?.endedAt ?? 0) - (story?.startedAt ?? 0);
 }
 
-/** What a step below would have to name to need the change. */
+/** The names a later step would have to mention to depend on the change. */
 function namesOf(cause: CacheMissCause | undefined): string[] {
   if (cause?.kind === 'argument') return [cause.name];
   if (cause?.kind !== 'files') return [];

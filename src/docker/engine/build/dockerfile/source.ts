@@ -1,6 +1,6 @@
 /**
- * Where COPY and ADD take files from: the build context or another image's root, as a filesystem with
- * links followed inside it only, and digests of what is copied (moby `builder/remotecontext`).
+ * Sources for COPY and ADD: the build context or another image's root, as a filesystem whose symlinks resolve
+ * only within it, plus digests of the copied files (moby `builder/remotecontext`).
  */
 import { down, encodeUtf8, flattened } from '../../../../lib/base';
 import type { FileSystem, Inode } from '../../../../linux/kernel';
@@ -9,26 +9,26 @@ import { cleanPath } from '../../../../lib/go-compat';
 
 export interface Found {
   readonly inode: Inode;
-  /** Without links, relative to the root; '' for the root. */
+  /** The path relative to the root, with symlinks resolved; '' for the root. */
   readonly path: string;
 }
 
 const LINKS_MAX = 255;
 
-/** `FollowSymlinkInScope` and `Stat`: undefined where there is nothing. */
+/** `FollowSymlinkInScope` and `Stat`: undefined if the path does not exist. */
 export function findIn(fs: FileSystem, path: string): Found | undefined {
   const { known, rest } = resolveIn(fs, path);
   return rest.length === 0 ? known : undefined;
 }
 
 export interface Resolved {
-  /** As far as it is there. */
+  /** The longest prefix of the path that exists. */
   readonly known: Found;
-  /** Names that are not there yet. */
+  /** The remaining components, which do not exist yet. */
   readonly rest: readonly string[];
 }
 
-/** Follows links without leaving the root; what is missing at the end is left over. */
+/** Resolves symlinks without leaving the root. Missing trailing components are returned separately. */
 export function resolveIn(fs: FileSystem, path: string): Resolved {
   const pending = cleanPath(`/${path}`)
     .split('/')
@@ -59,7 +59,7 @@ export function resolveIn(fs: FileSystem, path: string): Resolved {
   return { known: found(), rest: [] };
 }
 
-/** All below a directory in `filepath.Walk`'s order, paths relative to the filesystem's root. */
+/** Walks a directory in `filepath.Walk`'s order, with paths relative to the filesystem's root. */
 export const walkIn = (fs: FileSystem, from: Found): Generator<Found> =>
   flattened(walkBelow(fs, from));
 
@@ -85,7 +85,7 @@ export function readAll(fs: FileSystem, inode: Inode): Uint8Array {
   return fs.read(inode, 0, fs.stat(inode).size);
 }
 
-/** Digest over a file's header, without times, and its content (`tarsum` version 1). */
+/** Digest of a file's header, without timestamps, and its content (`tarsum` version 1). */
 export function hashEntry(
   fs: FileSystem,
   { inode, path }: Found,

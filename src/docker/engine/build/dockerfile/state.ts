@@ -1,4 +1,4 @@
-/** What a stage of a build has come to so far (moby `dispatchState`), and stages that are done. */
+/** The current state of a build stage (moby `dispatchState`), and the finished stages. */
 import { isApiError } from '../../../../api';
 import { emptyConfig, type ContainerConfig, type Image } from '../../../content';
 import type { ImageStore } from '../../images/store';
@@ -11,11 +11,11 @@ const DEFAULT_SHELL: readonly string[] = Object.freeze(['/bin/sh', '-c']);
 export class StageState {
   config: ContainerConfig = emptyConfig();
   maintainer = '';
-  /** A CMD stands in this stage. */
+  /** This stage has a CMD. */
   commandSet = false;
   /** '' for scratch. */
   imageId = '';
-  /** Triggers of the base image that have not run yet. */
+  /** The base image's ONBUILD triggers that have not run yet. */
   triggers: string[] = [];
 
   constructor(
@@ -41,14 +41,17 @@ export class StageState {
     return shell && shell.length > 0 ? shell : DEFAULT_SHELL;
   }
 
-  /** Names that an instruction sees: the environment, then arguments that are not in it. */
+  /** The variables an instruction sees: the environment, then the arguments that are not in it. */
   get environment(): string[] {
     const env = this.config.Env ?? [];
     return [...env, ...this.buildArgs.filterAllowed(env)];
   }
 }
 
-/** Of its own lists and maps, which are then changed. Health is shared, as in `copyRunConfig`. */
+/**
+ * Copies a config along with its lists and maps, so that they can be modified. The health check is shared, as
+ * in `copyRunConfig`.
+ */
 export function copyConfig(config: ContainerConfig): ContainerConfig {
   const copy: ContainerConfig = { ...config };
   copy.Env = config.Env && [...config.Env];
@@ -81,7 +84,7 @@ export class FinishedStages {
     return this.byName.get(name.toLowerCase());
   }
 
-  /** By name or number; undefined where it is neither. */
+  /** Looks up a stage by name or number; undefined if neither matches. */
   get(reference: string): string | undefined {
     const named = this.named(reference);
     if (named !== undefined) return named;
@@ -94,7 +97,7 @@ export class FinishedStages {
   }
 }
 
-/** The image of an id that the build itself made. */
+/** Looks up an image that the build itself made, by ID. */
 export function imageById(store: ImageStore, id: string): Image | undefined {
   if (id === '') return undefined;
   const image = store.find(id);

@@ -1,9 +1,12 @@
-/** The name that somebody may have meant (buildkit `util/suggest`). */
+/** "Did you mean" suggestions for misspelled names (buildkit `util/suggest`). */
 
-/** More changes than this make another word. */
+/** Maximum edit distance for a suggestion. */
 const FARTHEST = 2;
 
-/** The nearest name, in the case of the wrong one; undefined where one is right, or none is near. */
+/**
+ * The closest name, in the same case as the misspelled one; undefined if the name is valid or nothing is
+ * close.
+ */
 export function nearestName(
   given: string,
   names: readonly string[],
@@ -24,7 +27,7 @@ export function nearestName(
   return given === given.toUpperCase() ? nearest.toUpperCase() : nearest;
 }
 
-/** ` (did you mean RUN?)`, or nothing. */
+/** Returns ` (did you mean RUN?)` or an empty string. */
 export function suggestion(
   given: string,
   names: readonly string[],
@@ -35,7 +38,7 @@ export function suggestion(
   return name === undefined ? '' : ` (did you mean ${mark}${name}?)`;
 }
 
-/** Letters to add, leave out or change; nothing above the farthest counts. */
+/** Number of characters to insert, delete or replace. Distances above the maximum are not computed exactly. */
 function editDistance(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > FARTHEST) return FARTHEST + 1;
   let above = Array.from({ length: b.length + 1 }, (_, i) => i);
@@ -55,12 +58,12 @@ const INSTRUCTIONS = [
   ...['MAINTAINER', 'ONBUILD', 'RUN', 'SHELL', 'STOPSIGNAL', 'USER', 'VOLUME', 'WORKDIR'],
 ];
 
-/** What people build on; a base that is not found may be one of them. */
+/** Popular base images, suggested when a base is not found. */
 export const COMMON_IMAGES = [
   ...['alpine', 'busybox', 'centos', 'debian', 'golang', 'ubuntu', 'fedora'],
 ].flatMap((name) => [name, `${name}:latest`]);
 
-/** Adds to an error that names something unknown what may have been meant. */
+/** Adds a suggestion to an error about an unknown name. */
 export function withSuggestion(message: string, stages: readonly string[]): string {
   const instruction = /unknown instruction: (\S+)$/.exec(message)?.[1];
   if (instruction !== undefined) return message + suggestion(instruction, INSTRUCTIONS, false);

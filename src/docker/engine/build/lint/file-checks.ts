@@ -1,4 +1,7 @@
-/** What a Dockerfile is warned of before anything in it is carried out (buildkit `dockerfile2llb/convert.go`). */
+/**
+ * Lint checks that run on a Dockerfile before any instruction is executed (buildkit
+ * `dockerfile2llb/convert.go`).
+ */
 import { isReferenceError, parseReference } from '../../../../api';
 import type { ParsedDockerfile } from '../dockerfile/dockerfile';
 import { expandWord, namesIn } from '../dockerfile/expansion';
@@ -45,7 +48,7 @@ function checkNames(linter: Linter, stages: readonly Stage[]): void {
   }
 }
 
-/** Each instruction as most of them are written. */
+/** Checks that each instruction uses the same case as the majority. */
 function checkCasing(linter: Linter, stages: readonly Stage[]): void {
   const all = stages.flatMap((stage) => [stage, ...stage.instructions]);
   const words = all.map(commandOf);
@@ -60,14 +63,14 @@ function checkCasing(linter: Linter, stages: readonly Stage[]): void {
 
 export interface BaseWords {
   readonly escape: string;
-  /** Arguments before the first FROM as they are without and with those of the build. */
+  /** The arguments before the first FROM, without and with the build's values applied. */
   readonly presets: readonly string[];
   readonly values: readonly string[];
-  /** All that are declared. */
+  /** All declared argument names. */
   readonly declared: readonly string[];
 }
 
-/** The arguments of FROM. */
+/** Checks the arguments of FROM. */
 export function checkBases(linter: Linter, stages: readonly Stage[], words: BaseWords): void {
   const { escape, presets, values } = words;
   for (const { base, lines } of stages) {

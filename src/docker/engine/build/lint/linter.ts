@@ -1,4 +1,4 @@
-/** Collects what a Dockerfile is warned of, but for rules that it sets aside (buildkit `linter.go`). */
+/** The linter, which collects a Dockerfile's warnings except for the rules it skips (buildkit `linter.go`). */
 import { BuildFailure, type LineRange } from '../dockerfile/failure';
 import { goQuote, parseBoolean } from '../../../../lib/go-compat';
 import { RULES, pageOf, type RuleName } from './rules';
@@ -6,16 +6,16 @@ import { RULES, pageOf, type RuleName } from './rules';
 export interface Warning {
   readonly rule: RuleName;
   readonly why: string;
-  /** '' without one. */
+  /** '' if there is no URL. */
   readonly url: string;
   readonly text: string;
   readonly lines: LineRange | undefined;
 }
 
 interface CheckDirective {
-  /** Rules that do not count, or all. */
+  /** The rules to skip, or all. */
   readonly skipped: readonly string[] | 'all';
-  /** A warning fails the build. */
+  /** Whether a warning fails the build. */
   readonly fails: boolean;
 }
 
@@ -23,7 +23,7 @@ export class Linter {
   readonly warnings: Warning[] = [];
   private readonly wishes: CheckDirective;
 
-  /** Wishes as a `# check=` line or `BUILDKIT_DOCKERFILE_CHECK` has them. */
+  /** Takes options in the format of a `# check=` line or `BUILDKIT_DOCKERFILE_CHECK`. */
   constructor(options: string) {
     this.wishes = readCheckDirective(options);
   }
@@ -35,7 +35,7 @@ export class Linter {
     this.warnings.push({ rule, why, url: pageOf(rule), text: tell(...names), lines });
   }
 
-  /** Where it is wished so, there must be nothing to warn of. */
+  /** Fails the build if there are warnings and they are configured as errors. */
   refuse(): void {
     if (!this.wishes.fails || this.warnings.length === 0) return;
     const rules = [...new Set(this.warnings.map(({ rule }) => rule))];
@@ -43,7 +43,7 @@ export class Linter {
   }
 }
 
-/** As a build shows it: "JSONArgsRecommended: ... (line 3)". */
+/** Formats a warning as a build shows it: "JSONArgsRecommended: ... (line 3)". */
 export function shortWarning({ rule, text, lines }: Warning): string {
   return `${rule}: ${text}${lines ? ` (line ${lines[0]})` : ''}`;
 }
@@ -71,7 +71,7 @@ function readCheckDirective(text: string): CheckDirective {
 
 const refused = (why: string) => new BuildFailure(`failed to parse check options: ${why}`);
 
-/** What a `# check=` line among the first ones wishes. */
+/** The options of a `# check=` directive at the top of the file. */
 export function checkDirective(dockerfile: string): string {
   for (const line of dockerfile.replace(/^\ufeff/, '').split('\n')) {
     const [, name = '', value = ''] =

@@ -1,15 +1,15 @@
 /**
- * What BuildKit's frontend warns of in a Dockerfile (buildkit `frontend/dockerfile/linter/ruleset.go`): the
- * name of each rule, why it is one, and what it says of a place that breaks it.
+ * Dockerfile lint rules of BuildKit's frontend (buildkit `frontend/dockerfile/linter/ruleset.go`): each
+ * rule's name, description and violation message.
  */
 import { goQuote } from '../../../../lib/go-compat';
 
 interface Rule {
   readonly why: string;
-  /** The last part of its page's address; '' without one. */
+  /** The last segment of the rule's documentation URL; '' if it has none. */
   readonly page: string;
   readonly tell: (...names: string[]) => string;
-  /** Only for those who ask for it. */
+  /** The rule is opt-in. */
   readonly isExperimental?: true;
 }
 

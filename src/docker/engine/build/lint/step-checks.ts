@@ -1,4 +1,4 @@
-/** What an instruction is warned of when its turn comes, with the variables that it then has. */
+/** Lint checks that run as each instruction is processed, with the variables in scope at that point. */
 import type { IgnoreRules } from '../../../../api';
 import { cleanPath, trimSpace } from '../../../../lib/go-compat';
 import { splitWords } from '../dockerfile/dockerfile';
@@ -8,14 +8,14 @@ import type { Instruction } from '../dockerfile/instructions';
 import { nearestName } from '../dockerfile/suggest';
 import type { Linter } from './linter';
 
-/** What counts of the stage. */
+/** The stage state that the checks need. */
 interface StageNow {
   readonly env: readonly string[];
-  /** Names of its ARGs so far. */
+  /** Names of the stage's ARGs so far. */
   readonly args: readonly string[];
-  /** It has a SHELL of its own. */
+  /** The stage has its own SHELL. */
   readonly hasShell: boolean;
-  /** It, or a stage below it, has had a WORKDIR. */
+  /** The stage or one of its base stages has had a WORKDIR. */
   readonly hasWorkdir: boolean;
 }
 
@@ -23,7 +23,7 @@ const SECRET =
   /(?:_|^)(?:apikey|auth|credential|credentials|key|password|pword|passwd|secret|token)(?:_|$)/i;
 const PUBLIC = /(?:_|^)(?:public|file|version)(?:_|$)/i;
 
-/** Of one stage; it remembers what counts only once. */
+/** The checks for one stage. Tracks the instructions that may appear only once. */
 export class StepChecks {
   private readonly last = new Map<string, LineRange | undefined>();
 
@@ -83,7 +83,7 @@ export class StepChecks {
       this.linter.warn('SecretsUsedInArgOrEnv', lines, command, name);
   }
 
-  /** The one before is told of, as it has no effect. */
+  /** Warns about the earlier occurrence of a repeated instruction, since that one has no effect. */
   private checkOnce(kind: string, command: string, lines: LineRange | undefined): void {
     if (this.last.has(kind))
       this.linter.warn('MultipleInstructionsDisallowed', this.last.get(kind), command);
@@ -121,7 +121,7 @@ export class StepChecks {
   }
 }
 
-/** Words whose variables count. */
+/** The instruction's words in which variables are expanded. */
 function expandedWords(instruction: Instruction): readonly string[] {
   switch (instruction.kind) {
     case 'env':

@@ -1,4 +1,4 @@
-/** Options, files and passphrases of openssl's commands (`apps/lib/apps.c`, `apps/lib/opt.c`). */
+/** Options, files and passphrases for openssl commands (`apps/lib/apps.c`, `apps/lib/opt.c`). */
 import { decodeUtf8, encodeUtf8, RandomStream, toHex } from '../../../../lib/base';
 import { sys, SysError, type Sys } from '../../../kernel';
 import { readPrivateKey, type PrivateKey } from '../../../../lib/pki';
@@ -10,7 +10,7 @@ export interface Arguments {
   readonly operands: readonly string[];
 }
 
-/** All options have one dash. `flags` and `valued` are lists of names with blanks between. */
+/** All options have a single dash. `flags` and `valued` are space-separated lists of names. */
 export function* readArguments(tool: Context, flags: string, valued: string): Sys<Arguments> {
   const [name = '', ...words] = tool.args;
   const given = new Set<string>();
@@ -41,7 +41,7 @@ export function* fail(tool: Context, text: string, status = 1): Sys<never> {
   throw new ToolExit(status);
 }
 
-/** The text of a file that must be there; `what` as in "Could not open file ... for loading WHAT". */
+/** Reads a required file. `what` is as in "Could not open file ... for loading WHAT". */
 export function* loadText(tool: Context, path: string | undefined, what: string): Sys<string> {
   if (path === undefined) return decodeUtf8(yield* sys.readAll(0));
   const bytes = yield* sys.attempt(sys.readFile(path));
@@ -50,7 +50,7 @@ export function* loadText(tool: Context, path: string | undefined, what: string)
   return decodeUtf8(bytes);
 }
 
-/** To `-out` or the standard output. Private keys are nobody else's. */
+/** Writes to `-out` or stdout. Private keys are readable only by their owner. */
 export function* store(args: Arguments, tool: Context, text: string, mode = 0o644): Sys<void> {
   yield* storeAt(tool, args.values.get('out'), text, mode);
 }
@@ -68,7 +68,7 @@ export function* storeAt(
   }
 }
 
-/** `pass:...`, `env:...`, `file:...`; without one the user is asked. */
+/** Reads a passphrase from `pass:...`, `env:...` or `file:...`, or prompts the user by default. */
 export function* passphrase(
   tool: Context,
   source: string | undefined,
@@ -82,7 +82,7 @@ export function* passphrase(
   return yield* fail(tool, `Invalid password argument, missing ':' within the first 4 chars`);
 }
 
-/** One line from the terminal; what is secret is not shown. */
+/** Reads one line from the terminal. Secrets are not echoed. */
 export function* ask(tool: Context, prompt: string, secret: boolean): Sys<string> {
   yield* tool.flush();
   yield* tool.say(prompt);
@@ -102,7 +102,7 @@ export function* ask(tool: Context, prompt: string, secret: boolean): Sys<string
   return line;
 }
 
-/** A private key of a file, decrypted if need be. */
+/** Loads a private key from a file, decrypting it if necessary. */
 export function* loadKey(
   tool: Context,
   path: string,
@@ -117,7 +117,7 @@ export function* loadKey(
   return yield* fail(tool, `Could not read ${what} from ${path}`);
 }
 
-/** Randomness of the machine, for keys and serial numbers. */
+/** The node's random source, for keys and serial numbers. */
 export function* randomStream(): Sys<RandomStream> {
   return new RandomStream(0, toHex(yield* sys.random(32)));
 }

@@ -1,4 +1,7 @@
-/** openssl rand, dgst and base64 (`apps/rand.c`, `apps/dgst.c`, `apps/enc.c`). Differs: `enc` knows no cipher. */
+/**
+ * openssl rand, dgst and base64 (`apps/rand.c`, `apps/dgst.c`, `apps/enc.c`). Difference: `enc` supports no
+ * ciphers.
+ */
 import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha224, sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
@@ -16,7 +19,7 @@ import { sys, SysError, type Sys } from '../../../kernel';
 import type { Context } from '../../tool';
 import { fail, readArguments, type Arguments } from './arguments';
 
-/** With the names that are told. */
+/** The digests, with their display names. */
 const DIGESTS: Readonly<Record<string, readonly [string, CHash]>> = wordTable({
   md5: ['MD5', md5],
   sha1: ['SHA1', sha1],

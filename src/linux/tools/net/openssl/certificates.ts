@@ -1,4 +1,4 @@
-/** openssl x509 and verify: certificates are looked at (`apps/x509.c`, `apps/verify.c`). */
+/** openssl x509 and verify: inspecting certificates (`apps/x509.c`, `apps/verify.c`). */
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../../../../lib/base';
@@ -37,7 +37,7 @@ export function* x509(tool: Context): Sys<number> {
     yield* tool.print(`Certificate will ${ends ? '' : 'not '}expire\n`);
     return ends ? 1 : 0;
   }
-  // In the order of the command line.
+  // Print in command-line order.
   for (const flag of args.flags) yield* tool.print(printed(certificate, flag, args.flags));
   if (!args.flags.has('noout')) yield* store(args, tool, certificatePem(certificate.bytes));
   return 0;
@@ -78,7 +78,7 @@ function printed(certificate: Certificate, flag: string, flags: ReadonlySet<stri
   }
 }
 
-/** No authorities are known to the machine but those that are named. */
+/** The node trusts no CAs except those given explicitly. */
 export function* verify(tool: Context): Sys<number> {
   const args = yield* readArguments(tool, 'verbose show_chain', 'CAfile untrusted purpose');
   const caFile = args.values.get('CAfile');

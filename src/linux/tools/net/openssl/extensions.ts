@@ -1,4 +1,4 @@
-/** Extensions as configuration files write them (x509v3_config(5)). */
+/** X.509 extensions in configuration file syntax (x509v3_config(5)). */
 import type { Sys } from '../../../kernel';
 import {
   authorityKeyExtension,
@@ -17,7 +17,7 @@ import {
 import type { Context } from '../../tool';
 import { fail } from './arguments';
 
-/** Sections of a file, '' for what stands before the first. */
+/** The sections of a file; '' holds anything before the first. */
 export type Sections = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 export function readSections(text: string): Sections {
@@ -55,7 +55,10 @@ function* alternatives(tool: Context, value: string, sections: Sections): Sys<Al
   return names;
 }
 
-/** One section as extensions; keys of subject and issuer are named at the end, as OpenSSL 3 does. */
+/**
+ * Parses one section as extensions. The subject and issuer key identifiers are added at the end, as OpenSSL 3
+ * does.
+ */
 export function* readExtensions(
   tool: Context,
   sections: Sections,

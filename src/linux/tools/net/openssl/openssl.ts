@@ -1,6 +1,7 @@
 /**
- * openssl 3.0 as far as it makes and shows keys and certificates for a Docker engine, random texts and checksums:
- * genrsa, ecparam, req, x509, verify, rand, dgst, base64. What it writes real OpenSSL reads, and the other way round (pki/).
+ * The parts of openssl 3.0 that create and show keys and certificates for a Docker engine, random strings and
+ * checksums: genrsa, ecparam, req, x509, verify, rand, dgst, base64. Real OpenSSL can read its output, and
+ * vice versa (pki/).
  */
 import { wordTable } from '../../../../lib/base';
 import type { Sys } from '../../../kernel';
@@ -19,7 +20,7 @@ const COMMANDS: Readonly<Record<string, (tool: Context) => Sys<number>>> = wordT
   verify,
   x509,
 });
-/** Others that the real one has, not simulated. */
+/** Real openssl commands that are not simulated. */
 const ABSENT =
   /^(asn1parse|ca|ciphers|cms|crl|ec|genpkey|pkcs12|pkcs8|pkey|rsa|s_client|s_server|speed)$/;
 

@@ -1,4 +1,4 @@
-/** openssl req and x509 -req: requests and certificates are made (`apps/req.c`, `apps/x509.c`). */
+/** openssl req and x509 -req: creating signing requests and certificates (`apps/req.c`, `apps/x509.c`). */
 import { sys, SysError, type Sys } from '../../../kernel';
 import {
   certificatePem,
@@ -54,7 +54,7 @@ If you enter '.', the field will be left blank.
 -----
 `;
 
-/** `-subj /C=AU/CN=x`, or what the user answers. */
+/** The subject from `-subj /C=AU/CN=x`, or from interactive prompts. */
 function* subjectOf(tool: Context, args: Arguments): Sys<Name> {
   const given = args.values.get('subj');
   const name: [string, string][] = [];
@@ -84,7 +84,7 @@ function* subjectOf(tool: Context, args: Arguments): Sys<Name> {
   return name;
 }
 
-/** Attributes that nobody uses; the answers go nowhere, as authorities ignore them too. */
+/** Prompts for the unused "extra" attributes. The answers are discarded, since CAs ignore them too. */
 function* askExtras(tool: Context): Sys<void> {
   yield* tool.say(
     "\nPlease enter the following 'extra' attributes\nto be sent with your certificate request\n",
@@ -159,7 +159,7 @@ function* showRequest(tool: Context, args: Arguments): Sys<number> {
   return 0;
 }
 
-/** `x509 -req`: an authority signs, or the requester itself. */
+/** `x509 -req`: signs a request with a CA, or self-signs it. */
 export function* signRequest(tool: Context, args: Arguments): Sys<number> {
   const { values } = args;
   const file = values.get('in');
@@ -207,7 +207,7 @@ export function* signRequest(tool: Context, args: Arguments): Sys<number> {
   return 0;
 }
 
-/** From the serial file beside the authority's certificate, where it is kept. */
+/** The next serial number, from the serial file stored next to the CA certificate. */
 function* nextSerial(tool: Context, { flags, values }: Arguments): Sys<bigint> {
   const given = values.get('set_serial');
   if (given !== undefined) return BigInt(given);

@@ -33,7 +33,7 @@ function colons(bytes: Uint8Array): string {
   return toHex(bytes).match(/../g)?.join(':') ?? '';
 }
 
-/** Rows of so many bytes, each behind an indent. */
+/** Formats bytes as indented rows of a fixed length. */
 function rows(bytes: Uint8Array, each: number, indent: number): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += each) {

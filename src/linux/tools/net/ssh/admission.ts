@@ -1,7 +1,8 @@
 /**
- * Whom an ssh server lets in (OpenSSH `auth.c`, `auth-passwd.c`, `auth2-pubkey.c`).
+ * Authentication in the ssh server (OpenSSH `auth.c`, `auth-passwd.c`, `auth2-pubkey.c`).
  *
- * Knowingly different: who names a key is believed to have it; of sshd_config only the settings here count.
+ * Known differences: a client that presents a public key is assumed to hold the private key, and only the
+ * sshd_config settings handled here take effect.
  */
 import { sha512Crypt } from '../../system/accounts/crypt';
 import type { SshRequest } from './frames';
@@ -31,13 +32,13 @@ export function accountOf(name: string, passwd: string, group: string): Account 
   return { name, uid: Number(uid), gid: Number(gid), groups, home, shell: shell || '/bin/sh' };
 }
 
-/** The first line that sets it counts. */
+/** The first line that sets an option wins. */
 export function settingOf(config: string, name: string): string | undefined {
   const lines = config.split('\n').map((line) => line.trim().split(/[\s=]+/));
   return lines.find(([key]) => key!.toLowerCase() === name.toLowerCase())?.[1];
 }
 
-/** As a refusal names them. */
+/** The enabled authentication methods, as listed in a rejection message. */
 export const methodsOf = (config: string): string[] => [
   ...(settingOf(config, 'PubkeyAuthentication') === 'no' ? [] : ['publickey']),
   ...(settingOf(config, 'PasswordAuthentication') === 'no' ? [] : ['password']),

@@ -1,6 +1,6 @@
 /**
- * What ssh and the machines' ssh server send each other: frames of a kind, a length and bytes. Nothing is encrypted;
- * to everybody else it is a connection to port 22.
+ * The wire protocol between ssh and a node's ssh server: frames with a type, a length and a payload. Nothing
+ * is encrypted; to everything else it is just a connection to port 22.
  */
 import { concatBytes, decodeGoJson, decodeUtf8, encodeUtf8, recordOf } from '../../../../lib/base';
 import { sys, type Sys } from '../../../kernel';
@@ -15,23 +15,23 @@ export interface Frame {
   readonly body: Uint8Array;
 }
 
-/** The first frame: what the client wants. */
+/** The first frame: the client's request. */
 export interface SshRequest {
   readonly user: string;
   readonly command?: string;
   readonly tty?: { readonly cols: number; readonly rows: number };
   readonly term: string;
-  /** It comes from a machine that has its own key, which the others trust. */
+  /** True if the client is on a node, whose key the other nodes trust. */
   readonly isTrusted: boolean;
-  /** Public halves of the user's keys, as authorized_keys has them. */
+  /** The user's public keys, in authorized_keys format. */
   readonly keys?: readonly string[];
   readonly password?: string;
-  /** In place of a command. */
+  /** A subsystem to run instead of a command. */
   readonly subsystem?: 'sftp';
 }
 
 const HEAD_BYTES = 5;
-/** What is longer comes from somebody who speaks another protocol. */
+/** A longer frame means the peer speaks another protocol. */
 const BODY_MAX = 1 << 20;
 
 export function frame(kind: Kind, body: string | Uint8Array = ''): Uint8Array {
@@ -47,7 +47,7 @@ function headOf(bytes: Uint8Array): { readonly kind: Kind; readonly length: numb
   return { kind: KINDS[bytes[0]!] ?? 'end', length: view.getUint32(1) };
 }
 
-/** Exactly so many bytes; fewer where the connection ends. */
+/** Reads exactly `length` bytes, or fewer if the connection closes. */
 function* readWhole(fd: number, length: number): Sys<Uint8Array> {
   const all = new Uint8Array(length);
   let at = 0;
@@ -67,7 +67,7 @@ export function* nextFrame(fd: number): Sys<Frame | undefined> {
   return length > BODY_MAX ? undefined : { kind, body: yield* readWhole(fd, length) };
 }
 
-/** Puts frames together out of pieces. */
+/** Reassembles frames from chunks. */
 export class FrameReader {
   private bytes: Uint8Array = new Uint8Array(0);
 
@@ -84,7 +84,7 @@ export class FrameReader {
   }
 }
 
-/** What an `open` frame says; whatever else may come from others who connect is no request. */
+/** Parses an `open` frame. Anything else that a client sends is not a request. */
 export function requestOf(body: Uint8Array): SshRequest | undefined {
   const record = recordOf(decodeGoJson(decodeUtf8(body)));
   const { user, command, term, tty, isTrusted, keys, password, subsystem } = record;

@@ -1,4 +1,4 @@
-/** How ssh proves who it is: by keys first, then by a password (OpenSSH `sshconnect2.c`); and sshpass. */
+/** ssh client authentication: keys first, then a password (OpenSSH `sshconnect2.c`). Also sshpass. */
 import { decodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
 import { sys, SysError, type Sys } from '../../../kernel';
 import { findProgram } from '../../system/running';
@@ -6,17 +6,20 @@ import type { Context, Options, Tool } from '../../tool';
 import { frame, nextFrame, type Frame, type SshRequest } from './frames';
 
 const HOST_KEY = '/etc/ssh/ssh_host_ed25519_key';
-/** The real sshpass types it into a terminal of its own. */
+/** Passes the password through the environment. Real sshpass types it into its own terminal. */
 const GIVEN_PASSWORD = 'SSHPASS_PASSWORD';
 /** NumberOfPasswordPrompts */
 const PROMPTS = 3;
 
-/** A machine has a key that the others trust; one that ssh-keygen has made has its public half beside it. */
+/**
+ * True on a node, which has a host key that the others trust. A key made by ssh-keygen differs in having a
+ * public key file next to it.
+ */
 export function* isMachine(): Sys<boolean> {
   return (yield* sys.exists(HOST_KEY)) && !(yield* sys.exists(`${HOST_KEY}.pub`));
 }
 
-/** Where a key without a passphrase has the length of its public half (`PROTOCOL.key`). */
+/** Offset of the public key's length in a key without a passphrase (`PROTOCOL.key`). */
 const PUBLIC_AT = 39;
 
 function* publicHalves(paths: readonly string[]): Sys<string[]> {
@@ -32,7 +35,7 @@ function* publicHalves(paths: readonly string[]): Sys<string[]> {
   return keys;
 }
 
-/** Undefined without a terminal. */
+/** Returns undefined if there is no terminal. */
 function* askPassword(prompt: string): Sys<string | undefined> {
   const fd = yield* sys.attemptExcept(sys.open('/dev/tty', { read: true, write: true }), 'EINTR');
   if (fd instanceof SysError) return undefined;
@@ -46,7 +49,7 @@ function* askPassword(prompt: string): Sys<string | undefined> {
   return line.replace(/\n$/, '');
 }
 
-/** The server's last answer. */
+/** Authenticates and returns the server's last reply. */
 export function* logIn(
   tool: Context,
   { all }: Options,

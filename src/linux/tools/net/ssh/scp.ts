@@ -1,5 +1,5 @@
 /**
- * scp: files between machines. Each side runs one, joined by ssh, and they speak the protocol of rcp. Models
+ * scp: copies files between nodes. Each side runs scp, connected by ssh and speaking the rcp protocol. Models
  * OpenSSH 9.2 `scp.c -O`.
  */
 import { concatBytes, decodeUtf8 } from '../../../../lib/base';
@@ -13,7 +13,7 @@ const USAGE = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-
            [-P port] [-S program] [-X sftp_option] source ... target
 `;
 
-/** A pair of descriptors on which the other scp is. */
+/** The pair of descriptors connected to the remote scp. */
 interface Line {
   readonly input: number;
   readonly output: number;
@@ -29,7 +29,7 @@ function* readLine(line: Line): Sys<string> {
   }
 }
 
-/** The other one is content, or says what is wrong. */
+/** Reads the remote side's acknowledgment or error message. */
 function* isAccepted(tool: Context, line: Line): Sys<boolean> {
   const [answer] = yield* sys.read(line.input, 1);
   if (answer === 0) return true;
@@ -46,11 +46,11 @@ function* refuse(line: Line, text: string): Sys<void> {
 
 interface Way {
   readonly isDeep: boolean;
-  /** Told of each file that went through. */
+  /** Called for each transferred file. */
   readonly tell: (name: string, size: number) => Sys<void>;
 }
 
-/** Sends files, and folders with all below them. */
+/** Sends files, and directories recursively. */
 function* sendAll(tool: Context, line: Line, paths: readonly string[], way: Way): Sys<void> {
   if (!(yield* isAccepted(tool, line))) return;
   const open: (string | undefined)[] = [...paths].reverse();
@@ -81,7 +81,7 @@ function* sendAll(tool: Context, line: Line, paths: readonly string[], way: Way)
   }
 }
 
-/** Takes what comes to a place: a folder, or the name of one file. */
+/** Receives files into a target: a directory or a single filename. */
 function* takeAll(tool: Context, line: Line, place: string, way: Way): Sys<void> {
   yield* accept(line);
   const folders = [place];
@@ -127,7 +127,7 @@ function* takeAll(tool: Context, line: Line, place: string, way: Way): Sys<void>
   }
 }
 
-/** Starts the other side's scp and joins it to us by two pipes. */
+/** Starts the remote scp and connects to it with two pipes. */
 function* callOther(
   tool: Context,
   host: string,
@@ -154,7 +154,7 @@ function* callOther(
 
 const quoted = (path: string) => `'${path.replaceAll("'", "'\\''")}'`;
 
-/** `host:path`; a name with a slash in front of the colon is a file here. */
+/** Parses `host:path`. A name with a slash before the colon is a local file. */
 const remoteOf = (text: string) => /^((?:[^@/:]+@)?[^/:]+):(.*)$/.exec(text) ?? undefined;
 
 function* runScp(tool: Context): Sys<number> {

@@ -1,4 +1,7 @@
-/** The subsystem `sftp` of an ssh server: does on files what sshfs asks for (OpenSSH `sftp-server.c`). */
+/**
+ * The ssh server's `sftp` subsystem, which performs the file operations that sshfs requests (OpenSSH
+ * `sftp-server.c`).
+ */
 import { SFTP_FILE_MAX, type SftpAnswer, type SftpRequest } from '../../../../api';
 import {
   concatBytes,
@@ -89,7 +92,7 @@ const NEEDED = {
   truncate: 'size',
 };
 
-/** Anybody who may log in can write here. */
+/** Validates the request, since any user who can log in can send arbitrary input. */
 function requestIn(line: string): SftpRequest | undefined {
   const record = recordOf(decodeGoJson(line));
   const needed =

@@ -1,6 +1,7 @@
 /**
- * ssh, from one machine to another. Models OpenSSH 9.2 `ssh.c`, `clientloop.c`. Differs: the machines know each
- * other's keys from the start, and of other servers it does not ask whether to go on; nothing is forwarded.
+ * The ssh client, for connections between nodes. Models OpenSSH 9.2 `ssh.c`, `clientloop.c`. Differences:
+ * nodes know each other's keys from the start, there is no host key prompt for other servers, and there is no
+ * forwarding.
  */
 import { decodeUtf8 } from '../../../../lib/base';
 import { errnoText, sys, SysError, type Sys, type Termios } from '../../../kernel';
@@ -44,7 +45,10 @@ function* connect(tool: Context, host: string, port: number): Sys<number> {
 
 const sizeText = (size: { cols: number; rows: number }) => JSON.stringify(size);
 
-/** Joins our streams to the other machine's until its program has ended; undefined where it went away. */
+/**
+ * Connects the local streams to the remote ones until the remote program exits. Returns undefined if the
+ * connection is lost.
+ */
 function* converse(fd: number, hasTerminal: boolean): Sys<number | undefined> {
   let state = { input: true };
   for (;;) {
@@ -82,7 +86,7 @@ const RAW: Partial<Termios> = {
   opost: false,
 };
 
-/** They may stand on both sides of the destination. */
+/** Options may appear before or after the destination. */
 function* optionsOf(tool: Context): Sys<Options> {
   const short = '46AaCfGgKkMNnqsTtVvXxYyB:b:c:D:E:e:F:I:i:J:L:l:m:O:o:p:P:R:S:W:w:';
   const before = yield* tool.options({ short, posix: true });

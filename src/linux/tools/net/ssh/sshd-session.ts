@@ -1,11 +1,13 @@
-/** One connection of sshd: lets its user in, starts the shell, and carries its streams (OpenSSH `session.c`). */
+/**
+ * One sshd connection: authenticates the user, starts the shell and relays its streams (OpenSSH `session.c`).
+ */
 import { decodeGoJson, decodeUtf8, recordOf } from '../../../../lib/base';
 import { signalNumber, sys, SysError, type Sys } from '../../../kernel';
 import { accountOf, isAdmitted, methodsOf, TRIES_MAX, type Account } from './admission';
 import { frame, nextFrame, requestOf, type Frame, type SshRequest } from './frames';
 import { serveSftp } from './sftp-server';
 
-/** Where a child of the listener has its client. */
+/** The descriptor of the client connection in a child of the listener. */
 export const CLIENT = 3;
 
 export interface Login {
@@ -41,7 +43,7 @@ function* authenticate(
   return undefined;
 }
 
-/** The child that becomes the user's shell. Nothing of the server's environment goes with it. */
+/** The child that execs the user's shell. It inherits none of the server's environment. */
 export function* becomeUser({ account, request }: Login): Sys<number> {
   const { name, uid, gid, groups, home, shell } = account;
   if (request.tty) yield* sys.setctty(0);
@@ -55,7 +57,7 @@ export function* becomeUser({ account, request }: Login): Sys<number> {
   return yield* sys.exec(shell, argv, request.tty ? { ...env, TERM: request.term } : env);
 }
 
-/** Our ends of the user's streams; with a terminal all are its master. */
+/** The server's ends of the user's streams. With a terminal, all of them are its master. */
 interface Streams {
   input: number | undefined;
   outputs: (readonly [fd: number, kind: 'out' | 'err'])[];

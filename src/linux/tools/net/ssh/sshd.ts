@@ -1,6 +1,6 @@
 /**
- * sshd as its package brings it: listens, and has a child for each client. Models OpenSSH 9.2 `sshd.c`. It speaks
- * the frames of frames.ts, so only the simulated ssh gets in.
+ * sshd as installed by its package: listens and forks a child per client. Models OpenSSH 9.2 `sshd.c`. It
+ * speaks the protocol in frames.ts, so only the simulated ssh can connect.
  */
 import { errnoText, sys, SysError, type SocketAddress, type Sys } from '../../../kernel';
 import type { Context, Tool } from '../../tool';
@@ -10,16 +10,16 @@ import { isMachine } from './log-in';
 import { becomeUser, CLIENT, serveClient, textOr, type Login } from './sshd-session';
 
 interface Settings {
-  /** The command line's, then the file's. */
+  /** Settings from the command line, followed by those from the file. */
   readonly config: string;
-  /** To the standard error; else to a syslog, which nobody has. */
+  /** True to log to stderr. Otherwise logs go to syslog, which does not exist here. */
   readonly logs: boolean;
 }
 
-/** What a child is for. */
+/** The task that a child process is started for. */
 type Image = { login: Login } | (Settings & { peer?: SocketAddress });
 
-/** Those that would keep somebody out must not be passed over. */
+/** Unsupported settings that restrict access, and so must not be silently ignored. */
 const UNHEEDED = [
   'AllowUsers',
   'DenyUsers',
@@ -63,12 +63,12 @@ function* listen(tool: Context, settings: Settings): Sys<number> {
   }
 }
 
-/** Why it will not start. */
+/** The reason sshd cannot start, if any. */
 function* flawOf(): Sys<string | undefined> {
   const files = yield* sys.attempt(sys.readdir('/etc/ssh'));
   if (files instanceof SysError || !files.some(({ name }) => /^ssh_host_\w+_key$/.test(name)))
     return 'sshd: no hostkeys available -- exiting.';
-  // Debian's; a machine's own server has made it.
+  // Debian's sshd needs this directory. On a node, the built-in server has already created it.
   const needsFolder = (yield* sys.exists('/etc/debian_version')) && !(yield* isMachine());
   if (!needsFolder || (yield* sys.exists('/run/sshd'))) return undefined;
   return 'Missing privilege separation directory: /run/sshd';

@@ -1,4 +1,6 @@
-/** adduser, addgroup, deluser, delgroup, passwd and chpasswd as BusyBox has them. Models its `loginutils`. */
+/**
+ * The BusyBox versions of adduser, addgroup, deluser, delgroup, passwd and chpasswd. Models its `loginutils`.
+ */
 import { errnoText, sys, type Sys } from '../../../kernel';
 import { linesOf, ToolExit, type Context, type Tool } from '../../tool';
 import { cryptPassword } from './crypt';
@@ -15,7 +17,7 @@ function* numberOf(tool: Context, text: string): Sys<number> {
   return id;
 }
 
-/** The first number that no user and, for a group of one's own, no group has. */
+/** The first ID not used by any user or, if the user gets its own group, by any group. */
 function* freeId(
   tool: Context,
   accounts: Accounts,
@@ -29,7 +31,7 @@ function* freeId(
   return yield* tool.fail('no uids left');
 }
 
-/** `USER GROUP`: somebody more in a group. */
+/** `USER GROUP`: adds a user to a group. */
 function* join(tool: Context, accounts: Accounts, name: string, into: string): Sys<number> {
   if (!accounts.user(name)) yield* tool.fail(`unknown user ${name}`);
   const group = accounts.groups.find((g) => g.name === into);
@@ -136,7 +138,7 @@ function* runAddgroup(tool: Context): Sys<number> {
   return 0;
 }
 
-/** deluser and delgroup are one applet, which looks at its name. */
+/** deluser and delgroup are one applet, which dispatches on its name. */
 function* runRemove(tool: Context): Sys<number> {
   const isUser = tool.name === 'deluser';
   const { flags, operands } = yield* tool.options({
@@ -181,7 +183,7 @@ function* leave(tool: Context, accounts: Accounts, name: string, from: string): 
   return 0;
 }
 
-/** A line that is not shown while it is typed. */
+/** Reads a line without echoing it. */
 export function* readSecret(tool: Context, prompt: string): Sys<string | undefined> {
   yield* tool.print(prompt);
   yield* tool.flush();

@@ -1,6 +1,6 @@
 /**
- * Passwords as /etc/shadow keeps them: SHA-512-crypt with a salt of its own. Models Drepper's "Unix crypt using
- * SHA-256 and SHA-512". Debian's default is yescrypt and BusyBox's DES; all of them read this one.
+ * Password hashes for /etc/shadow: salted SHA-512-crypt. Models Drepper's "Unix crypt using SHA-256 and
+ * SHA-512". Debian defaults to yescrypt and BusyBox to DES, but both can read this format.
  */
 import { sha512 } from '@noble/hashes/sha2.js';
 import { concatBytes, encodeUtf8 } from '../../../../lib/base';
@@ -10,7 +10,7 @@ const LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxy
 const ROUNDS = 5000;
 const SIZE = 64;
 
-/** The block as often as it takes to fill `length`. */
+/** Repeats the block to fill `length`. */
 function filled(block: Uint8Array, length: number): Uint8Array {
   const out = new Uint8Array(length);
   for (let at = 0; at < length; at += block.length) out.set(block.subarray(0, length - at), at);
@@ -21,7 +21,7 @@ function repeated(bytes: Uint8Array, times: number): Uint8Array {
   return filled(bytes, bytes.length * times);
 }
 
-/** Three bytes as four letters, the lowest bits first. */
+/** Encodes three bytes as four characters, lowest bits first. */
 function letters(value: number, count: number): string {
   let text = '';
   for (let i = 0; i < count; i++) text += LETTERS[(value >> (6 * i)) & 63]!;
@@ -46,7 +46,7 @@ export function sha512Crypt(password: string, salt: string): string {
     digest = sha512(concatBytes(block));
   }
   let text = '';
-  // Bytes 0, 21, 42, then each group turned by one.
+  // Bytes 0, 21, 42, then each group rotated by one.
   for (let i = 0, at = [0, 21, 42]; i < 21; i++, at = [at[1]! + 1, at[2]! + 1, at[0]! + 1])
     text += letters((digest[at[0]!]! << 16) | (digest[at[1]!]! << 8) | digest[at[2]!]!, 4);
   return `$6$${salt}$${text}${letters(digest[SIZE - 1]!, 2)}`;

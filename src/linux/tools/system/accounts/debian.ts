@@ -1,6 +1,6 @@
 /**
- * adduser, addgroup, deluser and delgroup as Debian has them, on top of shadow-utils. Models the package adduser
- * 3.134 with its own configuration.
+ * The Debian versions of adduser, addgroup, deluser and delgroup, built on shadow-utils. Models the adduser
+ * 3.134 package with its default configuration.
  */
 import { wordTable } from '../../../../lib/base';
 import { errnoText, sys, type Sys } from '../../../kernel';
@@ -38,7 +38,7 @@ const LONG: Readonly<Record<string, string>> = wordTable({
   backup: 'backup',
   'only-if-empty': 'only-if-empty',
 });
-/** The first numbers of people and of the system. */
+/** The first IDs for regular users and system users. */
 const FIRST = { person: 1000, system: 100 };
 const LAST = { person: 59_999, system: 999 };
 
@@ -109,7 +109,7 @@ function* checkName(tool: Context, name: string, mayBeBad: boolean): Sys<void> {
   if (!/^[a-z][-a-z0-9_]*\$?$/.test(name) && !mayBeBad) yield* tool.fail(NAME_RULES.ours);
 }
 
-/** Of a folder that is there although it is to be made, or the other way round. */
+/** Warns if the home directory to be created already exists, or if one that is not to be created is missing. */
 function* warnOfHome(tool: Context, home: string, isOff: boolean): Sys<void> {
   const exists = yield* sys.exists(home);
   if (exists === isOff) return;
@@ -192,7 +192,7 @@ function* givenGroup(
   );
 }
 
-/** A number that neither a user nor, for a group of one's own, a group has. */
+/** An ID not used by any user or, if the user gets its own group, by any group. */
 function newId(accounts: Accounts, isSystem: boolean, hasOwn: boolean): number {
   const users = accounts.users.map((user) => user.uid);
   return freeId(

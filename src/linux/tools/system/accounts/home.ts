@@ -1,4 +1,4 @@
-/** The folder of a new user, with what /etc/skel has for it. */
+/** A new user's home directory, populated from /etc/skel. */
 import { sys, SysError, type Sys } from '../../../kernel';
 import { joinPath, statOrNone } from '../../files/paths';
 import type { User } from './tables';
@@ -17,11 +17,14 @@ function* copyTree(from: string, to: string, owner: User): Sys<void> {
 
 export interface HomeOptions {
   readonly skeleton?: string | undefined;
-  /** Folders that lead to it are made too. */
+  /** Also creates parent directories. */
   readonly isDeep?: boolean;
 }
 
-/** Why it could not be made; undefined when it is there. `existed`: it was there before. */
+/**
+ * Creates the home directory. Returns the reason for a failure, or undefined on success; `existed` means it
+ * was already there.
+ */
 export function* makeHome(
   user: User,
   mode: number,

@@ -1,4 +1,4 @@
-/** What the programs of shadow-utils say of their options, for `--help` and behind a wrong one. */
+/** Usage text of the shadow-utils programs, shown for `--help` and after an invalid option. */
 import { wordTable } from '../../../../lib/base';
 
 export const SHADOW_USAGE: Readonly<Record<string, string>> = wordTable({

@@ -28,7 +28,7 @@ const USER_OPTIONS: OptionSpec['long'] = {
   'selinux-user': '=Z',
 };
 
-/** The one name that each of them is given. */
+/** The single name operand that each of these tools takes. */
 function* nameOf(tool: Context, { operands }: Options): Sys<string> {
   if (operands.length !== 1) yield* tool.usage();
   return operands[0]!;
@@ -131,7 +131,7 @@ function* runUseradd(tool: Context): Sys<number> {
   return flags.has('m') && !flags.has('M') ? yield* createHome(tool, user, values.get('k')) : 0;
 }
 
-/** The same number as the user's, where it is free and of that kind. */
+/** Uses the UID as the GID if it is free and in the right range. */
 function ownGroupId(accounts: Accounts, uid: number, isSystem: boolean): number {
   const fits = isSystem ? uid >= 100 && uid <= 999 : uid >= 1000 && uid <= 60_000;
   const isFree = accounts.groups.every((group) => group.gid !== uid);
@@ -230,7 +230,7 @@ function* changeGroups(
   }
 }
 
-/** Files in a home belong to the user, not to the number. */
+/** Chowns the files in a home directory from a user's old UID to the new one. */
 function* handOver(path: string, from: number, to: number): Sys<void> {
   const stat = yield* sys.lstat(path);
   if (stat.uid === from) yield* sys.chown(path, to, stat.gid, false);

@@ -1,4 +1,4 @@
-/** su: a shell, or one command, as somebody else. Models util-linux and BusyBox `su.c`. */
+/** su: runs a shell or one command as another user. Models util-linux and BusyBox `su.c`. */
 import { sys, SysError, type Sys } from '../../../kernel';
 import { becomeProgram } from '../running';
 import type { Context, Tool } from '../../tool';

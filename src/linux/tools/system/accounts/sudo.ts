@@ -1,6 +1,7 @@
 /**
- * sudo: one command as somebody else. Models sudo 1.9.13 with the rules of /etc/sudoers as far as they say who may
- * do everything, and whether that takes a password. It has to be set-uid root, as its package installs it.
+ * sudo: runs one command as another user. Models sudo 1.9.13, honoring only the /etc/sudoers rules that say
+ * who may run everything and whether a password is required. It must be set-uid root, as its package installs
+ * it.
  */
 import { sys, SysError, type Sys } from '../../../kernel';
 import { becomeProgram } from '../running';
@@ -21,7 +22,7 @@ usage: sudo -e [-ABkNnS] [-r role] [-t type] [-C num] [-D directory] [-g group]
 `;
 const SECURE_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** The lines of /etc/sudoers and of what lies in the folder beside it. */
+/** The lines of /etc/sudoers and of the files in its drop-in directory. */
 function* rules(): Sys<string[]> {
   const main = yield* sys.attempt(sys.readText('/etc/sudoers'));
   const texts = [
@@ -35,7 +36,7 @@ function* rules(): Sys<string[]> {
   return texts.join('\n').split('\n');
 }
 
-/** Whether a user may, and with a password; the last rule counts. */
+/** Whether a user may use sudo, and whether a password is required. The last matching rule wins. */
 function* rightOf(accounts: Accounts, user: User): Sys<'no' | 'password' | 'free'> {
   const groups = accounts.groups
     .filter(({ members, gid }) => members.includes(user.name) || gid === user.gid)
@@ -51,7 +52,7 @@ function* rightOf(accounts: Accounts, user: User): Sys<'no' | 'password' | 'free
   return right;
 }
 
-/** Asks up to three times. */
+/** Prompts for the password up to three times. */
 export function* knowsPassword(
   tool: Context,
   name: string,
@@ -197,7 +198,7 @@ function* runSudo(tool: Context): Sys<number> {
     ...given,
   };
   const called = request.isLogin ? `-${shell.replace(/^.*\//, '')}` : argv[0]!;
-  // sudo's words for what is not there are its own.
+  // sudo has its own message for a missing command.
   const isThere = argv[0]!.includes('/') || (yield* isInPath(argv[0]!));
   if (!isThere) return yield* tool.fail(`${argv[0]!}: command not found`);
   return yield* becomeProgram(tool, argv, env, called);

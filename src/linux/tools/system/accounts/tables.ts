@@ -1,6 +1,6 @@
 /**
- * /etc/passwd and /etc/group with their shadows, as tables that tools change and write back. What is no such
- * file in a root stays away.
+ * /etc/passwd, /etc/group and their shadow files, as tables that tools modify and write back. A file missing
+ * from the root filesystem is not created.
  */
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { formatTime, largest } from '../../../shell';
@@ -31,7 +31,7 @@ const DAY_US = 86_400e6;
 export class Accounts {
   constructor(
     private readonly tables: Map<TableName, readonly Row[]>,
-    /** Days since 1970: when a password was changed. */
+    /** Days since 1970, used as the date of a password change. */
     private readonly today: number,
   ) {}
 
@@ -60,7 +60,7 @@ export class Accounts {
     return this.users.find((user) => user.name === name);
   }
 
-  /** By name or number. */
+  /** Looks up a group by name or GID. */
   group(text: string): Group | undefined {
     const { groups } = this;
     return groups.find((g) => g.name === text) ?? groups.find((g) => String(g.gid) === text);
@@ -81,7 +81,7 @@ export class Accounts {
     this.tables.set(table, next);
   }
 
-  /** Without a shadow the password stands in the table itself, if not `mark` does. */
+  /** Without a shadow file, the password goes in the passwd table itself, unless `mark` is given. */
   addUser(user: User, password = '!', mark = this.tables.has('shadow') ? 'x' : password): void {
     this.changeUser(user.name, user, mark);
     this.put('shadow', user.name, [
@@ -97,7 +97,7 @@ export class Accounts {
     ]);
   }
 
-  /** Also under a new name. */
+  /** Updates a user, possibly renaming it. */
   changeUser(name: string, user: User, password?: string): void {
     const { uid, gid, gecos, home, shell } = user;
     const mark = password ?? this.rows('passwd').find((row) => row[0] === name)?.[1] ?? 'x';
@@ -129,7 +129,7 @@ export class Accounts {
     return this.rows(table).find((row) => row[0] === name)?.[1];
   }
 
-  /** As `passwd -S` writes the day. */
+  /** The date of the last password change, as `passwd -S` prints it. */
   changedOn(name: string): string {
     const days = Number(this.rows('shadow').find((row) => row[0] === name)?.[2] ?? 0);
     return formatTime('%m/%d/%Y', days * DAY_US);
@@ -148,7 +148,7 @@ export class Accounts {
       ]);
   }
 
-  /** `own`: made with its user, by useradd. */
+  /** `own` marks a group that useradd creates along with its user. */
   addGroup(name: string, gid: number, own = false): void {
     const mark = own && !this.tables.has('gshadow') ? '!' : 'x';
     this.put('group', name, [name, mark, String(gid), '']);
@@ -157,7 +157,7 @@ export class Accounts {
 
   changeGroup(name: string, next: string, gid: number): void {
     const row = this.rows('group').find((r) => r[0] === name)!;
-    // A new name is a new line.
+    // A renamed group is written as a new line.
     if (next !== name) this.put('group', name, undefined);
     this.put('group', next, [next, row[1]!, String(gid), row[3] ?? '']);
     const shadow = this.rows('gshadow').find((row) => row[0] === name);
@@ -176,7 +176,7 @@ export class Accounts {
     }
   }
 
-  /** As shadow-utils chooses: above the highest of people, below the lowest of the system. */
+  /** Picks an ID as shadow-utils does: above the highest regular ID, or below the lowest system ID. */
   freeId(kind: 'uid' | 'gid', isSystem: boolean): number {
     const ids = kind === 'uid' ? this.users.map((u) => u.uid) : this.groups.map((g) => g.gid);
     const [from, to] = isSystem ? [101, 999] : [1000, 60_000];
@@ -184,7 +184,7 @@ export class Accounts {
     if (!isSystem) return largest(used, from - 1) + 1;
     let id = to;
     for (const taken of used) if (taken <= id) id = taken - 1;
-    // Where that is at its end, what is free in between.
+    // If the range is exhausted, use a free ID in between.
     if (id < from) for (id = to; used.has(id); id--);
     return id;
   }
@@ -209,7 +209,7 @@ export function* readAccounts(): Sys<Accounts> {
   return new Accounts(tables, Math.floor((yield* sys.clock()).unixUs / DAY_US));
 }
 
-/** Writes them back; who may not is told so. */
+/** Writes the tables back, or prints an error if the user lacks permission. */
 export function* saveAccounts(tool: Context, accounts: Accounts): Sys<void> {
   const failed = yield* sys.attempt(accounts.save());
   if (failed instanceof SysError) yield* tool.fail(`/etc/passwd: ${errnoText(failed.errno)}`);

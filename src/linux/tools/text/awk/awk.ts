@@ -27,7 +27,7 @@ function problem(tool: Context, fault: AwkFault, text: string): string {
   }
   if (fault.missing === 'nothing')
     return `line ${fault.line}: extra '}'\n${tool.name}: line ${fault.line}: syntax error at or near end of line`;
-  // mawk has read the line's end by the time it complains.
+  // mawk has already consumed the newline when it reports the error.
   if (atEnd && fault.missing === '}') return `line ${fault.line + 1}: missing } near end of file`;
   const near = atEnd ? 'at or near end of line' : `at or near ${fault.token}`;
   return `line ${fault.line}: syntax error ${near}`;
@@ -54,7 +54,7 @@ function* programText(tool: Context, files: readonly string[], operands: string[
   return parts.join('\n');
 }
 
-/** mawk reads its options itself: one letter each, and -W for what is its own. */
+/** mawk parses its own options: one letter each, and -W for its extensions. */
 function* mawkAnswers(tool: Context): Sys<number | undefined> {
   const [first = '', second = ''] = tool.args;
   if (/^-W ?v/.test(first + second)) yield* tool.print(MAWK_VERSION);

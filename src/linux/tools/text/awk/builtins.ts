@@ -1,4 +1,4 @@
-/** Awk's own functions. */
+/** awk's built-in functions. */
 import { sys, type Sys } from '../../../kernel';
 import { formatTime, roomForElements, withinMemoryLimit } from '../../../shell';
 import {
@@ -83,7 +83,7 @@ export function* callBuiltin(m: AwkEvaluator, name: string, args: readonly Expr[
   }
 }
 
-/** "YYYY MM DD HH MM SS" as seconds since 1970; -1 if it is none. */
+/** Converts "YYYY MM DD HH MM SS" to seconds since 1970; -1 if it is invalid. */
 function secondsOf(text: string): number {
   const parts = text.trim().split(/\s+/).map(Number);
   if (parts.length < 6 || parts.some(Number.isNaN)) return -1;
@@ -103,16 +103,19 @@ const BIT_FUNCTIONS: ReadonlyMap<string, (x: bigint, y: bigint) => bigint> = new
   ['or', (x, y) => x | y],
   ['xor', (x, y) => x ^ y],
   ['compl', (x) => ~x],
-  // The processor looks at the lowest six bits of a shift.
+  // The CPU uses only the low six bits of a shift count.
   ['lshift', (x, y) => x << (y & 63n)],
   ['rshift', (x, y) => x >> (y & 63n)],
 ]);
 
-/** A number as 64 bits; what is no number, or endless, has none. */
+/** Converts a number to 64 bits. NaN and infinity become 0. */
 const bitsOf = (value = 0): bigint =>
   BigInt.asUintN(64, BigInt(Number.isFinite(value) ? Math.trunc(value) : 0));
 
-/** BusyBox's gensub(regex, text, "g" or which, target): the target changed, not the variable. */
+/**
+ * BusyBox's gensub(regex, text, "g" or which, target): returns the modified target and leaves the variable
+ * unchanged.
+ */
 function* replacedCopy(
   m: AwkEvaluator,
   args: readonly Expr[],
@@ -159,7 +162,7 @@ function* numeric(m: AwkEvaluator, name: string, values: readonly Value[]): Sys<
       const before = m.seed;
       m.seed = values.length > 0 ? x : Math.floor((yield* sys.clock()).unixUs / 1e6);
       m.state = (Math.abs(Math.trunc(m.seed)) % (MODULUS - 1)) + 1;
-      // The first draws of near seeds are alike.
+      // Discard the first few values, which are similar for nearby seeds.
       for (let i = 0; i < 5; i++) m.state = (m.state * 16807) % MODULUS;
       return before;
     }
@@ -176,7 +179,7 @@ function* length(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
   return m.text(yield* m.evaluate(first)).length;
 }
 
-/** The first character is 1. A start before it does not shorten the length; mawk even adds the way to it. */
+/** Positions start at 1. A start before that does not shorten the length; mawk even adds the distance to it. */
 function substring(text: string, start: number, length: number | undefined, wide: boolean): string {
   if (!wide) {
     const first = Math.trunc(start);
@@ -193,7 +196,7 @@ function substring(text: string, start: number, length: number | undefined, wide
 
 function* split(m: AwkEvaluator, args: readonly Expr[]): Sys<number> {
   const text = m.text(yield* m.evaluate(args[0]!));
-  // Every character may become a part.
+  // In the worst case, every character becomes an element.
   checkItems(text.length);
   const array = args[1]!;
   const by = args[2];
@@ -221,7 +224,7 @@ function* substitute(m: AwkEvaluator, args: readonly Expr[], all: boolean): Sys<
     regex,
     withinMemoryLimit(text, (found: string, ...rest: unknown[]) => {
       if (!all && count > 0) return found;
-      // After a match, an empty one in the same place does not count.
+      // An empty match directly after another match does not count.
       const at = rest.find((r) => typeof r === 'number') as number;
       if (found === '' && count > 0 && at > 0 && lastEnd === at && !m.wide) return '';
       count++;

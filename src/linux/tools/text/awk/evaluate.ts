@@ -1,6 +1,6 @@
 /**
- * The values of awk's expressions. Models mawk 1.3.4 (Debian) and BusyBox awk; they differ in how large whole
- * numbers are printed, in random numbers and in messages.
+ * Evaluation of awk expressions. Models mawk 1.3.4 (Debian) and BusyBox awk, which differ in how they print
+ * large integers, in random numbers and in messages.
  */
 import { deeper, sys, SysError, type Sys } from '../../../kernel';
 import { typedBytes } from '../byte-text';
@@ -24,15 +24,15 @@ import {
   type Value,
 } from './values';
 
-/** How a statement left. */
+/** The control flow result of a statement. */
 export type Flow = undefined | 'next' | 'nextfile' | 'break' | 'continue' | 'exit' | 'return';
-/** Functions within functions. */
+/** Maximum function call depth. */
 const CALLS_MAX = 5000;
-/** Fields of a record. */
+/** Maximum fields per record. */
 const FIELDS_MAX = 1_000_000;
 const LONG_VALUE = 4096;
 
-/** What may hang on its left side, any number of times. */
+/** Expressions that can chain on their left operand to any length. */
 type Hanging = Extract<Expr, { kind: 'binary' | 'match' | 'in' | 'getline' }>;
 const hangs = (e: Expr): e is Hanging =>
   e.kind === 'binary' || e.kind === 'match' || e.kind === 'in' || e.kind === 'getline';
@@ -48,7 +48,7 @@ function joined(left: string, right: string): string {
   return left + right;
 }
 
-/** What an awk program holds, and its expressions; what runs its statements stands on it. */
+/** An awk program's state and its expression evaluator. The statement interpreter extends this class. */
 export abstract class AwkEvaluator {
   readonly globals = new Map<string, Cell>();
   private locals: Map<string, Cell> | undefined;
@@ -121,7 +121,7 @@ export abstract class AwkEvaluator {
     return toText(value, typeof format === 'string' ? format : '%.6g', this.wide);
   }
 
-  /** What printf and sprintf make of their arguments, or why mawk makes nothing of them. */
+  /** Formats the arguments of printf or sprintf, or returns mawk's error. */
   format(who: 'printf' | 'sprintf', values: readonly Value[]): string | FormatFault {
     const format = this.text(values[0]);
     try {
@@ -132,7 +132,7 @@ export abstract class AwkEvaluator {
     }
   }
 
-  /** What ends a run of mawk; it tells where in the input it was. */
+  /** Creates a fatal mawk runtime error, which includes the position in the input. */
   broken(reason: string): AwkStop {
     const [file, fileCount, count] = ['FILENAME', 'FNR', 'NR'].map((name) =>
       this.text(this.global(name).value),
@@ -143,7 +143,7 @@ export abstract class AwkEvaluator {
   }
 
   assignVariable(name: string, value: Value): void {
-    // A new FS is for the records to come.
+    // A new FS applies only to later records.
     if (name === 'FS') this.record.split();
     if (name === 'NF') this.record.count = this.fieldIndex(value);
     else this.cell(name).value = value;
@@ -154,7 +154,7 @@ export abstract class AwkEvaluator {
     if (this.effort.step()) yield* this.effort.pay();
   }
 
-  /** About what the variables take. */
+  /** Approximate memory used by variables. */
   private heldBytes(): number {
     let bytes = 0;
     const sizeOf = (value: Value) => 32 + (typeof value === 'string' ? value.length : 0);
@@ -230,7 +230,7 @@ export abstract class AwkEvaluator {
     }
   }
 
-  /** `1 + 2 + 3` hangs on its left side, so that is walked, not called. */
+  /** `1 + 2 + 3` nests on the left, so walk that side iteratively instead of recursing. */
   private *hanging(node: Hanging): Sys<Value> {
     const chain: Hanging[] = [node];
     let first = leftOf(node);
@@ -261,7 +261,7 @@ export abstract class AwkEvaluator {
     return value ? 1 : 0;
   }
 
-  /** A regular expression literal, or any value as the text of one. */
+  /** A regex literal, or any other value used as a regex source. */
   *regexOf(node: Expr, flags = ''): Sys<RegExp> {
     const source = node.kind === 'regex' ? node.source : this.text(yield* this.evaluate(node));
     return awkRegex(source, this.wide, flags);

@@ -1,4 +1,4 @@
-/** Reads awk's expressions: one method a level of precedence, as in the grammar of POSIX. */
+/** Parser for awk expressions: one method per precedence level, as in the POSIX grammar. */
 import { Nesting } from '../../../../lib/base';
 import { AwkLexer, type AwkToken } from './lexer';
 import { AwkFault, builtinArguments, type Expr, type Target } from './syntax';
@@ -6,14 +6,14 @@ import { AwkFault, builtinArguments, type Expr, type Target } from './syntax';
 const COMPARISONS = new Set(['<', '<=', '==', '!=', '>', '>=']);
 const ASSIGNMENTS = new Set(['=', '+=', '-=', '*=', '/=', '%=', '^=']);
 
-/** Expressions and statements within each other, as the reader calls itself for them. */
+/** Maximum nesting of expressions and statements, since the parser is recursive. */
 const DEPTH_MAX = 250;
 
 export class ExpressionReader {
   protected readonly nesting = new Nesting(DEPTH_MAX, () => this.fault());
   protected readonly lexer: AwkLexer;
   protected token: AwkToken;
-  /** Within `print`, `>` is a redirection; in the head of `for`, `in` is no operator. */
+  /** Inside `print`, `>` is a redirection; in a `for` header, `in` is not an operator. */
   protected plainGreater = false;
   protected plainIn = false;
   protected readonly regexes: { source: string; line: number }[] = [];
@@ -61,7 +61,7 @@ export class ExpressionReader {
     return this.advance().text;
   }
 
-  /** An expression free of the restrictions outside its brackets. */
+  /** Parses a bracketed expression, where the outer restrictions do not apply. */
   private inner<T>(read: () => T): T {
     const { plainGreater, plainIn } = this;
     this.plainGreater = false;
@@ -207,7 +207,7 @@ export class ExpressionReader {
 
   private readPower(): Expr {
     let left = this.postfix();
-    // To BusyBox 2^3^2 is 64, to others 512.
+    // 2^3^2 is 64 in BusyBox and 512 elsewhere.
     while (this.wide && this.accept('^')) {
       const right = this.is('-') || this.is('+') || this.is('!') ? this.unary() : this.postfix();
       left = { kind: 'binary', op: '^', left, right };
@@ -275,7 +275,7 @@ export class ExpressionReader {
       case '(':
         return this.inner(() => {
           const items = this.list(')');
-          // In brackets of its own, so that `(a) (b)` and `(x) = 1` are not mixed up.
+          // Keep the parentheses as their own node, so that `(a) (b)` and `(x) = 1` are not confused.
           if (items.length !== 1) return { kind: 'list', items };
           return isTarget(items[0]!) || items[0]!.kind === 'regex'
             ? items[0]!
@@ -286,7 +286,7 @@ export class ExpressionReader {
     }
   }
 
-  /** Up to and with the closing bracket. */
+  /** Parses a list up to and including the closing bracket. */
   protected list(end: string): Expr[] {
     const items: Expr[] = [];
     this.skipNewlines();

@@ -1,4 +1,7 @@
-/** Words of an awk program, one at a time: only the parser knows whether `/` begins an expression. */
+/**
+ * The awk lexer. It yields one token at a time, because only the parser knows whether `/` starts a regular
+ * expression.
+ */
 import { wordTable } from '../../../../lib/base';
 import { behindBracket } from '../../../shell';
 import { AwkFault } from './syntax';
@@ -6,7 +9,7 @@ import { AwkFault } from './syntax';
 export type AwkToken =
   | { readonly kind: 'number'; readonly value: number; readonly text: string }
   | { readonly kind: 'string'; readonly value: string; readonly text: string }
-  /** A name; `called` if an opening parenthesis follows at once. */
+  /** A name. `called` is true if an opening parenthesis follows immediately. */
   | { readonly kind: 'name'; readonly text: string; readonly called: boolean }
   | { readonly kind: 'word'; readonly text: string }
   | { readonly kind: 'op'; readonly text: string }
@@ -38,7 +41,7 @@ const WORDS = new Set([
 
 const OPERATOR =
   /^(?:&&|\|\||\+\+|--|\+=|-=|\*=|\/=|%=|\^=|==|<=|>=|!=|!~|>>|[-+*/%^!<>|?:~$=(){}[\];,])/;
-/** Only BusyBox knows `**`. */
+/** Only BusyBox supports `**`. */
 const BUSYBOX_OPERATOR = /^\*\*=?/;
 const ESCAPES: Readonly<Record<string, string>> = wordTable({
   n: '\n',
@@ -52,7 +55,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
   '"': '"',
 });
 
-/** mawk leaves a backslash that means nothing to it; BusyBox drops it. */
+/** mawk keeps the backslash of an unknown escape; BusyBox drops it. */
 export function unescapeAwk(text: string, wide: boolean): string {
   return text.replace(/\\(x[0-9a-fA-F]{1,2}|[0-7]{1,3}|[\s\S])/g, (whole, body: string) => {
     if (body.length > 1 && body[0] === 'x') {
@@ -77,7 +80,7 @@ function numberAt(rest: string, wide: boolean): { text: string; value: number } 
 
 export class AwkLexer {
   private at = 0;
-  /** Where the present token began. */
+  /** Start of the current token. */
   private from = 0;
   line = 1;
 
@@ -128,14 +131,14 @@ export class AwkLexer {
     return { kind: 'string', value: unescapeAwk(match[1]!, this.wide), text: match[0] };
   }
 
-  /** Reads the present token (`/` or `/=`) again, as a regular expression. */
+  /** Rescans the current token (`/` or `/=`) as a regular expression. */
   regex(): string {
     const start = this.from + 1;
     for (let i = start; i < this.text.length; i++) {
       const ch = this.text[i]!;
       if (ch === '\\') i++;
       else if (ch === '\n') break;
-      // BusyBox ends it at the first slash, mawk not within brackets.
+      // BusyBox ends the regex at the first slash; mawk skips slashes inside brackets.
       else if (ch === '[' && !this.wide) i = (behindBracket(this.text, i, true) ?? Infinity) - 1;
       else if (ch === '/') {
         this.at = i + 1;

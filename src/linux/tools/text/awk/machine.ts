@@ -1,6 +1,6 @@
 /**
- * Runs awk's rules and statements. A loop makes a system call now and then, so that one without end costs
- * virtual time and can be interrupted.
+ * Runs awk's rules and statements. Loops make a system call periodically, so an infinite loop uses virtual
+ * time and can be interrupted.
  */
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { readableText } from '../byte-text';

@@ -1,4 +1,4 @@
-/** Reads awk's rules, functions and statements. */
+/** Parser for awk rules, functions and statements. */
 import { ExpressionReader } from './expressions';
 import {
   type AwkFunction,
@@ -72,7 +72,7 @@ class ProgramReader extends ExpressionReader {
     }
   }
 
-  /** The end of a simple statement; a closing brace stays. */
+  /** Consumes the end of a simple statement, but not a closing brace. */
   private endStatement(): void {
     if (this.is('}') || this.token.kind === 'end') return;
     if (this.token.kind !== 'newline' && !this.is(';')) throw this.fault();
@@ -121,7 +121,8 @@ class ProgramReader extends ExpressionReader {
     const test = this.condition();
     const yes = this.bodyStatement();
     while (this.token.kind === 'newline' || this.is(';')) {
-      // Only an `else` may make these part of the statement; superfluous ones do not matter.
+      // These separators belong to the statement only if an `else` follows, but skipping extra ones is
+      // harmless.
       this.advance();
     }
     const no = this.accept('else') ? this.bodyStatement() : undefined;

@@ -1,9 +1,9 @@
-/** The present record and its fields, each made from the other when it is asked for. */
+/** The current record and its fields, each computed lazily from the other. */
 import { compileRegex, RegexFault } from '../../../shell';
 import { AwkStop } from './syntax';
 import { fromInput, LooksNumeric, toText, type Value } from './values';
 
-/** mawk has a compiler and words of its own. */
+/** mawk has its own regex compiler and error messages. */
 const MAWK_TEXTS: Partial<Record<RegexFault['code'], string>> = {
   BADRPT: 'missing operand',
   EPAREN: "missing ')'",
@@ -13,7 +13,7 @@ const MAWK_TEXTS: Partial<Record<RegexFault['code'], string>> = {
 
 const regexes = new Map<string, RegExp>();
 
-/** Regular expressions are few in a program and used often. */
+/** Compiled regexes are cached, since a program has few and uses them often. */
 export function awkRegex(source: string, wide: boolean, flags = '', line = 1): RegExp {
   const key = `${wide}${flags}/${source}`;
   let regex = regexes.get(key);
@@ -55,7 +55,7 @@ export function splitText(
   return splitByRegex(text, awkRegex(paragraph ? `(${source})|\n` : source, wide, 'g'));
 }
 
-/** Without the groups that JavaScript's split would put in. */
+/** Splits without the capture groups that JavaScript's split would include. */
 export function splitByRegex(text: string, regex: RegExp): string[] {
   const parts: string[] = [];
   let from = 0;
@@ -72,7 +72,7 @@ export class AwkRecord {
   private text = '';
   private whole: Value = '';
   private fields: Value[] | undefined = [];
-  /** A field was set: the text is to be joined again. */
+  /** True if a field was set and the record must be rebuilt. */
   private stale = false;
 
   constructor(

@@ -1,10 +1,10 @@
-/** Awk's inputs and outputs: records of files and commands, redirections by name. */
+/** awk I/O: records from files and commands, and redirections by name. */
 import { sys, type Sys } from '../../../kernel';
 import { fromByteText, readableText, toByteText } from '../byte-text';
 import type { Context } from '../../tool';
 import { awkRegex } from './record';
 
-/** What is still to be read of a descriptor, cut into records. */
+/** Splits the remaining input of a descriptor into records. */
 export class RecordReader {
   private rest = '';
   private ended = false;
@@ -43,7 +43,7 @@ function findEnd(text: string, separator: string, wide: boolean, ended: boolean)
     if (at >= 0) return { start: 0, end: at, next: at + 1 };
   } else {
     const match = awkRegex(separator, wide).exec(text);
-    // A match at the very end of what was read might go on.
+    // A match at the very end of the buffer might continue in the next read.
     if (match && match[0] !== '' && (ended || match.index + match[0].length < text.length))
       return { start: 0, end: match.index, next: match.index + match[0].length };
   }
@@ -51,7 +51,7 @@ function findEnd(text: string, separator: string, wide: boolean, ended: boolean)
   return { start: 0, end: text.length, next: text.length };
 }
 
-/** RS = "": records are set apart by empty lines. */
+/** RS = "": records are separated by blank lines. */
 function paragraph(text: string, ended: boolean): Cut | undefined {
   const start = /^\n*/.exec(text)![0].length;
   const match = /\n\n+/.exec(text.slice(start));
@@ -67,7 +67,7 @@ function paragraph(text: string, ended: boolean): Cut | undefined {
 
 interface Output {
   readonly fd: number;
-  /** Of a command. */
+  /** The PID, if the stream is a command. */
   readonly pid: number;
 }
 
@@ -77,7 +77,7 @@ export class Streams {
 
   constructor(private readonly tool: Context) {}
 
-  /** A new name replaces the file; later prints to it go on. */
+  /** The first use of a name overwrites the file; later prints continue writing to it. */
   *output(kind: '>' | '>>' | '|', name: string): Sys<number> {
     if (kind !== '|') {
       if (name === '/dev/stdout' || name === '-') return 1;
@@ -116,7 +116,7 @@ export class Streams {
     });
   }
 
-  /** Undefined if the file cannot be opened. */
+  /** Returns a reader for a file or command, opening it on first use. */
   *input(from: 'file' | 'command', name: string): Sys<RecordReader> {
     const open = this.inputs.get(name);
     if (open) return open;
@@ -145,7 +145,7 @@ export class Streams {
     else yield* sys.write(fd, fromByteText(text));
   }
 
-  /** The status of a command; -1 if nothing of this name is open. */
+  /** Closes a stream and returns a command's exit status; -1 if nothing with this name is open. */
   *close(name: string): Sys<number> {
     const output = this.outputs.get(name);
     const input = this.inputs.get(name);

@@ -1,10 +1,10 @@
-/** Awk programs as trees. */
+/** The syntax tree of awk programs. */
 import { wordTable } from '../../../../lib/base';
 
 export type Expr =
   | { readonly kind: 'number'; readonly value: number }
   | { readonly kind: 'string'; readonly value: string }
-  /** Alone it is matched against the record. */
+  /** A bare regex is matched against the record. */
   | { readonly kind: 'regex'; readonly source: string }
   | { readonly kind: 'var'; readonly name: string }
   | { readonly kind: 'field'; readonly index: Expr }
@@ -29,7 +29,7 @@ export type Expr =
     }
   | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expr[] }
   | { readonly kind: 'builtin'; readonly name: string; readonly args: readonly Expr[] }
-  /** A list in parentheses, before `in` or of `print`. */
+  /** A parenthesized list, before `in` or as the arguments of `print`. */
   | { readonly kind: 'list'; readonly items: readonly Expr[] }
   | {
       readonly kind: 'getline';
@@ -81,7 +81,7 @@ export interface AwkRule {
   readonly kind: 'begin' | 'end' | 'pattern' | 'range';
   readonly from: Expr | undefined;
   readonly to: Expr | undefined;
-  /** Undefined: print the record. */
+  /** Undefined means print the record. */
   readonly body: Statement | undefined;
 }
 
@@ -92,15 +92,15 @@ export interface AwkFunction {
 }
 
 export interface AwkProgram {
-  /** Literal regular expressions, which have to be right before anything runs. */
+  /** Regex literals, which must be valid before anything runs. */
   readonly regexes: readonly { readonly source: string; readonly line: number }[];
   readonly rules: readonly AwkRule[];
   readonly functions: ReadonlyMap<string, AwkFunction>;
-  /** The first function called that there is none of. */
+  /** The first function that is called but not defined. */
   readonly undefinedCall: string | undefined;
 }
 
-/** A program that is none; `token` is empty at its end. */
+/** A syntax error. `token` is empty at the end of the program. */
 export class AwkFault extends Error {
   constructor(
     readonly line: number,
@@ -111,7 +111,7 @@ export class AwkFault extends Error {
   }
 }
 
-/** Ends a run with a complaint. */
+/** Ends a run with an error message. */
 export class AwkStop extends Error {
   constructor(
     message: string,
@@ -121,7 +121,7 @@ export class AwkStop extends Error {
   }
 }
 
-/** How few and how many arguments awk's own functions take. */
+/** Minimum and maximum argument counts of awk's built-in functions. */
 const BUILTINS: Readonly<Record<string, readonly [number, number]>> = wordTable({
   atan2: [2, 2],
   close: [1, 1],

@@ -1,4 +1,4 @@
-/** What mawk 1.3.4 says when it is given nothing. */
+/** The usage text that mawk 1.3.4 prints without arguments. */
 export const MAWK_USAGE = `Usage: mawk [Options] [Program] [file ...]
 
 Program:

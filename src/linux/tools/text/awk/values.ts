@@ -13,11 +13,11 @@ export class LooksNumeric {
 /** Undefined is a variable that has never been set. */
 export type Value = number | string | LooksNumeric | undefined;
 
-/** A variable: a value, or an array from its first use as one. */
+/** A variable: a scalar, or an array once it is first used as one. */
 export class Cell {
   value: Value;
   array: Map<string, Value> | undefined;
-  /** A parameter whose argument was not set yet: it may still become an array. */
+  /** For a parameter whose argument was unset: the caller's variable, which may still become an array. */
   origin: Cell | undefined;
 
   elements(): Map<string, Value> {
@@ -26,7 +26,7 @@ export class Cell {
   }
 }
 
-/** What C's strtod takes for a number. */
+/** The number syntax that C's strtod accepts. */
 const NUMBER =
   /^\s*([-+]?)(?:(0x[0-9a-f]+)|((?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?)|(inf)(?:inity)?|nan)/i;
 const DECIMAL = /^\s*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/;
@@ -57,7 +57,7 @@ export function toText(value: Value, format: string, wide: boolean): string {
   if (value === undefined) return '';
   if (typeof value !== 'number') return value.text;
   if (Number.isInteger(value)) {
-    // mawk takes %d within 32 bits and the format beyond; BusyBox takes %lld.
+    // mawk uses %d within 32 bits and the number format beyond that; BusyBox uses %lld.
     if (Math.abs(value) < (wide ? 2 ** 63 : 2 ** 31))
       return wide ? BigInt(value).toString() : String(value);
   }
@@ -83,7 +83,10 @@ export function compareValues(a: Value, b: Value, format: string, wide: boolean)
 
 const SPECIFICATION = /%([-+ #0]*)(\*|\d+)?(?:\.(\*|\d+)?)?[hlLqjzt]*([\s\S])?/g;
 
-/** mawk's printf wants a value for each conversion, and writes what it had before it complains. */
+/**
+ * mawk's printf requires a value for each conversion, and writes its output so far before reporting the
+ * error.
+ */
 export class FormatFault extends Error {
   constructor(
     message: string,
@@ -113,7 +116,7 @@ export function formatAwk(format: string, args: readonly Value[], wide: boolean)
   return text + format.slice(from);
 }
 
-/** One conversion; undefined if there is none of its letter. */
+/** Formats one conversion; undefined if its letter is unknown. */
 function converted(match: RegExpExecArray, next: () => Value, wide: boolean): string | undefined {
   const [whole, flagText, widthText, precisionText, letter] = match;
   if (letter === '%') return '%';

@@ -1,4 +1,4 @@
-/** bc: a calculator without limits. Models Howard's `bc`, which BusyBox and Alpine have. */
+/** bc: an arbitrary-precision calculator. Models Howard's `bc`, as found in BusyBox and Alpine. */
 import { HUGE_INTEGERS, isIntegerTooLarge, wordTable } from '../../../../lib/base';
 import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { MemoryExhausted } from '../../../shell';
@@ -155,7 +155,7 @@ class Calculator {
   }
 
   private *binary(node: Extract<Expression, { k: 'binary' }>): Sys<Decimal> {
-    // `1 + 2 + 3` hangs on its left side, so that is walked, not called.
+    // `1 + 2 + 3` nests on the left, so walk that side iteratively instead of recursing.
     const chain = [node];
     for (let { left } = node; left.k === 'binary'; { left } = left) chain.push(left);
     let value = yield* this.evaluate(chain.at(-1)!.left);
@@ -258,7 +258,7 @@ function bounded(name: string, value: number, least: number, most: number): numb
   return value;
 }
 
-/** Digits, without those before the first that counts. */
+/** The number of significant digits. */
 function lengthOf({ units, scale }: Decimal): number {
   const digits = (units < 0n ? -units : units).toString();
   return units === 0n ? Math.max(1, scale) : Math.max(digits.length, 1);
@@ -277,7 +277,7 @@ const ESCAPES: Readonly<Record<string, string>> = wordTable({
 const unescaped = (text: string) =>
   text.replace(/\\([abfnrtq\\])/g, (_, ch: string) => ESCAPES[ch]!);
 
-/** Reads whole statements, as many lines as they take, and runs them at once. */
+/** Reads complete statements, which may span lines, and runs each immediately. */
 function* runInput(tool: Context, calculator: Calculator, fd: number): Sys<boolean> {
   const reader = new LineReader(tool, fd, yield* sys.isatty(fd));
   let source = '';
@@ -297,7 +297,7 @@ function* runInput(tool: Context, calculator: Calculator, fd: number): Sys<boole
       const isKnown = error instanceof CalculatorFault || error instanceof SyntaxFault;
       if (!isKnown && !(error instanceof Unfinished)) throw error;
       yield* tool.warn(isKnown ? error.message : "bad expression at ''");
-      // A person may go on.
+      // An interactive session continues after an error.
       if (!(yield* sys.isatty(0))) throw new ToolExit(1);
       source = '';
       tool.status = 0;

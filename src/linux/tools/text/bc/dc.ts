@@ -1,4 +1,4 @@
-/** dc: a calculator with a stack. Models Howard's `dc`, which BusyBox has. */
+/** dc: a stack-based calculator. Models Howard's `dc`, as found in BusyBox. */
 import { deeper, errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { HUGE_INTEGERS, decodeUtf8, isIntegerTooLarge, wordTable } from '../../../../lib/base';
 import { Effort } from '../../effort';
@@ -40,7 +40,7 @@ class StackCalculator {
   private scale = 0;
   private inputBase = 10;
   private outputBase = 10;
-  /** How many texts that are run `q` has yet to leave. */
+  /** Number of macro levels that `q` still has to exit. */
   private leaving = 0;
 
   constructor(
@@ -88,7 +88,7 @@ class StackCalculator {
     }
   }
 
-  /** Does what a letter means; answers how many it took. */
+  /** Runs one command and returns the number of characters consumed. */
   private *command(ch: string, rest: string): Sys<number> {
     const operation = ARITHMETIC[ch];
     if (operation) {
@@ -148,7 +148,7 @@ class StackCalculator {
     }
   }
 
-  /** `>a`: runs a register if the top of the stack is larger than what lies below. */
+  /** `>a`: runs a register if the top of the stack is greater than the value below it. */
   private *compared(ch: string, rest: string): Sys<number> {
     const isNot = ch === '!';
     const op = isNot ? rest[0]! : ch;
@@ -226,7 +226,7 @@ class StackCalculator {
   }
 }
 
-/** Brackets within a text belong to it. */
+/** Finds the end of a string. Nested brackets are part of it. */
 function closing(source: string, at: number): number {
   let depth = 0;
   for (let i = at; i < source.length; i++) {
@@ -255,7 +255,7 @@ function* runDc(tool: Context): Sys<number> {
         return yield* tool.fail(`can't open '${value}': ${errnoText(text.errno)}`);
       yield* calculator.run(text);
     }
-    // What a person types is worked out line by line.
+    // Interactive input is evaluated line by line.
     for (;;) {
       if (sources.length > 0) return 0;
       const line = decodeUtf8(yield* sys.readTo(0, 10));

@@ -1,4 +1,4 @@
-/** The functions of `bc -l`: series to more places than are asked for, then cut. */
+/** The `bc -l` math library: series computed with extra decimal places, then truncated. */
 import { wordTable } from '../../../../lib/base';
 import {
   add,
@@ -14,12 +14,12 @@ import {
   type Decimal,
 } from './number';
 
-/** Places beyond those that are shown. */
+/** Guard digits beyond those shown. */
 const SPARE = 12;
 const ONE = ofInteger(1);
 const TWO = ofInteger(2);
 
-/** Adds terms until they are nothing; `next` makes each from the one before. */
+/** Sums terms until they reach zero. `next` computes each term from the previous one. */
 function series(first: Decimal, next: (term: Decimal, n: number) => Decimal): Decimal {
   let sum = first;
   let term = first;
@@ -50,7 +50,7 @@ function logarithm(x: Decimal, places: number): Decimal {
   if (x.units <= 0n) return negate({ units: 10n ** BigInt(places), scale: 0 });
   let scaled = x;
   let factor = 2;
-  // Roots bring it near 1, where the series is short.
+  // Take square roots to bring the value near 1, where the series converges quickly.
   while (compare(scaled, TWO) >= 0 || compare(scaled, divide(ONE, TWO, 1)) <= 0) {
     scaled = squareRoot(withScale(scaled, places), places);
     factor *= 2;
@@ -97,7 +97,7 @@ function arcTangent(x: Decimal, places: number): Decimal {
   return multiply(sum, ofInteger(factor), places);
 }
 
-/** Bessel's function of whole order. */
+/** Bessel function of integer order. */
 function bessel(order: number, x: Decimal, places: number): Decimal {
   const half = divide(x, TWO, places);
   const square = multiply(half, half, places);

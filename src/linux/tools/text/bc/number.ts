@@ -1,4 +1,4 @@
-/** Numbers of bc and dc: as many digits as one wants, cut and never rounded. Models Howard's `bc`, in BusyBox. */
+/** Numbers for bc and dc: arbitrary precision, truncated and never rounded. Models Howard's `bc` in BusyBox. */
 import { boundedInteger, integerPower } from '../../../../lib/base';
 import { room } from '../../../shell';
 
@@ -14,7 +14,7 @@ export const ZERO: Decimal = { units: 0n, scale: 0 };
 export const ofInteger = (value: number | bigint): Decimal => ({ units: BigInt(value), scale: 0 });
 const power10 = (digits: number) => integerPower(10n, BigInt(room(digits)));
 
-/** With more places, or fewer: those are cut. */
+/** Changes the number of decimal places, truncating if there are fewer. */
 export function withScale(a: Decimal, scale: number): Decimal {
   if (scale === a.scale) return a;
   if (scale > a.scale) return { units: boundedInteger(a.units * power10(scale - a.scale)), scale };
@@ -83,7 +83,7 @@ export function squareRoot(a: Decimal, scale: number): Decimal {
 
 const DIGITS = '0123456789ABCDEF';
 
-/** A number as it is written in a base; a lone digit counts as it is. */
+/** Parses a number in the given base. A single digit keeps its value regardless of the base. */
 export function parseNumber(text: string, base: number): Decimal {
   const [whole = '', part = ''] = text.split('.');
   const isLone = text.length === 1;
@@ -130,7 +130,7 @@ export function format(value: Decimal, base: number): string {
   return `${sign}${whole}${value.scale > 0 ? `.${digits.slice(cut)}` : ''}`;
 }
 
-/** Long numbers go on behind a backslash. */
+/** Wraps long numbers with a backslash. */
 export function folded(text: string, width: number): string {
   if (width < 3 || text.length < width) return text;
   const lines: string[] = [];

@@ -1,4 +1,4 @@
-/** Reads the language of bc. Models POSIX and the additions of Howard's `bc`. */
+/** Parser for the bc language. Models POSIX and the extensions of Howard's `bc`. */
 import { Nesting } from '../../../../lib/base';
 import { MemoryExhausted } from '../../../shell';
 
@@ -59,7 +59,7 @@ export interface Definition {
 }
 
 export class SyntaxFault extends Error {}
-/** More lines are needed. */
+/** Thrown when more input lines are needed. */
 export class Unfinished extends Error {}
 
 const TOKEN =
@@ -76,7 +76,7 @@ const DEPTH_MAX = 200;
 
 export class Parser {
   private readonly tokens: string[] = [];
-  /** Where each begins in the source. */
+  /** The source offset of each token. */
   private readonly starts: number[] = [];
   private at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX, () => new MemoryExhausted(0));
@@ -231,7 +231,7 @@ export class Parser {
     return { k: 'define', name, made: { parameters, locals, body } };
   }
 
-  /** Names with commas between them; an array has `[]` behind its name. */
+  /** Parses comma-separated names. An array has `[]` after its name. */
   private names(end: string | undefined): string[] {
     const out: string[] = [];
     while (this.next !== end && this.next !== '\n' && this.next !== ';') {

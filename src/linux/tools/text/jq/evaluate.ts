@@ -1,6 +1,6 @@
 /**
- * Evaluates jq's filters: each is a stream of results. A result knows its path in the input as long as
- * the filter only points into it, which is what assignments, `del` and `path` need.
+ * Evaluates jq filters, each as a stream of results. As long as a filter only selects parts of the input,
+ * each result carries its path, which assignments, `del` and `path` need.
  */
 import { callNative, NATIVE, pathOf } from './functions';
 import { isArray, isObject, JqError, toText, typeName, type Json } from './json';
@@ -20,9 +20,9 @@ import type { Filter, Pattern } from './syntax';
 
 const isTrue = (v: Json) => v !== null && v !== false;
 
-/** Functions within functions. */
+/** Maximum function call depth. */
 const CALLS_MAX = 10_000;
-/** How many of them share a stack. */
+/** Number of nested calls that share one JavaScript stack. */
 const CALLS_TOGETHER = 3;
 
 export function* evaluate(f: Filter, scope: Scope, input: Result): Results {
@@ -84,7 +84,7 @@ export function* evaluate(f: Filter, scope: Scope, input: Result): Results {
   }
 }
 
-/** All that `visit` makes of a filter's results. Where there is only one, nothing stays open behind it. */
+/** Flat-maps `visit` over a filter's results. If there is only one result, no generator is left open. */
 function* onward(
   f: Filter,
   scope: Scope,
@@ -95,7 +95,7 @@ function* onward(
   else yield* each(evaluate(f, scope, input), visit);
 }
 
-/** Whether it is plain to see that a filter has one result. */
+/** True if a filter evidently has exactly one result. */
 function isSingle(f: Filter, scope: Scope): boolean {
   switch (f.kind) {
     case 'identity':
@@ -153,7 +153,7 @@ function* point(
   });
 }
 
-/** Values are cut in messages. */
+/** Truncates a value for use in a message. */
 export function short(value: Json): string {
   const text = toText(value);
   return text.length > 11 ? `${text.slice(0, 10)}...` : text;
@@ -264,7 +264,7 @@ function call(name: string, args: readonly Filter[], scope: Scope, input: Result
   return closure ? apply(closure, args, scope, input) : builtIn(key, args, scope, input);
 }
 
-/** One that only names a function is that function, however often it is handed on. */
+/** An argument that only names a function resolves to that function, however often it is passed on. */
 function argumentOf(filter: Filter, scope: Scope): Closure {
   const isName = filter.kind === 'call' && filter.args.length === 0;
   const named = isName ? scope.closure(`${filter.name}/0`) : undefined;
@@ -315,7 +315,7 @@ function* pathFunction(key: string, of: Filter, scope: Scope, input: Result): Re
   }
 }
 
-/** Some of the results, or whether there are any. */
+/** Builtins that select some of the results, or test whether there are any. */
 function* partOf(key: string, args: readonly Filter[], scope: Scope, input: Result): Results {
   switch (key) {
     case 'limit/2':

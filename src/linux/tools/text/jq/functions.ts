@@ -1,4 +1,4 @@
-/** jq's functions of values. */
+/** jq's built-in functions on values. */
 import {
   LinearRegExp,
   checkItems,
@@ -85,7 +85,7 @@ function contains(a: Json, b: Json): boolean {
   throw new JqError(`${shown(a)} and ${shown(b)} cannot have their containment checked`);
 }
 
-/** What is no character stands for one that could not be read. */
+/** An invalid code point becomes the replacement character. */
 const characterAt = (code: number) =>
   Number.isInteger(code) && code >= 0 && code <= 0x10ffff ? String.fromCodePoint(code) : '\ufffd';
 
@@ -101,7 +101,7 @@ function flatten(v: readonly Json[], depth: number): Json[] {
   return flat;
 }
 
-/** Positions in the order of the keys that go with them. */
+/** Indexes, sorted by their corresponding keys. */
 function order(v: readonly Json[], by: Json): number[] {
   const given = list(by);
   return v.map((_, i) => i).sort((a, b) => compareJson(given[a]!, given[b]!) || a - b);

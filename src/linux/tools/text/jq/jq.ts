@@ -1,4 +1,4 @@
-/** jq: options, inputs and complaints. Models jq 1.6 as in Debian 12. */
+/** jq: options, inputs and error messages. Models jq 1.6 as in Debian 12. */
 import { decodeUtf8, wordTable } from '../../../../lib/base';
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { Effort } from '../../effort';
@@ -138,7 +138,7 @@ function all(text: string): Json[] {
   return out;
 }
 
-/** The first name that nothing defines. */
+/** Finds the first undefined name. */
 function unknown(f: unknown, scope: Scope, bound: ReadonlySet<string>): string | undefined {
   if (typeof f !== 'object' || f === null) return undefined;
   if (Array.isArray(f)) {
@@ -181,7 +181,7 @@ function* compile(text: string, scope: Scope): Sys<Filter> {
   throw new ToolExit(3);
 }
 
-/** What `input` reads: set once the files are open. */
+/** The source that `input` reads from, set once the files are open. */
 interface Further {
   next: () => Json | undefined;
 }
@@ -191,9 +191,9 @@ interface Source {
   readonly reader: JsonReader;
 }
 
-/** Applying a filter once. */
+/** CPU time to apply a filter once. */
 const STEP_US = 5;
-/** A result in a list, about. */
+/** Approximate size of one result in a list. */
 const RESULT_BYTES = 64;
 
 class Runner {
@@ -257,7 +257,7 @@ class Runner {
   }
 }
 
-/** One value after the other, from all files; a parse error ends it. */
+/** Reads each value from all files in turn, stopping at a parse error. */
 function* eachInput(
   tool: Context,
   runner: Runner,
@@ -283,7 +283,7 @@ function* eachInput(
 function* runJq(tool: Context): Sys<number> {
   const settings = yield* settingsOf(tool);
   const { flags, operands } = settings;
-  // Without a filter it passes on what comes in, unless that is a terminal.
+  // Without a filter, jq passes its input through, unless stdin is a terminal.
   const program = operands.shift() ?? ((yield* sys.isatty(0)) ? undefined : '.');
   if (program === undefined) {
     yield* sys.write(

@@ -1,4 +1,4 @@
-/** JSON values as jq has them: objects keep the order of their keys, whatever these look like. */
+/** JSON values as jq represents them. Objects preserve key order, whatever the keys look like. */
 import { Nesting, wordTable } from '../../../../lib/base';
 import { MemoryExhausted } from '../../../shell';
 
@@ -20,10 +20,10 @@ export function typeName(v: Json): string {
   return isObject(v) ? 'object' : typeof v;
 }
 
-/** Lists and objects within each other, as they are read and written. */
+/** Maximum nesting of arrays and objects when parsing and printing. */
 const DEPTH_MAX = 256;
 
-/** Reads value after value. */
+/** Parses a stream of JSON values. */
 export class JsonReader {
   at = 0;
   private readonly nesting = new Nesting(DEPTH_MAX - 1, () => this.tooDeep());
@@ -39,7 +39,7 @@ export class JsonReader {
     while (' \t\r\n\ufeff'.includes(this.text[this.at] ?? 'x')) this.at++;
   }
 
-  /** Undefined at the end. */
+  /** Returns undefined at the end of the input. */
   next(): Json | undefined {
     this.blanks();
     return this.at >= this.text.length ? undefined : this.value();
@@ -58,7 +58,7 @@ export class JsonReader {
     return new JqError(`${text}${isEnd ? ' at EOF' : ''} at line ${line}, column ${column}`);
   }
 
-  /** jq looks at a word when it has read the character behind it. */
+  /** jq validates a word only after reading the character that follows it. */
   private badWord(): JqError {
     const isEnd = this.at >= this.text.length;
     const behind = this.text.slice(0, this.at + 1);
@@ -176,7 +176,7 @@ function quote(text: string): string {
 }
 
 export interface Style {
-  /** Undefined: all on one line. */
+  /** Undefined prints everything on one line. */
   readonly indent: string | undefined;
   readonly sorted: boolean;
 }
@@ -219,13 +219,16 @@ export function sortedKeys(value: JsonObject): string[] {
 const ORDER = ['null', 'false', 'true', 'number', 'string', 'array', 'object'];
 const rank = (v: Json) => ORDER.indexOf(typeof v === 'boolean' ? String(v) : typeName(v));
 
-/** For what goes down into values: programs can make them deeper than they are read. */
+/**
+ * Depth limit for code that recurses into values, since programs can build deeper values than the parser
+ * accepts.
+ */
 export const DEEP_VALUES = new Nesting(400, () => new MemoryExhausted(0));
 
 export function compareJson(a: Json, b: Json): number {
   const difference = rank(a) - rank(b);
   if (difference !== 0) return difference;
-  // NaN comes first. Without a place in the order, each engine's sort would put it elsewhere.
+  // NaN sorts first. Without a defined order, each JavaScript engine's sort would place it differently.
   if (Number.isNaN(a) || Number.isNaN(b)) return Number(Number.isNaN(b)) - Number(Number.isNaN(a));
   if (typeof a === 'number' || typeof a === 'string') return a < b! ? -1 : a > b! ? 1 : 0;
   if (isArray(a) && isArray(b)) {

@@ -1,4 +1,4 @@
-/** The names that every jq program begins with. */
+/** The names predefined in every jq program. */
 import { NATIVE } from './functions';
 import type { Json } from './json';
 import { PRELUDE } from './prelude';
@@ -25,7 +25,7 @@ export function baseScope(
   return new Scope(prelude, variables, NONE, 0, more, pace);
 }
 
-/** Names of functions that nothing defines, for the complaint before the run. */
+/** True if a function is defined. Used to report undefined functions before the run. */
 export function knows(scope: Scope, key: string): boolean {
   return (
     scope.closure(key) !== undefined ||

@@ -1,4 +1,4 @@
-/** What jq does with values: arithmetic, indexes, paths, formats. */
+/** jq's operations on values: arithmetic, indexing, paths, formats. */
 import { MemoryExhausted, room } from '../../../shell';
 import { checkBuffer, decodeUtf8, encodeUtf8, fromBase64, toBase64 } from '../../../../lib/base';
 import {
@@ -121,7 +121,7 @@ export function indexValue(of: Json, key: Json): Json {
   }
   if (isObject(key)) return sliceValue(of, key.get('start') ?? null, key.get('end') ?? null);
   if (typeof key === 'string') {
-    // jq 1.6 names the type of the key as well where the input is a string or an array.
+    // jq 1.6 also names the key's type if the input is a string or an array.
     const kind = isArray(of) || typeof of === 'string' ? 'string ' : '';
     throw new JqError(`Cannot index ${typeName(of)} with ${kind}"${key}"`);
   }
@@ -154,7 +154,7 @@ export function getPath(value: Json, path: readonly Json[]): Json {
   return at;
 }
 
-/** Elements of an array, and steps of a path, that there is room for. */
+/** Maximum number of array elements or path steps. */
 const ELEMENTS_MAX = 1 << 23;
 export const PATH_MAX = 1500;
 
@@ -224,7 +224,7 @@ function deletePath(value: Json, path: readonly Json[]): Json {
 
 export const textOf = (v: Json) => (typeof v === 'string' ? v : toText(v));
 
-/** `@csv` and its like. */
+/** Applies a format such as `@csv`. */
 export function formatValue(name: string, v: Json): string {
   const row = (cell: (s: string) => string, what: string, glue: string) => {
     if (!isArray(v))

@@ -1,4 +1,4 @@
-/** jq's functions that are written in jq itself, as many are in its `builtin.jq`. */
+/** jq functions written in jq itself, as many are in its `builtin.jq`. */
 export const PRELUDE = `
 def map(f): [.[] | f];
 def select(f): if f then . else empty end;

@@ -1,4 +1,4 @@
-/** Results of jq's filters, and what names mean where one runs. */
+/** Results of jq filters, and the scopes that filters run in. */
 import { JqError, type Json } from './json';
 import type { Stream } from './stream';
 import type { Definition, Filter } from './syntax';
@@ -14,30 +14,30 @@ export interface Closure {
   readonly filter: Filter;
   readonly scope: Scope;
   readonly parameters: readonly string[];
-  /** Of a function's argument: it has one result. */
+  /** True for a function argument that has exactly one result. */
   readonly isSingle?: boolean;
 }
 
-/** How far a whole run has come. */
+/** Progress counters for a whole run. */
 export interface Pace {
-  /** Filters that were applied since the last pause. */
+  /** Filters applied since the last pause. */
   steps: number;
-  /** Results in lists that are not complete. */
+  /** Results held in lists that are still being built. */
   gathered: number;
 }
 
-/** Filters that are applied before there is a pause. */
+/** Number of filters applied between pauses. */
 export const PATIENCE = 500;
 
-/** What names mean; inner scopes hide outer ones. */
+/** Name bindings. Inner scopes shadow outer ones. */
 export class Scope {
   constructor(
     readonly outer: Scope | undefined,
     readonly variables: ReadonlyMap<string, Json>,
     readonly functions: ReadonlyMap<string, Closure>,
-    /** Calls within calls. */
+    /** Function call depth. */
     readonly depth: number = outer?.depth ?? 0,
-    /** Reads a further input. */
+    /** Reads the next input. */
     readonly more: () => Json | undefined = outer?.more ?? (() => undefined),
     readonly pace: Pace = outer?.pace ?? { steps: 0, gathered: 0 },
   ) {}

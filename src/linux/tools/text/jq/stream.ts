@@ -1,15 +1,15 @@
 /**
- * Streams of results, which may keep one waiting. A filter that takes another's results hands on whatever is
- * a `Wait`; at the end of them all `Outlet` sees to it. So a filter without end can be interrupted, and
- * functions that call themselves do not use up the host's stack.
+ * Result streams that can suspend. A filter that consumes another's results passes any `Wait` along, and
+ * `Outlet` handles it at the end of the chain. This lets an infinite filter be interrupted and keeps
+ * recursive functions from overflowing the JavaScript stack.
  */
 
 export class Wait {}
 
-/** A filter has been at it for long. */
+/** Signals that a filter has been running for a long time. */
 export const PAUSED = new Wait();
 
-/** The next result of a stream, to be found on a stack of its own. */
+/** A request to compute a stream's next result on a separate stack. */
 class Pull<T> extends Wait {
   found: IteratorResult<T | Wait, void> | undefined;
   failure: { readonly error: unknown } | undefined;
@@ -20,10 +20,10 @@ class Pull<T> extends Wait {
 }
 
 export type Stream<T> = Generator<T | Wait, void, undefined>;
-/** Something that is computed from streams. */
+/** A value computed from streams, which may suspend. */
 export type Waiting<T> = Generator<Wait, T, undefined>;
 
-/** The same stream on a stack of its own. */
+/** Runs a stream on a separate stack. */
 export function* apart<T>(stream: Stream<T>): Stream<T> {
   for (;;) {
     const pull = new Pull(stream);
@@ -34,7 +34,7 @@ export function* apart<T>(stream: Stream<T>): Stream<T> {
   }
 }
 
-/** All that `visit` makes of the results. */
+/** Flat-maps `visit` over a stream's results. */
 export function* each<T, R>(stream: Stream<T>, visit: (item: T) => Stream<R>): Stream<R> {
   for (const item of stream) {
     if (item instanceof Wait) yield item;
@@ -54,7 +54,7 @@ export function* firstOf<T>(stream: Stream<T>): Waiting<T | undefined> {
   return undefined;
 }
 
-/** Where all results arrive. */
+/** The final consumer of all results. */
 export class Outlet<T> {
   private readonly pulls: Pull<unknown>[] = [];
 

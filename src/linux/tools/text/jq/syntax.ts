@@ -1,4 +1,4 @@
-/** Reads jq's filters. The grammar is that of jq 1.6's `parser.y`, without modules and labels. */
+/** Parser for jq filters. The grammar follows jq 1.6's `parser.y`, without modules and labels. */
 import { Nesting, refuseDeepTree } from '../../../../lib/base';
 import { unescapeJson, type Json } from './json';
 
@@ -79,7 +79,7 @@ type Token =
   | { readonly kind: 'string'; readonly text: string; readonly parts: readonly Part[] }
   | { readonly kind: 'end'; readonly text: string };
 
-/** Of a string: text, or the filter in `\(...)`. */
+/** A part of a string: literal text, or the filter in `\(...)`. */
 type Part = string | readonly Token[];
 
 const OPERATOR =
@@ -105,9 +105,9 @@ const WORDS = new Set([
   'label',
 ]);
 
-/** What bison's parser has room for; it goes deeper, and says the same in the end. */
+/** Parser depth limit. The real bison parser goes deeper, but eventually gives the same error. */
 const DEPTH_MAX = 100;
-/** Filters within filters; chains of operators hang on their left side, so they are as deep as they are long. */
+/** Maximum depth of the filter tree. Operator chains nest on the left, so they are as deep as they are long. */
 const TREE_MAX = 250;
 const exhausted = () => new JqSyntaxError('memory exhausted');
 
@@ -126,7 +126,7 @@ class Lexer {
     return found;
   }
 
-  /** To the end of the text or, within a string, with the bracket that ends the filter. */
+  /** Tokenizes to the end of the text or, inside a string, through the parenthesis that ends the filter. */
   tokens(inString = false): Token[] {
     const tokens: Token[] = [];
     for (let open = inString ? 1 : 0; ;) {
@@ -159,7 +159,7 @@ class Lexer {
     throw new JqSyntaxError(`syntax error, unexpected INVALID_CHARACTER`);
   }
 
-  /** Up to and with the closing quote; `\(` begins a filter. */
+  /** Reads through the closing quote. `\(` starts an interpolated filter. */
   private stringParts(): Part[] {
     const parts: Part[] = [];
     for (;;) {
@@ -247,7 +247,7 @@ class Reader {
     return { name, parameters, body };
   }
 
-  /** Operators that hang on their left side. */
+  /** Parses left-associative operators. */
   private chain(first: Filter, next: (left: Filter) => Filter | undefined): Filter {
     let left = first;
     for (let longer = next(left); longer; longer = next(left)) left = longer;
@@ -345,7 +345,7 @@ class Reader {
     return this.chain(this.term(), (of) => this.behind(of));
   }
 
-  /** What points into the term before it, or catches its errors. */
+  /** Parses a postfix that indexes the preceding term or catches its errors. */
   private behind(of: Filter): Filter | undefined {
     if (this.token.kind === 'field') {
       this.at++;
@@ -560,7 +560,7 @@ class Reader {
     return { kind: 'object', entries };
   }
 
-  /** Without commas: these part the entries. */
+  /** Parses an object value. Commas are excluded because they separate entries. */
   private objectValue(): Filter {
     return this.nesting.within(() => this.readObjectValue());
   }

@@ -1,4 +1,4 @@
-/** Ways through values and through results that come of results. */
+/** Traversal of values and of recursively generated results. */
 import { checkItems } from '../../../../lib/base';
 import { MemoryExhausted } from '../../../shell';
 import { isArray, isObject, type Json } from './json';
@@ -6,7 +6,7 @@ import { PATH_MAX } from './operations';
 import type { Path, Result, Results, Scope } from './scope';
 import { Wait, type Stream, type Waiting } from './stream';
 
-/** All paths into a deep value take room by the square of its depth. */
+/** The paths into a deep value take memory quadratic in its depth. */
 export function extend(path: Path | undefined, key: Json): Path | undefined {
   if (path && path.length >= PATH_MAX) throw new MemoryExhausted(path.length);
   return path && [...path, key];
@@ -33,7 +33,7 @@ interface Step {
   readonly next: Results | undefined;
 }
 
-/** Results of results, each before those that come of it; the streams wait in a list, not on the stack. */
+/** Yields recursive results in preorder. Pending streams are kept in a list, not on the stack. */
 export function* follow(start: Result, visit: (item: Result) => Waiting<Step>): Results {
   const waiting: Iterator<Result | Wait, void>[] = [[start].values()];
   for (let top = waiting.at(-1); top; top = waiting.at(-1)) {
@@ -57,7 +57,7 @@ export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
       if (item instanceof Wait) yield item;
       else {
         checkItems(all.push(item), 16);
-        // A large value counts as many results, and as the steps that it took to make.
+        // A large value counts as many results, and as the steps needed to build it.
         const more = ownBytes(item) >> 6;
         units += 1 + more;
         pace.gathered += 1 + more;
@@ -70,7 +70,7 @@ export function* gathered<T>(stream: Stream<T>, { pace }: Scope): Waiting<T[]> {
   return all;
 }
 
-/** The size of a value without what it refers to. */
+/** The shallow size of a value. */
 function ownBytes(value: unknown): number {
   if (typeof value === 'string') return value.length;
   return Array.isArray(value) ? 16 * value.length : 0;

@@ -1,4 +1,4 @@
-/** The files that sed edits, one behind the other. */
+/** The input files of sed, read in sequence. */
 import { errnoText, sys, SysError, type Sys } from '../../../kernel';
 import { LineReader, type Line } from '../lines';
 import type { Context } from '../../tool';
@@ -13,9 +13,9 @@ export class SedInput {
   constructor(
     private readonly tool: Context,
     private readonly paths: readonly string[],
-    /** What ends a line: NUL under -z. */
+    /** Line terminator: NUL with -z. */
     private readonly end: string,
-    /** Whether what is printed has to be seen at once. */
+    /** Whether output must be flushed immediately. */
     private readonly isSeen: boolean,
   ) {}
 
@@ -23,7 +23,7 @@ export class SedInput {
     return (yield* this.isOver()) ? undefined : yield* this.reader!.next();
   }
 
-  /** Looks for another line only when it is asked this. */
+  /** Whether the input is exhausted. Reads ahead only when this is called. */
   *isOver(): Sys<boolean> {
     for (;;) {
       if (!this.reader && !(yield* this.open())) return true;
@@ -39,7 +39,7 @@ export class SedInput {
     this.reader = undefined;
   }
 
-  /** The next file that can be read. */
+  /** Opens the next readable file. */
   private *open(): Sys<boolean> {
     while (this.next < this.paths.length) {
       const path = this.paths[this.next++]!;

@@ -8,14 +8,14 @@ import type { SedInput } from './input';
 import { SedFault, type Address, type Command, type Substitution } from './script';
 import { replaceIn } from './replacement';
 
-/** Of a text that is looked through, about. */
+/** Approximate number of characters searched per step. */
 const CHARACTERS_A_STEP = 100;
 
 export interface SedSettings {
   readonly quiet: boolean;
-  /** What ends a line: NUL under -z. */
+  /** Line terminator: NUL with -z. */
   readonly end: string;
-  /** Where `l` breaks lines. */
+  /** The column at which `l` wraps lines. */
   readonly width: number;
 }
 
@@ -23,7 +23,7 @@ type Flow = 'next' | 'restart' | 'quit';
 
 export class SedMachine {
   private space = '';
-  /** Whether the line that was read last has an end; printed without one, it gets none. */
+  /** Whether the last line read had a terminator; if not, it is printed without one. */
   private ended = true;
   private hold = '';
   private holdEnded = true;
@@ -41,11 +41,11 @@ export class SedMachine {
     private readonly commands: readonly Command[],
     private readonly tool: Context,
     private readonly settings: SedSettings,
-    /** Where output goes: the standard output, or the file that is edited. */
+    /** Output destination: stdout, or the file being edited in place. */
     private readonly print: (text: string) => Sys<void>,
   ) {}
 
-  /** True if the script has ended the whole run. */
+  /** Returns true if the script quit sed. */
   *run(input: SedInput): Sys<boolean> {
     this.line = 0;
     let flow: Flow = 'next';
@@ -56,7 +56,7 @@ export class SedMachine {
     }
   }
 
-  /** What is printed from here on begins a file of its own. */
+  /** Starts a new output file. */
   beginOutput(): void {
     this.needsEnd = false;
   }
@@ -71,7 +71,7 @@ export class SedMachine {
     if (text !== '') yield* this.print(before + text);
   }
 
-  /** Prints the pattern space, without an end where the last line had none. */
+  /** Prints the pattern space, without a terminator if the last line had none. */
   private *putSpace(text = this.space): Sys<void> {
     yield* this.put(this.ended ? text + this.settings.end : text);
     this.needsEnd = !this.ended;
@@ -190,7 +190,7 @@ export class SedMachine {
     return 'next';
   }
 
-  /** What ends or restarts the cycle, or reads; the rest is `simple`. */
+  /** Runs the commands that end or restart the cycle or read input; `simple` handles the rest. */
   private *execute(c: Command, input: SedInput): Sys<Flow | undefined> {
     switch (c.name) {
       case 'd':
@@ -282,7 +282,7 @@ export class SedMachine {
       case 'F':
         return yield* this.put(`${input.name}\n`);
       case 'l':
-        // BusyBox takes it and does nothing.
+        // BusyBox accepts the command and ignores it.
         if (this.tool.busybox) return;
         return yield* this.put(`${visible(this.space, Number(c.text || this.settings.width))}\n`);
       case 'w':
@@ -297,7 +297,7 @@ export class SedMachine {
     }
   }
 
-  /** Files for w are made before the first line is read. */
+  /** Files for w are created before the first line is read. */
   *openFiles(): Sys<void> {
     for (const c of this.commands) {
       const path = 'wW'.includes(c.name) ? c.text : (c.substitution?.file ?? '');
@@ -343,7 +343,7 @@ const LETTERS: Readonly<Record<string, string>> = wordTable({
   '\v': '\\v',
 });
 
-/** `l`: what cannot be seen as escapes, in lines that end in a backslash. */
+/** `l`: shows nonprinting characters as escapes, and wraps lines with a backslash. */
 function visible(text: string, width: number): string {
   let out = '';
   let column = 0;

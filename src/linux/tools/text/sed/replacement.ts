@@ -1,9 +1,9 @@
-/** `s`: what was found is replaced by a text with `&`, `\1` and GNU's changes of case. */
+/** `s`: replaces a match with text that may contain `&`, `\1` and GNU's case conversions. */
 import { room } from '../../../shell';
 import type { LinearRegExp } from '../../../../lib/base';
 import type { Substitution } from './script';
 
-/** Undefined where nothing was found to replace. */
+/** Returns undefined if nothing was replaced. */
 export function replaceIn(
   text: string,
   regex: LinearRegExp,
@@ -18,7 +18,7 @@ export function replaceIn(
   regex.lastIndex = 0;
   for (let found = regex.exec(text); found; found = regex.exec(text)) {
     const end = found.index + found[0].length;
-    // An empty match right behind the last one does not count.
+    // An empty match directly after the previous match is skipped.
     if (end > found.index || found.index !== lastEnd) {
       count++;
       if (count >= how.nth) {
@@ -69,7 +69,7 @@ function fill(replacement: string, groups: RegExpExecArray, busybox: boolean): s
     } else if (next === 'n') put('\n');
     else if (next === 't') put('\t');
     else if (next === 'r') put('\r');
-    // BusyBox knows no changes of case.
+    // BusyBox does not support case conversions.
     else if (busybox) put(next);
     else if (next === 'U' || next === 'L') mode = next;
     else if (next === 'E') mode = '';

@@ -1,6 +1,6 @@
 /**
- * Reads a sed script into commands. Models GNU sed `compile.c`, whose complaints name the character at which
- * it stopped, and BusyBox `sed.c`, which forgives more.
+ * The sed script parser. Models GNU sed `compile.c`, whose error messages give the character position where
+ * parsing stopped, and BusyBox `sed.c`, which is more lenient.
  */
 import type { LinearRegExp } from '../../../../lib/base';
 import { behindBracket, compileRegex, RegexFault, largest } from '../../../shell';
@@ -8,7 +8,7 @@ import { behindBracket, compileRegex, RegexFault, largest } from '../../../shell
 export type Address =
   | { readonly kind: 'line'; readonly line: number }
   | { readonly kind: 'last' }
-  /** Without an expression: the one that was used last. */
+  /** An undefined regex means the most recently used one. */
   | { readonly kind: 'regex'; readonly regex: LinearRegExp | undefined }
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
   | { readonly kind: 'plus' | 'multiple'; readonly count: number };
@@ -30,16 +30,19 @@ export interface Command {
   /** Text to add, a label, a file name or a number. */
   readonly text: string;
   readonly substitution?: Substitution;
-  /** For y: what each character becomes. */
+  /** For y: the replacement for each character. */
   readonly table?: ReadonlyMap<string, string>;
-  /** For `{`: where its `}` stands. */
+  /** For `{`: the index of the matching `}`. */
   end?: number;
-  /** A range under way, and its last line when that is known. */
+  /** Whether the range is active, and its last line if known. */
   active?: boolean;
   until?: number;
 }
 
-/** A script that is none. `at`: how much of it was read; undefined where that says nothing. */
+/**
+ * A syntax error in the script. `at` is the number of characters parsed, or undefined if the position is
+ * meaningless.
+ */
 export class SedFault extends Error {
   constructor(
     text: string,
@@ -99,7 +102,7 @@ export class ScriptReader {
     return found;
   }
 
-  /** The next character behind blanks; at the end undefined. */
+  /** The next non-whitespace character; undefined at the end. */
   private nonBlank(): string | undefined {
     this.skip(/[ \t]*/y);
     return this.src[this.at++] ?? void this.at--;
@@ -129,7 +132,7 @@ export class ScriptReader {
     if (counted !== '') return { kind, count: Number(counted.slice(1)) };
     const to = this.address();
     if (to) return to;
-    // GNU has read the character that is no address.
+    // GNU sed has already consumed the character that is not an address.
     if (!this.busybox) this.nonBlank();
     throw this.fault("unexpected `,'", 'no address after comma');
   }
@@ -146,14 +149,14 @@ export class ScriptReader {
     }
   }
 
-  /** Text up to a mark; what is escaped or in brackets is none. */
+  /** Reads text up to a delimiter, ignoring delimiters that are escaped or in brackets. */
   private delimited(mark: string, isRegex: boolean): string | undefined {
     let text = '';
     while (this.at < this.src.length) {
       const ch = this.src[this.at]!;
       if (isRegex && ch === '[') {
         const brackets = this.brackets();
-        // One without an end holds the mark, too.
+        // An unterminated bracket expression swallows the delimiter too.
         if (brackets === '') {
           this.at = this.src.length;
           return undefined;
@@ -171,14 +174,14 @@ export class ScriptReader {
       const next = this.src[this.at++];
       if (next === undefined) return void this.at--;
       if (next !== mark) text += `\\${next}`;
-      // An escaped mark is itself, and no operator; in a replacement `&` stays escaped.
+      // An escaped delimiter is a literal, not an operator; in a replacement `&` stays escaped.
       else
         text += (this.busybox && isRegex && /\W/.test(mark)) || next === '&' ? `\\${mark}` : mark;
     }
     return undefined;
   }
 
-  /** A bracket expression, whole; BusyBox ends it at the first `]` that can. */
+  /** Reads a whole bracket expression; BusyBox ends it at the first `]` that can close it. */
   private brackets(): string {
     if (this.busybox) return this.skip(/\[\^?\]?[^\]]*\]/y);
     const end = behindBracket(this.src, this.at);
@@ -192,7 +195,7 @@ export class ScriptReader {
     let from = this.address();
     let to: Address | undefined;
     if (from && this.skip(this.busybox ? /,/y : /[ \t]*,/y) !== '') to = this.secondAddress();
-    // To BusyBox line 0 is no address.
+    // BusyBox treats line 0 as no address.
     else if (this.busybox && from?.kind === 'line' && from.line === 0) from = undefined;
     let name = this.nonBlank();
     if (!this.busybox && from?.kind === 'line' && from.line === 0 && to?.kind !== 'regex')
@@ -224,7 +227,7 @@ export class ScriptReader {
     if (to && 'qQ'.includes(name)) throw this.fault('command only uses one address');
   }
 
-  /** What belongs to a command behind its letter. */
+  /** Parses the arguments after the command letter. */
   private rest(name: string): Pick<Command, 'text' | 'substitution' | 'table'> {
     if (name === 's') return { text: '', substitution: this.substitution() };
     if (name === 'y') return { text: '', table: this.transliteration() };
@@ -260,7 +263,7 @@ export class ScriptReader {
     return label.trim();
   }
 
-  /** Text of a, i and c: on this line, or after a backslash on the next ones. */
+  /** Text of a, i and c: on the same line, or on the following lines after a backslash. */
   private addedText(): string {
     const lead = this.skip(/[ \t]*(?:\\[ \t]*\n)?/y);
     if (this.at >= this.src.length) {
@@ -268,7 +271,7 @@ export class ScriptReader {
       if (lead.includes('\\')) return '';
       throw this.fault("expected \\ after `a', `c' or `i'");
     }
-    // A backslash keeps the blanks that follow.
+    // A backslash preserves the whitespace after it.
     if (!lead.includes('\\')) this.skip(/\\/y);
     const text = this.skip(/(?:\\[^]|[^\\\n])*/y);
     this.skip(/\\?\n?/y);

@@ -1,4 +1,4 @@
-/** sed: options, scripts from several places, editing in place. Models GNU sed 4.9 and BusyBox `sed.c`. */
+/** sed: options, scripts from several sources, in-place editing. Models GNU sed 4.9 and BusyBox `sed.c`. */
 import { sys, SysError, type Sys } from '../../../kernel';
 import { ToolExit, type Context, type Options, type Tool } from '../../tool';
 import { SedInput } from './input';
@@ -103,7 +103,7 @@ function* readInput(): Sys<string> {
   return yield* sys.readText('/dev/stdin');
 }
 
-/** Where GNU sed stopped reading: the expression and the character, or the file and the line. */
+/** Location of a GNU sed parse error: expression and character, or file and line. */
 function placeOf(pieces: readonly Piece[], at: number | undefined): string {
   if (at === undefined) return '';
   let from = 0;
@@ -173,7 +173,7 @@ function* canEdit(tool: Context, path: string): Sys<boolean> {
   return false;
 }
 
-/** The suffix for the copy of what was there; a `*` in it stands for the file's name. */
+/** Writes the edited file. The suffix names the backup; a `*` in it is replaced with the file name. */
 function* save(path: string, suffix: string, edited: readonly string[]): Sys<void> {
   if (suffix !== '') {
     const name = path.replace(/^.*\//, '');

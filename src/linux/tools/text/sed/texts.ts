@@ -1,4 +1,4 @@
-/** What GNU sed 4.9 of Debian says of itself (`sed.c: usage`, `--version`). */
+/** Usage and version text of Debian's GNU sed 4.9 (`sed.c: usage`, `--version`). */
 
 export const USAGE_TEXT = `Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...
 
