@@ -9,7 +9,7 @@ export type Reply = FetchAnswer | PacksAnswer | undefined;
 
 export type Ask = (job: Question) => Promise<Reply>;
 
-const NOBODY: FetchAnswer = {
+export const NOT_ALLOWED: FetchAnswer = {
   isKept: true,
   missing: 'the registry',
   why: 'who runs this cluster has allowed none',
@@ -39,5 +39,5 @@ export const asking =
   async (job) => {
     const asked = Object(job) as object;
     const isOutside = 'fetch' in asked || (isWithinPage && 'packs' in asked);
-    return isOutside ? ((await ask(job as Question)) ?? NOBODY) : compute!(job);
+    return isOutside ? ((await ask(job as Question)) ?? NOT_ALLOWED) : compute!(job);
   };

@@ -4,6 +4,7 @@ import type { PacksJob } from '../../api';
 import { hashHere } from '../../sim/node';
 import { provideAll } from '../../sim/node/whole';
 import { packsAnswer } from '../packs';
+import { NOT_ALLOWED } from '../questions';
 import { PAGE } from './page-folder';
 
 provideAll();
@@ -11,6 +12,7 @@ provideAll();
 /** Runs a node's host job synchronously on this thread. */
 export function computeHere(job: unknown): unknown {
   if ('load' in (job as object)) return true;
+  if ('fetch' in (job as object)) return NOT_ALLOWED;
   if (!('packs' in (job as object))) return hashHere(job);
   const asked = job as PacksJob;
   return packsAnswer(asked, asked.packs.map(readPack), hashHere);
