@@ -34,7 +34,7 @@ test('a course page embeds three clusters', inThird(1), async ({ page }) => {
   // The shell uses Tab, so a different key moves focus out of the terminal.
   await page.keyboard.press('F6');
   await page.keyboard.press('Tab');
-  await expect(page.getByRole('button', { name: 'take the leader’s power' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'power off the leader' })).toBeFocused();
 
   await managers!.scrollIntoViewIfNeeded();
   await expect(page.locator('#leader')).toHaveText('node1');
