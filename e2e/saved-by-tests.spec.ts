@@ -50,13 +50,15 @@ test('a run saved by a test resumes and opens in the page', async ({ page }) => 
 });
 
 test('invalid options and commands are rejected with a message', async () => {
-  await expect(startSwarm({ managers: 9 })).rejects.toThrow('--managers 9 are more than 3');
-  await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('there is no file /nosuch');
+  await expect(startSwarm({ managers: 9 })).rejects.toThrow(
+    "--managers (9) can't be greater than --nodes (3)",
+  );
+  await expect(startSwarm({ run: '/nosuch' })).rejects.toThrow('no such file: /nosuch');
   const swarm = await startSwarm({ nodes: 1, speed: 0 });
   try {
     await expect(swarm.chaos('crash node7')).rejects.toThrow('no such node: node7');
     await expect(swarm.wait('nonsense')).rejects.toThrow('unknown wait: nonsense');
-    await expect(swarm.exec('true', { node: 'node7' })).rejects.toThrow('no machine node7');
+    await expect(swarm.exec('true', { node: 'node7' })).rejects.toThrow('no such node: node7');
     expect(await swarm.exec('cat; false', { stdin: 'ü' })).toEqual({
       exitCode: 1,
       stdout: 'ü',

@@ -37,16 +37,17 @@ const COMMANDS: readonly (readonly [line: string, prints: RegExp, exitCode?: num
   ['npm run gen:sources', /preload/],
   // These commands compare against real clients, which are rarely installed.
   ['npm run test:clients -- dockerode', /^\d+ passed, 0 failed$/m],
-  ['npm run test:compose -- --program no-such-compose', /To get it: /, 2],
+  ['npm run test:compose -- --program no-such-compose', /To install it: /, 2],
   // A full run takes minutes; installed.spec.ts covers it.
-  ['npm run gen:release -- --help', /^usage: /m, 2],
+  ['npm run gen:release -- --help', /^Usage: /m],
+  ['npm run test:fuzz -- --no-such-flag', /^Usage: /m, 2],
   ['npm run real -- --help', /--sessions/],
-  [`${DRYDOCK} --help`, /drydock labs/],
+  [`${DRYDOCK} --help`, /^ {2}labs /m],
   [`${DRYDOCK} --version`, new RegExp(about.version)],
   [`${DRYDOCK} real --help`, /--sessions/],
   [`${DRYDOCK} labs ${GOLDEN}/own-lab --read`, /^2 read, 0 failed$/m],
   [`${DRYDOCK} site "${scratch}/site"`, /\d+ files/],
-  [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html: [\d.]+ MB/],
+  [`${DRYDOCK} site --single "${scratch}/one.html"`, /one\.html \([\d.]+ MB\)/],
 ];
 
 /** Commands that run until Ctrl-C. The pattern extracts the server's address, where `path` must respond. */

@@ -24,14 +24,14 @@ test('a teacher and a member', async ({ browser, page }) => {
     .last()
     .click();
   const inside = await opened;
-  await expect(page.getByText('Your teacher is looking at this cluster.')).toBeVisible();
+  await expect(page.getByText('Your teacher is viewing this cluster.')).toBeVisible();
   await type(inside, 'node1', 'cat /root/mark', /of a member/);
   const saved = page.waitForEvent('download');
   await page.getByRole('link', { name: 'Save my files' }).click();
   expect((await saved).suggestedFilename()).toBe('drydock-files.tar.gz');
   await list.getByRole('button', { name: 'End cluster 1', exact: true }).click();
   await list.getByRole('button', { name: 'End cluster 1 for good' }).click();
-  await expect(page.getByText('Your teacher ended it')).toBeVisible();
+  await expect(page.getByText('Your teacher deleted this cluster')).toBeVisible();
   await other.close();
 });
 
@@ -57,7 +57,7 @@ test('students have names, and their links can be revoked', async ({ browser, pa
   await panel.getByRole('button', { name: 'Limits of all of 7b' }).click();
   await panel.getByRole('button', { name: 'New link for all of 7b' }).click();
   await panel.getByRole('button', { name: 'New link for all of 7b for good' }).click();
-  await expect(ada.getByText('This link is not valid any more')).toBeVisible();
+  await expect(ada.getByText('This link is no longer valid')).toBeVisible();
   await panel.getByRole('button', { name: 'Remove all of 7b' }).click();
   await panel.getByRole('button', { name: 'Remove all of 7b for good' }).click();
   await expect(panel.getByText('Ada')).toHaveCount(0);

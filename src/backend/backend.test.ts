@@ -250,13 +250,13 @@ describe('options', () => {
     expect(options).toMatchObject({ memory: 2 ** 29, idle: 90_000, port: 0, listen: '127.0.0.1' });
   });
   it.each([
-    [['--memory', 'much'], '--memory: write it like 512m or 2g'],
+    [['--memory', 'much'], '--memory: expected a value such as 512m or 2g'],
     [['--nodes-max', '8'], '--nodes-max'],
-    [['--public', 'drydock.example'], '--public: write it like https://drydock.example'],
-    [['--public', 'https://drydock.example/a'], '--public: write it like'],
+    [['--public', 'drydock.example'], '--public: expected a URL such as https://drydock.example'],
+    [['--public', 'https://drydock.example/a'], '--public: expected a URL such as'],
     [['--nosuch'], "Unknown option '--nosuch'"],
-    [['--cert', '/etc/hosts'], '--cert and --key belong together'],
-    [['--cert', '/etc/hosts', '--key', '/no/key'], '--key: there is no /no/key'],
+    [['--cert', '/etc/hosts'], '--cert and --key must be used together'],
+    [['--cert', '/etc/hosts', '--key', '/no/key'], '--key: no such file or folder: /no/key'],
   ])('%j is rejected with a message', (args, words) => {
     expect(() => readOptions(args)).toThrow(words);
   });

@@ -28,7 +28,7 @@ it("lists the labs' packages on the same line, but starts without them", () => {
   const line = (names: string) =>
     `${names}. On Debian: apt-get install --no-install-recommends ${names}`;
   expect(without(/nft|flask/)).toEqual({
-    missing: [`These packages are missing: ${line('nftables python3-flask')}`],
+    missing: [`Required packages are missing: ${line('nftables python3-flask')}`],
     notes: [],
   });
   expect(without(/flask/)).toEqual({

@@ -111,13 +111,14 @@ export function checkPackages(host: Distribution, needs = PROGRAMS, forLabs = FO
   const all = packagesFor([...needs, ...forLabs], host).join(' ');
   const remedy = `${all}. On Debian: apt-get install --no-install-recommends ${all}`;
   if (packagesFor(needs, host).length > 0)
-    return { missing: [`These packages are missing: ${remedy}`], notes: [] };
+    return { missing: [`Required packages are missing: ${remedy}`], notes: [] };
   return { missing: [], notes: all === '' ? [] : [`Some labs need these packages: ${remedy}`] };
 }
 
 function lacking(needs: Needs, forLabs: Needs): HostCheck {
-  if (process.platform !== 'linux') return { missing: ['Real engines need Linux.'], notes: [] };
-  const root = process.getuid?.() === 0 ? [] : ['Real engines need root: start this with sudo.'];
+  if (process.platform !== 'linux') return { missing: ['Real mode requires Linux.'], notes: [] };
+  const root =
+    process.getuid?.() === 0 ? [] : ['Real mode requires root. Run this command with sudo.'];
   const { missing, notes } = checkPackages(thisHost(), needs, forLabs);
   return { missing: [...root, ...missing], notes };
 }
@@ -138,24 +139,28 @@ export async function checkHost(clusters = 1): Promise<HostCheck> {
   const notes = [...packages.notes];
   const users = readFileSync('/proc/sys/user/max_user_namespaces', 'utf8').trim();
   if (users === '0') {
-    missing.push('User namespaces are switched off: sysctl user.max_user_namespaces=10000');
+    missing.push('User namespaces are disabled. Run: sysctl user.max_user_namespaces=10000');
   }
   if (!(await isBusyboxStatic())) {
-    missing.push('busybox does not run without libraries: apt-get install busybox-static');
+    missing.push('busybox is not statically linked. Run: apt-get install busybox-static');
   }
   await attempt(['modprobe', 'loop']).catch(() => undefined);
   const { code: noLoop, stderr } = await attempt(['losetup', '--find']);
-  if (noLoop !== 0) missing.push(`There is no free loop device (modprobe loop): ${stderr.trim()}`);
+  if (noLoop !== 0)
+    missing.push(`No loop device is available (try "modprobe loop"): ${stderr.trim()}`);
   if (!readFileSync('/proc/filesystems', 'utf8').includes('overlay')) {
     const { code } = await attempt(['modprobe', 'overlay']).catch(() => ({ code: 1 }));
-    if (code !== 0) missing.push('The kernel has no overlayfs, which images need.');
+    if (code !== 0)
+      missing.push("This kernel doesn't support overlayfs, which Docker images require.");
   }
   await attempt(['modprobe', '-a', ...MODULES]).catch(() => undefined);
   if (!(await hasNetem())) {
-    notes.push('This kernel has no netem: links can be cut and lose packets, but not delay them.');
+    notes.push(
+      "This kernel doesn't support netem. You can cut links and drop packets, but not add delay.",
+    );
   }
   if (!existsSync('/proc/net/nf_conntrack')) {
-    notes.push('This kernel has no /proc/net/nf_conntrack: the ways of requests are not drawn.');
+    notes.push("This kernel has no /proc/net/nf_conntrack, so the page can't show request paths.");
   }
   notes.push(...adviceOn(hostLimits(), { clusters, machines: LAB_MACHINES }));
   return { missing, notes };

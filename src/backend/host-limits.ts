@@ -73,15 +73,15 @@ export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPla
   // Threads use PIDs too.
   const threads = THREADS_OWN + all * THREADS_EACH;
   const wanted = [
-    ['Keys of a cluster', 'kernel.keys.maxkeys', limits.keys, KEYS],
+    ['kernel keys per cluster', 'kernel.keys.maxkeys', limits.keys, KEYS],
     [
-      'Users of inotify',
+      'inotify instances',
       'fs.inotify.max_user_instances',
       limits.watchers,
       WATCHERS_OWN + all * WATCHERS_EACH,
     ],
     [
-      'Tracked connections',
+      'tracked connections',
       'net.netfilter.nf_conntrack_max',
       limits.connections,
       all * CONNECTIONS_EACH,
@@ -98,19 +98,19 @@ export function settingsFor(limits: HostLimits, { clusters, machines }: ClassPla
 export function adviceOn(limits: HostLimits, plan: ClassPlan): string[] {
   const { clusters, machines } = plan;
   const short = (what: string, is: number, least: number, remedy: string) =>
-    `${what}: ${is}, and ${clusters} clusters may need ${least}: ${remedy}`;
+    `The limit on ${what} is ${is}, but ${clusters} clusters may need ${least}. To raise it: ${remedy}`;
   const told = settingsFor(limits, plan).map(({ what, setting, is, least }) =>
     short(what, is, least, `sysctl -w ${setting}=${least}`),
   );
   const disks = clusters * machines;
   if (limits.loopDevices < disks)
     told.push(
-      short('Loop devices', limits.loopDevices, disks, 'start the kernel with loop.max_loop=0'),
+      short('loop devices', limits.loopDevices, disks, 'boot the kernel with loop.max_loop=0'),
     );
   const fit = Math.floor(limits.memoryBytes / MEMORY_EACH / machines);
   if (fit < clusters)
     told.push(
-      `The memory is enough for some ${fit} clusters of ${machines} machines: --sessions ${fit}`,
+      `This host has enough memory for about ${fit} clusters of ${machines} nodes. Use --sessions ${fit}`,
     );
   return told;
 }

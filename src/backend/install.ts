@@ -30,9 +30,10 @@ export function packageCommands(packages: readonly string[]): string[][] {
 export async function install(unit: string, clusters: number): Promise<void> {
   if (!['/usr/bin/apt-get', '/run/systemd/system'].every((path) => existsSync(path)))
     throw new Error(
-      '--install needs apt and a running systemd. Elsewhere, --check names what is missing.',
+      '--install requires apt and a running systemd. On other systems, use --check to list what is missing.',
     );
-  if (process.getuid?.() !== 0) throw new Error('--install needs root: start this with sudo.');
+  if (process.getuid?.() !== 0)
+    throw new Error('--install requires root. Run this command with sudo.');
   // The host may have a BusyBox that isn't static.
   const more = existsSync('/var/lib/dpkg/info/busybox-static.list') ? [] : ['busybox-static'];
   packageCommands([...new Set([...missingPackages(), ...more])]).forEach(must);
@@ -44,7 +45,9 @@ export async function install(unit: string, clusters: number): Promise<void> {
   must(['systemctl', 'daemon-reload']);
   must(['systemctl', 'enable', 'drydock']);
   must(['systemctl', 'restart', 'drydock']);
-  console.log('It starts, the first time for some minutes. Its links: journalctl -fu drydock');
+  console.log(
+    'Drydock is starting. The first start takes a few minutes. To see the join links, run: journalctl -fu drydock',
+  );
 }
 
 function raiseLimits(clusters: number): void {
@@ -59,7 +62,7 @@ function raiseLimits(clusters: number): void {
 }
 
 function write(path: string, text: string): void {
-  console.log(`+ writes ${path}`);
+  console.log(`+ write ${path}`);
   writeFileSync(path, text);
 }
 
@@ -68,5 +71,5 @@ function must([program, ...words]: readonly string[]): void {
   console.log(`+ ${line}`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const { status } = spawnSync(program!, words, { stdio: 'inherit', env });
-  if (status !== 0) throw new Error(`This failed, and nothing more was done: ${line}`);
+  if (status !== 0) throw new Error(`Installation stopped because this command failed: ${line}`);
 }

@@ -38,11 +38,11 @@ it.each(['port', 'sessions', 'nodes-max', 'cpus', 'pids'])(
 
 it.each([
   ['{"sessions": 2.5}', '"sessions": expected a whole number from 1 to 1000, not 2.5'],
-  ['{"memory": 512}', '"memory": write it like 512m or 2g, in quotes'],
+  ['{"memory": 512}', '"memory": expected a string such as 512m or 2g'],
   ['{"together": "no"}', '"together": Invalid input: expected boolean'],
   ['{"session": 3}', 'drydock.json: Unrecognized key: "session"'],
-  ['{"config": "other.json"}', '"config" is only a flag'],
-  ['{"delete-clusters": true}', '"delete-clusters" is only a flag'],
+  ['{"config": "other.json"}', '"config" can only be set on the command line'],
+  ['{"delete-clusters": true}', '"delete-clusters" can only be set on the command line'],
   ...['null', '[]', '31', 'true'].map((text) => [text, 'expected a JSON object']),
 ])('rejects the config %s', (text, message) => {
   expect(() => withConfig(text)).toThrow(message);

@@ -5,53 +5,84 @@ import { z } from 'zod';
 
 /** Each flag's name, value placeholder, default and one line of help. */
 const FLAGS = [
-  ['port', 'PORT', '4180', 'port of the page'],
-  ['listen', 'ADDRESS', '127.0.0.1', 'where to listen; 0.0.0.0 opens it to a class'],
-  ['host', 'ADDRESS', '', 'the same'],
-  ['public', 'URL', '', 'address of the page for browsers, where a proxy (nginx) stands before it'],
-  ['cert', 'FILE', '', 'TLS certificate (with --key)'],
-  ['key', 'FILE', '', 'its private key'],
-  ['sessions', 'N', '10', "clusters at once, the teacher's included; others wait"],
-  ['nodes-max', 'N', '7', 'machines in a cluster'],
-  ['memory', 'SIZE', '1g', 'memory of a machine'],
-  ['cpus', 'N', '0', 'processors of a machine; 0 is all'],
-  ['pids', 'N', '2000', 'processes of a machine'],
-  ['disk', 'SIZE', '4g', 'disk of a machine'],
-  ['disk-rate', 'SIZE', '200m', 'what a machine reads or writes in a second'],
-  ['idle', 'TIME', '30m', 'a cluster that nobody used for so long ends'],
-  ['total', 'TIME', '4h', 'and any cluster after so long'],
-  ['resume', 'TIME', '10m', 'how long clusters keep running after the backend stops'],
-  ['keep', 'TIME', '24h', 'what ended by one of these limits can be had back for so long'],
-  ['on-interrupt', 'HOW', 'ask', 'what Ctrl-C does with clusters: ask, keep or delete'],
-  ['images', 'FOLDER', '', 'archives of "docker save" that every machine has'],
-  ['state', 'FOLDER', '/var/lib/drydock', 'disks, and the audit log'],
+  ['port', 'PORT', '4180', 'Port to listen on'],
+  ['listen', 'ADDRESS', '127.0.0.1', 'Address to listen on; use 0.0.0.0 for a class'],
+  ['host', 'ADDRESS', '', 'Alias for --listen'],
+  ['public', 'URL', '', 'Public URL of the page behind a reverse proxy'],
+  ['cert', 'FILE', '', 'TLS certificate (requires --key)'],
+  ['key', 'FILE', '', 'TLS private key (requires --cert)'],
+  [
+    'sessions',
+    'N',
+    '10',
+    "Maximum number of running clusters, including the teacher's; other users wait in a queue",
+  ],
+  ['nodes-max', 'N', '7', 'Maximum number of nodes per cluster'],
+  ['memory', 'SIZE', '1g', 'Memory limit per node'],
+  ['cpus', 'N', '0', 'CPU limit per node; 0 means no limit'],
+  ['pids', 'N', '2000', 'Process limit per node'],
+  ['disk', 'SIZE', '4g', 'Disk size per node'],
+  ['disk-rate', 'SIZE', '200m', 'Disk read and write limit per node, per second'],
+  ['idle', 'TIME', '30m', 'Power off a cluster after it is idle for this long'],
+  ['total', 'TIME', '4h', 'Power off a cluster after it has run for this long'],
+  ['resume', 'TIME', '10m', 'How long clusters keep running after the server stops'],
+  [
+    'keep',
+    'TIME',
+    '24h',
+    'How long to keep a cluster that was powered off by one of these time limits',
+  ],
+  ['on-interrupt', 'HOW', 'ask', 'What Ctrl-C does with clusters: ask, keep or delete'],
+  ['images', 'FOLDER', '', 'Folder of "docker save" archives to load on every node'],
+  ['state', 'FOLDER', '/var/lib/drydock', 'Folder for node disks and the audit log'],
   [
     'driver',
     'NAME',
     'local',
-    'where machines stand: local, or docker or swarm (DOCKER_HOST, which pupils can take over)',
+    'Where nodes run: local, docker or swarm. The last two use DOCKER_HOST, which students can take over',
   ],
-  ['together', '', '', 'with --driver swarm: all machines of a cluster on one of its nodes'],
+  ['together', '', '', 'With --driver swarm, run all nodes of a cluster on the same host'],
   [
     'attach',
     'HOST...',
     '',
-    'show a swarm that runs already: tcp://10.0.0.5:2376, unix:///run/docker.sock',
+    'Attach to an existing swarm, such as tcp://10.0.0.5:2376 or unix:///run/docker.sock',
   ],
-  ['attach-write', '', '', 'let the teacher change that swarm; without it, all only look'],
-  ['config', 'FILE', '', 'these settings as JSON'],
-  ['check', '', '', 'only tell what the host lacks for these settings'],
-  ['delete-clusters', '', '', 'only delete all clusters in --state; links and class lists stay'],
-  ['systemd', '', '', 'only print a unit for systemd that starts this with these settings'],
-  ['install', '', '', 'install what the host lacks, raise its limits, and start this as that unit'],
+  [
+    'attach-write',
+    '',
+    '',
+    'Let the teacher change the attached swarm, which is read-only by default',
+  ],
+  ['config', 'FILE', '', 'Read options from a JSON file'],
+  ['check', '', '', 'Check that the host meets the requirements, then exit'],
+  [
+    'delete-clusters',
+    '',
+    '',
+    'Delete all clusters in --state, then exit. Join links and class lists are kept',
+  ],
+  ['systemd', '', '', 'Print a systemd unit with these options, then exit'],
+  [
+    'install',
+    '',
+    '',
+    'Install missing packages, raise kernel limits, and start Drydock as a systemd service',
+  ],
 ] as const;
+
+const HELP_COLUMN = 24;
+/** Splits help text at spaces into lines that fit an 80-column terminal. */
+const HELP_LINE = /\S.{0,55}(?= |$)/g;
 
 export function usageOf(calledAs: string): string {
   const flags = FLAGS.map(([name, value, preset, help]) => {
-    const flag = `  --${name} ${value}`.padEnd(23);
-    return `${flag}${help}${preset === '' ? '' : ` (${preset})`}`;
+    const lines = `${help}${preset === '' ? '' : ` (default ${preset})`}`.match(HELP_LINE)!;
+    const flag = `  --${name} ${value}`.padEnd(HELP_COLUMN);
+    return flag + lines.join(`\n${' '.repeat(HELP_COLUMN)}`);
   });
-  return [`usage: ${calledAs} [FLAGS]`, '', ...flags].join('\n');
+  const summary = 'Serve the page with real Docker engines (requires root on Linux)';
+  return [`Usage:  ${calledAs} [OPTIONS]`, '', summary, '', 'Options:', ...flags].join('\n');
 }
 
 const UNITS: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
@@ -70,11 +101,11 @@ const numeric = (kind: 'number' | 'whole number', low: number, high: number) =>
   });
 const whole = (low: number, high: number) => numeric('whole number', low, high);
 const scaled = (units: Readonly<Record<string, number>>, example: string) =>
-  z.string(`write it like ${example}, in quotes`).transform((text, context) => {
+  z.string(`expected a string such as ${example}`).transform((text, context) => {
     const match = /^(\d+(?:\.\d+)?)([a-z])$/.exec(text.toLowerCase());
     const unit = units[match?.[2] ?? ''];
     if (match && unit) return Number(match[1]) * unit;
-    context.addIssue({ code: 'custom', message: `write it like ${example}` });
+    context.addIssue({ code: 'custom', message: `expected a value such as ${example}` });
     return z.NEVER;
   });
 
@@ -82,7 +113,7 @@ const origin = z.string().transform((text, context) => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const isWhole = url?.pathname === '/' && url.search === '' && /^https?:$/.test(url.protocol);
   if (text === '' || isWhole) return url?.origin ?? '';
-  context.addIssue({ code: 'custom', message: 'write it like https://drydock.example' });
+  context.addIssue({ code: 'custom', message: 'expected a URL such as https://drydock.example' });
   return z.NEVER;
 });
 
@@ -131,7 +162,7 @@ export class Help extends Error {}
  */
 function checkFiles(options: Options): Options {
   const { cert, key } = options;
-  if ((cert === '') !== (key === '')) throw new Error('--cert and --key belong together');
+  if ((cert === '') !== (key === '')) throw new Error('--cert and --key must be used together');
   const { check, systemd, install, attach } = options;
   if (options['delete-clusters'] && (check || systemd || install || attach.length > 0))
     throw new Error(
@@ -139,7 +170,8 @@ function checkFiles(options: Options): Options {
     );
   for (const name of ['cert', 'key', 'images'] as const) {
     const path = options[name];
-    if (path !== '' && !existsSync(path)) throw new Error(`--${name}: there is no ${path}`);
+    if (path !== '' && !existsSync(path))
+      throw new Error(`--${name}: no such file or folder: ${path}`);
   }
   return options;
 }
@@ -158,7 +190,7 @@ function readSettings(file: string): Settings {
     if (typeof settings !== 'object' || settings === null || Array.isArray(settings))
       throw new Error('expected a JSON object such as { "sessions": 31 }');
     const flag = ONLY_FLAGS.find((name) => name in settings);
-    if (flag !== undefined) throw new Error(`"${flag}" is only a flag`);
+    if (flag !== undefined) throw new Error(`"${flag}" can only be set on the command line`);
     return { ...settings };
   } catch (error) {
     throw new Error(`--config ${file}: ${(error as Error).message}`);
@@ -172,7 +204,7 @@ function withoutAlias({ host = '', ...rest }: Settings): Settings {
 
 /** Throws an Error with a message for the user. */
 export function readOptions(args: readonly string[]): Options {
-  if (args.includes('--help')) throw new Help();
+  if (args.includes('--help') || args.includes('-h')) throw new Help();
   const known = Object.fromEntries(FLAGS.map(([name]) => [name, { type: 'string' as const }]));
   const { values, positionals } = parseArgs({
     args: [...args],
@@ -186,7 +218,7 @@ export function readOptions(args: readonly string[]): Options {
   const { attach, config, ...single }: Settings = values;
   const named = (attach ?? []) as readonly string[];
   const [stray] = positionals;
-  if (stray !== undefined && named.length === 0) throw new Error(`What is "${stray}"?`);
+  if (stray !== undefined && named.length === 0) throw new Error(`unexpected argument "${stray}"`);
   const { config: _, ...presets } = Object.fromEntries(
     FLAGS.map(([name, , preset]) => [name, preset]),
   );

@@ -89,10 +89,9 @@ async function findDisk({ state, sessions }: Options): Promise<DiskShare> {
   const folder = join(state, 'sessions');
   const taken = existsSync(folder) ? Number.parseInt(await run(['du', '-sB1', folder]), 10) : 0;
   const share = shareDisk({ freeBytes: freeBytes + taken, sizeBytes }, sessions);
-  const fewer = `not ${sessions}: each would have less than 1 GB of the disk under ${state}`;
-  if (share.clusters < sessions)
-    console.log(`There is room for ${share.clusters} clusters, ${fewer}.`);
-  console.log(`Each cluster may fill ${inGigabytes(share.bytes)} of the disk.`);
+  const fewer = `instead of ${sessions}, because each needs at least 1 GB of disk space in ${state}`;
+  if (share.clusters < sessions) console.log(`Allowing ${countOf(share.clusters)} ${fewer}.`);
+  console.log(`Each cluster can use ${inGigabytes(share.bytes)} of disk space.`);
   return share;
 }
 
@@ -110,11 +109,13 @@ async function offerClusters(asked: Options, audit: Audit, roster: Roster): Prom
     ({ room: cluster }) => (cluster.site.driver ?? 'local') === asked.driver,
   );
   if (own.length < ground.left.length)
-    console.log(`Clusters that wait for another --driver: ${ground.left.length - own.length}.`);
+    console.log(
+      `Not resuming ${countOf(ground.left.length - own.length)} created with another --driver.`,
+    );
   sessions.resume(own);
   const end = async (ending: Ending) => {
     if (ending === 'delete') {
-      await sessions.endAll('The backend was stopped, and this cluster was deleted');
+      await sessions.endAll('The server was stopped, and this cluster was deleted');
       await far?.release();
       return ground.release();
     }
@@ -139,7 +140,7 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
     console.error(missing.join('\n'));
     process.exit(1);
   }
-  if (options.check) return console.log('This host has all that real engines need.');
+  if (options.check) return console.log('This host meets the requirements for real mode.');
   if (!options['delete-clusters']) buildPage?.();
   mkdirSync(options.state, { recursive: true, mode: 0o700 });
   const audit = new Audit(join(options.state, 'audit.log'));
@@ -170,8 +171,10 @@ async function open(options: Options, buildPage?: () => void): Promise<void> {
   const link = `${options.public || own}/?join=`;
   console.log(`Drydock with real engines is ready.`);
   if (options['attach-write'])
-    console.log('Who has the second link is root on all these machines.');
-  const closed = 'each pupil has a link of their own, which teachers find under Class';
+    console.log(
+      'Warning: anyone with the second link has root access to every node of this swarm.',
+    );
+  const closed = "each student has a personal link, listed under Class on the teacher's page";
   console.log(`For a class:  ${roster.open.isOpen ? link + access.tokens.student : closed}`);
   console.log(`For you:      ${link}${access.tokens.teacher}`);
   console.log(visits ? 'Press Ctrl-C to stop. The swarm keeps running.' : adviceFor(offer.options));
@@ -196,7 +199,7 @@ const ON_INTERRUPT = {
 
 function adviceFor({ sessions, 'on-interrupt': wanted }: Options): string {
   return [
-    `Up to ${countOf(sessions)} can run at once (--sessions). Your own page takes one of these places.`,
+    `Up to ${countOf(sessions)} can run at once (--sessions), including your own.`,
     `Press Ctrl-C to stop. ${ON_INTERRUPT[wanted]}`,
   ].join('\n');
 }

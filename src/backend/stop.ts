@@ -96,7 +96,7 @@ function ask(terminal: Terminal, clusters: number, answer: (choice: Ending | 'ca
 function summaryOf(ending: Ending, clusters: number, options: StopPlan['options']): string {
   const { resume, keep, state } = options;
   if (ending === 'delete') return `Deleting ${countOf(clusters)} ...`;
-  const later = keep > 0 ? 'Their disks stay.' : 'With --keep 0s, a later start deletes them.';
+  const later = keep > 0 ? 'Their disks are kept.' : 'With --keep 0s, a later start deletes them.';
   return [
     `Keeping ${countOf(clusters)} in ${state}. Start Drydock again to resume.`,
     `Running nodes power off after ${durationOf(resume)} (--resume). ${later}`,

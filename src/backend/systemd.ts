@@ -17,7 +17,7 @@ After=network.target
 [Service]
 ExecStart=${words.join(' ')}
 WorkingDirectory=${folder.replaceAll('%', '%%')}
-# Only the backend itself is told to stop: clusters run on for the next one.
+# Stop only the server process, so that clusters keep running across a restart.
 KillMode=process
 Restart=on-failure
 RestartSec=2

@@ -5,9 +5,11 @@ import { existsSync } from 'node:fs';
 const program = new URL('../../programs/drydock.js', import.meta.url);
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(`Drydock needs Node 20.19 or later; this is ${process.version}.`);
+  console.error(`Drydock requires Node.js 20.19 or later, but found ${process.version}.`);
   process.exitCode = 1;
 } else if (!existsSync(program)) {
-  console.error('This checkout is not built: run "npm run package" in it, or use "npm start".');
+  console.error(
+    `This checkout isn't built yet. Run "npm run package" to build it, or use "npm start".`,
+  );
   process.exitCode = 1;
 } else await import(program.href);

@@ -3,17 +3,26 @@ import { servePage } from './page';
 
 declare const DRYDOCK_VERSION: string;
 
-const USAGE = `Drydock: a Docker Swarm that you can see into and break, in a browser tab.
+const USAGE = `Usage:  drydock [OPTIONS]
+        drydock COMMAND
 
-usage: drydock [--host ADDRESS] [--port PORT] [--no-open]
-                        serves the page and opens it in the browser
-       drydock serve    a headless cluster for docker clients and tests
-       drydock real     the page on real engines; needs root on a Linux host
-       drydock site     the page as files for your own web server, or as one file
-       drydock labs     reads labs that you wrote, and proves that they can be solved
+A Docker Swarm that you can see into and break, in a browser tab.
+Without a command, serves the page and opens it in your browser.
 
-       drydock COMMAND --help    tells the rest
-       drydock --version`;
+Commands:
+  serve   Run a headless simulated cluster for Docker clients and tests
+  real    Serve the page with real Docker engines (requires root on Linux)
+  site    Export the page as a static site or a single HTML file
+  labs    Check labs and verify their solutions
+
+Options:
+      --host ADDRESS   Address to listen on (default 127.0.0.1)
+      --port PORT      Port to listen on (default 4173, or the next free port)
+      --no-open        Don't open a browser
+  -h, --help           Print usage
+  -v, --version        Print the version
+
+Run 'drydock COMMAND --help' for more information on a command.`;
 
 /** Each subcommand is loaded on demand. */
 async function main([word = '', ...rest]: readonly string[]): Promise<void> {
@@ -36,7 +45,7 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
   if (word === '--version' || word === '-v') return console.log(DRYDOCK_VERSION);
   if (word === '--help' || word === '-h' || word === 'help') return console.log(USAGE);
   if (word === '' || word.startsWith('-')) return servePage(process.argv.slice(2), USAGE);
-  console.error(`drydock has no command "${word}"\n\n${USAGE}`);
+  console.error(`drydock: unknown command "${word}"\n\n${USAGE}`);
   process.exitCode = 2;
 }
 
@@ -46,7 +55,9 @@ async function main([word = '', ...rest]: readonly string[]): Promise<void> {
  */
 function tellMissing(error: NodeJS.ErrnoException): never {
   if (error.code !== 'ERR_MODULE_NOT_FOUND') throw error;
-  console.error('Real engines need the package @lydell/node-pty, which is not installed here.');
+  console.error(
+    'Real mode requires the optional package @lydell/node-pty. Reinstall Drydock with optional dependencies.',
+  );
   process.exit(1);
 }
 

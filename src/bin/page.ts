@@ -35,7 +35,8 @@ function optionsOf(args: readonly string[], usage: string) {
       },
     });
     const { host, port } = values;
-    if (port !== undefined && !/^\d{1,5}$/.test(port)) throw new Error(`"${port}" is no port`);
+    if (port !== undefined && !/^\d{1,5}$/.test(port))
+      throw new Error(`invalid port "${port}": expected a number`);
     return { host, port, opens: !values['no-open'] && process.stdout.isTTY };
   } catch (error) {
     console.error(`${error instanceof Error ? error.message : String(error)}\n\n${usage}`);
@@ -61,7 +62,11 @@ async function listenFrom(host: string, port: number, tries: number): Promise<nu
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     if (code === 'EADDRINUSE' && tries > 1) return listenFrom(host, port + 1, tries - 1);
-    console.error(code === 'EADDRINUSE' ? `Port ${port} is taken by another program.` : message);
+    console.error(
+      code === 'EADDRINUSE'
+        ? `Port ${port} is already in use. Choose another with --port.`
+        : message,
+    );
     process.exit(1);
   }
 }

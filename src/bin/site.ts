@@ -9,8 +9,13 @@ import { parseArgs } from 'node:util';
 import { PAGE } from './page';
 
 const SINGLE = fileURLToPath(new URL('../../programs/single/index.html', import.meta.url));
-const USAGE = `usage: drydock site FOLDER           the page for any web server, below any path
-       drydock site --single FILE    the whole page in one HTML file, which needs no server`;
+const USAGE = `Usage:  drydock site FOLDER
+        drydock site --single FILE
+
+Export the page as a static site that any web server can serve under any path
+
+Options:
+  --single FILE   Write one self-contained HTML file, which needs no server`;
 
 export function writeSite(args: readonly string[]): void {
   try {
@@ -24,7 +29,7 @@ export function writeSite(args: readonly string[]): void {
     else if (values.single !== undefined && folder === undefined) writeFile(values.single);
     else if (folder !== undefined && positionals.length === 1 && values.single === undefined)
       writeFolder(folder);
-    else throw new Error('one FOLDER, or --single and one FILE');
+    else throw new Error('expected either one FOLDER or --single FILE');
   } catch (error) {
     console.error(`${error instanceof Error ? error.message : String(error)}\n\n${USAGE}`);
     process.exitCode = 2;
@@ -35,7 +40,7 @@ function writeFile(path: string): void {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
   const file = resolve(isFolder ? join(path, 'drydock.html') : path);
   cpSync(SINGLE, file);
-  console.log(`${file}: ${megabytes(statSync(file).size)}. Any browser opens it.`);
+  console.log(`Wrote ${file} (${megabytes(statSync(file).size)}). Open it in any browser.`);
 }
 
 function writeFolder(path: string): void {
@@ -48,7 +53,9 @@ function writeFolder(path: string): void {
   );
   const sizes = files.map((file) => statSync(join(file.parentPath, file.name)).size);
   const size = megabytes(sizes.reduce((sum, each) => sum + each, 0));
-  console.log(`${folder}: ${files.length} files, ${size}. Any web server can serve them.`);
+  console.log(
+    `Wrote ${files.length} files (${size}) to ${folder}. Serve them with any web server.`,
+  );
 }
 
 /** Removes an earlier page, including files that the new one no longer has. Unrelated files are kept. */
@@ -56,7 +63,8 @@ function clear(folder: string): void {
   if (!existsSync(folder) || readdirSync(folder).length === 0) return;
   const page = join(folder, 'index.html');
   const isOurs = existsSync(page) && readFileSync(page, 'utf8').includes('<title>Drydock</title>');
-  if (!isOurs) throw new Error(`${folder} holds something else than a page of Drydock`);
+  if (!isOurs)
+    throw new Error(`${folder} isn't empty and isn't a Drydock site. Choose another folder.`);
   for (const part of ['assets', 'machines', 'packs'])
     rmSync(join(folder, part), { recursive: true, force: true });
 }

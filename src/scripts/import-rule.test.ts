@@ -46,7 +46,7 @@ test.each([
 test.each(['src/extra/a.ts', 'src/lib/extra/a.ts', 'src/a.ts'])(
   '%s belongs to no layer',
   (file) => {
-    expect(misplacement(file)).toContain('no module');
+    expect(misplacement(file)).toContain('not in any module');
   },
 );
 

@@ -22,7 +22,7 @@ export function misplacement(file: string): string | undefined {
     return undefined;
   const module = moduleOf(file);
   return module === undefined || isDivided(module)
-    ? 'it belongs to no module of src/scripts/layers.ts'
+    ? 'it is not in any module listed in src/scripts/layers.ts'
     : undefined;
 }
 

@@ -11,10 +11,13 @@ import { build, type Rolldown } from 'vite';
 import { FIRST } from '../host/machines';
 import { PACKER, PACK_LIST, writeArchive } from './machines/archive';
 import { nameOfCommit } from './machines/name';
+import { exitOnHelp } from '../testing/usage';
 
 const root = join(import.meta.dirname, '../..');
 const LIST = join(root, 'src/host/older/kept.json');
-const USAGE = 'usage: npm run gen:release -- COMMIT';
+const USAGE = `Usage:  npm run gen:release -- COMMIT
+
+Archive the simulator build of a commit, so that its saved runs keep replaying`;
 
 type File = readonly [path: string, bytes: Uint8Array];
 
@@ -114,6 +117,7 @@ async function keep(commit: string, messages: number): Promise<string> {
 }
 
 async function main(): Promise<number> {
+  exitOnHelp(USAGE);
   const [wanted, ...more] = process.argv.slice(2);
   if (wanted === undefined || wanted.startsWith('-') || more.length > 0) {
     console.error(USAGE);
@@ -125,7 +129,7 @@ async function main(): Promise<number> {
     console.error(
       commit === undefined
         ? `This repository has no commit ${wanted}, and no commit whose simulator build has that name.`
-        : `Runs of ${wanted} name no simulator build, so they open with that of ${FIRST}.`,
+        : `Runs saved by ${wanted} don't name a simulator build, so they open with the build of ${FIRST}.`,
     );
     return 1;
   }

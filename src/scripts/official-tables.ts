@@ -30,7 +30,7 @@ const FILES = {
 
 const [clone, until] = process.argv.slice(2);
 if (clone === undefined || until === undefined) {
-  console.error('usage: official-tables.ts CLONE DAY');
+  console.error('Usage:  official-tables.ts CLONE DAY');
   process.exit(2);
 }
 let all = '';

@@ -9,8 +9,15 @@ function run(command, ...args) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
+if (process.argv.includes('--help') || process.argv.includes('-h')) {
+  console.log(`Usage:  npm run real:test -- [OPTIONS]
+
+Run the browser tests on real engines (requires root). Installs missing packages.
+OPTIONS are passed to the server; see "npm run real -- --help".`);
+  process.exit(0);
+}
 if (process.platform !== 'linux' || process.getuid() !== 0) {
-  console.error('Real engines need Linux and root: sudo npm run real:test');
+  console.error('Real mode requires Linux and root. Run: sudo npm run real:test');
   process.exit(1);
 }
 installPackages();

@@ -6,7 +6,6 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
 import { createHost } from '../host/create';
 import { NoMachines, machinesOf, onTodaysMachines } from '../host/machines';
 import { installWorkers } from '../host/node/worker-threads';
@@ -16,8 +15,15 @@ import { readRun } from '../ui/share/read-run';
 import { makeMissingPacks } from './generate/packs';
 import { decodeTextFile } from '../ui/share/text-file';
 import { nameOfFiles } from './machines/name';
+import { parseCommandLine } from '../testing/usage';
 
-const USAGE = 'usage: npm run replay -- FILE-OR-LINK [--today] [--screens]';
+const USAGE = `Usage:  npm run replay -- [OPTIONS] FILE|LINK
+
+Replay a saved run and print its trace hash
+
+Options:
+  --screens   Also print the terminals
+  --today     Use the current simulator instead of the build that saved the run`;
 
 /** Prints the final screen of each terminal under its name; a node's terminals are numbered from 1. */
 async function printScreens(host: SimulatedHost, run: string): Promise<void> {
@@ -45,9 +51,7 @@ async function replay(run: string, screens: boolean): Promise<void> {
     rewound: () => undefined,
     wayLeft: () => undefined,
     strayed: (at) =>
-      console.error(
-        `Before ${at / 1_000_000} s the terminals show something else than when saved.`,
-      ),
+      console.error(`The replay diverged from the saved run before ${at / 1_000_000} s.`),
   });
   try {
     await Promise.race([host.start(), failed]);
@@ -61,7 +65,7 @@ async function replay(run: string, screens: boolean): Promise<void> {
 }
 
 async function main(): Promise<number> {
-  const { values, positionals } = parseArgs({
+  const { values, positionals } = parseCommandLine(USAGE, {
     allowPositionals: true,
     options: { today: { type: 'boolean' }, screens: { type: 'boolean', default: false } },
   });
@@ -87,9 +91,9 @@ async function main(): Promise<number> {
   } catch (error) {
     if (error instanceof NoMachines) {
       console.error(
-        `This run was made with machines ${error.machines}, which are not here. ` +
-          `"npm run gen:release -- ${error.machines}" builds them, if this repository knows them; ` +
-          '--today goes on with those of today, which may show something else.',
+        `This run needs simulator build ${error.machines}, which is not available. ` +
+          `Run "npm run gen:release -- ${error.machines}" to build it from this repository's history, ` +
+          'or pass --today to use the current simulator, which may give different results.',
       );
     } else console.error(error instanceof Error ? error.message : String(error));
     return 1;

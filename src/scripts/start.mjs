@@ -3,6 +3,16 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { installPackages, root } from './install.mjs';
 
+if (process.argv.includes('--help') || process.argv.includes('-h')) {
+  console.log(`Usage:  npm start -- [OPTIONS]
+
+Build the page and serve it
+
+Options:
+  --host ADDRESS   Address to listen on (default 127.0.0.1)
+  --port PORT      Port to listen on (default 4173, or the next free port)`);
+  process.exit(0);
+}
 installPackages();
 const vite = join(root, 'node_modules/vite/bin/vite.js');
 const built = spawnSync(process.execPath, [vite, 'build', '--logLevel', 'warn'], {

@@ -22,8 +22,14 @@ import { makeMissingPacks } from './generate/packs';
 import { nameOfFiles } from './machines/name';
 import { readTranscript } from '../testing/type/transcript';
 import { playTranscript } from '../testing/type/play';
+import { exitOnHelp } from '../testing/usage';
 
-const USAGE = `usage: npm run test:browsers -- [${[...BROWSERS.keys()].join('] [')}] [--link FILE]`;
+const USAGE = `Usage:  npm run test:browsers -- [--link FILE] [${[...BROWSERS.keys()].join('] [')}]
+
+Check that each browser replays a run exactly as Node.js does
+
+Options:
+  --link FILE   Replay the saved run link in FILE`;
 const ROOT = join(import.meta.dirname, '../..');
 const TRANSCRIPT = join(ROOT, 'e2e/transcripts/javascript-engines.txt');
 const TIMEOUT_MINUTES = 10;
@@ -139,6 +145,7 @@ function parseArguments() {
 }
 
 async function main(): Promise<number> {
+  exitOnHelp(USAGE);
   const args = parseArguments();
   if (!args) {
     console.error(USAGE);

@@ -19,6 +19,7 @@ import { measureReload } from './bench/reload';
 import type { Measurement, Row } from './bench/row';
 import { measureScale } from './bench/scale';
 import { measureServe } from './bench/serve';
+import { exitOnHelp } from './usage';
 
 /** Measurements by name, in the order of the table. */
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
@@ -40,8 +41,19 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
   serve: measureServe,
 };
 
+const USAGE = `Usage:  npm run bench -- [--quick] [NAME...]
+
+Run benchmarks (all by default) and print a table.
+NAME is one of: ${Object.keys(MEASUREMENTS).join(', ')}
+
+Options:
+  --quick   Use smaller workloads`;
+
 function print(rows: readonly Row[]): void {
-  const lines = [['what', 'measured', 'aim'], ...rows.map((row) => [row.what, row.value, row.aim])];
+  const lines = [
+    ['benchmark', 'measured', 'target'],
+    ...rows.map((row) => [row.what, row.value, row.aim]),
+  ];
   const widths = [0, 1, 2].map((at) => Math.max(...lines.map((line) => line[at]!.length)));
   for (const line of lines) {
     console.log(
@@ -54,10 +66,11 @@ function print(rows: readonly Row[]): void {
 }
 
 async function main(): Promise<number> {
+  exitOnHelp(USAGE);
   const asked = process.argv.slice(2).filter((word) => word !== '--quick');
   const unknown = asked.filter((name) => !Object.hasOwn(MEASUREMENTS, name));
   if (unknown.length > 0) {
-    console.error(`usage: npm run bench [-- ${Object.keys(MEASUREMENTS).join(' | ')}] [--quick]`);
+    console.error(USAGE);
     return 2;
   }
   const rows: Row[] = [];

@@ -10,7 +10,6 @@
  */
 import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
-import { parseArgs } from 'node:util';
 import { createHost } from '../host/create';
 import { Bench, type Outcome } from './clients/bench';
 import { ADVICE, find, type ClientName } from './clients/found';
@@ -21,6 +20,20 @@ import { DOCKERODE, TESTCONTAINERS } from './clients/libraries';
 import { BUILDKIT, BUILDX, COMPOSE, DOCKER, type ClientStep } from './clients/steps';
 import { listen } from '../bin/serve/listen';
 import { ThisComputer } from '../bin/serve/this-computer';
+import { parseCommandLine } from './usage';
+
+const USAGE = `Usage:  npm run test:clients -- [CLIENT...]
+        npm run test:clients -- --fuzz [compose] [OPTIONS]
+
+Test real Docker clients against a simulated cluster (all installed clients by default).
+CLIENT is one of: ${[...Object.keys(ADVICE), 'lab'].join(', ')}
+
+Options:
+  --fuzz           Compare the real and simulated clients on generated commands
+  --lines N        Number of commands to generate (default 20000)
+  --seed SEED      Random seed (default 1)
+  --from FILE      Read the commands from FILE instead
+  --write FOLDER   Write the results to FOLDER`;
 
 const PORT = 23_740;
 
@@ -78,7 +91,7 @@ async function runClient(name: ClientName, program: string, bench: Bench): Promi
   }
 }
 
-const { values, positionals: wanted } = parseArgs({
+const { values, positionals: wanted } = parseCommandLine(USAGE, {
   allowPositionals: true,
   options: {
     fuzz: { type: 'boolean', default: false },
@@ -95,7 +108,7 @@ async function fuzz(): Promise<never> {
   const name = typist === 'compose' ? 'compose 2' : 'docker 28';
   const program = find(name);
   if (program === undefined) {
-    console.error(`${name} is not installed; to get it: ${ADVICE[name]}`);
+    console.error(`${name} is not installed. To install it: ${ADVICE[name]}`);
     process.exit(2);
   }
   const [lines, seed] = [Number(values.lines), Number(values.seed)];
@@ -117,7 +130,7 @@ for (const name of Object.keys(ADVICE) as ClientName[]) {
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   const program = find(name);
   if (program === undefined) {
-    console.log(`skipped  ${name}: not installed; to get it: ${ADVICE[name]}`);
+    console.log(`skipped  ${name}: not installed. To install it: ${ADVICE[name]}`);
     continue;
   }
   const outcomes = await withCluster((bench) => runClient(name, program, bench));
@@ -131,7 +144,7 @@ for (const name of Object.keys(ADVICE) as ClientName[]) {
 }
 const docker = find('docker 20.10');
 if (docker !== undefined && (wanted.length === 0 || wanted.includes('lab'))) {
-  console.log('docker 20.10 and our own client, the same commands:');
+  console.log('Comparing docker 20.10 with the simulated client on the same commands:');
   const same = await compareLab(docker);
   passed += same.passed;
   failed += same.failed;

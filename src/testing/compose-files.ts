@@ -6,15 +6,25 @@
  *     npm run test:compose -- [--program FILE] [--from N] [--count N] [--record]
  */
 import { execFileSync } from 'node:child_process';
-import { parseArgs } from 'node:util';
 import { ADVICE, find } from './clients/found';
 import { FOLDER, allCases, generated, keyOf, writeAnswers } from './compose/answers';
 import { answerText, knownDifference } from './compose/compare';
 import { ordinaryCases } from './compose/ordinary';
 import { runRealConfig } from './compose/real-config';
 import { runConfig } from './compose/run-config';
+import { parseCommandLine } from './usage';
 
-const { values } = parseArgs({
+const USAGE = `Usage:  npm run test:compose -- [OPTIONS]
+
+Compare the simulated "docker compose config" with the real one
+
+Options:
+  --program FILE   Path of the real docker-compose
+  --from N         Number of the first generated file (default 1)
+  --count N        Number of files to generate (default 300)
+  --record         Save the real output for the unit tests`;
+
+const { values } = parseCommandLine(USAGE, {
   options: {
     program: { type: 'string', default: find('compose 2') ?? 'docker-compose' },
     from: { type: 'string', default: '1' },
@@ -30,7 +40,7 @@ function version(): string {
   try {
     return execFileSync(values.program, ['version'], { encoding: 'utf8' }).trim();
   } catch {
-    console.error(`${values.program} does not answer. To get it: ${ADVICE['compose 2']}`);
+    console.error(`Could not run ${values.program}. To install it: ${ADVICE['compose 2']}`);
     process.exit(2);
   }
 }
@@ -67,7 +77,7 @@ for (const test of cases) {
   for (const line of own.slice(at, at + SHOWN_LINES)) console.log(`  ours  ${line}`);
 }
 
-for (const [reason, count] of known) console.log(`${count} known: ${reason}`);
-console.log(`${program}: ${same} alike, ${different} different`);
+for (const [reason, count] of known) console.log(`${count} known differences: ${reason}`);
+console.log(`${program}: ${same} identical, ${different} different`);
 if (values.record) writeAnswers({ program, answers });
 process.exitCode = different === 0 ? 0 : 1;

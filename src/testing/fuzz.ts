@@ -13,13 +13,13 @@
  */
 import { fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { runClusterSeeds } from './fuzz/cluster/main';
 import { runContainSeeds, runContainTexts } from './fuzz/contain/main';
 import { tryPlants } from './fuzz/contain/planted';
 import { runImageSeeds } from './fuzz/images/main';
 import { runPropertySeeds } from './fuzz/properties';
 import { FuzzFailure, FuzzSession, formSwarm, type Given } from './fuzz/session';
+import { parseCommandLine } from './usage';
 
 const DEFAULT_SEEDS = '1..500';
 /** Default number of inputs per seed when --lines is not given, and across all seeds. */
@@ -33,15 +33,30 @@ const SWARMS = 4;
 const KINDS = ['lines', 'cluster', 'images', 'contain', 'properties'];
 /** Number of seeds for `properties` when it was not explicitly requested; each takes ten seconds. */
 const PROPERTY_SEEDS = 20;
-const USAGE =
-  'usage: npm run test:fuzz -- [lines|cluster|images|contain|properties] [--seeds A..B] [--lines N] [--verbose] [--texts JSON] [--planted]';
+const USAGE = `Usage:  npm run test:fuzz -- [OPTIONS] [KIND...]
+
+Run the fuzzers (all kinds by default)
+
+Kinds:
+  lines        Random command lines, keystrokes and API requests
+  cluster      Swarms under random faults and commands
+  images       Dockerfiles, build contexts, archives and file operations
+  contain      Malformed input, which must not crash more than its own program
+  properties   Property-based unit tests with other seeds
+
+Options:
+  --seeds A..B        Range of seeds (default ${DEFAULT_SEEDS})
+  --lines N           Number of inputs per seed
+  --verbose           Print each step of a cluster run
+  --texts JSON|FILE   Replay the inputs from a "contain" failure report
+  --planted           Check that deliberately planted bugs are contained`;
 
 type FromChild =
   | { readonly kind: 'given'; readonly seed: number; readonly given: Given }
   | { readonly kind: 'seed-done'; readonly seed: number }
   | { readonly kind: 'failed'; readonly seed: number; readonly given: Given; readonly why: string };
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseCommandLine(USAGE, {
   allowPositionals: true,
   options: {
     seeds: { type: 'string', default: DEFAULT_SEEDS },
@@ -50,7 +65,6 @@ const { values, positionals } = parseArgs({
     child: { type: 'boolean', default: false },
     texts: { type: 'string' },
     planted: { type: 'boolean', default: false },
-    help: { type: 'boolean', short: 'h', default: false },
   },
 });
 
@@ -95,7 +109,7 @@ function watch(): Promise<number> {
   let failed = 0;
   return new Promise((resolve) => {
     const hang = () => {
-      if (given) printFailure(seed, number, given, `it hangs: ${HANG_MS / 1000} s without an end`);
+      if (given) printFailure(seed, number, given, `timed out after ${HANG_MS / 1000} s`);
       failed++;
       child.kill('SIGKILL');
     };
@@ -120,7 +134,7 @@ function watch(): Promise<number> {
       clearTimeout(timer);
       if (code !== 0 && failed === 0) {
         failed++;
-        if (given) printFailure(seed, number, given, `the simulator ended with ${code}`);
+        if (given) printFailure(seed, number, given, `the simulator exited with code ${code}`);
       }
       console.log(`${total - failed} passed, ${failed} failed`);
       resolve(failed > 0 ? 1 : 0);
@@ -139,8 +153,7 @@ function runPlants(): number {
 const kinds = positionals.length > 0 ? positionals : KINDS;
 const unknown = kinds.some((kind) => !KINDS.includes(kind));
 
-if (values.help) console.log(USAGE);
-else if (!(from >= 0) || !(to >= from) || !(lines >= 1) || unknown) {
+if (!(from >= 0) || !(to >= from) || !(lines >= 1) || unknown) {
   console.error(USAGE);
   process.exitCode = 2;
 } else if (values.child) {

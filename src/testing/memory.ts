@@ -5,9 +5,16 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { SECOND_US } from '../lib/base';
 import { InlineCluster } from '../host/inline';
+import { parseCommandLine } from './usage';
+
+const USAGE = `Usage:  npm run test:memory -- [OPTIONS]
+
+Run a cluster at full speed and check that the heap doesn't grow
+
+Options:
+  --hours N   Hours of virtual time (default 1)`;
 
 const MOUNT = '--mount source=/etc/hostname,target=/usr/share/nginx/html/index.html,type=bind,ro';
 /**
@@ -19,7 +26,9 @@ const ROUND_SECONDS = 60;
 const WARM_UP_ROUNDS = WARM_UP_SECONDS / ROUND_SECONDS;
 const MAX_GROWTH = 0.1;
 
-const { values } = parseArgs({ options: { hours: { type: 'string', default: '1' } } });
+const { values } = parseCommandLine(USAGE, {
+  options: { hours: { type: 'string', default: '1' } },
+});
 
 function heapBytes(): number {
   const collect = (globalThis as { gc?: () => void }).gc!;

@@ -9,6 +9,15 @@ import { takeFaults } from '../lib/base';
 import { allExamples, FOLDER, writeExamples } from './packages/example';
 import { Player } from './packages/play';
 import { npmArchive, record } from './packages/real';
+import { exitOnHelp } from './usage';
+
+exitOnHelp(`Usage:  npm run test:packages -- [--record] [WORD...]
+
+Compare package examples with the output of the real packages. Each WORD
+selects the examples that have it in their name or file name.
+
+Options:
+  --record   Run the examples with this computer's programs and save the output`);
 
 const words = process.argv.slice(2).filter((word) => word !== '--record');
 const isRecording = process.argv.includes('--record');

@@ -4,6 +4,11 @@
  * Runs the projects whose name contains the word, or all of them.
  */
 import { ALL_PROJECTS, mistakes, newMachine } from './projects/play';
+import { exitOnHelp } from './usage';
+
+exitOnHelp(`Usage:  npm run test:projects -- [WORD]
+
+Build and test the sample projects, or only those with WORD in their name`);
 
 const word = process.argv[2] ?? '';
 let failed = 0;

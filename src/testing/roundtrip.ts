@@ -10,6 +10,11 @@ import { differences, listArchive } from './roundtrip/listing';
 import { BASE, RECIPES, busyboxRoot, contextOf, type Recipe } from './roundtrip/images';
 import { RealEngine, type Answer } from './roundtrip/real-engine';
 import { SimulatedEngine } from './roundtrip/simulated-engine';
+import { exitOnHelp } from './usage';
+
+exitOnHelp(`Usage:  npm run real:roundtrip
+
+Test that images move between Drydock and a real dockerd (requires root)`);
 
 const BUSYBOX = ['/bin/busybox', '/usr/bin/busybox'];
 const SHOWN = 5;
@@ -117,7 +122,7 @@ async function build(engine: Asks, name: string, recipe: Recipe, dir: string): P
 async function main(): Promise<void> {
   const busybox = BUSYBOX.find((path) => existsSync(path));
   if (!RealEngine.isInstalled() || busybox === undefined) {
-    console.error('needs root, and the packages docker.io and busybox-static of Debian');
+    console.error('This test requires root and the Debian packages docker.io and busybox-static.');
     process.exit(2);
   }
   const ours = new SimulatedEngine();

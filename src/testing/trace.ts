@@ -4,14 +4,24 @@
  * the last line.
  */
 import { versionNamed } from '../api/versions';
-import { parseArgs } from 'node:util';
 import { createHost, runTrace } from '../host/create';
 import { installWorkers } from '../host/node/worker-threads';
+import { parseCommandLine } from './usage';
 
-const USAGE =
-  'usage: npm run trace -- --seed S --nodes N --until SECONDS --host inline|worker|pool [--workers W] [--engine-version V]';
+const USAGE = `Usage:  npm run trace -- [OPTIONS]
 
-const { values } = parseArgs({
+Simulate a swarm with one service and print the trace hash
+
+Options:
+  --seed SEED                 Random seed (default 1)
+  --nodes N                   Number of nodes (default 3)
+  --until SECONDS             Virtual time to simulate (default 60)
+  --host inline|worker|pool   Where the simulation runs (default inline)
+  --workers N                 Number of threads for --host pool
+  --engine-version VERSION    Docker version to simulate
+  --quiet                     Print only the hash`;
+
+const { values } = parseCommandLine(USAGE, {
   options: {
     seed: { type: 'string', default: '1' },
     nodes: { type: 'string', default: '3' },

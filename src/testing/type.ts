@@ -16,10 +16,21 @@ import {
   type Settings,
 } from './type/transcript';
 import { playTranscript } from './type/play';
+import { exitOnHelp } from './usage';
 
-const USAGE = `usage: npm run test:transcript -- [FILE...] [--update] [--check]
-         [--nodes N] [--seed S] [--size COLUMNSxROWS] [--hub real|stand-in] [--limit SECONDS]
-         [--engine-version VERSION]`;
+const USAGE = `Usage:  npm run test:transcript -- [OPTIONS] [FILE...]
+
+Run transcript tests. Reads standard input if FILE is "-" or omitted.
+
+Options:
+  --update                   Write the actual output back to the file
+  --check                    Print only failures
+  --nodes N                  Number of nodes
+  --seed SEED                Random seed
+  --size COLUMNSxROWS        Terminal size
+  --hub real|stand-in        Images that the simulated Docker Hub serves
+  --limit SECONDS            Time limit per step, in virtual time
+  --engine-version VERSION   Docker version to simulate`;
 
 interface Arguments {
   readonly files: readonly string[];
@@ -65,6 +76,7 @@ async function playFile(file: string, { update, check, settings }: Arguments) {
 }
 
 async function main(): Promise<number> {
+  exitOnHelp(USAGE);
   const args = parseArguments();
   if (!args) {
     console.error(USAGE);

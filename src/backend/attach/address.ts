@@ -31,16 +31,21 @@ const ANSWER_MS = 8000;
 export function readAddress(name: string, environment: ClientEnvironment): EngineAddress {
   const [, scheme = 'tcp', rest = ''] = /^(?:([a-z]+):\/\/)?(.*)$/.exec(name) ?? [];
   if (scheme === 'unix') {
-    if (!rest.startsWith('/')) throw new Error(`${name}: write it like unix:///run/docker.sock`);
+    if (!rest.startsWith('/'))
+      throw new Error(`${name}: expected an address such as unix:///run/docker.sock`);
     return { name, dial: () => connect(rest) };
   }
   if (scheme === 'ssh') {
     const tunnel = `ssh -nNT -L /tmp/engine.sock:/run/docker.sock ${rest || 'HOST'}`;
-    throw new Error(`${name}: ssh is not spoken here. "${tunnel}", then unix:///tmp/engine.sock`);
+    throw new Error(
+      `${name}: ssh:// is not supported. Run "${tunnel}", then attach to unix:///tmp/engine.sock`,
+    );
   }
   const match = /^(\[[\da-f:]+\]|[^:/\s]+)(?::(\d{1,5}))?\/?$/i.exec(rest);
   if (!match || !['tcp', 'http', 'https'].includes(scheme)) {
-    throw new Error(`${name}: write it like tcp://10.0.0.5:2376 or unix:///run/docker.sock`);
+    throw new Error(
+      `${name}: expected an address such as tcp://10.0.0.5:2376 or unix:///run/docker.sock`,
+    );
   }
   const host = match[1]!.replace(/^\[|\]$/g, '');
   const secret = scheme === 'https' || usesTls(environment) ? certificates(environment) : undefined;
@@ -59,7 +64,9 @@ function certificates({ DOCKER_CERT_PATH }: ClientEnvironment) {
   const folder = DOCKER_CERT_PATH || join(homedir(), '.docker');
   const missing = CERTIFICATES.filter((file) => !existsSync(join(folder, file)));
   if (missing.length > 0) {
-    throw new Error(`TLS needs ${missing.join(', ')} in ${folder} (DOCKER_CERT_PATH names it)`);
+    throw new Error(
+      `TLS requires ${missing.join(', ')} in ${folder}. Set DOCKER_CERT_PATH to use another folder`,
+    );
   }
   const [ca, cert, key] = CERTIFICATES.map((file) => readFileSync(join(folder, file)));
   return { ca, cert, key };
@@ -85,7 +92,7 @@ export function greet({ name, dial }: EngineAddress): Promise<SystemInfo> {
     });
     const late = setTimeout(() => {
       sent.destroy();
-      refuse(`no answer in ${ANSWER_MS / 1000} s. Is a firewall between you?`);
+      refuse(`no response within ${ANSWER_MS / 1000} s. Check whether a firewall blocks the port`);
     }, ANSWER_MS);
     sent.on('close', () => clearTimeout(late));
     sent.on('error', (error) => refuse(reasonOf(error)));
@@ -104,31 +111,34 @@ function infoIn(text: string): SystemInfo | undefined {
 
 function errorIn(text: string, isEngine: boolean): string {
   if (text.includes('HTTP request to an HTTPS server')) {
-    return 'it wants TLS. Set DOCKER_CERT_PATH to the folder of ca.pem, cert.pem and key.pem';
+    return 'the engine requires TLS. Set DOCKER_CERT_PATH to the folder with ca.pem, cert.pem and key.pem';
   }
   const message = /"message":"((?:[^"\\]|\\.)*)"/.exec(text)?.[1];
-  return isEngine && message !== undefined ? message : 'no Docker engine answers there';
+  return isEngine && message !== undefined ? message : 'the server is not a Docker engine';
 }
 
 const REASONS: readonly (readonly [RegExp, string])[] = [
-  [/ECONNREFUSED/, 'nobody listens there. dockerd listens where "hosts" in its daemon.json says'],
-  [/ENOTFOUND|EAI_AGAIN/, 'there is no host of that name'],
-  [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'there is no way to that address'],
-  [/ENOENT/, 'there is no such socket'],
-  [/EACCES/, 'this user may not open it'],
+  [
+    /ECONNREFUSED/,
+    'connection refused. Check that dockerd is running, and check "hosts" in its daemon.json',
+  ],
+  [/ENOTFOUND|EAI_AGAIN/, 'host not found'],
+  [/EHOSTUNREACH|ENETUNREACH|ETIMEDOUT/, 'the address is unreachable'],
+  [/ENOENT/, 'no such socket'],
+  [/EACCES/, 'permission denied'],
   [
     /WRONG_VERSION_NUMBER|wrong version number/,
-    'it speaks no TLS: unset DOCKER_CERT_PATH and DOCKER_TLS_VERIFY',
+    "the engine doesn't use TLS. Unset DOCKER_CERT_PATH and DOCKER_TLS_VERIFY",
   ],
-  [/ALTNAME_INVALID/, 'its certificate was made for other names or addresses'],
-  [/CERT_HAS_EXPIRED/, 'its certificate has expired'],
+  [/ALTNAME_INVALID/, "the engine's certificate is not valid for this name or address"],
+  [/CERT_HAS_EXPIRED/, "the engine's certificate has expired"],
   [
     /SELF_SIGNED|UNABLE_TO_(GET|VERIFY)/,
-    'its certificate was not signed by the authority in ca.pem',
+    "the engine's certificate is not signed by the CA in ca.pem",
   ],
-  [/alert|ECONNRESET/i, 'it does not accept the certificate in cert.pem'],
-  [/PEM/, 'ca.pem, cert.pem or key.pem is no PEM file'],
-  [/HPE_/, 'no Docker engine answers there'],
+  [/alert|ECONNRESET/i, 'the engine rejected the client certificate in cert.pem'],
+  [/PEM/, 'ca.pem, cert.pem or key.pem is not a valid PEM file'],
+  [/HPE_/, 'the server is not a Docker engine'],
 ];
 
 function reasonOf(error: NodeJS.ErrnoException): string {

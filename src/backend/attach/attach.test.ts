@@ -55,7 +55,7 @@ describe('a read-only viewer', () => {
     ];
     for (const line of refused) {
       const [method, target] = line.split(' ');
-      expect(refusalOf(method!, target!), line).toMatch(/^This swarm is only looked at/);
+      expect(refusalOf(method!, target!), line).toMatch(/^This swarm is attached read-only/);
     }
   });
 });
@@ -108,11 +108,13 @@ describe('a filtering proxy', () => {
 test('unusable hosts are rejected with a suggested fix', async () => {
   const none = {};
   const read = (name: string, environment = none) => readAddress(name, environment);
-  expect(() => read('unix://docker.sock')).toThrow('write it like unix:///run/docker.sock');
+  expect(() => read('unix://docker.sock')).toThrow(
+    'expected an address such as unix:///run/docker.sock',
+  );
   expect(() => read('ssh://me@host')).toThrow(/ssh -nNT -L .* me@host/);
-  expect(() => read('tcp://a b')).toThrow('write it like tcp://');
+  expect(() => read('tcp://a b')).toThrow('expected an address such as tcp://');
   expect(() => read('tcp://h', { DOCKER_CERT_PATH: '/nowhere' })).toThrow(
-    'TLS needs ca.pem, cert.pem, key.pem in /nowhere',
+    'TLS requires ca.pem, cert.pem, key.pem in /nowhere',
   );
   await expect(greet(read('unix:///nowhere/docker.sock'))).rejects.toThrow('no such socket');
 });
@@ -130,13 +132,13 @@ test('engines must belong to the same swarm', () => {
   const judge = (...infos: SystemInfo[]) => errorAbout(hosts, infos);
   expect(judge(swarm('1', 'x', ['1']), swarm('2', undefined, ['1']))).toBeUndefined();
   expect(judge(swarm('1', 'x', ['1']), swarm('2', 'y', ['2']))).toBe(
-    'b is in another swarm than a',
+    'b and a are in different swarms',
   );
-  expect(judge(swarm('1', 'x', ['1']), swarm('2', undefined, ['9']))).toContain('another swarm');
-  expect(judge(swarm('1', 'x', ['1']), swarm('1', 'x', ['1']))).toContain('named already');
-  expect(judge(swarm('2', undefined, ['1']))).toContain('Name a manager too');
+  expect(judge(swarm('1', 'x', ['1']), swarm('2', undefined, ['9']))).toContain('different swarms');
+  expect(judge(swarm('1', 'x', ['1']), swarm('1', 'x', ['1']))).toContain('listed twice');
+  expect(judge(swarm('2', undefined, ['1']))).toContain('Add a manager');
   const alone = { Swarm: { LocalNodeState: 'inactive', NodeID: '' } } as unknown as SystemInfo;
-  expect(judge(alone)).toBe('a: this engine is in no swarm');
+  expect(judge(alone)).toBe('a: this engine is not part of a swarm');
 });
 
 test("a container's facts are derived from its engine's responses", () => {

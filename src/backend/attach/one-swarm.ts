@@ -23,16 +23,16 @@ export function errorAbout(
   const nameAt = (at: number) => addresses[at]!.name;
   const swarms = infos.map(({ Swarm }) => Swarm);
   const outside = swarms.findIndex(({ LocalNodeState }) => LocalNodeState !== 'active');
-  if (outside >= 0) return `${nameAt(outside)}: this engine is in no swarm`;
+  if (outside >= 0) return `${nameAt(outside)}: this engine is not part of a swarm`;
   const twice = swarms.findIndex(({ NodeID }, at) =>
     swarms.slice(0, at).some((other) => other.NodeID === NodeID),
   );
-  if (twice >= 0) return `${nameAt(twice)}: this is an engine that you have named already`;
+  if (twice >= 0) return `${nameAt(twice)}: this engine is listed twice`;
   const managers = swarms.flatMap(({ Cluster }, at) => (Cluster ? [{ id: Cluster.ID, at }] : []));
   const [first] = managers;
-  if (!first) return 'Name a manager too: workers do not know their swarm';
+  if (!first) return "Add a manager to --attach: workers can't list the nodes of their swarm";
   const other = managers.find(({ id }) => id !== first.id);
-  if (other) return `${nameAt(other.at)} is in another swarm than ${nameAt(first.at)}`;
+  if (other) return `${nameAt(other.at)} and ${nameAt(first.at)} are in different swarms`;
   const stranger = swarms.findIndex(
     ({ Cluster, RemoteManagers }) =>
       !Cluster &&
@@ -42,5 +42,5 @@ export function errorAbout(
   );
   return stranger < 0
     ? undefined
-    : `${nameAt(stranger)} is in another swarm than ${nameAt(first.at)}`;
+    : `${nameAt(stranger)} and ${nameAt(first.at)} are in different swarms`;
 }

@@ -24,21 +24,21 @@ const WAIT = new RegExp(`^containers/${NAME}/wait$`);
 const STAT = new RegExp(`^containers/${NAME}/archive$`);
 /** These routes are read-only, but their responses grant control over the swarm. */
 const KEYS: Readonly<Record<string, string>> = {
-  swarm: 'who knows the join tokens can add managers',
-  'swarm/unlockkey': "who knows the key can read the managers' disks",
+  swarm: 'its join tokens would let you add managers',
+  'swarm/unlockkey': "its unlock key would let you read the managers' disks",
 };
-const HOW = 'This swarm is only looked at';
+const HOW = 'This swarm is attached read-only';
 
 /** The reason a request is blocked, worded as an engine error; undefined if the request is read-only. */
 export function refusalOf(method: string, target: string): string | undefined {
   const path = pathOf(target);
-  if (path === undefined) return `${HOW}: "${target.slice(0, 80)}" is no address of the Engine API`;
+  if (path === undefined) return `${HOW}: "${target.slice(0, 80)}" is not a valid Engine API path`;
   if (method === 'GET' || method === 'HEAD') {
     if (LOOKS.some((route) => route.test(path))) return undefined;
     if (method === 'HEAD' && STAT.test(path)) return undefined;
     if (Object.hasOwn(KEYS, path)) return `${HOW}, and ${KEYS[path]}`;
     if (STAT.test(path) || path.endsWith('/export')) {
-      return `${HOW}, and files of containers may hold keys`;
+      return `${HOW}, and container files may contain secrets`;
     }
   }
   if (method === 'POST' && WAIT.test(path)) return undefined;

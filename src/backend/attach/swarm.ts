@@ -29,12 +29,10 @@ interface Engine {
   readonly watch: EngineWatch;
 }
 
-const LOOKING = 'You only look at this swarm: commands that could change it are refused.';
-const CHANGING = 'This is a real swarm, and what you do here is done.';
-const WITHOUT_PROXY =
-  'The managers tell of this machine; its own engine was not named. Start with "--attach" and its address too.';
-const NOT_OURS =
-  'this swarm is only visited: its machines and links are not to be broken from here';
+const LOOKING = 'This swarm is attached read-only. Commands that could change it are refused.';
+const CHANGING = 'This is a real swarm. Your commands change it.';
+const WITHOUT_PROXY = `Drydock is not attached to this node's engine. To open a terminal here, add its address to "--attach".`;
+const NOT_OURS = "Drydock doesn't control the nodes or links of an attached swarm";
 
 /** A node whose engine address wasn't given. */
 const UNNAMED: RealMachine = {
@@ -151,14 +149,19 @@ export class AttachedSwarm {
     const records = this.cluster?.nodes ?? [];
     const stateOf = (name: string, address: string, id: string, trouble?: string): NodeState => {
       const { Status } = records.find(({ ID }) => ID === id) ?? {};
-      const down = Status?.State === 'down' ? 'the managers call it down' : undefined;
+      const down = Status?.State === 'down' ? 'the managers report it as Down' : undefined;
       const text = down ?? trouble;
       const faults = text === undefined ? [] : [{ of: 'engine', text, mend: '' } as const];
       return { name, address, power: 'on', frozen: false, faults };
     };
     return [
       ...this.engines.map(({ plan: { name, address }, watch }) =>
-        stateOf(name, address, watch.nodeId, watch.silent ? 'its engine is silent' : undefined),
+        stateOf(
+          name,
+          address,
+          watch.nodeId,
+          watch.silent ? 'its engine is not responding' : undefined,
+        ),
       ),
       ...this.others().map((node) => stateOf(nameOf(node), node.Status.Addr, node.ID)),
     ];

@@ -61,17 +61,18 @@ interface Answer {
 
 /** The simulator's chaos verbs that real nodes don't support, with the reasons. */
 const IMPOSSIBLE: Refusals = {
-  drop: 'real packets are not counted; "loss" and "cut" work',
-  skew: 'all machines share the clock of their host',
-  oom: 'the kernel chooses itself; give a container less --memory than it needs',
-  campaign: 'elections are the engines\' own affair; "crash" the leader',
-  demo: 'it is played in simulated time',
+  drop: `individual packets can't be dropped; use "loss" or "cut"`,
+  skew: "all nodes share the host's clock",
+  oom: 'the kernel decides what to kill; run a container with a low --memory limit instead',
+  campaign: 'the engines start their own elections; "crash" the leader instead',
+  demo: 'failure demos need virtual time',
 };
-const NO_NETEM = 'this host\'s kernel has no netem; "loss" and "cut" work';
+const NO_NETEM = `this host's kernel doesn't support netem; use "loss" or "cut"`;
 const FILL =
   'rm -f /var/tmp/.full; fallocate -l "$(df --output=avail -B1 /var | tail -1)" /var/tmp/.full';
 const KILL_MS = 10_000;
-const DISK_IS_FULL = "this cluster's disk has no room for one more machine: delete something first";
+const DISK_IS_FULL =
+  "this cluster doesn't have enough disk space for another node; delete some files or images first";
 /** The fraction of a cluster's disk quota that is reserved for pushed images. */
 const HUB_PART = 0.25;
 const FULL_PART = 0.9;
@@ -107,7 +108,7 @@ class ClusterNode implements ChaosNode {
   /** Called once the node's engine is up. */
   start(): void {
     this.watch.start();
-    this.mesh.start().catch(logged(`mesh of ${this.config.name}`));
+    this.mesh.start().catch(logged(`routing mesh on ${this.config.name}`));
   }
   stop(): void {
     this.watch.stop();
@@ -282,7 +283,9 @@ export class ManagedCluster {
 
   private async install(): Promise<string> {
     if (this.members.length >= this.plan.nodesMax) {
-      throw new Error(`a room holds ${this.plan.nodesMax} machines at most`);
+      throw new Error(
+        `a cluster can have at most ${this.plan.nodesMax} node${this.plan.nodesMax === 1 ? '' : 's'}`,
+      );
     }
     const number = ++this.lastNumber;
     const name = nodeName(number);
@@ -327,7 +330,7 @@ export class ManagedCluster {
     return this.members.flatMap(({ machine: { plan, diskPart } }) =>
       diskPart < FULL_PART
         ? []
-        : [`the disk of ${plan.name} is ${Math.round(diskPart * 100)} % full`],
+        : [`the disk of ${plan.name} is ${Math.round(diskPart * 100)}% full`],
     );
   }
 
@@ -369,7 +372,7 @@ export class ManagedCluster {
     const reason = this.refuses[verb];
     if (reason !== undefined) {
       return {
-        text: `chaos: ${verb} is not possible with real machines: ${reason}\n`,
+        text: `chaos: ${verb} is not available in real mode: ${reason}\n`,
         exitCode: 1,
       };
     }

@@ -267,7 +267,7 @@ export class ControlGroups {
       if (!folders.some((folder) => existsSync(folder))) return;
       await setTimeout(KILL_PAUSE_MS);
     }
-    throw new Error(`the control group ${path} could not be removed`);
+    throw new Error(`could not remove the cgroup ${path}`);
   }
 }
 

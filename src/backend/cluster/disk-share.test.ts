@@ -13,7 +13,7 @@ it('allows fewer clusters if each would get less than 1 GB, and none if there is
   expect(share.clusters).toBe(4);
   expect(share.bytes).toBeGreaterThanOrEqual(GIB);
   const full = { freeBytes: 1.2 * GIB, sizeBytes: 10 * GIB };
-  expect(() => shareDisk(full, 10)).toThrow('1.2 GB free, of which 0.5 GB stay free');
+  expect(() => shareDisk(full, 10)).toThrow('1.2 GB is free, 0.5 GB is reserved');
 });
 
 it("never gives a cluster's nodes more than its share in total", () => {

@@ -44,8 +44,8 @@ export function shareDisk({ freeBytes, sizeBytes }: DiskSpace, asked: number): D
   const clusters = Math.min(asked, Math.floor(spare / LEAST_BYTES));
   if (clusters === 0) {
     throw new Error(
-      `Its disk has ${inGigabytes(freeBytes)} free, of which ${inGigabytes(floorBytes)} stay free: ` +
-        `a cluster needs ${inGigabytes(LEAST_BYTES)}. Make room, or name a folder on another disk with --state.`,
+      `Not enough disk space: ${inGigabytes(freeBytes)} is free, ${inGigabytes(floorBytes)} is reserved for the host, ` +
+        `and a cluster needs ${inGigabytes(LEAST_BYTES)}. Free up space, or set --state to a folder on another disk.`,
     );
   }
   return { clusters, bytes: Math.floor(spare / clusters), floorBytes };

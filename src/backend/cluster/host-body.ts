@@ -110,9 +110,14 @@ export class HostBody implements Body {
     let problem = '';
     first.stderr.on('data', (text: Buffer) => (problem += text.toString()));
     await new Promise<void>((resolve, reject) => {
-      const late = globalThis.setTimeout(() => reject(new Error('it did not boot')), BOOT_MS);
+      const late = globalThis.setTimeout(
+        () => reject(new Error('the node did not boot in time')),
+        BOOT_MS,
+      );
       first.stdout.once('data', () => resolve());
-      first.once('exit', () => reject(new Error(problem.trim() || 'its first process ended')));
+      first.once('exit', () =>
+        reject(new Error(problem.trim() || "the node's init process exited")),
+      );
       first.once('exit', () => clearTimeout(late));
       first.stdout.once('data', () => clearTimeout(late));
     });
@@ -203,6 +208,6 @@ function descriptorOf(server: Server): number {
 
 function childOf(pid: number): number {
   const [child] = childrenOf(pid);
-  if (child === undefined) throw new Error('a process of the node has ended');
+  if (child === undefined) throw new Error('a process on the node has exited');
   return child;
 }

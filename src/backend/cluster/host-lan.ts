@@ -62,6 +62,8 @@ function openPort<Listener>(
       resolve(listener as Listener);
     });
     opener.once('error', reject);
-    opener.once('exit', () => reject(new Error(`port ${port} of the LAN could not be opened`)));
+    opener.once('exit', () =>
+      reject(new Error(`could not open port ${port} on the cluster's network`)),
+    );
   });
 }

@@ -92,7 +92,7 @@ export class Machine {
       await setTimeout(TRY_MS);
     }
     const log = await this.execute(['tail', '-n', '5', '/var/log/dockerd.log']);
-    throw new Error(`dockerd of ${this.plan.name} did not start: ${log.stdout.toString()}`);
+    throw new Error(`dockerd on ${this.plan.name} did not start: ${log.stdout.toString()}`);
   }
 
   /** Cuts the power: everything in the node is killed immediately. The disk is kept. */

@@ -32,7 +32,7 @@ test('programs in a terminal can reach its page, and nothing else can', async ()
   expect(await run('chaos odd', variable)).toEqual([1, 'chaos: that failed\n', '']);
   expect(await run('edit "a b"', variable)).toEqual([0, '', '']);
   expect(asked).toEqual(['crash node2', 'odd', '/tmp/a b']);
-  const refused = 'chaos: needs a terminal of the page\n';
+  const refused = 'chaos: only works in a terminal on the Drydock page\n';
   expect(await run('chaos heal')).toEqual([1, '', refused]);
   expect(await run('chaos heal', `${variable}0`)).toEqual([1, refused, '']);
   leave();

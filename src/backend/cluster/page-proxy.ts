@@ -67,7 +67,8 @@ export class PageProxy {
 
   private async answer(key: string, word: string, about: string): Promise<DeskAnswer> {
     const desk = this.desks.get(key);
-    if (!desk) return { text: `${word}: needs a terminal of the page\n`, exitCode: 1 };
+    if (!desk)
+      return { text: `${word}: only works in a terminal on the Drydock page\n`, exitCode: 1 };
     try {
       if (word === 'chaos') return await desk.chaos(about);
       desk.edit(about);

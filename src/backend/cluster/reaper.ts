@@ -88,7 +88,9 @@ export function startWatcher(state: string, commandOf: (claim: string) => string
 export function holdLock(state: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const lock = createServer();
-    lock.once('error', () => reject(new Error(`another backend uses ${state}`)));
+    lock.once('error', () =>
+      reject(new Error(`Another Drydock server is using ${state}. Stop it first.`)),
+    );
     lock.listen(`\0drydock${state}`, resolve);
     lock.unref();
   });

@@ -56,7 +56,7 @@ export async function findSeed(plan: SeedPlan, ground: Ground, tell: (text: stri
   const archives = archivesIn(plan.archives);
   const folder = join(plan.folder, keyOf(plan, archives));
   if (!existsSync(folder)) {
-    tell("Building the nodes' disk and images (once) ...");
+    tell('Building the node disk and images. This is skipped next time ...');
     for (const name of foldersIn(plan.folder)) {
       const old = join(plan.folder, name);
       if (!plan.inUse.includes(old)) rmSync(old, { recursive: true, force: true });

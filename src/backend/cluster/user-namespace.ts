@@ -51,6 +51,6 @@ export class UserNamespace {
       }
       await setTimeout(2);
     }
-    throw new Error('the kernel gives no user namespaces (see /proc/sys/user/max_user_namespaces)');
+    throw new Error('could not create a user namespace (check /proc/sys/user/max_user_namespaces)');
   }
 }

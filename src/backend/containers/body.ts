@@ -104,7 +104,7 @@ export class ContainerBody implements Body {
   }
 
   private get host(): DockerHost {
-    if (!this.site) throw new Error(`${this.plan.name} has no place yet`);
+    if (!this.site) throw new Error(`${this.plan.name} is not assigned to a Docker host yet`);
     return this.site.host;
   }
 

@@ -54,7 +54,7 @@ export class Cables {
     const far = await this.openOutlet(host);
     await run(this.at(near, ['sh', '-c', REACH, far.address])).catch(() => {
       throw new Error(
-        `the Swarm's node ${node} does not answer on an overlay network: is UDP port 4789 open between the nodes?`,
+        `swarm node ${node} is not reachable over an overlay network. Check that UDP port 4789 is open between the nodes.`,
       );
     });
     return {

@@ -16,11 +16,11 @@ const HOST = {
 
 test("a Docker host that can't run nodes is rejected with the reason", () => {
   expect(errorAbout(HOST, false)).toBeUndefined();
-  expect(errorAbout({ ...HOST, OSType: 'windows' }, false)).toContain('need Linux');
+  expect(errorAbout({ ...HOST, OSType: 'windows' }, false)).toContain('require Linux');
   expect(errorAbout({ ...HOST, Architecture: 's390x' }, false)).toContain('is s390x');
   const rootless = { ...HOST, SecurityOptions: ['name=seccomp', 'name=rootless'] };
   expect(errorAbout(rootless, false)).toContain('(name=rootless)');
-  expect(errorAbout(HOST, true)).toContain('no manager of a Swarm');
+  expect(errorAbout(HOST, true)).toContain('not a swarm manager');
 });
 
 test('the docker client gets only its own settings', () => {

@@ -24,11 +24,11 @@ export interface ContainerTarget {
 }
 
 export const SHARED_DISK: Refusals = {
-  'slow-disk': "all machines share the Docker host's disk, which is not ours to slow down",
+  'slow-disk': "all nodes share the Docker host's disk, which Drydock doesn't throttle",
 };
 
 export const ROOT_RISK =
-  'Who is root in one of these machines can take over the Docker host that it stands on.';
+  'Warning: anyone with root on one of these nodes can take over the Docker host that runs it.';
 
 export class ContainerDriver implements Driver {
   readonly refuses = SHARED_DISK;

@@ -97,7 +97,7 @@ export class Launchers {
       told = tasks.map((task) => task.split('/').slice(2).join('/')).find(Boolean) ?? told;
       await setTimeout(TRY_MS);
     }
-    throw new Error(`The Swarm cannot start a launcher on every node: ${told}`);
+    throw new Error(`Could not start a launcher on every swarm node: ${told}`);
   }
 
   private async readyNodes() {
@@ -119,7 +119,7 @@ export class Launchers {
     const names = [...new Set(tasks.map((task) => task.split('/')[0]))];
     const { image } = this.plan;
     return (
-      `These nodes of the Swarm have no image ${image}: ${names.join(', ')}. Bring it there, as with\n` +
+      `The image ${image} is missing on these swarm nodes: ${names.join(', ')}. To copy it, run:\n` +
       names.map((name) => `  docker save ${image} | ssh ${name} docker load`).join('\n')
     );
   }
@@ -139,7 +139,7 @@ export class Launchers {
       if (code === 0) return host;
       await setTimeout(TRY_MS);
     }
-    throw new Error(`the engine of the Swarm's node ${node} does not answer`);
+    throw new Error(`the engine on swarm node ${node} is not responding`);
   }
 
   private async addressOf(node: string): Promise<string> {
@@ -149,7 +149,7 @@ export class Launchers {
     const [task] = linesOf(tasks);
     const told = task && (await this.manager.run(['inspect', '--format', format, task]));
     const address = linesOf(told ?? '')[0]?.split('/')[0];
-    if (address === undefined) throw new Error(`the node ${node} of the Swarm has no launcher`);
+    if (address === undefined) throw new Error(`no launcher is running on swarm node ${node}`);
     return address;
   }
 

@@ -92,13 +92,15 @@ export async function prepareDockerHost(
   };
   const ends = { release, leave: (seconds: number) => watcher.wait(seconds) };
   if (!swarm || !launchers) {
-    tell(`Machines are containers of the Docker host ${info.Name}.`);
+    tell(`Nodes run as containers on the Docker host ${info.Name}.`);
     return { driver: new ContainerDriver(place), ...ends };
   }
   await releaseReservations(host, labels, kept, place.running);
   const trials = [...nodes].map(([name, engine]) => tryRights(engine, name, image));
   place.netem = !(await Promise.all(trials)).includes(false);
-  tell(`Machines are containers on the ${info.Swarm.Nodes} nodes of the Swarm of ${info.Name}.`);
+  tell(
+    `Nodes run as containers on the ${info.Swarm.Nodes} hosts in the swarm managed by ${info.Name}.`,
+  );
   const { memoryBytes, together } = swarm;
   return { driver: new SwarmDriver({ ...place, launchers, memoryBytes, together }), ...ends };
 }
@@ -157,30 +159,30 @@ async function tryRights(host: DockerHost, name: string, image: string): Promise
   const trial = ['run', '--rm', '--network', 'none', ...RIGHTS, image, 'sh', '-c', TRIAL];
   const { code, stdout, stderr } = await attempt(host.command(...trial));
   if (code === 0) return stdout.toString().trim() === 'netem';
-  throw new Error(`The Docker host ${name} does not let containers be machines: ${stderr}`);
+  throw new Error(`The Docker host ${name} can't run nodes as containers: ${stderr}`);
 }
 
 /** The reason that nodes can't run on the host; undefined if they can. */
 export function errorAbout(info: HostInfo, asSwarm: boolean): string | undefined {
   const own = { x64: 'x86_64', arm64: 'aarch64' }[process.arch as string] ?? process.arch;
-  if (info.OSType !== 'linux') return `runs ${info.OSType}: machines need Linux`;
+  if (info.OSType !== 'linux') return `runs ${info.OSType}, but nodes require Linux`;
   if (info.Architecture !== own) {
-    return `is ${info.Architecture}: machines are made of this host's programs, which are for ${own}`;
+    return `is ${info.Architecture}, but the node image is built from this host's ${own} programs`;
   }
   if (asSwarm && !info.Swarm.ControlAvailable) {
-    return 'is no manager of a Swarm: DOCKER_HOST has to name one';
+    return 'is not a swarm manager. Set DOCKER_HOST to a manager';
   }
   const options = info.SecurityOptions ?? [];
   const limited = options.find((option) => /name=(rootless|userns)/.test(option));
   if (limited === undefined) return undefined;
-  return `runs containers without the rights of its root (${limited}): an engine inside cannot mount`;
+  return `runs containers without full root privileges (${limited}), so a nested engine can't mount filesystems`;
 }
 
 async function findImage(host: DockerHost, seed: string, tell: (text: string) => void) {
   const image = `${REPOSITORY}:${keyOf(seed)}`;
   const known = await host.run(['images', '--format', '{{.Repository}}:{{.Tag}}', REPOSITORY]);
   if (known.split('\n').includes(image)) return image;
-  tell("Bringing the machines' image to the Docker host (once) ...");
+  tell('Copying the node image to the Docker host. This is skipped next time ...');
   const line = `unshare --mount sh "$0" "$1" "$2" | ${host.command('import', '-', image).join(' ')}`;
   const command = ['bash', '-o', 'pipefail', '-c', line, join(FOLDER, 'image.sh'), seed];
   command.push(process.execPath);

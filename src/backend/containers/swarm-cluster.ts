@@ -127,7 +127,7 @@ export class SwarmCluster {
       await setTimeout(TRY_MS);
     }
     await host.run(['service', 'rm', service]);
-    throw new Error(`the Swarm found no room for another machine: ${told.split('/').at(-1)}`);
+    throw new Error(`the swarm has no capacity for another node: ${told.split('/').at(-1)}`);
   }
 
   /** The cluster's nodes stay where they are, but their reservations in the Swarm are released. */

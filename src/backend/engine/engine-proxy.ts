@@ -61,7 +61,9 @@ export function openGuardedProxy(path: string, dial: Dial, refusal: Refusal): Pr
     }
   });
   server.on('upgrade', ({ method = '', url = '' }: IncomingMessage, socket) => {
-    const message = refusal(method, url) ?? 'This engine is only looked at: no streams to it';
+    const message =
+      refusal(method, url) ??
+      'This engine is attached read-only, so streaming connections are refused';
     const body = JSON.stringify({ message });
     const head = 'HTTP/1.1 403 Forbidden\r\nContent-Type: application/json\r\nConnection: close';
     socket.on('error', () => undefined);
@@ -88,7 +90,7 @@ function forward(agent: Agent, asked: IncomingMessage, answer: ServerResponse): 
   });
   sent.on('error', () => {
     if (answer.headersSent) answer.destroy();
-    else refuse(answer, 'the engine does not answer', 502);
+    else refuse(answer, 'the engine is not responding', 502);
   });
   answer.on('close', () => sent.destroy());
   sent.end();

@@ -40,7 +40,7 @@ export async function lookAt(
   if (call.path === '/xray/files') return readFile(machine, call.query.get('path') ?? '/');
   const container = /^\/xray\/containers\/([\w.-]+)$/.exec(call.path)?.[1];
   if (container !== undefined) return lookAtContainer(machine, container);
-  if (call.path.startsWith('/xray/')) return json(404, { message: 'a real engine does not tell' });
+  if (call.path.startsWith('/xray/')) return json(404, { message: 'not available in real mode' });
   return askAnyEngine(machine.socket, request, ANSWER_MS);
 }
 
@@ -57,14 +57,14 @@ async function lookAtContainer(machine: RealMachine, name: string): Promise<Look
 }
 
 async function readFile(machine: RealMachine, path: string): Promise<LookAnswer> {
-  if (!machine.execute) return json(403, { message: 'files of this machine are not shown' });
+  if (!machine.execute) return json(403, { message: "files on this node can't be viewed" });
   const { code, stdout } = await machine.execute(['sh', '-c', READ, 'sh', path]);
   if (code === 44) return json(404, { message: `${path}: no such file` });
   const end = stdout.indexOf('\n');
   const [kind = '', mode = '', size = ''] = stdout.subarray(0, end).toString().split('/');
   const body = stdout.subarray(end + 1);
   if (kind === 'directory') return json(200, entriesOf(body.toString()));
-  if (!kind.startsWith('regular')) return json(400, { message: `${path} is no regular file` });
+  if (!kind.startsWith('regular')) return json(400, { message: `${path} is not a regular file` });
   if (Number(size) > FILE_MAX_BYTES) return json(413, { message: `${path} is larger than 4 MB` });
   const headers = { 'Content-Type': 'application/octet-stream', 'X-File-Mode': mode };
   return { status: 200, headers, body: plain(body) };
@@ -90,10 +90,10 @@ export async function writeFile(
   data: Uint8Array,
   mode: number,
 ): Promise<void> {
-  if (machine?.power !== 'on') throw new Error('the machine is off');
-  if (!machine.execute) throw new Error('files of this machine are not written from here');
+  if (machine?.power !== 'on') throw new Error('the node is powered off');
+  if (!machine.execute) throw new Error("files on this node can't be edited from Drydock");
   const script = 'mkdir -p -- "$(dirname -- "$1")" && cat >"$1" && chmod "$2" -- "$1"';
   const command = ['sh', '-c', script, 'sh', path, (mode & 0o7777).toString(8)];
   const { code, stderr } = await machine.execute(command, { input: data });
-  if (code !== 0) throw new Error(stderr.trim() || `${path} could not be written`);
+  if (code !== 0) throw new Error(stderr.trim() || `could not write ${path}`);
 }

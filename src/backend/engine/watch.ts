@@ -130,7 +130,7 @@ export class EngineWatch {
       this.changed();
     } catch (error) {
       // An engine of another version may send a response that we can't parse.
-      logFault(`engine of ${this.machine.plan.name}`, error);
+      logFault(`engine on ${this.machine.plan.name}`, error);
     } finally {
       this.asking.delete(lane);
     }
@@ -222,7 +222,7 @@ export class EngineWatch {
       stdio: ['ignore', 'pipe', 'ignore'],
       ...DETACHED,
     });
-    log.on('error', (error) => logFault('log of an engine', error));
+    log.on('error', (error) => logFault('engine log', error));
     createInterface({ input: log.stdout }).on('line', (line) => {
       if (line.length > LINE_MAX) return;
       const { raft, gossip } = this;

@@ -255,7 +255,7 @@ function stored({ response, repository }: Ask, digest: string): void {
 }
 
 function refuse(response: ServerResponse, error: unknown): void {
-  const full = new Refusal(507, 'DENIED', "this cluster's part of the Hub is full");
+  const full = new Refusal(507, 'DENIED', "this cluster's registry storage is full");
   const failed = new Refusal(500, 'UNKNOWN', 'unknown error');
   const known = error instanceof StoreFull ? full : error instanceof Refusal ? error : failed;
   for (const [name, value] of Object.entries(known.headers)) response.setHeader(name, value);

@@ -17,7 +17,7 @@ try() {
   (set -e; "make_$1") 2>why
   failed=$?
   set -e
-  if [ $failed != 0 ]; then tell "$1 could not be made: $(tail -n 1 why)"; fi
+  if [ $failed != 0 ]; then tell "could not build $1: $(tail -n 1 why)"; fi
 }
 
 root=$(mktemp -d)
@@ -50,7 +50,7 @@ done
 docker tag nginx:1.13 nginx:latest
 docker tag nginx:1.25 nginx:alpine
 rm -rf "$root"
-echo "The clusters' Docker Hub has images made from this host's own programs:" >&3
+echo "The local Docker Hub serves these images, built from this host's programs:" >&3
 tell "busybox:1.35, alpine:3.18, and nginx (1.12 to 1.16, 1.24, 1.25, alpine) are $(busybox | head -n 1 | cut -d ' ' -f 1,2)"
 
 site=/usr/lib/python3/dist-packages
@@ -73,11 +73,11 @@ make_python() {
   wheels=$("$python" python/wheels.py python/root/usr/share/wheels)
   docker build -q -t python:3.10.5-alpine python
   docker tag python:3.10.5-alpine python:latest
-  tell "python:3.10.5-alpine is $("$python" --version); its pip has $wheels, and no network"
+  tell "python:3.10.5-alpine is $("$python" --version); its pip works offline and can install $wheels"
 }
 if [ -d "$site/flask" ] && ls /usr/share/python-wheels/pip-*.whl; then try python
 else
-  tell 'python is missing, which the image lab needs: apt-get install python3-flask python3-pip-whl'
+  tell 'python is missing, and the image lab needs it. Run: apt-get install python3-flask python3-pip-whl'
 fi
 
 make_redis() {
@@ -90,7 +90,7 @@ make_redis() {
 }
 if [ -x /usr/bin/redis-server ]; then try redis
 else
-  tell 'redis is missing, which the stack lab needs: apt-get install redis-server'
+  tell 'redis is missing, and the stack lab needs it. Run: apt-get install redis-server'
 fi
 
 make_registry() {
@@ -102,5 +102,5 @@ make_registry() {
 }
 if [ -x /usr/bin/docker-registry ]; then try registry
 else
-  tell 'registry:2 is missing: apt-get install docker-registry'
+  tell 'registry:2 is missing. Run: apt-get install docker-registry'
 fi

@@ -22,11 +22,12 @@ export function serveArchives(server: FastifyInstance, { access, clusters, optio
     const { headers, params, query } = request;
     const member = access.member(headers);
     if (!member || !isOwnOrigin(headers, options.public))
-      return reply.code(403).send({ message: 'this is for members' });
-    if (headers['content-type'] !== TAR) return reply.code(415).send({ message: `send ${TAR}` });
+      return reply.code(403).send({ message: 'open your join link first' });
+    if (headers['content-type'] !== TAR)
+      return reply.code(415).send({ message: `Content-Type must be ${TAR}` });
     const machine = (await clusters.visit(ownerFor(member, query)))?.machine(params.node);
     const answer = machine?.power === 'on' && (await load(machine.socket, request.raw));
-    if (!answer) return reply.code(502).send({ message: 'the machine does not answer' });
+    if (!answer) return reply.code(502).send({ message: 'the node is not responding' });
     return reply.code(answer.statusCode!).type('application/json').send(answer);
   });
 }

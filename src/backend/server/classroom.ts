@@ -41,14 +41,15 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
   const only = async (request: FastifyRequest, reply: FastifyReply) => {
     const isTeacher = access.member(request.headers)?.role === 'teacher';
     const isOwn = request.method === 'GET' || isOwnOrigin(request.headers, options.public);
-    if (!isTeacher || !isOwn) await reply.code(403).send({ error: 'This is for teachers' });
+    if (!isTeacher || !isOwn) await reply.code(403).send({ error: 'Only teachers can do this' });
   };
   server.get('/class', { preHandler: only }, ({ headers }) =>
     clusters.list?.(access.member(headers)!.id),
   );
   server.post('/class/announcement', { preHandler: only }, (request, reply) => {
     const { success, data } = ANNOUNCEMENT.safeParse(request.body);
-    if (!success) return reply.code(400).send({ error: 'At most 300 letters' });
+    if (!success)
+      return reply.code(400).send({ error: 'An announcement can have at most 300 characters' });
     audit.note('teacher', 'announce', data.text);
     clusters.announce?.(data.text);
     return reply.code(204).send();
@@ -57,7 +58,7 @@ export function serveClass(server: FastifyInstance, tools: Tools): void {
     '/class/clusters/:id',
     { preHandler: only },
     async ({ params }, reply) => {
-      await clusters.end?.(params.id, 'Your teacher ended it');
+      await clusters.end?.(params.id, 'Your teacher deleted this cluster');
       return reply.code(204).send();
     },
   );
@@ -99,7 +100,7 @@ async function carryOut(order: z.infer<typeof ORDER>, { access, clusters }: Tool
     case 'add': {
       const names = readNames(order.names);
       if (roster.pupils.length + names.length > STUDENTS_MAX)
-        throw new Error(`All lists together hold ${STUDENTS_MAX} pupils at most.`);
+        throw new Error(`Class lists can have at most ${STUDENTS_MAX} students in total.`);
       return roster.add(order.list, names, order.terms);
     }
     case 'terms':
@@ -109,7 +110,7 @@ async function carryOut(order: z.infer<typeof ORDER>, { access, clusters }: Tool
     case 'remove': {
       const ids = order.ids.filter((id) => roster.find(id));
       roster.remove(ids);
-      for (const id of ids) await clusters.end?.(id, 'Your teacher ended it');
+      for (const id of ids) await clusters.end?.(id, 'Your teacher deleted this cluster');
       return;
     }
     case 'open':

@@ -42,5 +42,7 @@ onLinux('breaks off where a machine does', async () => {
     '-',
     ...command,
   ];
-  await expect(buffer(filesOf(clusterOf(['node3'], cutOff)))).rejects.toThrow('not given all');
+  await expect(buffer(filesOf(clusterOf(['node3'], cutOff)))).rejects.toThrow(
+    'could not download all',
+  );
 });

@@ -46,7 +46,7 @@ async function* entriesOf([program, ...words]: readonly string[]): AsyncGenerato
       yield all.subarray(0, -END.length);
     }
     if (!WHOLE_CODES.includes((await ended) as number) || !last.equals(END))
-      throw new Error('a machine has not given all of its files');
+      throw new Error('could not download all files from a node');
   } finally {
     if (tar.pid !== undefined && tar.exitCode === null && tar.signalCode === null)
       endProgram(tar.pid);

@@ -33,7 +33,7 @@ export interface HttpSetup {
 /** The maximum number of failed joins per address per minute. */
 const JOINS_MAX = 10;
 const MINUTE_MS = 60_000;
-const ENDED = 'This link is not valid any more. Ask for a new one.';
+const ENDED = 'This link is no longer valid. Ask for a new one.';
 
 export async function startHttpServer(setup: HttpSetup): Promise<FastifyInstance> {
   const { options, page } = setup;
@@ -96,7 +96,7 @@ function servePage(server: FastifyInstance, setup: HttpSetup): void {
       const failed = (failures.get(request.ip) ?? 0) + 1;
       failures.set(request.ip, failed);
       return failed > JOINS_MAX
-        ? turnAway(reply, 429, 'Too many wrong links. Wait a minute.')
+        ? turnAway(reply, 429, 'Too many attempts with invalid links. Try again in a minute.')
         : turnAway(reply, 403, ENDED);
     }
     const kept = access.identify(member, request.headers);
@@ -114,7 +114,7 @@ function serveClusters(server: FastifyInstance, { access, clusters, options }: H
   server.get('/cluster', { websocket: true }, (socket, request) => {
     const member = access.member(request.headers);
     if (!member || !isOwnOrigin(request.headers, options.public)) {
-      const why = 'Real engines need the link that Drydock printed at its start';
+      const why = 'To use real mode, open the link that Drydock printed at startup';
       socket.close(1008, why);
       return;
     }
@@ -151,7 +151,7 @@ function serveFiles(server: FastifyInstance, { access, clusters }: HttpSetup): v
   server.get('/files', async ({ headers, query }, reply) => {
     const member = access.member(headers);
     const cluster = member && (await clusters.visit(ownerFor(member, query)));
-    if (!cluster) return turnAway(reply, 404, 'There is no cluster of yours, or no more.');
+    if (!cluster) return turnAway(reply, 404, "You don't have a running cluster.");
     const name = 'attachment; filename="drydock-files.tar.gz"';
     const type = 'application/gzip';
     return reply

@@ -219,8 +219,8 @@ it('resumes after a disconnect with a new shell', async () => {
   expect(failed).not.toHaveBeenCalled();
   // A cluster that has ended isn't restarted.
   const told = new Promise((resolve) => failed.mockImplementation(resolve));
-  listener.ended('Its time was up');
-  expect(await told).toBe('Its time was up');
+  listener.ended('The cluster reached its time limit');
+  expect(await told).toBe('The cluster reached its time limit');
   const gone = once(sockets[1]!, 'close');
   for (const client of server.websocketServer.clients) client.terminate();
   await gone;
@@ -318,7 +318,7 @@ it('survives messages with an invalid value in any position', async () => {
     page.say(toJson({ call: round, name: 'stop', args: [] }));
     const answer = await page.hear((each) => 'answer' in each && each.answer === round);
     if (answer) continue;
-    expect(page.reason).toBe('That was no message of this page');
+    expect(page.reason).toBe('The server received an invalid message');
     page = await Page.open();
   }
   await page.close();

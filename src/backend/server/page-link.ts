@@ -83,7 +83,7 @@ export class PageLink {
   receive(text: string): void {
     const message = readMessage(text);
     if (!message) {
-      this.socket.close(1008, 'That was no message of this page');
+      this.socket.close(1008, 'The server received an invalid message');
       return;
     }
     if ('batch' in message) for (const each of message.batch) this.attempt(each);
@@ -148,10 +148,10 @@ export class PageLink {
   private async call(name: string, args: readonly unknown[]): Promise<unknown> {
     if (name === 'start') {
       const [{ scenario }] = readArguments('start', args);
-      if (this.isStarted) throw new Error('the cluster has been started');
+      if (this.isStarted) throw new Error('the cluster has already been started');
       this.isStarted = true;
       const cluster = await this.session.cluster(scenario.nodes);
-      if (this.isClosed) throw new Error('the page is gone');
+      if (this.isClosed) throw new Error('the page has disconnected');
       this.cluster = cluster;
       this.timer = setInterval(() => this.update(), UPDATE_MS);
       this.lookAtPackets(cluster).catch(logged('packets'));
@@ -202,7 +202,7 @@ export class PageLink {
 
   private take(message: ToCluster): void {
     if (!this.cluster) {
-      if (this.early.length >= EXCHANGES_MAX) throw new Error('the cluster does not stand yet');
+      if (this.early.length >= EXCHANGES_MAX) throw new Error('the cluster is not ready yet');
       this.early.push(message);
       return;
     }
@@ -235,7 +235,7 @@ export class PageLink {
     cols,
     rows,
   }: ToCluster & { kind: 'terminal-open' }): void {
-    if (this.terminals.has(terminal)) throw new Error('this terminal is open');
+    if (this.terminals.has(terminal)) throw new Error('this terminal is already open');
     const machine = this.cluster?.machine(node);
     const closed = () => this.tell({ kind: 'terminal-closed', terminal });
     if (machine?.power !== 'on' || this.terminals.size >= TERMINALS_MAX) return closed();
@@ -277,7 +277,7 @@ export class PageLink {
   }
 
   private openExchange({ node, call, request }: ToCluster & { kind: 'api-request' }): void {
-    if (this.exchanges.has(call)) throw new Error('this exchange is under way');
+    if (this.exchanges.has(call)) throw new Error('this request is already in progress');
     const machine = this.cluster?.machine(node);
     const end = () => {
       this.exchanges.delete(call);

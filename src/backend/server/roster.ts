@@ -67,7 +67,9 @@ export class Roster {
     try {
       this.book = BOOK.parse(JSON.parse(readFileSync(path, 'utf8').replace(/^\uFEFF/, '')));
     } catch {
-      throw new Error(`${path} holds no lists of pupils: mend it, or delete it to begin anew`);
+      throw new Error(
+        `${path} is not a valid class list file. Fix it, or delete it to start over.`,
+      );
     }
   }
 
@@ -124,7 +126,7 @@ export class Roster {
     try {
       if (this.pupils.length > 0) this.write(this.book);
     } catch (error) {
-      logFault('lists of pupils', error);
+      logFault('class lists', error);
     }
   }
 
@@ -135,8 +137,8 @@ export class Roster {
     const { until, timeMs = Infinity } = student.terms;
     const usedUp = Date.now() + timeMs - student.usedMs;
     return usedUp < until
-      ? { at: usedUp, why: 'Your time is used up; your teacher can give you more' }
-      : { at: until, why: 'Your link has ended; your teacher can let it last longer' };
+      ? { at: usedUp, why: 'You have used all your time. Ask your teacher for more' }
+      : { at: until, why: 'Your link has expired. Ask your teacher to extend it' };
   }
 
   /** A change that can't be saved doesn't take effect. */

@@ -91,11 +91,11 @@ export class Session {
     const own = (deadline?.at ?? Infinity) - now;
     const left = Math.min(unused, all, own);
     const minutes = Math.max(1, Math.round(left / 60_000));
-    const unless = unused < Math.min(all, own) ? ', unless somebody types' : '';
+    const unless = unused < Math.min(all, own) ? ' unless someone types in it' : '';
     const isNear = left < Math.min(WARN_MS, idle / 2);
-    const kept = keep > 0 ? ` You can have it back for ${durationOf(keep)}.` : '';
-    const back = left === own ? ' Your time is over then: save your files.' : kept;
-    const warning = isNear ? `This cluster ends in ${minutes} min${unless}.${back}` : '';
+    const kept = keep > 0 ? ` You can resume it within ${durationOf(keep)}.` : '';
+    const back = left === own ? ' Your time runs out then, so save your files.' : kept;
+    const warning = isNear ? `This cluster shuts down in ${minutes} min${unless}.${back}` : '';
     if (warning !== this.warning) {
       this.warning = warning;
       this.tell();
@@ -115,11 +115,11 @@ export class Session {
   }
 
   private tell(): void {
-    const watched = this.guests.size > 0 ? 'Your teacher is looking at this cluster.' : '';
+    const watched = this.guests.size > 0 ? 'Your teacher is viewing this cluster.' : '';
     const shared = [this.caution, this.announcement, this.warning, ...this.hints.values()];
     for (const listener of this.own) listener.notice(sentences([...shared, watched]));
     for (const listener of this.guests) {
-      const whose = `This is cluster ${this.number} of your class; its members see that you are here.`;
+      const whose = `You are viewing cluster ${this.number} of your class. Its users can see that you are here.`;
       listener.notice(sentences([this.caution, whose, this.warning]));
     }
   }

@@ -27,7 +27,7 @@ interface Waiter {
 
 const LOOK_MS = 5000;
 const TRIES_MAX = 3;
-const STOPPED = 'The backend was stopped';
+const STOPPED = 'The server was stopped';
 /**
  * Clusters alone never use the disk reserve. If less than this fraction of it is left, something else is
  * filling the disk.
@@ -101,7 +101,7 @@ export class Sessions implements Clusters {
       const deadline = this.roster.deadlineOf(member);
       if (deadline && deadline.at <= Date.now()) throw new Error(deadline.why);
       if (!this.sessions.has(member)) await this.queue(listener);
-      if (left) throw new Error('the page is gone');
+      if (left) throw new Error('the page has disconnected');
       if (this.isStopped) throw new Error(STOPPED);
       return this.sessions.get(member) ?? this.begin(member, nodes);
     };
@@ -122,7 +122,9 @@ export class Sessions implements Clusters {
   lookInto(member: string, listener: Listener): PageSession & { leave(): void } {
     return this.session(member, listener, true, () => {
       const held = this.sessions.get(member);
-      return held ? Promise.resolve(held) : Promise.reject(new Error('This cluster has ended'));
+      return held
+        ? Promise.resolve(held)
+        : Promise.reject(new Error('This cluster is no longer running'));
     });
   }
 
@@ -203,7 +205,7 @@ export class Sessions implements Clusters {
     const text = this.saved.get(member);
     if (text === undefined || this.options.keep === 0) return this.end(member, why);
     const record = JSON.parse(text) as SessionRecord;
-    const told = `${why}. Its machines are kept for ${durationOf(this.options.keep)}`;
+    const told = `${why}. Its nodes are kept for ${durationOf(this.options.keep)}`;
     return this.close(member, told, async (cluster) => {
       await cluster?.halt();
       await this.driver.halt(member);
@@ -251,7 +253,7 @@ export class Sessions implements Clusters {
       writeRecord(this.folder(member), text);
       this.saved.set(member, text);
     } catch (error) {
-      logFault('record of a cluster', error);
+      logFault('cluster record', error);
     }
   }
 
@@ -376,7 +378,7 @@ export class Sessions implements Clusters {
     const isShort = () => diskSpaceAt(this.options.state).freeBytes < disk.floorBytes + owed;
     while (this.resting.size > 0 && isShort()) {
       const [oldest] = [...this.resting.values()].sort((a, b) => a.endedAt! - b.endedAt!);
-      this.audit.note(oldest!.member, 'delete', 'its room on the disk was needed');
+      this.audit.note(oldest!.member, 'delete', 'its disk space was needed');
       await this.forget(oldest!.member);
     }
   }
@@ -411,7 +413,7 @@ export class Sessions implements Clusters {
   private tellLine(): void {
     this.line.forEach(({ listener }, ahead) => {
       const held = ahead === 0 ? 'you are next' : `${ahead} ahead of you`;
-      const text = `All clusters are taken: ${held}. Yours starts by itself.`;
+      const text = `All clusters are in use (${held}). Yours will start automatically.`;
       listener.notice(`${this.announcement} ${text}`.trim());
     });
   }
@@ -421,16 +423,16 @@ export class Sessions implements Clusters {
     const full = [...this.sessions.values()].flatMap((held) => {
       const { fullDisks, number, member } = held;
       const name = this.roster.find(member)?.name;
-      held.hint('disk', fullDisks && `Look: ${fullDisks}.`);
+      held.hint('disk', fullDisks && `Warning: ${fullDisks}.`);
       return fullDisks
-        ? [`In ${name ? `the cluster of ${name}` : `cluster ${number}`} ${fullDisks}.`]
+        ? [`In ${name ? `${name}'s cluster` : `cluster ${number}`}, ${fullDisks}.`]
         : [];
     });
     const { freeBytes } = diskSpaceAt(this.options.state);
     const isShort = freeBytes < floorBytes * SHORT_PART;
-    const host = `The disk of this server has only ${inGigabytes(freeBytes)} left: make room on it.`;
+    const host = `This server has only ${inGigabytes(freeBytes)} of disk space left. Free up some space.`;
     if (isShort !== this.isShort)
-      console.log(isShort ? host : 'The disk of this server has room again.');
+      console.log(isShort ? host : 'This server has enough disk space again.');
     this.isShort = isShort;
     const news = [...(isShort ? [host] : []), ...full].join(' ');
     for (const held of this.sessions.values()) held.hint('class', held.isTeachers ? news : '');
@@ -448,7 +450,8 @@ export class Sessions implements Clusters {
       const terms = this.termsOf(held.member);
       if (held.left(terms) > 0) continue;
       const { deadline } = terms;
-      const why = deadline && deadline.at <= Date.now() ? deadline.why : 'Its time was up';
+      const why =
+        deadline && deadline.at <= Date.now() ? deadline.why : 'The cluster reached its time limit';
       this.rest(held.member, why).catch(logged('end'));
     }
     const last = Date.now() - this.options.keep;

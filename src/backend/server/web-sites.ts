@@ -80,9 +80,9 @@ export class WebSites {
     server.get('/port/*', async (asked, reply) => {
       const member = this.access.member(asked.headers);
       if (!member)
-        return turnAway(reply, 403, 'This needs the link that Drydock printed at its start.');
+        return turnAway(reply, 403, 'Open the link that Drydock printed at startup first.');
       const target = readTarget(asked.url.slice('/port/'.length).replace(/\?.*$/, ''));
-      if (!target) return turnAway(reply, 404, 'Write it like /port/node1/80/');
+      if (!target) return turnAway(reply, 404, 'Expected a path such as /port/node1/80/');
       const owner = ownerFor(member, asked.query);
       const place = this.placeOf(member.id, { ...target, owner });
       const { port } = (await this.listen(place)).address() as AddressInfo;
@@ -133,10 +133,11 @@ export class WebSites {
     const member = this.access.member(headers)?.id ?? '';
     const target = this.opened.get(member)?.sites[place];
     const cluster = target && (await this.clusters.visit(target.owner));
-    if (!cluster) return 'Nothing of yours is open here. The inspector of a machine has the links.';
+    if (!cluster)
+      return "You have no port open at this address. Use the port links in a node's inspector.";
     const { node, port } = target;
     if (!publishedPorts(cluster.screens(), node).includes(port)) {
-      return `Nothing publishes port ${port} of ${node}.`;
+      return `Port ${port} is not published on ${node}.`;
     }
     return { cluster, target };
   }
@@ -203,7 +204,7 @@ function forward(
   });
   const end = () => {
     clearTimeout(late);
-    if (!response.headersSent) refuse(response, 502, `Port ${port} of ${node} does not answer.`);
+    if (!response.headersSent) refuse(response, 502, `Port ${port} on ${node} is not responding.`);
     // Drain the request: a body that the node didn't read would keep the browser's connection busy.
     asked.unpipe(sent).resume();
   };

@@ -21,21 +21,22 @@ import { findLabs, type FoundLab } from './find';
 import { inlineMachines } from './inline-machines';
 import { print, printError } from './print';
 
-const usage = (
-  command: string,
-) => `usage: ${command} PATH... [--engine VERSION] [--read] [--type] [--write FOLDER]
+const usage = (command: string) => `Usage:  ${command} [OPTIONS] PATH...
 
-Reads labs and proves them: their solutions are typed into simulated machines, and each check has to
-fail before its step and to hold after it. PATH is a Markdown file, the folder of a lab, or a folder
-that holds labs.
+Check labs and verify their solutions on a simulated cluster. Each check must
+fail before its step and pass after it. PATH is a Markdown file, a lab folder,
+or a folder of labs.
 
-  --engine VERSION   play them with this version of Docker only, such as 20.10 or 28
-  --read             only say what is wrong with their texts
-  --type             prove nothing: type every command, and show those that end badly or not at
-                     all. For lessons from elsewhere, which have no checks
-  --write FOLDER     write them there, one file a lab, with a catalogue. Scenarios of Katacoda
-                     and Killercoda, posts of Play with Docker and chapters of container.training
-                     (also in a zip file or a git bundle) become labs by that`;
+Options:
+  --engine VERSION   Use only this Docker version, such as 20.10 or 28
+  --read             Check only the syntax
+  --type             Run every command without verifying checks, and report
+                     those that fail or don't exit. Use this for imported
+                     lessons, which have no checks
+  --write FOLDER     Write the labs to FOLDER, one file each, with a catalog.
+                     Converts Katacoda and Killercoda scenarios, Play with
+                     Docker posts and container.training chapters, including
+                     those in a zip file or Git bundle`;
 
 interface Options {
   readonly paths: readonly string[];
@@ -64,7 +65,7 @@ export async function verifyLabs(args: readonly string[], command: string): Prom
     }
   }
   if (labs.length === 0)
-    printError('no labs are there: a lab is a file NAME.md, or a folder with lab.md');
+    printError('no labs found: a lab is a NAME.md file, or a folder that contains lab.md');
   if (options.write !== undefined) writeLabs(options.write, labs);
   let wrong = 0;
   for (const found of labs) if (!(await judge(found, options))) wrong++;
@@ -90,9 +91,9 @@ function optionsOf(args: readonly string[]): Options | string {
     const { engine, read, type, write, help } = values;
     if (help) return '';
     if (engine !== undefined && versionNamed(engine) === undefined)
-      return `"${engine}" is no version of Docker`;
+      return `unknown Docker version "${engine}": use a version such as 20.10 or 28`;
     return positionals.length === 0
-      ? 'which labs?'
+      ? 'at least one PATH is required'
       : { paths: positionals, engine, read, type, write };
   } catch (error) {
     return (error as Error).message;
@@ -122,7 +123,7 @@ async function judge(
   }
   const { lab, problems } = readLab(id, text, beside);
   print(`\n${path}${lab ? `: ${lab.title}` : ''}${left ? ' (imported)' : ''}`);
-  if (left?.length) print(`  not taken over: ${left.join('; ')}`);
+  if (left?.length) print(`  not imported: ${left.join('; ')}`);
   for (const problem of problems) print(problemLine(problem, file));
   if (!lab || problems.some(({ isError }) => isError)) return false;
   if (read) return true;
@@ -157,7 +158,7 @@ async function prove(lab: Lab, engine: string, onlyTypes: boolean): Promise<bool
     .clone()
     .exec('node1', scriptCommand(needsScript(lab)), { timeoutUs: NEEDS_US })
     .stdout.trim();
-  if (lacks !== '') print(`    not here: ${lacks.replaceAll('\n', ', ')}`);
+  if (lacks !== '') print(`    not available: ${lacks.replaceAll('\n', ', ')}`);
   if (onlyTypes) return typeAll(lab, cluster);
   for await (const { title, proved, failures } of verifyLab(lab, inlineMachines(cluster))) {
     const checks = `${proved} ${proved === 1 ? 'check' : 'checks'}`;
@@ -174,12 +175,12 @@ function typeAll(lab: Lab, cluster: InlineCluster): boolean {
   const ends = { well: 0, open: 0, failed: 0, setup: 0 };
   for (const { command, end, printed } of typeBlocks(lab, cluster)) {
     ends[end]++;
-    const word = { well: 'ok    ', open: 'no end', failed: 'FAILED', setup: 'SETUP ' }[end];
+    const word = { well: 'ok    ', open: 'open  ', failed: 'FAILED', setup: 'SETUP ' }[end];
     print(`    ${word} ${shellName(command)}$ ${command.text.replace(/\n[^]*/, ' ...')}`);
     const last = end === 'well' ? [] : printed.split('\n').slice(-LINES_SHOWN);
     for (const line of last) print(`             | ${line}`);
   }
-  print(`    ${ends.well} ended well, ${ends.open} had no end, ${ends.failed} failed`);
+  print(`    ${ends.well} succeeded, ${ends.open} still running, ${ends.failed} failed`);
   return ends.failed === 0;
 }
 

@@ -45,7 +45,7 @@ export async function bridgeRequest(
 ): Promise<void> {
   const body = await readBody(request);
   if (!body) {
-    const message = 'a request of more than 512 MiB is too large for a simulated engine';
+    const message = 'request too large: the simulated engine accepts at most 512 MiB';
     refuse(response, { status: 413, message });
     return;
   }

@@ -44,7 +44,9 @@ async function goOnFrom(host: SimulatedHost, run: string): Promise<void> {
   });
   await host.loadRun(run);
   if (isOlder) {
-    console.error('The run is of another release: this one may make something else of it.');
+    console.error(
+      'Warning: this run was saved by another Drydock release and may replay differently.',
+    );
     await host.loadRun(onTodaysMachines(run));
   }
   stop();

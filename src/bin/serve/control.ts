@@ -68,7 +68,7 @@ export async function serveControl(
   const route = ROUTES.get(`${request.method} ${path}`);
   const answer = route
     ? await route(host, node, text)
-    : bad(`there are ${[...ROUTES.keys()].join(', ')}`, 404);
+    : bad(`unknown endpoint: expected one of ${[...ROUTES.keys()].join(', ')}`, 404);
   response.writeHead(answer.status, { 'Content-Type': 'application/json' });
   response.end(answer.text);
 }
@@ -84,7 +84,7 @@ async function saveRun(host: SimulatedHost): Promise<Answer> {
 
 async function runCommand(host: SimulatedHost, own: string, text: string): Promise<Answer> {
   const { command = '', stdin = '', node = own } = wordsOf(text, 'command');
-  if (!(await namesOf(host)).includes(node)) return bad(`there is no machine ${node}`);
+  if (!(await namesOf(host)).includes(node)) return bad(`no such node: ${node}`);
   const { exitCode = null, stdout, stderr } = await host.exec({ node, command, stdin });
   lastOutput.set(host, { ...lastOutput.get(host), [node]: stdout + stderr });
   return good({ exitCode, stdout, stderr });
@@ -94,8 +94,9 @@ async function wait(host: SimulatedHost, own: string, text: string): Promise<Ans
   const { for: what, node = own, seconds } = wordsOf(text, 'for');
   const isTime = what === undefined || /^\d+([.]\d+)?$/.test(what);
   const time = Number((isTime && what) || (seconds ?? PATIENCE));
-  if (!(time >= 0 && time < Infinity)) return bad(`"${seconds}" is no number of seconds`);
-  if (!(await namesOf(host)).includes(node)) return bad(`there is no machine ${node}`);
+  if (!(time >= 0 && time < Infinity))
+    return bad(`invalid duration "${seconds}": expected a number of seconds`);
+  if (!(await namesOf(host)).includes(node)) return bad(`no such node: ${node}`);
   if (isTime) {
     const { now } = await host.clock();
     await host.runTo(now + Math.round(time * SECOND_US));
@@ -105,7 +106,7 @@ async function wait(host: SimulatedHost, own: string, text: string): Promise<Ans
     const printed = lastOutput.get(host) ?? {};
     if (await waitOn(host, { condition: what, node, seconds: time, printed }))
       return good(await clockOf(host));
-    return bad(`"${what}" did not come true within ${time} s`, 409);
+    return bad(`timed out after ${time} s waiting for "${what}"`, 409);
   } catch (error) {
     if (error instanceof UnknownWait) return bad(error.message);
     throw error;
@@ -114,7 +115,8 @@ async function wait(host: SimulatedHost, own: string, text: string): Promise<Ans
 
 async function setClock(host: SimulatedHost, _node: string, text: string): Promise<Answer> {
   const speed = speedOf(text);
-  if (speed === undefined) return bad('the body is {"speed": NUMBER}, or {"speed": "max"}');
+  if (speed === undefined)
+    return bad('invalid body: expected {"speed": NUMBER} or {"speed": "max"}');
   if (speed === 0) host.pause();
   else {
     host.setSpeed(speed);

@@ -11,10 +11,12 @@ export function objection(headers: IncomingHttpHeaders, address = '127.0.0.1'): 
   const { host, origin } = headers;
   const isOurs = (name: string) => isLoopback(name) || (isBeyond(address) && isNearby(name));
   if (host === undefined || (host !== '' && !isOurs(host)))
-    return `the host "${host ?? ''}" is not this computer`;
+    return `the Host header "${host ?? ''}" doesn't name this computer`;
   if (origin === undefined) return undefined;
   const match = /^https?:\/\/([^/]+)$/.exec(origin);
-  return match && isLoopback(match[1]!) ? undefined : `the origin "${origin}" is foreign`;
+  return match && isLoopback(match[1]!)
+    ? undefined
+    : `cross-origin requests from "${origin}" are not allowed`;
 }
 
 /**

@@ -5,7 +5,7 @@
 import * as fs from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 
-export const LIMIT = 'it holds more than 64 MiB or 5000 files';
+export const LIMIT = 'it contains more than 64 MiB or 5000 files';
 const MAX_BYTES = 64 * 1024 * 1024;
 const MAX_FILES = 5_000;
 
@@ -105,7 +105,7 @@ function makeWay(top: string, path: string): void {
     const folder = [top, ...parts.slice(0, count)].join('/');
     const stat = fs.lstatSync(folder, { throwIfNoEntry: false });
     if (!stat) fs.mkdirSync(folder);
-    else if (!stat.isDirectory()) throw new Error(`${folder} is no folder on this computer`);
+    else if (!stat.isDirectory()) throw new Error(`${folder} is not a folder on this computer`);
   }
 }
 

@@ -12,7 +12,7 @@ import { ThisComputer } from './this-computer';
 
 /** Runs until it is stopped. `calledAs` is the command that the user typed. */
 export async function serve(args: readonly string[], calledAs: string): Promise<void> {
-  if (args.includes('--help')) return console.log(usageOf(calledAs));
+  if (args.includes('--help') || args.includes('-h')) return console.log(usageOf(calledAs));
   let options: ServeOptions;
   try {
     options = readServeOptions(args);
@@ -29,7 +29,11 @@ export async function serve(args: readonly string[], calledAs: string): Promise<
     await serveNodes(host, options);
   } catch (error) {
     const { code, message, port } = error as NodeJS.ErrnoException & { readonly port?: number };
-    console.error(code === 'EADDRINUSE' ? `Port ${port} is taken by another program.` : message);
+    console.error(
+      code === 'EADDRINUSE'
+        ? `Port ${port} is already in use. Choose another with --port.`
+        : message,
+    );
     process.exit(1);
   }
 }

@@ -99,7 +99,7 @@ export class MountedFolder {
     if (changed.length === 0 && !looksHere) return true;
     const here = readTree(this.place);
     if (!here && this.isFollowed && this.isWritable)
-      this.say(`${this.source} is no longer kept the same in the cluster: ${LIMIT}`);
+      this.say(`stopped syncing ${this.source} to the cluster: ${LIMIT}`);
     this.isFollowed = here !== undefined;
     if (!here) return false;
     for (const [node, tree] of changed) await this.takeBack(node, tree, here);
@@ -177,7 +177,7 @@ export class MountedFolder {
       work();
       return true;
     } catch (error) {
-      this.say(`${this.source}${path} stays as it is: ${(error as Error).message}`);
+      this.say(`could not update ${this.source}${path}: ${(error as Error).message}`);
       return false;
     }
   }

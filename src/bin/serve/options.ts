@@ -32,20 +32,29 @@ export interface ServeOptions {
 const KINDS: readonly string[] = ['inline', 'worker', 'pool'] satisfies HostKind[];
 const isKind = (text: string): text is HostKind => KINDS.includes(text);
 
-export const usageOf = (calledAs: string) => `usage: ${calledAs} [FLAGS]
+export const usageOf = (calledAs: string) => `Usage:  ${calledAs} [OPTIONS]
 
-  --nodes N              machines (3)
-  --port P               node I answers docker clients on port P+I-1 (2375)
-  --host ADDRESS         where to listen (127.0.0.1); 0.0.0.0 is for all who reach this computer
-  --seed S               equal seeds give equal clusters (1)
-  --speed X              of its clock; 0 stands still, "max" is as fast as it goes (1)
-  --engine-version V     version of Docker
-  --managers M           begin with a swarm of all machines, the first M of them managers
-  --run FILE             begin where a saved run ended
-  --date DATE            begin at that time, not at the present
-  --writable FOLDER      what containers write below it is written on this computer; may be repeated
-  --registry ADDRESS     npm and pip in machines may fetch packages from there; may be repeated
-  --host worker|pool     the machines in threads of their own`;
+Run a headless simulated cluster for Docker clients and tests
+
+Options:
+  --nodes N            Number of nodes (default 3)
+  --managers M         Start with all nodes in a swarm, the first M as managers
+  --port PORT          Engine API port of node1. Other nodes use the ports that
+                       follow; 0 picks free ports (default 2375)
+  --host ADDRESS       Address to listen on. 0.0.0.0 allows anyone who can reach
+                       this computer to connect (default 127.0.0.1)
+  --host worker|pool   Run the simulation in worker threads
+  --seed SEED          Random seed. The same seed gives the same cluster
+                       (default 1)
+  --speed FACTOR       Speed of virtual time. 0 pauses, and "max" runs as fast
+                       as possible (default 1)
+  --engine-version V   Docker version to simulate
+  --run FILE           Start from the end of a saved run
+  --date DATE          Start the cluster's clock at this time (default now)
+  --writable FOLDER    Let containers write to this folder on your computer
+                       through bind mounts (repeatable)
+  --registry ADDRESS   Let npm and pip on the nodes download packages from this
+                       registry (repeatable)`;
 
 /** Throws an Error with a message for the user. */
 export function readServeOptions(args: readonly string[]): ServeOptions {
@@ -67,11 +76,13 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
     },
   });
   const { hub } = values;
-  if (hub !== 'real' && hub !== 'stand-in') throw new Error('--hub is "real" or "stand-in"');
+  if (hub !== 'real' && hub !== 'stand-in') throw new Error('--hub must be "real" or "stand-in"');
   const nodes = whole('nodes', values.nodes, 1);
   const managers = whole('managers', values.managers, 0);
-  if (managers > nodes) throw new Error(`--managers ${managers} are more than ${nodes} machines`);
-  if (values.run !== undefined && managers > 0) throw new Error('--run brings a swarm of its own');
+  if (managers > nodes)
+    throw new Error(`--managers (${managers}) can't be greater than --nodes (${nodes})`);
+  if (values.run !== undefined && managers > 0)
+    throw new Error("--managers can't be used with --run, which restores its own cluster");
   return {
     nodes,
     managers,
@@ -92,29 +103,31 @@ export function readServeOptions(args: readonly string[]): ServeOptions {
 function whole(name: string, text: string, least = -Infinity): number {
   const value = text.trim() === '' ? NaN : Number(text);
   if (Number.isInteger(value) && value >= least) return value;
-  throw new Error(`--${name} is a whole number${least === 1 ? ' from 1 on' : ''}, not "${text}"`);
+  throw new Error(
+    `--${name} must be a whole number${least >= 0 ? ` of at least ${least}` : ''}, not "${text}"`,
+  );
 }
 
 function speedOf(text: string): number {
   const value = text === 'max' ? Infinity : Number(text);
   if (value >= 0) return value;
-  throw new Error(`--speed is a number or "max", not "${text}"`);
+  throw new Error(`--speed must be a number or "max", not "${text}"`);
 }
 
 function originOf(text: string): string {
   if (URL.canParse(text) && /^https?:/.test(text)) return new URL(text).origin;
-  throw new Error(`--registry is an address like https://registry.example/, not "${text}"`);
+  throw new Error(`--registry must be a URL such as https://registry.example/, not "${text}"`);
 }
 
 function epochOf(text: string): number {
   const epochMs = Date.parse(text);
   if (epochMs >= 0) return epochMs * 1000;
-  throw new Error(`--date is a time like 2026-01-15T09:00:00Z, not "${text}"`);
+  throw new Error(`--date must be a time such as 2026-01-15T09:00:00Z, not "${text}"`);
 }
 
 function runIn(typed: string): string {
   const path = typedAt(typed);
-  if (!existsSync(path)) throw new Error(`there is no file ${path}`);
+  if (!existsSync(path)) throw new Error(`no such file: ${path}`);
   const shared = readRun(decodeTextFile(readFileSync(path)));
   if (typeof shared === 'string') throw new Error(shared);
   return shared.run;
@@ -126,5 +139,5 @@ const typedAt = (path: string) => resolve(process.env['INIT_CWD'] ?? '', path);
 function folderOf(typed: string): string {
   const path = typedAt(typed);
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory()) return path;
-  throw new Error(`${path} is no folder`);
+  throw new Error(`${path} is not a folder`);
 }

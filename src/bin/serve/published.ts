@@ -68,7 +68,7 @@ export class PublishedPorts {
       server.once('error', (error: NodeJS.ErrnoException) => {
         this.servers.delete(port);
         this.refused.add(port);
-        this.say(`port ${port} of ${node} cannot be had on this computer: ${error.code}`);
+        this.say(`could not publish port ${port} of ${node} on this computer: ${error.code}`);
         resolve();
       });
       server.listen(port, this.address, resolve);

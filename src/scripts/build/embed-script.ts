@@ -20,7 +20,7 @@ export const embedScript = (): Plugin => ({
   generateBundle(_options, bundle) {
     const script = bundle[SCRIPT];
     if (script?.type !== 'chunk') this.error(`${SCRIPT} was not built`);
-    if (script.imports.length > 0) this.error(`${SCRIPT} has to stand alone`);
+    if (script.imports.length > 0) this.error(`${SCRIPT} must be a single file with no imports`);
     // Other sites could load a module only if this server allowed it with CORS. The wrapper keeps the
     // script's names private.
     script.code = `(() => {${script.code}})();\n`;

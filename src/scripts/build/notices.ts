@@ -69,12 +69,12 @@ function noticesOf(folders: readonly string[]): string {
     const texts = readdirSync(folder)
       .filter((file) => LICENCE.test(file))
       .map((file) => readFileSync(join(folder, file), 'utf8').trim());
-    if (texts.length === 0 && license === '') throw new Error(`${name} has no licence`);
+    if (texts.length === 0 && license === '') throw new Error(`${name} has no license file`);
     return [`${name} ${version} (${license})\n\n${texts.join('\n\n')}`.trim()];
   });
   const own = readFileSync(join(import.meta.dirname, '../../../LICENSE'), 'utf8').trim();
   const head =
-    'Drydock is under the Apache License 2.0, which stands at the end. It contains these packages:';
+    'Drydock is licensed under the Apache License 2.0, which is included at the end. It contains these packages:';
   const all = [...parts.toSorted(), `Drydock\n\n${own}`];
   return [head, ...all].join(`\n\n${RULE}\n`) + '\n';
 }

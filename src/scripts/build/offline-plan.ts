@@ -39,8 +39,10 @@ export function offlinePlan(): Plugin {
       handler(_options, bundle) {
         const script = bundle[SCRIPT];
         const page = bundle['index.html'];
-        if (script?.type !== 'chunk' || page?.type !== 'asset') this.error('nothing to keep');
-        if (script.imports.length > 0) this.error(`${SCRIPT} has to stand alone`);
+        if (script?.type !== 'chunk' || page?.type !== 'asset')
+          this.error('the bundle has no files to cache for offline use');
+        if (script.imports.length > 0)
+          this.error(`${SCRIPT} must be a single file with no imports`);
         const contents = new Map<string, string | Uint8Array>();
         for (const [file, built] of Object.entries(bundle)) {
           contents.set(file, built.type === 'chunk' ? built.code : built.source);
@@ -66,7 +68,7 @@ export function offlinePlan(): Plugin {
           hash.update(file).update(contents.get(file)!);
         }
         const entry = /src="\.\/(assets\/index-[^"]+)"/.exec(String(page.source))?.[1];
-        if (entry === undefined) this.error('the first page names no script');
+        if (entry === undefined) this.error('the entry page references no script');
         const plan = { version: hash.digest('hex').slice(0, 12), entry, files };
         script.code = script.code.replace('OFFLINE_PLAN', () => JSON.stringify(plan));
       },

@@ -158,9 +158,10 @@ const putTogether: Plugin = {
       }
       const page = bundle['index.html'];
       const texts = bundle[NOTICES];
-      if (page?.type !== 'asset' || texts?.type !== 'asset') this.error('nothing to put together');
+      if (page?.type !== 'asset' || texts?.type !== 'asset')
+        this.error('the bundle has no files to inline');
       if (/String\.raw`[^`]*<(\/script|!--)/i.test(script))
-        this.error('a raw text ends the script');
+        this.error('inlined text would close its script element');
       const held = `<script type="text/plain" id="notices">${harmless(String(texts.source))}</script>`;
       const lent = `<script type="application/json" id="packs">${packs()}</script>`;
       const main = `<script type="module">${harmless(script)}</script>`;

@@ -31,7 +31,9 @@ export function makeMissingPacks(): void {
     for (const [pack, bytes] of repack(name)) writeAtomically(fileOf(pack), bytes);
     const lost = packs.filter(isMissing);
     if (lost.length > 0)
-      throw new Error(`Release ${name} needs ${lost.join(', ')}, which came out differently.`);
+      throw new Error(
+        `Release ${name} needs ${lost.join(', ')}, which could not be rebuilt identically.`,
+      );
   }
   for (const file of readdirSync(PACKS))
     if (file.endsWith('.pack') && !wanted.has(file.slice(0, -'.pack'.length)))

@@ -101,7 +101,7 @@ function* filesOf(folder: string, title: string, { bin = {} }: Locked): Generato
 function checkLicence(folder: string): void {
   const about = readFileSync(join(folder, 'package.json'), 'utf8');
   const hasFile = readdirSync(folder).some((file) => /^(licen[cs]e|copying)/i.test(file));
-  if (!hasFile && !/"licen[cs]es?"/.test(about)) throw new Error(`${folder} has no licence`);
+  if (!hasFile && !/"licen[cs]es?"/.test(about)) throw new Error(`${folder} has no license file`);
 }
 
 /** The metadata that npm needs before it downloads a package. */

@@ -14,8 +14,15 @@ import { changedFiles, turnOfCommit, unpushedFiles } from './changes';
 import { playwrightOutcome, sampledLines, vitestOutcome, type Outcome } from './reports';
 import { isFull } from '../../testing/sample';
 import { runStep, tool } from '../../testing/tools';
+import { exitOnHelp } from '../../testing/usage';
 
-const USAGE = 'usage: npm test [-- --full | --fast]';
+const USAGE = `Usage:  npm test -- [OPTIONS]
+
+Run the test suite. By default, the slowest tests are sampled.
+
+Options:
+  --fast   Run only the quick checks (same as npm run check)
+  --full   Run the full suite`;
 const STYLED = ['src', 'workers', 'e2e', 'vite.config.ts', 'playwright.config.ts'];
 /** Each check uses one core. */
 const LANES = 2;
@@ -86,7 +93,9 @@ async function checkChanges(): Promise<void> {
   const { tests: touched, left } = touchedTests(new Set(changed));
   if (touched.length > 0) await vitest('unit tests', touched);
   if (left > 0)
-    console.log(`${left} longer test files that the change touches are left to npm test`);
+    console.log(
+      `Skipping ${left} slow test files affected by this change. Run them with npm test.`,
+    );
 }
 
 async function runSuite(): Promise<void> {
@@ -101,7 +110,7 @@ async function runSuite(): Promise<void> {
   const browser = await findBrowser();
   if (browser !== undefined) env['DRYDOCK_BROWSER'] = browser;
   await check('production build', ['src/scripts/package/build.mjs']);
-  await check('size of the first load', ['src/testing/size.mjs']);
+  await check('initial bundle size', ['src/testing/size.mjs']);
   if (isFull()) await vitest('documented commands', ['--config', 'e2e/commands/vitest.config.ts']);
   await tests(
     'browser tests',
@@ -112,7 +121,7 @@ async function runSuite(): Promise<void> {
   const sampled = sampledLines(readFileSync(join(folder, 'samples'), 'utf8'));
   if (!isFull())
     sampled.push('documented commands, install from git, golden data in the browser: none');
-  const more = isFull() ? 'DRYDOCK_SHARE=all plays the rest' : 'npm test -- --full plays far more';
+  const more = isFull() ? 'DRYDOCK_SHARE=all runs the rest' : 'npm test -- --full runs many more';
   list(`Sampled with DRYDOCK_TURN=${turn} (${more}):`, sampled);
 }
 
@@ -133,6 +142,7 @@ function readMode(): 'fast' | 'full' | 'plain' | undefined {
 }
 
 async function main(): Promise<number> {
+  exitOnHelp(USAGE);
   const mode = readMode();
   if (mode === undefined) {
     console.error(USAGE);

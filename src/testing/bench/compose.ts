@@ -74,14 +74,14 @@ export const measureCompose: Measurement = () => {
   const wall = median(started.map(({ wallMs }) => wallMs));
   return [
     {
-      what: 'compose up -d, 3 services, from Enter to "Started": on the machine\'s clock, to simulate',
+      what: 'compose up -d, 3 services, from Enter to "Started": virtual time, wall time',
       value: `${started[0]!.virtualMs.toFixed(0)} ms, ${wall.toFixed(0)} ms`,
       aim: '',
     },
     {
-      what: `compose config, ${SERVICES} services: the first time, then`,
+      what: `compose config, ${SERVICES} services: first run, later runs`,
       value: `${first.toFixed(0)} ms, ${ours.toFixed(0)} ms${beside}`,
-      aim: 'under the real one',
+      aim: 'faster than real Compose',
     },
   ];
 };

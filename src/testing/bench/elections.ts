@@ -49,15 +49,15 @@ function draw(title: string, lines: readonly Line[]): string {
 export const measureElections: Measurement = () => {
   const spreads = timeSpreads(TRIALS).map((times, i): Line => ({ range: SPREADS[i]!, times }));
   const scales = SCALES.map((range): Line => ({ range, times: timeElections(range, TRIALS) }));
-  console.log(draw('\nNew leader after a crash, by how much election timeouts differ', spreads));
-  console.log(draw('\nThe same, by how long election timeouts are', scales));
+  console.log(draw('\nTime to elect a leader after a crash, by election timeout spread', spreads));
+  console.log(draw('\nTime to elect a leader after a crash, by election timeout length', scales));
   console.log();
   return [...spreads, ...scales.slice(0, -1)].map(({ range, times }): Row => {
     const at = (share: number) =>
       `${Math.round(times[Math.floor(share * (times.length - 1))]!)} ms`;
     return {
       what: `Without a leader, timeouts of ${nameOf(range)}, ${times.length} crashes`,
-      value: `half ${at(0.5)}, 9 of 10 ${at(0.9)}, longest ${at(1)}`,
+      value: `median ${at(0.5)}, p90 ${at(0.9)}, max ${at(1)}`,
       aim: '',
     };
   });

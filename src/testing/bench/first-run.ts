@@ -53,11 +53,11 @@ export const measureFirstRun: Measurement = async () => {
     const told = (at: 0 | 1) => `${Math.round(median(times.map((each) => each[at])))} ms`;
     return [
       {
-        what: `the first docker run node of a visit, median of ${VISITS}`,
+        what: `first docker run node after page load, median of ${VISITS}`,
         value: told(1),
         aim: 'under 2 s',
       },
-      { what: 'the pull of its image before', value: told(0), aim: '' },
+      { what: 'the preceding image pull', value: told(0), aim: '' },
     ];
   } finally {
     await browser.close();

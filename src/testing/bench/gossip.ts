@@ -22,8 +22,8 @@ export const measureGossip: Measurement = () => {
     first ??= each;
     const us = (each * 1_000_000).toFixed(0);
     return {
-      what: `Gossip, ${members.toLocaleString('en')} members (${us} us a member and second)`,
-      value: `${(each / first).toFixed(2)} times the cost a member`,
+      what: `Gossip, ${members.toLocaleString('en')} members (${us} us per member per second)`,
+      value: `${(each / first).toFixed(2)} times the cost per member`,
       aim: members === SIZES[0][0] ? '' : 'under 3',
     };
   });

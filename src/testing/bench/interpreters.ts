@@ -98,7 +98,8 @@ function middle(rounds: readonly ReadonlyMap<string, number>[], load: string): n
   return median(
     rounds.map((times) => {
       const time = times.get(load);
-      if (time === undefined) throw new Error(`another answer than "${load}"`);
+      if (time === undefined)
+        throw new Error(`the interpreters gave different results for "${load}"`);
       return time;
     }),
   );
@@ -155,7 +156,7 @@ export const measureInterpreters: Measurement = async () => {
     aim: 'at most 8',
     runOurs: () => runOurs('python', python, head + PYTHON_LOADS),
     runTheirs: async () => await Promise.resolve(runCPython()),
-    missing: 'there is no python3 here',
+    missing: 'python3 is not installed',
   });
   return [...javascript, ...learners];
 };

@@ -65,9 +65,9 @@ async function withYes(): Promise<Row[]> {
   await run(host, 'node1', `for i in $(seq ${CONTAINERS}); do ${start} done; wait`);
   const busy = await typist.waits();
   await host.stop();
-  const what = 'the answer to a key';
+  const what = 'keystroke latency';
   return [
-    { what: `${what}, nothing else to do`, value: idle, aim: '' },
+    { what: `${what}, idle`, value: idle, aim: '' },
     { what: `${what} while ${CONTAINERS} containers run yes`, value: busy, aim: 'under 100 ms' },
   ];
 }
@@ -85,9 +85,9 @@ async function withJoining(): Promise<Row> {
   const value = await typist.waits();
   await joining;
   const members = await run(host, 'node1', 'docker node ls -q | wc -l');
-  if (Number(members) !== MACHINES) throw new Error(`${members} machines are in the swarm`);
+  if (Number(members) !== MACHINES) throw new Error(`only ${members} nodes joined the swarm`);
   await host.stop();
-  const what = `the same while ${MACHINES} machines join a swarm`;
+  const what = `keystroke latency while ${MACHINES} nodes join a swarm`;
   return { what, value, aim: 'under 100 ms' };
 }
 

@@ -65,7 +65,7 @@ export const measurePage: Measurement = async () => {
       { what: `${what}, warm, median of ${LOADS}`, value: ms(median(warm)), aim: 'under 1 s' },
       { what: `${what}, warm, best`, value: ms(Math.min(...warm)), aim: '' },
       { what: `${what}, cold`, value: ms(cold), aim: '' },
-      { what: 'first JavaScript of the page, gzip', value: kilobytes(page), aim: 'under 350 kB' },
+      { what: 'initial JavaScript of the page, gzip', value: kilobytes(page), aim: 'under 350 kB' },
       { what: "the workers' JavaScript, gzip", value: kilobytes(workers), aim: '' },
     ] satisfies Row[];
   } finally {

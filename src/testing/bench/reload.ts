@@ -90,12 +90,12 @@ export const measureReload: Measurement = async () => {
     const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
     return [
       {
-        what: `an hour of cluster time goes on after a reload, best and worst of ${RELOADS}`,
+        what: `time to resume a one-hour run after a reload, best and worst of ${RELOADS}`,
         value: `${seconds(Math.min(...times))}, ${seconds(Math.max(...times))}`,
         aim: 'under 5 s',
       },
       {
-        what: 'what the browser keeps of it',
+        what: 'browser storage used by that run',
         value: `${Math.round(run.length / 1000)} kB`,
         aim: '',
       },

@@ -59,7 +59,7 @@ function table(what: string, unit: string, sizes: readonly number[], costs: read
   return sizes.map((size, at): Row => {
     const now = costs[at]!;
     const growth = at === 0 ? '' : `, ${(now / costs[at - 1]!).toFixed(1)} times`;
-    const value = `${now.toFixed(2)} ms a virtual second${growth}`;
+    const value = `${now.toFixed(2)} ms per virtual second${growth}`;
     const aim = growth === '' ? '' : '10 times or less';
     return { what: `${what}, ${size.toLocaleString('en')} ${unit}`, value, aim };
   });

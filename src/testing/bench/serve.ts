@@ -129,7 +129,7 @@ async function simulated(speed: number): Promise<Readonly<Record<string, number>
 }
 
 async function real(): Promise<Readonly<Record<string, number>>> {
-  if (IS_QUICK) throw new Error('--quick starts none');
+  if (IS_QUICK) throw new Error('skipped because of --quick');
   const folder = mkdtempSync(join(tmpdir(), 'drydock-bench-'));
   const host = await startDockerHost(folder, 'bench');
   const engine = new Engine({ socketPath: join(folder, 'docker.sock') });

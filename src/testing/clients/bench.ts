@@ -94,8 +94,10 @@ export class Bench {
         ? await this.run(program, args, step.env ?? {}, stdin)
         : await page(step.port);
     const last = output.trim().split('\n').slice(-3).join(' / ');
-    if ((exit !== 0) !== fails) return { step: shown, why: `exit ${exit ?? 'by time'}: ${last}` };
-    if (says && !says.test(output)) return { step: shown, why: `it does not say ${says}: ${last}` };
+    if ((exit !== 0) !== fails)
+      return { step: shown, why: `exit ${exit ?? 'on timeout'}: ${last}` };
+    if (says && !says.test(output))
+      return { step: shown, why: `output doesn't match ${says}: ${last}` };
     return { step: shown };
   }
 

@@ -11,8 +11,14 @@ import { KINDS } from './kinds';
 import { play, recordingsOf } from './recordings';
 import type { OracleOptions } from './runner';
 
-const USAGE = `Usage: npm run test:conformance [-- KIND [FILE...]] [--only PREFIX,...] [--write DIR]
-KIND is one of ${Object.keys(KINDS).join(', ')}; all recordings of e2e/recordings without one`;
+const USAGE = `Usage:  npm run test:conformance -- [OPTIONS] [KIND [FILE...]]
+
+Compare the simulator with recordings of real systems (all of e2e/recordings by default).
+KIND is one of: ${Object.keys(KINDS).join(', ')}
+
+Options:
+  --only PREFIX,...   Run only the cases whose names start with a prefix
+  --write DIR         Write the simulator's output to DIR`;
 
 /** Resolves a file path, or the name of a recording such as `svc-01-basics`. */
 function fileOf(kind: string, given: string): string {
@@ -94,7 +100,8 @@ async function main(): Promise<number> {
     sums.push(`${kind}: ${passed - before.passed} passed, ${failed - before.failed} failed`);
   }
   if (sums.length > 1) console.log(`\n${sums.join('\n')}`);
-  if (news.length > 0) console.log(`\nnot as known:\n  ${news.join('\n  ')}`);
+  if (news.length > 0)
+    console.log(`\nresults that differ from known-failures.json:\n  ${news.join('\n  ')}`);
   else if (failed > 0) console.log('all failures are known (e2e/recordings/known-failures.json)');
   console.log(`${passed} passed, ${failed} failed`);
   return news.length > 0 ? 1 : 0;

@@ -29,7 +29,7 @@ function reasonFor(name: string): string {
   if (name.includes('.stage.') || name.includes('.stop_sequence.')) {
     return 'read from debug logs, which the simulator does not write';
   }
-  return 'no scenario gives it';
+  return 'no scenario measures it';
 }
 
 /** Swarms to start from, formed once for each seed and copied for each scenario. */
@@ -121,8 +121,8 @@ export const runTimingFile: OracleRunner = (_file, content, options) => {
     const ok = list.length > 0 && verdict.ok;
     if (ok) passed++;
     else failures.push(name);
-    const band = ok ? '' : `  (wants ${verdict.low.toFixed(2)} to ${verdict.high.toFixed(2)})`;
-    const seen = list.length === 0 ? '  never came' : `${ours} n=${list.length}`;
+    const band = ok ? '' : `  (expected ${verdict.low.toFixed(2)} to ${verdict.high.toFixed(2)})`;
+    const seen = list.length === 0 ? '  never happened' : `${ours} n=${list.length}`;
     print(
       `${ok ? 'ok    ' : 'FAILED'} ${name.padEnd(50)}${kind.padEnd(6)}${real}   ${seen} ${unit}${band}`,
     );

@@ -41,7 +41,7 @@ export const npmArchive = (): Uint8Array =>
 /** The output of each of the example's commands, using the programs on this computer's PATH. */
 export function record({ name, settings, files, commands }: Example): Map<string, string> {
   if (settings.has('needs') && process.env['SERVERS'] === undefined)
-    throw new Error(`${name} writes to databases: say in SERVERS where fresh ones are`);
+    throw new Error(`${name} writes to databases: set SERVERS to the addresses of empty ones`);
   const top = mkdtempSync(join(tmpdir(), 'drydock-example-'));
   const cwd = join(top, 'app');
   try {

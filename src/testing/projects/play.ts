@@ -35,10 +35,10 @@ export function mistakes(cluster: InlineCluster, { name, files, steps }: Project
   const build = shell('DOCKER_BUILDKIT=1 docker build -t app /root/p');
   const refusal = steps.find(({ kind }) => kind === 'fails');
   if ((build.exitCode === 0) === (refusal !== undefined))
-    return [`${name}: the build ends with ${build.exitCode}:\n${build.text.slice(-1500)}`];
+    return [`${name}: the build exited with code ${build.exitCode}:\n${build.text.slice(-1500)}`];
   const limits = shell('chaos limits /root/p').text;
   if (build.exitCode === 0 && limits.includes('a build fails here'))
-    wrong.push(`${name}: it builds, and is said not to:\n${limits}`);
+    wrong.push(`${name}: the build succeeds, but "chaos limits" says it fails:\n${limits}`);
   for (const { kind, text, expected } of steps) {
     const [first = '', ...rest] = text.split(' ');
     if (kind === 'fails') wants('build', build.text, text);

@@ -16,6 +16,11 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks, until } from './checks';
 import { joinBackend } from './member';
 import { TEST_STATE, makeCluster, shell, withGround } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:attach
+
+Test --attach against a real swarm (requires root)`);
 
 const MAIN = fileURLToPath(new URL('../../backend/main.ts', import.meta.url));
 const TLS_PORT = 2376;
@@ -59,7 +64,7 @@ const CHANGES = [
   'curl -sS --unix-socket /run/docker.sock -X POST d/containers/create',
   'curl -sS --unix-socket /run/docker.sock --path-as-is d/images/../swarm',
 ];
-const REFUSED = /only looked at/;
+const REFUSED = /attached read-only/;
 
 const checks = new Checks();
 const { check } = checks;
@@ -75,7 +80,7 @@ await withGround(async (ground) => {
   const hosts = ['node1', 'node2'].map((name) => `unix://${cluster.machine(name)!.socket}`);
   const wrong = await start(['unix:///nowhere/docker.sock'], {});
   check(
-    'a wrong host ends the start with the reason',
+    'startup fails with a reason if a host is wrong',
     /no such socket/.test(wrong.told),
     wrong.told,
   );
@@ -83,10 +88,10 @@ await withGround(async (ground) => {
     DOCKER_CERT_PATH: tls.folder,
   });
   try {
-    check('the backend starts, one engine over TLS', links.length === 2, told);
+    check('the backend starts, with one engine over TLS', links.length === 2, told);
     await look(await joinBackend(links[0]!, 3));
     const after = await recordsOf(cluster);
-    check('the swarm is as it was', after === before, `${before}became\n${after}`);
+    check('the swarm is unchanged', after === before, `${before}became\n${after}`);
   } finally {
     backend.kill('SIGINT');
     tls.close();
@@ -169,13 +174,13 @@ async function look(host: ClusterHost): Promise<void> {
   await host.start();
   const screens = () => Object.values(seen.screens);
   await until(() => Promise.resolve(screens().filter((s) => s.containers.length > 0).length === 3));
-  check('the page sees three machines, each with its container', true);
+  check('the page shows three nodes, each with its container', true);
   const tasks = seen.screens['node1']?.cluster?.tasks.length ?? 0;
   check("the page sees the managers' records", tasks >= 3, `${tasks} tasks`);
   const id = seen.screens['node3']!.containers[0]!.Id;
   const facts = await host.look('node3', jsonRequest('GET', `/xray/containers/${id}`));
   const text = decodeUtf8(facts.body);
-  check('the Containers lens has processes, over TLS', text.includes('sleep 100000'), text);
+  check('the Containers view shows processes, over TLS', text.includes('sleep 100000'), text);
   const chaos = await host.chaos('crash node1');
   check('chaos is refused', chaos.exitCode === 1, chaos.text);
   const ask = await terminalOf(host, 'node1');
@@ -186,7 +191,7 @@ async function look(host: ClusterHost): Promise<void> {
     check(`refused: ${line}`, REFUSED.test(answer), answer);
   }
   const out = await ask('curl -sm2 http://192.168.0.11:80; ls /home /var/lib; cat /etc/shadow');
-  check('a terminal sees no network and no file of the host', !/root:|docker/.test(out), out);
+  check("a terminal can't access the host's network or files", !/root:|docker/.test(out), out);
   await host.stop();
 }
 

@@ -11,12 +11,12 @@ export class Checks {
   readonly check = (what: string, holds: boolean, found = ''): void => {
     if (holds) this.held++;
     else this.failed++;
-    console.log(`${holds ? 'holds ' : 'FAILS '} ${what}${holds ? '' : `\n       ${found}`}`);
+    console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}${holds ? '' : `\n       ${found}`}`);
   };
 
   /** Repeats the previous check with its subject deliberately broken, so it must now fail. */
   broken(how: string, holds: boolean, found = ''): void {
-    this.check(`  and ${how} that fails`, !holds, found);
+    this.check(`  negative control: the check fails ${how}`, !holds, found);
   }
 
   /** Exits the program. */
@@ -39,5 +39,5 @@ export async function happens(
 }
 
 export async function until(holds: () => boolean | Promise<boolean>): Promise<void> {
-  if (!(await happens(holds))) throw new Error(`did not happen in time: ${holds}`);
+  if (!(await happens(holds))) throw new Error(`timed out waiting for: ${holds}`);
 }

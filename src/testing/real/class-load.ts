@@ -4,7 +4,6 @@
  * (testing/real/load.ts).
  */
 import { cpus, loadavg, totalmem } from 'node:os';
-import { parseArgs } from 'node:util';
 import { verifyLab } from '../../labs/writing';
 import { Checks } from './checks';
 import { makeCluster, withGround } from './test-cluster';
@@ -12,19 +11,30 @@ import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import type { ManagedCluster } from '../../backend/cluster/cluster';
 import { ownLab } from '../own-labs';
+import { parseCommandLine } from '../usage';
+
+const USAGE = `Usage:  npm run real:load -- --pupils N
+        npm run real:load -- [CLUSTERS]
+
+Measure time, memory and disk use for many real clusters at once. With --pupils,
+N clusters run the first lab. Otherwise, CLUSTERS clusters (default 10) each
+form a swarm and run one service.`;
 
 const LOOK_MS = 2000;
 /** A lab's timeouts assume one student with a dedicated CPU. */
 const STUDENTS_PER_CPU = 2;
 
-const { values } = parseArgs({ options: { pupils: { type: 'string' } }, allowPositionals: true });
+const { values } = parseCommandLine(USAGE, {
+  options: { pupils: { type: 'string' } },
+  allowPositionals: true,
+});
 const students = Number(values.pupils);
 const first = ownLab('01-swarm');
 const lab = { ...first, steps: [...first.steps, ...ownLab('01-swarm-at-work').steps] };
 const checks = new Checks();
 if (values.pupils === undefined) await import('./load');
 else if (Number.isInteger(students) && students > 0 && students <= 1000) await withGround(teach);
-else checks.check('--pupils is a number from 1 to 1000', false, values.pupils);
+else checks.check('--pupils must be a number from 1 to 1000', false, values.pupils);
 checks.end();
 
 async function teach(ground: Prepared): Promise<void> {
@@ -37,19 +47,19 @@ async function teach(ground: Prepared): Promise<void> {
     `${cpus().length} x ${cpus()[0]?.model}, ${inGib(totalmem())}, load ${loadavg()[0]} before`,
   );
   const names = Array.from({ length: students }, (_, i) => `pupil${i + 1}`);
-  const clusters = await timed('clusters stood', names, (name) =>
+  const clusters = await timed('clusters started', names, (name) =>
     makeCluster(ground, name, lab.nodes),
   );
-  console.log(`  memory with files: ${inGib(ground.groups.memoryBytes('.'))}`);
-  await timed('labs were over', clusters, (cluster, i) => play(cluster, names[i]!));
+  console.log(`  memory, including page cache: ${inGib(ground.groups.memoryBytes('.'))}`);
+  await timed('labs finished', clusters, (cluster, i) => play(cluster, names[i]!));
   clearInterval(timer);
   const disk = clusters.reduce((sum, { diskBytes }) => sum + diskBytes, 0);
   const own = process.resourceUsage().maxRSS * 1024;
   console.log(
-    `  memory with files: ${inGib(most.bytes)} at most, and ${inGib(own)} of the backend`,
+    `  peak memory, including page cache: ${inGib(most.bytes)}, plus ${inGib(own)} for the backend`,
   );
-  console.log(`  disk: ${inGib(disk)}; load: ${most.load} at most`);
-  await timed('clusters were gone', clusters, (cluster) => cluster.end());
+  console.log(`  disk: ${inGib(disk)}; peak load: ${most.load}`);
+  await timed('clusters deleted', clusters, (cluster) => cluster.end());
 }
 
 async function play(cluster: ManagedCluster, name: string): Promise<void> {

@@ -10,6 +10,11 @@ import { Checks, happens } from './checks';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:class
+
+Test class lists, quotas and personal links (requires root)`);
 
 const LISTS = join(TEST_STATE, 'pupils.json');
 const FILL = 'fallocate -l 900m /var/big && echo "it has" room; rm /var/big';
@@ -39,18 +44,18 @@ async function teach(): Promise<void> {
   const cluster = await come();
   const [row] = (await ask<ClassList>('/class')).clusters;
   check(
-    'the teacher sees her name, and one machine',
+    "the teacher sees the student's name and one node",
     `${row?.name} ${row?.machines.length}` === 'Ada 1',
   );
   const isHeld = async () => {
     const fill = await typeAt(cluster, 'node1', FILL);
     return [
       /No space left/.test(fill),
-      /1 machines? at most/.test(await cluster.addNode().catch(String)),
+      /at most 1 node/.test(await cluster.addNode().catch(String)),
     ];
   };
   const held = await isHeld();
-  check('she gets neither more disk nor more machines', !held.includes(false), `${held}`);
+  check("the student can't exceed her disk or node quota", !held.includes(false), `${held}`);
   await order({ verb: 'terms', ids, terms: { until } });
   await happens(async () => /it has room/.test(await typeAt(cluster, 'node1', FILL)), 5);
   checks.broken('without her quota', (await isHeld()).includes(true));
@@ -58,9 +63,11 @@ async function teach(): Promise<void> {
   await typeAt(cluster, 'node1', 'echo of Ada >work');
   const { usedMs } = (await ask<ClassRoster>('/class/pupils')).pupils[0]!;
   await order({ verb: 'terms', ids, terms: { until, timeMs: usedMs + 20_000 } });
-  const isOver = await happens(() => told.some((text) => text.startsWith('Your time is used up')));
+  const isOver = await happens(() =>
+    told.some((text) => text.startsWith('You have used all your time')),
+  );
   check(
-    'she is warned, then her time is over',
+    'the student is warned, then her time runs out',
     isOver && /save your files/.test(told.join()),
     told.join('\n'),
   );
@@ -68,17 +75,24 @@ async function teach(): Promise<void> {
   await backend.ended;
   backend = await startBackend();
   const refusal = await come().then(() => 'she came in', String);
-  check('also for the next backend', /used up/.test(refusal), refusal);
+  check('the time limit survives a backend restart', /used all your time/.test(refusal), refusal);
   await order({ verb: 'terms', ids, terms: { until } });
   const work = await typeAt(await come(), 'node1', 'cat work');
-  check('with more time she has her work again', work.includes('of Ada'), work);
+  check('with more time, she gets her work back', work.includes('of Ada'), work);
 
   await order({ verb: 'terms', ids, terms: { until: Date.now() } });
   const isOff = await happens(async () => (await ask<ClassList>('/class')).clusters.length === 0);
   const late = await come().then(() => 'she came in', String);
-  check('her cluster goes off when her link ends', isOff && /not valid any more/.test(late), late);
+  check(
+    'her cluster powers off when her link expires',
+    isOff && /no longer valid/.test(late),
+    late,
+  );
   await order({ verb: 'remove', ids });
-  check('who is removed leaves nothing', !existsSync(join(TEST_STATE, 'sessions', ada!.id)));
+  check(
+    'removing a student deletes all their data',
+    !existsSync(join(TEST_STATE, 'sessions', ada!.id)),
+  );
 }
 
 function order(body: object): Promise<ClassRoster> {

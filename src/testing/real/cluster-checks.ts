@@ -27,7 +27,7 @@ export async function breakThings({ check }: Checks, cluster: ManagedCluster): P
   ] as const) {
     const { text, exitCode } = await cluster.break(line);
     check(
-      `${line}: the swarm calls it ${word}`,
+      `${line}: the swarm reports ${word}`,
       exitCode === 0 && (await state(node, word)),
       text + (await nodes()),
     );
@@ -64,7 +64,7 @@ async function fillDisk({ check }: Pick<Checks, 'check'>, cluster: ManagedCluste
   const freed = await write('node3');
   const isRight = `${full}` === 'true,false' && !/No space left/.test(freed);
   check(
-    "disk-full node3: that machine's disk is full, until it is mended",
+    "disk-full node3: the node's disk is full until the fault is cleared",
     isRight,
     `${full} ${freed}`,
   );
@@ -87,7 +87,7 @@ async function breakLinks(
     const heard = [await ping('node2'), await ping('node3')];
     const found = ['node2', 'node3'].filter((_, i) => / 100% packet loss/.test(heard[i]!));
     check(
-      `${line}: node1 misses ${dead.join(', ') || 'nobody'}`,
+      `${line}: unreachable from node1: ${dead.join(', ') || 'none'}`,
       `${found}` === `${dead}` && heard.every((text) => text.includes('packet loss')),
       heard.join(),
     );
@@ -100,7 +100,11 @@ async function breakLinks(
   await shell(cluster, 'node3', 'ping -c3 -i0.2 -W1 node1');
   const after = [await pinged('node1'), await pinged('node3')];
   const came = after.map((count, i) => Number(count) - Number(before[i]));
-  check('cut node1 to node3: only what goes there is lost', `${came}` === '3,0', `${came}`);
+  check(
+    'cut node1 to node3: only packets in that direction are lost',
+    `${came}` === '3,0',
+    `${came}`,
+  );
   await cluster.break('heal');
 }
 
@@ -120,9 +124,12 @@ export async function leaveTerminal(
       terminal.write('stty size\r');
       return text.includes(`${size}\r\n`);
     }, 20);
-  check('a terminal has its size', await hasSize('30 90'), text);
+  check('a terminal has the requested size', await hasSize('30 90'), text);
   terminal.resize(70, 20);
-  check('and takes another', await hasSize('20 70'), text);
+  check('a terminal can be resized', await hasSize('20 70'), text);
   process.kill(terminal.pid, 'SIGHUP');
-  check('its shell ends with it', await happens(async () => (await shells()).trim() === '0', 10));
+  check(
+    'closing a terminal ends its shell',
+    await happens(async () => (await shells()).trim() === '0', 10),
+  );
 }

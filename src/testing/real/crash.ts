@@ -17,6 +17,11 @@ import { until } from './checks';
 import { enter, joinBackend } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:crash -- [ROUNDS [SEED]]
+
+Kill processes at random (50 rounds by default) and check for leftovers (requires root)`);
 
 const CLEAN_TRIES = 300;
 const TRY_MS = 100;
@@ -31,7 +36,7 @@ function leftovers(): string[] {
   const groups = new ControlGroups(groupOf(TEST_STATE));
   for (const { path } of groups.hierarchies) {
     for (const name of [groups.name, `${groups.name}-watcher`]) {
-      if (existsSync(join(path, name))) found.push(`control group ${name} in ${path}`);
+      if (existsSync(join(path, name))) found.push(`cgroup ${name} in ${path}`);
     }
   }
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
@@ -47,7 +52,7 @@ function leftovers(): string[] {
   if (spawnSync('ip', ['link'], { encoding: 'utf8' }).stdout.includes(' port1'))
     found.push('cable');
   const sessions = `${TEST_STATE}/sessions`;
-  if (existsSync(sessions) && readdirSync(sessions).length > 0) found.push('folder of a session');
+  if (existsSync(sessions) && readdirSync(sessions).length > 0) found.push('session folder');
   return found;
 }
 
@@ -97,7 +102,7 @@ async function resume(cookie: string, id: string | undefined): Promise<void> {
   const { text } = await cluster.chaos('undo');
   await endBackend(next);
   if (found !== id) throw new Error(`after a restart of the backend: ${found} instead of ${id}`);
-  if (!text.startsWith('undone')) throw new Error(`the last fault is forgotten: ${text}`);
+  if (!text.startsWith('undone')) throw new Error(`the last fault was not restored: ${text}`);
 }
 
 async function round(random: RandomStream): Promise<string> {
@@ -117,7 +122,8 @@ async function round(random: RandomStream): Promise<string> {
   if (victim !== 'backend') await until(() => pidsOf(victim).length > 0);
   const [pid] = victim === 'backend' ? [backend.pid!] : pidsOf(victim);
   if (pid === undefined) throw new Error(`there was no ${victim} to kill`);
-  if (leftovers().length === 0) throw new Error('leftovers are not seen even while all runs');
+  if (leftovers().length === 0)
+    throw new Error('the leftover check finds nothing even while the cluster is running');
   const id = victim === 'backend' && up ? await engineId(cluster) : undefined;
   if (id !== undefined) await cluster.chaos('registry down');
   process.kill(pid, 'SIGKILL');

@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$0")/../../.." && pwd)
 case $1 in
   12) suite=bookworm more= ;;
   13) suite=trixie more=,docker-cli ;;
-  *) echo "Debian 12 or 13, not $1" >&2; exit 2 ;;
+  *) echo "unsupported Debian version $1: expected 12 or 13" >&2; exit 2 ;;
 esac
 command -v mmdebstrap >/dev/null || { echo 'mmdebstrap is missing: apt-get install mmdebstrap' >&2; exit 1; }
 tree=/var/lib/drydock-kernel/$1/tree

@@ -11,6 +11,11 @@ import { prepareGround } from '../../backend/cluster/prepare';
 import { ManagedCluster } from '../../backend/cluster/cluster';
 import { Checks } from './checks';
 import { LIMITS, shell } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:disk
+
+Test disk quotas (requires root)`);
 
 const SIZE = '4600M';
 const IMAGE = '/var/lib/drydock-proof-disk.img';
@@ -39,7 +44,7 @@ checks.end();
 
 async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   const { clusters, bytes, floorBytes } = shareDisk(diskSpaceAt(STATE), 10);
-  check('there is room for two clusters', clusters === 2, `${clusters}`);
+  check('there is disk space for two clusters', clusters === 2, `${clusters}`);
   const open = (id: string) => {
     const folder = join(STATE, 'sessions', id);
     mkdirSync(folder, { recursive: true });
@@ -50,28 +55,28 @@ async function fillOne(driver: HostDriver, seed: string): Promise<void> {
   const fill = 'dd if=/dev/urandom of=/var/big bs=1M count=9000 conv=fsync';
   for (const node of ['node1', 'node2']) {
     const told = await shell(greedy, node, fill, 500);
-    check(`a full disk of ${node} is told to who fills it`, /No space left/.test(told), told);
+    check(`a write on ${node} fails when its disk is full`, /No space left/.test(told), told);
   }
   // A large write that fails leaves some space unused.
   const crumbs = 'dd if=/dev/urandom bs=4k conv=fsync >>/var/big 2>/dev/null';
   const free = await shell(greedy, 'node1', `${crumbs}; df --output=avail /var | tail -n 1`);
-  check('df says so too', Number(free) < 100, free);
-  check('its cluster is named', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
+  check('df reports the full disk', Number(free) < 100, free);
+  check('the warning names the cluster', greedy.fullDisks.length === 2, `${greedy.fullDisks}`);
   const left = diskSpaceAt(STATE).freeBytes;
-  check('the floor of the host stays free', left >= floorBytes + bytes * 0.9, `${left}`);
+  check("the host's reserved space stays free", left >= floorBytes + bytes * 0.9, `${left}`);
   const write = 'dd if=/dev/urandom of=/var/mine bs=1M count=200 conv=fsync && md5sum /var/mine';
   const pull = await shell(other, 'node1', `docker pull -q redis && ${write}`, 300);
   check('the other cluster pulls and writes', /[0-9a-f]{32} /.test(pull), pull);
   const freed = 'rm /var/big; sync; docker pull -q busybox';
   const again = await shell(greedy, 'node1', freed, 120);
-  check('who deletes something goes on', again.includes('busybox'), again);
+  check('the node works again after files are deleted', again.includes('busybox'), again);
   const more = diskSpaceAt(STATE).freeBytes - left;
-  check('and the host has the room again', more > 2 ** 27, `${more}`);
+  check('the host gets the space back', more > 2 ** 27, `${more}`);
   const added = await greedy.add();
-  check('a machine more shares that disk', added === 'node3', added);
+  check('an added node shares the same disk quota', added === 'node3', added);
   await other.allow({ nodesMax: 7, diskBytes: 2 ** 40 });
   await shell(other, 'node1', fill.replace('urandom', 'zero'), 500);
   const rest = diskSpaceAt(STATE).freeBytes;
-  checks.broken('the floor: without a quota', rest >= floorBytes, `${rest}`);
+  checks.broken('without a quota', rest >= floorBytes, `${rest}`);
   await Promise.all([greedy.end(), other.end()]);
 }

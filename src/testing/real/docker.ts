@@ -10,6 +10,11 @@ import { breakThings, formSwarm, leaveTerminal } from './cluster-checks';
 import { FAR_PLAN, STRAY, checkEmpty, namesOn, startDockerHost } from './docker-host';
 import { outliveBackend } from './outlive';
 import { LIMITS, TEST_STATE, openCluster, shell, withGround } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:docker
+
+Test --driver docker (requires root)`);
 
 const checks = new Checks();
 const { check } = checks;
@@ -31,7 +36,7 @@ async function useHost(seed: string): Promise<void> {
   const plan = { ...FAR_PLAN, seed };
   const { driver, release } = await prepareDockerHost(far.environment, plan, console.log);
   const names = await namesOn(far);
-  check('what an earlier backend has left is gone at the next start', names === '', names);
+  check('leftovers from an earlier backend are removed at the next start', names === '', names);
   const [cluster, other] = await Promise.all([
     openCluster(driver, seed, 'first', 3),
     openCluster(driver, seed, 'second', 1),
@@ -40,9 +45,12 @@ async function useHost(seed: string): Promise<void> {
   await breakThings(checks, cluster);
   await leaveTerminal(checks, cluster, 'node1');
   await cluster.end();
-  check('the end of one cluster leaves the other', (await namesOn(far)).includes('second-node1'));
+  check(
+    "deleting one cluster doesn't affect the other",
+    (await namesOn(far)).includes('second-node1'),
+  );
   await release();
-  await checkEmpty(checks, [far], 'nothing is left when the backend ends');
+  await checkEmpty(checks, [far], 'nothing is left after the backend exits');
 }
 
 async function useSwarm(cluster: ManagedCluster, other: ManagedCluster): Promise<void> {
@@ -50,7 +58,7 @@ async function useSwarm(cluster: ManagedCluster, other: ManagedCluster): Promise
   await shell(cluster, 'node1', 'docker service create -d --name web --mode global nginx:1.12');
   const all = () => shell(cluster, 'node1', 'docker service ls');
   check(
-    'a service pulls its image and runs on all three machines',
+    'a service pulls its image and runs on all three nodes',
     await happens(async () => {
       return (await all()).includes('3/3');
     }),
@@ -58,7 +66,7 @@ async function useSwarm(cluster: ManagedCluster, other: ManagedCluster): Promise
   );
   const stranger = await shell(other, 'node1', 'ping -c1 -W1 192.168.0.12; docker node ls');
   check(
-    'another cluster has the same addresses and sees nothing of it',
+    'a second cluster has the same addresses and is isolated from the first',
     /100% packet loss/.test(stranger) && /not a swarm manager/.test(stranger),
     stranger,
   );
@@ -67,5 +75,5 @@ async function useSwarm(cluster: ManagedCluster, other: ManagedCluster): Promise
     'node1',
     'cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes',
   );
-  check('a machine has its limit of memory', limit.includes(String(LIMITS.memoryBytes)), limit);
+  check('a node has its memory limit', limit.includes(String(LIMITS.memoryBytes)), limit);
 }

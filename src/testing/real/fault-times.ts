@@ -40,7 +40,8 @@ async function measure(side: Side, disturb: (line: string) => Promise<void>): Pr
     const began = side.nowSeconds;
     await disturb(line);
     while (!seen(await side.exec(asked, LIST))) {
-      if (side.nowSeconds - began > WAIT_SECONDS) throw new Error(`${fault}: nothing happened`);
+      if (side.nowSeconds - began > WAIT_SECONDS)
+        throw new Error(`${fault}: timed out waiting for an effect`);
       await side.runSeconds(STEP_SECONDS);
     }
     times.push([fault, side.nowSeconds - began]);
@@ -48,10 +49,10 @@ async function measure(side: Side, disturb: (line: string) => Promise<void>): Pr
   await time('worker cut, until it is Down', 'partition node4', ({ stdout }) =>
     stdout.includes('node4 Down'),
   );
-  await time('leader cut off, until another leads', 'partition node1', ({ stdout }) =>
+  await time('leader cut off, until a new one is elected', 'partition node1', ({ stdout }) =>
     /node[23] \w+ Leader/.test(stdout),
   );
-  await time('network whole again, until all three are one', 'heal', ({ stdout }) =>
+  await time('partition healed, until all three agree', 'heal', ({ stdout }) =>
     /node1 \w+ Reachable/.test(stdout),
   );
   // A partitioned manager returns with a higher term, so there may be one more election.
@@ -60,7 +61,7 @@ async function measure(side: Side, disturb: (line: string) => Promise<void>): Pr
   const leader = /(\w+) \w+ Leader/.exec(settled)![1]!;
   const [other = '', third = ''] = ['node1', 'node2', 'node3'].filter((name) => name !== leader);
   asked = other;
-  await time('leader killed, until another leads', `crash ${leader}`, ({ stdout }) =>
+  await time('leader killed, until a new one is elected', `crash ${leader}`, ({ stdout }) =>
     new RegExp(`(${other}|${third}) \\w+ Leader`).test(stdout),
   );
   await time('quorum lost, until "node ls" fails', `crash ${third}`, ({ exit }) => exit !== 0);

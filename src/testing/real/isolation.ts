@@ -17,6 +17,11 @@ import { insistOnEmulatedHost } from './emulated-host';
 import { ATTEMPTS, BAIT, LIMITS, SECRET, SECRET_FILE, verdictOn } from './escapes';
 import type { Attempt, Targets } from './escapes';
 import { makeCluster, shell, withGround } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:kernel -- 12|13 isolation
+
+Test that nodes are isolated from their host. Runs only in the emulated host.`);
 
 insistOnEmulatedHost('isolation');
 
@@ -48,7 +53,7 @@ await withGround(async (ground) => {
   for (const each of ATTEMPTS.slice(-Number(process.env['DRYDOCK_LAST'] ?? 0)))
     await tryBoth(each, cluster, other);
   const answer = await shell(other, 'node1', 'docker version -f ok');
-  check('the other cluster has worked on', answer.startsWith('ok'), answer);
+  check('the other cluster kept working', answer.startsWith('ok'), answer);
 });
 checks.end();
 
@@ -58,7 +63,7 @@ function checkRefusal(): void {
   const words = ['--mount', 'sh', '-c', hidden, process.execPath, process.argv[1]!];
   const { status, stderr } = spawnSync('unshare', words, { encoding: 'utf8' });
   check(
-    'this proof refuses any other host',
+    'this test refuses to run on any other host',
     status === 2 && /only in the emulated/.test(stderr),
     stderr,
   );
@@ -77,7 +82,7 @@ async function tryBoth(
   const verdict = bystander.signalCode === null ? verdictOn(heard, refusal) : 'reached';
   if (refusal)
     check(`contained: ${name}`, verdict === 'contained', `${verdict}: ${heard.slice(-400)}`);
-  else check(`open, as the table says: ${name}`, verdict === 'reached', heard);
+  else check(`known to be allowed, as documented: ${name}`, verdict === 'reached', heard);
   if (tried.restart) {
     await cluster.break('crash node1');
     await cluster.break('start node1');
@@ -87,7 +92,11 @@ async function tryBoth(
       await shell(cluster, 'node1', `echo ${SECRET} >${SECRET_FILE}`);
     const place = unguarded === 'other cluster' ? other : cluster;
     const free = await (unguarded ? inMachine(place, textOf(milder)) : onHost(textOf(milder)));
-    checks.broken('without its guard', verdictOn(free, refusal) !== 'reached', free.slice(-400));
+    checks.broken(
+      'without its safeguard',
+      verdictOn(free, refusal) !== 'reached',
+      free.slice(-400),
+    );
     if (unguarded === 'secret inside')
       await shell(cluster, 'node1', `rm ${SECRET_FILE}; rm -f ${BAIT}`);
   }

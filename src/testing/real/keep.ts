@@ -14,6 +14,11 @@ import { Checks, happens } from './checks';
 import { comeTo, enter } from './member';
 import { endBackend, startBackend } from './own-backend';
 import { TEST_STATE } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:keep
+
+Test that clusters survive server restarts and time limits (requires root)`);
 
 const FLAGS = ['--resume', '20s'];
 /** Different images than before, as after an upgrade. */
@@ -30,34 +35,47 @@ first.process.kill('SIGKILL');
 await first.ended;
 
 const wrong = await startBackend(...FLAGS, '--cert', '/etc/hosts').then(() => 'started', String);
-check('a start with a wrong flag says so', /belong together/.test(wrong), wrong);
+check('startup with an invalid flag reports an error', /must be used together/.test(wrong), wrong);
 
 await makeArchive();
 const second = await startBackend(...FLAGS, '--images', IMAGES, '--on-interrupt', 'ask');
 const again = await come(second.link);
 const found = await engineOf(again);
-check('after kill -9 and an upgrade the engines run on', found === made, `${made} ${found}`);
+check('engines keep running after kill -9 and an upgrade', found === made, `${made} ${found}`);
 const added = await again.addNode().catch(String);
-check('and the cluster takes a machine more', added === 'node3', added);
+check('a node can still be added to the cluster', added === 'node3', added);
 // The backend has no terminal to prompt on, so it keeps the cluster.
 await endBackend(second);
 
 const groups = new ControlGroups(groupOf(TEST_STATE));
-check('nothing runs on for ever', await happens(() => groups.processes('.').length === 0, 90));
+check(
+  "clusters don't run forever without a backend",
+  await happens(() => groups.processes('.').length === 0, 90),
+);
 const third = await startBackend(...FLAGS, '--images', IMAGES, '--idle', '20s');
 // The warning may arrive while the nodes are still starting.
 const told: string[] = [];
 const woken = await comeTo(third.link, 2, cookie, told);
 const file = await woken.look('node1', jsonRequest('GET', '/xray/files?path=/root/work'));
-check('later its files are there', decodeUtf8(file.body) === 'of a pupil', decodeUtf8(file.body));
+check(
+  "the cluster's files are still there later",
+  decodeUtf8(file.body) === 'of a pupil',
+  decodeUtf8(file.body),
+);
 const [id = ''] = (await engineOf(woken)).split(' ');
-check('and its engine, started again', made.startsWith(`${id} `), id);
+check('its engine is restarted', made.startsWith(`${id} `), id);
 
-const isOver = await happens(() => told.some((text) => text.startsWith('Its time was up')), 90);
-check('who does nothing is warned first', /ends in 1 min.*have it back for 24 h/.test(told.join()));
-check('then it is switched off', isOver, told.join('\n'));
+const isOver = await happens(
+  () => told.some((text) => text.startsWith('The cluster reached its time limit')),
+  90,
+);
+check(
+  'an idle user is warned first',
+  /shuts down in 1 min.*resume it within 24 h/.test(told.join()),
+);
+check('the idle cluster is then powered off', isOver, told.join('\n'));
 const back = await come(third.link);
-check('and had back', (await engineOf(back)).startsWith(`${id} `));
+check('the idle cluster can be resumed', (await engineOf(back)).startsWith(`${id} `));
 third.process.kill('SIGKILL');
 await third.ended;
 rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));

@@ -8,9 +8,11 @@
 set -e
 here=$(dirname "$0")
 debian=${1:-13}
+usage='Usage:  npm run real:kernel -- 12|13 [kernel] [isolation] [power-cut]'
 case $debian in
   12 | 13) ;;
-  *) echo 'usage: npm run real:kernel -- 12|13 [kernel] [isolation] [power-cut]' >&2; exit 2 ;;
+  -h | --help) echo "$usage"; exit 0 ;;
+  *) echo "$usage" >&2; exit 2 ;;
 esac
 if [ $# -gt 0 ]; then shift; fi
 command -v qemu-system-x86_64 >/dev/null || { echo 'qemu is missing: apt-get install qemu-system-x86' >&2; exit 1; }

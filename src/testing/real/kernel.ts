@@ -16,27 +16,32 @@ type Trial = readonly [what: string, node: string, line: string, seen: RegExp];
 
 const MILLISECONDS = '| grep -o "time=[0-9.]*" | tail -n 1';
 const TRIALS: readonly Trial[] = [
-  ['the engine sees version 2 alone', 'node1', 'docker info', /Cgroup Version: 2/],
+  ['the engine sees only cgroup v2', 'node1', 'docker info', /Cgroup Version: 2/],
   [
-    "a container's limits are those of its control group",
+    "a container's limits match its cgroup",
     'node1',
     'docker run --rm -m 64m --cpus .5 busybox cat /sys/fs/cgroup/memory.max /sys/fs/cgroup/cpu.max',
     /^67108864\n50000 100000$/m,
   ],
-  ['a link delays', 'node1', 'chaos delay node1 to node2 100ms', /delay of 100ms/],
-  ['and only in that direction', 'node1', `ping -c2 node2 ${MILLISECONDS}`, /time=1[0-4]\d\./],
-  ['a disk is slow', 'node1', 'chaos slow-disk node1 500ms', /take 500ms/],
+  ['a link can be delayed', 'node1', 'chaos delay node1 to node2 100ms', /delay of 100ms/],
   [
-    'and lets its writer wait',
+    'the delay applies in one direction only',
+    'node1',
+    `ping -c2 node2 ${MILLISECONDS}`,
+    /time=1[0-4]\d\./,
+  ],
+  ['a disk can be slowed down', 'node1', 'chaos slow-disk node1 500ms', /take 500ms/],
+  [
+    'writes to the slow disk take longer',
     'node1',
     'dd if=/dev/zero of=/var/slow bs=4k count=1 conv=fsync 2>&1',
     / [1-9][\d.]* s, /,
   ],
-  ['both are mended', 'node1', 'chaos mend', /healed/],
-  ['and the link is quick again', 'node1', `ping -c2 node2 ${MILLISECONDS}`, /time=\d\./],
+  ['both faults are cleared', 'node1', 'chaos mend', /healed/],
+  ['the link is fast again', 'node1', `ping -c2 node2 ${MILLISECONDS}`, /time=\d\./],
   ['a swarm forms', 'node1', 'docker swarm init --advertise-addr eth0', /now a manager/],
   [
-    'its second machine joins',
+    'a second node joins',
     'node2',
     'docker swarm join --token "$TOKEN" 192.168.0.11:2377',
     /joined a swarm as a worker/,
@@ -62,13 +67,14 @@ const IPVS = fileURLToPath(new URL('../../backend/cluster/ipvs.pl', import.meta.
 const checks = new Checks();
 await withGround(async (ground) => {
   const versions = new ControlGroups('kernel').hierarchies.map(({ version }) => version);
-  console.log(
-    `Linux ${release()}, control groups of version ${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`,
-  );
+  console.log(`Linux ${release()}, cgroup v${versions[0]}, netem: ${ground.netem ? 'yes' : 'no'}`);
   const cluster = await makeCluster(ground, 'kernel', 1);
   await cluster.add();
   const watchers = new ControlGroups(`${ground.groups.name}-watcher`).processes('.');
-  checks.check('the watcher has a group of its own, which no service ends', watchers.length > 0);
+  checks.check(
+    "the watcher has its own cgroup, so stopping a service can't kill it",
+    watchers.length > 0,
+  );
   let token = '';
   for (const [what, node, line, seen] of TRIALS) {
     const isChaos = line.startsWith('chaos ');
@@ -100,23 +106,23 @@ async function tryMesh(cluster: ManagedCluster): Promise<void> {
   const finder = new RequestFinder();
   finder.find(await cluster.connections(), cluster.screens());
   for (const node of ['node1', 'node2'])
-    await expect(`the routing mesh leads to both tasks from ${node}`, () => reaches(2, node));
+    await expect(`the routing mesh reaches both tasks from ${node}`, () => reaches(2, node));
   const hops = JSON.stringify(finder.find(await cluster.connections(), cluster.screens()));
-  checks.check("the request's way is found", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
+  checks.check("the request's path is traced", /"step":"ipvs"/.test(hops), hops.slice(0, 2000));
   // Linux has let user namespaces configure what IPVS needs since 6.10; Debian 12 has 6.1, and 13 has 6.12.
   const [major = 0, minor = 0] = release().split('.').map(Number);
   const hasIpvs = major * 100 + minor >= 610;
   const found = await tables();
   const ways = [/^FWM /m.test(found), found.includes('dnat to')];
   checks.check(
-    `by ${hasIpvs ? 'IPVS' : 'the packet filter'} alone`,
+    `routing uses only ${hasIpvs ? 'IPVS' : 'the packet filter'}`,
     `${ways}` === `${[hasIpvs, !hasIpvs]}`,
     found,
   );
   await shell(cluster, 'node1', 'docker service scale web=1', 600);
-  await expect('and to the one that is left', () => reaches(1, 'node1'));
+  await expect('the routing mesh reaches the remaining task', () => reaches(1, 'node1'));
   await shell(cluster, 'node1', INNER, 600);
-  await expect("a service's own address leads to its task", async () =>
+  await expect("a service's virtual IP reaches its task", async () =>
     /Welcome to nginx/.test((heard = await shell(cluster, 'node1', CALL_INNER))),
   );
   const clear = hasIpvs
@@ -124,7 +130,7 @@ async function tryMesh(cluster: ManagedCluster): Promise<void> {
     : 'nft delete table ip drydock';
   const cleared = await shell(cluster, 'node1', `${INGRESS} ${clear}`);
   checks.broken(
-    'the mesh: with its tables emptied',
+    'with the routing mesh tables emptied',
     cleared !== '' || (await reaches(1, 'node1')),
     cleared,
   );

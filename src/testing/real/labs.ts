@@ -11,6 +11,11 @@ import { makeCluster, withGround } from './test-cluster';
 import { realMachines } from './real-machines';
 import type { Prepared } from '../../backend/cluster/prepare';
 import { ownLab, ownLabIds } from '../own-labs';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:labs -- [LAB...]
+
+Verify labs on real engines, all of them by default (requires root)`);
 
 /** A lab spends most of its time waiting, but on an already busy host its health checks would run late. */
 const AT_ONCE = loadavg()[0]! > 4 * cpus().length ? 2 : 3;
@@ -37,7 +42,7 @@ async function play(ground: Prepared, id: string): Promise<void> {
       const found = failures.map(({ text, shown }) => `${text}\n${shown}`).join('\n');
       if (title === limit?.step && (limit.where === undefined || failures.length > 0)) {
         const what = `${id}: "${title}" cannot be done, as the guide says`;
-        checks.check(what, failures.length > 0, 'it can');
+        checks.check(what, failures.length > 0, 'the step succeeded');
         return console.log(found.replace(/^/gm, '       '));
       }
       checks.check(`${id}: ${title}`, failures.length === 0, found);

@@ -39,20 +39,22 @@ await withGround(async (ground) => {
   const total = seconds(began);
   console.log(`${sessions * NODES} nodes started together in ${total.toFixed(1)} s`);
   console.log(
-    `  ${(total / sessions / NODES).toFixed(2)} s a node, median room ${median(starts).toFixed(1)} s`,
+    `  ${(total / sessions / NODES).toFixed(2)} s per node, median per cluster ${median(starts).toFixed(1)} s`,
   );
   const alone = performance.now();
   const last = await makeCluster(ground, 'late', 1);
-  console.log(`  one node more beside them: ${seconds(alone).toFixed(1)} s`);
+  console.log(`  one additional node: ${seconds(alone).toFixed(1)} s`);
   await last.end();
   const labs = performance.now();
   const done = await Promise.all(clusters.map(lab));
   failed = done.filter((good) => !good).length;
-  console.log(`a swarm and a service in each: ${seconds(labs).toFixed(1)} s, ${failed} without`);
+  console.log(
+    `a swarm and a service in each cluster: ${seconds(labs).toFixed(1)} s, ${failed} unsuccessful`,
+  );
   const bytes = clusters.map((_, i) => ground.groups.memoryBytes(`load${i}`));
   const sum = bytes.reduce((a, b) => a + b, 0);
   console.log(
-    `  ${(sum / 2 ** 20 / sessions / NODES).toFixed(0)} MiB a node, with its files in memory`,
+    `  ${(sum / 2 ** 20 / sessions / NODES).toFixed(0)} MiB per node, including page cache`,
   );
 });
 console.log(`${sessions - failed} passed, ${failed} failed`);

@@ -9,6 +9,11 @@ import type { ManagedCluster } from '../../backend/cluster/cluster';
 import type { HostSite } from '../../backend/cluster/driver';
 import { Checks } from './checks';
 import { LIMITS, openCluster, shell, withGround } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:many
+
+Test many containers in two clusters (requires root)`);
 
 const { keys } = hostLimits();
 const EACH = Math.ceil(keys * 0.55);
@@ -17,7 +22,9 @@ const START = `for i in $(seq ${EACH}); do docker run -d --network none busybox 
 echo "$(docker ps -q | wc -l) run"`;
 
 if (keys > 1000)
-  throw new Error(`This kernel gives ${keys} keys: sysctl -w kernel.keys.maxkeys=200`);
+  throw new Error(
+    `This kernel allows ${keys} keys per user. Run: sysctl -w kernel.keys.maxkeys=200`,
+  );
 const checks = new Checks();
 await withGround(async (ground) => {
   const { seed } = ground;
@@ -30,7 +37,7 @@ await withGround(async (ground) => {
   const told = await Promise.all(clusters.map(fill));
   const isFull = (text: string) => text.startsWith(`${EACH} run`);
   checks.check(
-    `${2 * EACH} containers run, with ${keys} keys a user`,
+    `${2 * EACH} containers run, with ${keys} keys per user`,
     told.every(isFull),
     told.join(),
   );

@@ -35,8 +35,8 @@ export async function outliveBackend(
   let cluster = await comeTo(backend.link, 2, cookie, told);
   const first = told.find(Boolean) ?? '';
   check(
-    'the first sentence of the page names the risk',
-    /^Who is root.*take over/.test(first),
+    "the page's first notice warns of the risk",
+    /^Warning: anyone with root.*take over/.test(first),
     first,
   );
   await typeAt(cluster, 'node2', WORK);
@@ -52,27 +52,27 @@ export async function outliveBackend(
   cluster = await comeTo(backend.link, 2, cookie);
   const found = await engineOf(cluster);
   check(
-    'after kill -9 of the backend the engines run on',
+    'engines keep running after kill -9 of the backend',
     !!made && found === made,
     `${made} ${found}`,
   );
   const work = await findWork(cluster);
-  check('with their files, containers and cables', isWhole(work), work);
+  check('their files, containers and links are intact', isWhole(work), work);
   await cluster.chaos('restart node2');
   const pull = await typeAt(cluster, 'node2', 'docker pull -q busybox');
-  check('a machine restarts, and finds the Hub', pull.includes('library/busybox'), pull);
+  check('a node restarts and reaches the Hub', pull.includes('library/busybox'), pull);
 
   await stop('SIGTERM');
   const running = async () =>
     (await Promise.all(hosts.map(({ host }) => host.run(['ps', '-q'])))).join('');
   check(
-    'without a backend nothing runs for ever',
+    "clusters don't run forever without a backend",
     await happens(async () => (await running()) === '', 120),
   );
   backend = await start('10m');
   cluster = await comeTo(backend.link, 2, cookie);
   const later = await findWork(cluster);
-  check('who comes later has all of it again', isWhole(later), later);
+  check('a returning user gets everything back', isWhole(later), later);
 
   await stop('SIGKILL');
   rmSync(join(TEST_STATE, 'sessions', cookie.split('.')[1]!, 'cluster.json'));
@@ -80,7 +80,7 @@ export async function outliveBackend(
   const names = async () => (await Promise.all(hosts.map(namesOn))).join('\n');
   // A Swarm cleans up the tasks of a removed service asynchronously.
   const isGone = await happens(async () => !/-node\d/.test(await names()));
-  check('what no record tells of is removed', isGone, await names());
+  check('resources without a record are removed', isGone, await names());
   cluster = await comeTo(backend.link, 2, cookie);
   checks.broken(
     'without its record',

@@ -11,10 +11,17 @@ import { Replay, isTranscript } from '../oracle/run-transcript';
 import { compareFaults } from './fault-times';
 import { makeCluster, withGround } from './test-cluster';
 import { replayOn } from './real-replay';
+import { exitOnHelp } from '../usage';
 
+const USAGE = `Usage:  npm run real:parity -- FILE...|faults
+
+Run transcripts on real and simulated nodes and compare the output (requires root).
+"faults" compares how long each takes to detect faults and recover.`;
+
+exitOnHelp(USAGE);
 const files = process.argv.slice(2);
 if (files.length === 0) {
-  console.error('Usage: npm run real:parity -- FILE... | faults');
+  console.error(USAGE);
   process.exit(2);
 }
 

@@ -48,7 +48,7 @@ async function comeBack([first, second]: readonly string[]): Promise<never> {
       await run(['dumpe2fs', '-h', join(folderOf(first!), 'node1/disk.img')]),
     )![1]!;
   check(
-    "the cut has left a machine's disk in use",
+    "the power cut left a node's disk unclean",
     (await stateOf()) === 'not clean',
     await stateOf(),
   );
@@ -56,14 +56,14 @@ async function comeBack([first, second]: readonly string[]): Promise<never> {
   const backend = await startBackend();
   const cluster = await comeTo(backend.link, 1, first);
   const file = await typeAt(cluster, 'node1', 'cat work');
-  check('who comes back finds the files', file.includes('of a pupil'), file);
+  check('a returning user finds their files', file.includes('of a pupil'), file);
   const page = await typeAt(
     cluster,
     'node1',
     'curl -s --retry 20 --retry-all-errors localhost; docker images',
   );
   check(
-    'and the image, and the container running',
+    'the image is there and the container is running',
     /Welcome to nginx[^]*nginx +latest/.test(page),
     page,
   );
@@ -72,9 +72,9 @@ async function comeBack([first, second]: readonly string[]): Promise<never> {
     'node1',
     'rm -rf busy && cp -r /etc busy && docker run --rm busybox echo $((6 * 7))th',
   );
-  check('and works on', more.includes('42th'), more);
+  check('the node still works', more.includes('42th'), more);
   await cluster.chaos('stop node1');
-  check('on a disk that is in order', (await stateOf()) === 'clean', await stateOf());
+  check('the filesystem is consistent', (await stateOf()) === 'clean', await stateOf());
   const lost = await typeAt(await comeTo(backend.link, 1, second), 'node1', 'cat work');
   checks.broken('without its record', lost.includes('of a pupil'), lost);
   await endBackend(backend);

@@ -25,6 +25,11 @@ import {
 import { outliveBackend } from './outlive';
 import { startBackendAt } from './own-backend';
 import { TEST_STATE, openCluster, shell, withGround } from './test-cluster';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:swarm
+
+Test --driver swarm (requires root)`);
 
 const checks = new Checks();
 const { check } = checks;
@@ -41,7 +46,11 @@ try {
     () => 'it started',
     String,
   );
-  check('a node without the image is named', /no image .*: far2\./.test(problem), problem);
+  check(
+    'the error names the node that lacks the image',
+    /image .* is missing .*: far2\./.test(problem),
+    problem,
+  );
   await bringImage();
   await outliveBackend(checks, 'swarm', hosts);
   await withGround(useNodes);
@@ -83,17 +92,17 @@ async function useNodes({ seed }: Prepared): Promise<void> {
   const plan = { ...FAR_PLAN, seed, swarm };
   const { driver, release } = await prepareDockerHost(environment, plan, console.log);
   const left = await namesOn(far);
-  check('what an earlier backend has left on another node is gone', !/^old$/m.test(left), left);
+  check("an earlier backend's leftovers on another node are removed", !/^old$/m.test(left), left);
   await useCluster(driver, seed);
   await release();
-  await checkEmpty(checks, hosts, 'nothing is left when the backend ends');
+  await checkEmpty(checks, hosts, 'nothing is left after the backend exits');
   const kept = { ...plan, swarm: { ...swarm, together: true } };
   const ground = await prepareDockerHost(environment, kept, console.log);
   const cluster = await openCluster(ground.driver, seed, 'third', 3);
   const names = await Promise.all(hosts.map(namesOn));
   const counts = names.map((text) => text.match(/-third-node\d$/gm)?.length ?? 0);
   check(
-    'if asked to, it keeps a cluster on one node',
+    '--together keeps a cluster on one host',
     Math.max(...counts) === 3 && Math.min(...counts) === 0,
     `${counts}`,
   );
@@ -108,7 +117,7 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
   ]);
   const names = await Promise.all(hosts.map(namesOn));
   const isSpread = names.every((text) => /-first-node\d$/m.test(text));
-  check('the Swarm spreads the machines of a cluster', isSpread, names.join('\n---\n'));
+  check("the swarm spreads a cluster's nodes across hosts", isSpread, names.join('\n---\n'));
   const addresses = await Promise.all(
     cluster.nodes.map(async ({ name, address }) => {
       return (await shell(cluster, name, 'ip -4 addr show eth0')).includes(`inet ${address}/24 `);
@@ -127,7 +136,7 @@ async function useCluster(driver: Driver, seed: string): Promise<void> {
   const services = await near.host.run(['service', 'ls', '--format', '{{.Name}}']);
   const networks = await near.host.run(['network', 'ls', '--format', '{{.Name}}']);
   check(
-    'its places and its network are free again',
+    "the cluster's reservations and network are released",
     !/first/.test(services + networks),
     services + networks,
   );
@@ -142,7 +151,7 @@ async function answerAcross(cluster: ManagedCluster): Promise<void> {
   await shell(cluster, 'node1', create);
   const list = () => shell(cluster, 'node1', 'docker service ls');
   const runs = await happens(async () => (await list()).includes('3/3'));
-  check("a learner's service runs on three machines", runs, await list());
+  check("a student's service runs on three nodes", runs, await list());
   const names = cluster.nodes.map(({ name }) => name);
   // The page is too large for one packet of any size.
   const page = '/usr/share/nginx/html/large';
@@ -157,7 +166,11 @@ async function answerAcross(cluster: ManagedCluster): Promise<void> {
     names.map((name) => shell(cluster, name, ask.replaceAll('$to', '\\$to'))),
   );
   const good = answers.every((text) => text === '300000\n'.repeat(3));
-  check('each task gets whole pages of all three over their overlay network', good, answers.join());
+  check(
+    'each task gets complete pages from all three over the overlay network',
+    good,
+    answers.join(),
+  );
 }
 
 async function useLan(cluster: ManagedCluster): Promise<void> {
@@ -171,20 +184,24 @@ async function useLan(cluster: ManagedCluster): Promise<void> {
   check('the pages that they publish can be opened', seen);
   const talks = await cluster.packets();
   const pairs = talks.filter(({ port }) => port === 4789).map(({ from, to }) => `${from} ${to}`);
-  check('their packets are seen, both ways between any two', pairs.length === 6, `${pairs}`);
+  check(
+    'packets are seen in both directions between any two nodes',
+    pairs.length === 6,
+    `${pairs}`,
+  );
   const pull = () =>
     Promise.all(names.map((name) => shell(cluster, name, 'docker pull -q redis', 300)));
   await cluster.break('registry down');
   const refusals = await pull();
   check(
-    'registry down: no machine can pull',
+    'registry down: no node can pull',
     refusals.every((each) => /refused/.test(each)),
     `${refusals}`,
   );
   await cluster.break('registry up');
   const pulled = await pull();
   check(
-    'registry up: all can',
+    'registry up: every node can pull',
     pulled.every((each) => /^docker.io/.test(each)),
     `${pulled}`,
   );
@@ -194,6 +211,6 @@ async function useLan(cluster: ManagedCluster): Promise<void> {
     const address = await host.run(['inspect', '--format', format, launcher]);
     const call = `busybox nc -w2 ${address} 2375 </dev/null && echo open`;
     const heard = await Promise.all(names.map((name) => shell(cluster, name, call)));
-    check('no machine reaches a launcher', !heard.join().includes('open'), address + heard.join());
+    check('no node can reach a launcher', !heard.join().includes('open'), address + heard.join());
   }
 }

@@ -13,6 +13,11 @@ import { groupOf } from '../../backend/cluster/prepare';
 import { Checks, until } from './checks';
 import { comeTo, enter, typeAt } from './member';
 import { endBackend, startBackendIn, type OwnBackend } from './own-backend';
+import { exitOnHelp } from '../usage';
+
+exitOnHelp(`Usage:  npm run real:upgrade
+
+Test that clusters survive a Debian upgrade (requires root)`);
 
 const STATE = '/var/lib/drydock-proof-upgrade';
 const WORK = [
@@ -61,13 +66,13 @@ async function work(): Promise<string> {
 async function upgrade(cookie: string): Promise<void> {
   await stop();
   await start(newer, cookie);
-  await checkWork('after the upgrade, running on', ['20', '20']);
+  await checkWork('after the upgrade, still running', ['20', '20']);
   await joinSwarm(await cluster.addNode());
   await cluster.chaos('restart node2');
-  await checkWork('with a machine restarted, and a new one', ['20', '26', '26']);
+  await checkWork('after restarting a node and adding one', ['20', '26', '26']);
   await switchOff();
   await start(newer, cookie);
-  await checkWork('switched off and on', ['26', '26', '26']);
+  await checkWork('after a power cycle', ['26', '26', '26']);
 }
 
 async function movePrograms(cookie: string): Promise<void> {
@@ -81,7 +86,11 @@ async function movePrograms(cookie: string): Promise<void> {
     name,
   ]);
   const found = await run(['find', join(moved, 'usr/sbin'), '-false', ...own]);
-  check('Debian has dockerd elsewhere than Docker', found.includes('/dockerd'), found);
+  check(
+    'Debian and Docker install dockerd in different folders',
+    found.includes('/dockerd'),
+    found,
+  );
   for (const path of found.trim().split('\n'))
     await run([
       'sh',
@@ -95,10 +104,10 @@ async function movePrograms(cookie: string): Promise<void> {
   await checkWork("with the programs where Docker's packages put them", ['26', '26', '26']);
   const fresh = await comeTo(backend!.link, 1);
   const page = await typeAt(fresh, 'node1', `docker run -d --init -p 80:80 nginx; ${CALL}`);
-  check('a new pupil gets a cluster there', page.includes('Welcome to nginx'), page);
+  check('a new student gets a cluster', page.includes('Welcome to nginx'), page);
   const served = await typeAt(fresh, 'node1', LAB_IMAGES);
   check(
-    "and the labs' images, made of that Debian's programs",
+    "the lab images are built from that Debian's programs",
     /Flask 3[^]*PONG[^]*"repositories"/.test(served),
     served,
   );
@@ -109,12 +118,16 @@ async function movePrograms(cookie: string): Promise<void> {
   const hidden = join(moved, 'usr/local/bin/dockerd');
   renameSync(dockerd, hidden);
   const told = await start(moved, cookie).then(() => 'started', String);
-  checks.broken('with dockerd where machines do not see it', told === 'started');
-  check("its remedy leaves Docker's packages in place", /install docker-ce$/m.test(told), told);
+  checks.broken("with dockerd in a folder that nodes can't see", told === 'started');
+  check(
+    "the suggested fix keeps Docker's packages installed",
+    /install docker-ce$/m.test(told),
+    told,
+  );
   renameSync(hidden, dockerd);
   rmSync(join(STATE, 'seed'), { recursive: true });
   const lost = await start(moved, cookie).then(findWork, String);
-  checks.broken('the upgrade: without what the older Debian made', isWhole(lost), lost);
+  checks.broken('without the files that the older Debian created', isWhole(lost), lost);
 }
 
 /** `engines` are the major versions, one per node. */
@@ -130,9 +143,9 @@ async function checkWork(when: string, engines: readonly string[]): Promise<void
   );
   const pages = await all(CALL);
   const answers = pages.every((page) => page.includes('of a pupil'));
-  check('  its service answers on each', answers, `${pages}`);
+  check('  the service responds on each node', answers, `${pages}`);
   const found = await findWork();
-  check('  file, image and volume are there, and the Hub', isWhole(found), found);
+  check('  the file, image and volume are intact, and the Hub works', isWhole(found), found);
 }
 
 function findWork(): Promise<string> {

@@ -37,7 +37,7 @@ function faults(): string[] {
   const { count, faults: known } = takeFaults();
   const told = known.map(
     ({ scope, where, message, stack }) =>
-      `a fault ended the ${scope} ${where}: ${message}\n${stack}`,
+      `an internal error stopped the ${scope} ${where}: ${message}\n${stack}`,
   );
   return count > known.length ? [...told, `${count - known.length} more faults`] : told;
 }
@@ -74,7 +74,7 @@ export async function playTranscript(
     } catch (error) {
       broken = true;
       const why = error instanceof Error ? (error.stack ?? error.message) : String(error);
-      failures.push(`line ${part.line}: ${part.source}\n  ended the conversation: ${why}`);
+      failures.push(`line ${part.line}: ${part.source}\n  stopped the transcript: ${why}`);
       text.push(writeStep(part, part.below));
       continue;
     }

@@ -223,7 +223,7 @@ export class Player {
   /** The terminal for a place; opens a new one if there is none or it was closed. */
   private async seat({ node, terminal: name }: TerminalId): Promise<Seat> {
     const { cluster, settings } = this;
-    if (!cluster.nodes.includes(node)) throw new Error(`no machine ${node}`);
+    if (!cluster.nodes.includes(node)) throw new Error(`no such node: ${node}`);
     const open = this.seats.get(`${node}/${name}`);
     if (open && !open.terminal.closed) return open;
     const { columns, rows } = settings;

@@ -136,12 +136,12 @@ export const SETTING_NAMES: readonly string[] = Object.keys(SETTINGS);
 function frontMatter(lines: readonly string[]): { settings: Partial<Settings>; end: number } {
   if (lines[0] !== '---') return { settings: {}, end: 0 };
   const end = lines.indexOf('---', 1);
-  if (end < 0) throw new TranscriptError(1, 'the front matter has no second ---');
+  if (end < 0) throw new TranscriptError(1, 'the front matter has no closing ---');
   let settings: Partial<Settings> = {};
   lines.slice(1, end).forEach((line, i) => {
     const [, name, value] = /^([\w-]+): *(.*?) *$/.exec(line) ?? [];
     const setting = name === undefined ? undefined : settingOf(name, value!);
-    if (!setting) throw new TranscriptError(i + 2, `no setting: ${line}`);
+    if (!setting) throw new TranscriptError(i + 2, `invalid setting: ${line}`);
     settings = { ...settings, ...setting };
   });
   return { settings, end: end + 1 };
@@ -162,7 +162,7 @@ export function readTranscript(text: string): TranscriptTest {
     const action = actionOf(source);
     if (!action) {
       const keys = TYPED.test(source) ? ` (keys are ${KEY_NAMES.join(', ')}, ^C, x, "text")` : '';
-      throw new TranscriptError(at, `not understood: ${source}${keys}`);
+      throw new TranscriptError(at, `invalid step: ${source}${keys}`);
     }
     const line = at;
     const below: string[] = [];

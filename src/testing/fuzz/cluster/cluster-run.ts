@@ -298,7 +298,7 @@ export class ClusterRun {
     const { store } = this.leader();
     for (const { kind, name, id } of this.commands.standing())
       if (!store.get(kind, id))
-        throw new Violation('lost write', `${kind} ${name} (${id}) was made and is not there`);
+        throw new Violation('lost write', `${kind} ${name} (${id}) was created but is missing`);
   }
 
   private removeAll(before: ReadonlyMap<string, ReturnType<SwarmProperties['footprint']>>): void {

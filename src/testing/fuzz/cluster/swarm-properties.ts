@@ -85,10 +85,10 @@ export class SwarmProperties {
     for (const node of this.cluster.nodes)
       for (const { task, isRunning } of taskContainersOf(this.cluster, node)) {
         if (!isRunning) continue;
-        if (!wanted.delete(task)) return `${node} runs ${task}, which nobody wants`;
+        if (!wanted.delete(task)) return `${node} runs ${task}, which is not a desired task`;
       }
     const [lost] = wanted;
-    return lost ? `task ${lost[0]} runs nowhere` : undefined;
+    return lost ? `task ${lost[0]} is not running on any node` : undefined;
   }
 
   /** Checks that no address or port is used twice, and that allocations match actual use. */
@@ -106,10 +106,13 @@ export class SwarmProperties {
       const owners = used.get(id) ?? new Map<string, string[]>();
       for (const address of endpoints.keys())
         if (!owners.has(address))
-          throw new Violation('addresses', `${address} of ${id} is held for nobody`);
+          throw new Violation('addresses', `${address} of ${id} is allocated but unused`);
       for (const [address, [owner]] of owners)
         if (!endpoints.has(address))
-          throw new Violation('addresses', `${address} of ${id} is ${owner}'s but not held`);
+          throw new Violation(
+            'addresses',
+            `${address} of ${id} is used by ${owner} but not allocated`,
+          );
     }
     checkPorts(leader, allocator);
   }
@@ -192,5 +195,5 @@ function checkPorts({ store }: ManagerInside, allocator: AllocatorInside): void 
   for (const [protocol, { master }] of Object.entries(allocator.endpoints.ports.spaces))
     for (const port of master.used)
       if (!owners.has(`${protocol}/${port}`))
-        throw new Violation('ports', `${protocol}/${port} is held for nobody`);
+        throw new Violation('ports', `${protocol}/${port} is allocated but unused`);
 }

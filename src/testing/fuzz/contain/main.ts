@@ -104,14 +104,14 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
   let heard = secondsOf(pid);
   const watch = setInterval(() => {
     if (secondsOf(pid) - heard < hangS) return;
-    why = 'it hangs';
+    why = 'timed out';
     child.kill('SIGKILL');
   }, WATCH_MS);
   child.on('message', (told: Report) => {
     heard = secondsOf(pid);
     if (told.kind === 'begins') {
       ({ at } = told);
-      if (at.number === 0 && at.seed % 25 === 0) console.log(`seed ${at.seed} begins`);
+      if (at.number === 0 && at.seed % 25 === 0) console.log(`starting seed ${at.seed}`);
     }
     if (told.kind === 'found') onFound(told.found);
     if (told.kind === 'done') done = true;
@@ -122,7 +122,7 @@ function inChild(order: Order, hangS: number, onFound: (found: Found) => void): 
       clearInterval(watch);
       if (done) resolve({});
       else
-        resolve({ ...(at ? { at } : {}), why: why ?? `the process ended with ${code ?? signal}` });
+        resolve({ ...(at ? { at } : {}), why: why ?? `the process exited with ${code ?? signal}` });
     });
   });
 }

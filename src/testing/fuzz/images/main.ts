@@ -40,7 +40,8 @@ function runCase(random: RandomStream): { kind: string; why: string; input: stri
       const layers = Array.from({ length: random.below(4) }, () => randomTree(random, true));
       const fs = unionOf(layers);
       someOperations(random, fs, random.below(30));
-      if (!hostileLab.layerAgrees(fs)) return { kind, why: 'the layer reads otherwise', input: '' };
+      if (!hostileLab.layerAgrees(fs))
+        return { kind, why: 'the layer differs when read back', input: '' };
     } else {
       const bytes = archiveFor(random, kind);
       input = bytes;
@@ -58,7 +59,7 @@ function runCase(random: RandomStream): { kind: string; why: string; input: stri
   const ms = performance.now() - began;
   return ms < SLOW_MS
     ? undefined
-    : { kind, why: `it takes ${Math.round(ms)} ms`, input: shown(input) };
+    : { kind, why: `too slow: took ${Math.round(ms)} ms`, input: shown(input) };
 }
 
 function archiveFor(random: RandomStream, kind: string): Uint8Array {

@@ -385,7 +385,7 @@ export class Comparer {
     for (const [x, y, p] of this.pairs) {
       // The text matches; check that the placeholders still map to the same values as before.
       if ((this.there.get(x) ?? y) !== y || (this.back.get(y) ?? x) !== x) {
-        this.out.push(`${p}: ${x} is not the one that stood for it before (${y})`);
+        this.out.push(`${p}: ${x} differs from the value it matched earlier (${y})`);
         this.back.delete(this.there.get(x));
         this.there.delete(this.back.get(y));
       }
@@ -505,7 +505,7 @@ export function compareRecordings(real, sim, log = console.log) {
 if (import.meta.url === pathToFileURL(process.argv[1] || '').href) {
   const [a, b] = process.argv.slice(2);
   if (!a || !b) {
-    console.error('usage: node compare-api.mjs REAL.json SIM.json   (or two folders)');
+    console.error('Usage:  node exchanges.mjs REAL.json SIM.json   (or two folders)');
     process.exit(2);
   }
   const load = (f) => JSON.parse(fs.readFileSync(f, 'utf8'));

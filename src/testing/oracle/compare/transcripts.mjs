@@ -321,7 +321,7 @@ export function compare(real, sim, log = console.log) {
             ky = y.join(' ');
           if ((there.has(kx) && there.get(kx) !== ky) || (back.has(ky) && back.get(ky) !== kx)) {
             why.push(
-              `  ${k}: placeholder ${j + 1} is ${tag(x)} in the first, but in the second it is not the one that stood for it before (${x[1]} / ${y[1]})`,
+              `  ${k}: placeholder ${j + 1} is ${tag(x)} in the first, but in the second it differs from the value it matched earlier (${x[1]} / ${y[1]})`,
             );
             back.delete(there.get(kx));
             there.delete(back.get(ky));
@@ -344,7 +344,7 @@ export function compare(real, sim, log = console.log) {
 if (import.meta.url === pathToFileURL(process.argv[1] || '').href) {
   const [a, b] = process.argv.slice(2);
   if (!a || !b) {
-    console.error('usage: node compare.mjs REAL.json SIM.json   (or two folders)');
+    console.error('Usage:  node transcripts.mjs REAL.json SIM.json   (or two folders)');
     process.exit(2);
   }
   const load = (f) => JSON.parse(fs.readFileSync(f, 'utf8'));
